@@ -65,7 +65,7 @@ foreach(folder ${controller_folders})
 endforeach()
 
 # The core only declares what suites add to it, so whatever runs any of it is linked with them.
-foreach(library cluster driver fault workload check scenario gate reports night explore)
+foreach(library cluster driver fault workload check scenario gate reports night explore operators)
   set(SKIDPAD_TEST_USES_${library} skidpad_suites)
 endforeach()
 file(GLOB addons CONFIGURE_DEPENDS controllers/*/addon.cpp)
@@ -81,7 +81,8 @@ skidpad_library(bundle    harness/bundle    USES skidpad_history)
 skidpad_library(reports   reports           USES skidpad_history skidpad_check skidpad_trend)
 skidpad_library(night     harness/night     USES skidpad_scenario skidpad_reports)
 skidpad_library(explore   harness/explore   USES skidpad_scenario)
-skidpad_library(suites    harness/suites    USES skidpad_explore)
+skidpad_library(operators harness/operators USES skidpad_scenario skidpad_reports)
+skidpad_library(suites    harness/suites    USES skidpad_explore skidpad_operators WITH_FOLDER harness/operators/suite)
 skidpad_library(cli       harness/cli       USES skidpad_suites skidpad_scenario skidpad_explore skidpad_gate skidpad_night skidpad_bundle skidpad_reports skidpad_catalog)
 
 skidpad_executable(skidpad harness/main.cpp)

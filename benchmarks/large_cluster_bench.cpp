@@ -3,7 +3,7 @@
 #include <sys/resource.h>
 
 #include "benchmarks/skidpad_command.hpp"
-#include "harness/cli/scratch_folder.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 
 namespace skidpad {
 namespace {
@@ -29,7 +29,7 @@ faults: [{kind: power_off, target: one_worker, duration: "1m"}]
 }
 
 Cost cost_of_run(int nodes) {
-  const cli::ScratchFolder folder;
+  const runtime::ScratchFolder folder;
   write_large_scenario(folder.path(), nodes);
   int status = -1;
   rusage usage{};

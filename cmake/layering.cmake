@@ -8,7 +8,7 @@
 cmake_minimum_required(VERSION 3.25)
 
 # --- 1. rows and what each may include besides itself ---
-set(rows runtime language history client machines catalog cluster driver fault workload check scenario explore suites gate night trend bundle cli controllers fakes reports benchmarks)
+set(rows runtime language history client machines catalog cluster driver fault workload check scenario explore operators suites gate night trend bundle cli controllers fakes reports benchmarks)
 set(may_runtime)
 set(may_language runtime)
 set(may_history runtime)
@@ -22,26 +22,27 @@ set(may_workload runtime history client cluster driver)
 set(may_check runtime history)
 set(may_scenario runtime language history client cluster driver fault workload check catalog)
 set(may_explore runtime language history client cluster driver fault check scenario catalog)
-set(may_suites runtime language history client cluster driver fault workload check scenario explore catalog)
+set(may_operators runtime language history client cluster driver fault check scenario reports)
+set(may_suites runtime language history client cluster driver fault workload check scenario explore operators catalog)
 set(may_gate runtime language history check scenario catalog)
 set(may_night runtime language history cluster check scenario reports)
 set(may_trend runtime history)
 set(may_bundle runtime history)
-set(may_cli runtime language history client machines cluster driver fault workload check scenario explore gate night trend bundle reports catalog)
+set(may_cli runtime language history client machines cluster driver fault workload check scenario explore operators gate night trend bundle reports catalog)
 set(may_controllers runtime client catalog)
 set(may_fakes runtime client)
 set(may_reports runtime history check trend)
 set(may_benchmarks ${rows})
 
 # --- 2. where the real world may be met ---
-set(real_world "^(harness/runtime/real/|harness/driver/(process|adopted)/|harness/explore/real/|harness/cli/|benchmarks/)|_test\\.cpp$|_testing\\.hpp$|/main\\.cpp$")
+set(real_world "^(harness/runtime/real/|harness/driver/(process|adopted)/|harness/explore/real/|harness/operators/exploring/|harness/cli/|benchmarks/)|_test\\.cpp$|_testing\\.hpp$|/main\\.cpp$")
 # Headers of threads and of the network; POSIX in general is refused by its calls below.
 set(banned_headers "<(thread|mutex|shared_mutex|condition_variable|future|stop_token|semaphore|barrier|latch|random|boost/asio.*|sys/socket\\.h|sys/epoll\\.h|netinet/.*|arpa/.*|netdb\\.h|net/.*|pthread\\.h|spawn\\.h|signal\\.h|csignal|sys/wait\\.h|poll\\.h)>")
 set(banned_calls "(^|[^a-zA-Z0-9_])(std::thread|std::jthread|std::mutex|std::random_device|std::getenv|getenv|secure_getenv|setenv|system_clock::now|steady_clock::now|high_resolution_clock::now|clock_gettime|gettimeofday|nanosleep|usleep|std::this_thread|fork|vfork|popen|gethostbyname|getaddrinfo)[ \t]*(\\(|::|[;>{ ]|$)")
 
 # --- 4. the core, and the names that it may not use. The timers and targets of a scenario (language) and the fields of a record (history) are
 # formats, which keep their names; harness/cluster installs the controllers, and the command line has commands for them. ---
-set(core "^(harness/(check|scenario|fault|workload|explore|gate|night|trend|bundle|suites/core)|reports)/")
+set(core "^(harness/(check|scenario|fault|workload|explore|operators|gate|night|trend|bundle|suites/core)|reports)/")
 set(not_core "_test\\.cpp$|_testing\\.hpp$|/testing/|/sample_run\\.cpp$")
 set(controller_names "(node[-_]|Node)[Hh]ealer|(etcd[-_]|Etcd|version[-_]|Version)[Oo]perator|(pod[-_]|Pod)[Ss]preader|[-_\"]checkpointer|checkpointer[-_.\"]|skidpad[-_]bootstrap|[-_]bootstrapper|bootstrapper[-_]|catalog[-_]controller")
 
@@ -60,6 +61,9 @@ endfunction()
 # Sets `result` to the reason why the file may not include the header, or to "".
 function(check_include file header result)
   set(${result} "" PARENT_SCOPE)
+  # The suite of trials lies with the rest of them, and keeps the rules of a suite.
+  string(REPLACE "harness/operators/suite/" "harness/suites/trials/" file ${file})
+  string(REPLACE "harness/operators/suite/" "harness/suites/trials/" header ${header})
   row_of(${file} from)
   row_of(${header} to)
   if(NOT to)
@@ -206,6 +210,9 @@ block()
     "harness/suites/a/judges/a.cpp|#include \"harness/check/impairments.hpp\"|1"
     "controllers/a/addon.cpp|#include \"harness/suites/a/suite.hpp\"|0"
     "controllers/a/a.cpp|#include \"harness/suites/a/suite.hpp\"|1"
+    "harness/scenario/a.cpp|#include \"harness/operators/running/x.hpp\"|1"
+    "harness/operators/running/a.cpp|#include \"harness/cli/x.hpp\"|1"
+    "harness/operators/running/a.cpp|#include \"harness/operators/suite/judges.hpp\"|1"
     "harness/explore/a.cpp|  if (runs(\"etcd_operator\")) {|1"
     "harness/suites/core/a.cpp|  return source == \"node-healer\"(SEMI)|1"
     "harness/suites/node_healing/a.cpp|  return source == \"node-healer\"(SEMI)|0"

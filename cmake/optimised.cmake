@@ -23,6 +23,7 @@ set(optimised
   harness/scenario/steady_state_watch
   harness/scenario/triggers
   harness/check/
+  harness/operators/baseline/
   harness/suites/core/judges/
   harness/suites/node_healing/judges/
   harness/suites/etcd_operator/judges/

@@ -19,12 +19,18 @@ endfunction()
 set(if_hot_first $<BOOL:$<TARGET_PROPERTY:HOT_FIRST>>)
 target_link_options(skidpad_pch INTERFACE $<${if_hot_first}:$<FILTER:$<TARGET_OBJECTS:skidpad_pch>,INCLUDE,[.]o$>>)
 
-# skidpad_library(NAME FOLDER USES libraries... [WITH sources...]): sources and tests are found by glob, so a new file needs no list edited.
+# skidpad_library(NAME FOLDER USES libraries... [WITH sources...] [WITH_FOLDER folder]): sources and tests are found by glob, so a new file needs no list edited.
 # A controller's addon.cpp describes it to the harness: it belongs to the library that says WITH it, not to the controller's own.
+# So does a folder named `suite`, with its tests.
 function(skidpad_library name folder)
-  cmake_parse_arguments(ARG "" "" "USES;WITH" ${ARGN})
+  cmake_parse_arguments(ARG "" "WITH_FOLDER" "USES;WITH" ${ARGN})
   set(library skidpad_${name})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cpp)
+  list(FILTER sources EXCLUDE REGEX "/${folder}/suite/")
+  if(ARG_WITH_FOLDER)
+    file(GLOB_RECURSE more CONFIGURE_DEPENDS ${ARG_WITH_FOLDER}/*.cpp)
+    list(APPEND sources ${more})
+  endif()
   set(tests ${sources})
   list(FILTER sources EXCLUDE REGEX "(_test|_fuzzer|/addon)\\.cpp$")
   list(APPEND sources ${ARG_WITH})

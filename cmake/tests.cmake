@@ -44,7 +44,7 @@ function(skidpad_add_test target kind)
     skidpad_add_sanitized_test(${test} ${target})
     return()
   endif()
-  if(target STREQUAL "skidpad_explore_process_test")
+  if(target STREQUAL "skidpad_operators_process_test")
     # Trials are made for a busy host, so they run beside the other process tests, and yield to them.
     add_test(NAME ${test} COMMAND nice -n 5 $<TARGET_FILE:${target}>)
     set_tests_properties(${test} PROPERTIES LABELS ${kind} TIMEOUT 1800 COST 950)

@@ -38,6 +38,7 @@ class Seen {
  public:
   explicit Seen(const history::Event& event, const Premise* premise = nullptr) : time(event.time), event_(&event), premise_(premise) {}
 
+  std::string_view kind() const { return event_->kind; }
   /// Null for an event of another kind. Throws history::BadEvent if it does not fit its type.
   template <class T>
   const T* as() const {

@@ -11,7 +11,7 @@
 #include "harness/bundle/difference.hpp"
 #include "harness/cli/bundle_secrets.hpp"
 #include "harness/cli/chosen_template.hpp"
-#include "harness/cli/own_images.hpp"
+#include "harness/operators/exploring/trial_files.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
@@ -122,7 +122,7 @@ std::vector<std::string> find_user_files(bundle::Bundle& bundle, const scenario:
   scenario::Scenario here = recorded;
   const std::vector<std::string> lacking = scenario::use_copies(here, bundle.run, fs::absolute(unpacked), folder);
   for (auto& [pattern, source] : here.images) {
-    if (source.runs_programs() && here.trial) source.env[scenario_folder_variable] = folder;
+    if (source.runs_programs() && here.trial) source.env[operators::scenario_folder_variable] = folder;
   }
   if (here != recorded) bundle.scenario = scenario::write_scenario(here);
   if (!command.files.empty()) return scenario::changed_user_files(recorded, folder, bundle.header.files);

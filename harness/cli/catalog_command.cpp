@@ -9,7 +9,7 @@
 #include "harness/cli/catalog_copy.hpp"
 #include "harness/cli/catalog_report.hpp"
 #include "harness/cli/chosen_template.hpp"
-#include "harness/cli/scratch_folder.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/runtime/plain_text.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
@@ -21,7 +21,7 @@ namespace {
 namespace fs = std::filesystem;
 
 catalog::Catalog fetch_catalog(catalog::Location location) {
-  const ScratchFolder scratch;
+  const runtime::ScratchFolder scratch;
   runtime::RealRuntimeOptions options;
   options.stops_on_signal = true;
   options.log_level = runtime::LogLevel::error;

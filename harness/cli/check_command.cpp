@@ -7,7 +7,7 @@
 #include <iostream>
 
 #include "harness/check/judge.hpp"
-#include "harness/cli/bug_report.hpp"
+#include "harness/operators/findings/bug_report.hpp"
 #include "harness/cli/controller_log_files.hpp"
 #include "harness/cli/own_program.hpp"
 #include "harness/history/run_directory.hpp"
@@ -56,7 +56,7 @@ int judge_and_report(const std::string& directory, std::optional<runtime::Durati
   presentation.directory = directory;
   presentation.own_logs = own_controller_logs(directory);
   presentation.controller_logs = read_controller_logs(directory);
-  if (const auto bug = judgement.verdict == check::Verdict::fail ? bug_report_of(directory, record) : std::nullopt) {
+  if (const auto bug = judgement.verdict == check::Verdict::fail ? operators::bug_report_of(directory, record) : std::nullopt) {
     presentation.bug_title = bug->title;
     for (const reports::Excerpt& section : bug->sections) presentation.bug_report.push_back({section.title, section.lines});
   }

@@ -1,22 +1,22 @@
 #include <gmock/gmock.h>
 
-#include "harness/cli/bug_report.hpp"
+#include "harness/operators/findings/bug_report.hpp"
 #include "harness/cli/exploration_shards.hpp"
-#include "harness/cli/scratch_folder.hpp"
-#include "harness/explore/operators/known_findings.hpp"
-#include "harness/explore/operators/ledger_summary.hpp"
-#include "harness/explore/operators/smaller_trials.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
+#include "harness/operators/trials/known_findings.hpp"
+#include "harness/operators/trials/ledger_summary.hpp"
+#include "harness/operators/trials/smaller_trials.hpp"
 #include "harness/history/controller_calls.hpp"
 #include "harness/history/object_states.hpp"
 #include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/writer.hpp"
-#include "reports/trial_excerpts.hpp"
+#include "harness/operators/findings/trial_excerpts.hpp"
 
 namespace skidpad::cli::exploration_report_test {
 
 using namespace ::testing;
-using explore::Ledger;
+using namespace operators;
 
 class MergedExploration : public Test {
  protected:
@@ -25,7 +25,7 @@ class MergedExploration : public Test {
     MergeCommand command{.out = out, .known = known};
     for (const Ledger& ledger : ledgers) {
       std::filesystem::create_directories(command.parts.emplace_back(folder.path() + "/" + std::to_string(++count)) + "/run");
-      explore::write_ledger(command.parts.back(), ledger);
+      write_ledger(command.parts.back(), ledger);
     }
     std::ostringstream text;
     const std::shared_ptr<std::streambuf> before(std::cout.rdbuf(text.rdbuf()), [](std::streambuf* buffer) { std::cout.rdbuf(buffer); });
@@ -36,7 +36,7 @@ class MergedExploration : public Test {
 
   Ledger one{.scenario = "db", .shard = 1, .shards = 2, .trials = {{.name = "a", .state = "passed"}, {.name = "pair", .is_extra = true}}, .elsewhere = {"b"}, .has_ended = true};
   Ledger two{.scenario = "db", .shard = 2, .shards = 2, .trials = {{.name = "b", .state = "passed"}}, .elsewhere = {"a"}, .has_ended = true};
-  ScratchFolder folder;
+  runtime::ScratchFolder folder;
   std::string out, printed;
   int count = 0;
 };
@@ -45,7 +45,7 @@ TEST_F(MergedExploration, IsGreenOnlyWithEveryShardAndTrial) {
   EXPECT_EQ(merge({one, two}), 0) << printed;
   EXPECT_EQ(merge({one, one}), 2);
   EXPECT_THAT(printed, HasSubstr("no results of shard 2/2"));
-  EXPECT_EQ(merge({explore::read_ledger(out)}), 2);
+  EXPECT_EQ(merge({read_ledger(out)}), 2);
   for (const char* state : {"left", "unknown", "misspelled"}) {
     Ledger open = two;
     open.trials.front().state = state;
@@ -60,7 +60,7 @@ TEST_F(MergedExploration, IsGreenOnlyWithEveryShardAndTrial) {
 }
 
 TEST_F(MergedExploration, NeedsOneVerdictUnlessItIsAnEmptyShard) {
-  one.trials = {{.name = explore::undisturbed_trial, .state = "passed"}};
+  one.trials = {{.name = undisturbed_trial, .state = "passed"}};
   EXPECT_THAT(gaps_of(one), IsEmpty());
   one.trials.push_back({.name = "a", .state = "not_reached"});
   EXPECT_THAT(gaps_of(one), ElementsAre("no trial came to a verdict"));
@@ -91,7 +91,7 @@ TEST_F(MergedExploration, KeepsExtraDeletesOfDifferentStepsApart) {
   one.findings = two.findings = {{.trials = {"a"}, .cause = "old_view", .symptoms = {"no_extra_create_or_delete: db"}, .directory = "run", .step = 2}};
   two.findings.front().step = 3;
   EXPECT_EQ(merge({one, two}), 1);
-  EXPECT_EQ(explore::read_ledger(out).findings.size(), 2U);
+  EXPECT_EQ(read_ledger(out).findings.size(), 2U);
 }
 
 TEST_F(MergedExploration, RefusesOtherExplorationsAndRunsOutsideTheShard) {
@@ -106,10 +106,10 @@ TEST_F(MergedExploration, FailsOnlyForNewFindings) {
   one.findings = {{{"a"}, "interrupted", {"no_orphan: pods x"}, "run"}};
   two.findings = {{{"b"}, "interrupted", {"no_orphan: pods x"}, "run"}};
   EXPECT_EQ(merge({one, two}), 1);
-  EXPECT_THAT(explore::read_ledger(out).findings, ElementsAre(::testing::Field(&explore::OperatorFinding::trials, ElementsAre("a", "b"))));
+  EXPECT_THAT(read_ledger(out).findings, ElementsAre(::testing::Field(&OperatorFinding::trials, ElementsAre("a", "b"))));
   const std::string known = out + "/known.yaml";
   EXPECT_EQ(merge({one, two}, known), 0);
-  EXPECT_FALSE(is_known(explore::read_known_findings(known), "other-scenario", one.findings.front()));
+  EXPECT_FALSE(is_known(read_known_findings(known), "other-scenario", one.findings.front()));
   two.findings.front().cause = "old_view";
   EXPECT_EQ(merge({one, two}, known), 1);
   two.findings.front().cause = "interrupted+old_view";
@@ -119,7 +119,7 @@ TEST_F(MergedExploration, FailsOnlyForNewFindings) {
   one.findings = two.findings = {};
   EXPECT_EQ(merge({one, two}, known), 0);
   EXPECT_THAT(printed, HasSubstr("not seen    the known finding no_orphan: pods x"));
-  EXPECT_THAT(explore::read_known_findings(out + "/known.yaml"), IsEmpty());
+  EXPECT_THAT(read_known_findings(out + "/known.yaml"), IsEmpty());
 }
 
 constexpr char trial_text[] = R"(# It works.
@@ -146,11 +146,11 @@ TEST(BriefScenario, SaysTheSameInAsFewLinesAsAUser) {
 
 TEST(SmallerTrial, KeepsTheStepsOfItsDisturbances) {
   const scenario::Scenario trial = scenario::parse_scenario(trial_text, "db.yaml");
-  const scenario::Scenario smaller = explore::cut_trial(trial, {.steps = {2}}).value();
+  const scenario::Scenario smaller = cut_trial(trial, {.steps = {2}}).value();
   EXPECT_EQ(smaller.faults, (std::vector{trial.faults[0], trial.faults[2], trial.faults[3]}));
   EXPECT_EQ(smaller.trial->disturb.front().step, 2U);
   EXPECT_EQ(smaller.trial->disturb.front().until, 3U);
-  EXPECT_EQ(std::ranges::count_if(explore::cuts_of(trial), [&](const auto& cut) { return cut_trial(trial, cut).has_value(); }), 2) << "step 1, or step 2";
+  EXPECT_EQ(std::ranges::count_if(cuts_of(trial), [&](const auto& cut) { return cut_trial(trial, cut).has_value(); }), 2) << "step 1, or step 2";
 }
 
 TEST(BugReport, KeepsRecordedTextAsText) {
@@ -170,8 +170,8 @@ TEST(BugReport, ShowsLittleOfALongRunButTheCallAndEachLaterError) {
   }
   add(100, history::Disturbed{.how = "killed", .call = "create pods 100"});
   add(500, output);
-  EXPECT_THAT(reports::trial_timeline(record, {}, seconds(400)), AllOf(SizeIs(Lt(25)), Contains(EndsWith("100   <== killed")), Contains(EndsWith("pods 400"))));
-  EXPECT_THAT(reports::trial_log(record, seconds(400)), AllOf(SizeIs(Lt(20)), Contains(EndsWith("line 100")), Contains(EndsWith("ERROR 150")), Contains(HasSubstr("ERROR")).Times(1)));
+  EXPECT_THAT(trial_timeline(record, {}, seconds(400)), AllOf(SizeIs(Lt(25)), Contains(EndsWith("100   <== killed")), Contains(EndsWith("pods 400"))));
+  EXPECT_THAT(trial_log(record, seconds(400)), AllOf(SizeIs(Lt(20)), Contains(EndsWith("line 100")), Contains(EndsWith("ERROR 150")), Contains(HasSubstr("ERROR")).Times(1)));
 }
 
 }  // namespace skidpad::cli::exploration_report_test

@@ -3,11 +3,11 @@
 #include <iostream>
 
 #include "harness/cli/check_command.hpp"
-#include "harness/cli/exploration_report.hpp"
+#include "harness/operators/findings/exploration_report.hpp"
 #include "harness/cli/night_store.hpp"
-#include "harness/cli/stop_signals.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/cli/trial_home.hpp"
-#include "harness/explore/operators/ledger_summary.hpp"
+#include "harness/operators/trials/ledger_summary.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
@@ -25,11 +25,11 @@ namespace fs = std::filesystem;
 
 /// The shards of one scenario.
 struct ShardsToMerge {
-  std::vector<explore::LedgerPart> parts;
+  std::vector<operators::LedgerPart> parts;
   std::map<std::string, fs::path> runs;  ///< where each kept run is, by its directory in the merged folder
-  explore::Ledger merged;
+  operators::Ledger merged;
 
-  void add(const std::string& folder, explore::Ledger ledger) {
+  void add(const std::string& folder, operators::Ledger ledger) {
     const auto rename = [&](std::string& directory) {
       if (directory.empty()) return;
       const fs::path from = fs::weakly_canonical(fs::path(folder) / directory);
@@ -37,8 +37,8 @@ struct ShardsToMerge {
       directory = "part-" + std::to_string(parts.size() + 1) + "/" + fs::relative(from, folder).string();
       if (fs::is_directory(from)) runs[directory] = from;
     };
-    for (explore::TrialEntry& trial : ledger.trials) rename(trial.directory);
-    for (explore::OperatorFinding& finding : ledger.findings) rename(finding.directory);
+    for (operators::TrialEntry& trial : ledger.trials) rename(trial.directory);
+    for (operators::OperatorFinding& finding : ledger.findings) rename(finding.directory);
     parts.push_back({folder, std::move(ledger)});
   }
 };
@@ -102,7 +102,7 @@ int explore_in_cluster(const Installation& installation, const ExploreCommand& c
   if (parts.empty()) return 2;
   const int code = merge_shards(installation, {.parts = parts, .out = command.out, .known = command.known});
   remove_job(command.access, objects, options);
-  if (copies.is_absolute() && explore::read_ledger(command.out).findings.empty()) fs::remove_all(copies);
+  if (copies.is_absolute() && operators::read_ledger(command.out).findings.empty()) fs::remove_all(copies);
   else if (copies.is_absolute()) runtime::print_line(std::cerr, "note: " + copies.string() + " stays, because the scenarios of the findings name its files");
   return code;
 }
@@ -111,46 +111,46 @@ int explore_in_cluster(const Installation& installation, const ExploreCommand& c
 
 std::vector<std::string> explorations_in(const std::string& folder) {
   std::error_code error;
-  if (fs::exists(fs::path(folder) / explore::ledger_file_name, error)) return {folder};
+  if (fs::exists(fs::path(folder) / operators::ledger_file_name, error)) return {folder};
   std::set<std::string> found;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
-    if (fs::exists(entry.path() / explore::ledger_file_name, error)) found.insert(entry.path());
+    if (fs::exists(entry.path() / operators::ledger_file_name, error)) found.insert(entry.path());
   }
   return {found.begin(), found.end()};
 }
 
 int explore_here_or_in_cluster(const Installation& installation, const ExploreCommand& command) {
   (void)time_for(command);
-  (void)explore::read_known_findings(command.known);
+  (void)operators::read_known_findings(command.known);
   if (!command.upload.empty()) check_store(command.upload);
   const int code = command.in_cluster ? explore_in_cluster(installation, command) : explore_scenarios(installation, command);
-  if (stop_signal_caught() || explorations_in(command.out).empty()) return code;
+  if (runtime::stop_signal_caught() || explorations_in(command.out).empty()) return code;
   if (!command.upload.empty()) send_night(command.out, command.upload);
   return command.is_pod_of_job ? 0 : code;  // to a Job another code means that the pod has to be made again
 }
 
 int merge_explorations(const Installation& installation, const MergeCommand& command) {
   if (!command.before.empty()) throw UsageError("--before: is for the shards of a matrix; expected --known FILE to tell new findings from old ones");
-  const explore::KnownFindings known = explore::read_known_findings(command.known);
+  const operators::KnownFindings known = operators::read_known_findings(command.known);
   std::map<std::string, ShardsToMerge> by_scenario;
   for (const std::string& part : command.parts) {
     const std::vector<std::string> folders = explorations_in(part);
-    if (folders.empty()) throw UsageError(part + ": holds no " + explore::ledger_file_name + "; expected a folder of `skidpad explore --shard`, like the other parts");
+    if (folders.empty()) throw UsageError(part + ": holds no " + operators::ledger_file_name + "; expected a folder of `skidpad explore --shard`, like the other parts");
     for (const std::string& folder : folders) {
-      const explore::Ledger ledger = explore::read_ledger(folder);
-      if (!language::name_rule().matches(ledger.scenario)) throw UsageError(folder + ": " + explore::ledger_file_name + ": scenario: is not a name; expected what `skidpad explore` wrote");
+      const operators::Ledger ledger = operators::read_ledger(folder);
+      if (!language::name_rule().matches(ledger.scenario)) throw UsageError(folder + ": " + operators::ledger_file_name + ": scenario: is not a name; expected what `skidpad explore` wrote");
       by_scenario[ledger.scenario].add(folder, ledger);
     }
   }
-  for (auto& [name, shards] : by_scenario) shards.merged = explore::merge_ledgers(shards.parts);
+  for (auto& [name, shards] : by_scenario) shards.merged = operators::merge_ledgers(shards.parts);
   make_findings_folder(command.out);
   int worst = 0;
   for (const auto& [name, shards] : by_scenario) {
-    const ExplorationReport report{installation, by_scenario.size() == 1 ? command.out : command.out + "/" + name, known};
+    const operators::ExplorationReport report{installation.command, version, by_scenario.size() == 1 ? command.out : command.out + "/" + name, known};
     fs::create_directories(report.folder);
     for (const auto& [directory, from] : shards.runs) bring_run(from, report.folder + "/" + directory);
-    explore::write_ledger(report.folder, shards.merged);
-    for (const explore::OperatorFinding& finding : shards.merged.findings) report.tell_finding(shards.merged, finding);
+    operators::write_ledger(report.folder, shards.merged);
+    for (const operators::OperatorFinding& finding : shards.merged.findings) report.tell_finding(shards.merged, finding);
     worst = worse_exit_code(worst, report.tell_summary(shards.merged));
   }
   return worst;

@@ -6,9 +6,9 @@
 #include <iostream>
 
 #include "harness/check/describe.hpp"
-#include "harness/cli/child_runs.hpp"
+#include "harness/runtime/real/child_runs.hpp"
 #include "harness/cli/explore_operator.hpp"
-#include "harness/cli/stop_signals.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/cli/trial_home.hpp"
 #include "harness/explore/real/explorer.hpp"
 #include "harness/history/object_states.hpp"
@@ -176,13 +176,13 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   options.tries_each = home.tries_each;
   constexpr std::size_t real_shrinking_runs_max = 24;  // half an hour
   options.shrinking_runs_max = command.shrink_runs.value_or(is_simulated ? options.shrinking_runs_max : real_shrinking_runs_max);
-  options.workers = command.jobs > 0 ? command.jobs : is_simulated ? processor_count()
+  options.workers = command.jobs > 0 ? command.jobs : is_simulated ? runtime::processor_count()
                                                                    : 1;
   options.runs_max = command.runs;
   options.folder = command.out;
   bool is_found = false;
-  options.stop_requested = [&] { return stop_signal_caught() || (is_found && command.until_found); };
-  catch_stop_signals();
+  options.stop_requested = [&] { return runtime::stop_signal_caught() || (is_found && command.until_found); };
+  runtime::catch_stop_signals();
   Progress progress(command.quiet);
   const explore::Exploration all = explore::explore(options, [&](const explore::Exploration& so_far, const explore::Finding* found) {
     progress.clear();

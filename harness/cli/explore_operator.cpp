@@ -3,10 +3,10 @@
 #include <iostream>
 
 #include "harness/cli/night_lock.hpp"
-#include "harness/cli/operator_exploration.hpp"
+#include "harness/operators/exploring/operator_exploration.hpp"
 #include "harness/cli/real_api_server.hpp"
-#include "harness/cli/scratch_folder.hpp"
-#include "harness/cli/stop_signals.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/cli/trial_home.hpp"
 #include "harness/explore/real/warm_cluster.hpp"
 #include "harness/runtime/printable.hpp"
@@ -36,12 +36,12 @@ std::string exploration_digest(scenario::Scenario scenario, const ExploreCommand
 }
 
 /// A new one, or that of the same exploration. Throws UsageError if the folder holds anything else.
-explore::Ledger ledger_to_go_on_with(const std::string& folder, explore::Ledger wanted) {
-  if (!fs::exists(folder + "/" + explore::ledger_file_name)) {
+operators::Ledger ledger_to_go_on_with(const std::string& folder, operators::Ledger wanted) {
+  if (!fs::exists(folder + "/" + operators::ledger_file_name)) {
     make_findings_folder(folder);
     return wanted;
   }
-  explore::Ledger earlier = explore::read_ledger(folder);
+  operators::Ledger earlier = operators::read_ledger(folder);
   if (earlier.trials.empty() && earlier.findings.empty()) return wanted;
   if (earlier.digest != wanted.digest || earlier.shard != wanted.shard || earlier.shards != wanted.shards) {
     throw UsageError("--out: " + folder + " holds an exploration with another scenario, program or option; remove it, or choose another folder");
@@ -59,37 +59,38 @@ struct StoredClusters {
   }
 };
 
-int print_planned_trials(const explore::Ledger& ledger) {
-  for (const explore::TrialEntry& trial : ledger.trials) runtime::print_line(std::cout, (trial.is_extra ? "extra  " : "trial  ") + trial.name);
+int print_planned_trials(const operators::Ledger& ledger) {
+  for (const operators::TrialEntry& trial : ledger.trials) runtime::print_line(std::cout, (trial.is_extra ? "extra  " : "trial  ") + trial.name);
   if (!ledger.obstacle.empty()) runtime::print_line(std::cout, ledger.obstacle);
   return ledger.obstacle.empty() ? 0 : 2;
 }
 
-int explore_one_operator(const ExplorationReport& report, ExploreCommand command, const scenario::Scenario& scenario, std::chrono::seconds time) {
+int explore_one_operator(const Installation& installation, const operators::ExplorationReport& report, ExploreCommand command, const scenario::Scenario& scenario, std::chrono::seconds time) {
   const bool can_simulate = !command.assets.any() && scenario.controllers.own.empty() && explore::plan_trial(scenario, in_simulator(command.profile).trial).not_applicable.empty();
   const bool is_simulated = command.driver ? command.driver == DriverName::sim : can_simulate;
   if (is_simulated && !can_simulate) throw UsageError("--driver: the simulator runs only skidpad's own programs, and cannot run " + scenario.name + "; expected process, or no --driver");
-  if (is_simulated && command.jobs == 0) command.jobs = processor_count();
-  const TrialHome home = is_simulated ? in_simulator(command.profile) : on_processes(report.installation, command.profile, command.assets, "");
+  if (is_simulated && command.jobs == 0) command.jobs = runtime::processor_count();
+  const TrialHome home = is_simulated ? in_simulator(command.profile) : on_processes(installation, command.profile, command.assets, "");
   const RealApiServer real = is_simulated && command.confirm_on.empty() ? RealApiServer{.note = "name one with --confirm-on"} : find_real_api_server(command.confirm_on);
   const NightLock lock(report.folder);
-  explore::Ledger ledger = ledger_to_go_on_with(report.folder, {.scenario = scenario.name, .digest = exploration_digest(scenario, command, home), .arguments = home.arguments, .shard = command.shard.index, .shards = command.shard.count});
+  operators::Ledger ledger = ledger_to_go_on_with(report.folder, {.scenario = scenario.name, .digest = exploration_digest(scenario, command, home), .arguments = home.arguments, .shard = command.shard.index, .shards = command.shard.count});
   const StoredClusters stored{report.folder + "/.stored"};
   const auto setup = [&](std::vector<std::string> arguments, const std::string& baseline_name) {
     if (arguments.front() != "--driver=sim") arguments.push_back("--stored=" + stored.folder);
-    return TrialBench::Setup{report.installation.executable, scenario, report.folder, std::move(arguments), baseline_name, command.seed};
+    return operators::TrialBench::Setup{installation.executable, scenario, report.folder, std::move(arguments), baseline_name, command.seed};
   };
-  OperatorExploration exploration{.command = command, .report = report, .time = time, .trials = setup(home.arguments, explore::baseline_file_name), .real_note = real.note};
+  const operators::ExplorationOptions options{.runs = command.runs, .jobs = command.jobs, .only = command.only, .no_extras = command.no_extras, .until_found = command.until_found, .dry_run = command.dry_run, .quiet = command.quiet};
+  operators::OperatorExploration exploration{.options = options, .report = report, .time = time, .trials = setup(home.arguments, operators::baseline_file_name), .real_note = real.note};
   if (const auto server = home.trial.binaries.find("kube-apiserver"); server != home.trial.binaries.end() && server->second.owner != "skidpad") {
     exploration.has_real_server = true;
     exploration.real_note = server->second.version;
   } else if (real.assets.any()) {
-    exploration.confirmations = setup(on_processes(report.installation, command.profile, real.assets, "").arguments, std::string("real-") + explore::baseline_file_name);
+    exploration.confirmations = setup(on_processes(installation, command.profile, real.assets, "").arguments, std::string("real-") + operators::baseline_file_name);
     exploration.confirmations->confirms = true;
   }
-  const auto is_open = [](const explore::TrialEntry& trial) { return trial.state == explore::trial_state::left || trial.lacks_verdict(); };
-  const bool may_confirm = std::ranges::any_of(ledger.findings, [&](const explore::OperatorFinding& finding) { return exploration.could_confirm(ledger, finding); });
-  if (!std::exchange(ledger.obstacle, "").empty() || !ledger.has_ended || may_confirm || std::ranges::any_of(ledger.trials, is_open)) run_exploration(exploration, ledger);
+  const auto is_open = [](const operators::TrialEntry& trial) { return trial.state == operators::trial_state::left || trial.lacks_verdict(); };
+  const bool may_confirm = std::ranges::any_of(ledger.findings, [&](const operators::OperatorFinding& finding) { return exploration.could_confirm(ledger, finding); });
+  if (!std::exchange(ledger.obstacle, "").empty() || !ledger.has_ended || may_confirm || std::ranges::any_of(ledger.trials, is_open)) operators::run_exploration(exploration, ledger);
   else ledger.notes.push_back("nothing was run, because this exploration was already over; remove " + report.folder + " to explore again");
   return command.dry_run ? print_planned_trials(ledger) : report.tell_summary(ledger);
 }
@@ -109,22 +110,22 @@ int explore_operator(const Installation& installation, const ExploreCommand& com
   if (command.scenarios.empty()) throw UsageError("--trials: no scenario is named; expected the name or file of one");
   if (command.shrink_runs.value_or(0) > 0) runtime::print_line(std::cerr, "note: --shrink-runs has no effect on trials; use `skidpad shrink` on a finding");
   const auto due = std::chrono::steady_clock::now() + time_for(command);
-  const explore::KnownFindings known = explore::read_known_findings(command.known);
+  const operators::KnownFindings known = operators::read_known_findings(command.known);
   for (auto& [argument, file, one] : scenarios) {
     if (!command.own_controller.empty()) scenario::put_own_controller(one, scenario::own_controller_by(command.own_controller, fs::current_path()));
     if (scenario::controllers_under_trial(one).empty()) throw UsageError(file + ": controllers: none runs as a Deployment; expected one to put on trial, such as in controllers.own");
     one.trial = scenario::TrialSpec{.patience = one.trial ? one.trial->patience : std::nullopt};
   }
-  std::optional<ScratchFolder> scratch;
+  std::optional<runtime::ScratchFolder> scratch;
   const std::string out = command.dry_run ? scratch.emplace().path() : command.out;
   std::set<int> codes;
-  for (std::size_t index = 0; index < scenarios.size() && !stop_signal_caught() && !(command.until_found && codes.contains(1)); ++index) {
+  for (std::size_t index = 0; index < scenarios.size() && !runtime::stop_signal_caught() && !(command.until_found && codes.contains(1)); ++index) {
     const scenario::Scenario& one = scenarios[index].scenario;
     const auto share = std::chrono::ceil<std::chrono::seconds>((due - std::chrono::steady_clock::now()) / static_cast<std::int64_t>(scenarios.size() - index));
-    codes.insert(explore_one_operator({installation, scenarios.size() == 1 ? out : out + "/" + one.name, known, command.known}, command, one, share));
+    codes.insert(explore_one_operator(installation, {installation.command, version, scenarios.size() == 1 ? out : out + "/" + one.name, known, command.known}, command, one, share));
   }
   if (codes.contains(1)) return 1;
-  return codes.contains(2) || stop_signal_caught() ? 2 : 0;
+  return codes.contains(2) || runtime::stop_signal_caught() ? 2 : 0;
 }
 
 }  // namespace skidpad::cli

@@ -3,7 +3,7 @@
 #include "harness/cli/check_command.hpp"
 #include "harness/cli/exploration_shards.hpp"
 #include "harness/cli/flags.hpp"
-#include "harness/cli/init/init_command.hpp"
+#include "harness/operators/init/init_command.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::cli {
@@ -53,7 +53,7 @@ void add_explore(const Commands& commands) {
 }
 
 void add_init(const Commands& commands) {
-  const auto [command, values] = commands.add<InitCommand>("init", "Print a scenario for an operator, from its manifests and samples.", init_scenario);
+  const auto [command, values] = commands.add<operators::InitCommand>("init", "Print a scenario for an operator, from its manifests and samples.", operators::init_scenario);
   command.footer("The scenario creates each sample, changes it, deletes it and creates it again. Save it with `> my-operator.yaml`. Its comments say what was left out.");
   add_value(command, "--install PATH", values.install, "Kustomization, chart, file or folder that installs the operator and its CRDs. Default: config/default.");
   add_value(command, "--image PATTERN=PROGRAM", values.images, "Program or image archive that runs for the images that match, such as 'controller*=./bin/manager'. Without a pattern, it runs for the only image, or that of the container `manager`. Other images get stand-ins. Default: bin/manager.");

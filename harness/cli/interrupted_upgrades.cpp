@@ -9,7 +9,7 @@
 
 #include "harness/check/describe.hpp"
 #include "harness/check/interrupted_upgrade.hpp"
-#include "harness/cli/child_runs.hpp"
+#include "harness/runtime/real/child_runs.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/joined.hpp"
@@ -83,14 +83,14 @@ bool holds_whole_run(const std::string& folder) {
 class PairOfReleases {
  public:
   PairOfReleases(const Installation& installation, const RunCommand& command, std::string folder)
-      : installation_(installation), flags_(flags_of(command)), folder_(std::move(folder)), at_once_(command.driver == scenario::DriverName::sim ? processor_count() : 1), quiet_(command.quiet) {}
+      : installation_(installation), flags_(flags_of(command)), folder_(std::move(folder)), at_once_(command.driver == scenario::DriverName::sim ? runtime::processor_count() : 1), quiet_(command.quiet) {}
 
   std::string folder_of(const Scenario& scenario) const { return folder_ + "/" + scenario.name; }
   bool has_run(const Scenario& scenario) const { return holds_whole_run(folder_of(scenario)); }
 
   /// False if it was stopped.
   bool run(const std::vector<Scenario>& scenarios) {
-    std::vector<ChildRun> runs;
+    std::vector<runtime::ChildRun> runs;
     std::vector<const Scenario*> missing;
     for (const Scenario& scenario : scenarios) {
       if (has_run(scenario)) continue;
@@ -98,7 +98,7 @@ class PairOfReleases {
       missing.push_back(&scenario);
     }
     std::size_t count = 0;
-    return run_children(runs, at_once_, [&](std::size_t index, int code) {
+    return runtime::run_children(runs, at_once_, [&](std::size_t index, int code) {
       ++count;
       if (quiet_) return;
       const std::string became = has_run(*missing[index]) ? "" : ", and left no result (exit code " + std::to_string(code) + "): see " + runs[index].output;
@@ -108,7 +108,7 @@ class PairOfReleases {
   std::size_t at_once() const { return at_once_; }
 
  private:
-  ChildRun prepare(const Scenario& scenario) const {
+  runtime::ChildRun prepare(const Scenario& scenario) const {
     const std::string folder = folder_of(scenario), file = folder + "/" + scenario.name + ".yaml";
     std::error_code error;
     if (fs::exists(folder, error) && !fs::exists(file, error) && !fs::is_empty(folder, error)) throw UsageError("--out: " + folder + " holds something else; expected an empty directory");
@@ -116,7 +116,7 @@ class PairOfReleases {
     fs::create_directories(folder, error);
     if (error) throw UsageError("--out: " + folder + ": " + error.message() + "; expected a directory that can be made and written");
     history::write_whole_file(file, scenario::write_scenario(scenario));
-    ChildRun run{{installation_.executable, "run", file, "--quiet", "--out=" + folder}, folder + "/output.txt"};
+    runtime::ChildRun run{{installation_.executable, "run", file, "--quiet", "--out=" + folder}, folder + "/output.txt"};
     run.arguments.insert(run.arguments.end(), flags_.begin(), flags_.end());
     return run;
   }

@@ -12,7 +12,7 @@
 #include "harness/check/describe.hpp"
 #include "harness/cli/asset_folders.hpp"
 #include "harness/cli/assets.hpp"
-#include "harness/cli/child_runs.hpp"
+#include "harness/runtime/real/child_runs.hpp"
 #include "harness/cli/chosen_template.hpp"
 #include "harness/cli/gate_inputs.hpp"
 #include "harness/cli/doctor.hpp"
@@ -22,7 +22,7 @@
 #include "harness/cli/night_store.hpp"
 #include "harness/cli/run_command.hpp"
 #include "harness/cli/signing.hpp"
-#include "harness/cli/stop_signals.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/gate/template_files.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/night/night_folder.hpp"
@@ -224,7 +224,7 @@ class NightRunner {
         plan_(plan),
         directory_(night.directory),
         asked_(command),
-        at_once_(command.jobs > 0 ? command.jobs : processor_count()),
+        at_once_(command.jobs > 0 ? command.jobs : runtime::processor_count()),
         schedule_(schedule_of(night.header, plan.matrix, night.results)),
         writer_(night.directory),
         progress_(schedule_, pace_, at_once_, command.quiet) {
@@ -269,16 +269,16 @@ class NightRunner {
 
   bool run_some(bool simulated, std::size_t at_once) {
     std::vector<Begun> begun;
-    const auto next = [&]() -> std::optional<ChildRun> {
+    const auto next = [&]() -> std::optional<runtime::ChildRun> {
       const auto one = schedule_.begin_next(simulated);
       if (!one) return std::nullopt;
       begun.push_back({*one, std::string(history::night_file::runs) + "/" + night::folder_name(schedule_.cell(one->cell), one->attempt), now_as_text()});
       return prepare(begun.back());
     };
-    return run_children(next, at_once, [&](std::size_t index, int code) { ended(begun[index], code); }, [&] { progress_.tick(); });
+    return runtime::run_children(next, at_once, [&](std::size_t index, int code) { ended(begun[index], code); }, [&] { progress_.tick(); });
   }
 
-  ChildRun prepare(const Begun& begun) const {
+  runtime::ChildRun prepare(const Begun& begun) const {
     const std::string folder = directory_ + "/" + begun.folder;
     fs::remove_all(folder);  // of a run that was cut off
     fs::create_directories(folder);
@@ -288,7 +288,7 @@ class NightRunner {
     command.template_inputs = asked_.template_inputs;
     if (scenario::upgrades_template(plan_.variant_of(plan_.cells[begun.next.cell]).scenario)) command.from_template = asked_.from_template;
     command.sign_with = asked_.sign_with;
-    ChildRun run;
+    runtime::ChildRun run;
     run.output = folder + "/output.txt";
     run.work = [this, command] { return run_scenarios(installation_, command); };
     return run;
@@ -299,19 +299,19 @@ class NightRunner {
     std::error_code error;
     std::optional<night::JudgedRun> judged;
     if (fs::exists(file, error)) judged = night::read_judged_run(history::read_file(file));
-    if (stop_signal_caught() && !(judged && judged->is_whole)) {  // its end says nothing of the cluster
+    if (runtime::stop_signal_caught() && !(judged && judged->is_whole)) {  // its end says nothing of the cluster
       schedule_.take_back(begun.next);
       fs::remove_all(folder, error);
       return;
     }
     RunResult result = judged ? std::move(judged->result) : RunResult{};
-    if (judged && result.verdict == check::Verdict::pass && code != 0 && !stop_signal_caught()) {
+    if (judged && result.verdict == check::Verdict::pass && code != 0 && !runtime::stop_signal_caught()) {
       result.verdict = check::Verdict::unknown;
       result.reason = "the run was judged to pass, and then ended with exit code " + std::to_string(code) + "; see " + begun.folder + "/output.txt";
     } else if (judged) {
       fs::remove(output, error);  // the record says it all
     } else {
-      const std::string words = last_error(output);
+      const std::string words = runtime::last_error(output);
       result.reason = "the run left no result (exit code " + std::to_string(code) + ")" + (words.empty() ? "; see " + begun.folder + "/output.txt" : ": " + words);
     }
     result.cell = schedule_.cell(begun.next.cell);

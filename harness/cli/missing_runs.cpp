@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <iostream>
 
-#include "harness/cli/child_runs.hpp"
+#include "harness/runtime/real/child_runs.hpp"
 #include "harness/cli/gate_inputs.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
@@ -67,11 +67,11 @@ std::vector<MissingRun> missing_runs(const Installation& installation, const Gat
 std::string to_command(const MissingRun& run) { return machines::shell_line(run.arguments); }
 
 bool make_runs(const Installation& installation, const std::vector<MissingRun>& runs, std::size_t jobs) {
-  if (jobs == 0) jobs = processor_count();
+  if (jobs == 0) jobs = runtime::processor_count();
   std::size_t ended_count = 0;
   for (const bool simulated : {true, false}) {
     std::vector<const MissingRun*> chosen;
-    std::vector<ChildRun> children;
+    std::vector<runtime::ChildRun> children;
     for (const MissingRun& run : runs) {
       if (is_simulated(run) != simulated) continue;
       if (run.cell.driver == "remote") {
@@ -92,7 +92,7 @@ bool make_runs(const Installation& installation, const std::vector<MissingRun>& 
       if (code >= 0 && code < 4) return;
       std::cerr << "  " << runtime::printable(last_words(*chosen[index])) << std::endl;
     };
-    if (!run_children(children, simulated ? jobs : 1, ended)) return false;
+    if (!runtime::run_children(children, simulated ? jobs : 1, ended)) return false;
   }
   return true;
 }

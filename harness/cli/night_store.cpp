@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "harness/client/object_store/object_store.hpp"
-#include "harness/explore/operators/ledger.hpp"
+#include "harness/operators/trials/ledger.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/night/night_folder.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
@@ -79,7 +79,7 @@ Task<void> look_at_store(runtime::Runtime& runtime, StorePlace place) {
 }
 
 /// It makes a folder a night, or an exploration.
-bool is_header_of_shard(const fs::path& file) { return file.filename() == history::night_file::header || file.filename() == explore::ledger_file_name; }
+bool is_header_of_shard(const fs::path& file) { return file.filename() == history::night_file::header || file.filename() == operators::ledger_file_name; }
 
 /// Names come from outside: none may lead out of the folder.
 bool is_below(const std::string& name) {

@@ -3,7 +3,7 @@
 
 #include <fstream>
 
-#include "harness/cli/scratch_folder.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
 
 namespace skidpad::cli::object_checks_sim_test {
@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 /// @param kind  of shop/db, which has two pods
 check::Judgement judged(const std::string& kind, const std::string& rest, int control_plane = 1) {
-  const ScratchFolder folder;
+  const runtime::ScratchFolder folder;
   std::ofstream(folder.path() + "/db.yaml") << "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}\n---\napiVersion: apps/v1\nkind: " << kind << R"(
 metadata: {name: db, namespace: shop}
 spec: {replicas: 2, minReadySeconds: 30, selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: db, readinessProbe: {tcpSocket: {port: 1}}}]}}}

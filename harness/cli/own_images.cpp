@@ -7,6 +7,7 @@
 #include "harness/runtime/real/path_search.hpp"
 #include "harness/scenario/images/planned_images.hpp"
 #include "harness/scenario/install/user_files.hpp"
+#include "harness/operators/exploring/trial_files.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -38,13 +39,6 @@ std::string missing_oci_runtime(const scenario::Scenario& scenario) {
   return "";
 }
 
-scenario::Scenario with_folder_of_programs(scenario::Scenario scenario) {
-  for (auto& [pattern, source] : scenario.images) {
-    if (source.runs_programs() && scenario.loaded.files) source.env.emplace(scenario_folder_variable, scenario.loaded.files->folder);
-  }
-  return scenario;
-}
-
 void install_own_images(const scenario::Scenario& scenario, driver::process::ProcessDriverOptions& options) {
   if (!scenario::runs_own_images(scenario)) return;
   client::machines::ImagePatterns& images = options.images = scenario::image_patterns_of(scenario);
@@ -64,8 +58,8 @@ void install_own_images(const scenario::Scenario& scenario, driver::process::Pro
   }
   for (const auto& [pattern, source] : scenario.images) {
     std::error_code missing;
-    if (!source.runs_programs() || !source.env.contains(scenario_folder_variable)) continue;
-    if (const fs::path folder = fs::canonical(source.env.at(scenario_folder_variable), missing); !missing) shown.insert(folder);
+    if (!source.runs_programs() || !source.env.contains(operators::scenario_folder_variable)) continue;
+    if (const fs::path folder = fs::canonical(source.env.at(operators::scenario_folder_variable), missing); !missing) shown.insert(folder);
   }
   for (const char* own : {"/", "/tmp", "/run", "/var", "/var/lib"}) shown.erase(own);
   images.shown_paths.assign(shown.begin(), shown.end());

@@ -4,8 +4,8 @@
 
 #include <filesystem>
 
-#include "harness/cli/child_runs.hpp"
-#include "harness/cli/stop_signals.hpp"
+#include "harness/runtime/real/child_runs.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/explore/real/kept_run.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/scenario/writer.hpp"
@@ -34,19 +34,19 @@ class RealTrials {
     fs::remove_all(place_);
     fs::create_directories(place_);
     history::write_whole_file(file, scenario::write_short_scenario(trial.scenario));
-    ChildRun child{{executable_, "run", file, "--driver=process", "--quiet", "--seed=" + std::to_string(seed), "--out=" + place_}, place_ + "/" + output_name};
+    runtime::ChildRun child{{executable_, "run", file, "--driver=process", "--quiet", "--seed=" + std::to_string(seed), "--out=" + place_}, place_ + "/" + output_name};
     child.arguments.insert(child.arguments.end(), arguments_.begin(), arguments_.end());
     int code = 0;
-    (void)run_children({child}, 1, [&code](std::size_t, int ended_with) { code = ended_with; });
+    (void)runtime::run_children({child}, 1, [&code](std::size_t, int ended_with) { code = ended_with; });
     TrialResult result;
     if (fs::exists(place_ + "/" + history::file_name::result)) {
       result = explore::result_of(history::read_run_directory(place_));
     } else {
       result.verdict = code > 128 ? "crashed" : "unknown";
       result.failed = {"no_crash"};
-      result.reason = last_error(child.output);
+      result.reason = runtime::last_error(child.output);
     }
-    const bool is_cut_off = stop_signal_caught();
+    const bool is_cut_off = runtime::stop_signal_caught();
     if (result.is_finding() && !is_cut_off && !trial.keep_in.empty()) {
       fs::remove_all(trial.keep_in);
       explore::move_kept_run(place_, trial.keep_in);
@@ -69,7 +69,7 @@ explore::TryTrials trials_on_processes(const Installation& installation, std::ve
     RealTrials trials(executable, arguments, place);
     for (bool is_first = true; const auto trial = next(); is_first = false) {
       TrialResult result = trials.run(*trial, options.seed);
-      if (stop_signal_caught()) return "";
+      if (runtime::stop_signal_caught()) return "";
       if (is_first && result.verdict == "not_applicable") return result.reason;  // as the next ones would be
       ended(*trial, std::move(result));
     }

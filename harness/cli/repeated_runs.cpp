@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <random>
 
-#include "harness/cli/child_runs.hpp"
+#include "harness/runtime/real/child_runs.hpp"
 #include "harness/cli/gate_inputs.hpp"
-#include "harness/cli/scratch_folder.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {
@@ -20,12 +20,12 @@ Repetition repeat_runs(const Installation& installation, const gate::ExpectedRun
   std::erase_if(runs, [](const gate::Evidence& run) { return run.header.driver != "sim"; });
   std::shuffle(runs.begin(), runs.end(), std::random_device());
   if (runs.size() > count_max) runs.resize(count_max);
-  const ScratchFolder folder;
+  const runtime::ScratchFolder folder;
   const auto place = [&folder](std::size_t index) { return folder.path() + "/" + std::to_string(index); };
-  std::vector<ChildRun> children;
+  std::vector<runtime::ChildRun> children;
   for (std::size_t i = 0; i < runs.size(); ++i) {
     const history::Header& header = runs[i].header;
-    ChildRun child;
+    runtime::ChildRun child;
     child.arguments = {installation.executable, "run", expected.argument_of(header.scenario), "--driver=sim", "--quiet", "--seed=" + std::to_string(header.seed), "--profile=" + header.timers.profile, "--out=" + place(i)};
     if (const auto release = header.versions.find("kubernetes"); release != header.versions.end()) child.arguments.push_back("--release=" + release->second);
     const gate::TemplateTrials* trials = expected.scope().trials();
@@ -34,7 +34,7 @@ Repetition repeat_runs(const Installation& installation, const gate::ExpectedRun
     children.push_back(std::move(child));
   }
   Repetition repetition;
-  const bool is_whole = run_children(children, processor_count(), [&](std::size_t index, int) {
+  const bool is_whole = runtime::run_children(children, runtime::processor_count(), [&](std::size_t index, int) {
     ++repetition.count;
     const gate::Evidence& run = runs[index];
     if (gate::story_digest(gate::recorded_digests(place(index))) == run.story || repetition.refusal) return;

@@ -1,7 +1,7 @@
 // When a run takes its cluster to be at rest. The controller polls a ConfigMap, stamps the time into it, and makes a Role for it after a while.
 #include <gmock/gmock.h>
 
-#include "harness/check/undisturbed/baseline.hpp"
+#include "harness/operators/baseline/baseline.hpp"
 #include "harness/cli/command_testing.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
 
@@ -34,7 +34,7 @@ runtime::Task<int> operate(Habits habits, runtime::Runtime& runtime, std::vector
 
 const std::string deletion = "{when: at_rest, kind: delete, object: {kind: ConfigMap, name: wish}}";
 
-history::RunRecord record_of(Habits habits, const std::string& later_steps, const std::string& more, std::shared_ptr<const check::Baseline> baseline = nullptr, std::uint64_t seed = 1) {
+history::RunRecord record_of(Habits habits, const std::string& later_steps, const std::string& more, std::shared_ptr<const operators::Baseline> baseline = nullptr, std::uint64_t seed = 1) {
   const testing::Scratch scratch;
   scratch.write("operator.yaml", R"({apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: all}, subjects: [{kind: ServiceAccount, name: default, namespace: default}],
  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}}
@@ -79,7 +79,7 @@ TEST(AtRest, AnUndisturbedRunOutwaitsARequeueAndRecordsWhatComesAndGoes) {
 
 TEST(AtRest, ATrialGoesOnAsSoonAsTheStateIsTheUndisturbedOneAndEndsIfItNeverIs) {
   const std::vector undisturbed{record_of({}, deletion, "trial: {}"), record_of({}, deletion, "trial: {}", nullptr, 2)};
-  const auto baseline = std::make_shared<const check::Baseline>(check::learn_baseline(undisturbed));
+  const auto baseline = std::make_shared<const operators::Baseline>(operators::learn_baseline(undisturbed));
   const auto late = record_of({.delay_seconds = 60}, deletion, "trial: {}", baseline);
   expect_verdict(late, check::Verdict::pass);
   EXPECT_LT(all_in<Rested>(late).at(1).quiet, 2s);

@@ -4,11 +4,11 @@
 
 #include "harness/check/describe.hpp"
 #include "harness/check/judge.hpp"
-#include "harness/check/undisturbed/symptoms.hpp"
+#include "harness/operators/baseline/symptoms.hpp"
 #include "harness/cli/chosen_template.hpp"
 #include "harness/cli/explore_command.hpp"
 #include "harness/cli/shrink_trial.hpp"
-#include "harness/cli/stop_signals.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/cli/trial_home.hpp"
 #include "harness/explore/shrinker.hpp"
 #include "harness/history/run_directory.hpp"
@@ -34,7 +34,7 @@ class Shrinking {
   Shrinking(Scenario failing, const TrialHome& home, std::string out, std::chrono::steady_clock::time_point deadline) : failing_(std::move(failing)), home_(home), out_(std::move(out)), deadline_(deadline) {}
 
   std::optional<Trial> next() {
-    if (is_over_ || stop_signal_caught()) return std::nullopt;
+    if (is_over_ || runtime::stop_signal_caught()) return std::nullopt;
     if (!shrinker_) return Trial{failing_, ""};
     auto smaller = shrinker_->next();
     if (smaller && !is_late()) return Trial{std::move(*smaller), ""};
@@ -61,7 +61,7 @@ class Shrinking {
   }
 
   int report(const Installation& installation) const {
-    if (!is_over_ && stop_signal_caught()) throw runtime::Cancelled();
+    if (!is_over_ && runtime::stop_signal_caught()) throw runtime::Cancelled();
     if (!shrinker_ || failed_again_ == 0) {
       std::cout << "the run did not fail again" << runtime::printable(shrinker_ ? "" : ": " + reason_) << std::endl;
       return 2;
@@ -126,12 +126,12 @@ int shrink_run(const Installation& installation, const ShrinkCommand& command) {
   }
   const std::string kept = command.directory + "/" + history::file_name::scenario;
   const Scenario failing = fs::exists(kept) ? load_kept_scenario(kept, header) : scenario::load_scenario(scenario::follow_move(header.scenario_file));
-  const auto symptoms = failing.trial ? check::symptoms_of(record) : std::vector<check::Symptom>();
+  const auto symptoms = failing.trial ? operators::symptoms_of(record) : std::vector<operators::Symptom>();
   if (failing.trial && symptoms.empty()) throw UsageError(command.directory + ": this trial has no verdict; expected one that failed");
   make_findings_folder(out);
   if (failing.trial) return shrink_trial(installation, home, {failing, symptoms.front().text(), out, deadline});
   Shrinking shrinking(failing, home, out, deadline);
-  catch_stop_signals();
+  runtime::catch_stop_signals();
   const std::string why = home.try_trials(failing, home.trial, [&] { return shrinking.next(); }, [&](const Trial& trial, const TrialResult& result) { shrinking.ended(trial, result); });
   if (!why.empty()) throw std::runtime_error(why);
   return shrinking.report(installation);

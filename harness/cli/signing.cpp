@@ -12,7 +12,7 @@
 #include <iostream>
 #include <thread>
 
-#include "harness/cli/child_runs.hpp"
+#include "harness/runtime/real/child_runs.hpp"
 #include "harness/gate/files.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
@@ -70,7 +70,7 @@ void for_each_at_once(std::size_t count, const std::function<void(std::size_t)>&
     for (std::size_t i = next++; i < count; i = next++) job(i);
   };
   std::vector<std::jthread> helpers;
-  for (std::size_t i = 1; i < std::min(processor_count(), count); ++i) helpers.emplace_back(work);
+  for (std::size_t i = 1; i < std::min(runtime::processor_count(), count); ++i) helpers.emplace_back(work);
   work();
 }
 

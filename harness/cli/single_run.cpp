@@ -14,7 +14,7 @@
 #include "harness/cli/own_images.hpp"
 #include "harness/cli/own_program.hpp"
 #include "harness/cli/run_secrets.hpp"
-#include "harness/cli/stop_signals.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/driver/process/package_advice.hpp"
 #include "harness/driver/process/sweep.hpp"
 #include "harness/driver/sim/sim_driver.hpp"
@@ -75,8 +75,8 @@ std::unique_ptr<driver::Driver> make_driver(const driver::process::Programs& pro
     options.world.seed = command.seed;
     options.provisioning_delay = plan.timers.machine_provision_delay;
     options.world.log_level = command.log_level;
-    catch_stop_signals();
-    options.stop_requested = stop_signal_caught;
+    runtime::catch_stop_signals();
+    options.stop_requested = runtime::stop_signal_caught;
     auto driver = std::make_unique<driver::sim::SimDriver>(std::move(options));
     log_into(driver->world(), directory);
     return driver;
@@ -215,7 +215,7 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
     began = runner.began();
     refusal = runner.refusal();
   }
-  catch_stop_signals();  // the driver listens no longer
+  runtime::catch_stop_signals();  // the driver listens no longer
   secrets.hide();
   if (!refusal.empty()) refuse_run(refusal, directory, was_empty, new_directory);
   const auto wall = std::chrono::duration_cast<runtime::Duration>(std::chrono::steady_clock::now() - begun);
@@ -223,7 +223,7 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
   if (!advice.empty()) runtime::print_line(std::cerr, "note: " + advice);
   if (binaries.proof.key) seal_run(directory, scenario, code, *binaries.proof.key);
   // Nothing was broken and nothing judged, but what was to be tried cannot be run: that is no open question.
-  return {tell_failure(*driver) ? 1 : code, stop_signal_caught() || driver->runtime().stop().stop_requested(), !began && code == check::exit_code(check::Verdict::unknown)};
+  return {tell_failure(*driver) ? 1 : code, runtime::stop_signal_caught() || driver->runtime().stop().stop_requested(), !began && code == check::exit_code(check::Verdict::unknown)};
 }
 
 }  // namespace skidpad::cli

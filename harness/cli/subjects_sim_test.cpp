@@ -3,7 +3,7 @@
 
 #include <fstream>
 
-#include "harness/cli/scratch_folder.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
 #include "harness/runtime/real/path_search.hpp"
 #include "reports/reports.hpp"
@@ -162,7 +162,7 @@ std::vector<Row> rows() {
 }
 
 history::RunRecord record_of(const std::string& text) {
-  const ScratchFolder folder;
+  const runtime::ScratchFolder folder;
   std::ofstream(folder.path() + "/s.yaml") << "topology: {control_plane: 1, workers: 3}\nimages: {'*': stand_in}\n" + text + "\n";
   return history::decode_run(run(scenario::load_scenario(folder.path() + "/s.yaml"), 1).texts, "s");
 }
@@ -224,7 +224,7 @@ TEST(ChartHooks, RunInEachOfTheirPhasesAndFollowTheirDeletePolicy) {
     const std::string head = "---\nkind: " + kind + "\nmetadata: {name: " + name + ", annotations: " + annotations + "}\n";
     return head + (kind == "Job" ? "apiVersion: batch/v1\n" + spec : "apiVersion: v1\n");
   };
-  const ScratchFolder chart;
+  const runtime::ScratchFolder chart;
   std::filesystem::create_directory(chart.path() + "/templates");
   std::ofstream(chart.path() + "/Chart.yaml") << "{apiVersion: v2, name: shop, version: 1.0.0}";
   std::ofstream(chart.path() + "/templates/hooks.yaml") << hook("ServiceAccount", "hooks", "pre-install,post-install", "hook-succeeded")

@@ -7,7 +7,7 @@
 #include "harness/cli/night_lock.hpp"
 #include "harness/cli/night_report.hpp"
 #include "harness/cli/night_store.hpp"
-#include "harness/cli/scratch_folder.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/cli/signing.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/http/http.hpp"
@@ -31,7 +31,7 @@ std::string relative_link(const fs::path& page, const std::string& directory) {
 
 /// Nights in an object store are fetched without their runs, and keep the names that they have there.
 std::vector<trend::Night> read_all_nights(const std::vector<std::string>& asked, std::vector<std::string>& notes) {
-  const ScratchFolder scratch;
+  const runtime::ScratchFolder scratch;
   std::vector<std::string> directories;
   std::vector<std::pair<std::string, std::string>> fetched;  ///< folder here, address there
   for (const std::string& one : asked) {

@@ -3,13 +3,10 @@
 #include <iostream>
 
 #include "harness/check/judge.hpp"
-#include "harness/check/undisturbed/symptoms.hpp"
-#include "harness/cli/child_runs.hpp"
-#include "harness/cli/own_images.hpp"
-#include "harness/cli/scratch_folder.hpp"
+#include "harness/operators/baseline/symptoms.hpp"
+#include "harness/runtime/real/child_runs.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/runtime/printable.hpp"
-#include "harness/scenario/install/user_files.hpp"
-#include "harness/scenario/writer.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -18,12 +15,12 @@ constexpr std::size_t undisturbed_run_count = 3;
 
 /// Empty if the driver cannot run the scenario.
 std::vector<history::RunRecord> record_undisturbed(const Installation& installation, RunCommand command, scenario::Scenario scenario) {
-  const ScratchFolder folder;
+  const runtime::ScratchFolder folder;
   const auto place = [&folder](std::size_t index) { return folder.path() + "/" + std::to_string(index); };
   scenario.trial->disturb.clear();
-  command.scenarios = {write_scenario_into(folder.path(), scenario)};
+  command.scenarios = {operators::write_scenario_into(folder.path(), scenario)};
   command.quiet = true;
-  std::vector<ChildRun> runs;
+  std::vector<runtime::ChildRun> runs;
   for (std::size_t i = 0; i < undisturbed_run_count; ++i) {
     command.out = place(i);
     ++command.seed;  // or generated names would look fixed
@@ -31,12 +28,12 @@ std::vector<history::RunRecord> record_undisturbed(const Installation& installat
   }
   const bool is_local = command.driver == scenario::DriverName::sim || command.driver == scenario::DriverName::process;
   std::vector<int> codes(runs.size());
-  if (!run_children(runs, is_local ? runs.size() : 1, [&codes](std::size_t index, int code) { codes[index] = code; })) throw runtime::Cancelled();
+  if (!runtime::run_children(runs, is_local ? runs.size() : 1, [&codes](std::size_t index, int code) { codes[index] = code; })) throw runtime::Cancelled();
   std::vector<history::RunRecord> records;
   for (std::size_t i = 0; i < runs.size(); ++i) {
     if (codes[i] == check::exit_code(check::Verdict::not_applicable)) return {};
-    if (codes[i] == 64) throw UsageError(last_error(runs[i].output));
-    if (!std::filesystem::exists(place(i) + "/" + history::file_name::result)) throw std::runtime_error("an undisturbed run ended with exit code " + std::to_string(codes[i]) + ": " + last_error(runs[i].output));
+    if (codes[i] == 64) throw UsageError(runtime::last_error(runs[i].output));
+    if (!std::filesystem::exists(place(i) + "/" + history::file_name::result)) throw std::runtime_error("an undisturbed run ended with exit code " + std::to_string(codes[i]) + ": " + runtime::last_error(runs[i].output));
     records.push_back(history::read_run_directory(place(i)));
   }
   return records;
@@ -44,24 +41,13 @@ std::vector<history::RunRecord> record_undisturbed(const Installation& installat
 
 }  // namespace
 
-std::string write_scenario_into(const std::string& folder, const scenario::Scenario& scenario) {
-  const std::string file = folder + "/" + scenario.name + ".yaml";
-  std::filesystem::create_directories(folder);
-  history::write_whole_file(file, scenario::write_brief_scenario(with_folder_of_programs(scenario)));
-  return file;
-}
-
-void write_baseline_file(const std::string& file, const check::Baseline& baseline) { history::write_whole_file(file, check::encode(baseline)); }
-
-check::Baseline read_baseline_file(const std::string& file) { return check::decode_baseline(history::read_file(file), file); }
-
 std::string undisturbed_failure_line(const std::string& symptom) { return runtime::printable("FAIL     even undisturbed, with `trial: {}`: " + symptom) + "\n"; }
 
 UndisturbedRuns::UndisturbedRuns(const RunCommand& command, std::span<const scenario::FoundScenario> wanted) : command_(command) {
   if (command.undisturbed.empty()) return;
   for (const scenario::FoundScenario& one : wanted) {
     if (!one.scenario.trial) throw UsageError("--undisturbed: " + one.file + " is not a trial; expected a scenario with the key `trial`");
-    baselines_.emplace(one.file, read_baseline_file(command.undisturbed));
+    baselines_.emplace(one.file, operators::read_baseline_file(command.undisturbed));
   }
 }
 
@@ -73,19 +59,19 @@ void UndisturbedRuns::make(const Installation& installation, const scenario::Sce
   const std::vector<history::RunRecord> records = record_undisturbed(installation, command_, scenario);
   std::map<std::string, std::size_t> counts;
   for (const history::RunRecord& record : records) {
-    for (const check::Symptom& symptom : check::symptoms_of(record)) {
+    for (const operators::Symptom& symptom : operators::symptoms_of(record)) {
       if (++counts[symptom.text()] > records.size() / 2) failures_[file].insert(symptom.text());
     }
   }
   try {
-    if (!records.empty()) baselines_.emplace(file, check::learn_baseline(records));
+    if (!records.empty()) baselines_.emplace(file, operators::learn_baseline(records));
   } catch (const UsageError&) {
     throw std::runtime_error(file + ": its undisturbed runs left nothing to compare with; run it with `trial: {}` to see why: " + check::judge(records.front()).summary);
   }
 }
 
 void UndisturbedRuns::hand_to(scenario::RunPlan& plan) const {
-  if (const auto found = baselines_.find(plan.options.scenario_file); found != baselines_.end()) plan.undisturbed = std::make_shared<check::Baseline>(found->second);
+  if (const auto found = baselines_.find(plan.options.scenario_file); found != baselines_.end()) plan.undisturbed = std::make_shared<operators::Baseline>(found->second);
 }
 
 int UndisturbedRuns::with_own_failures(const std::string& file, int code_of_trial) const {

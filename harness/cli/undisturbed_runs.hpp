@@ -1,21 +1,13 @@
 /// @file undisturbed_runs.hpp
-/// The runs that a trial is compared with, and the files by which `skidpad run` gets a trial and what was learned from them.
+/// The runs that a trial is compared with in `skidpad run`.
 #pragma once
 
-#include "harness/check/undisturbed/baseline.hpp"
+#include "harness/operators/exploring/trial_files.hpp"
 #include "harness/cli/run_command.hpp"
 #include "harness/scenario/finder.hpp"
 #include "harness/scenario/run_plan.hpp"
 
 namespace skidpad::cli {
-
-/// Writes FOLDER/NAME.yaml with write_brief_scenario(), and creates the folder. The paths of a loaded scenario are absolute, so it runs anywhere.
-/// @return the file
-std::string write_scenario_into(const std::string& folder, const scenario::Scenario& scenario);
-
-void write_baseline_file(const std::string& file, const check::Baseline& baseline);
-/// Throws UsageError.
-check::Baseline read_baseline_file(const std::string& file);
 
 /// What the trials among the scenarios of one `skidpad run` are compared with.
 class UndisturbedRuns {
@@ -31,7 +23,7 @@ class UndisturbedRuns {
 
  private:
   RunCommand command_;
-  std::map<std::string, check::Baseline> baselines_;       ///< by scenario file
+  std::map<std::string, operators::Baseline> baselines_;       ///< by scenario file
   std::map<std::string, std::set<std::string>> failures_;  ///< likewise: symptoms of most of its runs
 };
 

@@ -2,7 +2,7 @@
 // The truth comes from the application's own processes, which note a beat while they serve. It uses neither the API nor the record.
 #include <fstream>
 
-#include "harness/cli/scratch_folder.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
 #include "harness/runtime/http/http_server.hpp"
 
@@ -151,7 +151,7 @@ std::optional<Verdict> true_verdict(const Case& drawn, Application it, Duration 
 
 std::optional<Verdict> expect_true_verdict(std::uint64_t seed) {
   Case drawn = draw_case(seed);
-  const ScratchFolder folder;
+  const runtime::ScratchFolder folder;
   const std::string file = folder.path() + "/drawn.yaml", text = scenario_of(drawn).dump();
   std::ofstream(file) << text;
   const Recorded recorded = run(scenario::load_scenario(file), seed, {{"workload", std::bind_front(application_main, &drawn)}});

@@ -54,6 +54,9 @@ struct ObjectState {
 /// Ordered by resource, namespace and name.
 using Snapshot = std::vector<ObjectState>;
 
+/// The kind of the event that makes a run a trial.
+inline constexpr std::string_view trial_began_kind = "trial_began";
+
 /// The wait for rest after a step is over. A trial waits after step 0, before each step with `when: at_rest` or `when: recovered`, and at its end.
 struct Rested : TypedEvent {
   static constexpr std::string_view kind = "rested";

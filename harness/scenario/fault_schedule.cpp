@@ -286,6 +286,7 @@ bool FaultSchedule::end_with_recovery() {
 }
 
 Task<void> FaultSchedule::heal_all() {
+  if (rest_ != nullptr) co_await rest_->end_disturbances();
   co_await healers_.stop_and_join();
   if (!being_made_.empty()) {
     const std::string waited_for = lasting_.at(being_made_)->waits_for();

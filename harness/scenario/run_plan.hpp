@@ -11,7 +11,7 @@
 #include "harness/scenario/scenario.hpp"
 #include "harness/scenario/workload_objects.hpp"
 
-namespace skidpad::check {
+namespace skidpad::operators {
 class Baseline;
 }
 
@@ -56,7 +56,7 @@ struct RunPlan {
   std::int64_t workload_cpu_milli = cluster::pod_cpu_milli;  ///< that each of its pods asks for
   std::vector<std::string> left_out;  ///< what a cluster that was there before is not asked, one line each
   std::uint32_t nodes_given_up = 0;   ///< that such a cluster has to do without after the faults
-  std::shared_ptr<const check::Baseline> undisturbed;  ///< what a trial is compared with; null: nothing
+  std::shared_ptr<const operators::Baseline> undisturbed;  ///< what a trial is compared with; null: nothing
   /// Why this driver cannot run it; "" if it can.
   std::string not_applicable;
 

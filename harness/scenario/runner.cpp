@@ -17,7 +17,6 @@
 #include "harness/scenario/install/stand_in_gaps.hpp"
 #include "harness/scenario/mishap_schedule.hpp"
 #include "harness/scenario/own/controller_logs.hpp"
-#include "harness/scenario/own/trial_disturbances.hpp"
 #include "harness/scenario/own/users_pods.hpp"
 #include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/run_context.hpp"
@@ -81,7 +80,6 @@ class Runner::Run {
   /// Heals what is still broken; never throws but for a stop.
   Task<void> heal_all() {
     mishaps_.end();
-    if (TrialDisturbances* const disturbances = TrialDisturbances::of(run_)) co_await disturbances->end();
     co_await faults_.heal_all();
     run_.background.request_stop();
     co_await run_.tasks.join();
@@ -189,7 +187,7 @@ class Runner::Run {
     for (const cluster::Addon* controller : cluster::addons()) scraper_.prefixes.emplace_back(controller->metrics_prefix);
     scraper_.skips = [](std::string_view name) { return name == "controller_reconcile_duration_seconds_bucket"; };  // a dozen samples for each loop, which nothing reads
     scraper_.targets = [this] { return run_.view->scrape_targets(); };
-    if (!is_trial_of_steps(run_.plan.scenario)) run_.tasks.spawn("scraper", workload::scrape(run_.runtime, run_.recorder, run_.start, scraper_));
+    if (course_.scrapes_metrics) run_.tasks.spawn("scraper", workload::scrape(run_.runtime, run_.recorder, run_.start, scraper_));
     run_.all(&Watcher::begin_with_workload);
     co_await wait_for_pods();
     co_await run_.all(&Watcher::prepare);
@@ -237,16 +235,16 @@ class Runner::Run {
     const std::function<bool()> healed = [this] { return faults_.end_with_recovery(); };
     // Later than the deadline, which counts from the first fault: the record then shows by how much that was missed. Only the judge compares the two.
     Instant due = run_.runtime.now() + run_.plan.resolved(run_.plan.scenario.deadline);
-    const Instant recovered_by = is_trial_of_steps(run_.plan.scenario) && has_rests(run_.plan.scenario) ? run_.runtime.now() : due;
+    const Instant recovered_by = course_.rests_unrecovered ? run_.runtime.now() : due;
     const bool goes_on = co_await faults_.await_rest(recovered_by);
-    if (!goes_on && run_.plan.scenario.trial) due = run_.runtime.now();
+    if (!goes_on && course_.ends_without_rest) due = run_.runtime.now();
     bool recovered = co_await steady_state_.regain_for_good(due, healed, faults_.given_up_at());
     mishaps_.end();
     if (recovered) co_await await_pod_collection();
     if (recovered) co_await await_controllers();
     if (recovered) co_await await_replacement();
-    if (recovered && !run_.plan.scenario.trial) co_await run_.proving->prove(due);
-    if (!run_.plan.scenario.trial) run_.proving->record_unproven();
+    if (recovered && course_.proves_subjects) co_await run_.proving->prove(due);
+    if (course_.proves_subjects) run_.proving->record_unproven();
     // A healer that was held back has only now taken a worker away that its owner wants replaced.
     if (recovered && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain_for_good(std::max(due, run_.runtime.now()), healed, Instant::max());
     if (recovered) co_await run_.all(&Watcher::stay_idle);
@@ -300,6 +298,7 @@ class Runner::Run {
 
   bool& began_;
   RunContext run_;
+  const RunCourse course_ = course_of(run_.plan.scenario);
   SteadyStateWatch steady_state_;
   StopWatch stop_watch_;
   FaultSchedule faults_;

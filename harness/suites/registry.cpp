@@ -12,7 +12,9 @@
 #include "harness/suites/suite.hpp"
 #include "harness/suites/core/templates/suite.hpp"
 #include "harness/suites/data/suite.hpp"
-#include "harness/suites/trials/suite.hpp"
+#include "harness/operators/suite/suite.hpp"
+#include "harness/operators/running/rest_watcher.hpp"
+#include "harness/scenario/rest/rest_rules.hpp"
 
 namespace skidpad {
 namespace {
@@ -89,6 +91,11 @@ std::vector<std::unique_ptr<scenario::Watcher>> scenario::watchers_for(RunContex
   watchers.push_back(make_probe_watcher(run));
   watchers.push_back(make_secret_watcher(run));
   return watchers;
+}
+
+scenario::RestWatch* scenario::RestWatch::add_to(RunContext& run, SteadyStateWatch& steady_state) {
+  if (run.plan.scenario.trial || has_rests(run.plan.scenario)) run.watchers.push_back(operators::make_rest_watcher(run, steady_state));
+  return of(run);
 }
 
 check::EndFacts check::end_facts(const JudgedRun& run) {

@@ -93,7 +93,7 @@ TEST(WaiverTable, EachWaiverHasANameOfItsOwnAndACaseForEachBound) {
 std::string source_of(const check::GuaranteeType& guarantee) {
   static const auto judges = [] {
     std::map<std::filesystem::path, std::string> texts;
-    for (const auto& file : std::filesystem::recursive_directory_iterator(SKIDPAD_SOURCE_DIR "/harness/suites")) {
+    for (const auto& file : std::filesystem::recursive_directory_iterator(SKIDPAD_SOURCE_DIR "/harness")) {
       if (file.path().parent_path().filename() != "judges" || !file.is_regular_file() || file.path().string().ends_with("_test.cpp")) continue;
       std::ifstream in(file.path());
       std::getline(in, texts[file.path()], '\0');

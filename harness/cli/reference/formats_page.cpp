@@ -3,7 +3,7 @@
 #include "harness/check/suite_reference.hpp"
 #include "harness/cli/reference/key_tables.hpp"
 #include "harness/cli/reference/pages.hpp"
-#include "harness/explore/operators/ledger_format.hpp"
+#include "harness/operators/trials/ledger_format.hpp"
 #include "harness/gate/formats.hpp"
 #include "harness/gate/policy.hpp"
 #include "harness/history/run_format.hpp"
@@ -97,7 +97,7 @@ Markdown formats_page() {
   add_formats(page, {check::history_file_format()});
   add_matrix(page);
   add_formats(page, {night::night_folder_format(), night::night_header_format(), night::night_result_format()});
-  add_formats(page, {explore::ledger_format_table(), explore::known_findings_format()});
+  add_formats(page, {operators::ledger_format_table(), operators::known_findings_format()});
   add_formats(page, {reports::trend_format(), reports::series_format()});
   add_metrics(page);
   add_formats(page, {bundle::manifest_format()});

@@ -57,7 +57,7 @@ WatchedController& OwnControllers::at(std::string_view process) {
 
 WatchedController& OwnControllers::add(OwnDeployment named, WatchedController::Calls calls, const std::string& address) {
   driver::proxy::CallProxyOptions options{.address = address, .link = std::bind_front(&OwnControllers::link_of, this)};
-  if (disturbances_) options.intercept = disturbances_->interceptor_of(named.name);
+  if (interceptor_of_) options.intercept = interceptor_of_(named.name);
   return controllers_.emplace_back(run_, std::move(named), calls, std::move(options));
 }
 

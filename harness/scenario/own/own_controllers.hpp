@@ -5,21 +5,22 @@
 
 #include <list>
 
-#include "harness/scenario/own/trial_disturbances.hpp"
 #include "harness/scenario/own/watched_controller.hpp"
 
 namespace skidpad::scenario {
 
 class OwnControllers final : public Watcher {
  public:
-  explicit OwnControllers(RunContext& run) : Watcher(run), disturbances_(TrialDisturbances::make(run)) { run.own = this; }
+  explicit OwnControllers(RunContext& run) : Watcher(run) { run.own = this; }
   static bool is_needed(const RunPlan& plan);
 
   /// Null if that process has no proxy.
   const WatchedController* find(std::string_view process) const;
   /// It has one.
   WatchedController& at(std::string_view process);
-  TrialDisturbances* disturbances() const { return disturbances_.get(); }
+  using InterceptorOf = std::function<driver::proxy::Interceptor(const std::string& controller)>;
+  /// For the proxies that start later.
+  void intercept_with(InterceptorOf interceptor_of) { interceptor_of_ = std::move(interceptor_of); }
   /// The proxies make callers feel these rules.
   void follow_links(const fault::LinkRules& links) { links_ = &links; }
   /// Waits for a limited time, since an election may never end.
@@ -45,7 +46,7 @@ class OwnControllers final : public Watcher {
   std::vector<workload::ScrapeTarget> scrape_targets() const;
   Task<void> start_scraper();
 
-  std::unique_ptr<TrialDisturbances> disturbances_;
+  InterceptorOf interceptor_of_;
   std::list<WatchedController> controllers_;
   const fault::LinkRules* links_ = nullptr;
   std::set<std::string> accounts_without_token_;  ///< NAMESPACE/NAME

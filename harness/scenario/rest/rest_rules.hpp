@@ -25,4 +25,18 @@ inline bool is_trial_of_steps(const Scenario& scenario) {
   return scenario.trial && std::ranges::all_of(scenario.faults, is_step) && std::ranges::none_of(scenario.controllers.settings, runs);
 }
 
+/// The steps of a run that depend on its scenario.
+struct RunCourse {
+  bool scrapes_metrics = true;
+  bool rests_unrecovered = false;  ///< the last wait for rest does not wait for the steady state too
+  bool ends_without_rest = false;  ///< if that wait is given up, so is the one for the recovery
+  bool proves_subjects = true;     ///< it has a proving period
+};
+
+inline RunCourse course_of(const Scenario& scenario) {
+  if (!scenario.trial) return {};
+  const bool has_only_steps = is_trial_of_steps(scenario);
+  return {.scrapes_metrics = !has_only_steps, .rests_unrecovered = has_only_steps && has_rests(scenario), .ends_without_rest = true, .proves_subjects = false};
+}
+
 }  // namespace skidpad::scenario

@@ -11,10 +11,15 @@ namespace skidpad::scenario {
 class RestWatch : public Watcher {
  public:
   using Watcher::Watcher;
-  /// Adds one to the run's watchers, if it is a trial or has `when: at_rest`. Otherwise null.
+  /// Adds one to the run's watchers, if it is a trial or has `when: at_rest`. Otherwise null. Defined in harness/suites/registry.cpp.
   static RestWatch* add_to(RunContext& run, SteadyStateWatch& steady_state);
   /// Null if none was added.
-  static RestWatch* of(const RunContext& run);
+  static RestWatch* of(const RunContext& run) {
+    for (const auto& watcher : run.watchers) {
+      if (auto* const found = dynamic_cast<RestWatch*>(watcher.get())) return found;
+    }
+    return nullptr;
+  }
 
   /// @param step  counted from 1
   virtual Task<void> begin_step(std::size_t step) = 0;
@@ -26,6 +31,8 @@ class RestWatch : public Watcher {
   virtual bool is_hidden() const = 0;
   /// Why the run makes no further step, and awaits nothing more; "" if it goes on.
   virtual const std::string& given_up() const = 0;
+  /// Undoes what still lasts; may be repeated.
+  virtual Task<void> end_disturbances() = 0;
 };
 
 }  // namespace skidpad::scenario

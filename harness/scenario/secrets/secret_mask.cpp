@@ -4,7 +4,7 @@
 #include <fstream>
 #include <functional>
 
-#include "harness/check/undisturbed/short_digest.hpp"
+#include "harness/check/short_digest.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/http.hpp"

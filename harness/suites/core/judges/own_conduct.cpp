@@ -3,13 +3,15 @@
 
 #include "harness/check/conduct/election.hpp"
 #include "harness/check/conduct/missing_api.hpp"
-#include "harness/check/undisturbed/baseline.hpp"
+#include "harness/history/object_states.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
 namespace {
 
 using CallList = std::vector<const ControllerCall*>;
+
+bool is_trial(const Observed& run) { return std::ranges::find(run.events, history::trial_began_kind, &Seen::kind) != run.events.end(); }
 
 /// What to say of one controller if it has no violation.
 struct ConductResult {
@@ -147,7 +149,7 @@ ConductResult judge_hot_loop(const Observed& run, const CallRecord& controller, 
     const ControllerCall& last = *hottest.last;
     const std::string symptom = controller.name + " repeats " + kind_of_call(last);
     const std::string evidence = caller_of(last) + " repeated " + last.in_words() + " " + std::to_string(hottest.count) + " times within " + describe(hot_loop_window) + (last.status >= 400 ? ", with status " + std::to_string(last.status) : "") + "; at most " + std::to_string(allowed) + " are allowed";
-    const auto conflicts = run.last<TrialBegan>() != nullptr ? retried_conflicts(calls, allowed) : std::set<Duration>();
+    const auto conflicts = is_trial(run) ? retried_conflicts(calls, allowed) : std::set<Duration>();
     if (conflicts.empty()) found.at({"hot_loop", last.pod, last.node, symptom}, last.sent(), evidence);
     for (const Duration time : conflicts) found.at({"conflicts", controller.name, last.node, symptom}, time, evidence);
   }
@@ -176,7 +178,7 @@ ConductResult judge_forbidden(const Observed& run, const CallRecord& controller,
   if (const std::string api = awaited_api(controller); !api.empty()) {
     // Each step and each restart of a trial makes it look for an optional API again.
     const auto is_work_for_step = [installed](const ControllerCall* call) { return call->is_change() && call->time > installed; };
-    if (run.last<TrialBegan>() != nullptr && std::ranges::any_of(controller.calls, is_work_for_step)) return {"RBAC allowed what it needs; it worked without the API " + api};
+    if (is_trial(run) && std::ranges::any_of(controller.calls, is_work_for_step)) return {"RBAC allowed what it needs; it worked without the API " + api};
     return {.doubt = controller.name + " seems to wait for the API " + api + "; install its CustomResourceDefinitions, or list it in limits.may_be_forbidden if it is optional"};
   }
   return {"RBAC allowed what it needs"};
@@ -242,7 +244,7 @@ void accuse_refused_writes(const CallRecord& controller, Duration recovered, Fin
 }
 
 ConductResult judge_coming_to_rest(const Observed& run, const CallRecord& controller, Findings& found) {
-  if (run.last<TrialBegan>() != nullptr) return judge_rests_of_trial(run, controller, found);
+  if (is_trial(run)) return judge_rests_of_trial(run, controller, found);
   const auto* const idle = run.last<history::ControllersIdle>();
   if (idle == nullptr) return {.doubt = controller.name + " was not watched after a recovery"};
   const Interval time{idle->time - idle->watched, std::min(idle->time, controller.end)};

@@ -1,0 +1,88 @@
+#include "harness/operators/baseline/baseline.hpp"
+
+#include <re2/re2.h>
+
+#include "harness/operators/baseline/learned.hpp"
+#include "harness/runtime/joined.hpp"
+#include "harness/runtime/json_text.hpp"
+#include "harness/runtime/usage_error.hpp"
+
+namespace skidpad::operators {
+
+std::string without_numbers(std::string text) {
+  static const RE2 number(R"((\d+(\.\d+)?([nµm]?s|[mh])?)+)");
+  RE2::GlobalReplace(&text, number, "#");
+  return text;
+}
+
+std::vector<std::string> with_items_sorted(std::vector<std::string> values) {
+  static const RE2 item(R"(([^][,; "]+))");
+  for (std::string& value : values) {
+    if (value.find_first_of(",;[") == std::string::npos) continue;
+    std::multiset<std::string> items;
+    re2::StringPiece rest(value);
+    for (std::string one; RE2::FindAndConsume(&rest, item, &one);) items.insert(one);
+    value = runtime::joined(items);
+  }
+  std::ranges::sort(values);
+  return values;
+}
+
+const LearnedStep* Learned::step(std::int64_t number) const {
+  const auto found = std::ranges::find(steps, number, &LearnedStep::step);
+  return found == steps.end() ? nullptr : &*found;
+}
+
+const LearnedObjects* Learned::objects(std::int64_t number, const std::string& object) const {
+  const LearnedStep* const known = step(number);
+  return known == nullptr || !known->objects.contains(object) ? nullptr : &states.at(std::size_t(known->objects.at(object)));
+}
+
+std::string Learned::object_pattern(const std::string& resource, const std::string& namespace_name, const std::string& name, std::string_view generate_name) const {
+  return resource + " " + pattern_in(names, resource, without_chosen_parts(namespace_name + (namespace_name.empty() ? "" : "/") + name, generate_name));
+}
+
+std::string Baseline::pattern_of(std::string_view resource, std::string_view name) const { return pattern_in(learned_->names, std::string(resource), without_chosen_parts(std::string(name))); }
+
+bool Baseline::knows(std::int64_t step) const { return learned_->step(step) != nullptr && learned_->step(step)->reached; }
+
+runtime::Duration Baseline::longest_pause(std::int64_t step) const { return knows(step) ? learned_->step(step)->longest_pause : runtime::Duration(); }
+
+std::vector<std::string> Baseline::masked() const {
+  std::set<std::string> all;
+  for (const LearnedStep& step : learned_->steps) {
+    for (const auto& [object, index] : step.objects) {
+      for (const auto& [path, field] : learned_->objects(step.step, object)->paths) {
+        if (field.most > 0) all.insert(object + ": " + path);
+      }
+    }
+  }
+  return {all.begin(), all.end()};
+}
+
+std::vector<std::string> Baseline::undecided() const { return learned_->undecided; }
+
+std::string encode(const Baseline& baseline) { return runtime::json_text(history::EventFields::write(baseline.learned())); }
+
+Baseline decode_baseline(std::string_view text, std::string_view where) try {
+  const auto json = runtime::parse_json(text, 16);
+  if (!json || !json.value().is_object()) throw history::BadEvent("it is not a JSON object");
+  if (runtime::integer_at(json.value(), {"format"}) != Learned::current_format) throw history::BadEvent("its format is not " + std::to_string(Learned::current_format));
+  Learned learned;
+  history::EventFields::read(json.value(), learned);
+  std::set<std::int64_t> numbers;
+  for (const LearnedStep& step : learned.steps) {
+    const bool has_states = std::ranges::all_of(step.objects, [&learned](const auto& one) { return one.second >= 0 && one.second < std::ssize(learned.states); });
+    if (!has_states || !numbers.insert(step.step).second) throw history::BadEvent("step " + std::to_string(step.step) + " is damaged");
+  }
+  return Baseline(std::make_shared<const Learned>(std::move(learned)));
+} catch (const history::BadEvent& error) {
+  throw UsageError(std::string(where) + ": " + error.what() + "; expected the undisturbed.json of an exploration");
+}
+
+const Baseline* TrialBegan::decoded() const {
+  if (!cache && !baseline.empty()) cache = decode_baseline(baseline, kind);
+  return cache ? &*cache : nullptr;
+}
+
+}  // namespace skidpad::operators

@@ -1,0 +1,70 @@
+/// @file baseline.hpp
+/// What the undisturbed runs of a scenario have in common, and how a trial differs from that.
+/// Promise: nothing is masked by hand. A masked field must still be there, and masked() and undecided() list what is not compared.
+#pragma once
+
+#include <memory>
+#include <span>
+
+#include "harness/history/object_states.hpp"
+
+namespace skidpad::operators {
+
+struct Difference {
+  std::string object;        ///< "RESOURCE[.GROUP] [NAMESPACE/]NAME", with `*` for generated parts
+  std::string field;         ///< such as "spec.containers[db].image"; "" for the object as a whole
+  std::string expected, is;  ///< for people: short, on one line
+  bool is_extra = false;     ///< there are more such objects than in any undisturbed run
+  bool follows = false;      ///< Kubernetes makes the object from its owner, so the cause is probably elsewhere
+
+  /// "statefulsets.apps default/db: spec.replicas is 2, undisturbed 3"
+  std::string in_words() const;
+};
+
+struct Learned;  // learned.hpp
+
+/// Cheap to copy.
+class Baseline {
+ public:
+  explicit Baseline(std::shared_ptr<const Learned> learned) : learned_(std::move(learned)) {}
+
+  /// The name with `*` for each generated part. @param resource  RESOURCE[.GROUP]  @param name  [NAMESPACE/]NAME
+  std::string pattern_of(std::string_view resource, std::string_view name) const;
+  /// Whether undisturbed runs came to rest after the step.
+  bool knows(std::int64_t step) const;
+  /// The greatest Rested::longest_pause of the step.
+  runtime::Duration longest_pause(std::int64_t step) const;
+  /// "OBJECT: FIELD" for each field whose value varies between undisturbed runs.
+  std::vector<std::string> masked() const;
+  /// What limits every trial, in sentences: steps that ended in different states, or never came to rest.
+  std::vector<std::string> undecided() const;
+  const Learned& learned() const { return *learned_; }
+
+ private:
+  std::shared_ptr<const Learned> learned_;
+};
+
+/// From two runs or more, which need not have passed. Throws UsageError if fewer than two have recorded a state.
+Baseline learn_baseline(std::span<const history::RunRecord> undisturbed);
+
+/// JSON.
+std::string encode(const Baseline& baseline);
+/// Throws UsageError, which names `where`.
+Baseline decode_baseline(std::string_view text, std::string_view where);
+
+/// Empty if the state is one in which undisturbed runs ended that step, or if they recorded none.
+std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot);
+
+/// Makes a run a trial. It is recorded before the first step. Subject: "run".
+struct TrialBegan : history::TypedEvent {
+  static constexpr std::string_view kind = history::trial_began_kind;
+  bool disturbed = false;
+  std::string baseline;  ///< see encode(); "" if the run has none
+  void fields(history::EventFields& f) { f.required("disturbed", disturbed), f.sparse("baseline", baseline); }
+
+  /// Null if the run has none. Decoded once for all judges. Throws UsageError.
+  const Baseline* decoded() const;
+  mutable std::optional<Baseline> cache{};
+};
+
+}  // namespace skidpad::operators

@@ -1,0 +1,121 @@
+// Each mask has a state that it accepts, and one beside it that still differs.
+#include <gtest/gtest.h>
+
+#include "harness/operators/testing/trial_story.hpp"
+#include "harness/runtime/random.hpp"
+#include "harness/runtime/usage_error.hpp"
+
+namespace skidpad::operators::baseline_test {
+
+using namespace trial_samples;
+
+Baseline learned_from(const std::vector<Snapshot>& states) {
+  std::vector<history::RunRecord> records;
+  for (const Snapshot& state : states) records.push_back(TrialStory{state}.finished());
+  return decode_baseline(encode(learn_baseline(records)), "f");
+}
+
+std::string compared(const Baseline& baseline, const Snapshot& state) {
+  std::string text;
+  for (const Difference& one : differences(baseline, 1, state)) text += (text.empty() ? "" : "; ") + one.in_words();
+  return text;
+}
+
+TEST(Baseline, KnowsASymptomOnlyFromTwoRuns) {
+  const history::RunRecord calm = TrialStory().finished(), panicking = TrialStory{.log = {"panic: at racy.go:1"}}.finished();
+  EXPECT_EQ(encode(learn_baseline(std::vector{calm, calm, panicking})).find("racy.go"), std::string::npos);
+  EXPECT_NE(encode(learn_baseline(std::vector{calm, panicking, panicking})).find("racy.go"), std::string::npos);
+}
+
+TEST(Baseline, MasksWhatVariesAndNoMore) {
+  struct Case {
+    const char *about, *runs[3], *same, *different;  ///< members of a status; a run without any is like the first
+  };
+  constexpr Case cases[] = {
+      {"a time that agrees by chance", {"'at':'2027-01-01T00:00:05Z'"}, "'at':'2027-03-01T10:00:05.5+01:00'", "'at':'0001-01-01T00:00:00Z'"},
+      {"Unix time", {"'at':1798761605"}, "'at':1798761999", "'at':2147483648"},
+      {"a UID that begins like a hash", {"'v':'pvc-01234567-bcc3-46b0-822f-90a9bc2c43c6'"}, "'v':'pvc-967d87c6-bcc3-46b0-822f-90a9bc2c43c6'", "'v':'pvc-967d87c6'"},
+      {"a value that was in a Secret", {"'v':'digest:a1fec5'"}, "'v':'MWYyZDFlMmU2N2Rm'", "'v':'MWYyZDFlMmU2N2Rn'"},
+      {"the spelling of a quantity", {"'cpu':'2','memory':'1024Mi'"}, "'cpu':'2000m','memory':'1Gi'", "'cpu':'2001m','memory':'1Gi'"},
+      {"a node", {"'on':'worker-1'"}, "'on':'worker-2'", "'on':'control-plane-1'"},
+      {"a resource version", {"'secretResourceVersion':'812'"}, "'secretResourceVersion':'907'", ""},
+      {"a generation", {"'observedGeneration':2"}, "'observedGeneration':2", "'observedGeneration':1"},
+      {"a count of retries", {"'count':1"}, "'count':1,'retryCount':2", "'count':2"},
+      {"the order of a list", {"'l':[{'name':'a','v':1},{'name':'b','v':2}]"}, "'l':[{'name':'b','v':2},{'name':'a','v':1}]", "'l':[{'name':'b','v':1},{'name':'a','v':2}]"},
+      {"the order in a text", {"'l':'a,b,c'", "'l':'a,c,b'"}, "'l':'c,b,a'", "'l':'a,b'"},
+      {"a condition that is over", {"'a':1"}, "'a':1,'conditions':[{'type':'Degraded','status':'False'}]", "'a':1,'conditions':[{'type':'Synced','status':'False'}]"},
+      {"a log of conditions", {"'conditions':[{'type':'Ready'}]"}, "'conditions':[{'type':'Ready'},{'type':'Error'},{'type':'Ready'}]", "'conditions':[{'type':'Error'},{'type':'Ready'}]"},
+      {"a log of states", {"'conditions':[{'type':'ready'}]"}, "'conditions':[{'type':'Error'},{'type':'ready'}]", "'conditions':[{'type':'ready'},{'type':'error'}]"},
+      {"an item twice", {"'l':['a','b']"}, "'l':['b','a']", "'l':['a','b','a']"},
+      {"a random value", {"'id':'xk2'", "'id':'xp9'", "'id':'xq4'"}, "'id':'bbb'", "'id':''"},
+      {"a random word", {"'m':'took 1.2s for ab'", "'m':'took 1.3s for cd'"}, "'m':'took 900ms for ef'", "'m':'failed for ef'"},
+      {"a random line", {R"('c':'id=a1\nsize=3')", R"('c':'id=b2\nsize=3')"}, R"('c':'id=c3\nsize=3')", R"('c':'id=c3\nsize=2')"},
+      {"JSON in a text", {R"('c':'{\'i\':1,\'n\':3}')", R"('c':'{\'i\':2,\'n\':3}')"}, R"('c':'{\'i\':7,\'n\':3}')", R"('c':'{\'i\':1,\'n\':4}')"},
+      {"a random key", {"'m-a1':'up'", "'m-b2':'up'", "'m-c3':'up'"}, "'m-d4':'up'", "'m-d4':'down'"},
+      {"a race", {"'phase':'Ready'", "'phase':'Starting'"}, "'phase':'Starting'", "'phase':'Failed'"},
+      {"equal random values", {"'a':'secret-1','b':'secret-1'", "'a':'secret-2','b':'secret-2'", "'a':'secret-3','b':'secret-3'"}, "'a':'secret-4','b':'secret-4'", "'a':'secret-4','b':'secret-5'"},
+  };
+  const auto state = [](std::string status) {
+    std::ranges::replace(status, '\'', '"');
+    return Snapshot{object("databases", "db", R"({"metadata": {"generation": 2}, "status": {)" + status + "}}")};
+  };
+  for (const Case& one : cases) {
+    std::vector<Snapshot> runs;
+    for (const char* const run : one.runs) runs.push_back(state(run != nullptr ? run : one.runs[0]));
+    const Baseline baseline = learned_from(runs);
+    EXPECT_EQ(compared(baseline, state(one.same)), "") << one.about;
+    EXPECT_NE(compared(baseline, state(one.different)), "") << one.about;
+    EXPECT_NE(compared(baseline, state("")), "") << one.about;
+  }
+}
+
+TEST(Baseline, CountsObjectsWithGeneratedNamesAndFollowsReferencesToThem) {
+  const auto state = [](const std::string& name, const std::string& leader) { return Snapshot{object("pods", name), object("pods", "db-proxy", R"({"leader": ")" + leader + "\"}")}; };
+  const Baseline baseline = learned_from({state("db-a1b2c", "db-a1b2c"), state("db-x9y8z", "db-x9y8z")});
+  EXPECT_EQ(baseline.pattern_of("pods", "shop/db-qqqqq"), "shop/db-*");
+  EXPECT_EQ(baseline.pattern_of("pods", "shop/db-proxy"), "shop/db-proxy");
+  EXPECT_EQ(compared(baseline, state("db-qqqqq", "db-gone1")), "pods shop/db-proxy: leader is db-gone1, undisturbed db-*");
+  Snapshot trial = state("db-qqqqq", "db-qqqqq");
+  EXPECT_EQ(compared(baseline, trial), "");
+  trial.push_back(object("pods", "db-rrrrr"));
+  EXPECT_EQ(compared(baseline, trial), "pods shop/db-* is present 2 times, undisturbed present");
+}
+
+TEST(Baseline, TellsOfPodsThatKeepCrashing) {
+  const auto notes = [](const std::string& restarts) { return TrialStory{{object("pods", "db", R"({"status": {"initContainerStatuses": [{"restartCount": )" + restarts + "}]}}")}}.learned().undecided(); };
+  EXPECT_TRUE(notes("1").empty());
+  EXPECT_TRUE(notes("3").at(0).ends_with("shop/db"));
+}
+
+TEST(Baseline, SeesAReferenceToAPredecessor) {
+  const auto state = [](char own, char named) {
+    const std::string uid = "00000000-0000-0000-0000-00000000000", address = "10.96.0.";
+    return Snapshot{object("services", "db", R"({"metadata": {"uid": ")" + uid + own + R"("}, "spec": {"clusterIP": ")" + address + own + "\"}}"), object("configmaps", "db", R"({"data": ")" + uid + named + " " + address + named + "\"}")};
+  };
+  const Baseline baseline = TrialStory{state('1', '1')}.learned();
+  EXPECT_EQ(compared(baseline, state('2', '2')), "");
+  EXPECT_EQ(compared(baseline, state('2', '1')), "configmaps shop/db: data is <another uid> <another address>, undisturbed <uid of services shop/db> <address of services shop/db>");
+}
+
+TEST(Baseline, AcceptsEachRunThatItWasLearnedFrom) {
+  constexpr const char* values[] = {"1", "22", "null", R"("")", R"("a b")", R"("a,b")", R"("b,a")", R"("a\nb")", R"("db-a1b2")", R"("x=1 y")", R"(["a","a"])", R"(["a",""])", R"({"k1":1})", R"({"k2":"long enough"})", R"([{"name":"n"}])"};
+  constexpr const char* names[] = {"db", "db-0", "db-a1b2", "db-c3d4", "worker-1"};
+  for (std::uint64_t seed = 0; seed < 60; ++seed) {
+    runtime::Random random(seed);
+    std::vector<Snapshot> runs(2 + seed % 3);
+    for (Snapshot& run : runs) {
+      for (const char* const name : names) {
+        if (random.below(4) > 0) run.push_back(object("pods", name, std::string(R"({"spec": )") + values[random.below(std::size(values))] + "}"));
+      }
+    }
+    const Baseline baseline = learned_from(runs);
+    for (const Snapshot& run : runs) EXPECT_EQ(compared(baseline, run), "") << "seed " << seed;
+  }
+}
+
+TEST(Baseline, RefusesOneRunAndDamagedFiles) {
+  EXPECT_THROW(learned_from({Snapshot()}), UsageError);
+  for (const char* const text : {"", "[]", R"({"format":2})", R"({"format":1,"runs":2,"states":[],"steps":[{"step":1,"reached":true,"objects":{"pods a":0},"turnover":{}}]})"}) EXPECT_THROW(decode_baseline(text, "f"), UsageError) << text;
+}
+
+}  // namespace skidpad::operators::baseline_test

@@ -1,0 +1,102 @@
+// Compares a snapshot with what was learned.
+#include "harness/check/describe.hpp"
+#include "harness/operators/baseline/baseline.hpp"
+#include "harness/operators/baseline/plain_state.hpp"
+#include "harness/check/short_digest.hpp"
+#include "harness/runtime/printable.hpp"
+
+namespace skidpad::operators {
+namespace {
+
+using SortedValues = std::vector<std::string>;
+
+SortedValues values_beyond(const SortedValues& values, const SortedValues& others) {
+  SortedValues beyond;
+  std::ranges::set_difference(values, others, std::back_inserter(beyond));
+  return beyond;
+}
+
+/// Long values are shown from a little before the place where they part from `others`.
+std::string values_in_words(SortedValues values, const SortedValues& others = {}) {
+  constexpr std::size_t size_max = 160, lead = 40;
+  for (std::string& value : values) {
+    const std::size_t shared = others.empty() ? 0 : std::size_t(std::ranges::mismatch(value, others.front()).in1 - value.begin());
+    if (value.size() > size_max && shared > lead) value = "..." + value.substr(shared - lead);
+    if (value.size() > size_max) value = value.substr(0, size_max) + "...";
+    if (value.empty() || (!value.starts_with('<') && value.find(' ') != std::string::npos)) value = '"' + value + '"';
+  }
+  return values.empty() ? "absent" : runtime::printable(check::listed(values, 3));
+}
+
+bool may_vary_to(const LearnedField& field, const std::string& value) {
+  if (!field.choices.empty()) return std::ranges::count(with_items_sorted(field.choices), with_items_sorted({value}).front()) > 0;
+  const std::string text = without_numbers(value);
+  return (field.least == 0 || !text.empty()) && text.starts_with(field.begins) && text.ends_with(field.ends);
+}
+
+const SortedValues& values_in(const PlainState& state, const std::string& object, const std::string& path) {
+  static const SortedValues none;
+  return state.contains(object) && state.at(object).paths.contains(path) ? state.at(object).paths.at(path) : none;
+}
+
+/// Without the object and the field.
+std::optional<Difference> field_difference(const LearnedField& field, const SortedValues& values, const PlainState& state) {
+  const SortedValues lacking = values_beyond(field.values, values), further = values_beyond(values, field.values);
+  if (field.most == 0 || !lacking.empty()) {
+    // To be more up to date than undisturbed runs does no harm.
+    if (with_items_sorted(lacking) == with_items_sorted(further) || (further == SortedValues{"<current>"} && lacking.size() == 1)) return std::nullopt;
+    // A value is hidden only once the run has seen a Secret with it.
+    if (lacking.size() == 1 && further.size() == 1 && (lacking[0] == check::short_digest_of(further[0]) || further[0] == check::short_digest_of(lacking[0]))) return std::nullopt;
+    if (further.empty() && !values.empty()) return Difference{.expected = "with it", .is = "without " + values_in_words(lacking)};
+    if (lacking.empty() && !field.values.empty()) return Difference{.expected = "without it", .is = "with an extra " + values_in_words(further)};
+    return Difference{.expected = values_in_words(lacking, further), .is = values_in_words(further, lacking)};
+  }
+  const bool are_enough = field.least == field.most ? std::ssize(further) == field.most : field.least == 0 || !further.empty();
+  if (!are_enough || !std::ranges::all_of(further, [&field](const std::string& value) { return may_vary_to(field, value); })) {
+    const std::string outline = field.begins.empty() && field.ends.empty() ? "" : " like " + values_in_words({field.begins + "*" + field.ends});
+    return Difference{.expected = field.choices.empty() ? check::counted(std::size_t(field.most), "varying value") + outline : "one of " + values_in_words(field.choices), .is = values_in_words(further)};
+  }
+  const SortedValues& original = values_in(state, field.same_object, field.same_field);
+  if (original.empty() || original == values) return std::nullopt;
+  return Difference{.expected = "equal to it", .is = "unlike " + field.same_field + " of " + field.same_object};
+}
+
+void compare_fields(const std::string& object, const LearnedObjects& expected, const PlainState& state, std::vector<Difference>& found) {
+  const auto compare = [&](const std::string& path, const LearnedField& field) {
+    if (const auto one = field_difference(field, values_in(state, object, path), state)) found.push_back({object, path, one->expected, one->is, false, expected.follows});
+  };
+  for (const auto& [path, field] : expected.paths) compare(path, field);
+  for (const auto& [path, values] : state.at(object).paths) {
+    if (!expected.paths.contains(path)) compare(path, {});
+  }
+}
+
+std::string presence_in_words(std::int64_t count) {
+  if (count == 0) return "absent";
+  return count == 1 ? "present" : "present " + check::counted(std::size_t(count), "time");
+}
+
+}  // namespace
+
+std::string Difference::in_words() const { return runtime::printable(object + (field.empty() ? "" : ": " + field) + " is " + is + ", undisturbed " + expected); }
+
+std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot) {
+  const Learned& learned = baseline.learned();
+  if (learned.step(step) == nullptr) return {};
+  PlainState state = plain_state(snapshot, learned);
+  for (const auto& [object, index] : learned.step(step)->objects) state[object];
+  const LearnedObjects none;
+  std::vector<Difference> found;
+  for (const auto& [object, like] : state) {
+    const LearnedObjects& expected = learned.objects(step, object) != nullptr ? *learned.objects(step, object) : none;
+    // What a timer creates is there in any number, in the steps in which it is there at all.
+    if (learned.periods_ms.contains("created " + object) && expected.most > 0 && (like.count != 1 || expected.most != 1)) continue;
+    const std::int64_t nearest = std::max(expected.least, std::min(like.count, expected.most));
+    if (like.count != nearest) found.push_back({object, "", presence_in_words(nearest), presence_in_words(like.count), like.count > nearest, like.follows || expected.follows});
+    else if (like.count > 0) compare_fields(object, expected, state, found);
+  }
+  std::ranges::stable_sort(found, {}, [](const Difference& one) { return std::tuple(one.follows, !one.field.empty(), one.field.starts_with("status."), one.field.starts_with("metadata.")); });
+  return found;
+}
+
+}  // namespace skidpad::operators

@@ -1,0 +1,73 @@
+/// @file learned.hpp
+/// What a Baseline holds, as it is stored.
+#pragma once
+
+#include "harness/operators/baseline/name_patterns.hpp"
+
+namespace skidpad::operators {
+
+/// One field of all objects whose names have one pattern. It has several values if there are several objects, items of a list or lines of a text.
+struct LearnedField {
+  std::vector<std::string> values;  ///< sorted; every run had them
+  // The further values, which vary.
+  std::int64_t least = 0, most = 0;
+  std::vector<std::string> choices;     ///< if they seem to be all there are
+  std::string begins, ends;             ///< otherwise; with `#` for each number
+  std::string same_object, same_field;  ///< whose value it had in every run
+
+  bool operator==(const LearnedField&) const = default;
+  void fields(history::EventFields& f) {
+    f.sparse("values", values), f.sparse("least", least), f.sparse("most", most), f.sparse("choices", choices), f.sparse("begins", begins), f.sparse("ends", ends);
+    f.sparse("same_object", same_object), f.sparse("same_field", same_field);
+  }
+};
+
+struct LearnedObjects {
+  std::int64_t least = 0, most = 0;
+  bool follows = false;  ///< as in Difference
+  std::map<std::string, LearnedField> paths;
+
+  bool operator==(const LearnedObjects&) const = default;
+  void fields(history::EventFields& f) { f.required("least", least), f.required("most", most), f.sparse("follows", follows), f.required("fields", paths); }
+};
+
+struct LearnedStep {
+  std::int64_t step = 0;
+  bool reached = false;  ///< by two runs or more
+  runtime::Duration longest_pause{};
+  std::map<std::string, std::int64_t> objects;  ///< indexes into Learned::states
+  /// By "created OBJECT" or "deleted OBJECT": how often, up to the end of this step.
+  std::map<std::string, std::int64_t> turnover;
+
+  void fields(history::EventFields& f) { f.required("step", step), f.required("reached", reached), f.milliseconds("longest_pause_ms", longest_pause), f.required("objects", objects), f.required("turnover", turnover); }
+};
+
+struct Learned {
+  static constexpr std::int64_t current_format = 1;
+  std::int64_t format = current_format, runs = 0;
+  PatternsByResource names, paths;
+  std::vector<LearnedObjects> states;  ///< most are the same in many steps
+  std::vector<LearnedStep> steps;
+  std::map<std::string, std::int64_t> periods_ms;  ///< of the turnover that comes on a timer
+  std::vector<std::string> symptoms;               ///< of the undisturbed runs themselves
+  std::vector<std::string> undecided;
+
+  void fields(history::EventFields& f) {
+    f.required("format", format), f.required("runs", runs), f.sparse("names", names), f.sparse("paths", paths), f.required("states", states), f.required("steps", steps);
+    f.sparse("periods_ms", periods_ms), f.sparse("symptoms", symptoms), f.sparse("undecided", undecided);
+  }
+
+  /// Null if it is not known.
+  const LearnedStep* step(std::int64_t number) const;
+  /// Null if no run had such an object at the end of the step.
+  const LearnedObjects* objects(std::int64_t number, const std::string& object) const;
+  /// "RESOURCE [NAMESPACE/]PATTERN"
+  std::string object_pattern(const std::string& resource, const std::string& namespace_name, const std::string& name, std::string_view generate_name = "") const;
+};
+
+/// With `#` for each number and duration.
+std::string without_numbers(std::string text);
+/// A cache lists in any order, and so do texts such as "a,b" and "waiting for [a b]" that are made from it.
+std::vector<std::string> with_items_sorted(std::vector<std::string> values);
+
+}  // namespace skidpad::operators

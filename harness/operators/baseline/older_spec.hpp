@@ -1,0 +1,16 @@
+/// @file older_spec.hpp
+/// The deletions that even a careful controller makes while its cache shows an older specification of the same owner.
+#pragma once
+
+#include "harness/operators/baseline/turnover.hpp"
+
+namespace skidpad::operators {
+
+/// Counts those between the disturbance `old_view` and the next rest, if all of this holds:
+/// - the view shows one of its owners, and neither this run nor undisturbed ones had the object at that time;
+/// - the garbage collector deleted it, or a call with a precondition;
+/// - it is no claim and no Secret, whose contents would be lost.
+/// @param object  a pattern, as in Learned
+std::int64_t deletions_for_old_view(const check::Observed& run, const Learned& learned, const std::string& object, const Turns& deleted);
+
+}  // namespace skidpad::operators

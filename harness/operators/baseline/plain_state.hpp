@@ -1,0 +1,30 @@
+/// @file plain_state.hpp
+/// A snapshot without what tells only when, where and by which way its state came about. A few runs can agree on such values by chance, so they are not left to learning.
+/// UIDs and addresses become the names of the objects that have them: a reference to a predecessor still shows.
+/// Not kept: the order of lists and lines, and which of several objects with generated names has which value.
+#pragma once
+
+#include "harness/operators/baseline/learned.hpp"
+#include "harness/history/object_states.hpp"
+
+namespace skidpad::operators {
+
+/// All whose names have one pattern.
+struct PlainObjects {
+  std::int64_t count = 0;
+  bool follows = false;                                   ///< as in Difference
+  bool is_spare = false;                                  ///< a claim that a StatefulSet left behind
+  std::map<std::string, std::vector<std::string>> paths;  ///< the values of each are sorted
+  std::set<std::string> ticking;                          ///< paths
+};
+
+/// By Learned::object_pattern().
+using PlainState = std::map<std::string, PlainObjects>;
+
+/// Uses only the patterns of `learned`. Throws history::BadEvent.
+PlainState plain_state(const history::Snapshot& snapshot, const Learned& learned);
+
+/// Kubernetes keeps such objects as a history or an index of others. They count only where a controller under test writes them.
+bool is_bookkeeping(std::string_view resource, std::string_view namespace_name);
+
+}  // namespace skidpad::operators

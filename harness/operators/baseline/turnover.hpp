@@ -1,0 +1,29 @@
+/// @file turnover.hpp
+/// The creations and deletions of a run that count when it is compared with others.
+#pragma once
+
+#include "harness/check/observed.hpp"
+#include "harness/operators/baseline/learned.hpp"
+#include "harness/history/object_states.hpp"
+
+namespace skidpad::operators {
+
+using runtime::Duration;
+
+struct Turns {
+  std::vector<const history::ObjectLife*> lives;  ///< in order
+  bool are_replicas = true;                       ///< pods that Kubernetes made and removed for their owner
+
+  std::int64_t until(std::int64_t step) const {
+    return std::ranges::count_if(lives, [step](const history::ObjectLife* life) { return life->step <= step; });
+  }
+};
+
+/// By "created OBJECT" and "deleted OBJECT". An object is deleted when it is marked.
+/// Left out is what is created for an owner that is already gone: any controller with a cache does that, and the garbage collector undoes it.
+std::map<std::string, Turns> turnover_of(const check::Observed& run, const Learned& learned);
+
+/// The interval of a timer that explains the turns: they come again within a step, and do not stop before it ends.
+std::optional<Duration> period_of(const Turns& turns, const check::Observed& run);
+
+}  // namespace skidpad::operators

@@ -1,0 +1,60 @@
+/// @file trial_bench.hpp
+/// The runs of one scenario's trials on one kind of cluster, and what its undisturbed runs have shown so far.
+#pragma once
+
+#include "harness/operators/baseline/baseline.hpp"
+#include "harness/runtime/real/child_runs.hpp"
+#include "harness/operators/trials/trial_queue.hpp"
+#include "harness/scenario/scenario.hpp"
+
+namespace skidpad::operators {
+
+struct TrialJob {
+  runtime::ChildRun child;
+  std::string directory;  ///< from the exploration's folder
+  std::function<void(int code)> ended;
+  bool is_confirmation = false;
+};
+
+class TrialBench {
+ public:
+  static constexpr std::size_t undisturbed_min = 3;
+  using Ended = std::function<void(const TrialOutcome&)>;
+
+  struct Setup {
+    std::string executable;
+    scenario::Scenario scenario;
+    std::string folder;                  ///< of the exploration
+    std::vector<std::string> arguments;  ///< of `skidpad run`
+    std::string baseline_name;
+    std::uint64_t seed = 1;
+    bool confirms = false;  ///< the findings of another bench
+  };
+
+  /// @param runs  counts and numbers the runs of all benches
+  TrialBench(Setup setup, std::int64_t& runs) : setup_(std::move(setup)), runs_(runs) {}
+
+  /// Another undisturbed run, if fewer than `wanted` have begun. When the last has ended, the baseline is learned again.
+  std::optional<TrialJob> undisturbed(std::size_t wanted, Ended ended);
+  /// Needs a baseline.
+  TrialJob trial(const PlannedTrial& trial, Ended ended);
+
+  const std::optional<Baseline>& baseline() const { return baseline_; }
+  bool is_learning() const { return learning_ > 0; }
+  const std::vector<history::RunRecord>& records() const { return records_; }
+  /// Why there will be no baseline; "" while there may be one.
+  const std::string& obstacle() const { return obstacle_; }
+
+ private:
+  TrialJob job_of(const scenario::Scenario& scenario);
+  void learn_from(const TrialOutcome& outcome);
+
+  Setup setup_;
+  std::int64_t& runs_;
+  std::size_t begun_ = 0, learning_ = 0;
+  std::vector<history::RunRecord> records_;
+  std::optional<Baseline> baseline_;
+  std::string trouble_, obstacle_;
+};
+
+}  // namespace skidpad::operators

@@ -1,0 +1,163 @@
+#include "harness/operators/findings/bug_report.hpp"
+
+#include <sstream>
+
+#include "harness/operators/baseline/baseline.hpp"
+#include "harness/operators/baseline/symptoms.hpp"
+#include "harness/operators/exploring/trial_files.hpp"
+#include "harness/runtime/joined.hpp"
+#include "harness/scenario/install/user_files.hpp"
+#include "harness/scenario/loader.hpp"
+#include "harness/scenario/secrets/scenario_secrets.hpp"
+#include "harness/scenario/secrets/secret_mask.hpp"
+#include "harness/scenario/writer.hpp"
+#include "reports/escape.hpp"
+#include "harness/operators/findings/trial_excerpts.hpp"
+
+namespace skidpad::operators {
+namespace {
+
+namespace fs = std::filesystem;
+using scenario::Scenario;
+
+/// The first thing that a maintainer asks.
+std::string how_it_happens_in_production(scenario::DisturbanceKind how) {
+  using enum scenario::DisturbanceKind;
+  switch (how) {
+    case killed:
+    case node_restarts: return "A controller can stop between any two writes: in a rollout, by an eviction, out of memory, or with its node.";
+    case fails:
+    case etcd_restarts: return "Any call can fail, such as while an API server, etcd or a webhook restarts.";
+    case conflict: return "A write gets a conflict whenever another client has changed the object since it was read.";
+    case unanswered: return "A write that times out may still have been stored, such as when etcd is slow or the connection breaks.";
+    case frozen: return "A leader can stall for longer than its Lease, such as under CPU throttling or while its virtual machine migrates.";
+    case old_view: return "A restarted controller may fill its caches from an API server that lags behind the others, and see a state again that it has already handled. A UID precondition keeps a delete from hitting a newer object. A client that prefers streaming lists is exposed to this only where the server lacks them.";
+    case unseen: return "After a watch breaks, an informer lists again and sees only the latest state of each object.";
+    case late_view: return "An informer's cache lags behind the API server, even behind the controller's own writes.";
+  }
+  return "";
+}
+
+std::vector<std::string> steps_in_words(const Scenario& trial) {
+  std::vector<std::string> steps;
+  for (const scenario::Fault& fault : trial.faults) {
+    const scenario::Step& step = fault.step;
+    std::string text(fault.kind->word);
+    if (step.objects) text += " " + step.objects->kind + " " + step.objects->name.value_or(step.objects->selector.value_or(""));
+    else if (step.file) text += " " + *step.file;
+    else if (step.manifest) text += " " + scenario::manifest_title(Json::parse(step.manifest->text));
+    else if (fault.target.choice != scenario::Target::Choice::none) text += " on " + to_text(fault.target);
+    steps.push_back(step.patch ? text + " " + step.patch->text : text);
+  }
+  return steps;
+}
+
+std::vector<std::string> lines_of_symptoms(const std::vector<Symptom>& symptoms) {
+  constexpr std::size_t lines_max = 12;
+  std::vector<std::string> lines;
+  for (const Symptom& symptom : symptoms) {
+    if (symptom.differences.empty()) lines.push_back(symptom.text());
+    for (const std::string& line : std::span(symptom.differences).first(std::min<std::size_t>(symptom.differences.size(), 3))) lines.push_back(symptom.guarantee + ": " + line);
+  }
+  if (lines.size() <= lines_max) return lines;
+  lines[lines_max - 1] = "and " + std::to_string(lines.size() - lines_max + 1) + " more";
+  lines.resize(lines_max);
+  return lines;
+}
+
+/// The reader has the project in another place.
+void shorten_paths_below_current_folder(Scenario& trial) {
+  const std::string here = (fs::current_path() / "").string();
+  for (auto& [pattern, source] : trial.images) {
+    std::erase_if(source.env, [&here](const auto& variable) { return variable.first == scenario_folder_variable && (variable.second + "/").starts_with(here); });
+  }
+  for (const scenario::NamedFile& named : scenario::files_named_by(trial)) {
+    if (named.path->starts_with(here)) named.path->replace(0, here.size(), "./");
+  }
+}
+
+std::string headline_of(const Symptom& symptom) {
+  constexpr std::size_t bytes_max = 200;
+  std::string text = symptom.differences.empty() || symptom.guarantee == "no_forbidden_call" ? symptom.text() : symptom.differences.front();
+  if (const std::size_t colon = text.find(": "); text.starts_with("at ") && colon != std::string::npos) text.erase(0, colon + 2);
+  text.erase(std::min(text.find("; "), text.size()));
+  return text.size() <= bytes_max ? text : text.substr(0, text.rfind(' ', bytes_max)).substr(0, bytes_max) + " ...";
+}
+
+BugReport bug_report_from(Scenario trial, const history::RunRecord& record, const std::vector<Symptom>& symptoms) {
+  BugReport report;
+  scenario::SecretMask secrets;  // the record has none, but the scenario's text may
+  for (const std::string& secret : scenario::inline_secrets_of(trial)) secrets.add(secret);
+  std::vector<std::string> done, lines;
+  for (const scenario::Disturbance& disturbance : trial.trial->disturb) {
+    done.push_back(in_words(disturbance));
+    if (const std::string fact = how_it_happens_in_production(disturbance.how); std::ranges::count(report.facts, fact) == 0) report.facts.push_back(fact);
+  }
+  const Symptom& first = symptoms.front();
+  if (first.guarantee == "no_forbidden_call") report.facts.emplace_back("If the controller only probes with such a call, list it under limits.may_be_forbidden of that controller.");
+  const std::string condition = done.empty() ? "nothing is disturbed" : runtime::joined(done, ", and ");
+  report.title = "When " + condition + ": " + headline_of(first);
+  trial.hypothesis = "All goes well when " + (done.size() > 2 ? "the controller is disturbed" : condition) + ".";
+  shorten_paths_below_current_folder(trial);
+  std::istringstream text(scenario::write_brief_scenario(trial));
+  for (std::string line; std::getline(text, line);) lines.push_back(line);
+  report.sections = {{done.empty() ? "What went wrong" : "What went wrong, compared with undisturbed runs", lines_of_symptoms(symptoms)},
+                     {"The steps, and the controller's writes", trial_timeline(record, steps_in_words(trial), first.time)},
+                     {"The controller's log", trial_log(record, first.time)},
+                     {"Scenario", std::move(lines)}};
+  report.title = secrets.hide(std::move(report.title));
+  for (reports::Excerpt& section : report.sections) {
+    for (std::string& line : section.lines) line = secrets.hide(std::move(line));
+  }
+  return report;
+}
+
+/// Not escape_markdown(), whose entities would make the file hard to read as plain text.
+std::string markdown_sentence(const std::string& text) {
+  std::string safe;
+  for (const char letter : runtime::printable(text)) {
+    if (std::string_view("\\*[]<>#&~@").find(letter) != std::string_view::npos) safe += '\\';
+    safe += letter == '`' ? '"' : letter;
+  }
+  return safe;
+}
+
+}  // namespace
+
+std::string BugReport::markdown() const {
+  std::string text = "# " + markdown_sentence(title) + "\n\n";
+  for (const std::string& fact : facts) text += "- " + markdown_sentence(fact) + "\n";
+  for (const reports::Excerpt& section : sections) {
+    std::string block, fence = "```";
+    for (const std::string& line : section.lines) block += runtime::printable(line) + "\n";
+    while (block.find(fence) != std::string::npos) fence += fence;
+    text += "\n## " + section.title + "\n\n" + fence + "\n" + block + fence + "\n";
+  }
+  return text;
+}
+
+std::string BugReport::for_terminal() const {
+  std::string text = "FOUND  " + runtime::printable(title) + "\n";
+  for (const std::string& fact : facts) text += "  " + runtime::printable(fact) + "\n";
+  for (const reports::Excerpt& section : sections) {
+    text += "\n  " + section.title + "\n";
+    for (const std::string& line : section.lines) text += "    " + runtime::printable(line) + "\n";
+  }
+  return text;
+}
+
+std::optional<BugReport> bug_report_of(const std::string& directory, const history::RunRecord& record, const std::vector<std::string>& repeated) {
+  if (std::ranges::count(record.events, TrialBegan::kind, &history::Event::kind) == 0) return std::nullopt;
+  std::vector<Symptom> symptoms = symptoms_of(record);
+  const auto came_once = [&](const Symptom& symptom) { return std::ranges::count(repeated, symptom.text()) == 0; };
+  if (!std::ranges::all_of(symptoms, came_once)) std::erase_if(symptoms, came_once);
+  try {
+    Scenario trial = scenario::parse_scenario(scenario::read_scenario_file(directory + "/" + history::file_name::scenario), record.header.scenario + ".yaml");
+    if (trial.trial && !symptoms.empty()) return bug_report_from(std::move(trial), record, symptoms);
+  } catch (const UsageError&) {  // a run is judged without its scenario, too
+  } catch (const history::BadEvent&) {  // the verdict says so
+  }
+  return std::nullopt;
+}
+
+}  // namespace skidpad::operators

@@ -1,0 +1,25 @@
+/// @file bug_report.hpp
+/// A failed trial, told so that the operator's maintainer can act on it without knowing skidpad.
+/// Promise: it needs only the run directory, and recorded text stays text, in Markdown and on a terminal.
+#pragma once
+
+#include "reports/own_controllers.hpp"
+
+namespace skidpad::operators {
+
+inline constexpr char bug_report_file_name[] = "finding.md";
+
+struct BugReport {
+  std::string title;
+  std::vector<std::string> facts;  ///< sentences
+  std::vector<reports::Excerpt> sections;
+
+  std::string markdown() const;
+  std::string for_terminal() const;
+};
+
+/// None unless the run is a trial that failed, and its files can be read.
+/// @param repeated  the symptoms to tell; empty: all
+std::optional<BugReport> bug_report_of(const std::string& directory, const history::RunRecord& record, const std::vector<std::string>& repeated = {});
+
+}  // namespace skidpad::operators

@@ -1,0 +1,22 @@
+/// @file exploration_report.hpp
+/// What the exploration of an operator tells its user: a bug report for each finding, and a summary.
+#pragma once
+
+#include "harness/operators/trials/known_findings.hpp"
+
+namespace skidpad::operators {
+
+struct ExplorationReport {
+  std::string command, version;  ///< of skidpad, as the user calls it
+  std::string folder;  ///< of the exploration
+  KnownFindings known;
+  std::string known_from = "";  ///< their file, which is never written
+
+  /// Writes finding.md into the finding's directory, and prints it, or one line if it is known. @return whether it is new
+  bool tell_finding(const Ledger& ledger, const OperatorFinding& finding) const;
+  /// Prints the summary, brings each finding.md up to date, and writes known.yaml.
+  /// @return 1 for new findings, otherwise 2 if the exploration is incomplete, otherwise 0
+  int tell_summary(const Ledger& ledger) const;
+};
+
+}  // namespace skidpad::operators

@@ -1,0 +1,17 @@
+/// @file trial_excerpts.hpp
+/// The parts of a trial's record that explain its failure: what the controller did and logged, around the disturbances and before the symptom.
+/// Promise: their size does not grow with the number of calls or log lines. Their texts are not escaped.
+#pragma once
+
+#include "harness/history/record.hpp"
+
+namespace skidpad::operators {
+
+/// Steps, disturbances, restarts and writes in the order of time. Throws BadEvent.
+/// @param steps    in words, beginning with step 1
+/// @param symptom  when it showed
+std::vector<std::string> trial_timeline(const history::RunRecord& record, const std::vector<std::string>& steps, runtime::Duration symptom);
+/// With the first of each different error since the disturbance. Throws BadEvent.
+std::vector<std::string> trial_log(const history::RunRecord& record, runtime::Duration symptom);
+
+}  // namespace skidpad::operators

@@ -1,0 +1,68 @@
+/// @file trial_calls.hpp
+/// Stands in the way of one controller's calls in a trial: notes what each write changes, finds the calls that disturbances wait for, and spoils or holds them.
+/// Promise: a call that would have failed anyway is never the one. A conflict is a real one, so the watch event that controllers may count on does come.
+#pragma once
+
+#include "harness/client/kubernetes/kubernetes_client.hpp"
+#include "harness/driver/proxy/lagging_view.hpp"
+#include "harness/scenario/own/trial.hpp"
+
+namespace skidpad::operators {
+
+/// Before Leases, client-go kept their fields as JSON in this annotation of a ConfigMap or Endpoints; for some years in both places.
+inline constexpr char old_lock_annotation[] = "control-plane.alpha.kubernetes.io/leader";
+/// Null if it has none.
+Json old_lock_in(const Json& object);
+
+/// Where a disturbance begins.
+struct DisturbancePoint {
+  scenario::Disturbance wanted;
+  bool is_armed = false;
+  std::uint32_t calls_seen = 0;
+  runtime::Event reached;
+  history::ControllerCall call;       ///< at which it was reached
+  driver::proxy::Lag* lag = nullptr;  ///< of a view
+  bool keeps_failing = false;
+  std::set<std::string> held_pods;  ///< their calls and answers wait until a signal has arrived
+};
+
+class TrialCalls {
+ public:
+  /// @param admin  is there before the first call
+  TrialCalls(runtime::Runtime& runtime, const std::unique_ptr<client::KubernetesClient>& admin) : runtime_(runtime), admin_(admin), view_(runtime) {}
+
+  DisturbancePoint& add(const scenario::Disturbance& wanted);
+  /// One without a call is reached at once.
+  runtime::Task<void> arm(DisturbancePoint& point);
+  runtime::Task<void> serve(const driver::proxy::PassingCall& passing);
+  /// Of the cluster's store; "" if it does not answer.
+  runtime::Task<std::string> revision() const;
+  driver::proxy::LaggingView& view() { return view_; }
+
+  /// When the controller last did each.
+  struct Activity {
+    runtime::Instant call{}, watch{}, write{}, new_work{};
+    std::set<std::string> work;  ///< the different calls so far, except for Leases and Events
+  };
+  Activity activity;
+
+ private:
+  using Points = std::vector<DisturbancePoint*>;
+
+  void note_activity(const history::ControllerCall& call);
+  runtime::Task<bool> wait_while_held(const driver::proxy::PassingCall& passing) const;
+  Points points_at(const history::ControllerCall& call);
+  runtime::Task<Json> read(std::string path) const;
+  runtime::Task<void> begin_lag(DisturbancePoint& point) const;
+  runtime::Task<DisturbancePoint*> refusing_point(const driver::proxy::PassingCall& passing, const Points& points, const Json& before) const;
+  runtime::Task<void> touch(const driver::proxy::PassingCall& passing) const;
+  runtime::Task<void> carry_out(const driver::proxy::PassingCall& passing, Points points);
+
+  runtime::Runtime& runtime_;
+  const std::unique_ptr<client::KubernetesClient>& admin_;
+  driver::proxy::LaggingView view_;
+  std::list<DisturbancePoint> points_;
+  runtime::Mutex at_point_;  ///< calls that a point may mean go one by one
+};
+
+}  // namespace skidpad::operators

@@ -1,0 +1,89 @@
+// What a trial need not answer for.
+#include "harness/operators/baseline/learned.hpp"
+#include "harness/suites/core/judges.hpp"
+#include "harness/suites/core/own_conduct.hpp"
+#include "harness/operators/suite/judges.hpp"
+
+namespace skidpad::suites::trials {
+namespace {
+
+Impairments find_undisturbed_symptoms(const JudgedRun& run) {
+  const auto* const began = run.last<operators::TrialBegan>();
+  if (began == nullptr || !began->disturbed || began->decoded() == nullptr) return {};
+  return {{{Duration(), run.end}, began->decoded()->learned().symptoms, "the undisturbed runs", false}};
+}
+
+const ImpairmentKind undisturbed_symptoms{"undisturbed_symptoms", "The whole of a disturbed trial, for each symptom that its undisturbed runs have.", find_undisturbed_symptoms};
+
+Impairments find_replicas_unsettled(const JudgedRun& run) {
+  Impairments found;
+  const auto rests = run.all<history::Rested>();
+  for (const FaultInterval& fault : run.faults) {
+    if (fault.kind != "mishap_old_view" && fault.kind != "mishap_node_restarts") continue;
+    const auto rest = std::ranges::find_if(rests, [&fault](const history::Rested* one) { return one->time >= fault.over(); });
+    found.push_back({{fault.injected, rest == rests.end() ? fault.over() : (*rest)->time}, {}, fault.id, false});
+  }
+  return found;
+}
+
+const ImpairmentKind replicas_unsettled{"replicas_unsettled", "From the disturbance `old_view` or `node_restarts` to the first rest after it.", find_replicas_unsettled};
+
+Impairments find_views_behind(const JudgedRun& run) {
+  Impairments found;
+  for (const FaultInterval& fault : run.faults) {
+    if (fault.kind == "mishap_old_view" || fault.kind == "mishap_unseen" || fault.kind == "mishap_late_view") found.push_back({{fault.injected, fault.over()}, {fault.process}, fault.id, false});
+  }
+  return found;
+}
+
+const ImpairmentKind views_behind{"views_behind", "During the disturbance `old_view`, `unseen` or `late_view`, for its controller.", find_views_behind};
+
+Impairments find_crowded_outages(const JudgedRun& run) {
+  const auto* const began = run.last<operators::TrialBegan>();
+  const auto breaks_cluster = [](const FaultInterval& fault) { return !fault.is_mishap() && !fault.targets.empty(); };
+  if (began == nullptr || run.header.driver != "process" || std::ranges::any_of(run.faults, breaks_cluster)) return {};
+  Impairments found;
+  for (const char* const layer : {"etcd", "api"}) {
+    for (const Interval outage : run.outages(layer)) {
+      if (outage.end > began->time) found.push_back({{std::max(outage.begin, began->time), outage.end}, {}, "an overloaded machine", false});
+    }
+  }
+  return found;
+}
+
+const ImpairmentKind crowded_outages{"crowded_outages", "While etcd or the API does not answer, in a trial on the driver `process` whose steps hit no node.", find_crowded_outages};
+
+}  // namespace
+
+std::vector<Waiver> waivers() {
+  using namespace guarantee;
+  using namespace core::guarantee;
+  return {
+      {.name = "undisturbed_too",
+       .because = "The undisturbed runs fail with the same symptom. They report it once, so that it does not hide what each trial finds.",
+       .covers = {{&no_panic, ""}, {&no_stuck_finalizer, ""}, {&no_orphan, "owner_gone"}, {&only_lease_holder_writes, ""}, {&no_hot_loop, ""}, {&no_forbidden_call, ""}, {&comes_to_rest, ""}},
+       .impairment = &undisturbed_symptoms,
+       .scope = Scope::subject},
+      {.name = "replicas_follow",
+       .because = "Any controller with a cache applies an older specification while it sees one, and a node that restarts may lose its pods. Kubernetes may then replace pods, and the controller may create an object and delete it again.",
+       .covers = {{&no_extra_create_or_delete, "replica"}, {&no_extra_create_or_delete, "taken_back"}},
+       .impairment = &replicas_unsettled},
+      {.name = "older_spec_followed",
+       .because = "A controller that sees an older specification of the same owner removes what was added since. That still counts for a delete without a precondition, and for claims and Secrets.",
+       .covers = {{&no_extra_create_or_delete, "older_spec"}},
+       .impairment = &replicas_unsettled},
+      {.name = "conflicts_while_behind",
+       .because = "An update from a cache that is behind always conflicts, and client libraries retry that several times within each backoff. More than three times the limit still counts.",
+       .covers = {{&no_hot_loop, "conflicts"}},
+       .impairment = &views_behind,
+       .scope = Scope::subject,
+       .after = {.fixed = 1s}},
+      {.name = "host_overloaded",
+       .because = "Many trials share one machine, so health checks can time out. That says nothing about the controller.",
+       .covers = {{&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "api"}, {&recovery_within_limit, "not_recovered"}, {&redundancy_restored, "not_whole"}, {&steady_state_after, "not_regained"}},
+       .impairment = &crowded_outages,
+       .leaves_doubt = true},
+  };
+}
+
+}  // namespace skidpad::suites::trials

@@ -1,0 +1,95 @@
+/// @file ledger.hpp
+/// What the exploration of an operator has planned, run and found. Its folder holds it as exploration.json, from which it resumes and is merged.
+#pragma once
+
+#include "harness/history/typed_event.hpp"
+
+namespace skidpad::operators {
+
+inline constexpr char ledger_file_name[] = "exploration.json";
+inline constexpr char baseline_file_name[] = "undisturbed.json";
+/// The name of the trial without a disturbance.
+inline constexpr char undisturbed_trial[] = "undisturbed";
+
+/// How a trial ended, after its repetitions.
+namespace trial_state {
+inline constexpr char left[] = "left";  ///< not run, or failed and not yet repeated
+inline constexpr char passed[] = "passed";
+inline constexpr char found[] = "found";
+inline constexpr char failed_once[] = "failed_once";  ///< and not when it was repeated
+inline constexpr char not_reached[] = "not_reached";  ///< the operator did not make that call again
+inline constexpr char unknown[] = "unknown";
+}  // namespace trial_state
+
+struct TrialEntry {
+  std::string name;       ///< its disturbances in words; the same on every machine
+  bool is_extra = false;  ///< pairs, faults of nodes and repeated calls: an exploration is complete without them
+  std::string state = trial_state::left;
+  std::string reason;     ///< unless it passed
+  std::string directory;  ///< of a run that was kept, from the exploration's folder
+  std::string cause;                  ///< if it failed once; see OperatorFinding
+  std::vector<std::string> symptoms;  ///< likewise
+
+  /// Although it has run. It gets new tries when the exploration is resumed.
+  bool lacks_verdict() const { return state == trial_state::unknown || state == trial_state::not_reached; }
+  void fields(history::EventFields& f) {
+    f.required("name", name), f.sparse("extra", is_extra), f.required("state", state), f.sparse("reason", reason), f.sparse("directory", directory);
+    f.sparse("cause", cause), f.sparse("symptoms", symptoms);
+  }
+};
+
+/// What a real API server made of a finding.
+namespace real_server {
+inline constexpr char not_tried[] = "not_tried";
+inline constexpr char confirmed[] = "confirmed";
+inline constexpr char not_confirmed[] = "not_confirmed";
+}  // namespace real_server
+
+struct OperatorFinding {
+  std::vector<std::string> trials;    ///< that show it; the first was repeated and kept
+  std::string cause;                  ///< "interrupted", "old_view", "unseen", "late_view", "frozen" or "undisturbed"; those of a pair joined by "+"
+  std::vector<std::string> symptoms;  ///< "GUARANTEE: SYMPTOM", which came again when it was repeated
+  std::string directory;              ///< of the run, from the exploration's folder
+  std::int64_t failed = 0, runs = 0;  ///< of the first trial
+  std::string real = real_server::not_tried;
+  std::string real_note;  ///< the server's release, or why it was not tried
+  std::int64_t found_after_seconds = 0;
+  std::int64_t step = 0;  ///< in which the first trial's disturbance ends
+
+  /// Whether one bug may well be behind both, and this one shows all of it. Numbers in names, such as those of replicas, may differ.
+  bool explains(const OperatorFinding& other) const;
+  /// Adds the trials and symptoms of one that it explains.
+  void absorb(const OperatorFinding& other);
+  void fields(history::EventFields& f) {
+    f.required("trials", trials), f.required("cause", cause), f.required("symptoms", symptoms), f.required("directory", directory), f.field("failed", failed), f.field("runs", runs);
+    f.field("real", real), f.sparse("real_note", real_note), f.field("found_after_seconds", found_after_seconds), f.sparse("step", step);
+  }
+};
+
+struct Ledger {
+  std::string scenario;
+  std::string digest;                  ///< of the scenario, its files and programs, and the options that choose trials
+  std::vector<std::string> arguments;  ///< of `skidpad run`, with which its trials ran
+  std::int64_t shard = 1, shards = 1;
+  std::vector<TrialEntry> trials;      ///< of this shard, in their order
+  std::vector<std::string> elsewhere;  ///< the trials, except extra ones, that it leaves to other shards
+  std::vector<OperatorFinding> findings;
+  std::vector<std::string> notes;  ///< what limits the result
+  std::string obstacle;            ///< why no trial could run
+  std::int64_t runs = 0, seconds = 0, processor_seconds = 0;
+  bool has_ended = false;  ///< by itself or by its time limit; not by a signal
+  void fields(history::EventFields& f) {
+    f.required("scenario", scenario), f.required("digest", digest), f.field("arguments", arguments), f.field("shard", shard), f.field("shards", shards);
+    f.required("trials", trials), f.sparse("elsewhere", elsewhere), f.required("findings", findings), f.sparse("notes", notes), f.sparse("obstacle", obstacle);
+    f.field("runs", runs), f.field("seconds", seconds), f.field("processor_seconds", processor_seconds), f.required("ended", has_ended);
+  }
+};
+
+/// Appends those that `all` lacks.
+void add_new_texts(const std::vector<std::string>& texts, std::vector<std::string>& all);
+
+/// Throws UsageError.
+Ledger read_ledger(const std::string& folder);
+void write_ledger(const std::string& folder, Ledger ledger);
+
+}  // namespace skidpad::operators

@@ -4,6 +4,7 @@
 
 #include "fakes/kube_apiserver/server/call_trouble.hpp"
 #include "fakes/kube_apiserver/server/flawed_release.hpp"
+#include "fakes/kube_apiserver/server/web_socket_watch.hpp"
 #include "fakes/kube_apiserver/server/wrong_answers.hpp"
 #include "harness/runtime/command.hpp"
 #include "harness/runtime/flags.hpp"
@@ -417,7 +418,10 @@ Task<int> kube_apiserver_main(Runtime& runtime, std::vector<std::string> argumen
   runtime::HttpServerLimits limits;
   limits.connections_max = 100'000;  // a node has one for each watch
   limits.body_bytes_max = 8 << 20;  // a little over the API's own limit is read, so that the client hears why it is refused
-  runtime::HttpServer http(runtime, std::move(handler), limits);
+  runtime::HttpHandler in_any_form = [&handler](const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
+    return is_web_socket_watch(request) ? serve_web_socket_watch(request, responder, handler) : handler(request, responder);
+  };
+  runtime::HttpServer http(runtime, std::move(in_any_form), limits);
   bool died = false;
   bool gave_up = false;
   try {

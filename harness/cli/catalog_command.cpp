@@ -9,10 +9,10 @@
 #include "harness/cli/catalog_copy.hpp"
 #include "harness/cli/catalog_report.hpp"
 #include "harness/cli/chosen_template.hpp"
-#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/runtime/plain_text.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {

@@ -7,10 +7,10 @@
 #include <iostream>
 
 #include "harness/check/judge.hpp"
-#include "harness/operators/findings/bug_report.hpp"
 #include "harness/cli/controller_log_files.hpp"
 #include "harness/cli/own_program.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/operators/findings/bug_report.hpp"
 #include "harness/runtime/printable.hpp"
 #include "reports/reports.hpp"
 

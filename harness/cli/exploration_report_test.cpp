@@ -1,17 +1,17 @@
 #include <gmock/gmock.h>
 
-#include "harness/operators/findings/bug_report.hpp"
 #include "harness/cli/exploration_shards.hpp"
-#include "harness/runtime/real/scratch_folder.hpp"
+#include "harness/history/controller_calls.hpp"
+#include "harness/history/object_states.hpp"
+#include "harness/operators/findings/bug_report.hpp"
+#include "harness/operators/findings/trial_excerpts.hpp"
 #include "harness/operators/trials/known_findings.hpp"
 #include "harness/operators/trials/ledger_summary.hpp"
 #include "harness/operators/trials/smaller_trials.hpp"
-#include "harness/history/controller_calls.hpp"
-#include "harness/history/object_states.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/writer.hpp"
-#include "harness/operators/findings/trial_excerpts.hpp"
 
 namespace skidpad::cli::exploration_report_test {
 

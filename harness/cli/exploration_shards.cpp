@@ -3,14 +3,14 @@
 #include <iostream>
 
 #include "harness/cli/check_command.hpp"
-#include "harness/operators/findings/exploration_report.hpp"
 #include "harness/cli/night_store.hpp"
-#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/cli/trial_home.hpp"
-#include "harness/operators/trials/ledger_summary.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/operators/findings/exploration_report.hpp"
+#include "harness/operators/trials/ledger_summary.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/finder.hpp"

@@ -6,14 +6,14 @@
 #include <iostream>
 
 #include "harness/check/describe.hpp"
-#include "harness/runtime/real/child_runs.hpp"
 #include "harness/cli/explore_operator.hpp"
-#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/cli/trial_home.hpp"
 #include "harness/explore/real/explorer.hpp"
 #include "harness/history/object_states.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/child_runs.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"

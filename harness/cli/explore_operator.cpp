@@ -3,13 +3,13 @@
 #include <iostream>
 
 #include "harness/cli/night_lock.hpp"
-#include "harness/operators/exploring/operator_exploration.hpp"
 #include "harness/cli/real_api_server.hpp"
-#include "harness/runtime/real/scratch_folder.hpp"
-#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/cli/trial_home.hpp"
 #include "harness/explore/real/warm_cluster.hpp"
+#include "harness/operators/exploring/operator_exploration.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/own/controllers_under_trial.hpp"

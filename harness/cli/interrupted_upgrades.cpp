@@ -9,11 +9,11 @@
 
 #include "harness/check/describe.hpp"
 #include "harness/check/interrupted_upgrade.hpp"
-#include "harness/runtime/real/child_runs.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/child_runs.hpp"
 #include "harness/runtime/release.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/listing.hpp"

@@ -4,11 +4,11 @@
 #include <filesystem>
 #include <iostream>
 
-#include "harness/runtime/real/child_runs.hpp"
 #include "harness/cli/gate_inputs.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/child_runs.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {

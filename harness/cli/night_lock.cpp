@@ -9,9 +9,9 @@
 #include <filesystem>
 #include <iostream>
 
-#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/file_descriptor.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {

@@ -5,9 +5,9 @@
 #include <filesystem>
 
 #include "harness/client/object_store/object_store.hpp"
-#include "harness/operators/trials/ledger.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/night/night_folder.hpp"
+#include "harness/operators/trials/ledger.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/usage_error.hpp"
 

@@ -3,8 +3,8 @@
 
 #include <fstream>
 
-#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 
 namespace skidpad::cli::object_checks_sim_test {
 

@@ -4,10 +4,10 @@
 #include <set>
 
 #include "harness/driver/process/package_advice.hpp"
+#include "harness/operators/exploring/trial_files.hpp"
 #include "harness/runtime/real/path_search.hpp"
 #include "harness/scenario/images/planned_images.hpp"
 #include "harness/scenario/install/user_files.hpp"
-#include "harness/operators/exploring/trial_files.hpp"
 
 namespace skidpad::cli {
 namespace {

@@ -4,10 +4,10 @@
 
 #include <filesystem>
 
-#include "harness/runtime/real/child_runs.hpp"
-#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/explore/real/kept_run.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/runtime/real/child_runs.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/scenario/writer.hpp"
 
 namespace skidpad::cli {

@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <random>
 
-#include "harness/runtime/real/child_runs.hpp"
 #include "harness/cli/gate_inputs.hpp"
+#include "harness/runtime/real/child_runs.hpp"
 #include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/runtime/usage_error.hpp"
 

@@ -1,9 +1,9 @@
 // When a run takes its cluster to be at rest. The controller polls a ConfigMap, stamps the time into it, and makes a Role for it after a while.
 #include <gmock/gmock.h>
 
-#include "harness/operators/baseline/baseline.hpp"
 #include "harness/cli/command_testing.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
+#include "harness/operators/baseline/baseline.hpp"
 
 namespace skidpad::cli::rest_sim_test {
 

@@ -5,14 +5,14 @@
 #include <iostream>
 
 #include "harness/check/describe.hpp"
+#include "harness/cli/undisturbed_runs.hpp"
+#include "harness/explore/real/kept_run.hpp"
 #include "harness/operators/baseline/symptoms.hpp"
 #include "harness/operators/findings/bug_report.hpp"
+#include "harness/operators/trials/smaller_trials.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/child_runs.hpp"
 #include "harness/runtime/real/stop_signals.hpp"
-#include "harness/cli/undisturbed_runs.hpp"
-#include "harness/operators/trials/smaller_trials.hpp"
-#include "harness/explore/real/kept_run.hpp"
-#include "harness/runtime/printable.hpp"
 
 namespace skidpad::cli {
 namespace {

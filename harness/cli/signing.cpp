@@ -12,11 +12,11 @@
 #include <iostream>
 #include <thread>
 
-#include "harness/runtime/real/child_runs.hpp"
 #include "harness/gate/files.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/child_runs.hpp"
 #include "harness/runtime/real/file_descriptor.hpp"
 #include "harness/runtime/real/own_file.hpp"
 #include "harness/runtime/usage_error.hpp"

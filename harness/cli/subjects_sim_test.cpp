@@ -3,9 +3,9 @@
 
 #include <fstream>
 
-#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
 #include "harness/runtime/real/path_search.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 #include "reports/reports.hpp"
 
 namespace skidpad::cli::subjects_sim_test {

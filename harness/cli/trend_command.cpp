@@ -7,11 +7,11 @@
 #include "harness/cli/night_lock.hpp"
 #include "harness/cli/night_report.hpp"
 #include "harness/cli/night_store.hpp"
-#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/cli/signing.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/http/http.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 #include "reports/trend.hpp"
 
 namespace skidpad::cli {

@@ -4,9 +4,9 @@
 
 #include "harness/check/judge.hpp"
 #include "harness/operators/baseline/symptoms.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/child_runs.hpp"
 #include "harness/runtime/real/scratch_folder.hpp"
-#include "harness/runtime/printable.hpp"
 
 namespace skidpad::cli {
 namespace {

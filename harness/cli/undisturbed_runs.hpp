@@ -2,8 +2,8 @@
 /// The runs that a trial is compared with in `skidpad run`.
 #pragma once
 
-#include "harness/operators/exploring/trial_files.hpp"
 #include "harness/cli/run_command.hpp"
+#include "harness/operators/exploring/trial_files.hpp"
 #include "harness/scenario/finder.hpp"
 #include "harness/scenario/run_plan.hpp"
 

@@ -2,9 +2,9 @@
 // The truth comes from the application's own processes, which note a beat while they serve. It uses neither the API nor the record.
 #include <fstream>
 
-#include "harness/runtime/real/scratch_folder.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
 #include "harness/runtime/http/http_server.hpp"
+#include "harness/runtime/real/scratch_folder.hpp"
 
 namespace skidpad::cli::verdict_oracle_sim_test {
 

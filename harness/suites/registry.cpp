@@ -1,20 +1,20 @@
 // Puts together what all suites add to the core, which declares these functions where it needs them.
 #include "harness/cluster/addon.hpp"
 #include "harness/explore/hints.hpp"
+#include "harness/operators/running/rest_watcher.hpp"
+#include "harness/operators/suite/suite.hpp"
 #include "harness/scenario/objects/objects_watcher.hpp"
 #include "harness/scenario/own/own_controllers.hpp"
 #include "harness/scenario/probes/probe_watcher.hpp"
 #include "harness/scenario/redfish/redfish_watcher.hpp"
+#include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/secrets/secret_watcher.hpp"
 #include "harness/scenario/subjects/subjects_watcher.hpp"
 #include "harness/scenario/watcher.hpp"
 #include "harness/suites/core/suite.hpp"
-#include "harness/suites/suite.hpp"
 #include "harness/suites/core/templates/suite.hpp"
 #include "harness/suites/data/suite.hpp"
-#include "harness/operators/suite/suite.hpp"
-#include "harness/operators/running/rest_watcher.hpp"
-#include "harness/scenario/rest/rest_rules.hpp"
+#include "harness/suites/suite.hpp"
 
 namespace skidpad {
 namespace {

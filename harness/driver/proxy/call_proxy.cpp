@@ -2,6 +2,7 @@
 
 #include "fakes/kube_apiserver/api/protobuf.hpp"
 #include "fakes/kube_apiserver/server/call_trouble.hpp"
+#include "fakes/kube_apiserver/server/web_socket_watch.hpp"
 #include "harness/driver/proxy/passing_call.hpp"
 #include "harness/driver/proxy/routed_listener.hpp"
 #include "harness/runtime/base64.hpp"
@@ -165,6 +166,10 @@ class ListeningProxy final : public CallProxy {
   }
 
   Task<void> serve_pod(const HttpRequest& request, HttpResponder& responder) {
+    if (api::is_web_socket_watch(request)) {
+      runtime::HttpHandler as_plain_watch = std::bind_front(&ListeningProxy::serve_pod, this);
+      co_return co_await api::serve_web_socket_watch(request, responder, std::move(as_plain_watch));
+    }
     if (!pod_routes_.contains(request.remote)) co_return;
     const auto open = open_calls_.insert(open_calls_.end(), open_call(request, pod_routes_.at(request.remote)));
     identify(*open);

@@ -4,6 +4,7 @@
 #include "harness/driver/proxy/loopback_testing.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/upgrade.hpp"
+#include "harness/runtime/http/web_socket.hpp"
 
 namespace skidpad::driver::proxy::call_proxy_test {
 
@@ -19,6 +20,14 @@ Task<void> mirror(const HttpRequest& request, runtime::HttpResponder& responder)
     const auto connection = co_await runtime::switch_protocols(responder, request.headers, early);
     const auto said = co_await connection.value()->read_some();
     (void)co_await connection.value()->write("heard " + said.value());
+  } else if (request.query() == "watch=1&pieces") {
+    const bool is_binary = request.headers.has("Accept");
+    if (is_binary) response.headers.add("Content-Type", std::string(request.headers.get("Accept")));
+    (void)co_await responder.start_stream(200, response.headers);
+    const std::string events = is_binary ? std::string("\0\0\0\4one\n\0\0\0\4two\n", 16) : "one\ntwo\n";
+    (void)co_await responder.write_chunk(events.substr(0, 2));
+    (void)co_await responder.write_chunk(events.substr(2));
+    (void)co_await responder.end_stream();
   } else if (request.query().starts_with("watch")) {
     (void)co_await responder.start_stream(200, response.headers);
     (void)co_await responder.write_chunk("event\n");
@@ -103,6 +112,29 @@ TEST_P(CallProxyOnSockets, CarriesAnotherProtocol) {
   ASSERT_TRUE(wait(connection->write("ls")));
   EXPECT_EQ(wait(connection->read_some()).value(), "heard ls");
   EXPECT_EQ(calls.back().subresource, "exec");
+}
+
+TEST_P(CallProxyOnSockets, MakesEachEventOfAWebSocketWatchOneMessage) {
+  lab->proxied.http2 = false;
+  for (const auto opcode : {runtime::WebSocketOpcode::text, runtime::WebSocketOpcode::binary}) {
+    HttpClient upgrading(real, lab->proxied);
+    HttpRequest watch{.target = "/api/v1/pods?watch=1&pieces", .headers = {{"Connection", "Upgrade"}, {"Upgrade", "websocket"}, {"Sec-WebSocket-Key", "key"}}};
+    if (opcode == runtime::WebSocketOpcode::binary) watch.headers.add("Accept", "application/vnd.kubernetes.protobuf;stream=watch");
+    auto stream = wait(upgrading.open_stream(watch)).value();
+    ASSERT_EQ(stream.status(), 101);
+    EXPECT_EQ(stream.headers().get("Sec-WebSocket-Accept"), runtime::web_socket_accept("key"));
+    std::string early;
+    auto connection = stream.take_connection(early);
+    runtime::Random masks(1);
+    runtime::WebSocket socket(std::move(connection), early, runtime::WebSocketRole::client, masks);
+    for (const char* event : {"one\n", "two\n"}) {
+      const auto message = wait(socket.read()).value_or(runtime::WebSocketMessage());
+      EXPECT_EQ(message.payload, event);
+      EXPECT_EQ(message.opcode, opcode);
+    }
+    EXPECT_FALSE(wait(socket.read()));
+    EXPECT_TRUE(calls.back().verb == "watch" && calls.back().succeeded());
+  }
 }
 
 TEST_P(CallProxyOnSockets, RefusesConnectionsWhileTheServerDoes) {

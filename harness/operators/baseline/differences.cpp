@@ -1,8 +1,8 @@
 // Compares a snapshot with what was learned.
 #include "harness/check/describe.hpp"
+#include "harness/check/short_digest.hpp"
 #include "harness/operators/baseline/baseline.hpp"
 #include "harness/operators/baseline/plain_state.hpp"
-#include "harness/check/short_digest.hpp"
 #include "harness/runtime/printable.hpp"
 
 namespace skidpad::operators {

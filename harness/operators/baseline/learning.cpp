@@ -2,11 +2,11 @@
 #include <list>
 
 #include "harness/check/describe.hpp"
+#include "harness/history/controller_calls.hpp"
 #include "harness/operators/baseline/baseline.hpp"
 #include "harness/operators/baseline/plain_state.hpp"
 #include "harness/operators/baseline/symptoms.hpp"
 #include "harness/operators/baseline/turnover.hpp"
-#include "harness/history/controller_calls.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::operators {

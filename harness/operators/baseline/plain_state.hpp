@@ -4,8 +4,8 @@
 /// Not kept: the order of lists and lines, and which of several objects with generated names has which value.
 #pragma once
 
-#include "harness/operators/baseline/learned.hpp"
 #include "harness/history/object_states.hpp"
+#include "harness/operators/baseline/learned.hpp"
 
 namespace skidpad::operators {
 

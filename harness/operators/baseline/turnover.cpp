@@ -1,7 +1,7 @@
 #include "harness/operators/baseline/turnover.hpp"
 
-#include "harness/operators/baseline/plain_state.hpp"
 #include "harness/history/controller_calls.hpp"
+#include "harness/operators/baseline/plain_state.hpp"
 
 namespace skidpad::operators {
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "harness/check/observed.hpp"
-#include "harness/operators/baseline/learned.hpp"
 #include "harness/history/object_states.hpp"
+#include "harness/operators/baseline/learned.hpp"
 
 namespace skidpad::operators {
 

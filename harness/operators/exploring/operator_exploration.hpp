@@ -3,8 +3,8 @@
 /// Promise: the ledger is written after each run, and a run that the time limit or a signal has cut off counts for nothing.
 #pragma once
 
-#include "harness/operators/findings/exploration_report.hpp"
 #include "harness/operators/exploring/trial_bench.hpp"
+#include "harness/operators/findings/exploration_report.hpp"
 
 namespace skidpad::operators {
 

@@ -3,10 +3,10 @@
 #include <filesystem>
 
 #include "harness/check/judge.hpp"
-#include "harness/operators/baseline/symptoms.hpp"
-#include "harness/operators/exploring/trial_files.hpp"
 #include "harness/history/object_states.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/operators/baseline/symptoms.hpp"
+#include "harness/operators/exploring/trial_files.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::operators {

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "harness/operators/baseline/baseline.hpp"
-#include "harness/runtime/real/child_runs.hpp"
 #include "harness/operators/trials/trial_queue.hpp"
+#include "harness/runtime/real/child_runs.hpp"
 #include "harness/scenario/scenario.hpp"
 
 namespace skidpad::operators {

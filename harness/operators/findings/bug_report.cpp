@@ -5,6 +5,7 @@
 #include "harness/operators/baseline/baseline.hpp"
 #include "harness/operators/baseline/symptoms.hpp"
 #include "harness/operators/exploring/trial_files.hpp"
+#include "harness/operators/findings/trial_excerpts.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
@@ -12,7 +13,6 @@
 #include "harness/scenario/secrets/secret_mask.hpp"
 #include "harness/scenario/writer.hpp"
 #include "reports/escape.hpp"
-#include "harness/operators/findings/trial_excerpts.hpp"
 
 namespace skidpad::operators {
 namespace {

@@ -3,9 +3,9 @@
 #include <iostream>
 
 #include "harness/check/describe.hpp"
+#include "harness/language/values.hpp"
 #include "harness/operators/findings/bug_report.hpp"
 #include "harness/operators/trials/ledger_summary.hpp"
-#include "harness/language/values.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/shell_quoted.hpp"
 #include "reports/escape.hpp"

@@ -4,9 +4,9 @@
 
 #include <iostream>
 
+#include "harness/client/kubernetes/object.hpp"
 #include "harness/operators/init/project.hpp"
 #include "harness/operators/init/sample_changes.hpp"
-#include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/yaml.hpp"

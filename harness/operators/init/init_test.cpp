@@ -1,11 +1,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "harness/scenario/scenario_folder_testing.hpp"
 #include "harness/operators/init/init_command.hpp"
 #include "harness/operators/init/sample_changes.hpp"
 #include "harness/runtime/yaml.hpp"
 #include "harness/scenario/loader.hpp"
+#include "harness/scenario/scenario_folder_testing.hpp"
 
 namespace skidpad::operators::init_test {
 namespace {

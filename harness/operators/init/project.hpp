@@ -4,8 +4,8 @@
 
 #include <set>
 
-#include "harness/operators/init/init_command.hpp"
 #include "harness/client/kubernetes/resource_type.hpp"
+#include "harness/operators/init/init_command.hpp"
 #include "harness/scenario/images/image_source.hpp"
 #include "harness/scenario/install/install_entry.hpp"
 #include "harness/scenario/install/manifest_file.hpp"

@@ -1,9 +1,9 @@
 // Chooses the samples of a project, and puts them where its operator looks.
 #include <re2/re2.h>
 
-#include "harness/operators/init/project.hpp"
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/driver/offline_api.hpp"
+#include "harness/operators/init/project.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/install/granted_writes.hpp"

@@ -2,9 +2,9 @@
 
 #include <gmock/gmock.h>
 
-#include "harness/runtime/base64.hpp"
 #include "harness/operators/running/idle_clock.hpp"
 #include "harness/operators/running/recorded_form.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::operators::activity_test {
 

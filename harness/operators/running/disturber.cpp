@@ -4,9 +4,9 @@
 #include "harness/driver/shows_load.hpp"
 #include "harness/fault/machine_fault.hpp"
 #include "harness/fault/process_fault.hpp"
+#include "harness/operators/running/idle_clock.hpp"
 #include "harness/scenario/own/call_pattern.hpp"
 #include "harness/scenario/own/own_controllers.hpp"
-#include "harness/operators/running/idle_clock.hpp"
 #include "harness/scenario/selectors/preflight.hpp"
 
 namespace skidpad::operators {

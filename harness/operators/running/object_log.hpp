@@ -7,9 +7,9 @@
 
 #include "harness/history/controller_calls.hpp"
 #include "harness/history/object_states.hpp"
-#include "harness/scenario/objects/kinds.hpp"
 #include "harness/operators/running/activity.hpp"
 #include "harness/operators/running/recorded_form.hpp"
+#include "harness/scenario/objects/kinds.hpp"
 #include "harness/scenario/run_context.hpp"
 
 namespace skidpad::operators {

@@ -1,13 +1,13 @@
 #include "harness/operators/running/rest_watcher.hpp"
 
 #include "harness/check/conduct/call_record.hpp"
-#include "harness/operators/baseline/baseline.hpp"
 #include "harness/driver/shows_load.hpp"
-#include "harness/scenario/own/own_controllers.hpp"
-#include "harness/operators/running/trial_disturbances.hpp"
+#include "harness/operators/baseline/baseline.hpp"
 #include "harness/operators/running/idle_clock.hpp"
 #include "harness/operators/running/object_log.hpp"
 #include "harness/operators/running/process_log.hpp"
+#include "harness/operators/running/trial_disturbances.hpp"
+#include "harness/scenario/own/own_controllers.hpp"
 
 namespace skidpad::operators {
 

@@ -1,8 +1,8 @@
 // What the guarantees of trials must notice. The events of a good trial are added to a simulated run.
+#include "harness/operators/suite/judges.hpp"
 #include "harness/operators/testing/trial_story.hpp"
 #include "harness/suites/core/own_conduct.hpp"
 #include "harness/suites/testing/record_edits.hpp"
-#include "harness/operators/suite/judges.hpp"
 
 namespace skidpad::suites::trials::trial_edits {
 

@@ -2,8 +2,8 @@
 /// The guarantees of a trial. They need no specification: undisturbed runs show what is right.
 #pragma once
 
-#include "harness/operators/baseline/baseline.hpp"
 #include "harness/check/waiver.hpp"
+#include "harness/operators/baseline/baseline.hpp"
 
 namespace skidpad::suites::trials {
 

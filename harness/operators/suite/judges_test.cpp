@@ -1,8 +1,8 @@
 #include "harness/operators/suite/judges.hpp"
 
 #include "harness/check/testing/story.hpp"
-#include "harness/operators/testing/trial_story.hpp"
 #include "harness/operators/baseline/symptoms.hpp"
+#include "harness/operators/testing/trial_story.hpp"
 
 namespace skidpad::suites::trials::judges_test {
 

@@ -1,8 +1,8 @@
 // What a trial need not answer for.
 #include "harness/operators/baseline/learned.hpp"
+#include "harness/operators/suite/judges.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/suites/core/own_conduct.hpp"
-#include "harness/operators/suite/judges.hpp"
 
 namespace skidpad::suites::trials {
 namespace {

@@ -1,10 +1,10 @@
 // When each waiver of trials excuses a violation.
 #include <gtest/gtest.h>
 
+#include "harness/operators/suite/judges.hpp"
 #include "harness/operators/testing/trial_story.hpp"
 #include "harness/suites/core/own_conduct.hpp"
 #include "harness/suites/testing/waiver_case.hpp"
-#include "harness/operators/suite/judges.hpp"
 
 namespace skidpad::suites::waiver_cases::of_trials {
 namespace {

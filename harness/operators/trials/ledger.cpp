@@ -1,7 +1,7 @@
 #include "harness/operators/trials/ledger.hpp"
 
-#include "harness/operators/baseline/learned.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/operators/baseline/learned.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::operators {

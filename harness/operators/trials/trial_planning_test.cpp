@@ -1,7 +1,7 @@
 #include <gmock/gmock.h>
 
-#include "harness/operators/trials/trial_queue.hpp"
 #include "harness/history/object_states.hpp"
+#include "harness/operators/trials/trial_queue.hpp"
 
 namespace skidpad::operators::trial_planning_test {
 

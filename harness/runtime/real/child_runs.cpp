@@ -16,8 +16,8 @@
 #include <stdexcept>
 #include <utility>
 
-#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/stop_signals.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::runtime {

@@ -2,8 +2,8 @@
 #include <re2/re2.h>
 
 #include "harness/check/conduct/call_record.hpp"
-#include "harness/runtime/printable.hpp"
 #include "harness/operators/suite/judges.hpp"
+#include "harness/runtime/printable.hpp"
 
 namespace skidpad::suites::trials {
 namespace {

@@ -31,6 +31,9 @@ Json outline_of_protobuf(std::string_view envelope) {
   if (kind == "Status") return {{"message", text(raw, 3)}};
   if (kind.ends_with("List")) return {{"items", Json::array_t(wire_fields(raw, 2).size())}};
   Json object = {{"metadata", {{"name", text(metadata, 1)}, {"resourceVersion", text(metadata, 6)}}}};
+  if (!wire_fields(metadata, 9).empty()) object["metadata"]["deletionTimestamp"] = "set";
+  object["metadata"]["deletionGracePeriodSeconds"] = static_cast<std::int64_t>(wire_field(metadata, 10).number);
+  object["metadata"]["finalizers"] = Json::array_t(wire_fields(metadata, 14).size());
   if (kind == "Lease") object["spec"] = {{"holderIdentity", text(spec, 1)}, {"leaseDurationSeconds", static_cast<std::int32_t>(wire_field(spec, 2).number)}};
   if (kind == "Pod") object["spec"]["nodeName"] = text(spec, 10);
   if (kind == "Node") {
@@ -46,6 +49,12 @@ Json object_in_body(std::string_view body) {
   if (body.starts_with(protobuf_magic)) return outline_of_protobuf(body.substr(protobuf_magic.size()));
   auto parsed = runtime::parse_json(body, 200);
   return parsed ? std::move(parsed.value()) : Json();
+}
+
+/// The write has removed its last finalizer. The answer then has the resource version from before. A namespace has finalizers in its `spec` too.
+bool is_removed_by_write(const history::ControllerCall& call, const Json& stored) {
+  if (call.resource == "namespaces" || text_at(stored, {"metadata", "deletionTimestamp"}).empty()) return false;
+  return runtime::list_at(stored, {"metadata", "finalizers"}).empty() && runtime::integer_at(stored, {"metadata", "deletionGracePeriodSeconds"}) == 0;
 }
 
 std::string fit_for_record(std::string_view text) { return runtime::printable(text.substr(0, 400)); }
@@ -104,7 +113,7 @@ std::optional<bool> CallReader::has_changed(const history::ControllerCall& call,
   const std::string after = text_at(stored, {"metadata", "resourceVersion"});
   std::string before = std::exchange(versions_[call.group + "/" + call.resource + "/" + call.namespace_name + "/" + call.name], after);
   if (std::string based_on = text_at(sent, {"metadata", "resourceVersion"}); !based_on.empty()) before = std::move(based_on);
-  if (call.verb == "create" || call.status == 201) return true;
+  if (call.verb == "create" || call.status == 201 || is_removed_by_write(call, stored)) return true;
   if (before.empty() || after.empty()) return call.verb == "delete" ? std::optional(true) : std::nullopt;
   return before != after;
 }

@@ -43,6 +43,22 @@ TEST_F(CallBodies, ShowWhetherAWriteChangedAnything) {
   EXPECT_EQ(changed("8"), true);
 }
 
+TEST_F(CallBodies, ShowThatRemovingTheLastFinalizerIsAChange) {
+  const auto changed = [this](const std::string& answer) {
+    ControllerCall update{.verb = "update", .resource = "secrets", .name = "a", .status = 200};
+    reader.read(update, R"({"metadata": {"resourceVersion": "7"}})", answer);
+    return update.changed;
+  };
+  const auto in_json = [](const std::string& more) { return R"({"metadata": {"resourceVersion": "7", "deletionTimestamp": "now")" + more + "}}"; };
+  EXPECT_EQ(changed(in_json("")), true);
+  EXPECT_EQ(changed(in_json(R"(, "finalizers": ["other"])")), false);
+  EXPECT_EQ(changed(in_json(R"(, "deletionGracePeriodSeconds": 30)")), false);
+  const auto binary = [](const std::string& more) { return std::string("k8s\0", 4) + nested(2, nested(1, nested(6, "7") + more)); };
+  EXPECT_EQ(changed(binary(nested(9, "\x08\x01"))), true);
+  EXPECT_EQ(changed(binary(nested(9, "\x08\x01") + nested(14, "other"))), false);
+  EXPECT_EQ(changed(binary("")), false);
+}
+
 TEST_F(CallBodies, TellRbacFromOtherRefusals) {
   const auto is_denied = [this](const char* message) { return !read({.verb = "create", .resource = "pods", .status = 403}, Json{{"message", message}}.dump()).denied.empty(); };
   EXPECT_TRUE(is_denied(R"(pods is forbidden: User "system:serviceaccount:a:b" cannot create resource "pods")"));

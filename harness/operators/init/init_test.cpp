@@ -88,6 +88,13 @@ TEST_F(Init, InstallsWhatSamplesNeedAndCopiesNoSecret) {
   EXPECT_EQ(Json::parse(loaded_.faults.at(0).step.manifest.value().text)["spec"].dump(), yaml(odd).dump());
 }
 
+TEST_F(Init, KeepsASecretThatSharesItsFileWithANamespace) {
+  command_.samples = {scratch_.write("samples.yaml", R"({apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: login, namespace: shop}, stringData: {word: hunter}})")};
+  EXPECT_THAT(draft(), AllOf(HasSubstr("kind: delete, object: {kind: Secret, name: login"), Not(HasSubstr("hunter"))));
+}
+
 TEST_F(Init, PutsSamplesWhereTheOperatorWatchesAndSkipsWhatCannotWork) {
   for (const std::string setting : {"env: [{name: WATCH_NAMESPACE, value: 'shop,bar'}]", "args: [--namespace, shop]", "args: ['--watch-namespace=$(NS)'], env: [{name: NS, value: shop}]"}) {
     command_.install = {example_ + "config/crd.yaml", scratch_.write("operator.yaml", R"(---

@@ -117,7 +117,9 @@ class SampleChooser {
   /// The file, if applying it creates this sample and no other.
   std::string file_with(const Json& sample, const std::string& file) const {
     std::vector<Manifest> manifests = file.empty() ? std::vector<Manifest>() : scenario::read_manifests(file);
-    std::erase_if(manifests, [this](const Manifest& manifest) { return has_custom_ && is_built_in(manifest.object) && project_.kind_of(manifest.object) != nullptr; });
+    std::erase_if(manifests, [this](const Manifest& manifest) {
+      return manifest.object["kind"] == "Namespace" || (has_custom_ && is_built_in(manifest.object) && project_.kind_of(manifest.object) != nullptr);
+    });
     if (manifests.size() != 1) return "";
     Json& written = manifests.front().object;
     if (client::namespace_of(written).empty() && !client::namespace_of(sample).empty()) written["metadata"]["namespace"] = client::namespace_of(sample);

@@ -3,6 +3,7 @@
 set(optimised
   harness/runtime/
   harness/client/
+  harness/calls/
   harness/history/
   harness/machines/machine_provider
   harness/driver/sim/sim_backend
@@ -61,7 +62,6 @@ set(optimised
   fakes/kube_apiserver/server/aggregation
   fakes/kube_apiserver/server/answers
   fakes/kube_apiserver/server/api_server
-  fakes/kube_apiserver/server/call_trouble
   fakes/kube_apiserver/server/deletion
   fakes/kube_apiserver/server/deprecated_apis
   fakes/kube_apiserver/server/discovery

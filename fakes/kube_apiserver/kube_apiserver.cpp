@@ -2,10 +2,11 @@
 
 #include <sstream>
 
-#include "fakes/kube_apiserver/server/call_trouble.hpp"
+#include "fakes/kube_apiserver/server/described_call.hpp"
 #include "fakes/kube_apiserver/server/flawed_release.hpp"
 #include "fakes/kube_apiserver/server/web_socket_watch.hpp"
 #include "fakes/kube_apiserver/server/wrong_answers.hpp"
+#include "harness/calls/orders.hpp"
 #include "harness/runtime/command.hpp"
 #include "harness/runtime/flags.hpp"
 #include "harness/runtime/release.hpp"
@@ -409,7 +410,7 @@ Task<int> kube_apiserver_main(Runtime& runtime, std::vector<std::string> argumen
       return false;
     }
   };
-  CallTrouble call_trouble(runtime, {.revision = [&store] { return store.revision(); }, .is_of_program = has_account_of});
+  calls::Orders call_trouble(runtime, {.describe = described_call, .revision = [&store] { return store.revision(); }, .is_of_program = has_account_of});
   FlawedRelease flawed_release(runtime, server);
   runtime::HttpHandler handler = [&serve, &call_trouble, &flawed_release](const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
     if (flawed_release.concerns(request)) return flawed_release.handle(request, responder);

@@ -4,7 +4,7 @@
 #include "harness/cli/command_testing.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
 #include "harness/client/kubernetes/leader_elector.hpp"
-#include "harness/scenario/own/call_pattern.hpp"
+#include "harness/operators/running/recorded_call.hpp"
 
 namespace skidpad::cli::disturbances_sim_test {
 
@@ -151,10 +151,10 @@ TEST(Disturbances, NameAGeneratedObjectBeforeAndAfterItHasItsName) {
   history::ControllerCall call{.verb = "create", .group = "batch", .resource = "jobs", .namespace_name = "shop", .generate_name = "backup-"};
   for (const char* const name : {"", "backup-x7k2p"}) {
     call.name = name;
-    EXPECT_EQ(scenario::call_text(call), "create jobs.batch shop/backup-*");
-    EXPECT_TRUE(scenario::matches_call("create jobs.batch shop/backup-*", call));
-    EXPECT_FALSE(scenario::matches_call("create jobs.batch other/*", call));
-    EXPECT_FALSE(scenario::matches_call("create jobs.batch/status", call));
+    EXPECT_EQ(operators::call_text(call), "create jobs.batch shop/backup-*");
+    EXPECT_TRUE(calls::Pattern::of_object("create jobs.batch shop/backup-*").matches(operators::as_call(call)));
+    EXPECT_FALSE(calls::Pattern::of_object("create jobs.batch other/*").matches(operators::as_call(call)));
+    EXPECT_FALSE(calls::Pattern::of_object("create jobs.batch/status").matches(operators::as_call(call)));
   }
 }
 

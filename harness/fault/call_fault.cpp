@@ -59,7 +59,7 @@ Task<std::string> see_late_event(KubernetesClient& caller) {
 
 bool hits_all_alike(const std::string& how) { return how.starts_with("lists_") || how.starts_with("pages_") || how.starts_with("events_"); }
 
-/// See fakes/kube_apiserver/server/call_trouble.hpp.
+/// See harness/calls/orders.hpp.
 Json for_servers(const Order& order) {
   const language::Settings& settings = order.settings;
   const Ratio chance = settings.share("chance").value_or(Ratio{1, 1});

@@ -14,7 +14,7 @@ std::vector<Key> with_keys_to_choose_calls(std::vector<Key> keys);
 std::string_view first_choice_of_calls(const language::Settings& settings);
 /// What `calls` names, without the verbs: "nodes", "pods/eviction".
 std::vector<std::string> called_resources(const language::Settings& settings);
-/// An order for the API servers, with what the settings choose: see fakes/kube_apiserver/server/call_choice.hpp.
+/// An order for the API servers, with what the settings choose: see harness/calls/orders.hpp.
 Json with_chosen_calls(Json order, const language::Settings& settings);
 
 }  // namespace skidpad::fault

@@ -1,5 +1,5 @@
 /// @file troubled_servers.hpp
-/// The API servers, told one by one what the calls of a program meet: see fakes/kube_apiserver/server/call_trouble.hpp. One that is down has no calls to trouble.
+/// The API servers, told one by one what the calls of a program meet: see harness/calls/orders.hpp. One that is down has no calls to trouble.
 /// For a controller behind a proxy, that proxy is told instead, and the names of pods stand for addresses.
 #pragma once
 

@@ -1,7 +1,5 @@
 #include "harness/scenario/controller_call.hpp"
 
-#include <fnmatch.h>
-
 #include <algorithm>
 #include <span>
 
@@ -76,8 +74,6 @@ language::TextRule call_pattern_rule() {
   static const std::string pattern = "^(?:" + runtime::joined(methods, "|") + "|" + runtime::joined(file_verbs, "|") + ") /[-A-Za-z0-9._~/%:*]{0," + std::to_string(path_size_max) + "}$";
   return {pattern, is_call_pattern, "an HTTP method in capitals and a path without a query, such as \"PATCH /api/v1/nodes/*\"; or READ, WRITE, RENAME or REMOVE and a file"};
 }
-
-bool is_call_meant(const std::string& pattern, const ControllerCall& call) { return ::fnmatch(pattern.c_str(), call.text.c_str(), 0) == 0; }
 
 bool is_bundled_controller(std::string_view process) {
   const fault::ProcessType* const type = fault::find_process(process);

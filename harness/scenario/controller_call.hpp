@@ -36,9 +36,8 @@ std::string site_of(const runtime::PromiseBase& awaited_by);
 /// No line waits for a disk. Files of one kind stand for a site: "/etc/kubernetes/pki/*.key".
 std::string site_of_file(const std::string& path);
 
-/// A method and a path, in which * stands for any text.
+/// For calls::Pattern::of_line().
 language::TextRule call_pattern_rule();
-bool is_call_meant(const std::string& pattern, const ControllerCall& call);
 
 /// Whether mishaps can happen to this process of a scenario.
 bool is_bundled_controller(std::string_view process);

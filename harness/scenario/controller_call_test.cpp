@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "harness/calls/pattern.hpp"
+
 namespace skidpad::scenario {
 namespace {
 
@@ -21,8 +23,8 @@ TEST(ControllerCall, APatternTellsFilesFromRequests) {
   const ControllerCall call = describe_call("checkpointer", runtime::FileCall::remove, "/etc/a.json");
   EXPECT_TRUE(call.is_write);
   EXPECT_TRUE(call_pattern_rule().matches(call.text));
-  EXPECT_TRUE(is_call_meant("REMOVE /etc/*", call));
-  EXPECT_FALSE(is_call_meant("DELETE /etc/*", call));
+  EXPECT_TRUE(calls::Pattern::of_line("REMOVE /etc/*").matches({.line = call.text}));
+  EXPECT_FALSE(calls::Pattern::of_line("DELETE /etc/*").matches({.line = call.text}));
   EXPECT_TRUE(is_file_call(call.text));
   EXPECT_FALSE(is_file_call("DELETE /etc/a.json"));
 }

@@ -22,9 +22,15 @@ runtime::HttpResponse rejection_by(Callee callee) {
   return {.status = 503, .body = "service unavailable"};
 }
 
-CallFate spoiled(MishapKind how, Callee callee) {
-  if (how == MishapKind::failing) return {.course = CallFate::Course::rejected, .rejection = rejection_by(callee)};
-  return {.course = how == MishapKind::timed_out ? CallFate::Course::unanswered : CallFate::Course::answer_lost};
+calls::Effect effect_at_call(MishapKind how) {
+  if (how == MishapKind::failing) return calls::Effect::failing;
+  if (how == MishapKind::timed_out) return calls::Effect::timed_out;
+  return how == MishapKind::answer_lost ? calls::Effect::answer_lost : calls::Effect::hold_after;
+}
+
+CallFate spoiled(calls::Effect effect, Callee callee) {
+  if (effect == calls::Effect::failing) return {.course = CallFate::Course::rejected, .rejection = rejection_by(callee)};
+  return {.course = effect == calls::Effect::timed_out ? CallFate::Course::unanswered : CallFate::Course::answer_lost};
 }
 
 history::Effects effects_of_mishap(MishapKind how, Callee callee) {
@@ -54,7 +60,7 @@ std::function<void()> afflict(SimProcess& process, MishapKind how) {
 
 }  // namespace
 
-MishapSchedule::MishapSchedule(RunContext& run, CallListener* listener) : run_(run), listener_(listener), world_(run.driver.simulated_world()) {
+MishapSchedule::MishapSchedule(RunContext& run, CallListener* listener) : run_(run), listener_(listener), world_(run.driver.simulated_world()), interceptor_(run.runtime) {
   for (const Mishap& mishap : run_.plan.scenario.mishaps) plan(mishap);
   for (const fault::ProcessType& process : fault::process_types()) {
     if (process.self_hosted_only && !run_.plan.cluster.self_hosted) continue;
@@ -72,15 +78,24 @@ MishapSchedule::~MishapSchedule() {
 void MishapSchedule::end() {
   if (!std::exchange(*is_open_, false) || world_ == nullptr) return;
   for (const Planned& planned : planned_) {
-    if (planned.until) continue;
-    const std::string reason = planned.mishap.process + " made " + check::counted(planned.calls_seen, "call") + " like " + planned.mishap.call + (planned.mishap.at ? " after " + to_text(*planned.mishap.at) : "") + ", and " + std::to_string(planned.mishap.skip) + " were to be skipped";
+    if (planned.has_happened) continue;
+    const std::string reason = planned.mishap.process + " made " + check::counted(static_cast<std::size_t>(planned.rule->choice.drawn()), "call") + " like " + planned.mishap.call + (planned.mishap.at ? " after " + to_text(*planned.mishap.at) : "") + ", and " + std::to_string(planned.mishap.skip) + " were to be skipped";
     run_.recorder.event(run_.now(), history::event_kind::fault_not_made, planned.id, {{"reason", reason}});
     run_.observer.note(planned.id + " did not happen: " + reason);
   }
 }
 
 MishapSchedule::Planned& MishapSchedule::plan(Mishap mishap) {
-  return planned_.emplace_back(Planned{.mishap = std::move(mishap), .id = "mishap-" + std::to_string(planned_.size() + 1)});
+  const auto rule = std::make_shared<calls::Rule>();
+  rule->effect = effect_at_call(mishap.how);
+  rule->concerns = [this, process = mishap.process, at = mishap.at](const calls::Call& call) {
+    return call.program == process && (!at || (run_.faults_began && run_.runtime.now() >= *run_.faults_began + run_.plan.resolved(*at)));
+  };
+  rule->patterns = {calls::Pattern::of_line(mishap.call)};
+  rule->choice = calls::Choice({.skip = mishap.skip, .times = 1});
+  rule->counted = calls::Counted::all;
+  interceptor_.add(rule);
+  return planned_.emplace_back(Planned{.mishap = std::move(mishap), .id = "mishap-" + std::to_string(planned_.size() + 1), .rule = rule});
 }
 
 CallFate MishapSchedule::fate_of(runtime::Runtime& caller, const runtime::HttpRequest& request, const runtime::PromiseBase& awaited_by) {
@@ -98,25 +113,20 @@ CallFate MishapSchedule::fate_of(runtime::Runtime& caller, runtime::FileCall cal
 }
 
 CallFate MishapSchedule::decide(SimProcess& process, const ControllerCall& call, std::string site) {
-  Planned* due = nullptr;
-  for (Planned& planned : planned_) {
-    if (planned.mishap.process != call.process || !is_call_meant(planned.mishap.call, call)) continue;
-    if (planned.mishap.at && (!run_.faults_began || process.now() < *run_.faults_began + run_.plan.resolved(*planned.mishap.at))) continue;
-    const bool lasts = spoils_calls(planned.mishap.how) && planned.until && process.now() < *planned.until;
-    if (planned.calls_seen++ == planned.mishap.skip || (lasts && due == nullptr)) due = &planned;
-  }
+  const auto rule = planned_.empty() ? nullptr : interceptor_.choose({.program = call.process, .line = call.text});
+  Planned* due = rule == nullptr ? nullptr : &*std::ranges::find(planned_, rule, &Planned::rule);
   CallListener::Wish wish = listener_ == nullptr ? CallListener::Wish() : listener_->before(call, std::move(site), due != nullptr);
   if (due == nullptr && wish.mishap) {
     due = &plan(std::move(*wish.mishap));
-    due->calls_seen = due->mishap.skip + 1;
+    (void)due->rule->choice.settle(due->mishap.skip + 1);
   }
   return due == nullptr ? CallFate{.ended = std::move(wish.ended)} : strike(*due, process, call);
 }
 
 CallFate MishapSchedule::strike(Planned& planned, SimProcess& process, const ControllerCall& call) {
-  if (spoils_calls(planned.mishap.how)) {
-    if (!planned.until) begin(planned, process, call);
-    return spoiled(planned.mishap.how, call.callee);
+  if (planned.rule->effect != calls::Effect::hold_after) {
+    if (!planned.has_happened) begin(planned, process, call);
+    return spoiled(planned.rule->effect, call.callee);
   }
   const auto when_answered = [this, is_open = is_open_, &planned, &process, call](bool) {
     if (*is_open) begin(planned, process, call);
@@ -128,7 +138,8 @@ void MishapSchedule::begin(Planned& planned, SimProcess& process, const Controll
   const MishapKind how = planned.mishap.how;
   const Duration lasts = run_.plan.resolved(planned.mishap.duration.value_or(TimeSpan()));
   const Instant until = process.now() + lasts;
-  planned.until = until;
+  planned.has_happened = true;
+  if (spoils_calls(how)) planned.rule->repeats_until = until;
   history::FaultInterval fault;
   fault.id = planned.id;
   fault.kind = std::string(history::FaultInterval::mishap_prefix) + std::string(to_word(how));

@@ -5,6 +5,7 @@
 
 #include <list>
 
+#include "harness/calls/interceptor.hpp"
 #include "harness/runtime/http/call_interceptor.hpp"
 #include "harness/runtime/sim/world.hpp"
 #include "harness/scenario/call_listener.hpp"
@@ -27,8 +28,8 @@ class MishapSchedule final : private runtime::CallInterceptor {
   struct Planned {
     Mishap mishap;
     std::string id;
-    std::uint32_t calls_seen = 0;
-    std::optional<Instant> until;  ///< once it has happened
+    std::shared_ptr<calls::Rule> rule;
+    bool has_happened = false;
   };
 
   runtime::CallFate fate_of(runtime::Runtime& caller, const runtime::HttpRequest& request, const runtime::PromiseBase& awaited_by) override;
@@ -45,6 +46,7 @@ class MishapSchedule final : private runtime::CallInterceptor {
   CallListener* listener_;
   runtime::sim::World* world_;                                 ///< null on other drivers
   std::map<std::string, std::string, std::less<>> processes_;  ///< by their programs
+  calls::Interceptor interceptor_;
   std::list<Planned> planned_;
   std::shared_ptr<bool> is_open_ = std::make_shared<bool>(true);  ///< calls may outlast this
 };

@@ -1,8 +1,9 @@
 #include "harness/driver/proxy/call_proxy.hpp"
 
 #include "fakes/kube_apiserver/api/protobuf.hpp"
-#include "fakes/kube_apiserver/server/call_trouble.hpp"
+#include "fakes/kube_apiserver/server/described_call.hpp"
 #include "fakes/kube_apiserver/server/web_socket_watch.hpp"
+#include "harness/calls/orders.hpp"
 #include "harness/driver/proxy/passing_call.hpp"
 #include "harness/driver/proxy/routed_listener.hpp"
 #include "harness/runtime/base64.hpp"
@@ -36,7 +37,13 @@ history::ControllerCall call_of(const api::RequestInfo& info, const api::Query& 
   return call;
 }
 
-bool stores_nothing(const api::RequestInfo& info) { return info.verb == "create" && !call_of(info, {}).is_write(); }
+/// A review stores nothing, so it is as routine as a Lease.
+calls::Call described_at_proxy(const HttpRequest& request) {
+  calls::Call call = api::described_call(request);
+  const history::ControllerCall same{.verb = call.verb, .group = call.group, .resource = call.resource, .subresource = call.subresource};
+  call.is_routine = call.is_routine || (call.verb == "create" && !same.is_write());
+  return call;
+}
 
 /// Writes are told apart by their text without its numbers, and protobuf does not spell numbers with digits.
 std::string body_as_json(const HttpRequest& request) {
@@ -103,18 +110,18 @@ class ListeningProxy final : public CallProxy {
     history::ControllerCall call;
     Instant arrived;
     std::shared_ptr<ApiRoute> route;
-    api::CallTrouble::Met met;
+    calls::Orders::Met met;
     bool is_reported = false;
   };
 
-  api::CallTrouble::Host host() {
+  calls::Orders::Host host() {
     const auto is_also_at = [this](const HttpRequest& request, const std::string& address) {
       const auto node = node_addresses_.find(request.remote.address);
       if (node == node_addresses_.end()) return false;
       const bool means_leader = address == leading_pod || address == std::string(leading_pod) + "@" + node->second;  // anywhere, or on that node
       return means_leader ? !options_.leads || options_.leads(node->first) : address == node->second;
     };
-    return {[this] { return revision_; }, [](const HttpRequest&, const std::string&) { return true; }, is_also_at, stores_nothing, body_as_json};
+    return {described_at_proxy, [this] { return revision_; }, [](const HttpRequest&, const std::string&) { return true; }, is_also_at, body_as_json};
   }
 
   /// While no API server takes connections, the proxy takes none: clients treat a refused connection otherwise than a broken one.
@@ -182,7 +189,7 @@ class ListeningProxy final : public CallProxy {
 
   /// A controller has several workers, and none may write between the held write and the signal. False if the caller went away.
   Task<bool> wait_behind_held_write(OpenCall& open, runtime::Event& caller_gone) {
-    while (trouble_.overtakes_held_write(open.request, open.info)) {
+    while (trouble_.overtakes_held_write(open.request)) {
       open.met.trouble = "hold_before";
       const bool is_gone = co_await caller_gone.wait_for(runtime_, 100ms);
       if (is_gone) co_return false;
@@ -261,7 +268,7 @@ class ListeningProxy final : public CallProxy {
   std::map<std::string, Caller, std::less<>> claims_;  ///< by Authorization header
   std::map<std::string, std::string> node_addresses_;  ///< by pod
   std::set<std::string> failures_;
-  api::CallTrouble trouble_{runtime_, host()};
+  calls::Orders trouble_{runtime_, host()};
   Routes pod_routes_, fault_routes_;
   std::list<OpenCall> open_calls_;
   std::string awaited_fault_;

@@ -1,6 +1,6 @@
 /// @file call_proxy.hpp
 /// A proxy between the pods of one controller and any API server. It reports every call, and injects faults between calls as skidpad's own
-/// API server does (fakes/kube_apiserver/server/call_trouble.hpp).
+/// API server does (harness/calls/orders.hpp).
 /// It runs in the harness: calls and faults then share one clock, no record is lost with a node, and the cluster needs no further image.
 /// Promise: a call reaches the server with the caller's own token and no other credential. Broken links and servers are felt: see api_route.hpp.
 /// Limits: client certificates cannot be passed on.
@@ -21,7 +21,7 @@ struct Caller {
 };
 
 struct PassingCall;
-using Interceptor = std::function<Task<void>(const PassingCall&)>;
+using CallServer = std::function<Task<void>(const PassingCall&)>;
 
 struct CallProxyOptions {
   std::string address;  ///< of this machine, as pods reach it
@@ -34,7 +34,7 @@ struct CallProxyOptions {
   /// Once for each call, without what only the bodies show.
   std::function<void(history::ControllerCall call, std::string_view request_body, std::string_view answer_body)> report;
   /// Serves the calls of pods that no fault has answered. Null: they are passed on.
-  Interceptor intercept;
+  CallServer intercept;
 };
 
 class CallProxy {

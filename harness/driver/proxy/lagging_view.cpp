@@ -1,5 +1,6 @@
 #include "harness/driver/proxy/lagging_view.hpp"
 
+#include "harness/calls/responders.hpp"
 #include "harness/driver/proxy/bodies.hpp"
 
 namespace skidpad::driver::proxy {
@@ -15,7 +16,7 @@ bool lag_covers(const Lag& lag, const history::ControllerCall& call) {
 }  // namespace
 
 /// Passes on whole events only, so that it can stall or expire between any two.
-class LaggingView::Watch final : public ForwardingResponder {
+class LaggingView::Watch final : public calls::ForwardingResponder {
  public:
   Watch(LaggingView& view, const PassingCall& passing) : ForwardingResponder(passing.responder), view_(view), passing_(passing) { view_.watches_.push_back(this); }
   ~Watch() override { std::erase(view_.watches_, this); }

@@ -1,25 +1,15 @@
 #include "harness/driver/proxy/passing_call.hpp"
 
 #include "fakes/kube_apiserver/server/request_info.hpp"
+#include "harness/calls/effect.hpp"
+#include "harness/calls/responders.hpp"
 
 namespace skidpad::driver::proxy {
-namespace {
-
-struct KeepingResponder final : ForwardingResponder {
-  using ForwardingResponder::ForwardingResponder;
-  Task<Result<void>> send(runtime::HttpResponse response) override {
-    kept = std::move(response);
-    co_return runtime::success();
-  }
-  std::optional<runtime::HttpResponse> kept;
-};
-
-}  // namespace
 
 Task<std::optional<runtime::HttpResponse>> PassingCall::ask(const runtime::HttpRequest& question, Answered answered) const {
   ASSERT(!is_stream);
   if (!answered) answered = [](int, std::string_view) {};
-  KeepingResponder keeper(responder);
+  calls::KeepingResponder keeper(responder);
   co_await relay(question, keeper, answered);
   co_return std::move(keeper.kept);
 }
@@ -42,10 +32,6 @@ runtime::HttpRequest PassingCall::with_parameters(const std::map<std::string, st
   return changed;
 }
 
-runtime::HttpResponse api_failure(int code, std::string reason, std::string message) {
-  return {code, {{"Content-Type", "application/json"}}, fakes::kube_apiserver::ApiError(code, std::move(reason), std::move(message)).status().dump()};
-}
-
-runtime::HttpResponse no_streaming_lists() { return api_failure(422, "Invalid", "sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled"); }
+runtime::HttpResponse no_streaming_lists() { return calls::failure(422, "Invalid", "sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled"); }
 
 }  // namespace skidpad::driver::proxy

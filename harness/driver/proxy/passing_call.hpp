@@ -28,24 +28,7 @@ struct PassingCall {
   runtime::HttpRequest with_parameters(const std::map<std::string, std::string>& changes) const;
 };
 
-/// A Status, which clients read as JSON whatever they asked for.
-runtime::HttpResponse api_failure(int code, std::string reason, std::string message);
 /// As a server without that feature answers.
 runtime::HttpResponse no_streaming_lists();
-
-/// Passes everything on; for overriding a part.
-class ForwardingResponder : public runtime::HttpResponder {
- public:
-  explicit ForwardingResponder(runtime::HttpResponder& caller) : caller_(caller) {}
-  Task<Result<void>> send(runtime::HttpResponse response) override { return caller_.send(std::move(response)); }
-  Task<Result<void>> start_stream(int status, runtime::HttpHeaders headers) override { return caller_.start_stream(status, std::move(headers)); }
-  Task<Result<void>> write_chunk(std::string bytes) override { return caller_.write_chunk(std::move(bytes)); }
-  Task<Result<void>> end_stream() override { return caller_.end_stream(); }
-  runtime::Event& disconnected() override { return caller_.disconnected(); }
-  std::unique_ptr<runtime::Connection> take_connection(std::string& already_read) override { return caller_.take_connection(already_read); }
-
- protected:
-  runtime::HttpResponder& caller_;
-};
 
 }  // namespace skidpad::driver::proxy

@@ -10,7 +10,6 @@
 #include "harness/operators/exploring/host_room.hpp"
 #include "harness/runtime/real/stop_signals.hpp"
 #include "harness/scenario/own/controllers_under_trial.hpp"
-#include "harness/scenario/words.hpp"
 
 namespace skidpad::operators {
 namespace {
@@ -135,7 +134,7 @@ class ExplorationCourse {
     const auto is_chosen = [this](const scenario::Disturbance& one) {
       // Not one that another controller brings along.
       if (std::ranges::count(scenario::controllers_under_trial(plan_.trials.scenario), one.process, &scenario::OwnDeployment::name) == 0) return false;
-      const std::string how(scenario::to_word(one.how));
+      const std::string how(one.how->word);
       const auto selects = [&](const std::string& only) { return only == how || (only.starts_with(how + ":") && scenario::in_words(one).find(only.substr(how.size() + 1)) != std::string::npos); };
       return options_.only.empty() || std::ranges::any_of(options_.only, selects);
     };

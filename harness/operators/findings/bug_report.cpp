@@ -20,24 +20,6 @@ namespace {
 namespace fs = std::filesystem;
 using scenario::Scenario;
 
-/// The first thing that a maintainer asks.
-std::string how_it_happens_in_production(scenario::DisturbanceKind how) {
-  using enum scenario::DisturbanceKind;
-  switch (how) {
-    case killed:
-    case node_restarts: return "A controller can stop between any two writes: in a rollout, by an eviction, out of memory, or with its node.";
-    case fails:
-    case etcd_restarts: return "Any call can fail, such as while an API server, etcd or a webhook restarts.";
-    case conflict: return "A write gets a conflict whenever another client has changed the object since it was read.";
-    case unanswered: return "A write that times out may still have been stored, such as when etcd is slow or the connection breaks.";
-    case frozen: return "A leader can stall for longer than its Lease, such as under CPU throttling or while its virtual machine migrates.";
-    case old_view: return "A restarted controller may fill its caches from an API server that lags behind the others, and see a state again that it has already handled. A UID precondition keeps a delete from hitting a newer object. A client that prefers streaming lists is exposed to this only where the server lacks them.";
-    case unseen: return "After a watch breaks, an informer lists again and sees only the latest state of each object.";
-    case late_view: return "An informer's cache lags behind the API server, even behind the controller's own writes.";
-  }
-  return "";
-}
-
 std::vector<std::string> steps_in_words(const Scenario& trial) {
   std::vector<std::string> steps;
   for (const scenario::Fault& fault : trial.faults) {
@@ -91,7 +73,7 @@ BugReport bug_report_from(Scenario trial, const history::RunRecord& record, cons
   std::vector<std::string> done, lines;
   for (const scenario::Disturbance& disturbance : trial.trial->disturb) {
     done.push_back(in_words(disturbance));
-    if (const std::string fact = how_it_happens_in_production(disturbance.how); std::ranges::count(report.facts, fact) == 0) report.facts.push_back(fact);
+    if (const std::string fact(disturbance.how->in_production); std::ranges::count(report.facts, fact) == 0) report.facts.push_back(fact);
   }
   const Symptom& first = symptoms.front();
   if (first.guarantee == "no_forbidden_call") report.facts.emplace_back("If the controller only probes with such a call, list it under limits.may_be_forbidden of that controller.");

@@ -3,10 +3,10 @@
 #include "harness/check/conduct/call_record.hpp"
 #include "harness/driver/shows_load.hpp"
 #include "harness/operators/baseline/baseline.hpp"
+#include "harness/operators/disturbances/trial_disturbances.hpp"
 #include "harness/operators/running/idle_clock.hpp"
 #include "harness/operators/running/object_log.hpp"
 #include "harness/operators/running/process_log.hpp"
-#include "harness/operators/running/trial_disturbances.hpp"
 #include "harness/scenario/own/own_controllers.hpp"
 
 namespace skidpad::operators {
@@ -74,7 +74,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
 
   Task<void> begin_step(std::size_t step) override {
     step_ = static_cast<std::int64_t>(step);
-    if (disturbances_) co_await disturbances_->begin_step(static_cast<std::uint32_t>(step));
+    co_await disturbances_.begin_step(static_cast<std::uint32_t>(step));
     began_ = run_.now();
     objects_.begin_step(step_);
     recorder_.event(began_, "run", history::StepBegan{.step = step_});
@@ -89,7 +89,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     if (step_ > 0) looks.spawn("steady_state", steady_state_.look_on());
     if (not_before > run_.runtime.now()) co_await run_.runtime.sleep_until(not_before);
     bool is_reached = co_await await_quiet(is_recovering);
-    while (is_reached && disturbances_ && disturbances_->go_on_at_rest()) {
+    while (is_reached && disturbances_.go_on_at_rest()) {
       disturbed_at_ = run_.now();
       is_reached = co_await await_quiet(is_recovering);
     }
@@ -99,9 +99,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     if (is_last_step() || !given_up_.empty()) co_await end_disturbances();
   }
 
-  Task<void> end_disturbances() override {
-    if (disturbances_) co_await disturbances_->end();
-  }
+  Task<void> end_disturbances() override { return disturbances_.end(); }
 
  private:
   void recorded(const history::Event& event) override {
@@ -127,8 +125,8 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     if (kinds_of_calls_.insert(call.pod + " " + call.verb + " " + call.resource + "." + call.group + "/" + call.subresource).second) new_call_at_ = call.time;
   }
 
-  bool is_hidden() const override { return disturbances_ && disturbances_->hides_step(); }
-  bool is_being_disturbed() const { return disturbances_ && disturbances_->is_under_way(); }
+  bool is_hidden() const override { return disturbances_.hides_step(); }
+  bool is_being_disturbed() const { return disturbances_.is_under_way(); }
   bool is_compared() const { return baseline_ != nullptr && baseline_->knows(step_); }
   bool is_last_step() const { return step_ == std::ssize(run_.plan.scenario.faults); }
   bool is_as_undisturbed() const { return differences(*baseline_, step_, objects_.snapshot()).empty(); }
@@ -242,7 +240,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   const Baseline* baseline_ = nullptr;
   Duration patience_ = 30s;
   Duration patience_with_difference_ = 70s;  ///< many operators retry after a minute
-  const std::unique_ptr<TrialDisturbances> disturbances_ = TrialDisturbances::make(run_);
+  TrialDisturbances disturbances_{run_};
   ObjectLog objects_;
   ProcessLog processes_;
   std::set<std::string> controllers_, kinds_of_calls_;

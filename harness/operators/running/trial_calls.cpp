@@ -2,7 +2,7 @@
 
 #include "harness/driver/proxy/bodies.hpp"
 #include "harness/runtime/printable.hpp"
-#include "harness/scenario/own/call_pattern.hpp"
+#include "harness/operators/running/recorded_call.hpp"
 
 namespace skidpad::operators {
 
@@ -15,19 +15,7 @@ namespace {
 
 constexpr runtime::Duration side_read_timeout = 10s;
 
-bool refuses_call(scenario::DisturbanceKind how) { return how == scenario::DisturbanceKind::fails || how == scenario::DisturbanceKind::conflict; }
 bool edits_object(const history::ControllerCall& call) { return call.verb == "update" || call.verb == "patch"; }
-bool is_next_call(const DisturbancePoint& point) { return point.calls_seen + 1 >= point.wanted.nth.value_or(1); }
-bool counts_at_point(const DisturbancePoint& point, const history::ControllerCall& call) { return point.is_armed && call.succeeded() && (!point.wanted.sets || scenario::sets_field(*point.wanted.sets, call)); }
-
-void reach_point(DisturbancePoint& point, const history::ControllerCall& call) {
-  const scenario::DisturbanceKind how = point.wanted.how;
-  point.is_armed = false;
-  point.call = call;
-  point.keeps_failing = how == scenario::DisturbanceKind::fails && point.wanted.duration;
-  if (!refuses_call(how) && !scenario::is_of_view(how) && how != scenario::DisturbanceKind::unanswered) point.held_pods = {call.pod};
-  point.reached.set();
-}
 
 bool may_be_old_lock(const history::ControllerCall& call) { return call.group.empty() && (call.resource == "configmaps" || call.resource == "endpoints"); }
 
@@ -73,35 +61,51 @@ Json patch_of_managers(const Json& object, bool with_ours) {
   return {{"metadata", {{"resourceVersion", text_at(object, {"metadata", "resourceVersion"})}, {"managedFields", std::move(managers)}}}};
 }
 
-Task<void> fail_trial_call(const PassingCall& passing) {
-  passing.call.injected = language::to_word(scenario::DisturbanceKind::fails);
-  return passing.answer(driver::proxy::api_failure(500, "InternalError", "Internal error occurred: injected by skidpad"));
-}
+Task<void> fail_trial_call(const PassingCall& passing) { return passing.answer(calls::failure(500, "InternalError", "Internal error occurred: injected by skidpad")); }
 
 }  // namespace
 
 Json old_lock_in(const Json& object) { return driver::proxy::object_of_body(client::annotation(object, old_lock_annotation)); }
 
-DisturbancePoint& TrialCalls::add(const scenario::Disturbance& wanted) {
+DisturbancePoint& TrialCalls::add(const scenario::Disturbance& wanted, calls::Effect effect) {
   DisturbancePoint& point = points_.emplace_back();
   point.wanted = wanted;
-  point.is_armed = wanted.step == 0;
-  if (scenario::is_of_view(wanted.how)) point.lag = &view_.add(wanted.resource.value_or(""));
+  point.rule = std::make_shared<calls::Rule>();
+  calls::Rule& rule = *point.rule;
+  rule.effect = effect;
+  if (wanted.call) rule.patterns = {calls::Pattern::of_object(*wanted.call)};
+  rule.sets = wanted.sets.value_or("");
+  rule.choice = calls::Choice({.skip = wanted.nth.value_or(1) - 1});
+  rule.counted = calls::Counted::successes;
+  rule.is_armed = wanted.step == 0;
+  interceptor_.add(point.rule);
   return point;
 }
 
 Task<void> TrialCalls::arm(DisturbancePoint& point) {
-  point.is_armed = point.wanted.call.has_value();
-  if (point.is_armed) co_return;
-  co_await begin_lag(point);
+  point.rule->is_armed = point.wanted.call.has_value();
+  if (point.rule->is_armed) co_return;
+  if (point.lag != nullptr) co_await begin_lag(point);
+  point.reached.set();
+}
+
+DisturbancePoint& TrialCalls::point_of(const calls::Interceptor::RulePointer& rule) { return *std::ranges::find(points_, rule, &DisturbancePoint::rule); }
+
+void TrialCalls::reach(const calls::Interceptor::RulePointer& rule, history::ControllerCall& call) {
+  DisturbancePoint& point = point_of(rule);
+  call.injected = point.wanted.how->word;
+  point.call = call;
+  rule->is_armed = false;
+  if (rule->effect == calls::Effect::failing && point.wanted.duration) rule->repeats_until = runtime::Instant::max();
+  if (rule->effect == calls::Effect::hold_after) rule->held = {call.pod};
   point.reached.set();
 }
 
 Task<void> TrialCalls::begin_lag(DisturbancePoint& point) const {
   point.lag->events = 0;
   point.lag->terminating.clear();
-  point.lag->is_on = point.wanted.how != scenario::DisturbanceKind::old_view;
-  if (!point.lag->is_on) point.lag->revision = co_await revision();
+  point.lag->is_on = !point.looks_back;
+  if (point.looks_back) point.lag->revision = co_await revision();
 }
 
 /// Null if it is not there.
@@ -119,26 +123,19 @@ void TrialCalls::note_activity(const history::ControllerCall& call) {
   activity.call = runtime_.now();
   if (call.verb == "watch") activity.watch = activity.call;
   if (call.is_work()) activity.write = activity.call;
-  if (!call.is_of_lease() && call.resource != "events" && activity.work.insert(scenario::call_text(call)).second) activity.new_work = activity.call;
+  if (!call.is_of_lease() && call.resource != "events" && activity.work.insert(call_text(call)).second) activity.new_work = activity.call;
 }
 
 /// False if the caller went away meanwhile.
 Task<bool> TrialCalls::wait_while_held(const PassingCall& passing) const {
-  const auto holds = [&passing](const DisturbancePoint& point) { return point.held_pods.contains(passing.call.pod); };
-  while (std::ranges::any_of(points_, holds)) {
+  while (interceptor_.holds(passing.call.pod) || (passing.call.is_work() && std::ranges::any_of(points_, &DisturbancePoint::holds_writes))) {
     const bool is_gone = co_await passing.responder.disconnected().wait_for(runtime_, 20ms);
     if (is_gone) co_return false;
   }
   co_return true;
 }
 
-TrialCalls::Points TrialCalls::points_at(const history::ControllerCall& call) {
-  Points found;
-  for (DisturbancePoint& point : points_) {
-    if ((point.is_armed || point.keeps_failing) && !call.dry_run && scenario::matches_call(point.wanted.call.value(), call)) found.push_back(&point);
-  }
-  return found;
-}
+TrialCalls::Rules TrialCalls::rules_for(const history::ControllerCall& call) const { return call.dry_run ? Rules() : interceptor_.awaiting(as_call(call)); }
 
 Task<void> TrialCalls::serve(const PassingCall& passing) {
   note_trial_request(passing);
@@ -151,17 +148,17 @@ Task<void> TrialCalls::serve(const PassingCall& passing) {
     const bool is_answered = co_await view_.list(passing);
     if (is_answered) co_return;
   }
-  if (points_at(passing.call).empty()) co_return co_await carry_out(passing, Points());
+  if (rules_for(passing.call).empty()) co_return co_await carry_out(passing, Rules());
   const auto turn = co_await at_point_.lock();
   const bool is_still_there = co_await wait_while_held(passing);
-  if (is_still_there && !passing.responder.disconnected().is_set()) co_await carry_out(passing, points_at(passing.call));
+  if (is_still_there && !passing.responder.disconnected().is_set()) co_await carry_out(passing, rules_for(passing.call));
 }
 
-/// Tries the call without effect. Null if no point wants it refused.
-Task<DisturbancePoint*> TrialCalls::refusing_point(const PassingCall& passing, const Points& points, const Json& before) const {
+/// Tries the call without effect. Null if no rule refuses it.
+Task<calls::Interceptor::RulePointer> TrialCalls::refusing_rule(const PassingCall& passing, const Rules& rules, const Json& before) const {
   history::ControllerCall tried = passing.call;
-  const auto is_due = [&tried](const DisturbancePoint* point) { return is_next_call(*point) && (point->wanted.how == scenario::DisturbanceKind::fails || (point->wanted.how == scenario::DisturbanceKind::conflict && edits_object(tried) && tried.conditional)); };
-  if (std::ranges::none_of(points, is_due)) co_return nullptr;
+  const bool can_conflict = edits_object(tried) && tried.conditional;
+  if (!calls::Interceptor::may_refuse(rules, can_conflict)) co_return nullptr;
   tried.status = 200;
   if (tried.verb == "delete") {  // options in its body would override `dryRun`
     const Json object = co_await read(std::string(passing.request.path()));
@@ -172,12 +169,7 @@ Task<DisturbancePoint*> TrialCalls::refusing_point(const PassingCall& passing, c
     if (!response) co_return nullptr;
     note_trial_answer(tried, harmless.body, before, response->status, response->body);
   }
-  const auto due = std::ranges::find_if(points, [&](const DisturbancePoint* point) { return is_due(point) && counts_at_point(*point, tried); });
-  if (due == points.end()) co_return nullptr;
-  for (DisturbancePoint* const point : points) {
-    if (refuses_call(point->wanted.how) && counts_at_point(*point, tried)) ++point->calls_seen;
-  }
-  co_return *due;
+  co_return tried.succeeded() ? calls::Interceptor::refusing(rules, as_call(tried), can_conflict) : nullptr;
 }
 
 /// Gives the object another resource version by adding a field manager, and removing it again. Controllers would copy a label or an annotation to other objects.
@@ -191,40 +183,41 @@ Task<void> TrialCalls::touch(const PassingCall& passing) const {
   }
 }
 
-Task<void> TrialCalls::carry_out(const PassingCall& passing, Points points) {
+Task<void> TrialCalls::carry_out(const PassingCall& passing, Rules rules) {
   history::ControllerCall& call = passing.call;
-  if (std::ranges::any_of(points, &DisturbancePoint::keeps_failing)) co_return co_await fail_trial_call(passing);
+  const auto repeats = [this](const calls::Interceptor::RulePointer& rule) { return runtime_.now() < rule->repeats_until; };
+  if (const auto repeating = std::ranges::find_if(rules, repeats); repeating != rules.end()) {
+    call.injected = point_of(*repeating).wanted.how->word;
+    co_return co_await fail_trial_call(passing);
+  }
   Json before;
   if (edits_object(call) && call.is_work()) before = co_await read(std::string(passing.request.path()));
-  DisturbancePoint* const refusing = co_await refusing_point(passing, points, before);
-  if (refusing != nullptr && refusing->wanted.how == scenario::DisturbanceKind::fails) {
-    reach_point(*refusing, call);
+  const calls::Interceptor::RulePointer refusing = co_await refusing_rule(passing, rules, before);
+  if (refusing != nullptr && refusing->effect != calls::Effect::conflict) {
+    reach(refusing, call);
     co_return co_await fail_trial_call(passing);
   }
   if (refusing != nullptr) co_await touch(passing);
   // Before it is known whether this is the call, because its event may overtake its answer.
-  for (DisturbancePoint* const point : points) {
-    if (point->lag != nullptr && is_next_call(*point)) co_await begin_lag(*point);
+  for (const auto& rule : rules) {
+    if (point_of(rule).lag != nullptr && rule->choice.takes_next()) co_await begin_lag(point_of(rule));
   }
   bool times_out = false;
   const driver::proxy::Answered answered = [&](int status, std::string_view body) {
     note_trial_answer(call, passing.request.body, before, status, body);
-    for (DisturbancePoint* const point : points) {
-      const bool is_due = is_next_call(*point), counts = counts_at_point(*point, call);
-      if (counts) ++point->calls_seen;
-      const bool is_hit = refuses_call(point->wanted.how) ? point == refusing && status == 409 : counts && is_due;
-      if (!is_hit) continue;
-      times_out = times_out || point->wanted.how == scenario::DisturbanceKind::unanswered;
-      call.injected = language::to_word(point->wanted.how);
-      reach_point(*point, call);
+    if (refusing != nullptr && status == 409) reach(refusing, call);
+    for (const auto& rule : call.succeeded() ? calls::Interceptor::succeeded(rules, as_call(call)) : Rules()) {
+      times_out = times_out || rule->effect == calls::Effect::timed_out_after;
+      reach(rule, call);
     }
     passing.report(status, body);
   };
   auto response = co_await passing.ask(passing.request, answered);
-  for (const DisturbancePoint* const point : points) {
-    if (point->lag != nullptr && !point->reached.is_set()) view_.end(*point->lag, driver::proxy::LaggingView::Withheld::delivered);
+  for (const auto& rule : rules) {
+    const DisturbancePoint& point = point_of(rule);
+    if (point.lag != nullptr && !point.reached.is_set()) view_.end(*point.lag, driver::proxy::LaggingView::Withheld::delivered);
   }
-  if (times_out) response = driver::proxy::api_failure(504, "Timeout", "Timeout: request did not complete within requested timeout - injected by skidpad");
+  if (times_out) response = calls::failure(504, "Timeout", "Timeout: request did not complete within requested timeout - injected by skidpad");
   const bool is_there = co_await wait_while_held(passing);
   if (response && is_there) co_await passing.answer(std::move(*response));
 }

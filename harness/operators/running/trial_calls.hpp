@@ -1,8 +1,9 @@
 /// @file trial_calls.hpp
-/// Stands in the way of one controller's calls in a trial: notes what each write changes, finds the calls that disturbances wait for, and spoils or holds them.
+/// Hosts the interceptor for one controller's calls in a trial. It notes what each write changes, and tries a call before it refuses it.
 /// Promise: a call that would have failed anyway is never the one. A conflict is a real one, so the watch event that controllers may count on does come.
 #pragma once
 
+#include "harness/calls/interceptor.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/driver/proxy/lagging_view.hpp"
 #include "harness/scenario/own/trial.hpp"
@@ -17,21 +18,20 @@ Json old_lock_in(const Json& object);
 /// Where a disturbance begins.
 struct DisturbancePoint {
   scenario::Disturbance wanted;
-  bool is_armed = false;
-  std::uint32_t calls_seen = 0;
+  std::shared_ptr<calls::Rule> rule;  ///< its `held` are pods, whose calls and answers wait until a signal has arrived
   runtime::Event reached;
   history::ControllerCall call;       ///< at which it was reached
   driver::proxy::Lag* lag = nullptr;  ///< of a view
-  bool keeps_failing = false;
-  std::set<std::string> held_pods;  ///< their calls and answers wait until a signal has arrived
+  bool looks_back = false;            ///< the lag only notes the revision at this point, and is turned on later
+  bool holds_writes = false;          ///< of every pod, except for Leases and Events
 };
 
 class TrialCalls {
  public:
   /// @param admin  is there before the first call
-  TrialCalls(runtime::Runtime& runtime, const std::unique_ptr<client::KubernetesClient>& admin) : runtime_(runtime), admin_(admin), view_(runtime) {}
+  TrialCalls(runtime::Runtime& runtime, const std::unique_ptr<client::KubernetesClient>& admin) : runtime_(runtime), admin_(admin), view_(runtime), interceptor_(runtime) {}
 
-  DisturbancePoint& add(const scenario::Disturbance& wanted);
+  DisturbancePoint& add(const scenario::Disturbance& wanted, calls::Effect effect);
   /// One without a call is reached at once.
   runtime::Task<void> arm(DisturbancePoint& point);
   runtime::Task<void> serve(const driver::proxy::PassingCall& passing);
@@ -47,20 +47,23 @@ class TrialCalls {
   Activity activity;
 
  private:
-  using Points = std::vector<DisturbancePoint*>;
+  using Rules = calls::Interceptor::Rules;
 
   void note_activity(const history::ControllerCall& call);
   runtime::Task<bool> wait_while_held(const driver::proxy::PassingCall& passing) const;
-  Points points_at(const history::ControllerCall& call);
+  Rules rules_for(const history::ControllerCall& call) const;
+  DisturbancePoint& point_of(const calls::Interceptor::RulePointer& rule);
+  void reach(const calls::Interceptor::RulePointer& rule, history::ControllerCall& call);
   runtime::Task<Json> read(std::string path) const;
   runtime::Task<void> begin_lag(DisturbancePoint& point) const;
-  runtime::Task<DisturbancePoint*> refusing_point(const driver::proxy::PassingCall& passing, const Points& points, const Json& before) const;
+  runtime::Task<calls::Interceptor::RulePointer> refusing_rule(const driver::proxy::PassingCall& passing, const Rules& rules, const Json& before) const;
   runtime::Task<void> touch(const driver::proxy::PassingCall& passing) const;
-  runtime::Task<void> carry_out(const driver::proxy::PassingCall& passing, Points points);
+  runtime::Task<void> carry_out(const driver::proxy::PassingCall& passing, Rules rules);
 
   runtime::Runtime& runtime_;
   const std::unique_ptr<client::KubernetesClient>& admin_;
   driver::proxy::LaggingView view_;
+  calls::Interceptor interceptor_;
   std::list<DisturbancePoint> points_;
   runtime::Mutex at_point_;  ///< calls that a point may mean go one by one
 };

@@ -1,7 +1,7 @@
 #include "harness/operators/trials/call_points.hpp"
 
 #include "harness/history/object_states.hpp"
-#include "harness/scenario/own/call_pattern.hpp"
+#include "harness/operators/running/recorded_call.hpp"
 
 namespace skidpad::operators {
 namespace {
@@ -55,14 +55,14 @@ class PointSurvey {
   static std::string object_key(const std::string& resource, const std::string& namespace_name, const std::string& name) { return resource + " " + namespace_name + "/" + name; }
 
   void note(ControllerCall call) {
-    const std::string resource = scenario::resource_text(call), object = object_key(resource, call.namespace_name, call.name);
+    const std::string resource = resource_text(call), object = object_key(resource, call.namespace_name, call.name);
     if (call.verb == "watch" && call.succeeded()) found.watched[call.subject].emplace(resource, found.last_step);
     if (call.is_of_lease() && call.is_write() && call.about_node.empty()) found.electing.insert(call.subject);
     if (!can_be_disturbed(call)) return;
     if (call.verb == "update" && call.changed == false) idle_writes.insert("update " + call.resource + (call.subresource.empty() ? "" : "/" + call.subresource));
     if (call.status == 201) created_by_calls_.insert(object);
     if (call.verb == "delete") deleted_[object].push_back(calls.size());
-    std::string text = scenario::call_text(call);
+    std::string text = call_text(call);
     if (const std::size_t gap = text.find(' ', call.verb.size() + 1); gap != std::string::npos) text = text.substr(0, gap + 1) + pattern_of_(resource, text.substr(gap + 1));
     calls.push_back({.at = {.process = call.subject, .step = found.last_step, .call = std::move(text)}, .call = std::move(call)});
     count_point(calls.back(), counts);

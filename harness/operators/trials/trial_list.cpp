@@ -1,24 +1,13 @@
 #include "harness/operators/trials/trial_list.hpp"
 
+#include "harness/operators/disturbances/kinds.hpp"
+#include "harness/operators/running/recorded_call.hpp"
 #include "harness/runtime/sha256.hpp"
-#include "harness/scenario/own/call_pattern.hpp"
-#include "harness/scenario/words.hpp"
 
 namespace skidpad::operators {
 namespace {
 
 using How = scenario::DisturbanceKind;
-
-/// Those from `extra` on are extra trials.
-enum class TrialRank {
-  first,
-  likely,
-  usual,
-  last,
-  extra,
-  repeated,
-  costly
-};
 
 scenario::Disturbance disturbed_by(How how, scenario::Disturbance at, std::optional<std::string> resource = {}) {
   at.how = how;
@@ -37,13 +26,16 @@ class TrialLister {
  public:
   explicit TrialLister(const CallPoints& points) : points_(points) {
     for (const CallPoint& point : points.changes) add_for_write(point);
-    for (const CallPoint& point : points.others) add(point.is_reliable && is_new({"other", point.at.process, *point.at.call}) ? Rank::extra : Rank::costly, {disturbed_by(How::fails, point.at)});
+    for (const CallPoint& point : points.others) add(point.is_reliable && is_new({"other", point.at.process, *point.at.call}) ? Rank::extra : Rank::costly, {disturbed_by(disturbances::fails, point.at)});
     for (const auto& [process, watched] : points.watched) {
       for (const auto& [step, resources] : points.changed) {
         for (const auto& [resource, change] : resources) {
           if (step > 0 && watched.contains(resource) && watched.at(resource) <= step) add_for_change({.process = process, .step = step}, resource, change);
         }
       }
+    }
+    for (const How how : scenario::disturbance_kinds()) {
+      if (const auto plan = disturbances::kind_of(how).plan) plan(points, [this](Rank rank, scenario::Disturbance one) { add(rank, {std::move(one)}); });
     }
   }
 
@@ -55,7 +47,7 @@ class TrialLister {
     for (const auto& [place, trial] : ranked_) {
       if (!names.insert(trial.name()).second) continue;
       const scenario::Disturbance& first = trial.disturb.front();
-      trials.emplace_back(trial).needs_all_steps = first.how == How::killed && kills.emplace(first.process, first.step).second;
+      trials.emplace_back(trial).needs_all_steps = first.how == disturbances::killed && kills.emplace(first.process, first.step).second;
     }
     return trials;
   }
@@ -86,58 +78,58 @@ class TrialLister {
     const bool is_different = point.is_reliable && is_new({"write", at.process, *at.call, at.sets.value_or(""), next != nullptr ? *next->at.call : ""});
     const auto ranked = [is_different](Rank rank) { return is_different ? rank : std::max(rank, Rank::repeated); };
     const Rank of_kill = next == nullptr ? Rank::usual : Rank::likely;
-    add(ranked(deletes ? Rank::first : of_kill), {disturbed_by(How::killed, at)});
-    add(ranked(is_status ? Rank::last : Rank::usual), {disturbed_by(How::fails, at)});
-    add(ranked(point.call.generate_name.empty() ? Rank::last : Rank::first), {disturbed_by(How::unanswered, at)});
+    add(ranked(deletes ? Rank::first : of_kill), {disturbed_by(disturbances::killed, at)});
+    add(ranked(is_status ? Rank::last : Rank::usual), {disturbed_by(disturbances::fails, at)});
+    add(ranked(point.call.generate_name.empty() ? Rank::last : Rank::first), {disturbed_by(disturbances::unanswered, at)});
     if (point.is_reliable) add_views_at(point, is_different);
     if (!is_different) return;
-    if (point.call.conditional && !deletes) add(Rank::extra, {disturbed_by(How::conflict, at)});
+    if (point.call.conditional && !deletes) add(Rank::extra, {disturbed_by(disturbances::conflict, at)});
     const bool opens_step = is_new({"step", at.process, std::to_string(at.step)});
-    if (points_.electing.contains(at.process)) add(opens_step ? Rank::last : Rank::costly, {disturbed_by(How::frozen, at)});
+    if (points_.electing.contains(at.process)) add(opens_step ? Rank::last : Rank::costly, {disturbed_by(disturbances::frozen, at)});
     if (opens_step || deletes) {
-      for (const How how : {How::node_restarts, How::etcd_restarts}) add(Rank::costly, {disturbed_by(how, at)});
+      for (const How how : {disturbances::node_restarts, disturbances::etcd_restarts}) add(Rank::costly, {disturbed_by(how, at)});
     }
     if (next == nullptr || !next->is_reliable) return;
-    add(Rank::costly, {disturbed_by(How::killed, at), disturbed_by(How::fails, next->at)});
-    add(Rank::costly, {disturbed_by(How::unanswered, at), disturbed_by(How::killed, next->at)});
+    add(Rank::costly, {disturbed_by(disturbances::killed, at), disturbed_by(disturbances::fails, next->at)});
+    add(Rank::costly, {disturbed_by(disturbances::unanswered, at), disturbed_by(disturbances::killed, next->at)});
   }
 
   /// A view that made the controller act once makes it act again, and by then the object may be another one.
   void add_views_at(const CallPoint& point, bool is_different) {
     const scenario::Disturbance& at = point.at;
-    const std::string resource = scenario::resource_text(point.call), step = std::to_string(at.step);
+    const std::string resource = resource_text(point.call), step = std::to_string(at.step);
     if (!points_.watched.contains(at.process)) return;
     const bool opens_step = at.step > 0 && is_new({"view", at.process, step});
-    if (opens_step) add(is_different ? Rank::usual : Rank::repeated, {disturbed_by(How::old_view, at)});
+    if (opens_step) add(is_different ? Rank::usual : Rank::repeated, {disturbed_by(disturbances::old_view, at)});
     if (point.made_again && is_new({"delete", at.process, step, resource})) add_old_views(Rank::first, lasting_until(*point.made_again, at));
     else if (opens_step && at.step < points_.last_step) add_old_views(Rank::extra, lasting_until(at.step + 1, at));
     if (!watches(at.process, resource) || !is_new({"late", at.process, point.call.verb, resource, point.call.subresource})) return;
     const bool may_do_twice = at.call->ends_with('*') || points_.inputs.contains(resource);
-    add(may_do_twice ? Rank::usual : Rank::extra, {disturbed_by(How::late_view, at, resource)});
+    add(may_do_twice ? Rank::usual : Rank::extra, {disturbed_by(disturbances::late_view, at, resource)});
   }
 
   /// Each resource has its own watch cache, so one can lag alone.
   void add_old_views(Rank rank, const scenario::Disturbance& at) {
-    add(rank, {disturbed_by(How::old_view, at)});
+    add(rank, {disturbed_by(disturbances::old_view, at)});
     for (const std::string& input : points_.inputs) {
-      if (watches(at.process, input) && changes_in(at.step, input)) add(rank, {disturbed_by(How::old_view, at, input)});
+      if (watches(at.process, input) && changes_in(at.step, input)) add(rank, {disturbed_by(disturbances::old_view, at, input)});
     }
   }
 
   void add_for_change(const scenario::Disturbance& at, const std::string& resource, StepChange change) {
     const bool changes_again = changes_in(at.step + 1, resource);
     if (points_.inputs.contains(resource)) {
-      add(change.creates || change.removes ? Rank::usual : Rank::first, {disturbed_by(How::old_view, at, resource)});
+      add(change.creates || change.removes ? Rank::usual : Rank::first, {disturbed_by(disturbances::old_view, at, resource)});
       // No controller can act on a change that was undone before it looked. One that it refuses as an update, it may accept together with an earlier one.
-      if (changes_again && !points_.changed.at(at.step + 1).at(resource).undoes_last_step && !points_.is_ignored(at.step + 1)) add(Rank::likely, {disturbed_by(How::unseen, lasting_until(at.step + 1, at), resource)});
-      if (change.removes) add(Rank::likely, {disturbed_by(How::unseen, at, resource)});
+      if (changes_again && !points_.changed.at(at.step + 1).at(resource).undoes_last_step && !points_.is_ignored(at.step + 1)) add(Rank::likely, {disturbed_by(disturbances::unseen, lasting_until(at.step + 1, at), resource)});
+      if (change.removes) add(Rank::likely, {disturbed_by(disturbances::unseen, at, resource)});
       return;
     }
     const bool is_different = is_new({"unseen", at.process, resource, change.creates ? "creates" : "", change.removes ? "removes" : ""});
     const Rank of_others = is_different ? Rank::last : Rank::repeated;
-    add(resource == "pods" && change.removes ? Rank::likely : of_others, {disturbed_by(How::unseen, at, resource)});
-    if (is_different) add(Rank::extra, {disturbed_by(How::old_view, at, resource)});
-    if (changes_again && change.removes) add(Rank::repeated, {disturbed_by(How::unseen, lasting_until(at.step + 1, at), resource)});
+    add(resource == "pods" && change.removes ? Rank::likely : of_others, {disturbed_by(disturbances::unseen, at, resource)});
+    if (is_different) add(Rank::extra, {disturbed_by(disturbances::old_view, at, resource)});
+    if (changes_again && change.removes) add(Rank::repeated, {disturbed_by(disturbances::unseen, lasting_until(at.step + 1, at), resource)});
   }
 
   const CallPoints& points_;
@@ -157,7 +149,7 @@ std::string PlannedTrial::name() const {
 std::string PlannedTrial::cause() const {
   std::string text;
   for (const scenario::Disturbance& one : disturb) {
-    const std::string word(scenario::is_of_view(one.how) || one.how == How::frozen ? scenario::to_word(one.how) : "interrupted");
+    const std::string word(one.how->cause);
     if (text != word) text += (text.empty() ? "" : "+") + word;
   }
   return text;

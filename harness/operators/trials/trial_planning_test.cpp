@@ -1,6 +1,7 @@
 #include <gmock/gmock.h>
 
 #include "harness/history/object_states.hpp"
+#include "harness/operators/disturbances/kinds.hpp"
 #include "harness/operators/trials/trial_queue.hpp"
 
 namespace skidpad::operators::trial_planning_test {
@@ -51,26 +52,26 @@ history::RunRecord created_twice() {
 
 TEST(TrialList, KillsOnceAfterEachDifferentWriteAndAfterDeletesFirst) {
   const auto trials = trials_of({created_twice(), created_twice()});
-  EXPECT_THAT(needed(trials, How::killed), ElementsAre(HasSubstr("`delete services shop/db` in step 2"), HasSubstr("`create services shop/db` in step 1")));
-  EXPECT_EQ(needed(trials, How::fails).size(), 2U);
-  EXPECT_EQ(needed(trials, How::unanswered).size(), 2U);
-  EXPECT_TRUE(needed(trials, How::frozen).empty()) << "it has no Lease to lose";
+  EXPECT_THAT(needed(trials, disturbances::killed), ElementsAre(HasSubstr("`delete services shop/db` in step 2"), HasSubstr("`create services shop/db` in step 1")));
+  EXPECT_EQ(needed(trials, disturbances::fails).size(), 2U);
+  EXPECT_EQ(needed(trials, disturbances::unanswered).size(), 2U);
+  EXPECT_TRUE(needed(trials, disturbances::frozen).empty()) << "it has no Lease to lose";
   EXPECT_TRUE(std::ranges::is_sorted(trials, {}, &PlannedTrial::is_extra));
 }
 
 TEST(TrialList, ShowsTheViewOfADeleteAgainWhenTheObjectIsBack) {
-  const std::vector<scenario::Disturbance> wanted{{.how = How::old_view, .process = "operator", .step = 2, .call = "delete services shop/db", .resource = "databases", .until = 3}};
+  const std::vector<scenario::Disturbance> wanted{{.how = disturbances::old_view, .process = "operator", .step = 2, .call = "delete services shop/db", .resource = "databases", .until = 3}};
   EXPECT_THAT(trials_of({created_twice()}), Contains(testing::FieldsAre(wanted, false, false)));
 }
 
 TEST(TrialList, NamesAWriteByAFieldThatEveryRunChanges) {
   const auto run = [](const char* random) { return Story().step().call("update", "services").call("update", "services", {random, "spec.ports"}).record; };
-  EXPECT_THAT(needed(trials_of({run("data.a1"), run("data.b2")}), How::killed), ElementsAre(HasSubstr("that sets spec.ports")));
+  EXPECT_THAT(needed(trials_of({run("data.a1"), run("data.b2")}), disturbances::killed), ElementsAre(HasSubstr("that sets spec.ports")));
 }
 
 TEST(TrialList, DoesNotNeedAWriteThatOnlySomeRunsMake) {
   const auto trials = trials_of({Story().step().call("create", "services").record, Story().step().call("create", "services").call("create", "secrets").record});
-  EXPECT_THAT(needed(trials, How::killed), ElementsAre(Not(HasSubstr("secrets"))));
+  EXPECT_THAT(needed(trials, disturbances::killed), ElementsAre(Not(HasSubstr("secrets"))));
 }
 
 TEST(TrialList, HidesTwoStepsOnlyIfTheSecondDoesNotUndoTheFirst) {
@@ -80,7 +81,7 @@ TEST(TrialList, HidesTwoStepsOnlyIfTheSecondDoesNotUndoTheFirst) {
     const Json object = {{"metadata", {{"generation", story.steps}}}, {"spec", {{"size", size}}}, {"status", {{"seen", story.steps}}}};
     story.step().add(history::Rested{.step = story.steps, .objects = {{.resource = "databases", .name = "db", .text = object.dump()}}});
   }
-  EXPECT_THAT(needed(trials_of({story.record}), How::unseen), ElementsAre(HasSubstr("from step 1"), HasSubstr("from step 3")));
+  EXPECT_THAT(needed(trials_of({story.record}), disturbances::unseen), ElementsAre(HasSubstr("from step 1"), HasSubstr("from step 3")));
 }
 
 TEST(TrialList, HidesNeitherAnUpdateThatIsIgnoredNorWhatIsNotWatchedYet) {
@@ -90,7 +91,7 @@ TEST(TrialList, HidesNeitherAnUpdateThatIsIgnoredNorWhatIsNotWatchedYet) {
     story.step().call("watch", "services");
     if (acts) story.call("update", "services", {"spec.ports"});
     story.add(history::Rested{.step = 2, .objects = {{.resource = "databases", .name = "db", .text = R"({"metadata": {}, "spec": 2})"}}});
-    EXPECT_EQ(needed(trials_of({story.record}), How::unseen).size(), acts ? 1U : 0U);
+    EXPECT_EQ(needed(trials_of({story.record}), disturbances::unseen).size(), acts ? 1U : 0U);
   }
 }
 
@@ -109,7 +110,7 @@ struct QueueOfTrials : testing::Test {
   void run_new(const TrialOutcome& outcome) { queue.ended(queue.next_new().value(), outcome); }
   void repeat(const TrialOutcome& outcome) { queue.ended(queue.next_repeat().value(), outcome); }
 
-  const std::vector<PlannedTrial> plan{planned(How::killed, "create pods"), planned(How::fails, "create secrets"), planned(How::old_view, "create pods")};
+  const std::vector<PlannedTrial> plan{planned(disturbances::killed, "create pods"), planned(disturbances::fails, "create secrets"), planned(disturbances::old_view, "create pods")};
   Ledger ledger;
   TrialQueue queue{ledger, plan};
 };

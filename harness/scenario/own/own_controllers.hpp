@@ -18,7 +18,7 @@ class OwnControllers final : public Watcher {
   const WatchedController* find(std::string_view process) const;
   /// It has one.
   WatchedController& at(std::string_view process);
-  using InterceptorOf = std::function<driver::proxy::Interceptor(const std::string& controller)>;
+  using InterceptorOf = std::function<driver::proxy::CallServer(const std::string& controller)>;
   /// For the proxies that start later.
   void intercept_with(InterceptorOf interceptor_of) { interceptor_of_ = std::move(interceptor_of); }
   /// The proxies make callers feel these rules.

@@ -7,47 +7,66 @@
 
 namespace skidpad::scenario {
 
-enum class DisturbanceKind {
-  killed,
-  fails,
-  conflict,
-  unanswered,
-  frozen,
-  old_view,
-  unseen,
-  late_view,
-  node_restarts,
-  etcd_restarts
+struct Disturbance;
+
+/// What scenarios and reports need to know of a kind of disturbance. harness/operators/disturbances has one file for each.
+struct DisturbanceType {
+  enum class Key {
+    refused,
+    optional,
+    required
+  };
+
+  std::string_view word, about;
+  std::string_view in_production;          ///< how it happens there: the first thing that a maintainer asks
+  std::string_view cause = "interrupted";  ///< trials with the same one may share a finding
+  /// @param point  "`delete pods shop/db` in step 2", or only the step
+  std::string (*in_words)(const Disturbance& it, const std::string& point);
+  Key call = Key::required, resource = Key::refused, until = Key::refused, duration = Key::refused;
+  bool needs_edit = false;  ///< its call is an update or a patch
+  bool signals_processes = false, cuts_power = false, needs_own_cluster = false;
 };
 
+struct DisturbanceKind {
+  const DisturbanceType* type = nullptr;
+  const DisturbanceType* operator->() const { return type; }
+  friend auto operator<=>(const DisturbanceKind&, const DisturbanceKind&) = default;
+};
+/// Defined in harness/operators/disturbances/kinds.cpp.
+std::span<const DisturbanceKind> disturbance_kinds();
+
 struct Disturbance {
-  DisturbanceKind how = DisturbanceKind::killed;
+  DisturbanceKind how = disturbance_kinds().front();
   std::string process;
   std::uint32_t step = 0;               ///< the Nth entry of `faults`; 0 is the time before the first
-  std::optional<std::string> call;      ///< see call_pattern.hpp
+  std::optional<std::string> call;      ///< see calls::Pattern::of_object()
   std::optional<std::string> sets;      ///< one of ControllerCall::changed_fields
   std::optional<std::uint32_t> nth;     ///< 1 when absent
   std::optional<std::string> resource;  ///< unseen, late_view: "pods", "statefulsets.apps"
   std::optional<std::uint32_t> until;   ///< old_view, unseen: a step; `step` when absent
   std::optional<language::TimeSpan> duration;
+  std::uint32_t last_step() const { return until.value_or(step); }
+  /// ", for 3s"; "" without a duration.
+  std::string lasting() const { return duration ? ", for " + to_text(*duration) : ""; }
   friend bool operator==(const Disturbance&, const Disturbance&) = default;
 };
 
 struct TrialSpec {
   std::vector<Disturbance> disturb;
   std::optional<language::TimeSpan> patience;
+  std::vector<std::string> ignore;  ///< "RESOURCE PATH", with `*` for any text
   friend bool operator==(const TrialSpec&, const TrialSpec&) = default;
 };
 
 std::span<const language::Word<DisturbanceKind>> words(DisturbanceKind);
 /// It changes what lists and watches show, and needs no call.
-inline bool is_of_view(DisturbanceKind how) { return how == DisturbanceKind::old_view || how == DisturbanceKind::unseen || how == DisturbanceKind::late_view; }
+inline bool is_of_view(DisturbanceKind how) { return how->call != DisturbanceType::Key::required; }
 /// "operator is killed after `delete statefulsets.apps default/db` in step 2"
 std::string in_words(const Disturbance& disturbance);
 
 /// The description of a key of `trial` or of a disturbance.
 language::Field trial_field(std::string_view key);
-/// Of `process`, `call`, `sets` or `resource`.
+/// Of `process`, `call`, `sets`, `resource` or `ignore`.
 language::TextRule disturbance_rule(std::string_view key);
 
 template <class Visitor>
@@ -67,6 +86,7 @@ template <class Visitor>
 void describe(Visitor& visit, TrialSpec& it) {
   visit.field(trial_field("disturb"), it.disturb, language::ListRule<language::Plain>{{}, 0, 100, false});
   visit.field(trial_field("patience"), it.patience, language::SpanRule{});
+  visit.field(trial_field("ignore"), it.ignore, language::ListRule<language::TextRule>{disturbance_rule("ignore"), 0, 100, true});
 }
 
 }  // namespace skidpad::scenario

@@ -6,32 +6,44 @@
 namespace skidpad::scenario {
 namespace {
 
+using Key = DisturbanceType::Key;
+
+/// "old_view or unseen"
+std::string kinds_that_take(Key DisturbanceType::* key) {
+  std::vector<std::string> words;
+  for (const DisturbanceKind kind : disturbance_kinds()) {
+    if (kind.type->*key != Key::refused) words.emplace_back(kind->word);
+  }
+  const std::string last = words.back();
+  words.pop_back();
+  return runtime::joined(words, ", ") + " or " + last;
+}
+
 /// The paths of these problems begin at the disturbance.
 std::optional<Problem> check_disturbed_call(const Disturbance& it) {
-  const std::string how(to_word(it.how));
+  const std::string how(it.how->word);
   if (!it.call) {
-    if (!is_of_view(it.how)) return Problem{"how", how + " happens at a call; expected `call`"};
+    if (it.how->call == Key::required) return Problem{"how", how + " happens at a call; expected `call`"};
     if (it.sets || it.nth) return Problem{it.sets ? "sets" : "nth", "chooses among calls; expected `call`, too"};
-    if (it.step == 0) return Problem{"step", "step 0 begins before there is a cluster; expected a later step, or `call`"};
+    if (it.step == 0) return Problem{"step", std::string("step 0 begins before there is a cluster; expected a later step") + (it.how->call == Key::refused ? "" : ", or `call`")};
     return std::nullopt;
   }
+  if (it.how->call == Key::refused) return Problem{"call", how + " lasts for a whole step; expected no `call`"};
   const std::string verb = it.call->substr(0, it.call->find(' '));
   const bool edits = verb == "update" || verb == "patch";
-  if (it.how == DisturbanceKind::conflict && !edits) return Problem{"call", verb + " cannot meet a conflict; expected update or patch"};
+  if (it.how->needs_edit && !edits) return Problem{"call", verb + " cannot meet a " + how + "; expected update or patch"};
   if (it.sets && !edits) return Problem{"sets", verb + " changes no single field; expected a `call` with update or patch"};
   return std::nullopt;
 }
 
 std::optional<Problem> check_disturbance_keys(const Disturbance& it, std::size_t steps) {
-  using enum DisturbanceKind;
-  const std::string how(to_word(it.how)), last = std::to_string(steps);
+  const std::string how(it.how->word), last = std::to_string(steps);
   if (it.step > steps) return Problem{"step", "`faults` has no entry " + std::to_string(it.step) + "; expected 0 to " + last};
-  if (it.until && it.how != old_view && it.how != unseen) return Problem{"until", how + " does not last until a step; expected it only with old_view or unseen"};
+  if (it.until && it.how->until == Key::refused) return Problem{"until", how + " does not last until a step; expected it only with " + kinds_that_take(&DisturbanceType::until)};
   if (it.until && (*it.until < it.step || *it.until > steps)) return Problem{"until", std::to_string(*it.until) + " is out of range; expected a step from " + std::to_string(it.step) + " to " + last};
-  if (it.resource && !is_of_view(it.how)) return Problem{"resource", how + " does not affect watches; expected it only with old_view, unseen or late_view"};
-  if (!it.resource && (it.how == unseen || it.how == late_view)) return Problem{"how", how + " affects the watches of one resource; expected `resource`"};
-  const bool lasts = it.how == fails || it.how == frozen || it.how == late_view || it.how == node_restarts;
-  if (it.duration && !lasts) return Problem{"duration", how + " has no duration; expected it only with fails, frozen, late_view or node_restarts"};
+  if (it.resource && it.how->resource == Key::refused) return Problem{"resource", how + " does not affect the watches of one resource; expected it only with " + kinds_that_take(&DisturbanceType::resource)};
+  if (!it.resource && it.how->resource == Key::required) return Problem{"how", how + " affects the watches of one resource; expected `resource`"};
+  if (it.duration && it.how->duration == Key::refused) return Problem{"duration", how + " has no duration; expected it only with " + kinds_that_take(&DisturbanceType::duration)};
   return check_disturbed_call(it);
 }
 
@@ -52,15 +64,14 @@ std::optional<Problem> check_disturbances(const Scenario& scenario) {
 }
 
 std::string missing_for_disturbances(const Scenario& scenario, const driver::Driver& driver) {
-  using enum DisturbanceKind;
   if (!scenario.trial) return "";
   for (const Disturbance& it : scenario.trial->disturb) {
     std::string why;
-    if (it.how == killed || it.how == frozen || it.how == old_view || it.how == etcd_restarts) why = driver.lacks(driver::Capability::signal_processes);
-    if (it.how == node_restarts) why = driver.lacks(driver::Capability::power_machines);
-    if (driver.existing() != nullptr && (it.how == node_restarts || it.how == etcd_restarts)) why = "it needs a cluster that skidpad creates";
+    if (it.how->signals_processes) why = driver.lacks(driver::Capability::signal_processes);
+    if (it.how->cuts_power) why = driver.lacks(driver::Capability::power_machines);
+    if (driver.existing() != nullptr && it.how->needs_own_cluster) why = "it needs a cluster that skidpad creates";
     if (driver.existing() != nullptr && scenario.controllers.find_own(it.process) == nullptr) why = "only those of controllers.own call through the proxy";
-    if (!why.empty()) return "disturbance " + std::string(to_word(it.how)) + " cannot be made by driver " + driver.name() + " here: " + why;
+    if (!why.empty()) return "disturbance " + std::string(it.how->word) + " cannot be made by driver " + driver.name() + " here: " + why;
   }
   return "";
 }

@@ -1,0 +1,44 @@
+/// @file rule.hpp
+/// Whose calls meet which effect, and when. A fault at calls, a mishap and a disturbance of a trial each become one.
+#pragma once
+
+#include <set>
+
+#include "harness/calls/choice.hpp"
+#include "harness/calls/effect.hpp"
+#include "harness/calls/pattern.hpp"
+#include "harness/runtime/sync.hpp"
+
+namespace skidpad::calls {
+
+/// Which calls a rule counts.
+enum class Counted {
+  spared,     ///< those that no earlier rule hits
+  all,        ///< of two rules that take the same call, the later one hits it
+  successes,  ///< those that succeed, or would have. Only a host that can try a call knows that; see Interceptor::awaiting()
+};
+
+struct Rule {
+  std::string id;  ///< rules are asked in this order, and then in the order in which they were added
+  Effect effect = Effect::none;
+  std::function<bool(const Call&)> concerns;    ///< by their caller, or their sort; null: all
+  std::function<bool(const Call&)> is_witness;  ///< such calls are hit for certain, and not counted; may be null
+  std::vector<Pattern> patterns;                ///< none: all that it concerns
+  std::string sets;                             ///< only successes that change this field count; "": all
+  Choice choice;
+  Counted counted = Counted::spared;
+  std::int64_t revision = 0;  ///< that late lists show
+
+  bool is_armed = true;                               ///< it counts calls
+  runtime::Instant until = runtime::Instant::max();   ///< then it ends by itself
+  runtime::Instant repeats_until{};                   ///< it hits every call that its patterns name, armed or not
+  runtime::Event over;                                ///< set when it is removed
+  std::multiset<std::string> held, about_to_be_held;  ///< addresses of callers; the latter while their call is being served
+  std::map<std::string, int> releases;                ///< how often the calls of an address were let go
+
+  bool names(const Call& call) const {
+    return patterns.empty() || std::ranges::any_of(patterns, [&call](const Pattern& pattern) { return pattern.matches(call); });
+  }
+};
+
+}  // namespace skidpad::calls

@@ -1,0 +1,97 @@
+/// @file disturber.hpp
+/// One disturbance, from the moment at which its point is reached to its end. It is recorded as a fault of kind `mishap_HOW`.
+/// Each kind derives from it, and finds here what several of them do.
+/// Promise: every wait has a limit, and take_back() leaves no process frozen, no node off and no watch stalled.
+#pragma once
+
+#include "harness/operators/disturbances/kinds.hpp"
+#include "harness/operators/running/trial_calls.hpp"
+#include "harness/scenario/own/watched_controller.hpp"
+
+namespace skidpad::operators {
+
+using runtime::Duration;
+using runtime::Instant;
+using runtime::Result;
+using runtime::Task;
+
+struct DisturberScene {
+  scenario::RunContext& run;
+  TrialCalls& calls;
+  fault::InForce& in_force;  ///< shared by all disturbances
+  const scenario::Disturbance& wanted;
+  std::string id;
+};
+
+class Disturber {
+ public:
+  /// @param effect  on the call at which it happens
+  Disturber(DisturberScene scene, calls::Effect effect);
+  virtual ~Disturber() = default;
+
+  Task<void> run();
+  /// run() has ended or was stopped.
+  Task<void> take_back();
+
+  // As in TrialDisturbances.
+  virtual Task<void> begin_step(std::uint32_t step);
+  virtual bool is_under_way() const { return is_begun(); }
+  virtual bool go_on_at_rest() { return false; }
+  virtual bool hides_step() const { return false; }
+
+ protected:
+  using Pods = std::vector<client::ObjectPointer>;
+  static constexpr Duration poll_interval = std::chrono::milliseconds(50), usual_duration = std::chrono::seconds(3);
+  static constexpr Duration comeback_max = std::chrono::minutes(2);  ///< of a process or a node, on a crowded machine
+
+  /// Its point has been reached. An error says why it did not happen.
+  virtual Task<Result<void>> disturb() = 0;
+
+  static runtime::Error not_disturbed(std::string reason) { return {runtime::ErrorCode::not_found, std::move(reason)}; }
+  /// And not over.
+  bool is_begun() const { return point_.reached.is_set() && !is_over_; }
+  scenario::WatchedController& controller() const;
+  /// The pod that made the call.
+  Task<Result<Pods>> caller() const;
+  Duration duration_or(Duration otherwise) const;
+  Task<void> wait_until(const std::function<bool()>& is_done, Duration limit) const;
+
+  void record_begin(history::Effects effects, std::string process, std::vector<std::string> nodes);
+  void record_by_proxy(std::string evidence) const;
+  void record_end() const { run_.recorder.fault_healed(run_.now(), id_); }
+
+  /// Makes the fault kill_process, stop_process or power_off on these pods or their nodes; without any, on etcd. It is recorded.
+  Task<Result<void>> strike(std::string_view kind, Pods pods);
+  Task<Result<void>> heal();
+  /// Ends the pods' processes by such a fault. None of their calls gets through from now on.
+  Task<Result<void>> stop(std::string_view kind, Pods pods);
+  /// After stop(): until the controller calls and leads again.
+  Task<Result<void>> await_comeback();
+  /// The proxy has given the call this status.
+  Task<Result<void>> spoil_call(std::string status);
+  void let_go();
+
+  scenario::RunContext& run_;
+  TrialCalls& calls_;
+  DisturbancePoint& point_;
+  const scenario::Disturbance& wanted_;
+  std::uint32_t step_ = 0;
+
+ private:
+  void record_witness(const fault::Sighting& sighting) const;
+  void record_not_made(const std::string& reason) const;
+  Task<void> release_lease_of(std::string pod) const;
+
+  fault::InForce& in_force_;
+  const std::string id_;
+  std::unique_ptr<fault::Fault> fault_;  ///< until it is healed
+  bool is_over_ = false;
+};
+
+/// For Kind::make.
+template <class Derived>
+std::unique_ptr<Disturber> make_disturber(const DisturberScene& scene) {
+  return std::make_unique<Derived>(scene);
+}
+
+}  // namespace skidpad::operators

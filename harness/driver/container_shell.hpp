@@ -19,6 +19,11 @@ struct CommandEnd {
   std::string output;
   std::string complaint;  ///< the end of its error output
 
+  /// As a shell tells that it could not be started, or that a signal ended it.
+  bool has_not_run_through() const {
+    constexpr int not_executable = 126, by_last_signal = 159;
+    return code >= not_executable && code <= by_last_signal;
+  }
   /// What it printed last, for a message.
   std::string last_words() const;
 };

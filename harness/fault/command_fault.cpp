@@ -180,9 +180,8 @@ class CommandFault final : public Fault {
 
   /// An error if it hangs, cannot be started or is killed: that does not show that the fault is absent.
   Task<Result<bool>> does_witness_hold(const CommandTarget& target) {
-    constexpr int not_executable = 126, by_last_signal = 159;
     CO_TRY(const driver::CommandEnd ended, co_await run_to_end(witness_, target));
-    if (ended.code >= not_executable && ended.code <= by_last_signal) co_return failure_of(ended);
+    if (ended.has_not_run_through()) co_return failure_of(ended);
     co_return ended.code == 0;
   }
 

@@ -22,9 +22,9 @@ std::size_t bytes_max_for(const StoreRequest& request) {
 
 /// A signal is the client's own trouble, except for SIGPIPE, which a closed connection sends.
 Result<void> check_exit(const CommandEnd& ended) {
-  constexpr int not_executable = 126, not_found = 127, by_sigpipe = 141, by_last_signal = 159;
+  constexpr int not_found = 127, by_sigpipe = 141;
   if (ended.code == 0) return runtime::success();
-  const bool has_died = ended.code >= not_executable && ended.code <= by_last_signal && ended.code != by_sigpipe;
+  const bool has_died = ended.has_not_run_through() && ended.code != by_sigpipe;
   const std::string said = ended.last_words();
   std::string message = "exited with " + std::to_string(ended.code) + (said.empty() ? "" : ": " + said);
   if (ended.code == not_found) message += "; it runs in the container, which gets files of this machine only from `data.files`";

@@ -9,6 +9,7 @@ using runtime::list_at;
 using runtime::text_at;
 
 constexpr char proxy_ca_annotation[] = "skidpad.dev/proxy-ca", proxy_replaced_annotation[] = "skidpad.dev/proxy-replaced", proxy_kubeconfig_annotation[] = "skidpad.dev/proxy-kubeconfig";
+constexpr char proxy_service_annotation[] = "skidpad.dev/proxy-service";
 constexpr char proxy_volume[] = "skidpad-proxy", account_folder[] = "/var/run/secrets/kubernetes.io/serviceaccount";
 constexpr char api_host_variable[] = "KUBERNETES_SERVICE_HOST", api_port_variable[] = "KUBERNETES_SERVICE_PORT";
 
@@ -45,6 +46,15 @@ Json exchange_api_access(Json& container, const Json& items) {
           {"mount", exchange_item(container, "volumeMounts", "mountPath", account_folder, runtime::find(items, {"mount"}))}};
 }
 
+std::vector<Json*> init_containers_of(Json& pod) {
+  std::vector<Json*> found;
+  if (list_at(pod, {"spec", "initContainers"}).empty()) return found;
+  for (Json& container : pod["spec"]["initContainers"]) {
+    if (container.is_object()) found.push_back(&container);
+  }
+  return found;
+}
+
 bool has_pod_template(const Json& deployment) {
   const Json& pod = runtime::find(deployment, {"spec", "template"});
   const Json& containers = list_at(pod, {"spec", "containers"});
@@ -53,6 +63,8 @@ bool has_pod_template(const Json& deployment) {
 }
 
 }  // namespace
+
+std::vector<std::string> api_service_names() { return {"kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local"}; }
 
 std::string proxy_of(const Json& deployment) { return text_at(deployment, {"spec", "template", "metadata", "annotations", proxy_annotation}); }
 
@@ -66,13 +78,20 @@ void route_through_proxy(Json& deployment, const ProxyAccess& proxy, bool accoun
                        {"port", {{"name", api_port_variable}, {"value", std::to_string(proxy.at.port)}}},
                        {"mount", {{"name", proxy_volume}, {"mountPath", account_folder}, {"readOnly", true}}}};
   Json replaced = Json::object();
-  for (Json& container : pod["spec"]["containers"]) {
+  const auto route = [&](Json& container, bool sets_variables) {
     Json former = exchange_api_access(container, access);
+    if (!sets_variables) (void)exchange_api_access(container, {{"host", former["host"]}, {"port", former["port"]}, {"mount", access["mount"]}});
     if (gets_token || !former["mount"].is_null()) replaced[text_at(container, {"name"})] = std::move(former);
     else (void)exchange_api_access(container, former);
-  }
+  };
+  for (Json& container : pod["spec"]["containers"]) route(container, true);
+  // A host alias is the whole pod's, so init containers have to trust the proxy too. A sidecar calls through it like the others.
+  for (Json* const container : proxy.service_address.empty() ? std::vector<Json*>() : init_containers_of(pod)) route(*container, text_at(*container, {"restartPolicy"}) == "Always");
   (void)exchange_item(pod["spec"], "volumes", "name", proxy_volume, account_volume());
   pod["metadata"]["annotations"].update({{proxy_annotation, to_text(proxy.at)}, {proxy_ca_annotation, proxy.ca_pem}, {proxy_replaced_annotation, replaced.dump()}});
+  if (proxy.service_address.empty()) return;
+  (void)exchange_item(pod["spec"], "hostAliases", "ip", proxy.service_address, {{"ip", proxy.service_address}, {"hostnames", api_service_names()}});
+  pod["metadata"]["annotations"][proxy_service_annotation] = proxy.service_address;
 }
 
 void route_addon_through_proxy(Json& deployment, const ProxyAccess& proxy) {
@@ -93,12 +112,15 @@ bool remove_proxy_route(Json& deployment) {
   Json& pod = deployment["spec"]["template"];
   Json& annotations = pod["metadata"]["annotations"];
   const auto replaced = runtime::parse_json(text_at(annotations, {proxy_replaced_annotation}));
-  for (Json& container : pod["spec"]["containers"]) {
+  const auto restore = [&replaced](Json& container) {
     const std::string name = text_at(container, {"name"});
     if (replaced && replaced.value().contains(name)) (void)exchange_api_access(container, replaced.value()[name]);
-  }
+  };
+  for (Json& container : pod["spec"]["containers"]) restore(container);
+  for (Json* const container : init_containers_of(pod)) restore(*container);
   (void)exchange_item(pod["spec"], "volumes", "name", proxy_volume, nullptr);
-  for (const char* name : {proxy_annotation, proxy_ca_annotation, proxy_replaced_annotation}) annotations.erase(name);
+  if (annotations.contains(proxy_service_annotation)) (void)exchange_item(pod["spec"], "hostAliases", "ip", text_at(annotations, {proxy_service_annotation}), nullptr);
+  for (const char* name : {proxy_annotation, proxy_ca_annotation, proxy_replaced_annotation, proxy_service_annotation}) annotations.erase(name);
   if (annotations.empty()) pod["metadata"].erase("annotations");
   return true;
 }

@@ -15,6 +15,7 @@ inline constexpr char proxy_annotation[] = "skidpad.dev/proxy";
 struct ProxyAccess {
   runtime::Endpoint at;
   std::string ca_pem;
+  std::string service_address{};  ///< at which port 443 leads to it, for clients that dial the API by name; "" for none
 };
 
 /// Replaces an earlier route. @param account_mounts_token  the ServiceAccount's automountServiceAccountToken: a container without a token gets none
@@ -25,5 +26,8 @@ void route_addon_through_proxy(Json& deployment, const ProxyAccess& proxy);
 bool remove_proxy_route(Json& deployment);
 /// The value of proxy_annotation in its template; "" for none.
 std::string proxy_of(const Json& deployment);
+
+/// Of the Service `kubernetes`.
+std::vector<std::string> api_service_names();
 
 }  // namespace skidpad::cluster

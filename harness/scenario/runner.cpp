@@ -75,6 +75,11 @@ class Runner::Run {
     co_await record_diagnosis(run_);
   }
 
+  Task<std::string> crash_before_faults() {
+    if (began_) co_return "";
+    co_return co_await crash_of_controller(run_);
+  }
+
   Task<void> keep_logs() { return keep_controller_logs(run_); }
 
   /// Heals what is still broken; never throws but for a stop.
@@ -343,6 +348,10 @@ Task<void> Runner::run() {
       auto diagnosis = run.diagnose();
       diagnosis.use_stop_state(unstoppable);
       co_await diagnosis;
+      auto crash = run.crash_before_faults();
+      crash.use_stop_state(unstoppable);
+      const std::string cause = co_await crash;
+      reason = cause + reason;
     }
     if (outcome != "interrupted" && refusal_.empty()) {
       auto keeping = run.keep_logs();

@@ -138,6 +138,7 @@ Task<void> ApiServer::answer_request(Request& request, runtime::HttpResponder& r
   try {
     if (request.http.body.size() > body_bytes_max) throw ApiError(413, "RequestEntityTooLarge", "Request entity too large: limit is 3145728");
     request.user = context_.authenticator.authenticate(request.http);
+    direct_calls_.note(request.user, request.http, context_.runtime.wall_now());
     if (audit_) {
       begin_audit(request);
       note_audit("RequestReceived", request, 0, "");

@@ -4,6 +4,7 @@
 /// Not modelled: queues and limits of priority levels.
 #pragma once
 
+#include "fakes/kube_apiserver/server/direct_calls.hpp"
 #include "fakes/kube_apiserver/server/flow_control.hpp"
 #include "fakes/kube_apiserver/server/lists.hpp"
 #include "fakes/kube_apiserver/server/paths.hpp"
@@ -20,6 +21,7 @@ class ApiServer {
   /// Makes what every cluster starts with, then keeps it: namespaces, roles, priority classes, the kubernetes Service, compaction.
   Task<void> run_upkeep() { return upkeep_.run(); }
   bool is_ready() const { return context_.bootstrapped && context_.store.is_ready(); }
+  const DirectCalls& direct_calls() const { return direct_calls_; }
   /// Shown to kubelets from now on.
   void replace_kubelet_client(runtime::TlsClientOptions tls) { context_.options.kubelet_client = std::move(tls); }
   /// Takes this server's address out of the kubernetes Endpoints.
@@ -48,6 +50,7 @@ class ApiServer {
   Discovery discovery_;
   Paths paths_;
   Upkeep upkeep_;
+  DirectCalls direct_calls_;
 };
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -2,6 +2,7 @@
 
 #include "fakes/kube_apiserver/api/protobuf.hpp"
 #include "fakes/kube_apiserver/server/described_call.hpp"
+#include "fakes/kube_apiserver/server/direct_calls.hpp"
 #include "fakes/kube_apiserver/server/web_socket_watch.hpp"
 #include "harness/calls/orders.hpp"
 #include "harness/driver/proxy/passing_call.hpp"
@@ -72,7 +73,7 @@ class ListeningProxy final : public CallProxy {
 
   Result<void> listen() {
     TRY(const runtime::KeyPair authority, runtime_.pki().make_ca("skidpad-proxy-ca", certificate_lifetime));
-    TRY(const runtime::KeyPair serving, runtime_.pki().issue(authority, {.common_name = "skidpad-proxy", .ip_addresses = {options_.address}, .server = true, .lifetime = certificate_lifetime}));
+    TRY(const runtime::KeyPair serving, runtime_.pki().issue(authority, {.common_name = "skidpad-proxy", .dns_names = options_.names, .ip_addresses = {options_.address}, .server = true, .lifetime = certificate_lifetime}));
     TRY(const runtime::KeyPair ordering, runtime_.pki().issue(authority, {.common_name = "skidpad", .organizations = {"system:masters"}, .client = true, .lifetime = certificate_lifetime}));
     port_ = {.at = {options_.address, 0}, .tls = runtime::TlsServerOptions{.certificate_pem = serving.certificate_pem, .key_pem = serving.key_pem, .http2 = runtime_.network().has_http2()}};
     runtime::ListenOptions guarded = port_;
@@ -156,6 +157,7 @@ class ListeningProxy final : public CallProxy {
     const api::Query query = runtime::parse_query(request.query());
     OpenCall open{.request = request, .info = api::parse_request_info(request.method, std::string(request.path()), query), .arrived = runtime_.now(), .route = std::move(route)};
     open.request.headers = headers_for_server(request);
+    if (!options_.names.empty()) open.request.headers.set("Via", api::DirectCalls::proxy_mark);
     open.call = call_of(open.info, query);
     return open;
   }

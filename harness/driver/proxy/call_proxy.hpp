@@ -25,6 +25,7 @@ using CallServer = std::function<Task<void>(const PassingCall&)>;
 
 struct CallProxyOptions {
   std::string address;  ///< of this machine, as pods reach it
+  std::vector<std::string> names;  ///< by which pods may dial it, too. With any, it tells the server of itself by the header Via
   std::uint64_t seed = 0;
   /// @param claimed  pod and node as the call's token names them
   std::function<Caller(Caller claimed, const std::string& source_address)> identify;

@@ -10,4 +10,7 @@ namespace skidpad::scenario {
 /// As CONTROLLER/POD_CONTAINER.log and CONTROLLER/POD_CONTAINER.previous.log. Takes at most 30 s.
 Task<void> keep_controller_logs(RunContext& run);
 
+/// "operator exits with code 1: LINE; " if a container of a controller has ended by itself and does not run; otherwise "".
+Task<std::string> crash_of_controller(RunContext& run);
+
 }  // namespace skidpad::scenario

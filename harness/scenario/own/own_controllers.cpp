@@ -57,6 +57,7 @@ WatchedController& OwnControllers::at(std::string_view process) {
 
 WatchedController& OwnControllers::add(OwnDeployment named, WatchedController::Calls calls, const std::string& address) {
   driver::proxy::CallProxyOptions options{.address = address, .link = std::bind_front(&OwnControllers::link_of, this)};
+  if (are_programs_real() && run_.plan.scenario.controllers.find_own(named.name) != nullptr) options.names = cluster::api_service_names();
   if (interceptor_of_) options.intercept = interceptor_of_(named.name);
   return controllers_.emplace_back(run_, std::move(named), calls, std::move(options));
 }
@@ -129,7 +130,13 @@ Task<void> OwnControllers::before_install() {
     if (!may_come) (void)co_await existing_deployment(named);
   }
   const std::string address = co_await address_for_pods();
-  for (const OwnDeployment& named : scenario.controllers.own) add(named, WatchedController::Calls::recorded, address);
+  for (const OwnDeployment& named : scenario.controllers.own) {
+    WatchedController& controller = add(named, WatchedController::Calls::recorded, address);
+    if (!are_programs_real()) continue;
+    const auto service = co_await serve_proxy_by_name(run_, controllers_.size(), controller.access().at);
+    if (service) controller.serve_by_name_at(service.value());
+    else run_.observer.note("kubernetes.default.svc does not lead " + named.name + " to the proxy: " + service.error().message);
+  }
 }
 
 void OwnControllers::adjust_manifest(Json& object) {
@@ -242,6 +249,10 @@ Task<void> OwnControllers::start_scraper() {
 
 Task<void> OwnControllers::audit() {
   if (scraper_.targets) co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);
+  if (are_programs_real() && !run_.plan.scenario.controllers.own.empty()) {
+    const auto direct = co_await ask_for_direct_calls(run_);
+    for (const OwnDeployment& named : run_.plan.scenario.controllers.own) at(named.name).note_direct_calls(direct);
+  }
   for (WatchedController& controller : controllers_) controller.end_record();
 }
 

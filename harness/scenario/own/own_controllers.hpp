@@ -36,6 +36,7 @@ class OwnControllers final : public Watcher {
   Task<void> audit() override;
 
  private:
+  bool are_programs_real() const { return run_.driver.simulated_world() == nullptr; }
   WatchedController& add(OwnDeployment named, WatchedController::Calls calls, const std::string& address);
   Task<std::string> address_for_pods() const;
   client::machines::LinkRule link_of(const std::string& node, const runtime::Endpoint& server, driver::proxy::Direction direction) const;

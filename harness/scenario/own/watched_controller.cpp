@@ -26,14 +26,29 @@ WatchedController::WatchedController(RunContext& run, OwnDeployment named, Calls
   auto started = driver::proxy::CallProxy::start(*run.admin, std::move(options));
   if (!started) run.abort("starting the proxy for " + named_.name + ": " + started.error().message);
   proxy_ = std::move(started.value());
-  run.view->pod_informer().add_handler(client::on_any_change([this](const ObjectPointer& pod) {
-    if (demands_route_ && is_unrouted(*pod)) gaps_.insert("pod " + client::name_of(*pod) + " ran without the proxy");
-  }));
+  run.view->pod_informer().add_handler(client::on_any_change([this](const ObjectPointer& pod) { note_pod(*pod); }));
+}
+
+void WatchedController::note_pod(const Json& pod) {
+  if (demands_route_ && is_unrouted(pod)) gaps_.insert("pod " + client::name_of(pod) + " ran without the proxy");
+  if (!owns(pod) || client::annotation(pod, cluster::proxy_annotation) != to_text(proxy_->endpoint())) return;
+  const bool has_init_containers = !runtime::list_at(pod, {"spec", "initContainers"}).empty();
+  if (!has_init_containers) initialized_at_[client::key_of(pod)] = {};
+  else if (client::condition_status(pod, "Initialized") == "True") initialized_at_.try_emplace(client::key_of(pod), run_.runtime.wall_now());
+  else initialized_at_.erase(client::key_of(pod));
+}
+
+void WatchedController::note_direct_calls(const std::optional<DirectCalls>& calls) {
+  if (!calls) gaps_.insert("no API server told whether calls have bypassed the proxy");
+  for (const auto& [pod, call] : calls.value_or(DirectCalls())) {
+    if (!initialized_at_.contains(pod) || call.at < initialized_at_.at(pod)) continue;
+    gaps_.insert("pod " + pod + " sent " + call.text + " to the API server and not to the proxy; its client must use KUBERNETES_SERVICE_HOST or kubernetes.default.svc");
+  }
 }
 
 cluster::ProxyAccess WatchedController::access() const {
   // With the cluster's own authority, a pod still trusts kubelets and whatever else that has signed.
-  return {proxy_->endpoint(), proxy_->ca_pem() + run_.admin->config().ca_pem};
+  return {proxy_->endpoint(), proxy_->ca_pem() + run_.admin->config().ca_pem, service_address_};
 }
 
 void WatchedController::follow(const Json& deployment) {

@@ -1,6 +1,6 @@
 /// @file watched_controller.hpp
 /// One controller behind its proxy: the record of its calls, its pods, and which of them leads.
-/// Promise: a pod of it that runs without the proxy is named as a gap in the record.
+/// Promise: a pod of it that runs without the proxy, or passes it by, is named as a gap in the record.
 #pragma once
 
 #include "harness/client/kubernetes/selector.hpp"
@@ -8,7 +8,7 @@
 #include "harness/driver/proxy/call_proxy.hpp"
 #include "harness/fault/proxied_controller.hpp"
 #include "harness/scenario/own/call_reader.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/own/proxy_bypass.hpp"
 
 namespace skidpad::scenario {
 
@@ -27,6 +27,8 @@ class WatchedController final : public fault::ProxiedController {
   /// Before its pods are routed through the proxy. May be repeated.
   void follow(const Json& deployment);
   bool is_followed() const { return !deployment_.empty(); }
+  void serve_by_name_at(std::string address) { service_address_ = std::move(address); }
+  void note_direct_calls(const std::optional<DirectCalls>& calls);
   void end_record();
   void defer_writes_for(std::string fault_id) const { proxy_->defer_writes_for(std::move(fault_id)); }
 
@@ -57,6 +59,7 @@ class WatchedController final : public fault::ProxiedController {
  private:
   bool owns(const Json& pod) const;
   bool is_unrouted(const Json& pod) const;
+  void note_pod(const Json& pod);
   driver::proxy::Caller identify(driver::proxy::Caller caller, const std::string& source_address) const;
   void note_call(history::ControllerCall call, std::string_view request, std::string_view answer);
   bool is_led() const;
@@ -69,6 +72,9 @@ class WatchedController final : public fault::ProxiedController {
   std::string namespace_, deployment_;
   client::Selector selector_ = client::Selector::nothing();
   bool demands_route_ = false;
+  std::string service_address_;
+  /// Of its pods behind the proxy. Init containers are not, so a direct call counts only if it came later.
+  std::map<std::string, runtime::WallTime> initialized_at_;
   std::set<std::string> gaps_;
   std::int64_t calls_ = 0;
   bool elects_ = false;

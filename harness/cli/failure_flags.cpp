@@ -54,11 +54,12 @@ void add_explore(const Commands& commands) {
 
 void add_init(const Commands& commands) {
   const auto [command, values] = commands.add<operators::InitCommand>("init", "Print a scenario for an operator, from its manifests and samples.", operators::init_scenario);
-  command.footer("The scenario creates each sample, changes it, deletes it and creates it again. Save it with `> my-operator.yaml`. Its comments say what was left out.");
+  command.footer("The scenario creates each sample, changes it, deletes it and creates it again. Save it with `> my-operator.yaml`. Its comments say what was left out. The exit code is 2 if no sample has a CRD among what is installed.");
   add_value(command, "--install PATH", values.install, "Kustomization, chart, file or folder that installs the operator and its CRDs. Default: config/default.");
   add_value(command, "--image PATTERN=PROGRAM", values.images, "Program or image archive that runs for the images that match, such as 'controller*=./bin/manager'. Without a pattern, it runs for the only image, or that of the container `manager`. Other images get stand-ins. Default: bin/manager.");
   add_value(command, "--sample PATH", values.samples, "File, folder or kustomization with custom resources and the objects that they need. At most 15 samples are used, and from folders at most 3 of a kind. Default: config/samples.");
   add_value(command, "--namespace NAME", values.namespace_name, "Namespace of charts, and of installed objects that name none. Default: the one in the operator's ClusterRoleBinding, or `default`.");
+  add_value(command, "--out DIR", values.out, "Write one scenario for each sample into this directory. Default: print one scenario for all samples.");
   add_value(command, "--values FILE", values.values, "File of values for the charts.");
   add_value(command, "--set KEY=VALUE", values.set, "One value for the charts, which wins over the files.");
 }

@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "harness/client/kubernetes/object.hpp"
+#include "harness/history/run_directory.hpp"
 #include "harness/operators/init/project.hpp"
 #include "harness/operators/init/sample_changes.hpp"
 #include "harness/runtime/joined.hpp"
@@ -118,21 +119,23 @@ class Draft {
     return flow(keys);
   }
 
-  void write_creations() {
-    for (const Sample& sample : project_.samples) {
+  void write_creations(const std::vector<Sample>& samples) {
+    for (const Sample& sample : samples) {
       const std::string& home = client::namespace_of(sample.object);
       step(sample.file.empty() ? "apply, object: " + flow(sample.object) : "apply, file: " + flow(path(sample.file)) + (home.empty() ? "" : ", namespace: " + flow(home)));
     }
   }
 
   void write_steps() {
-    const std::size_t changes_each = std::clamp<std::size_t>(6 / project_.samples.size(), 1, 4);
+    std::vector<Sample> tried = project_.samples;
+    std::erase_if(tried, std::mem_fn(&Sample::is_only_needed));
+    const std::size_t changes_each = std::clamp<std::size_t>(6 / tried.size(), 1, 4);
     comment("", "Only what these steps make the operator do is tested, and each step adds trials.");
     comment("", "The patches are guesses, so a webhook may refuse them. Replace them with what your users do.");
-    if (project_.samples.size() > 3) comment("", "Each trial goes through all " + std::to_string(project_.samples.size()) + " samples. A scenario for each, from `--sample FILE`, is explored much sooner.");
+    if (tried.size() > 3) comment("", "Each trial goes through all " + std::to_string(tried.size()) + " samples. A scenario for each, from `--out DIR`, is explored much sooner.");
     line("faults:");
-    write_creations();
-    for (const Sample& sample : project_.samples) {
+    write_creations(project_.samples);
+    for (const Sample& sample : tried) {
       const ServedKind* kind = project_.kind_of(sample.object);
       for (const SampleChange& change : guess_changes(sample.object, kind != nullptr ? kind->schema : Json(), changes_each)) {
         comment("  ", change.about);
@@ -140,8 +143,8 @@ class Draft {
       }
     }
     comment("  ", "Delete each sample, and create it again under the same name.");
-    for (auto sample = project_.samples.rbegin(); sample != project_.samples.rend(); ++sample) step("delete, object: " + reference_to(sample->object));
-    write_creations();
+    for (auto sample = tried.rbegin(); sample != tried.rend(); ++sample) step("delete, object: " + reference_to(sample->object));
+    write_creations(tried);
   }
 
   const Project& project_;
@@ -162,20 +165,76 @@ InitCommand with_kubebuilder_defaults(InitCommand command) {
   return command;
 }
 
-}  // namespace
-}  // namespace init::drafting
-
-std::string draft_scenario(const InitCommand& command, const std::filesystem::path& folder) {
-  const InitCommand complete = init::drafting::with_kubebuilder_defaults(command);
-  init::Project project = init::read_project(complete);
-  init::add_samples(project, complete.samples);
-  std::string text = init::drafting::Draft(project, folder).text();
+std::string checked_draft(const Project& project, const fs::path& folder) {
+  std::string text = Draft(project, folder).text();
   try {
     (void)scenario::parse_scenario(text, "draft.yaml");
   } catch (const scenario::ScenarioError& error) {
-    init::refuse_option("these manifests give no valid scenario", error.refusal().path + ": " + error.refusal().what);
+    refuse_option("these manifests give no valid scenario", error.refusal().path + ": " + error.refusal().what);
   }
   return text;
+}
+
+/// The project with one sample, and before it those that it names, as a backup names its database.
+Project with_one_sample(Project project, std::size_t chosen) {
+  std::vector<Sample> others = std::move(project.samples);
+  project.samples = {others[chosen]};
+  others.erase(others.begin() + static_cast<std::ptrdiff_t>(chosen));
+  const auto is_named = [&project](const Sample& other) {
+    const std::string name = Json(client::name_of(other.object)).dump();
+    const auto names_it = [&](const Sample& sample) { return runtime::find(sample.object, {"spec"}).dump().find(name) != std::string::npos; };
+    return project.kind_of(project.samples.back().object) == nullptr ? project.kind_of(other.object) != nullptr : std::ranges::any_of(project.samples, names_it);
+  };
+  for (auto needed = others.begin(); (needed = std::ranges::find_if(others, is_named)) != others.end(); others.erase(needed)) {
+    project.samples.insert(project.samples.begin(), *needed)->is_only_needed = true;
+  }
+  return project;
+}
+
+/// A file's name is that of its scenario.
+std::string file_name_for(const Json& sample, const Drafts& so_far) {
+  constexpr std::size_t bytes_max = 50;
+  std::string name = (runtime::text_at(sample, {"kind"}) + "-" + client::name_of(sample)).substr(0, bytes_max);
+  std::ranges::transform(name, name.begin(), [](unsigned char letter) { return std::isalnum(letter) != 0 ? static_cast<char>(std::tolower(letter)) : '-'; });
+  name.erase(name.find_last_not_of('-') + 1);
+  return name + (so_far.scenarios.contains(name + ".yaml") ? "-" + std::to_string(so_far.scenarios.size() + 1) : "") + ".yaml";
+}
+
+void save_drafts(const Drafts& drafts, const fs::path& folder) {
+  std::error_code error;
+  for (const auto& [name, text] : drafts.scenarios) {
+    if (fs::exists(folder / name, error)) refuse_option("--out " + folder.string(), "already has " + name + "; expected a folder without it");
+  }
+  fs::create_directories(folder, error);
+  if (error) refuse_option("--out " + folder.string(), error.message() + "; expected a folder that can be made and written");
+  for (const auto& [name, text] : drafts.scenarios) {
+    history::write_whole_file(folder / name, text);
+    runtime::print_line(std::cout, (folder / name).string());
+  }
+}
+
+}  // namespace
+}  // namespace init::drafting
+
+Drafts draft_scenarios(const InitCommand& command, const std::filesystem::path& folder) {
+  using namespace init::drafting;
+  const InitCommand complete = with_kubebuilder_defaults(command);
+  init::Project project = init::read_project(complete);
+  init::add_samples(project, complete.samples);
+  Drafts drafts;
+  if (std::ranges::none_of(project.samples, [&project](const init::Sample& sample) { return project.kind_of(sample.object) != nullptr; })) {
+    const std::string kind = runtime::text_at(project.samples.front().object, {"kind"});
+    drafts.doubt = "no sample has a CRD among what is installed, so this works only if the operator defines " + kind + " itself; otherwise add its CRDs with --install";
+  }
+  if (command.out.empty()) drafts.scenarios[""] = checked_draft(project, folder);
+  if (command.out.empty() && project.samples.size() > 3) {
+    drafts.advice = "each trial goes through all " + std::to_string(project.samples.size()) + " samples; `--out DIR` writes one scenario for each, which finds bugs much sooner";
+  }
+  for (std::size_t index = 0; index < project.samples.size() && !command.out.empty(); ++index) {
+    const std::string name = file_name_for(project.samples[index].object, drafts);
+    drafts.scenarios[name] = checked_draft(with_one_sample(project, index), folder);
+  }
+  return drafts;
 }
 
 int init_scenario(const InitCommand& command) {
@@ -183,7 +242,14 @@ int init_scenario(const InitCommand& command) {
   std::error_code ignored;
   const std::filesystem::path output = std::filesystem::read_symlink("/proc/self/fd/1", ignored);
   const bool is_saved = output.extension() == ".yaml" || output.extension() == ".yml";
-  return std::cout << draft_scenario(command, is_saved ? output.parent_path() : std::filesystem::current_path()) << std::flush ? 0 : 1;
+  const std::filesystem::path folder = is_saved ? output.parent_path() : std::filesystem::current_path();
+  const Drafts drafts = draft_scenarios(command, command.out.empty() ? folder : (std::filesystem::absolute(command.out) / "x").lexically_normal().parent_path());
+  if (command.out.empty()) std::cout << drafts.scenarios.begin()->second;
+  else init::drafting::save_drafts(drafts, command.out);
+  if (!drafts.advice.empty()) runtime::print_line(std::cerr, "note: " + drafts.advice);
+  if (!drafts.doubt.empty()) runtime::print_line(std::cerr, "warning: " + drafts.doubt);
+  if (!(std::cout << std::flush)) return 1;
+  return drafts.doubt.empty() ? 0 : 2;
 }
 
 }  // namespace skidpad::operators

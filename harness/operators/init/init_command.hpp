@@ -4,6 +4,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -13,11 +14,18 @@ struct InitCommand {
   std::vector<std::string> install, images, samples;
   std::vector<std::string> values{}, set{};  ///< for every chart
   std::string namespace_name{};
+  std::string out{};  ///< a folder for one scenario for each sample
 };
 
-/// Throws UsageError. @param folder  where the scenario will be saved
-std::string draft_scenario(const InitCommand& command, const std::filesystem::path& folder);
+struct Drafts {
+  std::map<std::string, std::string> scenarios;  ///< by file name; without `out` there is one
+  std::string doubt;                             ///< why they may well not work
+  std::string advice;
+};
+/// Throws UsageError. @param folder  where the scenarios will be saved
+Drafts draft_scenarios(const InitCommand& command, const std::filesystem::path& folder);
 
+/// @return  2 if there is a doubt
 int init_scenario(const InitCommand& command);
 
 }  // namespace skidpad::operators

@@ -55,12 +55,12 @@ class Init : public ::testing::Test {
  protected:
   /// Also loads it.
   std::string draft() {
-    const std::string text = draft_scenario(command_, scratch_.path(""));
+    const std::string text = draft_scenarios(command_, scratch_.path("")).scenarios.at("");
     loaded_ = scenario::load_scenario(scratch_.write("drafted.yaml", text));
     return text;
   }
   void expect_refusal(const std::string& words) {
-    EXPECT_THAT([this] { draft_scenario(command_, scratch_.path("")); }, ::testing::ThrowsMessage<UsageError>(HasSubstr(words)));
+    EXPECT_THAT([this] { draft_scenarios(command_, scratch_.path("")); }, ::testing::ThrowsMessage<UsageError>(HasSubstr(words)));
   }
   static std::string website(const std::string& metadata, const std::string& spec = "{page: Hi}") { return "---\n{apiVersion: example.com/v1, kind: Website, metadata: " + metadata + ", spec: " + spec + "}\n"; }
 
@@ -112,6 +112,34 @@ TEST_F(Init, PutsSamplesWhereTheOperatorWatchesAndSkipsWhatCannotWork) {
     EXPECT_THAT(draft(), HasSubstr("skip: [Monitor, ValidatingWebhookConfiguration]"));
     EXPECT_EQ(loaded_.faults.at(0).settings.text("namespace"), "shop") << setting;
   }
+}
+
+TEST_F(Init, TakesAProgramWithoutRightsForAnApplication) {
+  command_.install.push_back(scratch_.write("mock.yaml", "{apiVersion: apps/v1, kind: Deployment, metadata: {name: mock, namespace: websites}, spec: {template: {spec: {containers: [{image: mock}]}}}}"));
+  command_.images = {"example.com/*=/bin/true", "mock=/bin/true"};
+  EXPECT_THAT(draft(), HasSubstr("websites/mock runs, but is not tried"));
+  ASSERT_EQ(loaded_.controllers.own.size(), 1U);
+  EXPECT_EQ(loaded_.controllers.own[0].deployment, "websites/operator");
+}
+
+TEST_F(Init, WritesAScenarioForEachSampleWithWhatItNames) {
+  command_.samples = {scratch_.write("samples.yaml", website("{name: a}", "{page: b.c}") + website("{name: b.c}") + website("{name: b-c}"))};
+  command_.out = "each";
+  std::map<std::string, std::string> steps;
+  for (const auto& [name, text] : draft_scenarios(command_, scratch_.path("")).scenarios) {
+    for (const scenario::Fault& step : scenario::load_scenario(scratch_.write(name, text)).faults) {
+      if (step.kind->word != "patch") steps[name] += std::string(step.kind->word) + " ";
+    }
+  }
+  const std::string usual = "apply delete apply ";
+  EXPECT_EQ(steps, (std::map<std::string, std::string>{{"website-a.yaml", "apply " + usual}, {"website-b-c.yaml", usual}, {"website-b-c-3.yaml", usual}}));
+}
+
+TEST_F(Init, DoubtsAScenarioWithoutACrdForAnySample) {
+  EXPECT_EQ(draft_scenarios(command_, scratch_.path("")).doubt, "");
+  command_.install = {example_ + "config/operator.yaml", scratch_.write("admin.yaml", R"({apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: a},
+    roleRef: {kind: ClusterRole, name: cluster-admin}, subjects: [{kind: ServiceAccount, name: operator, namespace: websites}]})")};
+  EXPECT_THAT(draft_scenarios(command_, scratch_.path("")).doubt, HasSubstr("defines Website itself"));
 }
 
 TEST_F(Init, SaysWhatIsWrong) {

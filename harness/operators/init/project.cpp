@@ -157,6 +157,16 @@ bool runs_program(const Json& deployment, const scenario::Images& images) {
   });
 }
 
+bool has_role(const Json& deployment, const std::vector<Json>& objects) {
+  const std::string account = text_at(deployment, {"spec", "template", "spec", "serviceAccountName"}, "default");
+  return std::ranges::any_of(objects, [&](const Json& binding) {
+    const auto is_account = [&](const Json& subject) {
+      return text_at(subject, {"name"}) == account && text_at(subject, {"namespace"}, client::namespace_of(binding)) == client::namespace_of(deployment);
+    };
+    return text_at(binding, {"kind"}).ends_with("RoleBinding") && std::ranges::any_of(list_at(binding, {"subjects"}), is_account);
+  });
+}
+
 std::set<std::size_t> unusable_objects(Project& project, Installation& installation, const Source& source) {
   std::set<std::size_t> skipped;
   for (std::size_t i = 0; i < source.manifests.size(); ++i) {
@@ -241,7 +251,13 @@ Project read_project(const InitCommand& command) {
   for (const Json& object : project.objects) {
     if (object["kind"] == "Deployment" && reading::runs_program(object, project.images)) operators[client::key_of(object)] = object;
   }
-  for (const auto& [key, deployment] : operators) project.operators.push_back(deployment);
+  // A program without any right to the API is an application, such as a mock that the operator talks to.
+  const auto has_role = [&project](const auto& entry) { return reading::has_role(entry.second, project.objects); };
+  const bool are_roles_given = std::ranges::any_of(operators, has_role);
+  for (const auto& entry : operators) {
+    if (!are_roles_given || has_role(entry)) project.operators.push_back(entry.second);
+    else project.notes.push_back("Deployment " + entry.first + " runs, but is not tried as an operator: no role is bound to its ServiceAccount.");
+  }
   if (operators.empty()) refuse_option("--image " + runtime::joined(command.images, ", "), "gives no Deployment a program; expected a pattern that matches one of " + runtime::joined(installation.images(), ", "));
   return project;
 }

@@ -27,6 +27,7 @@ struct Source {
 struct Sample {
   Json object;       ///< without a namespace if any will do
   std::string file;  ///< "" if no file holds it as it is
+  bool is_only_needed = false;  ///< by another sample; it is created, and then left alone
 };
 
 struct Project {

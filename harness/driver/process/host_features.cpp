@@ -69,7 +69,7 @@ std::string how_to_allow_namespaces() {
   if (!file_holds("/proc/self/mounts", " / ")) return "run as root, or outside this chroot";
   if (::access("/.dockerenv", F_OK) == 0 || ::access("/run/.containerenv", F_OK) == 0 || ::geteuid() == 0) return container;
   if (file_holds("/proc/sys/kernel/unprivileged_userns_clone", "\n0\n")) return "run as root, or: sudo sysctl kernel.unprivileged_userns_clone=1";
-  if (file_holds("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", "\n1\n")) return "run as root, or: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0";
+  if (file_holds("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", "\n1\n")) return "run as root, give skidpad an AppArmor profile (docs/how-to/troubleshoot.md), or: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0";
   return "run as root, or outside the chroot, seccomp profile or security policy that forbids them";
 }
 

@@ -3,15 +3,21 @@ description: Break a Kubernetes cluster by script, and fail the job unless it re
 
 inputs:
   scenario:
-    description: Scenario names, groups or files, one per line. Give either this or `matrix`.
+    description: Scenario names, groups or files, one per line. Give one of `scenario`, `matrix` and `explore`.
   matrix:
     description: A matrix file.
+  explore:
+    description: Scenarios of operators to explore, one per line. Each new finding fails the step and gets an annotation.
+  known:
+    description: For `explore`. A known.yaml with the findings that you accept.
+  time:
+    description: For `explore`. How long it may take, such as 30m. The default is 10m.
   driver:
-    description: For `scenario`. One of process (the default), sim, kind and remote.
+    description: For `scenario`, one of process (the default), sim, kind and remote. For `explore`, process or sim.
   seed:
-    description: For `scenario`. The seed of all random choices.
+    description: For `scenario` and `explore`. The seed of all random choices.
   arguments:
-    description: More arguments for `skidpad run` or `skidpad matrix`, one per line, such as `--profile=eased`.
+    description: More arguments for `skidpad run`, `skidpad matrix` or `skidpad explore`, one per line, such as `--profile=eased`.
   out:
     description: The folder for records and reports. Each step of a job needs its own.
     default: skidpad-report
@@ -34,6 +40,9 @@ runs:
       env:
         INPUT_SCENARIO: ${{ inputs.scenario }}
         INPUT_MATRIX: ${{ inputs.matrix }}
+        INPUT_EXPLORE: ${{ inputs.explore }}
+        INPUT_KNOWN: ${{ inputs.known }}
+        INPUT_TIME: ${{ inputs.time }}
         INPUT_DRIVER: ${{ inputs.driver }}
         INPUT_SEED: ${{ inputs.seed }}
         INPUT_ARGUMENTS: ${{ inputs.arguments }}

@@ -36,14 +36,21 @@ download() {
 
 trap report_verdict EXIT
 arguments=()
-add_lines "${INPUT_SCENARIO:-}"
-if ((${#arguments[@]})) && [[ -z ${INPUT_MATRIX:-} ]]; then
-  arguments=(run "${arguments[@]}" ${INPUT_DRIVER:+"--driver=$INPUT_DRIVER"} ${INPUT_SEED:+"--seed=$INPUT_SEED"})
-elif ((${#arguments[@]} == 0)) && [[ -n ${INPUT_MATRIX:-} ]]; then
+given=$(for input in "${INPUT_SCENARIO:-}" "${INPUT_MATRIX:-}" "${INPUT_EXPLORE:-}"; do [[ -z ${input//[[:space:]]/} ]] || printf x; done)
+[[ $given == x ]] || refuse "expected exactly one of the inputs scenario, matrix and explore"
+[[ -n ${INPUT_EXPLORE:-} || -z ${INPUT_KNOWN:-}${INPUT_TIME:-} ]] || refuse "known and time are for explore"
+if [[ -n ${INPUT_MATRIX:-} ]]; then
   [[ -z ${INPUT_DRIVER:-}${INPUT_SEED:-} ]] || refuse "driver and seed are for a scenario; a matrix names its own"
   arguments=(matrix "$INPUT_MATRIX")
 else
-  refuse "expected exactly one of the inputs scenario and matrix"
+  add_lines "${INPUT_EXPLORE:-}"
+  if ((${#arguments[@]})); then
+    arguments=(explore "${arguments[@]}" --trials ${INPUT_KNOWN:+"--known=$INPUT_KNOWN"} ${INPUT_TIME:+"--for=$INPUT_TIME"})
+  else
+    arguments=(run)
+    add_lines "$INPUT_SCENARIO"
+  fi
+  arguments+=(${INPUT_DRIVER:+"--driver=$INPUT_DRIVER"} ${INPUT_SEED:+"--seed=$INPUT_SEED"})
 fi
 add_lines "${INPUT_ARGUMENTS:-}"
 for argument in "${arguments[@]}"; do

@@ -76,4 +76,17 @@ std::string decimal(double value, int decimals) {
   return text == "-0" ? "0" : text;
 }
 
+std::string for_github(const std::string& text, bool is_property) {
+  std::string safe;
+  for (const char letter : text) {
+    if (letter == '%') safe += "%25";
+    else if (letter == '\r') safe += "%0D";
+    else if (letter == '\n') safe += "%0A";
+    else if (is_property && letter == ':') safe += "%3A";
+    else if (is_property && letter == ',') safe += "%2C";
+    else safe += letter;
+  }
+  return printable(safe);
+}
+
 }  // namespace skidpad::reports

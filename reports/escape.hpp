@@ -13,6 +13,8 @@ namespace skidpad::reports {
 std::string escape(std::string_view text);
 /// Text that Markdown takes for text: a table's bars, tags, links and mentions included.
 std::string escape_markdown(std::string_view text);
+/// As GitHub's runner reads workflow commands; values of properties end at more signs than the message does.
+std::string for_github(const std::string& text, bool is_property);
 
 using runtime::printable;
 

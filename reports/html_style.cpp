@@ -27,7 +27,7 @@ p{margin:0 0 10px}code,kbd,pre,.mono{font-family:ui-monospace,SFMono-Regular,Men
 .unknown{--verdict:var(--unknown);--verdict-wash:var(--unknown-wash)}.not_applicable{--verdict:var(--na);--verdict-wash:var(--na-wash)}
 .causes{font-size:17px;font-weight:600;margin:0 0 6px;padding-left:20px;max-width:80ch}
 .summary{font-size:17px;margin:0 0 6px;max-width:80ch}.hypothesis{color:var(--soft);max-width:80ch;margin:0}
-.figures{display:grid;grid-template-columns:repeat(auto-fit,minmax(150px,1fr));border:1px solid var(--line);border-radius:9px;overflow:hidden;margin:18px 0 0}
+.figures{display:grid;grid-template-columns:repeat(auto-fit,minmax(140px,1fr));border:1px solid var(--line);border-radius:9px;overflow:hidden;margin:18px 0 0}
 .figures div{box-shadow:1px 1px var(--line);padding:11px 14px}.figures dt{color:var(--soft);font-size:12.5px;margin:0}.figures dd{margin:1px 0 0;font-size:19px;font-weight:650;font-variant-numeric:tabular-nums}
 .figures dd small{display:block;font-weight:400;font-size:12.5px;color:var(--soft)}
 .scroll{overflow-x:auto;margin:0 -6px;padding:0 6px}pre.scroll{margin:0 0 16px;padding:8px 10px;background:var(--wash);border-radius:6px}.scroll svg{display:block;min-width:760px;width:100%;height:auto}

@@ -45,20 +45,6 @@ std::string annotation_text(const NightCell& cell) {
   return std::string(check::name(cell.verdict)) + ": " + why_not(cell) + " (" + seeds_that(cell, cell.verdict) + ")" + (run == nullptr || run->repeat_command.empty() ? "" : "; repeat: " + run->repeat_command);
 }
 
-/// As GitHub's runner reads workflow commands; values of properties end at more signs than the message does.
-std::string for_github(const std::string& text, bool is_property) {
-  std::string safe;
-  for (const char letter : text) {
-    if (letter == '%') safe += "%25";
-    else if (letter == '\r') safe += "%0D";
-    else if (letter == '\n') safe += "%0A";
-    else if (is_property && letter == ':') safe += "%3A";
-    else if (is_property && letter == ',') safe += "%2C";
-    else safe += letter;
-  }
-  return printable(safe);
-}
-
 struct SuiteCounts {
   std::size_t tests = 0, failures = 0, errors = 0, skipped = 0;
   double seconds = 0;

@@ -57,7 +57,7 @@ int judge_and_report(const std::string& directory, std::optional<runtime::Durati
   presentation.own_logs = own_controller_logs(directory);
   presentation.controller_logs = read_controller_logs(directory);
   if (const auto bug = judgement.verdict == check::Verdict::fail ? operators::bug_report_of(directory, record) : std::nullopt) {
-    presentation.bug_title = bug->title;
+    presentation.bug_title = bug->title + ". " + bug->facts.front();
     for (const reports::Excerpt& section : bug->sections) presentation.bug_report.push_back({section.title, section.lines});
   }
   try {

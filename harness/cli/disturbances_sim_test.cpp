@@ -120,6 +120,7 @@ TEST(Disturbances, AreWhatTheControllerExperiences) {
       {"fails, step: 1, duration: 1500ms" + write + also + "frozen, step: 2, duration: 4s" + write + also + "late_view, step: 3, resource: configmaps", " start a!! b~ c"},
       {"old_view, step: 2, until: 3" + also + "old_view, step: 2, until: 3, resource: configmaps" + write, " start a b c start a b c start b c"},
       {"unseen, step: 2, until: 3, resource: configmaps", " start a expired c"},
+      {"down, step: 2", " start a start b c"},
       {"unseen, step: 1, resource: pods" + also + "old_view, step: 2, resource: pods" + also + "killed, step: 3, nth: 2" + write + also + "fails, step: 3, sets: data.val" + write,
        " start a b start b= c; no watch of copier had an event of pods to withhold; copier did not list or watch pods after its restart"
        "; copier made 1 successful call like `update configmaps default/c*` in step 3; copier made 0 successful calls like `update configmaps default/c*` that set data.val in step 3"},
@@ -142,6 +143,8 @@ TEST(Disturbances, AreRefusedAtTheKeyThatMakesNoSense) {
       {"killed, step: 1, call: get pods, duration: 1s", "duration"},
       {"old_view, step: 2, until: 1", "until"},
       {"unseen, step: 1", "how"},
+      {"down, step: 1, call: get pods", "call"},
+      {"down, step: 0", "step"},
       {"old_view, step: 1}, {how: old_view, step: 1, process: etcd", "process"},
   };
   for (const auto& each : cases) EXPECT_THAT([&each] { scenario_with(each.first); }, ::testing::ThrowsMessage<scenario::ScenarioError>(::testing::AllOf(HasSubstr("own.yaml:1:"), HasSubstr("]." + each.second)))) << each.first;

@@ -5,6 +5,7 @@
 #include "harness/history/object_states.hpp"
 #include "harness/operators/findings/bug_report.hpp"
 #include "harness/operators/findings/trial_excerpts.hpp"
+#include "harness/operators/testing/trial_story.hpp"
 #include "harness/operators/trials/known_findings.hpp"
 #include "harness/operators/trials/ledger_summary.hpp"
 #include "harness/operators/trials/smaller_trials.hpp"
@@ -120,6 +121,41 @@ TEST_F(MergedExploration, FailsOnlyForNewFindings) {
   EXPECT_EQ(merge({one, two}, known), 0);
   EXPECT_THAT(printed, HasSubstr("not seen    the known finding no_orphan: pods x"));
   EXPECT_THAT(read_known_findings(out + "/known.yaml"), IsEmpty());
+}
+
+TEST_F(MergedExploration, HasReportsThatAreGreenOnlyWithItsExitCodeAndKeepTextAsText) {
+  const auto file = [this](const char* name) { return history::read_file(out + "/" + name); };
+  EXPECT_EQ(merge({one, two}), 0);
+  EXPECT_THAT(file("junit.xml"), HasSubstr(R"(tests="2" failures="0" errors="0")"));
+  EXPECT_EQ(file("annotations.txt"), "");
+  two.trials.push_back({.name = "<b>", .reason = "no_orphan: <i>", .cause = "unseen", .symptoms = {"no_orphan: <i>"}});
+  EXPECT_EQ(merge({one, two}), 2);
+  EXPECT_THAT(printed, AllOf(HasSubstr("SUSPECT     <b>"), HasSubstr("0 findings, 1 suspect")));
+  EXPECT_THAT(file("junit.xml"), HasSubstr(R"(failures="0" errors="1")"));
+  one.findings = {{{"a"}, "interrupted", {"no_orphan: <script>\n::warning::"}, "run"}};
+  EXPECT_EQ(merge({one, two}), 1);
+  EXPECT_THAT(file("index.html"), AllOf(HasSubstr("1 new finding"), Not(ContainsRegex("<(b|i|script)>"))));
+  EXPECT_THAT(file("junit.xml"), AllOf(HasSubstr(R"(failures="1" errors="1")"), Not(ContainsRegex("<(b|i|script)>"))));
+  EXPECT_THAT(file("annotations.txt"), MatchesRegex("(::error title=[^\n]*\n){2}"));
+  EXPECT_EQ(merge({one, two}, out + "/known.yaml"), 2);
+  EXPECT_THAT(file("junit.xml"), HasSubstr(R"(failures="0" errors="1")"));
+}
+
+TEST(KnownFindings, HaveACauseThatTrialsCanHave) {
+  const auto read = [](const std::string& cause) { return parse_known_findings("- {scenario: db, cause: '" + cause + "', symptoms: [a]}", "known.yaml"); };
+  for (const char* cause : {"undisturbed", "interrupted+old_view", "frozen+once"}) EXPECT_EQ(read(cause).at(0).cause, cause);
+  for (const char* cause : {"killed", "once", "+once", "unseen+", "unseen+once+once"}) {
+    EXPECT_THAT([&] { read(cause); }, ThrowsMessage<UsageError>(AllOf(HasSubstr("known.yaml:1:"), HasSubstr("[0].cause"), HasSubstr("interrupted")))) << cause;
+  }
+}
+
+TEST(BugReport, ShowsADiffOfTheObjects) {
+  using trial_samples::object;
+  const trial_samples::TrialStory usual{{object("databases", "db", R"({"spec": {"size": 3, "tls": true}})"), object("secrets", "a")}};
+  const trial_samples::TrialStory trial{{object("databases", "db", R"({"spec": {"size": 2}})"), object("secrets", "b")}};
+  EXPECT_THAT(trial_diff(trial.finished(usual.learned())),
+              ElementsAre("--- undisturbed runs, after step 1", "+++ this trial", "- secrets shop/a", "+ secrets shop/b", "  databases shop/db", "-   spec.size: 3", "+   spec.size: 2", "-   spec.tls: true"));
+  EXPECT_THAT(trial_diff(usual.finished(usual.learned())), IsEmpty());
 }
 
 constexpr char trial_text[] = R"(# It works.

@@ -109,6 +109,11 @@ int explore_in_cluster(const Installation& installation, const ExploreCommand& c
 
 }  // namespace
 
+void annotate_on_github(const std::string& folder) {
+  const char* const is_there = std::getenv("GITHUB_ACTIONS");
+  if (is_there != nullptr && std::string_view(is_there) == "true") std::cout << history::read_file(folder + "/" + operators::annotations_file_name) << std::flush;
+}
+
 std::vector<std::string> explorations_in(const std::string& folder) {
   std::error_code error;
   if (fs::exists(fs::path(folder) / operators::ledger_file_name, error)) return {folder};
@@ -152,6 +157,7 @@ int merge_explorations(const Installation& installation, const MergeCommand& com
     operators::write_ledger(report.folder, shards.merged);
     for (const operators::OperatorFinding& finding : shards.merged.findings) report.tell_finding(shards.merged, finding);
     worst = worse_exit_code(worst, report.tell_summary(shards.merged));
+    annotate_on_github(report.folder);
   }
   return worst;
 }

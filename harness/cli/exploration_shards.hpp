@@ -15,4 +15,7 @@ int explore_here_or_in_cluster(const Installation& installation, const ExploreCo
 /// Its parts are folders of this machine. Exit code: as of `skidpad explore`.
 int merge_explorations(const Installation& installation, const MergeCommand& command);
 
+/// In a step of GitHub Actions, prints the annotations of the exploration in that folder.
+void annotate_on_github(const std::string& folder);
+
 }  // namespace skidpad::cli

@@ -2,6 +2,7 @@
 
 #include <iostream>
 
+#include "harness/cli/exploration_shards.hpp"
 #include "harness/cli/night_lock.hpp"
 #include "harness/cli/real_api_server.hpp"
 #include "harness/cli/trial_home.hpp"
@@ -42,6 +43,7 @@ operators::Ledger ledger_to_go_on_with(const std::string& folder, operators::Led
     return wanted;
   }
   operators::Ledger earlier = operators::read_ledger(folder);
+  if (earlier.digest == wanted.digest) wanted.pause_seconds = earlier.pause_seconds;
   if (earlier.trials.empty() && earlier.findings.empty()) return wanted;
   if (earlier.digest != wanted.digest || earlier.shard != wanted.shard || earlier.shards != wanted.shards) {
     throw UsageError("--out: " + folder + " holds an exploration with another scenario, program or option; remove it, or choose another folder");
@@ -90,9 +92,12 @@ int explore_one_operator(const Installation& installation, const operators::Expl
   }
   const auto is_open = [](const operators::TrialEntry& trial) { return trial.state == operators::trial_state::left || trial.lacks_verdict(); };
   const bool may_confirm = std::ranges::any_of(ledger.findings, [&](const operators::OperatorFinding& finding) { return exploration.could_confirm(ledger, finding); });
-  if (!std::exchange(ledger.obstacle, "").empty() || !ledger.has_ended || may_confirm || std::ranges::any_of(ledger.trials, is_open)) operators::run_exploration(exploration, ledger);
+  if (!std::exchange(ledger.obstacle, "").empty() || !ledger.has_ended || !ledger.unheard.empty() || may_confirm || std::ranges::any_of(ledger.trials, is_open)) operators::run_exploration(exploration, ledger);
   else ledger.notes.push_back("nothing was run, because this exploration was already over; remove " + report.folder + " to explore again");
-  return command.dry_run ? print_planned_trials(ledger) : report.tell_summary(ledger);
+  if (command.dry_run) return print_planned_trials(ledger);
+  const int code = report.tell_summary(ledger);
+  annotate_on_github(report.folder);
+  return code;
 }
 
 }  // namespace
@@ -114,7 +119,8 @@ int explore_operator(const Installation& installation, const ExploreCommand& com
   for (auto& [argument, file, one] : scenarios) {
     if (!command.own_controller.empty()) scenario::put_own_controller(one, scenario::own_controller_by(command.own_controller, fs::current_path()));
     if (scenario::controllers_under_trial(one).empty()) throw UsageError(file + ": controllers: none runs as a Deployment; expected one to put on trial, such as in controllers.own");
-    one.trial = scenario::TrialSpec{.patience = one.trial ? one.trial->patience : std::nullopt};
+    const scenario::TrialSpec given = one.trial.value_or(scenario::TrialSpec());
+    one.trial = scenario::TrialSpec{.patience = given.patience, .ignore = given.ignore};
   }
   std::optional<runtime::ScratchFolder> scratch;
   const std::string out = command.dry_run ? scratch.emplace().path() : command.out;
@@ -122,7 +128,7 @@ int explore_operator(const Installation& installation, const ExploreCommand& com
   for (std::size_t index = 0; index < scenarios.size() && !runtime::stop_signal_caught() && !(command.until_found && codes.contains(1)); ++index) {
     const scenario::Scenario& one = scenarios[index].scenario;
     const auto share = std::chrono::ceil<std::chrono::seconds>((due - std::chrono::steady_clock::now()) / static_cast<std::int64_t>(scenarios.size() - index));
-    codes.insert(explore_one_operator(installation, {installation.command, version, scenarios.size() == 1 ? out : out + "/" + one.name, known, command.known}, command, one, share));
+    codes.insert(explore_one_operator(installation, {installation.command, version, scenarios.size() == 1 ? out : out + "/" + one.name, known, command.known, scenarios[index].file}, command, one, share));
   }
   if (codes.contains(1)) return 1;
   return codes.contains(2) || runtime::stop_signal_caught() ? 2 : 0;

@@ -75,7 +75,12 @@ TEST_F(ReleaseArchive, IsDownloadedCheckedAndRunByTheAction) {
   EXPECT_EQ(action({{"INPUT_MATRIX", scratch_.write("matrix.yaml", "scenarios: [./small.yaml]\n")}, {"INPUT_OUT", "night"}}).code, 1);
   EXPECT_EQ(outputs(), "verdict=fail\n");
 
+  const Outcome explored = action({{"INPUT_EXPLORE", "trials-pod-spreader"}, {"INPUT_DRIVER", "sim"}, {"INPUT_ARGUMENTS", "--runs=1"}, {"INPUT_OUT", "trials"}, {"GITHUB_ACTIONS", "true"}});
+  EXPECT_THAT(explored.out, HasSubstr("title=The exploration is incomplete::")) << explored.error;
+  EXPECT_EQ(outputs(), "verdict=unknown\n");
+
   EXPECT_EQ(action({}).code, 64);
+  EXPECT_EQ(action({{"INPUT_SCENARIO", "node-loss"}, {"INPUT_KNOWN", "known.yaml"}}).code, 64);
   EXPECT_EQ(action({{"INPUT_SCENARIO", "node-loss"}, {"INPUT_ARGUMENTS", "--dry-run"}}).code, 64);
   EXPECT_EQ(action({{"INPUT_SCENARIO", "node-loss"}, {"INPUT_MATRIX", "matrix.yaml"}}).code, 64);
   ASSERT_EQ(shell("echo >" + folder + "/" + name).code, 0);

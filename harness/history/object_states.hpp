@@ -1,7 +1,7 @@
 /// @file object_states.hpp
 /// What a trial records about its steps, about the objects that can matter, and about the processes of its controllers.
 /// Promise: the values of a Secret appear only as short digests, which are equal in all runs of a scenario where the values are.
-/// Which objects matter: scenario/rest/object_log.hpp.
+/// Which objects matter: operators/running/object_log.hpp.
 #pragma once
 
 #include "harness/history/typed_event.hpp"
@@ -30,6 +30,16 @@ struct ObjectLife : TypedEvent {
   void fields(EventFields& f) {
     f.required("change", change), f.required("step", step), f.required("resource", resource), f.sparse("namespace", namespace_name), f.required("name", name);
     f.sparse("generate_name", generate_name), f.required("uid", uid), f.sparse("owner_uid", owner_uid);
+  }
+};
+
+/// A key of a Secret had a value, and has another one now. Subject: as in ObjectLife.
+struct ValueReplaced : TypedEvent {
+  static constexpr std::string_view kind = "value_replaced";
+  std::int64_t step = 0;
+  std::string namespace_name, name, generate_name, key;
+  void fields(EventFields& f) {
+    f.required("step", step), f.required("namespace", namespace_name), f.required("name", name), f.sparse("generate_name", generate_name), f.required("key", key);
   }
 };
 
@@ -71,10 +81,11 @@ struct Rested : TypedEvent {
   Duration quiet{};          ///< since the last change
   Snapshot objects;          ///< only in trials
   std::vector<std::string> gaps;  ///< why objects or their changes may be missing
+  std::map<std::string, std::string> failing_probes;  ///< only in trials: what each such condition of the steady state observes
   void fields(EventFields& f) {
     f.required("step", step), f.required("reached", reached), f.sparse("last", last), f.sparse("unrest", unrest), f.sparse("restless", restless), f.sparse("down", down);
     f.milliseconds("settled_after_ms", settled_after), f.milliseconds("longest_pause_ms", longest_pause), f.milliseconds("quiet_ms", quiet);
-    f.sparse("objects", objects), f.sparse("gaps", gaps);
+    f.sparse("objects", objects), f.sparse("gaps", gaps), f.sparse("failing_probes", failing_probes);
   }
 };
 

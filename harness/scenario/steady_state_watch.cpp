@@ -74,6 +74,14 @@ std::string SteadyStateWatch::missing() const {
   return missing;
 }
 
+std::map<std::string, std::string> SteadyStateWatch::failing_probes() const {
+  std::map<std::string, std::string> failing;
+  for (const Condition& condition : look()) {
+    if (!condition.ok && condition.name.starts_with("probe")) failing[condition.name] = condition.observed;
+  }
+  return failing;
+}
+
 void SteadyStateWatch::tell(const char* stage, const std::vector<Condition>& conditions) {
   run_.recorder.event(run_.now(), stage, history::SteadyStateLook{.ok = all_hold(conditions), .conditions = conditions});
 }

@@ -21,6 +21,8 @@ class SteadyStateWatch {
   Task<void> look_on();
   /// What does not hold now, for people; "" if everything does.
   std::string missing() const;
+  /// What the conditions of probes observe, of those that do not hold now.
+  std::map<std::string, std::string> failing_probes() const;
   Duration felt_within() const;
 
  private:

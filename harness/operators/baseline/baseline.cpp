@@ -48,6 +48,23 @@ bool Baseline::knows(std::int64_t step) const { return learned_->step(step) != n
 
 runtime::Duration Baseline::longest_pause(std::int64_t step) const { return knows(step) ? learned_->step(step)->longest_pause : runtime::Duration(); }
 
+std::map<std::string, std::string> Baseline::unusual(std::int64_t step, std::map<std::string, std::string> failing_probes) const {
+  if (!learned_->knows_values_and_probes || !knows(step)) return {};
+  for (const std::string& probe : learned_->step(step)->failing_probes) failing_probes.erase(probe);
+  return failing_probes;
+}
+
+bool Baseline::keeps_random_value(const history::ValueReplaced& replaced) const {
+  const std::string object = learned_->object_pattern("secrets", replaced.namespace_name, replaced.name, replaced.generate_name);
+  const std::string path = pattern_in(learned_->paths, "secrets", "data." + replaced.key);
+  // What is there before the first step is the controller's own, such as the certificate of its webhook, which many make anew at each start.
+  if (!learned_->knows_values_and_probes || learned_->objects(0, object) != nullptr || std::ranges::count(learned_->replaced, object + " " + replaced.key) > 0) return false;
+  return std::ranges::any_of(learned_->steps, [&](const LearnedStep& step) {
+    const LearnedObjects* const known = learned_->objects(step.step, object);
+    return known != nullptr && known->least > 0 && known->paths.contains(path) && known->paths.at(path).most > 0 && known->paths.at(path).choices.empty();
+  });
+}
+
 std::vector<std::string> Baseline::masked() const {
   std::set<std::string> all;
   for (const LearnedStep& step : learned_->steps) {

@@ -1,6 +1,6 @@
 /// @file baseline.hpp
 /// What the undisturbed runs of a scenario have in common, and how a trial differs from that.
-/// Promise: nothing is masked by hand. A masked field must still be there, and masked() and undecided() list what is not compared.
+/// Promise: a masked field must still be there. masked(), undecided() and ignored_fields.hpp list what is not compared.
 #pragma once
 
 #include <memory>
@@ -34,6 +34,10 @@ class Baseline {
   bool knows(std::int64_t step) const;
   /// The greatest Rested::longest_pause of the step.
   runtime::Duration longest_pause(std::int64_t step) const;
+  /// Those of Rested::failing_probes that succeeded in every undisturbed run at that step.
+  std::map<std::string, std::string> unusual(std::int64_t step, std::map<std::string, std::string> failing_probes) const;
+  /// Whether undisturbed runs gave that key a random value in one of the steps, and never another one.
+  bool keeps_random_value(const history::ValueReplaced& replaced) const;
   /// "OBJECT: FIELD" for each field whose value varies between undisturbed runs.
   std::vector<std::string> masked() const;
   /// What limits every trial, in sentences: steps that ended in different states, or never came to rest.
@@ -60,7 +64,8 @@ struct TrialBegan : history::TypedEvent {
   static constexpr std::string_view kind = history::trial_began_kind;
   bool disturbed = false;
   std::string baseline;  ///< see encode(); "" if the run has none
-  void fields(history::EventFields& f) { f.required("disturbed", disturbed), f.sparse("baseline", baseline); }
+  std::vector<std::string> ignored;  ///< see TrialSpec::ignore
+  void fields(history::EventFields& f) { f.required("disturbed", disturbed), f.sparse("baseline", baseline), f.sparse("ignored", ignored); }
 
   /// Null if the run has none. Decoded once for all judges. Throws UsageError.
   const Baseline* decoded() const;

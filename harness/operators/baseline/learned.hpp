@@ -38,8 +38,12 @@ struct LearnedStep {
   std::map<std::string, std::int64_t> objects;  ///< indexes into Learned::states
   /// By "created OBJECT" or "deleted OBJECT": how often, up to the end of this step.
   std::map<std::string, std::int64_t> turnover;
+  std::vector<std::string> failing_probes;  ///< in any run
 
-  void fields(history::EventFields& f) { f.required("step", step), f.required("reached", reached), f.milliseconds("longest_pause_ms", longest_pause), f.required("objects", objects), f.required("turnover", turnover); }
+  void fields(history::EventFields& f) {
+    f.required("step", step), f.required("reached", reached), f.milliseconds("longest_pause_ms", longest_pause), f.required("objects", objects), f.required("turnover", turnover);
+    f.sparse("failing_probes", failing_probes);
+  }
 };
 
 struct Learned {
@@ -51,10 +55,14 @@ struct Learned {
   std::map<std::string, std::int64_t> periods_ms;  ///< of the turnover that comes on a timer
   std::vector<std::string> symptoms;               ///< of the undisturbed runs themselves
   std::vector<std::string> undecided;
+  std::vector<std::string> replaced;  ///< "secrets NAMESPACE/PATTERN KEY", in any run
+  std::vector<std::string> ignored;   ///< see TrialSpec::ignore
+  bool knows_values_and_probes = false;  ///< a baseline of release 0.1.0 does not
 
   void fields(history::EventFields& f) {
     f.required("format", format), f.required("runs", runs), f.sparse("names", names), f.sparse("paths", paths), f.required("states", states), f.required("steps", steps);
     f.sparse("periods_ms", periods_ms), f.sparse("symptoms", symptoms), f.sparse("undecided", undecided);
+    f.sparse("replaced", replaced), f.sparse("ignored", ignored), f.sparse("values_and_probes", knows_values_and_probes);
   }
 
   /// Null if it is not known.

@@ -164,11 +164,14 @@ void learn_step(std::int64_t number, const std::list<UndisturbedRun>& runs, Lear
   else learned.undecided.push_back("fewer than two undisturbed runs came to rest after step " + std::to_string(number));
   if (there.size() < 2) return;
   std::vector<PlainState> states;
+  std::set<std::string> failing_probes;
   for (const UndisturbedRun* const run : there) {
     states.push_back(plain_state(with_lasting_ticks(*run->rests.at(number), run->seen), learned));
     step.longest_pause = std::max(step.longest_pause, run->rests.at(number)->longest_pause);
+    for (const auto& [probe, observed] : run->rests.at(number)->failing_probes) failing_probes.insert(probe);
     for (const auto& [turn, turns] : run->turnover) step.turnover[turn] = std::max(step.turnover[turn], turns.until(number));
   }
+  step.failing_probes.assign(failing_probes.begin(), failing_probes.end());
   learn_states(std::move(states), step, learned);
   learned.steps.push_back(std::move(step));
 }
@@ -186,6 +189,14 @@ void learn_periods(const std::list<UndisturbedRun>& runs, Learned& learned) {
     learned.periods_ms[turn] = std::ranges::min(seen) / std::chrono::milliseconds(1);
     learned.undecided.push_back("undisturbed runs " + turn + " about every " + check::describe(std::ranges::min(seen)) + ", so only a higher rate counts");
   }
+}
+
+void learn_replaced_values(const std::list<UndisturbedRun>& runs, Learned& learned) {
+  std::set<std::string> all;
+  for (const UndisturbedRun& run : runs) {
+    for (const auto* const one : run.seen.all<history::ValueReplaced>()) all.insert(learned.object_pattern("secrets", one->namespace_name, one->name, one->generate_name) + " " + one->key);
+  }
+  learned.replaced.assign(all.begin(), all.end());
 }
 
 void note_crashing_pods(const UndisturbedRun& run, Learned& learned) {
@@ -213,7 +224,9 @@ Baseline learn_baseline(std::span<const history::RunRecord> undisturbed) try {
   runs.sort([&](const UndisturbedRun& one, const UndisturbedRun& other) { return last_step(one) > last_step(other); });
   while (last_step(runs.back()) < last_step(*std::next(runs.begin()))) runs.pop_back();
 
-  Learned learned{.runs = std::ssize(runs)};
+  Learned learned{.runs = std::ssize(runs), .knows_values_and_probes = true};
+  if (const auto* const began = runs.front().seen.last<TrialBegan>()) learned.ignored = began->ignored;
+  for (const std::string& entry : learned.ignored) learned.undecided.push_back("not compared, as `trial.ignore` asks: " + entry);
   learned.names = learn_by_resource(runs, learned, object_names_of);
   learned.paths = learn_by_resource(runs, learned, field_paths_of);
   std::set<std::int64_t> steps;
@@ -223,6 +236,7 @@ Baseline learn_baseline(std::span<const history::RunRecord> undisturbed) try {
   }
   for (const std::int64_t step : steps) learn_step(step, runs, learned);
   learn_periods(runs, learned);
+  learn_replaced_values(runs, learned);
   note_crashing_pods(runs.front(), learned);
   // Trials are excused only for what is reported anyway, and that takes two runs.
   std::map<std::string, int> runs_with;

@@ -4,6 +4,7 @@
 
 #include <ranges>
 
+#include "harness/operators/baseline/ignored_fields.hpp"
 #include "harness/runtime/json_text.hpp"
 
 namespace skidpad::operators {
@@ -81,20 +82,7 @@ class PlainTexts {
   runtime::WallTime now_{};
 };
 
-// These match "RESOURCE PATH".
-
-/// Kubernetes' own notes on the way to a state, and counts of failures, which a disturbance raises from nothing.
-bool tells_the_way(const std::string& field) {
-  static const RE2 fields(
-      R"(\S+ (apiVersion|kind|metadata\.(name|namespace|generateName|uid|generation|resourceVersion|creationTimestamp|deletionGracePeriodSeconds))|)"
-      R"(pods status\.(\w*[cC]ontainerStatuses|hostIPs?|podIPs|observedGeneration|conditions\[\w+\]\.(observedGeneration|message))|)"
-      R"(nodes (spec\.podCIDRs?|status\.(images|nodeInfo|addresses|volumes\w+))|)"
-      R"(\w+\.apps status\.(collisionCount|conditions\[Progressing\])|cronjobs\.batch status|)"
-      R"(\S+ status\.(.*\.)?(?i:\w*(restarts|retries|attempts|failures|(restart|retry|attempt|failure|error|reconcile)count)))");
-  return RE2::FullMatch(field, fields);
-}
-
-/// Numbers that the cluster hands out or counts up, and copies of the object itself.
+/// Numbers that the cluster hands out or counts up, and copies of the object itself. @param field  "RESOURCE PATH"
 bool is_handed_out(const std::string& field, const std::string& value) {
   static const RE2 numbers(R"((?i)(generation|revision|resource[-_]?version|nodeport)$)"), copies(R"((pod-template-hash|controller-revision-hash|last-applied(-configuration)?)$)");
   return RE2::PartialMatch(field, copies) || (!value.empty() && value.find_first_not_of("0123456789") == std::string::npos && RE2::PartialMatch(field, numbers) && (field.starts_with("services ") || field.find(" spec.") == std::string::npos || field.find("ersion") != std::string::npos || field.find(".metadata.") != std::string::npos));
@@ -132,7 +120,7 @@ struct FieldCollector {
 
   void add(const std::string& path, const Json& value, bool ticks, int depth) {
     constexpr int depth_max = 64;
-    if (value.is_null() || tells_the_way(resource + " " + path)) return;
+    if (value.is_null() || is_ignored_field(resource + " " + path, learned.ignored)) return;
     if (value == "" && path.starts_with("status.conditions[")) return;  // a message that was cleared is as good as none
     ticks = ticks || ticking.contains(&value);
     if (value.is_string()) return add_text(path, value.get_ref<const std::string&>(), ticks, depth);

@@ -32,6 +32,7 @@ Task<void> Disturber::begin_step(std::uint32_t step) {
 }
 
 void Disturber::record_begin(history::Effects effects, std::string process, std::vector<std::string> nodes) {
+  if (std::exchange(is_recorded_, true)) return;
   history::Disturbed disturbed;
   disturbed.id = id_;
   disturbed.how = wanted_.how->word;
@@ -50,6 +51,12 @@ void Disturber::record_begin(history::Effects effects, std::string process, std:
   run_.recorder.event(run_.now(), wanted_.process, std::move(disturbed));
   run_.recorder.fault_injected(run_.now(), interval);
   run_.observer.note(id_ + ": " + scenario::in_words(wanted_));
+}
+
+void Disturber::record_begin_on_all_pods(history::Effects effects) {
+  std::set<std::string> nodes;
+  for (const ObjectPointer& pod : controller().pods()) nodes.insert(text_at(*pod, {"spec", "nodeName"}));
+  record_begin(effects, wanted_.process, {nodes.begin(), nodes.end()});
 }
 
 void Disturber::record_witness(const fault::Sighting& sighting) const {

@@ -56,7 +56,9 @@ class Disturber {
   Duration duration_or(Duration otherwise) const;
   Task<void> wait_until(const std::function<bool()>& is_done, Duration limit) const;
 
+  /// Only the first of these counts.
   void record_begin(history::Effects effects, std::string process, std::vector<std::string> nodes);
+  void record_begin_on_all_pods(history::Effects effects);
   void record_by_proxy(std::string evidence) const;
   void record_end() const { run_.recorder.fault_healed(run_.now(), id_); }
 
@@ -85,7 +87,7 @@ class Disturber {
   fault::InForce& in_force_;
   const std::string id_;
   std::unique_ptr<fault::Fault> fault_;  ///< until it is healed
-  bool is_over_ = false;
+  bool is_recorded_ = false, is_over_ = false;
 };
 
 /// For Kind::make.

@@ -14,6 +14,7 @@ class Down final : public ViewDisturber {
   /// It is killed only afterwards: a process that restarts without an API would crash, and its webhooks would refuse the step.
   Task<Result<void>> disturb() override {
     point_.holds_writes = true;
+    record_begin_on_all_pods({history::Effect::process_ended});
     co_await await_rest_while_stalled();
     if (controller().pods().empty()) co_return not_disturbed(wanted_.process + " has no pod to stop");
     if (!lag_.is_on) co_return not_disturbed("the next step began before " + wanted_.process + " had missed anything");
@@ -43,7 +44,8 @@ constexpr Kind down_kind{
      .in_words = [](const scenario::Disturbance& it, const std::string& point) { return it.process + " is down during " + point; },
      .call = Key::refused,
      .signals_processes = true},
-    make_disturber<Down>, plan_down};
+    make_disturber<Down>,
+    plan_down};
 
 }  // namespace
 

@@ -25,9 +25,7 @@ bool ViewDisturber::go_on_at_rest() {
 Task<Result<void>> ViewDisturber::begin_stall() {
   while (lag_.events == 0 && !rested_.is_set()) co_await run_.runtime.sleep_for(poll_interval);
   if (lag_.events == 0) co_return not_disturbed("no watch of " + wanted_.process + " had an event of " + lag_.resource + " to withhold");
-  std::set<std::string> nodes;
-  for (const client::ObjectPointer& pod : controller().pods()) nodes.insert(runtime::text_at(*pod, {"spec", "nodeName"}));
-  record_begin({history::Effect::calls_failing}, wanted_.process, {nodes.begin(), nodes.end()});
+  record_begin_on_all_pods({history::Effect::calls_failing});
   co_return runtime::success();
 }
 

@@ -36,13 +36,18 @@ std::optional<TrialJob> Confirmations::next_job() {
 void Confirmations::weigh(std::size_t index, const TrialOutcome& outcome) {
   OperatorFinding& finding = ledger_.findings[index];
   const bool shows_it = !shared_symptoms(finding.symptoms, outcome.symptoms).empty();
-  if (finding.real == real_server::confirmed || (!shows_it && outcome.state != trial_state::passed)) return;
+  const bool has_verdict = shows_it || outcome.state == trial_state::passed;
+  if (finding.real == real_server::confirmed || (!has_verdict && !finding.awaits_real_server())) return;
   finding.real = shows_it ? real_server::confirmed : real_server::not_confirmed;
   finding.real_note = plan_.real_note + ", " + outcome.directory;
+  if (!has_verdict) finding.real = real_server::no_verdict, finding.real_note += ": " + outcome.reason;
 }
 
 void Confirmations::settle_by_undisturbed_runs() {
-  if (!bench_->obstacle().empty()) return give_up(bench_->obstacle());
+  if (!bench_->obstacle().empty()) {
+    for (const auto& [index, waiting] : waiting_) weigh(index, {.state = trial_state::unknown, .reason = bench_->obstacle(), .directory = undisturbed_.back().directory});
+    return give_up(bench_->obstacle());
+  }
   const auto all = waiting_;
   for (const auto& [index, waiting] : all) {
     if (waiting.trial != nullptr || !bench_->baseline()) continue;

@@ -8,6 +8,8 @@
 #include "harness/check/describe.hpp"
 #include "harness/operators/exploring/confirmations.hpp"
 #include "harness/operators/exploring/host_room.hpp"
+#include "harness/operators/exploring/rhythm.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/stop_signals.hpp"
 #include "harness/scenario/own/controllers_under_trial.hpp"
 
@@ -33,8 +35,11 @@ class ExplorationCourse {
  public:
   ExplorationCourse(const OperatorExploration& plan, Ledger& ledger) : plan_(plan), options_(plan.options), ledger_(ledger), bench_(plan.trials, ledger.runs) {}
 
-  void run() {
+  /// @return  a pause of the controller for which all has to be done again; zero if the exploration is over
+  std::chrono::seconds run() {
     ledger_.has_ended = false;
+    if (bench_.recall(ledger_.undisturbed)) plan_trials(), note_baseline(), take_up_findings();
+    else ledger_.undisturbed.clear();
     write_ledger(plan_.trials.folder, ledger_);
     const auto next = [this] { return next_child(); };
     const auto ended = [this](std::size_t index, int code) { end_job(index, code); };
@@ -46,8 +51,10 @@ class ExplorationCourse {
     clear_progress();
     if (error_) std::rethrow_exception(error_);
     confirmations_.give_up("the exploration ended first; the same command continues it");
+    if (queue_) note_baseline();
     if (!queue_ && ledger_.obstacle.empty()) ledger_.obstacle = bench_.obstacle().empty() ? "the exploration ended before its undisturbed runs did" : bench_.obstacle();
     write_ledger(plan_.trials.folder, ledger_);
+    return rhythm_.pause();
   }
 
  private:
@@ -57,7 +64,10 @@ class ExplorationCourse {
   };
 
   Clock::duration elapsed() const { return Clock::now() - began_; }
-  bool is_over() const { return elapsed() >= plan_.time || runtime::stop_signal_caught() || error_ || (options_.until_found && has_new_finding_); }
+  bool has_wrong_baseline() const { return rhythm_.pause() > 0s; }
+  bool is_over() const {
+    return elapsed() >= plan_.time || runtime::stop_signal_caught() || error_ || (options_.until_found && has_new_finding_) || (has_wrong_baseline() && !rhythm_.is_listening());
+  }
 
   std::optional<runtime::ChildRun> next_child() {
     std::size_t places = 0;
@@ -69,16 +79,22 @@ class ExplorationCourse {
   }
 
   /// Nothing else can run at first, so where there is room, all begin at once.
-  std::size_t undisturbed_wanted() const {
-    const bool has_room = options_.jobs == 0 || options_.jobs >= undisturbed_runs_for_findings;
-    return has_room || (queue_ && queue_->has_suspect()) ? undisturbed_runs_for_findings : TrialBench::undisturbed_min;
+  std::size_t undisturbed_wanted() const { return has_room() || (queue_ && queue_->has_suspect()) ? undisturbed_runs_for_findings : TrialBench::undisturbed_min; }
+  bool has_room() const { return options_.jobs == 0 || options_.jobs >= undisturbed_runs_for_findings; }
+
+  /// Each such run waits for over a minute. Where few run at once, the needed trials come first.
+  bool is_time_to_listen() const {
+    const auto is_needed = [](const TrialEntry& trial) { return trial.state == trial_state::left && !trial.is_extra; };
+    return has_room() || has_wrong_baseline() || queue_->has_suspect() || std::ranges::none_of(ledger_.trials, is_needed);
   }
 
   std::optional<TrialJob> next_job() {
     if (auto job = bench_.undisturbed(undisturbed_wanted(), [this](const TrialOutcome& outcome) { undisturbed_ended(outcome); })) return job;
     if (!queue_ || options_.dry_run) return std::nullopt;
+    if (auto job = is_time_to_listen() ? rhythm_.next_job() : std::nullopt) return job;
+    if (has_wrong_baseline()) return std::nullopt;
     if (auto job = confirmations_.next_job()) return job;
-    if (const auto index = bench_.is_learning() ? std::nullopt : queue_->next_repeat()) return job_of(*index);
+    if (const auto index = bench_.is_learning() || rhythm_.is_listening() ? std::nullopt : queue_->next_repeat()) return job_of(*index);
     // The last trials must be able to end, and to be repeated.
     if (elapsed() + std::min<Clock::duration>(2 * usual_run_, plan_.time / 5) > plan_.time || (options_.runs > 0 && new_trials_ >= options_.runs)) return std::nullopt;
     const auto index = queue_->next_new();
@@ -89,9 +105,10 @@ class ExplorationCourse {
 
   TrialJob job_of(std::size_t index) {
     return bench_.trial(queue_->trial(index), [this, index](const TrialOutcome& outcome) {
-      const std::string before = ledger_.trials[index].directory;
+      const TrialEntry before = ledger_.trials[index];
       queue_->ended(index, outcome);
-      for (const std::string& directory : {before, outcome.directory}) {
+      if (ledger_.trials[index].is_suspect() && !before.is_suspect()) tell_suspect(ledger_.trials[index]);
+      for (const std::string& directory : {before.directory, outcome.directory}) {
         if (directory != ledger_.trials[index].directory) discard(directory);
       }
     });
@@ -122,7 +139,19 @@ class ExplorationCourse {
     if (!bench_.baseline()) return;
     if (!queue_) plan_trials();
     for (const TrialOutcome& one : std::exchange(undisturbed_, {})) queue_->undisturbed_ended(one);
+    if (is_baseline_whole_) ledger_.undisturbed = bench_.directories();
+    note_baseline();
+  }
+
+  void note_baseline() {
     ledger_.notes = bench_.baseline()->undecided();
+    if (ledger_.pause_seconds > 0) {
+      const std::string patience = language::to_text(*plan_.trials.scenario.trial->patience);
+      ledger_.notes.push_back("the controller pauses for " + std::to_string(ledger_.pause_seconds) + " s within a step; to save the time of finding that out, set trial.patience to " + patience);
+    }
+    for (const std::int64_t step : ledger_.restless) {
+      ledger_.notes.push_back("objects keep changing for minutes after step " + std::to_string(step) + ", which no trial waits for; unless that is a timer, set trial.patience");
+    }
     const std::vector<std::string> masked = bench_.baseline()->masked();
     if (!masked.empty()) ledger_.notes.push_back("not compared, because undisturbed runs differ in them: " + check::listed(masked, 2));
     if (!idle_writes_.empty()) ledger_.notes.push_back("writes that change nothing, which only cost the API server time: " + check::listed(idle_writes_, 5));
@@ -145,7 +174,10 @@ class ExplorationCourse {
     const CallPoints points = find_call_points(bench_.records(), std::bind_front(&Baseline::pattern_of, *bench_.baseline()));
     const std::size_t steps = plan_.trials.scenario.faults.size();
     const bool acts = std::ranges::any_of(points.changes, [steps](const CallPoint& point) { return point.at.step > 0 || steps == 0; });
-    if (!acts) ledger_.obstacle = "no step made the controller change anything; check that it watches the namespace of the samples, and see its log in " + plan_.trials.folder + "/" + undisturbed_.back().directory;
+    if (!acts) ledger_.obstacle = "no step made the controller change anything; check that it watches the namespace of the samples, and see its log in " + plan_.trials.folder + "/" + bench_.directories().back();
+    is_baseline_whole_ = acts && points.last_step == steps;
+    ledger_.writes = points.writes;
+    if (ledger_.undisturbed.empty() && !options_.dry_run) ledger_.unheard = Rhythm::steps_to_hear(plan_.trials.scenario, *bench_.baseline());
     idle_writes_ = points.idle_writes;
     for (std::uint32_t step = 1; step <= points.last_step; ++step) {
       if (points.is_ignored(step)) idle_steps_.push_back(std::to_string(step));
@@ -175,6 +207,11 @@ class ExplorationCourse {
     has_new_finding_ = plan_.report.tell_finding(ledger_, finding) || has_new_finding_;
   }
 
+  void tell_suspect(const TrialEntry& trial) const {
+    clear_progress();
+    plan_.report.tell_suspect(ledger_, trial);
+  }
+
   std::string progress() const {
     if (!queue_) return "making " + std::to_string(undisturbed_wanted()) + " undisturbed runs";
     std::size_t done = 0, left = 0, extra = 0;
@@ -182,7 +219,9 @@ class ExplorationCourse {
       if (trial.state != trial_state::left) ++done;
       else ++(trial.is_extra ? extra : left);
     }
-    return check::counted(done, "trial") + " done, " + std::to_string(left) + " left and " + std::to_string(extra) + " extra, " + std::to_string(running_.size()) + " running, " + check::counted(ledger_.findings.size(), "finding");
+    const auto suspects = static_cast<std::size_t>(std::ranges::count_if(ledger_.trials, &TrialEntry::is_suspect));
+    return check::counted(done, "trial") + " done, " + std::to_string(left) + " left and " + std::to_string(extra) + " extra, " + std::to_string(running_.size()) + " running, " +
+           check::counted(suspects, "suspect") + ", " + check::counted(ledger_.findings.size(), "finding");
   }
 
   void show_progress() {
@@ -200,6 +239,7 @@ class ExplorationCourse {
   const ExplorationOptions& options_;
   Ledger& ledger_;
   TrialBench bench_;
+  Rhythm rhythm_{bench_, ledger_};
   Confirmations confirmations_{plan_, ledger_, [this](const OperatorFinding& finding) { tell(finding); }};
   std::optional<TrialQueue> queue_;  ///< after the first undisturbed runs
   std::vector<TrialOutcome> undisturbed_;     ///< until then
@@ -209,7 +249,7 @@ class ExplorationCourse {
   std::size_t jobs_ = 0, new_trials_ = 0;
   const std::size_t findings_before_ = ledger_.findings.size();
   std::size_t findings_taken_up_ = 0;
-  bool has_new_finding_ = false;
+  bool has_new_finding_ = false, is_baseline_whole_ = false;
   std::exception_ptr error_;
   const Clock::time_point began_ = Clock::now();
   const std::int64_t seconds_before_ = ledger_.seconds, processor_seconds_before_ = ledger_.processor_seconds - processor_seconds_of_ended_runs();
@@ -217,8 +257,28 @@ class ExplorationCourse {
   const bool is_terminal_ = ::isatty(STDERR_FILENO) != 0;
 };
 
+OperatorExploration with_patience_of(const Ledger& ledger, OperatorExploration exploration) {
+  if (ledger.pause_seconds <= 0) return exploration;
+  const language::TimeSpan patience = Rhythm::patience_for(std::chrono::seconds(std::min<std::int64_t>(ledger.pause_seconds, 3600)));
+  exploration.trials.scenario.trial->patience = patience;
+  if (exploration.confirmations) exploration.confirmations->scenario.trial->patience = patience;
+  return exploration;
+}
+
 }  // namespace
 
-void run_exploration(const OperatorExploration& exploration, Ledger& ledger) { ExplorationCourse(exploration, ledger).run(); }
+void run_exploration(const OperatorExploration& exploration, Ledger& ledger) {
+  const auto due = std::chrono::steady_clock::now() + exploration.time;
+  const OperatorExploration first = with_patience_of(ledger, exploration);
+  const std::chrono::seconds pause = ExplorationCourse(first, ledger).run();
+  if (pause == 0s) return;
+  // Every result so far rests on a wrong baseline.
+  ledger.pause_seconds = pause.count();
+  ledger.trials.clear(), ledger.findings.clear(), ledger.undisturbed.clear(), ledger.unheard.clear(), ledger.restless.clear();
+  runtime::print_line(std::cerr, "the controller went on with a step after a pause of " + language::to_text(pause) + ", so the exploration begins again with more patience");
+  OperatorExploration again = with_patience_of(ledger, exploration);
+  again.time = std::chrono::ceil<std::chrono::seconds>(due - std::chrono::steady_clock::now());
+  (void)ExplorationCourse(again, ledger).run();
+}
 
 }  // namespace skidpad::operators

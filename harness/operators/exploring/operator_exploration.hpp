@@ -25,7 +25,7 @@ struct OperatorExploration {
   std::string real_note;  ///< see OperatorFinding
 
   bool could_confirm(const Ledger& ledger, const OperatorFinding& finding) const {
-    return confirmations && finding.real == real_server::not_tried && !is_known(report.known, ledger.scenario, finding);
+    return confirmations && finding.awaits_real_server() && !is_known(report.known, ledger.scenario, finding);
   }
 };
 

@@ -12,13 +12,17 @@
 namespace skidpad::operators {
 namespace {
 
-namespace trial_state = trial_state;
-
 constexpr char trial_output_name[] = "/output.txt";
 
 bool has_trial_result(const std::string& directory) { return std::filesystem::exists(directory + "/" + history::file_name::result); }
 
 bool has_completed(const history::RunRecord& record) { return !record.events.empty() && runtime::text_at(record.events.back().fields, {"outcome"}) == "completed"; }
+
+std::optional<history::RunRecord> completed_record(const std::string& directory) {
+  if (!has_trial_result(directory)) return std::nullopt;
+  history::RunRecord record = history::read_run_directory(directory);
+  return has_completed(record) ? std::optional(std::move(record)) : std::nullopt;
+}
 
 TrialOutcome outcome_of_trial(const std::string& folder, const std::string& directory, int code) {
   TrialOutcome outcome{.directory = directory};
@@ -83,10 +87,22 @@ std::optional<TrialJob> TrialBench::undisturbed(std::size_t wanted, Ended ended)
 
 void TrialBench::learn_from(const TrialOutcome& outcome) {
   const std::string path = setup_.folder + "/" + outcome.directory;
-  if (has_trial_result(path)) records_.push_back(history::read_run_directory(path));
-  std::erase_if(records_, std::not_fn(has_completed));
+  if (auto record = completed_record(path)) records_.push_back(std::move(*record)), directories_.push_back(outcome.directory);
   if (outcome.state != trial_state::passed) trouble_ = outcome.reason + "; see " + path;
-  if (is_learning() || begun_ < undisturbed_min) return;
+  if (!is_learning() && begun_ >= undisturbed_min) learn();
+}
+
+bool TrialBench::recall(const std::vector<std::string>& directories) {
+  for (const std::string& directory : directories) {
+    if (auto record = completed_record(setup_.folder + "/" + directory)) records_.push_back(std::move(*record)), directories_.push_back(directory);
+  }
+  if (records_.size() >= undisturbed_min) learn();
+  if (!baseline_) records_.clear(), directories_.clear(), obstacle_.clear();
+  begun_ = records_.size();
+  return baseline_.has_value();
+}
+
+void TrialBench::learn() {
   try {
     baseline_ = learn_baseline(records_);
   } catch (const UsageError& error) {
@@ -96,12 +112,33 @@ void TrialBench::learn_from(const TrialOutcome& outcome) {
   write_baseline_file(setup_.folder + "/" + setup_.baseline_name, *baseline_);
 }
 
+TrialJob TrialBench::compared_job_of(const scenario::Scenario& scenario) {
+  TrialJob job = job_of(scenario);
+  job.child.arguments.insert(job.child.arguments.end(), {"--seed=" + std::to_string(setup_.seed), "--undisturbed=" + setup_.folder + "/" + setup_.baseline_name});
+  return job;
+}
+
+TrialJob TrialBench::listening(std::int64_t step, std::chrono::seconds linger, std::function<void(const std::optional<history::Rested>&)> ended) {
+  scenario::Scenario scenario = setup_.scenario;
+  scenario.faults.erase(scenario.faults.begin() + step, scenario.faults.end());
+  scenario.expect.objects.clear();
+  scenario.trial->linger = language::TimeSpan(linger);
+  TrialJob job = compared_job_of(scenario);
+  job.ended = [path = setup_.folder + "/" + job.directory, step, ended = std::move(ended)](int) {
+    std::optional<history::Rested> last;
+    for (const history::Event& event : has_trial_result(path) ? history::read_run_directory(path).events : std::vector<history::Event>()) {
+      if (event.kind == history::Rested::kind && runtime::integer_at(event.fields, {"step"}) == step) last = history::typed<history::Rested>(event);
+    }
+    ended(last);
+  };
+  return job;
+}
+
 TrialJob TrialBench::trial(const PlannedTrial& trial, Ended ended) {
   scenario::Scenario scenario = setup_.scenario;
   scenario.trial->disturb = trial.disturb;
   if (!trial.needs_all_steps) drop_later_steps(scenario, *baseline_);
-  TrialJob job = job_of(scenario);
-  job.child.arguments.insert(job.child.arguments.end(), {"--seed=" + std::to_string(setup_.seed), "--undisturbed=" + setup_.folder + "/" + setup_.baseline_name});
+  TrialJob job = compared_job_of(scenario);
   job.ended = [this, directory = job.directory, ended = std::move(ended)](int code) { ended(outcome_of_trial(setup_.folder, directory, code)); };
   return job;
 }

@@ -36,23 +36,32 @@ class TrialBench {
 
   /// Another undisturbed run, if fewer than `wanted` have begun. When the last has ended, the baseline is learned again.
   std::optional<TrialJob> undisturbed(std::size_t wanted, Ended ended);
-  /// Needs a baseline.
+  /// Learns from the undisturbed runs of an earlier sitting. False if too few of them are still there.
+  bool recall(const std::vector<std::string>& directories);
+  // These need a baseline.
   TrialJob trial(const PlannedTrial& trial, Ended ended);
+  /// An undisturbed run that lingers after that step. @param ended  gets its rest there, if it came so far
+  TrialJob listening(std::int64_t step, std::chrono::seconds linger, std::function<void(const std::optional<history::Rested>&)> ended);
 
   const std::optional<Baseline>& baseline() const { return baseline_; }
   bool is_learning() const { return learning_ > 0; }
   const std::vector<history::RunRecord>& records() const { return records_; }
+  /// Of these records.
+  const std::vector<std::string>& directories() const { return directories_; }
   /// Why there will be no baseline; "" while there may be one.
   const std::string& obstacle() const { return obstacle_; }
 
  private:
   TrialJob job_of(const scenario::Scenario& scenario);
+  TrialJob compared_job_of(const scenario::Scenario& scenario);
   void learn_from(const TrialOutcome& outcome);
+  void learn();
 
   Setup setup_;
   std::int64_t& runs_;
   std::size_t begun_ = 0, learning_ = 0;
   std::vector<history::RunRecord> records_;
+  std::vector<std::string> directories_;
   std::optional<Baseline> baseline_;
   std::string trouble_, obstacle_;
 };

@@ -20,6 +20,8 @@ namespace {
 namespace fs = std::filesystem;
 using scenario::Scenario;
 
+constexpr std::size_t title_bytes_max = 100;
+
 std::vector<std::string> steps_in_words(const Scenario& trial) {
   std::vector<std::string> steps;
   for (const scenario::Fault& fault : trial.faults) {
@@ -59,11 +61,11 @@ void shorten_paths_below_current_folder(Scenario& trial) {
 }
 
 std::string headline_of(const Symptom& symptom) {
-  constexpr std::size_t bytes_max = 200;
   std::string text = symptom.differences.empty() || symptom.guarantee == "no_forbidden_call" ? symptom.text() : symptom.differences.front();
   if (const std::size_t colon = text.find(": "); text.starts_with("at ") && colon != std::string::npos) text.erase(0, colon + 2);
+  if (const std::size_t comma = text.find(", "); text.starts_with("after step ") && comma != std::string::npos) text.erase(0, comma + 2);
   text.erase(std::min(text.find("; "), text.size()));
-  return text.size() <= bytes_max ? text : text.substr(0, text.rfind(' ', bytes_max)).substr(0, bytes_max) + " ...";
+  return short_title(text);
 }
 
 BugReport bug_report_from(Scenario trial, const history::RunRecord& record, const std::vector<Symptom>& symptoms) {
@@ -78,7 +80,8 @@ BugReport bug_report_from(Scenario trial, const history::RunRecord& record, cons
   const Symptom& first = symptoms.front();
   if (first.guarantee == "no_forbidden_call") report.facts.emplace_back("If the controller only probes with such a call, list it under limits.may_be_forbidden of that controller.");
   const std::string condition = done.empty() ? "nothing is disturbed" : runtime::joined(done, ", and ");
-  report.title = "When " + condition + ": " + headline_of(first);
+  report.title = headline_of(first);
+  report.facts.insert(report.facts.begin(), "It happens when " + condition + ".");
   trial.hypothesis = "All goes well when " + (done.size() > 2 ? "the controller is disturbed" : condition) + ".";
   shorten_paths_below_current_folder(trial);
   std::istringstream text(scenario::write_brief_scenario(trial));
@@ -87,6 +90,7 @@ BugReport bug_report_from(Scenario trial, const history::RunRecord& record, cons
                      {"The steps, and the controller's writes", trial_timeline(record, steps_in_words(trial), first.time)},
                      {"The controller's log", trial_log(record, first.time)},
                      {"Scenario", std::move(lines)}};
+  if (auto diff = trial_diff(record); !diff.empty()) report.sections.insert(report.sections.begin() + 1, {"The objects", std::move(diff)});
   report.title = secrets.hide(std::move(report.title));
   for (reports::Excerpt& section : report.sections) {
     for (std::string& line : section.lines) line = secrets.hide(std::move(line));
@@ -106,6 +110,10 @@ std::string markdown_sentence(const std::string& text) {
 
 }  // namespace
 
+std::string short_title(const std::string& text) {
+  return text.size() <= title_bytes_max ? text : text.substr(0, std::min(text.rfind(' ', title_bytes_max - 4), title_bytes_max - 4)) + " ...";
+}
+
 std::string BugReport::markdown() const {
   std::string text = "# " + markdown_sentence(title) + "\n\n";
   for (const std::string& fact : facts) text += "- " + markdown_sentence(fact) + "\n";
@@ -113,7 +121,7 @@ std::string BugReport::markdown() const {
     std::string block, fence = "```";
     for (const std::string& line : section.lines) block += runtime::printable(line) + "\n";
     while (block.find(fence) != std::string::npos) fence += fence;
-    text += "\n## " + section.title + "\n\n" + fence + "\n" + block + fence + "\n";
+    text += "\n## " + section.title + "\n\n" + fence + (is_diff(section) ? "diff" : "") + "\n" + block + fence + "\n";
   }
   return text;
 }

@@ -18,6 +18,10 @@ struct BugReport {
   std::string for_terminal() const;
 };
 
+/// At most 100 bytes.
+std::string short_title(const std::string& text);
+inline bool is_diff(const reports::Excerpt& section) { return !section.lines.empty() && section.lines.front().starts_with("--- "); }
+
 /// None unless the run is a trial that failed, and its files can be read.
 /// @param repeated  the symptoms to tell; empty: all
 std::optional<BugReport> bug_report_of(const std::string& directory, const history::RunRecord& record, const std::vector<std::string>& repeated = {});

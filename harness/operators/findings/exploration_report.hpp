@@ -6,15 +6,20 @@
 
 namespace skidpad::operators {
 
+inline constexpr char annotations_file_name[] = "annotations.txt";
+
 struct ExplorationReport {
   std::string command, version;  ///< of skidpad, as the user calls it
   std::string folder;  ///< of the exploration
   KnownFindings known;
   std::string known_from = "";  ///< their file, which is never written
+  std::string scenario_file = "";  ///< for annotations to point at
 
+  /// Prints a trial that has just failed for the first time, unless that is known.
+  void tell_suspect(const Ledger& ledger, const TrialEntry& trial) const;
   /// Writes finding.md into the finding's directory, and prints it, or one line if it is known. @return whether it is new
   bool tell_finding(const Ledger& ledger, const OperatorFinding& finding) const;
-  /// Prints the summary, brings each finding.md up to date, and writes known.yaml.
+  /// Prints the summary, brings each finding.md up to date, and writes known.yaml, index.html, junit.xml and annotations.txt.
   /// @return 1 for new findings, otherwise 2 if the exploration is incomplete, otherwise 0
   int tell_summary(const Ledger& ledger) const;
 };

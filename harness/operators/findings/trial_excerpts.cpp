@@ -2,11 +2,13 @@
 
 #include <re2/re2.h>
 
+#include <ranges>
 #include <set>
 
 #include "harness/check/describe.hpp"
 #include "harness/history/controller_calls.hpp"
 #include "harness/history/object_states.hpp"
+#include "harness/operators/baseline/baseline.hpp"
 
 namespace skidpad::operators {
 namespace {
@@ -73,16 +75,23 @@ std::string trial_call_line(const history::ControllerCall& call) {
   return without_middle(line, 240) + (call.injected.empty() ? "" : "   <== " + call.injected);
 }
 
+/// The first errors tell how the trouble began, and the last why it stays.
 void show_log_errors(std::span<TimedLine> lines) {
-  constexpr std::size_t errors_max = 4, panic_lines_max = 14;
-  static const RE2 error(R"((?i:error|fatal|exception|panic)|^[EF]\d{4} )"), panic(R"(^panic: |^Traceback |Observed a panic|panicked at)"), varying(R"([0-9a-f])");
-  std::set<std::string> errors;
-  for (TimedLine& line : lines) {
-    if (errors.size() == errors_max || !RE2::PartialMatch(line.text, error)) continue;
-    std::string kind = line.text;
-    RE2::GlobalReplace(&kind, varying, "");
-    if (errors.insert(kind).second) line.is_shown = true;
-  }
+  constexpr std::size_t errors_max = 3, panic_lines_max = 14;
+  static const RE2 error(R"((?i:error|fatal|exception|panic|fail|unable|cannot|denied|forbidden|refused)|^[EF]\d{4} |: [45]\d\d )"), varying(R"([0-9a-f])");
+  static const RE2 panic(R"(^panic: |^Traceback |Observed a panic|panicked at)");
+  std::set<std::string> shown;
+  const auto show_different = [&shown](auto&& in_order) {
+    const std::size_t count_max = shown.size() + errors_max;
+    for (TimedLine& line : in_order) {
+      if (shown.size() == count_max || !RE2::PartialMatch(line.text, error)) continue;
+      std::string kind = line.text;
+      RE2::GlobalReplace(&kind, varying, "");
+      if (shown.insert(kind).second) line.is_shown = true;
+    }
+  };
+  show_different(lines);
+  show_different(lines | std::views::reverse);
   const std::span trace(std::ranges::find_if(lines, [](const TimedLine& line) { return RE2::PartialMatch(line.text, panic); }), lines.end());
   for (TimedLine& line : trace.first(std::min(trace.size(), panic_lines_max))) line.is_shown = true;
 }
@@ -96,7 +105,41 @@ void add_log_lines(const history::ControllerOutput& output, std::vector<TimedLin
   }
 }
 
+void add_diff_of(const std::string& object, const std::vector<Difference>& all, std::vector<std::string>& lines) {
+  bool is_named = false;
+  for (const Difference& one : all) {
+    if (one.object != object) continue;
+    if (one.field.empty()) {
+      lines.push_back((one.is_extra ? "+ " : "- ") + object);
+      continue;
+    }
+    if (!std::exchange(is_named, true)) lines.push_back("  " + object);
+    if (one.expected != "absent") lines.push_back("-   " + one.field + ": " + one.expected);
+    if (one.is != "absent") lines.push_back("+   " + one.field + ": " + one.is);
+  }
+}
+
 }  // namespace
+
+std::vector<std::string> trial_diff(const history::RunRecord& record) {
+  constexpr std::size_t differences_max = 20;
+  const auto began = trial_events<TrialBegan>(record);
+  if (began.empty() || began.back().decoded() == nullptr) return {};
+  for (const auto& rest : trial_events<history::Rested>(record)) {
+    std::vector<Difference> all = differences(*began.back().decoded(), rest.step, rest.objects);
+    if (all.empty()) continue;
+    const std::size_t count = all.size();
+    all.resize(std::min(count, differences_max));
+    std::vector<std::string> objects, lines{"--- undisturbed runs, after step " + std::to_string(rest.step), "+++ this trial"};
+    for (const Difference& one : all) {
+      if (std::ranges::count(objects, one.object) == 0) objects.push_back(one.object);
+    }
+    for (const std::string& object : objects) add_diff_of(object, all, lines);
+    if (count > all.size()) lines.push_back("  and " + check::counted(count - all.size(), "more difference"));
+    return lines;
+  }
+  return {};
+}
 
 std::vector<std::string> trial_timeline(const history::RunRecord& record, const std::vector<std::string>& steps, Duration symptom) {
   constexpr std::size_t exits_max = 3;

@@ -14,4 +14,7 @@ std::vector<std::string> trial_timeline(const history::RunRecord& record, const 
 /// With the first of each different error since the disturbance. Throws BadEvent.
 std::vector<std::string> trial_log(const history::RunRecord& record, runtime::Duration symptom);
 
+/// How the objects differ from those of undisturbed runs, at the first rest at which they do, as a diff. Empty if they never do.
+std::vector<std::string> trial_diff(const history::RunRecord& record);
+
 }  // namespace skidpad::operators

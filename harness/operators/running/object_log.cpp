@@ -1,5 +1,8 @@
 #include "harness/operators/running/object_log.hpp"
 
+#include <re2/re2.h>
+
+#include "harness/runtime/base64.hpp"
 #include "harness/scenario/objects/readiness.hpp"
 
 namespace skidpad::operators {
@@ -14,6 +17,14 @@ namespace {
 
 std::string resource_in_group(const std::string& plural, const std::string& group) { return group.empty() ? plural : plural + "." + group; }
 std::string logged_name(const std::string& resource, const Json& object) { return resource + " " + client::key_of(object); }
+
+/// These vary between runs too, and yet are right to change. @param value  of a Secret, in base64
+std::string without_addresses_and_times(const std::string& value) {
+  static const RE2 varying(R"(\b\d{1,3}(\.\d{1,3}){3}\b|\b2\d{3}-\d\d-\d\d[T ][\d:.]+|\b[12]\d{9}(\d{3})*\b)", RE2::Latin1);
+  std::string text = runtime::base64_decoded(value, runtime::Base64::lenient).value_or(value);
+  RE2::GlobalReplace(&text, varying, "#");
+  return text;
+}
 
 /// Its status changes at each further try.
 bool keeps_crashing(const Json& pod) {
@@ -148,6 +159,7 @@ void ObjectLog::see(const std::string& resource, const ObjectPointer& object, bo
   uids_.insert(client::uid_of(*object));
   if (!before && (is_new || how.is_new)) record(ObjectLife::created, resource, *object);
   if (client::is_deleting(*object) && !(before && client::is_deleting(*before))) record(ObjectLife::marked, resource, *object);
+  if (before && resource == "secrets") record_replaced_values(*before, *object);
   if (how.is_periodic || (resource == "pods" && keeps_crashing(*object))) return;
   if (before) activity_.note_update(run_.now(), name, before, object);
   else activity_.note(run_.now(), name, ObjectLife::created);
@@ -171,6 +183,16 @@ void ObjectLog::record(const char* change, const std::string& resource, const Js
     if (life.owner_uid.empty() || runtime::bool_at(owner, {"controller"})) life.owner_uid = text_at(owner, {"uid"});
   }
   run_.recorder.event(run_.now(), logged_name(resource, object), std::move(life));
+}
+
+void ObjectLog::record_replaced_values(const Json& before, const Json& secret) {
+  if (!run_.plan.scenario.trial || client::uid_of(before) != client::uid_of(secret)) return;
+  for (const auto& [key, former] : list_at(before, {"data"}).items()) {
+    const std::string value = text_at(secret, {"data", key});
+    if (former == "" || value.empty() || without_addresses_and_times(text_at(former, {})) == without_addresses_and_times(value)) continue;
+    const history::ValueReplaced replaced{{}, step_, client::namespace_of(secret), client::name_of(secret), text_at(secret, {"metadata", "generateName"}), key};
+    run_.recorder.event(run_.now(), logged_name("secrets", secret), replaced);
+  }
 }
 
 bool ObjectLog::expects_more() const {

@@ -61,6 +61,7 @@ class ObjectLog {
   void see(const std::string& resource, const client::ObjectPointer& object, bool is_new);
   void see_removal(const std::string& resource, const client::ObjectPointer& object);
   void record(const char* change, const std::string& resource, const Json& object);
+  void record_replaced_values(const Json& before, const Json& secret);
   bool is_gone(const Json& owner, const std::string& namespace_name) const;
 
   scenario::RunContext& run_;

@@ -49,7 +49,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
 
   void begin_before_creation() override {
     if (!trial_) return;
-    recorder_.event(run_.now(), "run", TrialBegan{.disturbed = !trial_->disturb.empty(), .baseline = baseline_ != nullptr ? encode(*baseline_) : ""});
+    recorder_.event(run_.now(), "run", TrialBegan{.disturbed = !trial_->disturb.empty(), .baseline = baseline_ != nullptr ? encode(*baseline_) : "", .ignored = trial_->ignore});
     run_.view->pod_informer().add_handler(client::on_any_change([this](const client::ObjectPointer& pod) {
       if (client::annotation(*pod, cluster::proxy_annotation).empty()) return;  // from before the trial, and about to be replaced
       for (const std::string& name : controllers_) {
@@ -129,7 +129,15 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   bool is_being_disturbed() const { return disturbances_.is_under_way(); }
   bool is_compared() const { return baseline_ != nullptr && baseline_->knows(step_); }
   bool is_last_step() const { return step_ == std::ssize(run_.plan.scenario.faults); }
-  bool is_as_undisturbed() const { return differences(*baseline_, step_, objects_.snapshot()).empty(); }
+  bool is_as_undisturbed() const { return differences(*baseline_, step_, objects_.snapshot()).empty() && baseline_->unusual(step_, steady_state_.failing_probes()).empty(); }
+  std::optional<Duration> lingering() const { return trial_ && trial_->linger && is_last_step() ? std::optional(run_.plan.resolved(*trial_->linger)) : std::nullopt; }
+
+  /// Until each probe has been sent again, and answered.
+  Duration round_of_probes() const {
+    Duration longest{};
+    for (const scenario::Probe& probe : run_.plan.scenario.probes) longest = std::max(longest, 2 * run_.plan.resolved(probe.interval));
+    return longest;
+  }
 
   /// One that has no pods is for the steady state to miss: a step may have scaled it down.
   std::string controller_down() const {
@@ -144,6 +152,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   Duration quiet_needed() const {
     const Duration unaided = trial_ ? patience_ * 2 / 5 : Duration(6s);  // longer than the usual requeues
     if (is_hidden()) return Activity::moment;
+    if (lingering()) return *lingering();
     if (!is_compared()) return objects_.expects_more() || is_unsure() ? patience_ : unaided;
     const Duration pause = baseline_->longest_pause(step_);
     if (!is_as_undisturbed()) return patience_with_difference_ + 2 * pause;
@@ -151,7 +160,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     const bool awaits_call = std::ranges::count_if(trial_->disturb, [this](const scenario::Disturbance& one) { return one.call && !scenario::is_of_view(one.how) && one.step == step_; }) > disturbances_made_;
     if (awaits_call) return unaided + pause;
     // The state may be right only because the harm is still to come.
-    return disturbed_at_ > began_ ? 4 * Activity::moment + std::min(pause, unaided) : Activity::moment;
+    return disturbed_at_ > began_ ? std::max(4 * Activity::moment, round_of_probes()) + std::min(pause, unaided) : Activity::moment;
   }
 
   /// A node that a bundled controller has repaired is Ready before the system's pods on it are, and those are not compared.
@@ -196,8 +205,9 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
       if (calm.idle() >= Activity::moment && !activity.is_undecided() && quiet.idle() >= quiet_needed()) {
         const Duration asked = run_.now();
         const auto read = co_await run_.admin->get(client::types::namespaces, "", run_.plan.workload_namespace);  // without an API, all is quiet
-        if (read && std::max(activity.stirred_at(), disturbed_at_) < asked && !is_being_disturbed()) co_return true;
+        if (read && std::max(activity.stirred_at(), disturbed_at_) < asked && !is_being_disturbed() && quiet.idle() >= quiet_needed()) co_return true;
       }
+      if (lingering() && waited.idle() > 2 * *lingering() + unrest_max()) co_return false;
       if (waited.idle() > std::max(6 * unrest_max(), run_.plan.resolved(run_.plan.scenario.deadline))) co_return false;
     }
   }
@@ -227,7 +237,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     const bool goes_on = is_reached || (trial_ ? !is_compared() && !rested.restless.empty() : step_ == 0 || is_last_step());
     if (differs || !goes_on) given_up_ = outcome;
     rested.last = is_last_step() || !given_up_.empty();
-    if (trial_) rested.objects = objects_.snapshot();
+    if (trial_) rested.objects = objects_.snapshot(), rested.failing_probes = steady_state_.failing_probes();
     recorder_.event(run_.now(), "run", std::move(rested));
     if (step_ == 0 && !given_up_.empty() && baseline_ == nullptr) run_.abort(outcome);
     run_.observer.note(outcome);

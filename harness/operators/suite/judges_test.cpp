@@ -113,4 +113,30 @@ TEST(TrialJudges, AllowOnlySlowTicksAtRest) {
   }
 }
 
+TEST(TrialJudges, NoticeARandomValueThatIsReplacedUnlessUndisturbedRunsReplaceItToo) {
+  const auto story = [](const std::string& password, const std::string& replaced_key) {
+    TrialStory trial{{object("secrets", "db", R"({"data": {"user": "admin", "password": ")" + password + "\"}}")}};
+    if (!replaced_key.empty()) trial.add(20s, "", history::ValueReplaced{.step = 1, .namespace_name = "shop", .name = "db", .key = replaced_key});
+    return trial;
+  };
+  const auto learned = [&story](const std::string& key) { return operators::learn_baseline(std::vector{story("digest:1a", key).finished(), story("digest:2b", "").finished()}); };
+  EXPECT_EQ(symptoms(story("digest:3c", "password"), learned("")), "same_end_state: secrets shop/db data.password replaced");
+  EXPECT_EQ(symptoms(story("digest:3c", "password"), learned("password")), "");
+  EXPECT_EQ(symptoms(story("digest:3c", "user"), learned("")), "") << "the end state shows whether a fixed value is right";
+}
+
+TEST(TrialJudges, CountAProbeThatSucceedsInUndisturbedRuns) {
+  const TrialStory failing{.failing_probes = {{"probe cloud", "fails: twice"}}};
+  EXPECT_EQ(symptoms(failing), "same_end_state: probe cloud fails");
+  EXPECT_EQ(symptoms(failing, failing.learned()), "");
+}
+
+TEST(TrialJudges, IgnoreTheFieldsThatTheScenarioNamesAndNoOthers) {
+  const auto story = [](const char* json) { return TrialStory{.objects = {object("databases", "db", json)}, .ignored = {"data* status.conditions[Backup]", "databases status.last*Id"}}; };
+  const operators::Baseline baseline = story(R"({"status": {"lastJobId": {"a": 1}, "lastJob": 1}})").learned();
+  EXPECT_EQ(symptoms(story(R"({"status": {"lastJobId": {"a": 2}, "lastJob": 1, "conditions": [{"type": "Backup"}]}})"), baseline), "");
+  EXPECT_EQ(symptoms(story(R"({"status": {"lastJobId": {"a": 1}, "lastJob": 2}})"), baseline), "same_end_state: databases shop/db status.lastJob");
+  EXPECT_EQ(baseline.undecided().size(), 2U);
+}
+
 }  // namespace skidpad::suites::trials::judges_test

@@ -29,6 +29,8 @@ struct TrialStory {
   Snapshot objects{};
   Duration end = 60s;
   std::vector<std::string> log{};
+  std::map<std::string, std::string> failing_probes{};
+  std::vector<std::string> ignored{};
   history::RunRecord record{.header = {.timers = history::kubernetes()}};
 
   template <class T>
@@ -39,10 +41,10 @@ struct TrialStory {
   /// @param into      has add(), like this
   /// @param baseline  none for an undisturbed run
   void tell(auto& into, const std::optional<Baseline>& baseline) const {
-    into.add(1s, "run", TrialBegan{.disturbed = baseline.has_value(), .baseline = baseline ? encode(*baseline) : ""});
+    into.add(1s, "run", TrialBegan{.disturbed = baseline.has_value(), .baseline = baseline ? encode(*baseline) : "", .ignored = ignored});
     into.add(10s, "run", history::StepBegan{.step = 1});
     into.add(11s, "op", check::call_samples::patch("a"));
-    into.add(end, "run", history::Rested{.step = 1, .reached = true, .last = true, .quiet = 12s, .objects = objects});
+    into.add(end, "run", history::Rested{.step = 1, .reached = true, .last = true, .quiet = 12s, .objects = objects, .failing_probes = failing_probes});
     history::ControllerOutput output{.pod = "a"};
     for (const std::string& line : log) output.lines.push_back({5000, line});
     into.add(end, "op", output);

@@ -115,6 +115,22 @@ class PointSurvey {
 
 bool is_bookkeeping_field(std::string_view field) { return field.ends_with("Time") || field.ends_with("eneration") || field.ends_with("message") || field.starts_with("metadata.annotations"); }
 
+/// Also those that only other runs made, and so have no point.
+std::vector<std::string> different_writes(const std::vector<CallPoint>& changes, const std::vector<PointSurvey>& runs) {
+  std::vector<std::string> writes;
+  std::set<std::string> calls, names;
+  for (const CallPoint& point : changes) {
+    calls.insert(*point.at.call);
+    if (names.insert(write_name(point.at)).second) writes.push_back(write_name(point.at));
+  }
+  for (const PointSurvey& run : runs) {
+    for (const CallPoint& point : run.calls) {
+      if (point.call.is_change() && calls.insert(*point.at.call).second) writes.push_back(*point.at.call);
+    }
+  }
+  return writes;
+}
+
 }  // namespace
 
 bool CallPoints::is_ignored(std::uint32_t step) const {
@@ -151,6 +167,7 @@ CallPoints find_call_points(std::span<const history::RunRecord> undisturbed, con
     point.is_reliable = !is_rare;
     (point.call.is_change() ? points.changes : points.others).push_back(std::move(point));
   }
+  points.writes = different_writes(points.changes, runs);
   return points;
 }
 

@@ -33,11 +33,15 @@ struct CallPoints {
   std::set<std::string> inputs;                                        ///< resources whose objects the scenario creates
   std::set<std::string> electing;                                      ///< controllers that hold a Lease
   std::vector<std::string> idle_writes;  ///< "update databases/status": updates that changed nothing, in every run
+  std::vector<std::string> writes;       ///< that changed something in any run, each once; see write_name()
   std::uint32_t last_step = 0;                                         ///< that was made
 
   /// In that step nothing came or went, and controllers that otherwise create objects changed no more than a status.
   bool is_ignored(std::uint32_t step) const;
 };
+
+/// "update databases/status shop/orders, which sets status.phase"
+inline std::string write_name(const scenario::Disturbance& at) { return at.call.value_or("") + (at.sets ? ", which sets " + *at.sets : ""); }
 
 /// Puts `*` for the generated parts of [NAMESPACE/]NAME.
 using NamePattern = std::function<std::string(std::string_view resource, std::string_view name)>;

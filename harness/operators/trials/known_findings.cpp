@@ -1,5 +1,9 @@
 #include "harness/operators/trials/known_findings.hpp"
 
+#include <cstring>
+#include <ranges>
+
+#include "harness/runtime/joined.hpp"
 #include "harness/runtime/yaml.hpp"
 #include "harness/scenario/loader.hpp"
 
@@ -15,6 +19,20 @@ std::string text_of_known(const YamlValue& value, const std::string& path) {
   return value.text;
 }
 
+/// "old_view", "interrupted+frozen", "unseen+once"
+std::string cause_of_known(const YamlValue& value, const std::string& path) {
+  std::set<std::string> causes{undisturbed_trial};
+  for (const scenario::DisturbanceKind kind : scenario::disturbance_kinds()) causes.emplace(kind->cause);
+  const std::string cause = text_of_known(value, path);
+  std::string_view parts = cause;
+  if (parts.size() > std::strlen(unrepeated_suffix) && parts.ends_with(unrepeated_suffix)) parts.remove_suffix(std::strlen(unrepeated_suffix));
+  for (const auto part : std::views::split(parts, '+')) {
+    if (causes.contains({part.begin(), part.end()})) continue;
+    refuse_known(value, path, language::in_quotes(cause) + " is no cause; expected one of " + runtime::joined(causes, ", ") + ", as in the known.yaml of an exploration");
+  }
+  return cause;
+}
+
 KnownFinding known_finding_from(const YamlValue& value, const std::string& path) {
   const std::string expected = "; expected scenario, cause, symptoms and optionally note, as in the known.yaml of an exploration";
   if (!value.is_map()) refuse_known(value, path, "is not a map" + expected);
@@ -23,7 +41,7 @@ KnownFinding known_finding_from(const YamlValue& value, const std::string& path)
     const std::string field = path + "." + entry.key;
     if (value.find(entry.key) != &entry) refuse_known(entry.value, field, "is repeated; expected each key once");
     if (entry.key == "scenario") known.scenario = text_of_known(entry.value, field);
-    else if (entry.key == "cause") known.cause = text_of_known(entry.value, field);
+    else if (entry.key == "cause") known.cause = cause_of_known(entry.value, field);
     else if (entry.key == "note") known.note = entry.value.text;
     else if (entry.key != "symptoms") refuse_known(entry.value, path, "has the key " + language::in_quotes(entry.key) + expected);
     else if (!entry.value.is_list()) known.symptoms = {text_of_known(entry.value, field)};

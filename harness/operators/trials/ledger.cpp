@@ -21,6 +21,7 @@ bool OperatorFinding::explains(const OperatorFinding& other) const {
 void OperatorFinding::absorb(const OperatorFinding& other) {
   add_new_texts(other.trials, trials);
   add_new_texts(other.symptoms, symptoms);
+  if (awaits_real_server() && other.real != real_server::not_tried) real = other.real, real_note = other.real_note;
 }
 
 void add_new_texts(const std::vector<std::string>& texts, std::vector<std::string>& all) {

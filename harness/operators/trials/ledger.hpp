@@ -27,20 +27,24 @@ struct TrialEntry {
   std::string state = trial_state::left;
   std::string reason;     ///< unless it passed
   std::string directory;  ///< of a run that was kept, from the exploration's folder
-  std::string cause;                  ///< if it failed once; see OperatorFinding
+  std::string cause;                  ///< if it has failed, and is no finding; see OperatorFinding
   std::vector<std::string> symptoms;  ///< likewise
+  std::string write;                  ///< one of Ledger::writes, if it disturbs one
 
+  /// It has failed, and is yet to be repeated.
+  bool is_suspect() const { return state == trial_state::left && !symptoms.empty(); }
   /// Although it has run. It gets new tries when the exploration is resumed.
   bool lacks_verdict() const { return state == trial_state::unknown || state == trial_state::not_reached; }
   void fields(history::EventFields& f) {
     f.required("name", name), f.sparse("extra", is_extra), f.required("state", state), f.sparse("reason", reason), f.sparse("directory", directory);
-    f.sparse("cause", cause), f.sparse("symptoms", symptoms);
+    f.sparse("cause", cause), f.sparse("symptoms", symptoms), f.sparse("write", write);
   }
 };
 
 /// What a real API server made of a finding.
 namespace real_server {
 inline constexpr char not_tried[] = "not_tried";
+inline constexpr char no_verdict[] = "no_verdict";  ///< it was tried, and neither failed in that way nor passed
 inline constexpr char confirmed[] = "confirmed";
 inline constexpr char not_confirmed[] = "not_confirmed";
 }  // namespace real_server
@@ -52,12 +56,14 @@ struct OperatorFinding {
   std::string directory;              ///< of the run, from the exploration's folder
   std::int64_t failed = 0, runs = 0;  ///< of the first trial
   std::string real = real_server::not_tried;
-  std::string real_note;  ///< the server's release, or why it was not tried
+  std::string real_note;  ///< the server's release, or why it was not tried or has no verdict
   std::int64_t found_after_seconds = 0;
   std::int64_t step = 0;  ///< in which the first trial's disturbance ends
 
   /// Whether one bug may well be behind both, and this one shows all of it. Numbers in names, such as those of replicas, may differ.
   bool explains(const OperatorFinding& other) const;
+  /// A real API server has neither confirmed nor denied it.
+  bool awaits_real_server() const { return real == real_server::not_tried || real == real_server::no_verdict; }
   /// Adds the trials and symptoms of one that it explains.
   void absorb(const OperatorFinding& other);
   void fields(history::EventFields& f) {
@@ -78,10 +84,16 @@ struct Ledger {
   std::string obstacle;            ///< why no trial could run
   std::int64_t runs = 0, seconds = 0, processor_seconds = 0;
   bool has_ended = false;  ///< by itself or by its time limit; not by a signal
+  std::vector<std::string> writes;       ///< the different ones of undisturbed runs
+  std::vector<std::string> undisturbed;  ///< the directories of these runs
+  std::vector<std::int64_t> unheard;     ///< steps after which no run has yet waited for late work; see rhythm.hpp
+  std::vector<std::int64_t> restless;    ///< steps after which such work did not end
+  std::int64_t pause_seconds = 0;        ///< the longest before such work; 0 if there is none
   void fields(history::EventFields& f) {
     f.required("scenario", scenario), f.required("digest", digest), f.field("arguments", arguments), f.field("shard", shard), f.field("shards", shards);
     f.required("trials", trials), f.sparse("elsewhere", elsewhere), f.required("findings", findings), f.sparse("notes", notes), f.sparse("obstacle", obstacle);
     f.field("runs", runs), f.field("seconds", seconds), f.field("processor_seconds", processor_seconds), f.required("ended", has_ended);
+    f.sparse("writes", writes), f.sparse("undisturbed", undisturbed), f.sparse("unheard", unheard), f.sparse("restless", restless), f.sparse("pause_seconds", pause_seconds);
   }
 };
 

@@ -9,13 +9,15 @@ namespace skidpad::operators {
 inline runtime::FormatTable ledger_format_table() {
   return {
       .title = "exploration.json",
-      .about = "`skidpad explore` writes it for an operator, and resumes from it. Beside it are undisturbed.json, known.yaml, and for each finding a run directory with the bug report finding.md.",
+      .about = "`skidpad explore` writes it for an operator, and resumes from it. Beside it are index.html, junit.xml, undisturbed.json, known.yaml, and for each finding a run directory with the bug report finding.md.",
       .rows = {
           {"format, format_version", "`skidpad-exploration` and 1"},
           {"scenario, digest, arguments", "what was explored, and with which options of `skidpad run`"},
           {"shard, shards, elsewhere", "which shard it is, and the trials that it leaves to others"},
-          {"trials.*", "each with its `name` and `state`: left, passed, found, failed_once, not_reached or unknown"},
+          {"trials.*", "each with its `name` and `state`: left, passed, found, failed_once, not_reached or unknown. One that is left and has `symptoms` is a suspect"},
           {"findings.*", "each with its `trials`, `cause`, `step`, `symptoms` and `directory`; `real` says whether a real API server confirmed it"},
+          {"writes, undisturbed", "the different writes of the undisturbed runs, and the directories of these runs"},
+          {"unheard, restless, pause_seconds", "the steps after which no run has waited for late work yet, those after which it did not end, and the longest pause before it"},
           {"notes, obstacle, ended", "what limits the result, why trials could not run, and whether it ended without a signal"},
           {"runs, seconds, processor_seconds", "what it has cost"},
       }};

@@ -11,8 +11,9 @@ namespace {
 /// Of two results for one trial, the heavier counts.
 std::ptrdiff_t weight_of_trial(const TrialEntry& trial) {
   using namespace trial_state;
-  constexpr std::array<std::string_view, 6> order{left, not_reached, passed, failed_once, unknown, found};
-  return std::ranges::find(order, trial.state) - order.begin();
+  constexpr std::string_view suspect = "suspect";
+  constexpr std::array<std::string_view, 7> order{left, not_reached, passed, suspect, failed_once, unknown, found};
+  return std::ranges::find(order, trial.is_suspect() ? suspect : std::string_view(trial.state)) - order.begin();
 }
 
 void merge_finding(const OperatorFinding& finding, std::vector<OperatorFinding>& all) {
@@ -58,12 +59,22 @@ std::vector<OperatorFinding> unrepeated_failures(const Ledger& ledger) {
   return failures;
 }
 
+std::vector<std::string> untested_writes(const Ledger& ledger) {
+  std::set<std::string> tested;
+  for (const TrialEntry& trial : ledger.trials) {
+    if (trial.state != trial_state::left && !trial.lacks_verdict()) tested.insert(trial.write);
+  }
+  std::vector<std::string> untested = ledger.writes;
+  std::erase_if(untested, [&tested](const std::string& write) { return tested.contains(write); });
+  return untested;
+}
+
 std::vector<std::string> gaps_of(const Ledger& ledger, const KnownFindings& known) {
   std::size_t planned = 0, judged = 0, left = 0, unknown = 0, missed = 0;
   for (const TrialEntry& trial : ledger.trials) {
     const bool is_judged = trial.state == trial_state::passed || trial.state == trial_state::found;
     if (trial.name != undisturbed_trial) planned += !trial.is_extra, judged += is_judged;
-    if (is_judged || trial.is_extra || trial.state == trial_state::failed_once) continue;
+    if (is_judged || trial.is_extra || trial.state == trial_state::failed_once || trial.is_suspect()) continue;
     if (trial.state == trial_state::not_reached) ++missed;
     else ++(trial.state == trial_state::left ? left : unknown);
   }
@@ -74,6 +85,8 @@ std::vector<std::string> gaps_of(const Ledger& ledger, const KnownFindings& know
   else if (missed > 0 && 5 * missed >= planned) gaps.push_back(std::to_string(missed) + " of " + check::counted(planned, "trial") + " did not reach their disturbance");
   const auto unrepeated = std::ranges::count_if(unrepeated_failures(ledger), [&](const OperatorFinding& failure) { return !is_known(known, ledger.scenario, failure); });
   if (unrepeated > 0) gaps.push_back(check::counted(std::size_t(unrepeated), "failure") + " did not repeat");
+  if (const auto suspects = std::ranges::count_if(ledger.trials, &TrialEntry::is_suspect)) gaps.push_back(check::counted(std::size_t(suspects), "suspect") + " not repeated yet");
+  if (!ledger.unheard.empty()) gaps.push_back(check::counted(ledger.unheard.size(), "step") + " not checked for work that the controller puts off");
   if (!ledger.has_ended) gaps.emplace_back("it was stopped");
   if (left > 0) gaps.push_back(check::counted(left, "trial") + " left to run");
   if (unknown > 0) gaps.push_back(check::counted(unknown, "trial") + " without a verdict");
@@ -93,6 +106,8 @@ Ledger merge_ledgers(const std::vector<LedgerPart>& parts) {
     if (!it.obstacle.empty()) obstacles.push_back("shard " + std::to_string(it.shard) + ": " + it.obstacle);
     for (const OperatorFinding& finding : it.findings) merge_finding(finding, all.findings);
     add_new_texts(it.notes, all.notes);
+    add_new_texts(it.writes, all.writes);
+    std::ranges::copy_if(it.unheard, std::back_inserter(all.unheard), [&all](std::int64_t step) { return std::ranges::count(all.unheard, step) == 0; });
     all.runs += it.runs;
     all.processor_seconds += it.processor_seconds;
     all.seconds = std::max(all.seconds, it.seconds);

@@ -155,6 +155,8 @@ std::string PlannedTrial::cause() const {
   return text;
 }
 
+std::string PlannedTrial::write() const { return scenario::is_of_view(disturb.front().how) ? "" : write_name(disturb.front()); }
+
 std::vector<PlannedTrial> list_trials(const CallPoints& points) { return TrialLister(points).in_order(); }
 
 std::int64_t shard_of_trial(const PlannedTrial& trial, std::int64_t shards) {

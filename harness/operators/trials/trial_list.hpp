@@ -15,6 +15,8 @@ struct PlannedTrial {
   std::string name() const;
   /// See OperatorFinding.
   std::string cause() const;
+  /// See write_name(); "" unless it spoils or interrupts a call.
+  std::string write() const;
 };
 
 /// No two have the same name.

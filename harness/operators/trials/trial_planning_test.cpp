@@ -2,6 +2,7 @@
 
 #include "harness/history/object_states.hpp"
 #include "harness/operators/disturbances/kinds.hpp"
+#include "harness/operators/trials/ledger_summary.hpp"
 #include "harness/operators/trials/trial_queue.hpp"
 
 namespace skidpad::operators::trial_planning_test {
@@ -196,6 +197,33 @@ TEST_F(QueueOfTrials, ResumingDoesNotMakeATrialThatHasFailedAnExtraOne) {
   EXPECT_EQ(TrialQueue(ledger, plan).next_new(), 0U);
   EXPECT_FALSE(ledger.trials[0].is_extra);
   EXPECT_TRUE(ledger.trials[1].is_extra);
+}
+
+TEST_F(QueueOfTrials, ResumingRepeatsASuspect) {
+  run_new(failing({"a"}));
+  EXPECT_TRUE(ledger.trials[0].is_suspect());
+  EXPECT_THAT(gaps_of(ledger), Contains("1 suspect not repeated yet"));
+  TrialQueue resumed(ledger, plan);
+  resumed.ended(resumed.next_repeat().value(), failing({"a"}));
+  EXPECT_THAT(ledger.findings.at(0).symptoms, ElementsAre("a"));
+}
+
+TEST_F(QueueOfTrials, AWriteIsTestedOnlyByAVerdictAtIt) {
+  ledger.writes = {"create pods", "create secrets"};
+  run_new({.state = trial_state::not_reached});
+  run_new({});
+  run_new({});  // an old view from before the first
+  EXPECT_THAT(untested_writes(ledger), ElementsAre("create pods"));
+}
+
+TEST(TrialList, KeepsTheControllerDownInEachStepThatMakesItWriteAndFirstInADeletion) {
+  EXPECT_THAT(needed(trials_of({created_twice()}), disturbances::down), ElementsAre("operator is down during step 2", "operator is down during step 1", "operator is down during step 3"));
+}
+
+TEST(TrialList, KnowsTheWritesOfAllRuns) {
+  const std::vector runs{Story().step().call("create", "services").call("update", "pods", {"spec.a"}).record, Story().step().call("create", "secrets").record};
+  const CallPoints points = find_call_points(runs, [](std::string_view, std::string_view name) { return std::string(name); });
+  EXPECT_THAT(points.writes, ElementsAre("create services shop/db", "update pods shop/db", "create secrets shop/db"));
 }
 
 }  // namespace skidpad::operators::trial_planning_test

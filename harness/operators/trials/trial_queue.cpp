@@ -20,8 +20,11 @@ TrialQueue::TrialQueue(Ledger& ledger, const std::vector<PlannedTrial>& planned)
   for (const PlannedTrial& trial : planned) {
     const auto known = earlier.extract(trial.name());
     ledger.trials.push_back(known && !known.mapped().lacks_verdict() ? known.mapped() : TrialEntry{.name = trial.name()});
-    ledger.trials.back().is_extra = trial.is_extra && (!known || known.mapped().is_extra);  // one that has failed stays needed
+    TrialEntry& entry = ledger.trials.back();
+    entry.is_extra = trial.is_extra && (!known || known.mapped().is_extra);  // one that has failed stays needed
+    entry.write = trial.write();
     courses_.push_back({.planned = trial});
+    if (entry.is_suspect()) courses_.back().runs = 1, courses_.back().symptoms = entry.symptoms;
   }
   for (const auto& [name, entry] : earlier) {
     if (name == undisturbed_trial) undisturbed_.symptoms = entry.symptoms;
@@ -94,14 +97,17 @@ void TrialQueue::ended(std::size_t index, TrialOutcome outcome) {
   if (course.symptoms.empty() && outcome.symptoms.empty()) {
     if (outcome.state == trial_state::passed || course.runs >= undecided_runs_max) entry.state = outcome.state;
     entry.reason = outcome.reason;
+    entry.symptoms.clear();
     entry.directory = entry.state == trial_state::unknown ? outcome.directory : "";
     return;
   }
-  if (!outcome.symptoms.empty()) entry = {.name = entry.name, .reason = outcome.symptoms.front(), .directory = outcome.directory};  // no longer extra
+  if (!outcome.symptoms.empty()) entry = {.name = entry.name, .reason = outcome.symptoms.front(), .directory = outcome.directory, .write = entry.write};  // no longer extra
   const std::vector<std::string> again = shared_symptoms(outcome.symptoms, course.symptoms);
   if (course.symptoms.empty()) course.runs = 1;
   if (again.empty()) course.symptoms.insert(course.symptoms.end(), outcome.symptoms.begin(), outcome.symptoms.end());
   else course.symptoms = again;
+  entry.cause = course.planned.cause();
+  entry.symptoms = course.symptoms;
   if (joins_finding(index)) return;
   if (!again.empty()) {
     entry.state = trial_state::found;
@@ -110,8 +116,6 @@ void TrialQueue::ended(std::size_t index, TrialOutcome outcome) {
     finding.found_after_seconds = ledger_.seconds;
   } else if (course.runs >= suspect_runs_max) {
     entry.state = outcome.state == trial_state::passed ? trial_state::failed_once : trial_state::unknown;
-    entry.cause = course.planned.cause();
-    entry.symptoms = course.symptoms;
   }
 }
 

@@ -10,7 +10,8 @@ namespace {
 
 constexpr language::Field trial_fields[] = {
     {"disturb", language::Need::optional, "what is done to controllers; nothing when absent. If one of them never happens, the run is unknown"},
-    {"patience", language::Need::optional, "how long a quiet cluster may differ from the undisturbed runs before the trial ends, and how long the same changes may repeat; 70s and 30s when absent. An undisturbed run is at rest after 0.4 times as long without a change, or 12s, so set it for a controller that pauses for longer. Time in which a process of a local cluster computes or waits for a core does not count"},
+    {"patience", language::Need::optional, "how long a quiet cluster may differ from the undisturbed runs before the trial ends, and how long the same changes may repeat; 70s and 30s when absent. An undisturbed run is at rest after 0.4 times as long without a change, or 12s. When absent, `skidpad explore` raises it for a controller that pauses for up to a minute. Time in which a process of a local cluster computes or waits for a core does not count"},
+    {"linger", language::Need::optional, "for how long nothing must change after the last step. `skidpad explore` uses it to notice work that a controller puts off"},
     {"ignore", language::Need::optional, "fields that are not compared with undisturbed runs, each as `RESOURCE[.GROUP] PATH`, with `*` for any text. The fields inside them are left out too, and the verdict lists each entry"},
     {"how", language::Need::required, "what happens"},
     {"process", language::Need::required, "the name of the controller"},

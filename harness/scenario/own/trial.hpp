@@ -54,6 +54,7 @@ struct Disturbance {
 struct TrialSpec {
   std::vector<Disturbance> disturb;
   std::optional<language::TimeSpan> patience;
+  std::optional<language::TimeSpan> linger;
   std::vector<std::string> ignore;  ///< "RESOURCE PATH", with `*` for any text
   friend bool operator==(const TrialSpec&, const TrialSpec&) = default;
 };
@@ -86,6 +87,7 @@ template <class Visitor>
 void describe(Visitor& visit, TrialSpec& it) {
   visit.field(trial_field("disturb"), it.disturb, language::ListRule<language::Plain>{{}, 0, 100, false});
   visit.field(trial_field("patience"), it.patience, language::SpanRule{});
+  visit.field(trial_field("linger"), it.linger, language::SpanRule{});
   visit.field(trial_field("ignore"), it.ignore, language::ListRule<language::TextRule>{disturbance_rule("ignore"), 0, 100, true});
 }
 

@@ -55,11 +55,25 @@ std::string symptom_of_difference(const operators::Difference& one) {
   return one.object + " " + one.field.substr(0, std::min(one.field.rfind(']'), one.field.size()) + 1);
 }
 
+/// Whoever has read the first password is locked out, although all objects agree on the second.
+void judge_random_values(TrialStates& trial) {
+  for (const auto* const replaced : trial.run.all<history::ValueReplaced>()) {
+    if (replaced->time > trial.rests.back()->time || !trial.baseline->keeps_random_value(*replaced)) continue;
+    const std::string object = trial.baseline->learned().object_pattern("secrets", replaced->namespace_name, replaced->name, replaced->generate_name);
+    const std::string value = object + " data." + replaced->key;
+    trial.found.at({"value_replaced", object, "", value + " replaced"}, replaced->time, value + " got a new random value in step " + std::to_string(replaced->step) + "; undisturbed, it keeps its first");
+  }
+}
+
 std::string judge_same_state(TrialStates& trial) {
   for (const Rested* const rest : trial.rests) {
     const std::vector<operators::Difference> all = operators::differences(*trial.baseline, rest->step, rest->objects);
     for (const operators::Difference& one : all) trial.found.at({"differs", one.object, "", symptom_of_difference(one.follows ? all.front() : one)}, rest->time, after_step_of(*rest) + one.in_words());
+    for (const auto& [probe, observed] : trial.baseline->unusual(rest->step, rest->failing_probes)) {
+      trial.found.at({"probe_fails", probe, "", probe + " fails"}, rest->time, after_step_of(*rest) + probe + " " + observed + "; undisturbed, it succeeds");
+    }
   }
+  judge_random_values(trial);
   const std::vector<std::string> masked = trial.baseline->masked();
   trial.found.notes = trial.baseline->undecided();
   for (const std::string& field : masked) trial.found.notes.push_back("varies in undisturbed runs: " + field);
@@ -148,9 +162,9 @@ const GuaranteeType guarantee::same_end_state{
     .claim = "After each step, the objects were as in undisturbed runs",
     .when = "the run is a trial",
     .details =
-        "Reads `rested` and `trial_began`. Names, keys and values that vary between undisturbed runs are masked, but must be present, and random values that were equal must stay equal. "
-        "UIDs and addresses are compared by the object that has them. Never compared: times, the order of lists, which node, generations, revisions, node ports, counts of restarts and retries, conditions that are over (such as Degraded=False, or an earlier error in a log of conditions), and the statuses of containers. "
-        "Unless a controller writes them, ReplicaSets, ControllerRevisions, endpoints, volumes, the pods of Jobs, the Jobs of CronJobs and kube-system are left out, and an unused claim may be missing.",
+        "Reads `rested`, `value_replaced` and `trial_began`. Names, keys and values that vary between undisturbed runs are masked, but must be present, and random values that were equal must stay equal. "
+        "A random value in a Secret that a step has created must not be replaced, unless undisturbed runs replace it too. A probe must succeed after each step after which it succeeds in undisturbed runs. "
+        "The `index.html` of an exploration lists what is never compared, such as times, the order of lists and counts of retries. `trial.ignore` adds to that.",
     .extent = Extent::outcome,
     .judge = judge_trial<judge_same_state, true>};
 

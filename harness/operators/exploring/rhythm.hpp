@@ -1,0 +1,40 @@
+/// @file rhythm.hpp
+/// Finds out whether a controller puts work off for longer than undisturbed runs wait, as by a requeue after 30 s. They would then have learned a state
+/// that is not the last. For each step, one more undisturbed run ends there and lingers.
+/// Limits: a pause of more than a minute goes unnoticed, and work that goes on for minutes is only noted.
+#pragma once
+
+#include "harness/operators/exploring/trial_bench.hpp"
+
+namespace skidpad::operators {
+
+class Rhythm {
+ public:
+  static constexpr std::chrono::seconds linger{65};
+
+  /// Ledger::unheard holds what is left to do.
+  Rhythm(TrialBench& bench, Ledger& ledger) : bench_(bench), ledger_(ledger) {}
+
+  /// The steps worth listening to: none if the scenario sets its own patience, or has faults.
+  static std::vector<std::int64_t> steps_to_hear(const scenario::Scenario& scenario, const Baseline& baseline);
+  /// With it, undisturbed runs outwait such a pause.
+  static language::TimeSpan patience_for(std::chrono::seconds pause) { return language::TimeSpan(3 * pause + std::chrono::seconds(5)); }
+
+  std::optional<TrialJob> next_job();
+  bool is_listening() const;
+  /// The longest before work that undisturbed runs did not wait for; zero if there was none so far.
+  std::chrono::seconds pause() const { return pause_; }
+
+ private:
+  static constexpr int runs_max = 2;
+
+  void hear(std::int64_t step, const history::Rested& rest);
+
+  TrialBench& bench_;
+  Ledger& ledger_;
+  std::map<std::int64_t, int> runs_;  ///< by step
+  std::set<std::int64_t> running_;
+  std::chrono::seconds pause_{};
+};
+
+}  // namespace skidpad::operators

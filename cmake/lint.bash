@@ -57,7 +57,7 @@ lint() {
   ((${#linted[@]})) || return 0
   clang-format-19 --dry-run -Werror "${linted[@]}" || { say "./dev format puts that right"; failed=1; }
   shellcheck --shell=bash --severity=warning --external-sources --check-sourced dev cmake/cached_compiler.bash packaging/{action.bash,assemble.bash,entrypoint.sh} \
-    kind-configs/provider/*.sh kind-configs/lab/{lab,dockerd,*_cluster,test_real*,killed_run}.bash kind-configs/lab/{docker,coredns.sh,envoy.sh,node/usr/local/bin/*} || failed=1
+    examples/greeter/greeter.sh kind-configs/provider/*.sh kind-configs/lab/{lab,dockerd,*_cluster,test_real*,killed_run}.bash kind-configs/lab/{docker,coredns.sh,envoy.sh,node/usr/local/bin/*} || failed=1
   lint_examples || failed=1
 
   flags=$(ninja -C "$folder" -t commands unit_and_sim_tests 2>/dev/null | sed -En 's/^.*clang\+\+[^ ]* (.*test_pch.*) -MD -MT [^ ]*_test\.dir.*$/\1/p' | head -n 1) || true

@@ -1,0 +1,105 @@
+// Operators that are not built on client-go: the examples in Python and Java, and shell scripts with one habit each.
+#include <gmock/gmock.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "harness/operators/trials/ledger.hpp"
+#include "harness/runtime/real/host_command.hpp"
+#include "harness/scenario/scenario_folder_testing.hpp"
+
+namespace skidpad::operators::any_operator_test {
+namespace {
+
+namespace fs = std::filesystem;
+using ::testing::Contains;
+using ::testing::Field;
+using ::testing::HasSubstr;
+
+class AnyOperator : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    if (::geteuid() != 0) GTEST_SKIP() << "needs root";
+  }
+
+  runtime::HostCommandEnd skidpad(std::vector<std::string> words) {
+    words.insert(words.begin(), SKIDPAD_BINARY_DIR "/skidpad");
+    words.insert(words.end(), {"--out=" + out_, "--quiet"});
+    const std::string path = (examples_ / "bin/python/bin").string() + ":" + std::getenv("PATH");
+    auto end = runtime::run_host_command({.words = words, .environment = {{"SKIDPAD_STATE", scratch_.path("state")}, {"PATH", path}}, .time_max = std::chrono::minutes(12)}).value();
+    std::cout << end.output << end.error_output;
+    return end;
+  }
+
+  int explore(const std::string& file, const std::string& only) { return skidpad({"explore", file, "--for=11m", "--confirm-on=none", "--jobs=3", "--only=" + only}).code; }
+
+  void expect_each_kind_of_trial_to_pass(const std::string& file) {
+    const std::string write = "`patch configmaps default/hello` in step 1";
+    const std::map<std::string, std::string> trials{{"killed", "operator is killed after " + write},
+                                                    {"fails", "operator gets an error for " + write},
+                                                    {"unanswered", "operator gets a timeout for " + write},
+                                                    {"down", "operator is down during step 2"},
+                                                    {"old_view", "of greetings.example.com from before step 2"},
+                                                    {"unseen", "greetings.example.com from step 3 to the end of step 4"}};
+    std::string only;
+    for (const auto& [how, name] : trials) only += (only.empty() ? "" : ",") + how + ":" + name;
+    EXPECT_EQ(explore(examples_ / "greeter" / file, only), 0);
+    const Ledger ledger = read_ledger(out_);
+    for (const auto& [how, name] : trials) {
+      EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, HasSubstr(name)), Field(&TrialEntry::state, std::string(trial_state::passed))))) << name;
+    }
+  }
+
+  /// A scenario for the greeter's manifests, in which this script is the operator. It calls by `api METHOD PATH [BODY]`.
+  std::string scenario_of(const std::string& script) {
+    const std::string program = scratch_.write("operator.sh", R"sh(#!/bin/sh
+account=/var/run/secrets/kubernetes.io/serviceaccount server=$KUBERNETES_SERVICE_HOST:$KUBERNETES_SERVICE_PORT
+api() { curl -sf --noproxy '*' --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)" -H 'Content-Type: application/json' -X "$1" "https://$server$2" ${3:+-d "$3"} >/dev/null; }
+await_greeting() { until api GET /apis/example.com/v1/namespaces/default/greetings/hello; do sleep 1; done; }
+create() { api POST /api/v1/namespaces/default/configmaps "{\"metadata\": {\"name\": \"$1\"}}"; }
+)sh" + script + "\nexec sleep infinity\n");
+    fs::permissions(program, fs::perms::owner_exec, fs::perm_options::add);
+    const std::string folder = examples_ / "greeter";
+    return scratch_.write("script.yaml", "topology: {etcd: 1, control_plane: 1, workers: 1}\nimages: {\"example.com/greeter*\": ./operator.sh}\ninstall: [" + folder +
+                                             "/config.yaml]\ncontrollers: {own: [{name: operator, deployment: greeter/greeter}]}\nfaults: [{kind: apply, file: " + folder + "/greeting.yaml}]\ntrial: {}\n");
+  }
+
+  const fs::path examples_ = SKIDPAD_SOURCE_DIR "/examples";
+  scenario::ScenarioFolder scratch_;
+  const std::string out_ = scratch_.path("out");
+};
+
+TEST_F(AnyOperator, InPythonGetsEachKindOfTrial) {
+  if (!fs::exists(examples_ / "bin/python/installed")) GTEST_SKIP() << "needs kopf, which ./dev examples installs";
+  expect_each_kind_of_trial_to_pass("python.yaml");
+}
+
+TEST_F(AnyOperator, InJavaGetsEachKindOfTrial) {
+  if (!fs::exists(examples_ / "bin/greeter/dependency")) GTEST_SKIP() << "needs the program that ./dev examples builds with Maven";
+  expect_each_kind_of_trial_to_pass("java.yaml");
+}
+
+TEST_F(AnyOperator, ThatPassesTheProxyByHasNoVerdict) {
+  const auto end = skidpad({"run", scenario_of("await_greeting; create a; server=10.96.0.1; create b"), "--driver=process"});
+  EXPECT_EQ(end.code, 2);
+  EXPECT_THAT(end.output, HasSubstr("/api/v1/namespaces/default/configmaps"));
+}
+
+TEST_F(AnyOperator, ThatCrashesAtItsStartIsQuoted) {
+  const std::string file = scenario_of("echo starting; echo 'error: no licence file'; echo bye; exit 3");
+  std::ofstream(file, std::ios::app) << "steady_state: {within: 20s}\n";
+  const auto end = skidpad({"run", file, "--driver=process"});
+  EXPECT_EQ(end.code, 2);
+  EXPECT_THAT(end.output, HasSubstr("operator exits with code 3: error: no licence file"));
+}
+
+TEST_F(AnyOperator, ThatPutsWorkOffGetsTrialsOfThatWork) {
+  EXPECT_EQ(explore(scenario_of("await_greeting; create now; sleep 18; create later"), "killed:later"), 0);
+  const Ledger ledger = read_ledger(out_);
+  EXPECT_GT(ledger.pause_seconds, 0);
+  EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, HasSubstr("default/later")), Field(&TrialEntry::state, std::string(trial_state::passed)))));
+}
+
+}  // namespace
+}  // namespace skidpad::operators::any_operator_test

@@ -18,10 +18,25 @@ class Down final : public ViewDisturber {
     co_await await_rest_while_stalled();
     if (controller().pods().empty()) co_return not_disturbed(wanted_.process + " has no pod to stop");
     if (!lag_.is_on) co_return not_disturbed("the next step began before " + wanted_.process + " had missed anything");
-    CO_TRY(co_await stop("kill_process", controller().pods()));
+    Pods alive = co_await pods_with_a_process();
+    if (!alive.empty()) {
+      CO_TRY(co_await stop("kill_process", std::move(alive)));
+    }
     record_by_proxy(wanted_.process + " made no write in step " + std::to_string(wanted_.step) + ", and missed " + check::counted(lag_.events, "event"));
     let_go();
     co_return co_await await_comeback();
+  }
+
+  /// The step may have taken a pod's machine away, and its replacement may not have started yet.
+  Task<Pods> pods_with_a_process() const {
+    Pods alive;
+    for (const client::ObjectPointer& pod : controller().pods()) {
+      if (runtime::text_at(*pod, {"status", "phase"}) != "Running") continue;
+      const auto machine = co_await run_.driver.machines().get(runtime::text_at(*pod, {"spec", "nodeName"}));
+      const bool is_lost = machine ? machine.value().state != client::machines::MachineState::running : machine.error().code == runtime::ErrorCode::not_found;
+      if (!is_lost) alive.push_back(pod);
+    }
+    co_return alive;
   }
 };
 

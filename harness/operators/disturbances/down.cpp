@@ -32,7 +32,8 @@ class Down final : public ViewDisturber {
     Pods alive;
     for (const client::ObjectPointer& pod : controller().pods()) {
       if (runtime::text_at(*pod, {"status", "phase"}) != "Running") continue;
-      const auto machine = co_await run_.driver.machines().get(runtime::text_at(*pod, {"spec", "nodeName"}));
+      const std::string node = runtime::text_at(*pod, {"spec", "nodeName"});
+      const auto machine = co_await run_.driver.machines().get(node);
       const bool is_lost = machine ? machine.value().state != client::machines::MachineState::running : machine.error().code == runtime::ErrorCode::not_found;
       if (!is_lost) alive.push_back(pod);
     }

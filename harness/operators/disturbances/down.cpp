@@ -29,6 +29,7 @@ class Down final : public ViewDisturber {
 
   /// The step may have taken a pod's machine away, and its replacement may not have started yet.
   Task<Pods> pods_with_a_process() const {
+    if (run_.driver.existing() != nullptr) co_return controller().pods();  // there, a node that the provider does not know may well run
     Pods alive;
     for (const client::ObjectPointer& pod : controller().pods()) {
       if (runtime::text_at(*pod, {"status", "phase"}) != "Running") continue;

@@ -20,14 +20,16 @@ install_python_example() (
   exec 9>>build/python.log
   flock 9
   [[ ! -e $folder/installed ]] || return 0
-  { python3 -m venv --clear "$folder" && "$folder/bin/pip" install --quiet kopf==1.45.2 mypy ruff; } >&9 2>&1 && touch "$folder/installed"
+  { python3 -m venv --clear "$folder" && "$folder/bin/pip" install --quiet kopf==1.45.2 mypy==2.5.0 ruff==0.17.8; } >&9 2>&1 && touch "$folder/installed"
 )
 
+# Fails only if Maven has the libraries, and the example does not compile.
 build_java_example() {
-  if command -v mvn >/dev/null; then
-    mvn --batch-mode --quiet --file examples/greeter/pom.xml >&2
+  local maven=(mvn --batch-mode --quiet --file examples/greeter/pom.xml)
+  if { javac --release 17 --version && "${maven[@]}" dependency:resolve; } >build/maven.log 2>&1; then
+    "${maven[@]}" >&2
   else
-    say "the example in Java is skipped: it needs Maven and Java 17"
+    say "the example in Java is skipped: it needs Maven, Java 17 and access to Maven Central; log: build/maven.log"
   fi
 }
 

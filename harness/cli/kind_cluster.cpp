@@ -211,6 +211,7 @@ void KindCluster::take_inventory() {
   driver::adopted::DiscoveryOptions discovery;
   discovery.name = options_.name;
   discovery.kubeconfig = directory_ + "/kubeconfig";
+  if (guard_) discovery.etcd_patience = std::chrono::minutes(2);  // it was made just now
   must_run({program_, "export", "kubeconfig", "--name", options_.name, "--kubeconfig", discovery.kubeconfig}, "getting the cluster's kubeconfig");
   auto found = driver::adopted::discover(discovery);
   if (!found) throw std::runtime_error("inspecting the cluster: " + found.error().message);

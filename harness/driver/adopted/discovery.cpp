@@ -26,9 +26,15 @@ std::optional<machines::ContainerAccess> container_of(const std::string& provide
   return access;
 }
 
-Task<Result<ClusterFacts>> ask(runtime::Runtime& runtime, client::Kubeconfig config) {
+Task<Result<ClusterFacts>> ask(runtime::Runtime& runtime, client::Kubeconfig config, runtime::Duration etcd_patience) {
   client::KubernetesClient api(runtime, std::move(config));
-  co_return co_await look_at_cluster(api);
+  const runtime::Instant due = runtime.now() + etcd_patience;
+  const auto lacks_etcd = [](const NodeFacts& node) { return node.control_plane && !node.etcd; };
+  while (true) {
+    auto facts = co_await look_at_cluster(api);
+    if (!facts || runtime.now() >= due || std::ranges::none_of(facts.value().nodes, lacks_etcd)) co_return facts;
+    co_await runtime.sleep_for(std::chrono::seconds(1));
+  }
 }
 
 }  // namespace
@@ -64,7 +70,7 @@ Result<Discovery> discover(const DiscoveryOptions& options) {
   inventory.kubeconfig = options.kubeconfig;
   TRY(const UserAccess access, load_user_access(runtime, options.kubeconfig, options.context));
   inventory.context = access.context;
-  auto facts = runtime.run_until_complete(ask(runtime, access.config));
+  auto facts = runtime.run_until_complete(ask(runtime, access.config, options.etcd_patience));
   if (!facts) return wrap(facts.error(), "asking the cluster of context " + inventory.context);
   found.facts = std::move(facts.value());
   inventory.uid = found.facts.uid;

@@ -4,10 +4,10 @@
 
 #include "fakes/kube_apiserver/server/described_call.hpp"
 #include "fakes/kube_apiserver/server/flawed_release.hpp"
-#include "fakes/kube_apiserver/server/test_orders.hpp"
 #include "fakes/kube_apiserver/server/web_socket_watch.hpp"
 #include "fakes/kube_apiserver/server/wrong_answers.hpp"
 #include "harness/calls/orders.hpp"
+#include "harness/calls/test_orders.hpp"
 #include "harness/runtime/command.hpp"
 #include "harness/runtime/flags.hpp"
 #include "harness/runtime/release.hpp"
@@ -402,7 +402,7 @@ Task<int> kube_apiserver_main(Runtime& runtime, std::vector<std::string> argumen
   if (!listener && !is_taken) co_return runtime::command_failed(runtime, "failed to create listener: " + listener.error().message);
   WrongAnswers wrong_answers(server);
   const runtime::HttpHandler serve = [&server, &wrong_answers](const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
-    if (is_test_order(request, DirectCalls::path)) return server.direct_calls().tell(responder);
+    if (calls::is_test_order(request, DirectCalls::path)) return server.direct_calls().tell(responder);
     return wrong_answers.concerns(request) ? wrong_answers.handle(request, responder) : server.handle(request, responder);
   };
   const auto has_account_of = [&authenticator](const runtime::HttpRequest& request, const std::string& program) {

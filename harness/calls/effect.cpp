@@ -1,18 +1,20 @@
 #include "harness/calls/effect.hpp"
 
-#include "harness/runtime/json.hpp"
 #include "harness/runtime/runtime.hpp"
 
 namespace skidpad::calls {
 
-runtime::HttpResponse failure(int code, std::string reason, std::string message, int retry_after_seconds) {
+Json failure_status(int code, std::string reason, std::string message, int retry_after_seconds) {
   Json status = {{"kind", "Status"}, {"apiVersion", "v1"}, {"metadata", Json::object()}, {"status", "Failure"}, {"message", std::move(message)}, {"code", code}};
-  status["reason"] = std::move(reason);
+  if (!reason.empty()) status["reason"] = std::move(reason);
+  if (retry_after_seconds > 0) status["details"]["retryAfterSeconds"] = retry_after_seconds;
+  return status;
+}
+
+runtime::HttpResponse failure(int code, std::string reason, std::string message, int retry_after_seconds) {
+  const Json status = failure_status(code, std::move(reason), std::move(message), retry_after_seconds);
   runtime::HttpResponse response{code, {{"Content-Type", "application/json"}}};
-  if (retry_after_seconds > 0) {
-    status["details"]["retryAfterSeconds"] = retry_after_seconds;
-    response.headers.add("Retry-After", std::to_string(retry_after_seconds));
-  }
+  if (retry_after_seconds > 0) response.headers.add("Retry-After", std::to_string(retry_after_seconds));
   response.body = status.dump(-1, ' ', false, Json::error_handler_t::replace);
   return response;
 }

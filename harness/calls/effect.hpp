@@ -4,6 +4,7 @@
 #pragma once
 
 #include "harness/calls/call.hpp"
+#include "harness/runtime/json.hpp"
 
 namespace skidpad::calls {
 
@@ -28,7 +29,9 @@ inline bool refuses(Effect effect) {
   return effect == Effect::conflict || effect == Effect::throttled || effect == Effect::failing || effect == Effect::timed_out;
 }
 
-/// A Status, which clients read as JSON whatever they asked for.
+/// The Status object of a refusal.
+Json failure_status(int code, std::string reason, std::string message, int retry_after_seconds);
+/// That Status as an answer. Clients read it as JSON whatever they asked for.
 runtime::HttpResponse failure(int code, std::string reason, std::string message, int retry_after_seconds = 0);
 /// What an API server says. @param effect  one that refuses()
 runtime::HttpResponse refusal_of(Effect effect, const Call& call);

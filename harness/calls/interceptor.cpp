@@ -4,7 +4,6 @@
 namespace skidpad::calls {
 namespace {
 
-bool is_concerned(const Rule& rule, const Call& call) { return !rule.concerns || rule.concerns(call); }
 bool is_of_events(const Rule& rule) { return rule.effect == Effect::events_late || rule.effect == Effect::events_stop; }
 bool counts_success(const Rule& rule, const Call& call) { return rule.is_armed && (rule.sets.empty() || sets_field(call, rule.sets)); }
 bool refuses_next(const Rule& rule, bool can_conflict) {
@@ -28,7 +27,7 @@ Interceptor::RulePointer Interceptor::choose(const Call& call) {
   RulePointer due;
   for (const RulePointer& rule : rules_) {
     const bool is_asked = rule->counted == Counted::all || (rule->counted == Counted::spared && !due);
-    if (!is_asked || is_of_events(*rule) || !is_in_force(*rule) || !is_concerned(*rule, call)) continue;
+    if (!is_asked || is_of_events(*rule) || !is_in_force(*rule) || !rule->is_about(call)) continue;
     const bool is_named = rule->names(call);
     const bool is_taken = (rule->is_witness && rule->is_witness(call)) || (rule->is_armed && rule->choice.takes(call, is_named, now));
     if (is_taken || (!due && is_named && now < rule->repeats_until)) due = rule;
@@ -36,9 +35,9 @@ Interceptor::RulePointer Interceptor::choose(const Call& call) {
   return due;
 }
 
-Interceptor::RulePointer Interceptor::lasting(const Call& call, std::initializer_list<Effect> effects) const {
+Interceptor::RulePointer Interceptor::lasting(std::initializer_list<Effect> effects, const std::function<bool(const Rule&)>& fits) const {
   const auto found = std::ranges::find_if(rules_, [&](const RulePointer& rule) {
-    return std::ranges::count(effects, rule->effect) > 0 && is_in_force(*rule) && is_concerned(*rule, call);
+    return std::ranges::count(effects, rule->effect) > 0 && is_in_force(*rule) && fits(*rule);
   });
   return found == rules_.end() ? nullptr : *found;
 }
@@ -53,7 +52,7 @@ Interceptor::Rules Interceptor::awaiting(const Call& call) const {
   Rules found;
   std::ranges::copy_if(rules_, std::back_inserter(found), [&](const RulePointer& rule) {
     const bool is_on = is_in_force(*rule) && (rule->is_armed || runtime_.now() < rule->repeats_until);
-    return rule->counted == Counted::successes && is_on && is_concerned(*rule, call) && rule->names(call);
+    return rule->counted == Counted::successes && is_on && rule->is_about(call) && rule->names(call);
   });
   return found;
 }

@@ -30,8 +30,8 @@ class Interceptor {
   /// @param pass_on  answers what gets through
   /// @param made_up  is told the status of an answer that the interceptor gives itself
   Task<void> serve(const Call& call, RulePointer rule, runtime::HttpResponder& responder, const runtime::HttpHandler& pass_on, int& made_up);
-  /// The first rule in force with one of these effects that concerns the call; null if there is none.
-  RulePointer lasting(const Call& call, std::initializer_list<Effect> effects) const;
+  /// The first rule in force with one of these effects that fits; null if there is none.
+  RulePointer lasting(std::initializer_list<Effect> effects, const std::function<bool(const Rule&)>& fits) const;
   /// Whether a rule holds back a call from that address, or is about to.
   bool holds(const std::string& address) const;
 

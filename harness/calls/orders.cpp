@@ -1,5 +1,6 @@
 #include "harness/calls/orders.hpp"
 
+#include "harness/calls/test_orders.hpp"
 #include "harness/runtime/json.hpp"
 
 namespace skidpad::calls {
@@ -41,8 +42,6 @@ const Trouble* trouble_named(std::string_view word) {
   const Trouble* const found = std::ranges::find(troubles, word, &Trouble::word);
   return found == std::end(troubles) ? nullptr : found;
 }
-
-bool is_order(const HttpRequest& request) { return request.path().starts_with(order_path) && std::ranges::count(request.peer.organizations, "system:masters") > 0; }
 
 /// "kube-scheduler" of "kube-scheduler/v1.32.13 (linux/amd64) ...".
 std::string_view program_of(const HttpRequest& request) {
@@ -88,22 +87,20 @@ std::string Orders::content_of(const Call& call) const {
 }
 
 bool Orders::concerns(const HttpRequest& request) const {
-  if (is_order(request) || (request.method == "GET" && request.query().find("watch=") != std::string_view::npos)) return true;
+  if (is_test_order(request, order_path) || (request.method == "GET" && request.query().find("watch=") != std::string_view::npos)) return true;
   return std::ranges::any_of(orders_, [&](const auto& order) { return means(*order.second, request); });
 }
 
 std::string_view Orders::trouble_of_lists(const HttpRequest& request) const {
-  for (const auto& [id, order] : orders_) {
-    const bool is_of_lists = order->rule.effect == Effect::lists_late || order->rule.effect == Effect::pages_expire;
-    if (is_of_lists && order->rule.until > runtime_.now() && means(*order, request)) return order->trouble->word;
-  }
-  return "";
+  const auto is_of_caller = [&](const Rule& rule) { return means(*orders_.at(rule.id), request); };
+  const Interceptor::RulePointer rule = interceptor_.lasting({Effect::lists_late, Effect::pages_expire}, is_of_caller);
+  return rule == nullptr ? "" : orders_.at(rule->id)->trouble->word;
 }
 
 bool Orders::overtakes_held_write(const HttpRequest& request) const { return interceptor_.holds(request.remote.address) && host_.describe(request).is_work(); }
 
 Task<void> Orders::handle(const HttpRequest& request, runtime::HttpResponder& responder, const runtime::HttpHandler& pass_on, Met* met) {
-  if (is_order(request)) {
+  if (is_test_order(request, order_path)) {
     (void)co_await responder.send(obey(request));
     co_return;
   }

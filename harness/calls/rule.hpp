@@ -36,6 +36,7 @@ struct Rule {
   std::multiset<std::string> held, about_to_be_held;  ///< addresses of callers; the latter while their call is being served
   std::map<std::string, int> releases;                ///< how often the calls of an address were let go
 
+  bool is_about(const Call& call) const { return !concerns || concerns(call); }
   bool names(const Call& call) const {
     return patterns.empty() || std::ranges::any_of(patterns, [&call](const Pattern& pattern) { return pattern.matches(call); });
   }

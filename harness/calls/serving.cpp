@@ -31,7 +31,7 @@ class Interceptor::EventGate final : public ForwardingResponder {
  public:
   EventGate(const Interceptor& interceptor, const Call& call, runtime::HttpResponder& caller) : ForwardingResponder(caller), interceptor_(interceptor), call_(call) {}
   Sent write_chunk(std::string bytes) override {
-    RulePointer rule = interceptor_.lasting(call_, {Effect::events_late, Effect::events_stop});
+    RulePointer rule = interceptor_.lasting({Effect::events_late, Effect::events_stop}, [this](const Rule& one) { return one.is_about(call_); });
     return rule == nullptr ? caller_.write_chunk(std::move(bytes)) : hold_back(std::move(bytes), std::move(rule));
   }
 
@@ -66,6 +66,7 @@ Task<void> Interceptor::hold(RulePointer rule, std::string address, runtime::Eve
 Task<void> Interceptor::serve(const Call& call, RulePointer rule, runtime::HttpResponder& responder, const runtime::HttpHandler& pass_on, int& made_up) {
   const HttpRequest& request = *call.request;
   const Effect effect = rule == nullptr ? Effect::none : rule->effect;
+  ASSERT(effect != Effect::timed_out_after);  // choose() takes no rule that counts successes
   std::optional<runtime::HttpResponse> answer = answer_in_place_of(call, effect);
   KeepingResponder unheard(responder);
   if (answer) {
@@ -73,9 +74,8 @@ Task<void> Interceptor::serve(const Call& call, RulePointer rule, runtime::HttpR
   } else if (effect == Effect::lists_late || effect == Effect::pages_expire) {
     const HttpRequest instead = effect == Effect::lists_late ? at_revision(request, rule->revision) : with_smallest_pages(request);
     co_await pass_on(instead, responder);
-  } else if (effect == Effect::answer_lost || effect == Effect::timed_out_after) {
+  } else if (effect == Effect::answer_lost) {
     co_await pass_on(request, unheard);
-    if (effect == Effect::timed_out_after) answer = refusal_of(Effect::timed_out, call);
   } else if (effect == Effect::hold_after) {
     rule->about_to_be_held.insert(call.address);
     co_await pass_on(request, unheard);

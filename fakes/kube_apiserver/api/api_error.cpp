@@ -1,6 +1,7 @@
 #include "fakes/kube_apiserver/api/api_error.hpp"
 
 #include "fakes/kube_apiserver/api/utf8.hpp"
+#include "harness/calls/effect.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 
@@ -98,11 +99,9 @@ void mend_texts(Json& value) {
 }  // namespace
 
 Json ApiError::status() const {
-  Json status = {{"kind", "Status"}, {"apiVersion", "v1"}, {"metadata", Json::object()}, {"status", "Failure"}, {"message", message}, {"code", code}};
-  if (!reason.empty()) status["reason"] = reason;
-  if (!details.is_null()) status["details"] = details;
+  Json status = calls::failure_status(code, reason, message, retry_after_seconds);
+  if (!details.is_null()) status["details"].update(details);
   if (!continue_token.empty()) status["metadata"]["continue"] = continue_token;
-  if (retry_after_seconds > 0) status["details"]["retryAfterSeconds"] = retry_after_seconds;
   mend_texts(status);
   return status;
 }

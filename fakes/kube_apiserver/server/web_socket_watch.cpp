@@ -1,6 +1,7 @@
 #include "fakes/kube_apiserver/server/web_socket_watch.hpp"
 
 #include "fakes/kube_apiserver/server/request_info.hpp"
+#include "harness/calls/watch_frames.hpp"
 #include "harness/runtime/http/upgrade.hpp"
 #include "harness/runtime/http/web_socket.hpp"
 
@@ -52,15 +53,12 @@ class MessageSender final : public runtime::HttpResponder {
  private:
   /// Those that are complete.
   std::vector<std::string> take_events() {
-    const std::size_t head = is_binary_ ? 4 : 0;
+    const std::size_t head = is_binary_ ? calls::frame_length_bytes : 0;
     std::vector<std::string> events;
     std::string_view rest = unsent_;
-    while (rest.size() > head) {
-      std::size_t size = is_binary_ ? 0 : std::min(rest.find('\n'), rest.size()) + 1;
-      for (const char byte : rest.substr(0, head)) size = size << 8U | static_cast<unsigned char>(byte);
-      if (rest.size() < head + size) break;
-      events.emplace_back(rest.substr(head, size));
-      rest.remove_prefix(head + size);
+    while (const std::size_t size = calls::frame_size(is_binary_ ? calls::WatchFormat::protobuf : calls::WatchFormat::json, rest)) {
+      events.emplace_back(rest.substr(head, size - head));
+      rest.remove_prefix(size);
     }
     unsent_.erase(0, unsent_.size() - rest.size());
     return events;

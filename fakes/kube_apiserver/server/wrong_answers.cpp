@@ -1,6 +1,7 @@
 #include "fakes/kube_apiserver/server/wrong_answers.hpp"
 
-#include "fakes/kube_apiserver/server/test_orders.hpp"
+#include "harness/calls/test_orders.hpp"
+
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -10,13 +11,13 @@ constexpr std::string_view control_path = "/debug/wrong-answers/";
 }  // namespace
 
 bool WrongAnswers::concerns(const runtime::HttpRequest& request) const {
-  if (is_test_order(request, control_path)) return true;
+  if (calls::is_test_order(request, control_path)) return true;
   const auto wrong = by_address_.find(request.remote.address);
   return wrong != by_address_.end() && request.method == "GET" && request.peer.common_name == wrong->second.user;
 }
 
 Task<void> WrongAnswers::handle(const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
-  if (is_test_order(request, control_path)) {
+  if (calls::is_test_order(request, control_path)) {
     (void)co_await responder.send(obey(request));
     co_return;
   }

@@ -8,7 +8,6 @@ namespace skidpad::driver::proxy {
 namespace {
 
 constexpr std::size_t changed_fields_max = 200, field_path_size_max = 300;
-constexpr std::size_t frame_length_bytes = 4;
 constexpr std::string_view envelope_magic("k8s\0", 4);
 
 bool is_zero_value(const Json& value) { return value.empty() || value == 0 || value == false || (value.is_string() && value.get_ref<const std::string&>().empty()); }
@@ -71,22 +70,12 @@ std::vector<std::string> fields_changed(const Json& before, std::string_view ans
   return fields;
 }
 
-std::size_t frame_size(WatchFormat format, std::string_view bytes) {
-  if (format == WatchFormat::json) {
-    const std::size_t end = bytes.find('\n');
-    return end == std::string_view::npos ? 0 : end + 1;
-  }
-  std::size_t size = 0;
-  for (const char byte : bytes.substr(0, frame_length_bytes)) size = size << 8U | static_cast<unsigned char>(byte);
-  return bytes.size() < frame_length_bytes + size ? 0 : frame_length_bytes + size;
-}
-
 WatchFrame read_frame(WatchFormat format, std::string_view frame) {
   if (format == WatchFormat::json) {
     const Json event = object_of_body(frame);
     return {runtime::text_at(event, {"type"}), runtime::text_at(event, {"object", "metadata", "uid"}), !runtime::text_at(event, {"object", "metadata", "deletionTimestamp"}).empty()};
   }
-  const std::string_view event = frame.substr(frame_length_bytes), envelope = nested_bytes(event, {2, 1});
+  const std::string_view event = frame.substr(calls::frame_length_bytes), envelope = nested_bytes(event, {2, 1});
   const std::string_view metadata = nested_bytes(envelope.substr(std::min(envelope.size(), envelope_magic.size())), {2, 1});
   return {std::string(nested_bytes(event, {1})), std::string(nested_bytes(metadata, {5})), !nested_bytes(metadata, {9}).empty()};
 }

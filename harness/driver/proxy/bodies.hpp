@@ -2,6 +2,7 @@
 /// Reads the objects and watch events that pass the proxy, as JSON or protobuf.
 #pragma once
 
+#include "harness/calls/watch_frames.hpp"
 #include "harness/runtime/json.hpp"
 
 namespace skidpad::driver::proxy {
@@ -13,18 +14,13 @@ Json object_of_body(std::string_view body);
 /// What the server keeps for itself does not count, and an absent field equals an empty one.
 std::vector<std::string> fields_changed(const Json& before, std::string_view answer);
 
-enum class WatchFormat {
-  json,
-  protobuf
-};
+using calls::WatchFormat;
 
 struct WatchFrame {
   std::string type, uid;
   bool is_terminating = false;
 };
 
-/// Of the first event in these bytes; 0 while it is incomplete.
-std::size_t frame_size(WatchFormat format, std::string_view bytes);
 WatchFrame read_frame(WatchFormat format, std::string_view frame);
 /// The event after which a client has to list again.
 std::string expiry_frame(WatchFormat format);

@@ -1,12 +1,12 @@
 /// @file test_orders.hpp
-/// Orders by which tests make this API server misbehave. The real server has no such paths.
+/// Orders by which tests make skidpad's API server or a proxy misbehave. The real server has no such paths.
 #pragma once
 
 #include <algorithm>
 
 #include "harness/runtime/http/http_server.hpp"
 
-namespace skidpad::fakes::kube_apiserver {
+namespace skidpad::calls {
 
 /// Whether it is one for what lies below `path`: only administrators may give them.
 inline bool is_test_order(const runtime::HttpRequest& request, std::string_view path) {
@@ -14,4 +14,4 @@ inline bool is_test_order(const runtime::HttpRequest& request, std::string_view 
   return request.path().starts_with(path) && std::find(groups.begin(), groups.end(), "system:masters") != groups.end();
 }
 
-}  // namespace skidpad::fakes::kube_apiserver
+}  // namespace skidpad::calls

@@ -264,9 +264,7 @@ std::string own_logs(const std::vector<ProgramLog>& logs) {
 
 std::string report_html(const history::RunRecord& record, const check::Judgement& judgement, const Presentation& presentation) {
   const history::Header& header = record.header;
-  std::string html = "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
-                     "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n<title>" +
-                     escape(std::string(word(judgement.verdict)) + ": " + header.scenario + " on " + header.driver + ", seed " + std::to_string(header.seed)) + "</title>\n<style>" + page_style() + "</style>\n</head>\n<body>\n<main>\n";
+  std::string html = page_head(std::string(word(judgement.verdict)) + ": " + header.scenario + " on " + header.driver + ", seed " + std::to_string(header.seed), "", Scripts::in_page);
   html += top(record, judgement, presentation);
   if (!presentation.bug_report.empty()) html += section("Bug report", escape(presentation.bug_title), own_logs(presentation.bug_report), true);
   std::vector<ProgramLog> restarts;

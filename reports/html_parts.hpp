@@ -13,6 +13,13 @@ namespace skidpad::reports {
 std::string page_style();
 std::string page_script();
 
+enum class Scripts {
+  none,
+  in_page
+};
+/// A page that loads nothing, up to its `<main>`. @param title  plain text
+std::string page_head(const std::string& title, std::string_view more_style, Scripts scripts);
+
 /// Swim lanes over the run: phases, faults, layers with their recovery phases, nodes that changed, probes.
 std::string timeline_svg(const history::RunRecord& record, const check::Judgement& judgement);
 

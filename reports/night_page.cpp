@@ -253,10 +253,7 @@ constexpr char night_script[] = R"js(
 }  // namespace
 
 std::string night_html(const NightPicture& picture) {
-  std::string html =
-      "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
-      "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n<title>" +
-      escape(night_word(verdict_of(picture)) + ": " + picture.name + ", " + picture.started_at) + "</title>\n<style>" + page_style() + night_style + "</style>\n</head>\n<body>\n<main>\n";
+  std::string html = page_head(night_word(verdict_of(picture)) + ": " + picture.name + ", " + picture.started_at, night_style, Scripts::in_page);
   html += night_top(picture) + failures_html(picture) + missing_html(picture) + changes_html(picture) + matrix_html(picture) + flakes_html(picture) + slowest_html(picture) + runs_html(picture);
   return html + "</main>\n<script>" + night_script + "</script>\n</body>\n</html>\n";
 }

@@ -159,10 +159,8 @@ std::string trend_html(const Trend& trend, const Link& link) {
   const std::string range = trend.nights.empty() ? "No nights" : trend.nights.size() == 1 ? "Night of " + trend.nights.front().name
                                                                                           : "Nights from " + trend.nights.front().name + " to " + trend.nights.back().name;
   std::string html =
-      "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
-      "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n<title>" +
-      escape(range) + "</title>\n<style>" + page_style() + trend_style + "</style>\n</head>\n<body>\n<main>\n<header class=\"top " + (fails ? "fail" : is_open ? "unknown"
-                                                                                                                                                               : "pass") +
+      page_head(range, trend_style, Scripts::none) + "<header class=\"top " + (fails ? "fail" : is_open ? "unknown"
+                                                                                                        : "pass") +
       "\"><h1>" + escape(range) +
       "</h1><p class=\"summary\" style=\"margin-top:8px\">" + check::counted(trend.nights.size(), "night") + ", " + std::to_string(trend.series.size()) + " series of runs; " + std::to_string(with_news) + " moved or " + (with_news == 1 ? "fails" : "fail") + ".</p></header>\n";
   html += "<section class=\"long\"><h2>What changed</h2>" + news_table(trend, link) + "</section>\n";

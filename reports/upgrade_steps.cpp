@@ -194,9 +194,7 @@ std::string_view title(Aftermath aftermath) {
 std::string upgrade_steps_html(const UpgradePicture& picture) {
   const std::string heading = "Upgrades, interrupted at each step";
   std::string html =
-      "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
-      "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n<title>" +
-      heading + "</title>\n<style>" + page_style() + picture_style + "</style>\n</head>\n<body>\n<main>\n<header class=\"top not_applicable\"><h1>" + heading +
+      page_head(heading, picture_style, Scripts::none) + "<header class=\"top not_applicable\"><h1>" + heading +
       "</h1><p class=\"summary\" style=\"margin-top:8px\">What becomes of a cluster if something comes between an upgrade of Kubernetes and its end.</p></header>\n";
   for (const Pair& pair : pairs_of(picture)) html += pair_html(picture, pair);
   html += legend_html(picture);

@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "harness/cli/check_command.hpp"
+#include "harness/cli/github_step.hpp"
 #include "harness/cli/night_store.hpp"
 #include "harness/cli/trial_home.hpp"
 #include "harness/history/run_directory.hpp"
@@ -110,8 +111,7 @@ int explore_in_cluster(const Installation& installation, const ExploreCommand& c
 }  // namespace
 
 void annotate_on_github(const std::string& folder) {
-  const char* const is_there = std::getenv("GITHUB_ACTIONS");
-  if (is_there != nullptr && std::string_view(is_there) == "true") std::cout << history::read_file(folder + "/" + operators::annotations_file_name) << std::flush;
+  if (is_github_step()) tell_github(history::read_file(folder + "/" + operators::annotations_file_name));
 }
 
 std::vector<std::string> explorations_in(const std::string& folder) {

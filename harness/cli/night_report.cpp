@@ -1,31 +1,18 @@
 #include "harness/cli/night_report.hpp"
 
-#include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <iostream>
 #include <optional>
 
 #include "harness/check/describe.hpp"
+#include "harness/cli/github_step.hpp"
 #include "harness/night/night_reports.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {
-namespace {
 
 namespace fs = std::filesystem;
-
-/// Set by GitHub Actions for each step: docs.github.com/actions/reference/variables.
-void tell_github(const reports::NightPicture& picture) {
-  const char* is_there = std::getenv("GITHUB_ACTIONS");
-  if (is_there == nullptr || std::string_view(is_there) != "true") return;
-  std::cout << reports::night_annotations(picture);
-  const char* summary = std::getenv("GITHUB_STEP_SUMMARY");
-  if (summary != nullptr && *summary != '\0') std::ofstream(summary, std::ios::app) << reports::night_markdown(picture);
-}
-
-}  // namespace
 
 int tell_night(const std::string& directory, const std::string& before) {
   const night::Night night = night::read_night(directory);
@@ -34,7 +21,7 @@ int tell_night(const std::string& directory, const std::string& before) {
   const reports::NightPicture picture = night::picture_of(night, earlier ? &*earlier : nullptr);
   night::write_night_reports(directory, picture);
   std::cout << reports::night_summary(picture) << "report   " << runtime::printable(directory) << "/index.html" << std::endl;
-  tell_github(picture);
+  if (is_github_step()) tell_github(reports::night_annotations(picture), reports::night_markdown(picture));
   return check::exit_code(reports::verdict_of(picture));
 }
 

@@ -5,6 +5,7 @@
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/manifests.hpp"
 #include "harness/cluster/moving_planes.hpp"
+#include "harness/cluster/proxy_routing.hpp"
 #include "harness/cluster/self_hosted.hpp"
 #include "harness/cluster/templated_cluster.hpp"
 #include "harness/runtime/authority.hpp"
@@ -360,8 +361,8 @@ class Renderer {
     files.push_back(file("/etc/kubernetes/pki/tokens.csv",
                          authorities_.bootstrap_token + ",system:bootstrap:skidpad,skidpad-bootstrap,\"system:bootstrappers\"\n", 0600));
     if (!node.etcd) add_pair(files, "etcd/ca", authorities_.etcd);
-    std::vector<std::string> names = {"kubernetes", "kubernetes.default", "kubernetes.default.svc",
-                                      "kubernetes.default.svc.cluster.local", "localhost", node.name};
+    std::vector<std::string> names = api_service_names();
+    names.insert(names.end(), {"localhost", node.name});
     std::vector<std::string> addresses = {node.address, plan_.service_address, "127.0.0.1"};
     for (const std::string& more : spec_.apiserver_names) (runtime::is_ipv4(more) ? addresses : names).push_back(more);
     TRY(const KeyPair server, pki_.issue(authorities_.cluster, lasting(server_certificate("kube-apiserver", names, addresses))));

@@ -100,9 +100,7 @@ std::string state_in_words(const TrialEntry& trial) {
 
 std::string exploration_html(const ExplorationPicture& picture) {
   const std::string headline = escape(headline_of(picture)), name = escape(picture.ledger.scenario);
-  std::string html = "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n";
-  html += "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n";
-  html += "<title>" + headline + ": " + name + "</title>\n<style>" + reports::page_style() + exploration_style + "</style>\n</head>\n<body>\n<main>\n";
+  std::string html = reports::page_head(headline_of(picture) + ": " + picture.ledger.scenario, exploration_style, reports::Scripts::none);
   html += "<header class=\"top " + std::string(check::name(picture.verdict())) + "\"><div class=\"verdict-row\"><span class=\"verdict\">" + headline + "</span><h1>" + name + "</h1></div>";
   html += "<p class=\"hypothesis\">" + escape(picture.counts) + "</p></header>\n" + list_section("Why it is incomplete", picture.gaps);
   for (const bool is_new : {true, false}) {

@@ -9,6 +9,7 @@
 #include "harness/history/controller_calls.hpp"
 #include "harness/history/object_states.hpp"
 #include "harness/operators/baseline/baseline.hpp"
+#include "harness/scenario/own/controller_logs.hpp"
 
 namespace skidpad::operators {
 namespace {
@@ -78,13 +79,13 @@ std::string trial_call_line(const history::ControllerCall& call) {
 /// The first errors tell how the trouble began, and the last why it stays.
 void show_log_errors(std::span<TimedLine> lines) {
   constexpr std::size_t errors_max = 3, panic_lines_max = 14;
-  static const RE2 error(R"((?i:error|fatal|exception|panic|fail|unable|cannot|denied|forbidden|refused)|^[EF]\d{4} |: [45]\d\d )"), varying(R"([0-9a-f])");
+  static const RE2 varying(R"([0-9a-f])");
   static const RE2 panic(R"(^panic: |^Traceback |Observed a panic|panicked at)");
   std::set<std::string> shown;
   const auto show_different = [&shown](auto&& in_order) {
     const std::size_t count_max = shown.size() + errors_max;
     for (TimedLine& line : in_order) {
-      if (shown.size() == count_max || !RE2::PartialMatch(line.text, error)) continue;
+      if (shown.size() == count_max || !scenario::names_error(line.text)) continue;
       std::string kind = line.text;
       RE2::GlobalReplace(&kind, varying, "");
       if (shown.insert(kind).second) line.is_shown = true;

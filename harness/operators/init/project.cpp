@@ -8,6 +8,7 @@
 #include "harness/runtime/release.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/images/image_files.hpp"
+#include "harness/scenario/install/granted_writes.hpp"
 #include "harness/scenario/install/install_order.hpp"
 #include "harness/scenario/install/object_applier.hpp"
 #include "harness/scenario/install/renderers.hpp"
@@ -157,16 +158,6 @@ bool runs_program(const Json& deployment, const scenario::Images& images) {
   });
 }
 
-bool has_role(const Json& deployment, const std::vector<Json>& objects) {
-  const std::string account = text_at(deployment, {"spec", "template", "spec", "serviceAccountName"}, "default");
-  return std::ranges::any_of(objects, [&](const Json& binding) {
-    const auto is_account = [&](const Json& subject) {
-      return text_at(subject, {"name"}) == account && text_at(subject, {"namespace"}, client::namespace_of(binding)) == client::namespace_of(deployment);
-    };
-    return text_at(binding, {"kind"}).ends_with("RoleBinding") && std::ranges::any_of(list_at(binding, {"subjects"}), is_account);
-  });
-}
-
 std::set<std::size_t> unusable_objects(Project& project, Installation& installation, const Source& source) {
   std::set<std::size_t> skipped;
   for (std::size_t i = 0; i < source.manifests.size(); ++i) {
@@ -248,11 +239,13 @@ Project read_project(const InitCommand& command) {
     project.add(std::move(source), skipped);
   }
   std::map<std::string, Json> operators;  // of two with one name, the last is installed
+  scenario::GrantedWrites rights;
   for (const Json& object : project.objects) {
+    rights.add(object);
     if (object["kind"] == "Deployment" && reading::runs_program(object, project.images)) operators[client::key_of(object)] = object;
   }
   // A program without any right to the API is an application, such as a mock that the operator talks to.
-  const auto has_role = [&project](const auto& entry) { return reading::has_role(entry.second, project.objects); };
+  const auto has_role = [&rights](const auto& entry) { return rights.has_role(entry.second); };
   const bool are_roles_given = std::ranges::any_of(operators, has_role);
   for (const auto& entry : operators) {
     if (!are_roles_given || has_role(entry)) project.operators.push_back(entry.second);

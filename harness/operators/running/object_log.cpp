@@ -189,7 +189,7 @@ void ObjectLog::record_replaced_values(const Json& before, const Json& secret) {
   if (!run_.plan.scenario.trial || client::uid_of(before) != client::uid_of(secret)) return;
   for (const auto& [key, former] : list_at(before, {"data"}).items()) {
     const std::string value = text_at(secret, {"data", key});
-    if (former == "" || value.empty() || without_addresses_and_times(text_at(former, {})) == without_addresses_and_times(value)) continue;
+    if (former == "" || value.empty() || former == value || without_addresses_and_times(text_at(former, {})) == without_addresses_and_times(value)) continue;
     const history::ValueReplaced replaced{{}, step_, client::namespace_of(secret), client::name_of(secret), text_at(secret, {"metadata", "generateName"}), key};
     run_.recorder.event(run_.now(), logged_name("secrets", secret), replaced);
   }

@@ -13,6 +13,8 @@ class GrantedWrites {
   /// Any object, with its namespace; only roles and bindings are kept.
   void add(const Json& object);
   bool allows(const Json& workload, const std::string& group, const std::string& resource) const;
+  /// Whether any role is bound to its ServiceAccount.
+  bool has_role(const Json& workload) const;
 
  private:
   std::map<std::string, Json> rules_;             ///< by key of the role

@@ -55,12 +55,12 @@ Task<runtime::Result<void>> keep_logs_of_deployments(RunContext& run) {
 /// The last line that names an error, and otherwise the last. The frames of a stack do not count.
 std::string last_words_in(const std::string& log) {
   constexpr std::size_t bytes_max = 300;
-  static const RE2 error(R"((?i:error|fatal|exception|panic|fail|unable|cannot)|^[EF]\d{4} )"), frame(R"(^\s|^\S+\(.*\)$|^\S+$)");
+  static const RE2 frame(R"(^\s|^\S+\(.*\)$|^\S+$)");
   std::string last, last_error;
   std::istringstream lines(log);
   for (std::string line; std::getline(lines, line);) {
     if (!line.empty()) last = line;
-    if (RE2::PartialMatch(line, error) && !RE2::PartialMatch(line, frame)) last_error = line;
+    if (names_error(line) && !RE2::PartialMatch(line, frame)) last_error = line;
   }
   return runtime::printable((last_error.empty() ? last : last_error).substr(0, bytes_max));
 }
@@ -85,6 +85,11 @@ Task<runtime::Result<std::string>> find_crash(RunContext& run) {
 }
 
 }  // namespace
+
+bool names_error(std::string_view log_line) {
+  static const RE2 error(R"((?i:error|fatal|exception|panic|fail|unable|cannot|denied|forbidden|refused)|^[EF]\d{4} |: [45]\d\d )");
+  return RE2::PartialMatch(log_line, error);
+}
 
 Task<void> keep_controller_logs(RunContext& run) {
   if (!run.view || !run.plan.options.keep_log || run.plan.scenario.controllers.own.empty()) co_return;

@@ -7,6 +7,9 @@
 
 namespace skidpad::scenario {
 
+/// By the words that common loggers use.
+bool names_error(std::string_view log_line);
+
 /// As CONTROLLER/POD_CONTAINER.log and CONTROLLER/POD_CONTAINER.previous.log. Takes at most 30 s.
 Task<void> keep_controller_logs(RunContext& run);
 

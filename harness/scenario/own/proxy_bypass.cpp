@@ -1,5 +1,6 @@
 #include "harness/scenario/own/proxy_bypass.hpp"
 
+#include "harness/client/kubernetes/fixed_service.hpp"
 #include "harness/runtime/printable.hpp"
 
 namespace skidpad::scenario {
@@ -19,15 +20,9 @@ void add_direct_calls(const std::string& body, DirectCalls& all) {
 Task<runtime::Result<std::string>> serve_proxy_by_name(RunContext& run, std::size_t number, runtime::Endpoint proxy) {
   constexpr int https_port = 443;
   const std::string name = "skidpad-proxy-" + std::to_string(number);
-  const Json metadata = {{"name", name}, {"namespace", run.driver.existing() != nullptr ? run.plan.workload_namespace : "kube-system"}};
-  Json service = {{"apiVersion", "v1"}, {"kind", "Service"}, {"metadata", metadata}};
-  service["spec"]["ports"] = Json::array({{{"name", "https"}, {"port", https_port}}});
-  Json slice = {{"apiVersion", "discovery.k8s.io/v1"}, {"kind", "EndpointSlice"}, {"metadata", metadata}, {"addressType", "IPv4"}};
-  slice["metadata"]["labels"] = {{"kubernetes.io/service-name", name}, {"endpointslice.kubernetes.io/managed-by", "skidpad.dev"}};
-  slice["ports"] = Json::array({{{"name", "https"}, {"port", proxy.port}}});
-  slice["endpoints"] = Json::array({{{"addresses", Json::array({proxy.address})}, {"conditions", {{"ready", true}}}}});
-  CO_TRY(co_await run.admin->create(client::types::endpoint_slices, std::move(slice)));
-  CO_TRY(const Json stored, co_await run.admin->create(client::types::services, std::move(service)));
+  const std::string space = run.driver.existing() != nullptr ? run.plan.workload_namespace : "kube-system";
+  CO_TRY(co_await run.admin->create(client::types::endpoint_slices, client::fixed_endpoint_slice(space, name, proxy.address, proxy.port)));
+  CO_TRY(const Json stored, co_await run.admin->create(client::types::services, client::fixed_service(space, name, https_port)));
   co_return runtime::text_at(stored, {"spec", "clusterIP"});
 }
 

@@ -1,5 +1,6 @@
 #include "harness/scenario/redfish/redfish_watcher.hpp"
 
+#include "harness/client/kubernetes/fixed_service.hpp"
 #include "harness/client/redfish_server.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/sha256.hpp"
@@ -18,7 +19,7 @@ class RedfishWatcher final : public Watcher {
     if (run_.provider.token.empty()) run_.provider = run_.driver.user_access();
     const Json space = {{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", settings().namespace_name}}}};
     co_await apply(space);
-    const Json stored = co_await apply(service());
+    const Json stored = co_await apply(client::fixed_service(settings().namespace_name, service_name, service_port));
     const auto objects = begin_serving(address, runtime::text_at(stored, {"spec", "clusterIP"}));
     if (!objects) run_.abort("serving Redfish: " + objects.error().message);
     for (const Json& object : objects.value()) co_await apply(object);
@@ -56,21 +57,6 @@ class RedfishWatcher final : public Watcher {
     return {{"apiVersion", api_version}, {"kind", kind}, {"metadata", {{"name", name}, {"namespace", settings().namespace_name}}}};
   }
 
-  Json service() const {
-    Json object = named("v1", "Service", service_name);
-    object["spec"]["ports"] = Json::array({{{"name", "https"}, {"port", service_port}}});
-    return object;
-  }
-
-  Json endpoint_slice(const runtime::Endpoint& at) const {
-    Json object = named("discovery.k8s.io/v1", "EndpointSlice", service_name);
-    object["metadata"]["labels"] = {{"kubernetes.io/service-name", service_name}, {"endpointslice.kubernetes.io/managed-by", "skidpad.dev"}};
-    object["addressType"] = "IPv4";
-    object["ports"] = Json::array({{{"name", "https"}, {"port", at.port}}});
-    object["endpoints"] = Json::array({{{"addresses", Json::array({at.address})}, {"conditions", {{"ready", true}}}}});
-    return object;
-  }
-
   Json secret(const std::string& name, const std::map<std::string, std::string>& values) const {
     Json object = named("v1", "Secret", name);
     for (const auto& [key, value] : values) object["data"][key] = runtime::base64_encode(value);
@@ -94,7 +80,7 @@ class RedfishWatcher final : public Watcher {
     const runtime::Endpoint at{address, listener->local().port};
     const std::string password = runtime::to_hex(runtime::sha256(authority.key_pem)).substr(0, 32);  // the run's random numbers follow from its seed, which is public
     run_.tasks.spawn("redfish", serve(std::move(listener), password));
-    return std::vector<Json>{endpoint_slice(at),
+    return std::vector<Json>{client::fixed_endpoint_slice(settings().namespace_name, service_name, at.address, at.port),
                              secret(settings().secret, {{"--ip", cluster_ip}, {"--ipport", std::to_string(service_port)}, {"--username", user}, {"--password", password}, {"--ssl-insecure", ""}}),
                              secret(settings().secret + "-login", {{"url", "https://" + cluster_ip}, {"username", user}, {"password", password}, {"ca.crt", authority.certificate_pem}})};
   }

@@ -9,6 +9,7 @@
 #include "harness/operators/exploring/confirmations.hpp"
 #include "harness/operators/exploring/host_room.hpp"
 #include "harness/operators/exploring/rhythm.hpp"
+#include "harness/operators/trials/ledger_summary.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/stop_signals.hpp"
 #include "harness/scenario/own/controllers_under_trial.hpp"
@@ -219,9 +220,8 @@ class ExplorationCourse {
       if (trial.state != trial_state::left) ++done;
       else ++(trial.is_extra ? extra : left);
     }
-    const auto suspects = static_cast<std::size_t>(std::ranges::count_if(ledger_.trials, &TrialEntry::is_suspect));
     return check::counted(done, "trial") + " done, " + std::to_string(left) + " left and " + std::to_string(extra) + " extra, " + std::to_string(running_.size()) + " running, " +
-           check::counted(suspects, "suspect") + ", " + check::counted(ledger_.findings.size(), "finding");
+           check::counted(suspect_count(ledger_), "suspect") + ", " + check::counted(ledger_.findings.size(), "finding");
   }
 
   void show_progress() {

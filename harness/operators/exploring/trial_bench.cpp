@@ -51,7 +51,7 @@ TrialOutcome outcome_of_trial(const std::string& folder, const std::string& dire
 /// Leaves one step after the last disturbed one, unless the scenario expects something of its end.
 void drop_later_steps(scenario::Scenario& scenario, const Baseline& baseline) {
   std::int64_t last = 0;
-  for (const scenario::Disturbance& one : scenario.trial->disturb) last = std::max<std::int64_t>(last, one.until.value_or(one.step) + 1);
+  for (const scenario::Disturbance& one : scenario.trial->disturb) last = std::max<std::int64_t>(last, one.last_step() + 1);
   while (last < std::ssize(scenario.faults) && !(baseline.knows(last) && scenario.faults[static_cast<std::size_t>(last)].when == history::when_at_rest)) ++last;
   const bool breaks_cluster = std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) { return !fault.kind->is_step; });
   if (last < std::ssize(scenario.faults) && !breaks_cluster && scenario.expect.objects.empty() && scenario.steady_state.objects.empty()) scenario.faults.erase(scenario.faults.begin() + last, scenario.faults.end());

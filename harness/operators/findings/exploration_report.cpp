@@ -134,7 +134,7 @@ int ExplorationReport::tell_summary(const Ledger& ledger) const {
   print_summary_row("report", folder + "/index.html");
   if (!gaps.empty()) print_summary_row("INCOMPLETE", runtime::joined(gaps, "; "));
   std::string count = check::counted(ledger.findings.size(), "finding") + (known.empty() ? "" : ", " + std::to_string(new_count) + " new");
-  if (const auto suspects = std::ranges::count_if(ledger.trials, &TrialEntry::is_suspect)) count += ", " + check::counted(std::size_t(suspects), "suspect");
+  if (const std::size_t suspects = suspect_count(ledger)) count += ", " + check::counted(suspects, "suspect");
   runtime::print_line(std::cout, new_count == 0 ? count : count + "; to accept what was found, pass a copy of " + known_file + " to --known");
   return check::exit_code(picture.verdict());
 }

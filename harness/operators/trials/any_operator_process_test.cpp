@@ -7,6 +7,7 @@
 
 #include "harness/operators/trials/ledger.hpp"
 #include "harness/runtime/real/host_command.hpp"
+#include "harness/runtime/real/path_search.hpp"
 #include "harness/scenario/scenario_folder_testing.hpp"
 
 namespace skidpad::operators::any_operator_test {
@@ -52,7 +53,7 @@ class AnyOperator : public ::testing::Test {
   }
 
   /// A scenario for the greeter's manifests, in which this script is the operator. It calls by `api METHOD PATH [BODY]`.
-  std::string scenario_of(const std::string& script) {
+  std::string scenario_of(const std::string& script, const std::string& trial = "{}", const std::string& more_images = "", const std::string& more_install = "") {
     const std::string program = scratch_.write("operator.sh", R"sh(#!/bin/sh
 account=/var/run/secrets/kubernetes.io/serviceaccount server=$KUBERNETES_SERVICE_HOST:$KUBERNETES_SERVICE_PORT
 api() { curl -sf --noproxy '*' --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)" -H 'Content-Type: application/json' -X "$1" "https://$server$2" ${3:+-d "$3"} >/dev/null; }
@@ -61,8 +62,8 @@ create() { api POST /api/v1/namespaces/default/configmaps "{\"metadata\": {\"nam
 )sh" + script + "\nexec sleep infinity\n");
     fs::permissions(program, fs::perms::owner_exec, fs::perm_options::add);
     const std::string folder = examples_ / "greeter";
-    return scratch_.write("script.yaml", "topology: {etcd: 1, control_plane: 1, workers: 1}\nimages: {\"example.com/greeter*\": ./operator.sh}\ninstall: [" + folder +
-                                             "/config.yaml]\ncontrollers: {own: [{name: operator, deployment: greeter/greeter}]}\nfaults: [{kind: apply, file: " + folder + "/greeting.yaml}]\ntrial: {}\n");
+    return scratch_.write("script.yaml", "topology: {etcd: 1, control_plane: 1, workers: 1}\nimages: {\"example.com/greeter*\": ./operator.sh" + more_images + "}\ninstall: [" + folder + "/config.yaml" + more_install +
+                                             "]\ncontrollers: {own: [{name: operator, deployment: greeter/greeter}]}\nfaults: [{kind: apply, file: " + folder + "/greeting.yaml}]\ntrial: " + trial + "\n");
   }
 
   const fs::path examples_ = SKIDPAD_SOURCE_DIR "/examples";
@@ -92,6 +93,23 @@ TEST_F(AnyOperator, ThatCrashesAtItsStartIsQuoted) {
   const auto end = skidpad({"run", file, "--driver=process"});
   EXPECT_EQ(end.code, 2);
   EXPECT_THAT(end.output, HasSubstr("operator exits with code 3: error: no licence file"));
+}
+
+TEST_F(AnyOperator, ThatEmptiesItsStoreWhenItResumesLosesData) {
+  if (runtime::find_on_path("redis-server").empty()) GTEST_SKIP() << "needs redis-server";
+  scratch_.write("store.yaml", R"(apiVersion: v1
+kind: Pod
+metadata: {name: store, labels: {app: store}}
+spec: {containers: [{name: redis, image: redis, command: [redis-server, --protected-mode, "no", --save, ""]}]}
+---
+{apiVersion: v1, kind: Service, metadata: {name: store}, spec: {selector: {app: store}, ports: [{port: 6379}]}}
+)");
+  const std::string file = scenario_of("await_greeting; create a || redis-cli -h store.default FLUSHALL; create b",
+                                       "{disturb: [{how: killed, process: operator, step: 1, call: create configmaps default/a}]}", ", redis: redis-server", ", ./store.yaml");
+  std::ofstream(file, std::ios::app) << "data: {add: 'redis-cli -e SADD values {value}', read: redis-cli SMEMBERS values, replicas: {pods: app=store}}\n";
+  const auto end = skidpad({"run", file, "--driver=process"});
+  EXPECT_EQ(end.code, 1);
+  EXPECT_THAT(end.output, HasSubstr("acknowledged writes are lost"));
 }
 
 TEST_F(AnyOperator, ThatPutsWorkOffGetsTrialsOfThatWork) {

@@ -13,9 +13,13 @@ constexpr std::size_t ledger_depth_max = 16;
 }  // namespace
 
 bool OperatorFinding::explains(const OperatorFinding& other) const {
-  // An object that is deleted once more says little, so then they must also share a step.
-  const bool is_telling = std::ranges::any_of(other.symptoms, [](const std::string& symptom) { return !symptom.starts_with("no_extra_create_or_delete"); });
-  return cause == other.cause && (is_telling || step == other.step) && std::ranges::all_of(other.symptoms, [this](const std::string& symptom) { return std::ranges::count(symptoms, without_numbers(symptom), without_numbers) > 0; });
+  const auto covers = [](const std::vector<std::string>& all, const std::vector<std::string>& some) {
+    return std::ranges::all_of(some, [&all](const std::string& symptom) { return std::ranges::count(all, without_numbers(symptom), without_numbers) > 0; });
+  };
+  // An object that is deleted once more says little, and so does a part of the symptoms. Then they must also share a step.
+  const auto is_telling = [](const std::string& symptom) { return !symptom.starts_with("no_extra_create_or_delete"); };
+  const bool is_alike = std::ranges::any_of(other.symptoms, is_telling) && covers(other.symptoms, symptoms);
+  return cause == other.cause && (is_alike || step == other.step) && covers(symptoms, other.symptoms);
 }
 
 void OperatorFinding::absorb(const OperatorFinding& other) {

@@ -59,6 +59,8 @@ std::vector<OperatorFinding> unrepeated_failures(const Ledger& ledger) {
   return failures;
 }
 
+std::size_t suspect_count(const Ledger& ledger) { return static_cast<std::size_t>(std::ranges::count_if(ledger.trials, &TrialEntry::is_suspect)); }
+
 std::vector<std::string> untested_writes(const Ledger& ledger) {
   std::set<std::string> tested;
   for (const TrialEntry& trial : ledger.trials) {
@@ -85,7 +87,7 @@ std::vector<std::string> gaps_of(const Ledger& ledger, const KnownFindings& know
   else if (missed > 0 && 5 * missed >= planned) gaps.push_back(std::to_string(missed) + " of " + check::counted(planned, "trial") + " did not reach their disturbance");
   const auto unrepeated = std::ranges::count_if(unrepeated_failures(ledger), [&](const OperatorFinding& failure) { return !is_known(known, ledger.scenario, failure); });
   if (unrepeated > 0) gaps.push_back(check::counted(std::size_t(unrepeated), "failure") + " did not repeat");
-  if (const auto suspects = std::ranges::count_if(ledger.trials, &TrialEntry::is_suspect)) gaps.push_back(check::counted(std::size_t(suspects), "suspect") + " not repeated yet");
+  if (const std::size_t suspects = suspect_count(ledger)) gaps.push_back(check::counted(suspects, "suspect") + " not repeated yet");
   if (!ledger.unheard.empty()) gaps.push_back(check::counted(ledger.unheard.size(), "step") + " not checked for work that the controller puts off");
   if (!ledger.has_ended) gaps.emplace_back("it was stopped");
   if (left > 0) gaps.push_back(check::counted(left, "trial") + " left to run");

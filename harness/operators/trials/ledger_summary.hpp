@@ -10,6 +10,8 @@ namespace skidpad::operators {
 /// Of the trials that failed once. A rare bug looks like that, so only a list of known findings accepts them.
 std::vector<OperatorFinding> unrepeated_failures(const Ledger& ledger);
 
+std::size_t suspect_count(const Ledger& ledger);
+
 /// Those of Ledger::writes at which no trial came to a verdict.
 std::vector<std::string> untested_writes(const Ledger& ledger);
 

@@ -161,6 +161,16 @@ TEST_F(QueueOfTrials, AnExtraDeleteInAnotherStepIsAnotherFinding) {
   EXPECT_EQ(ledger.findings.size(), 2U);
 }
 
+TEST(GroupOfTrials, TakesInAPartOfItsSymptomsOnlyFromTheSameStep) {
+  const OperatorFinding wide{.cause = "unseen", .symptoms = {"same_end_state: services db missing", "no_hot_loop: operator repeats create pods"}, .step = 2};
+  OperatorFinding part = wide, whole = wide;
+  part.symptoms.pop_back();
+  EXPECT_TRUE(wide.explains(part));
+  part.step = whole.step = 4;
+  EXPECT_FALSE(wide.explains(part));
+  EXPECT_TRUE(wide.explains(whole));
+}
+
 TEST_F(QueueOfTrials, WhatUndisturbedRunsShowIsToldOnceAndHidesNothingElse) {
   queue.undisturbed_ended(failing({"a"}));
   queue.undisturbed_ended(failing({"a"}));

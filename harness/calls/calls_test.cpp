@@ -54,4 +54,25 @@ TEST(Interceptor, RefusesOnlyACallThatCountsAndLeavesItUncountedForTheOthers) {
   EXPECT_THAT(Interceptor::succeeded(rules, scaling), testing::ElementsAre(rules[2]));
 }
 
+TEST(Interceptor, GivesEachEffectItsAnswerAndThenCountsNoMore) {
+  const std::pair<Effect, int> statuses[] = {{Effect::none, 0}, {Effect::conflict, 0}, {Effect::hold_after, 0}, {Effect::throttled, 429}, {Effect::failing, 500}, {Effect::timed_out, 504}, {Effect::timed_out_after, 504}};
+  for (const auto& [effect, status] : statuses) {
+    const RulePointer rule = rule_for(effect, 0);
+    const auto answer = Interceptor::hit(*rule, scaling);
+    EXPECT_EQ(answer ? answer->status : 0, status);
+    EXPECT_FALSE(rule->is_armed);
+    EXPECT_EQ(rule->held.size(), effect == Effect::hold_after ? 1U : 0U);
+  }
+}
+
+TEST(Interceptor, DoesNotRepeatAgainOnceARepetitionHasEnded) {
+  const RulePointer rule = rule_for(Effect::failing, 0);
+  rule->repeats_once_hit = true;
+  (void)Interceptor::hit(*rule, scaling);
+  EXPECT_EQ(rule->repeats_until, runtime::Instant::max());
+  rule->repeats_until = {};
+  (void)Interceptor::hit(*rule, scaling);
+  EXPECT_EQ(rule->repeats_until, runtime::Instant());
+}
+
 }  // namespace skidpad::calls::calls_test

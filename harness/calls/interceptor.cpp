@@ -57,6 +57,11 @@ Interceptor::Rules Interceptor::awaiting(const Call& call) const {
   return found;
 }
 
+Interceptor::RulePointer Interceptor::repeating(const Rules& rules) const {
+  const auto found = std::ranges::find_if(rules, [this](const RulePointer& rule) { return runtime_.now() < rule->repeats_until; });
+  return found == rules.end() ? nullptr : *found;
+}
+
 bool Interceptor::may_refuse(const Rules& rules, bool can_conflict) {
   return std::ranges::any_of(rules, [can_conflict](const RulePointer& rule) { return refuses_next(*rule, can_conflict); });
 }
@@ -76,6 +81,15 @@ Interceptor::Rules Interceptor::succeeded(const Rules& rules, const Call& served
     if (counts_success(*rule, served) && rule->choice.count(served) && !refuses(rule->effect)) hitting.push_back(rule);
   }
   return hitting;
+}
+
+std::optional<runtime::HttpResponse> Interceptor::hit(Rule& rule, const Call& call) {
+  if (std::exchange(rule.is_armed, false) && rule.repeats_once_hit) rule.repeats_until = runtime::Instant::max();
+  if (rule.effect == Effect::hold_after) rule.held = {call.address};
+  // The caller logs these words, so that its author can tell them from a real error.
+  if (rule.effect == Effect::failing) return failure(500, "InternalError", "Internal error occurred: injected by skidpad");
+  if (rule.effect == Effect::timed_out_after) return failure(504, "Timeout", "Timeout: request did not complete within requested timeout - injected by skidpad");
+  return refuses(rule.effect) && rule.effect != Effect::conflict ? std::optional(refusal_of(rule.effect, call)) : std::nullopt;
 }
 
 }  // namespace skidpad::calls

@@ -37,6 +37,8 @@ class Interceptor {
 
   /// The rules that count successes and name this call. The host then tells them of its outcome.
   Rules awaiting(const Call& call) const;
+  /// The first of them that has hit a call, and goes on hitting; null if there is none.
+  RulePointer repeating(const Rules& rules) const;
   /// For a call that was tried without effect, and would succeed. Null if none refuses it; otherwise it is counted by all that refuse calls.
   /// @param can_conflict  it names a resource version
   static RulePointer refusing(const Rules& rules, const Call& tried, bool can_conflict);
@@ -44,6 +46,9 @@ class Interceptor {
   static bool may_refuse(const Rules& rules, bool can_conflict);
   /// Counts a call that was served and has succeeded. @return  the rules that hit it, which are none that refuse calls
   static Rules succeeded(const Rules& rules, const Call& served);
+  /// Gives a call the effect of such a rule, which then counts no more. @return  the answer that the caller gets in place of the server's, if any.
+  /// A conflict has none: the host brings about a real one.
+  static std::optional<runtime::HttpResponse> hit(Rule& rule, const Call& call);
 
  private:
   class EventGate;

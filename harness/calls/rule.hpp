@@ -27,7 +27,8 @@ struct Rule {
   std::string sets;                             ///< only successes that change this field count; "": all
   Choice choice;
   Counted counted = Counted::spared;
-  std::int64_t revision = 0;  ///< that late lists show
+  std::int64_t revision = 0;      ///< that late lists show
+  bool repeats_once_hit = false;  ///< see repeats_until, and Interceptor::hit()
 
   bool is_armed = true;                               ///< it counts calls
   runtime::Instant until = runtime::Instant::max();   ///< then it ends by itself

@@ -61,8 +61,6 @@ Json patch_of_managers(const Json& object, bool with_ours) {
   return {{"metadata", {{"resourceVersion", text_at(object, {"metadata", "resourceVersion"})}, {"managedFields", std::move(managers)}}}};
 }
 
-Task<void> fail_trial_call(const PassingCall& passing) { return passing.answer(calls::failure(500, "InternalError", "Internal error occurred: injected by skidpad")); }
-
 }  // namespace
 
 Json old_lock_in(const Json& object) { return driver::proxy::object_of_body(client::annotation(object, old_lock_annotation)); }
@@ -77,6 +75,7 @@ DisturbancePoint& TrialCalls::add(const scenario::Disturbance& wanted, calls::Ef
   rule.sets = wanted.sets.value_or("");
   rule.choice = calls::Choice({.skip = wanted.nth.value_or(1) - 1});
   rule.counted = calls::Counted::successes;
+  rule.repeats_once_hit = effect == calls::Effect::failing && wanted.duration.has_value();
   rule.is_armed = wanted.step == 0;
   interceptor_.add(point.rule);
   return point;
@@ -91,14 +90,14 @@ Task<void> TrialCalls::arm(DisturbancePoint& point) {
 
 DisturbancePoint& TrialCalls::point_of(const calls::Interceptor::RulePointer& rule) { return *std::ranges::find(points_, rule, &DisturbancePoint::rule); }
 
-void TrialCalls::reach(const calls::Interceptor::RulePointer& rule, history::ControllerCall& call) {
+/// @return  see Interceptor::hit()
+std::optional<runtime::HttpResponse> TrialCalls::reach(const calls::Interceptor::RulePointer& rule, history::ControllerCall& call) {
   DisturbancePoint& point = point_of(rule);
   call.injected = point.wanted.how->word;
-  point.call = call;
-  rule->is_armed = false;
-  if (rule->effect == calls::Effect::failing && point.wanted.duration) rule->repeats_until = runtime::Instant::max();
-  if (rule->effect == calls::Effect::hold_after) rule->held = {call.pod};
+  auto answer = calls::Interceptor::hit(*rule, as_call(call));
+  if (!point.reached.is_set()) point.call = call;
   point.reached.set();
+  return answer;
 }
 
 Task<void> TrialCalls::begin_lag(DisturbancePoint& point) const {
@@ -185,30 +184,24 @@ Task<void> TrialCalls::touch(const PassingCall& passing) const {
 
 Task<void> TrialCalls::carry_out(const PassingCall& passing, Rules rules) {
   history::ControllerCall& call = passing.call;
-  const auto repeats = [this](const calls::Interceptor::RulePointer& rule) { return runtime_.now() < rule->repeats_until; };
-  if (const auto repeating = std::ranges::find_if(rules, repeats); repeating != rules.end()) {
-    call.injected = point_of(*repeating).wanted.how->word;
-    co_return co_await fail_trial_call(passing);
-  }
+  calls::Interceptor::RulePointer refusing = interceptor_.repeating(rules);
   Json before;
-  if (edits_object(call) && call.is_work()) before = co_await read(std::string(passing.request.path()));
-  const calls::Interceptor::RulePointer refusing = co_await refusing_rule(passing, rules, before);
-  if (refusing != nullptr && refusing->effect != calls::Effect::conflict) {
-    reach(refusing, call);
-    co_return co_await fail_trial_call(passing);
+  if (refusing == nullptr) {
+    if (edits_object(call) && call.is_work()) before = co_await read(std::string(passing.request.path()));
+    refusing = co_await refusing_rule(passing, rules, before);
   }
+  if (refusing != nullptr && refusing->effect != calls::Effect::conflict) co_return co_await passing.answer(reach(refusing, call).value());
   if (refusing != nullptr) co_await touch(passing);
   // Before it is known whether this is the call, because its event may overtake its answer.
   for (const auto& rule : rules) {
     if (point_of(rule).lag != nullptr && rule->choice.takes_next()) co_await begin_lag(point_of(rule));
   }
-  bool times_out = false;
+  std::optional<runtime::HttpResponse> made_up;
   const driver::proxy::Answered answered = [&](int status, std::string_view body) {
     note_trial_answer(call, passing.request.body, before, status, body);
     if (refusing != nullptr && status == 409) reach(refusing, call);
     for (const auto& rule : call.succeeded() ? calls::Interceptor::succeeded(rules, as_call(call)) : Rules()) {
-      times_out = times_out || rule->effect == calls::Effect::timed_out_after;
-      reach(rule, call);
+      if (auto answer = reach(rule, call)) made_up = std::move(answer);
     }
     passing.report(status, body);
   };
@@ -217,7 +210,7 @@ Task<void> TrialCalls::carry_out(const PassingCall& passing, Rules rules) {
     const DisturbancePoint& point = point_of(rule);
     if (point.lag != nullptr && !point.reached.is_set()) view_.end(*point.lag, driver::proxy::LaggingView::Withheld::delivered);
   }
-  if (times_out) response = calls::failure(504, "Timeout", "Timeout: request did not complete within requested timeout - injected by skidpad");
+  if (made_up) response = std::move(made_up);
   const bool is_there = co_await wait_while_held(passing);
   if (response && is_there) co_await passing.answer(std::move(*response));
 }

@@ -53,7 +53,7 @@ class TrialCalls {
   runtime::Task<bool> wait_while_held(const driver::proxy::PassingCall& passing) const;
   Rules rules_for(const history::ControllerCall& call) const;
   DisturbancePoint& point_of(const calls::Interceptor::RulePointer& rule);
-  void reach(const calls::Interceptor::RulePointer& rule, history::ControllerCall& call);
+  std::optional<runtime::HttpResponse> reach(const calls::Interceptor::RulePointer& rule, history::ControllerCall& call);
   runtime::Task<Json> read(std::string path) const;
   runtime::Task<void> begin_lag(DisturbancePoint& point) const;
   runtime::Task<calls::Interceptor::RulePointer> refusing_rule(const driver::proxy::PassingCall& passing, const Rules& rules, const Json& before) const;

@@ -7,6 +7,9 @@
 
 namespace skidpad::check {
 
+/// In which calls that are alike are counted.
+inline constexpr Duration hot_loop_window = std::chrono::seconds(10);
+
 using history::ControllerCall;
 
 struct CallRecord {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 #include <span>
 
 #include "harness/history/object_states.hpp"
@@ -16,6 +17,7 @@ struct Difference {
   std::string expected, is;  ///< for people: short, on one line
   bool is_extra = false;     ///< there are more such objects than in any undisturbed run
   bool follows = false;      ///< Kubernetes makes the object from its owner, so the cause is probably elsewhere
+  bool is_history = false;   ///< see revision_history.hpp
 
   /// "statefulsets.apps default/db: spec.replicas is 2, undisturbed 3"
   std::string in_words() const;
@@ -56,8 +58,11 @@ std::string encode(const Baseline& baseline);
 /// Throws UsageError, which names `where`.
 Baseline decode_baseline(std::string_view text, std::string_view where);
 
+/// The steps of a trial whose end a controller did not see.
+using HiddenSteps = std::set<std::int64_t>;
+
 /// Empty if the state is one in which undisturbed runs ended that step, or if they recorded none.
-std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot);
+std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot, const HiddenSteps& hidden = {});
 
 /// Makes a run a trial. It is recorded before the first step. Subject: "run".
 struct TrialBegan : history::TypedEvent {

@@ -2,7 +2,7 @@
 #include "harness/check/describe.hpp"
 #include "harness/check/short_digest.hpp"
 #include "harness/operators/baseline/baseline.hpp"
-#include "harness/operators/baseline/plain_state.hpp"
+#include "harness/operators/baseline/revision_history.hpp"
 #include "harness/runtime/printable.hpp"
 
 namespace skidpad::operators {
@@ -80,7 +80,7 @@ std::string presence_in_words(std::int64_t count) {
 
 std::string Difference::in_words() const { return runtime::printable(object + (field.empty() ? "" : ": " + field) + " is " + is + ", undisturbed " + expected); }
 
-std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot) {
+std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot, const HiddenSteps& hidden) {
   const Learned& learned = baseline.learned();
   if (learned.step(step) == nullptr) return {};
   PlainState state = plain_state(snapshot, learned);
@@ -95,7 +95,8 @@ std::vector<Difference> differences(const Baseline& baseline, std::int64_t step,
     if (like.count != nearest) found.push_back({object, "", presence_in_words(nearest), presence_in_words(like.count), like.count > nearest, like.follows || expected.follows});
     else if (like.count > 0) compare_fields(object, expected, state, found);
   }
-  std::ranges::stable_sort(found, {}, [](const Difference& one) { return std::tuple(one.follows, !one.field.empty(), one.field.starts_with("status."), one.field.starts_with("metadata.")); });
+  mark_history(found, state, learned, step, hidden);
+  std::ranges::stable_sort(found, {}, [](const Difference& one) { return std::tuple(one.follows, one.is_history, !one.field.empty(), one.field.starts_with("status."), one.field.starts_with("metadata.")); });
   return found;
 }
 

@@ -2,7 +2,7 @@
 
 #include "harness/check/conduct/call_record.hpp"
 #include "harness/driver/shows_load.hpp"
-#include "harness/operators/baseline/baseline.hpp"
+#include "harness/operators/baseline/revision_history.hpp"
 #include "harness/operators/disturbances/trial_disturbances.hpp"
 #include "harness/operators/running/idle_clock.hpp"
 #include "harness/operators/running/object_log.hpp"
@@ -74,7 +74,9 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
 
   Task<void> begin_step(std::size_t step) override {
     step_ = static_cast<std::int64_t>(step);
+    const bool follows_hidden_step = is_hidden();
     co_await disturbances_.begin_step(static_cast<std::uint32_t>(step));
+    if (follows_hidden_step && is_hidden()) hidden_steps_.insert(step_ - 1);
     began_ = run_.now();
     objects_.begin_step(step_);
     recorder_.event(began_, "run", history::StepBegan{.step = step_});
@@ -129,7 +131,11 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   bool is_being_disturbed() const { return disturbances_.is_under_way(); }
   bool is_compared() const { return baseline_ != nullptr && baseline_->knows(step_); }
   bool is_last_step() const { return step_ == std::ssize(run_.plan.scenario.faults); }
-  bool is_as_undisturbed() const { return differences(*baseline_, step_, objects_.snapshot()).empty() && baseline_->unusual(step_, steady_state_.failing_probes()).empty(); }
+  bool is_as_undisturbed() const {
+    const auto hides_history = [](const scenario::Disturbance& one) { return is_revision_history(one.resource.value_or("")); };
+    const auto is_expected = [&](const Difference& one) { return one.is_history && std::ranges::none_of(trial_->disturb, hides_history); };
+    return std::ranges::all_of(differences(*baseline_, step_, objects_.snapshot(), hidden_steps_), is_expected) && baseline_->unusual(step_, steady_state_.failing_probes()).empty();
+  }
   std::optional<Duration> lingering() const { return trial_ && trial_->linger && is_last_step() ? std::optional(run_.plan.resolved(*trial_->linger)) : std::nullopt; }
 
   /// Until each probe has been sent again, and answered.
@@ -259,6 +265,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   Duration began_{}, new_call_at_{}, disturbed_at_{};
   std::int64_t disturbances_made_ = 0;  ///< since the last rest
   Duration longest_pause_{};            ///< likewise
+  HiddenSteps hidden_steps_;
   std::string given_up_;
 };
 

@@ -1,5 +1,6 @@
 // What a trial need not answer for.
-#include "harness/operators/baseline/learned.hpp"
+#include "harness/history/controller_calls.hpp"
+#include "harness/operators/baseline/revision_history.hpp"
 #include "harness/operators/suite/judges.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/suites/core/own_conduct.hpp"
@@ -37,6 +38,19 @@ Impairments find_views_behind(const JudgedRun& run) {
 }
 
 const ImpairmentKind views_behind{"views_behind", "During the disturbance `old_view`, `unseen` or `late_view`, for its controller.", find_views_behind};
+
+Impairments find_steps_skipped(const JudgedRun& run) {
+  Impairments found;
+  for (const auto* const view : run.all<history::Disturbed>()) {
+    const auto fault = std::ranges::find(run.faults, view->id, &FaultInterval::id);
+    if (view->how != "unseen" || operators::is_revision_history(view->resource) || fault == run.faults.end()) continue;
+    const auto is_later = [&](const history::StepBegan* step) { return step->step > view->step && step->time <= fault->over(); };
+    if (std::ranges::any_of(run.all<history::StepBegan>(), is_later)) found.push_back({{fault->injected, run.end}, {}, fault->id, false});
+  }
+  return found;
+}
+
+const ImpairmentKind steps_skipped{"steps_skipped", "From a disturbance `unseen` that lasts into another step, unless it hides revisions, to the end.", find_steps_skipped};
 
 Impairments find_crowded_outages(const JudgedRun& run) {
   const auto* const began = run.last<operators::TrialBegan>();
@@ -78,6 +92,21 @@ std::vector<Waiver> waivers() {
        .impairment = &views_behind,
        .scope = Scope::subject,
        .after = {.fixed = 1s}},
+      {.name = "collected_while_behind",
+       .because = "A controller that still sees a deleted owner creates its dependents as often as the garbage collector removes them. More than three calls for each of those still count.",
+       .covers = {{&no_hot_loop, "collected"}},
+       .impairment = &views_behind,
+       .scope = Scope::subject,
+       .after = {.fixed = 1s}},
+      {.name = "collector_busy_while_behind",
+       .because = "Kubernetes writes as well for each dependent that such a controller creates. The API must rest apart from those moments.",
+       .covers = {{&api_writes_bounded, "collected"}},
+       .impairment = &views_behind,
+       .after = {.fixed = 1s}},
+      {.name = "shorter_history",
+       .because = "A controller keeps no revision of a specification that it never saw, and numbers the others differently. A history that lacks a revision of another step, is longer, or has other contents or another owner still counts.",
+       .covers = {{&same_end_state, "history"}},
+       .impairment = &steps_skipped},
       {.name = "host_overloaded",
        .because = "Many trials share one machine, so health checks can time out. That says nothing about the controller.",
        .covers = {{&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "api"}, {&recovery_within_limit, "not_recovered"}, {&redundancy_restored, "not_whole"}, {&steady_state_after, "not_regained"}},

@@ -63,6 +63,48 @@ void write_conflicts(Timeline& run, const Spot& spot) {
   for (history::Event& event : run.record.events) event.subject = event.subject == "op" ? spot.where : event.subject;
 }
 
+/// The spot is a controller, and the time of its one call too many. Every so often, an object is created for an owner that is gone.
+void write_collected(Timeline& run, const Spot& spot, Duration calls_every, Duration creations_every) {
+  TrialStory{.end = run.end}.tell(run, std::nullopt);
+  run.add(spot.at - 9s, "owner", operators::trial_samples::life("removed", "databases", "owner"));
+  for (Duration time = spot.at - 8s; time < spot.at; time += creations_every) run.add(time, "child", operators::trial_samples::life("created", "services", "1", "owner"));
+  check::call_samples::repeat_call(run, {spot.at - 8s, spot.at}, calls_every, check::call_samples::patch("a"));
+  for (history::Event& event : run.record.events) event.subject = event.subject == "op" ? spot.where : event.subject;
+}
+
+/// The API is busy in its last samples, and in one of them an object is created for an owner that is gone.
+void write_busy_api(Timeline& run, const Spot& spot, int busy_samples_after) {
+  run.add(spot.at - 9s, "owner", operators::trial_samples::life("removed", "databases", "owner"));
+  run.add(spot.at, "child", operators::trial_samples::life("created", "services", "1", "owner"));
+  for (int index = -12; index <= busy_samples_after + 1; ++index) run.sample(spot.at + index * 2s - 1s, std::string(core::api_revision_metric), std::max(index + 3, 0) * 10'000.0);
+}
+
+/// Undisturbed runs begin with one revision, and end with two and a status that names the second.
+struct ShorterHistory {
+  std::vector<std::string> revisions{"db-1"};
+  std::string revision = R"({"data": "second"})", status = "revision 1 is active";
+  std::string lagging = "databases";
+  std::int64_t hidden_from_step = 0;
+  std::string first = R"({"data": "first"})";
+
+  void write(Timeline& run, Duration time) const {
+    using operators::trial_samples::object;
+    const auto database = [](const std::string& message) { return object("databases", "db", Json{{"status", {{"message", message}}}}.dump()); };
+    const std::string resource = "controllerrevisions.apps";
+    TrialStory undisturbed{{object(resource, "db-1", first), object(resource, "db-2", R"({"data": "second"})"), database("revision 2 is active")}};
+    undisturbed.add(9s, "run", history::Rested{.step = 0, .reached = true, .objects = {object(resource, "db-1", first)}});
+    TrialStory trial{.objects = {database(status)}, .end = time};
+    for (const std::string& name : revisions) trial.objects.push_back(object(resource, name, revision));
+    trial.tell(run, undisturbed.learned());
+    run.add(onset, "op", history::Disturbed{.id = "disturbance-1", .how = "unseen", .step = hidden_from_step, .resource = lagging});
+  }
+};
+
+void unseen_for_a_moment(Timeline& run) {
+  run.add(onset, "disturbance-1", history::FaultInjected{.fault_kind = "mishap_unseen", .process = "op"});
+  run.record.events.push_back({.time = onset + 1ms, .kind = std::string(history::event_kind::fault_healed), .subject = "disturbance-1"});
+}
+
 /// Of the controller "op", for 10 s. The next rest is 10 s later.
 auto disturbed_by(const std::string& how) {
   return [how](Timeline& run) {
@@ -84,7 +126,87 @@ const Cases cases{
     {.waiver = "replicas_follow", .impairment = disturbed_by("node_restarts"), .offence = {&trials::guarantee::no_extra_create_or_delete, "taken_back", write_taken_back}, .until = 20s},
     {.waiver = "older_spec_followed", .impairment = disturbed_by("old_view"), .offence = {&trials::guarantee::no_extra_create_or_delete, "older_spec", [](Timeline& run, const Spot& spot) { OlderSpec().write(run, spot.at); }}, .until = 20s},
     {.waiver = "conflicts_while_behind", .impairment = disturbed_by("unseen"), .offence = {&core::guarantee::no_hot_loop, "conflicts", write_conflicts}, .until = 11s, .where = "op", .elsewhere = "other"},
+    {.waiver = "collected_while_behind", .impairment = disturbed_by("old_view"), .offence = {&core::guarantee::no_hot_loop, "collected", [](Timeline& run, const Spot& spot) { write_collected(run, spot, 200ms, 200ms); }}, .until = 11s, .where = "op", .elsewhere = "other"},
+    {.waiver = "collector_busy_while_behind", .impairment = disturbed_by("unseen"), .offence = {&core::guarantee::api_writes_bounded, "collected", [](Timeline& run, const Spot& spot) { write_busy_api(run, spot, 3); }}, .until = 11s},
+    {.waiver = "shorter_history", .impairment = unseen_for_a_moment, .offence = {&trials::guarantee::same_end_state, "history", [](Timeline& run, const Spot& spot) { ShorterHistory().write(run, spot.at); }}},
 };
+
+TEST(TrialWaivers, DoNotExcuseMoreCallsThanTheGarbageCollectorCauses) {
+  for (const auto& [creations_every, verdict] : {std::pair(100ms, check::Verdict::pass), std::pair(250ms, check::Verdict::fail)}) {
+    Timeline run;
+    disturbed_by("old_view")(run);
+    write_collected(run, {.at = onset + 9s, .where = "op"}, 50ms, creations_every);
+    EXPECT_EQ(check::judge(core::guarantee::no_hot_loop, check::JudgedRun(run.finished()), check::waivers()).verdict, verdict) << creations_every.count();
+  }
+}
+
+TEST(TrialWaivers, DoNotExcuseAnApiThatStaysBusyAfterTheGarbageCollector) {
+  Timeline run;
+  disturbed_by("unseen")(run);
+  write_busy_api(run, {onset + 5s}, 6);
+  EXPECT_EQ(check::judge(core::guarantee::api_writes_bounded, check::JudgedRun(run.finished()), check::waivers()).verdict, check::Verdict::fail);
+}
+
+TEST(TrialWaivers, DoNotExcuseAHistoryThatASkippedStepDoesNotExplain) {
+  const ShorterHistory stories[] = {{.revisions = {}},
+                                    {.revisions = {"db-1", "db-2", "db-3"}},
+                                    {.revision = R"({"data": "second", "metadata": {"ownerReferences": [{"name": "other"}]}})"},
+                                    {.revision = R"({"data": "first"})"},
+                                    {.revision = R"({"data": "second", "paused": true})", .first = R"({"data": "second", "paused": true})"},
+                                    {.revision = R"({"data": "second", "paused": true})"},
+                                    {.status = "revision 1 has failed"},
+                                    {.lagging = "controllerrevisions.apps"},
+                                    {.hidden_from_step = 1}};
+  for (const ShorterHistory& story : stories) {
+    Timeline run;
+    unseen_for_a_moment(run);
+    story.write(run, onset + 5s);
+    EXPECT_EQ(check::judge(trials::guarantee::same_end_state, check::JudgedRun(run.finished()), check::waivers()).verdict, check::Verdict::fail) << &story - stories;
+  }
+}
+
+TEST(TrialWaivers, ExcuseAHistoryOnlyIfItLacksWholeRevisionsOfHiddenSteps) {
+  using History = std::vector<std::string>;
+  const auto objects = [](const History& revisions) {
+    decltype(TrialStory::objects) all;
+    for (const std::string& one : revisions) all.push_back(operators::trial_samples::object("controllerrevisions.apps", "db-" + std::to_string(all.size()), one));
+    return all;
+  };
+  const std::string first = R"({"size": 1, "image": "a"})", second = R"({"size": 2, "image": "a", "tls": true})", third = R"({"size": 2, "image": "b", "tls": true})";
+  const std::string without_tls = R"({"size": 2, "image": "b"})", old_size = R"({"size": 1, "image": "b"})";
+  const std::string with_finalizer = R"({"size": 2, "image": "b", "tls": true, "metadata": {"finalizers": ["a"]}})";
+  struct Story {
+    History step_0, step_1, step_2, trial;
+    check::Verdict verdict = check::Verdict::fail;
+    bool sees_step_1 = false;
+  };
+  const Story stories[] = {{{first}, {first, second}, {first, second, third}, {first, third}, check::Verdict::pass},
+                           {{first}, {first, second}, {first, second, third}, {third}},
+                           {{first}, {first, second}, {first, second, third}, {third, first}},
+                           {{first}, {first, second}, {first, second, third}, {first, third}, check::Verdict::fail, true},
+                           {{first}, {first, second}, {first, second, first}, {first}, check::Verdict::fail, true},
+                           {{first}, {first, second}, {first, second, third}, {first, with_finalizer}},
+                           {{}, {first, second}, {first, second, third, old_size}, {third, old_size}, check::Verdict::pass},
+                           {{first}, {first, second}, {first, second, third}, {old_size, second}},
+                           {{}, {first}, {first, second}, {second}, check::Verdict::pass},
+                           {{first}, {first, second}, {first, second, first}, {first}, check::Verdict::pass},
+                           {{first}, {first, second}, {first, second, first}, {first, second}},
+                           {{first}, {first, second}, {first, second, third}, {second, without_tls}},
+                           {{first}, {first, second}, {first, second, third}, {without_tls, third}},
+                           {{first}, {second}, {third}, {old_size}}};
+  for (const Story& story : stories) {
+    TrialStory undisturbed{objects(story.step_2)};
+    undisturbed.add(8s, "run", history::Rested{.step = -1, .reached = true, .objects = objects(story.step_0)});
+    undisturbed.add(9s, "run", history::Rested{.step = 0, .reached = true, .objects = objects(story.step_1)});
+    Timeline run;
+    unseen_for_a_moment(run);
+    run.add(8s, "run", history::Rested{.step = -1, .reached = true, .objects = objects(story.step_0)});
+    if (story.sees_step_1) run.add(9s, "run", history::Rested{.step = 0, .reached = true, .objects = objects(story.step_1)});
+    TrialStory{.objects = objects(story.trial), .end = onset + 5s}.tell(run, undisturbed.learned());
+    run.add(onset, "op", history::Disturbed{.id = "disturbance-1", .how = "unseen", .resource = "databases"});
+    EXPECT_EQ(check::judge(trials::guarantee::same_end_state, check::JudgedRun(run.finished()), check::waivers()).verdict, story.verdict) << &story - stories;
+  }
+}
 
 TEST(TrialWaivers, DoNotExcuseADeleteThatAnOlderSpecificationDoesNotJustify) {
   const OlderSpec stories[] = {{.has_precondition = false}, {.was_there_before = true}, {.step_of_owner = 1}, {.lagging = "pods"}, {.resource = "persistentvolumeclaims"}, {.resource = "secrets"}};

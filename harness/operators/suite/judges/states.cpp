@@ -65,10 +65,20 @@ void judge_random_values(TrialStates& trial) {
   }
 }
 
+/// A trial records no state for a step whose end is hidden.
+operators::HiddenSteps hidden_steps_before(const Rested& rest, const TrialStates& trial) {
+  operators::HiddenSteps hidden;
+  for (const operators::LearnedStep& step : trial.baseline->learned().steps) {
+    if (step.step < rest.step) hidden.insert(step.step);
+  }
+  for (const Rested* const seen : trial.run.all<Rested>()) hidden.erase(seen->step);
+  return hidden;
+}
+
 std::string judge_same_state(TrialStates& trial) {
   for (const Rested* const rest : trial.rests) {
-    const std::vector<operators::Difference> all = operators::differences(*trial.baseline, rest->step, rest->objects);
-    for (const operators::Difference& one : all) trial.found.at({"differs", one.object, "", symptom_of_difference(one.follows ? all.front() : one)}, rest->time, after_step_of(*rest) + one.in_words());
+    const std::vector<operators::Difference> all = operators::differences(*trial.baseline, rest->step, rest->objects, hidden_steps_before(*rest, trial));
+    for (const operators::Difference& one : all) trial.found.at({one.is_history ? "history" : "differs", one.object, "", symptom_of_difference(one.follows ? all.front() : one)}, rest->time, after_step_of(*rest) + one.in_words());
     for (const auto& [probe, observed] : trial.baseline->unusual(rest->step, rest->failing_probes)) {
       trial.found.at({"probe_fails", probe, "", probe + " fails"}, rest->time, after_step_of(*rest) + probe + " " + observed + "; undisturbed, it succeeds");
     }

@@ -1,4 +1,5 @@
 // How much is written to the API: a controller that takes its own writes for news, or writes what is there already, never lets the store rest.
+#include "harness/check/conduct/collector_fight.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -15,9 +16,27 @@ double writes_per_second_max(const Observed& run) {
   return 2 * (double(nodes.size()) * (rate(run.timers.node_lease_renew_interval) + rate(run.timers.node_status_update_frequency)) + leaders * rate(run.timers.leader_retry_period));
 }
 
+constexpr std::size_t samples_min = 6;
+
+double quietest_quarter(std::vector<double> shares) {
+  std::ranges::sort(shares);
+  return shares[shares.size() / 4];
+}
+
+std::size_t busy_samples_at_end(const std::vector<double>& shares) {
+  return std::size_t(std::ranges::find_if(shares.rbegin(), shares.rend(), [](double share) { return share <= 1; }) - shares.rbegin());
+}
+
+/// Whether the API rests, except for the samples in which objects were created for an owner that is gone. @param times  at which each sample begins
+bool rests_without(const std::vector<Duration>& creations, std::vector<double> shares, const std::vector<Duration>& times) {
+  for (const Duration time : creations) {
+    if (const auto next = std::ranges::upper_bound(times, time); next != times.begin()) shares[std::size_t(next - times.begin()) - 1] = 0;
+  }
+  return quietest_quarter(shares) <= 1 && busy_samples_at_end(shares) < samples_min;
+}
+
 Findings judge_api_writes(const Observed& run) {
   Findings found;
-  constexpr std::size_t samples_min = 6;
   constexpr double writes_free = 20;    // between two samples
   std::multimap<Duration, double> own;  ///< revisions that the run's own traffic made; those of another store are told apart by not fitting
   for (const history::Operation& operation : run.operations) {
@@ -36,13 +55,15 @@ Findings judge_api_writes(const Observed& run) {
   }
   if (shares.size() < samples_min) return found.nothing_to_judge("the API's revision was not sampled often enough");
   // A controller that has begun to write with the recovery is not seen in the quietest quarter.
-  const auto calm = std::ranges::find_if(shares.rbegin(), shares.rend(), [](double share) { return share <= 1; });
-  const bool never_stopped = calm - shares.rbegin() >= std::ptrdiff_t(samples_min);
-  const Duration since = times[times.size() - std::max<std::size_t>(1, std::size_t(calm - shares.rbegin()))];
-  std::ranges::sort(shares);
-  const double quiet = shares[shares.size() / 4], allowed = per_second * runtime::seconds(run.timers.healer_poll_interval) + writes_free;
+  const bool never_stopped = busy_samples_at_end(shares) >= samples_min;
+  const Duration since = times[times.size() - std::max<std::size_t>(1, busy_samples_at_end(shares))];
+  const double quiet = quietest_quarter(shares), allowed = per_second * runtime::seconds(run.timers.healer_poll_interval) + writes_free;
   std::string count = std::to_string(std::int64_t(std::max(0.0, quiet * allowed))) + " writes in " + describe(run.timers.healer_poll_interval) + " in the quietest quarter of the run, at most " + std::to_string(std::int64_t(allowed)) + " allowed";
-  if (quiet > 1) found.within({"never_rests", "api"}, {Duration::zero(), run.end}, count);
+  const std::vector<Duration> creations = check::creations_for_gone_owners(run);
+  if ((quiet > 1 || never_stopped) && rests_without(creations, shares, times)) {
+    const std::string evidence = "the API never rested, because " + counted(creations.size(), "object") + " had an owner that was already gone";
+    for (const Duration time : std::set{creations.front(), creations.back()}) found.at({"collected", "api"}, time, evidence);
+  } else if (quiet > 1) found.within({"never_rests", "api"}, {Duration::zero(), run.end}, count);
   else if (never_stopped) found.within({"never_rests", "api"}, {since, run.end}, "from " + describe(since) + " to the end, more than " + std::to_string(std::int64_t(allowed)) + " writes in every " + describe(run.timers.healer_poll_interval));
   return found.held(std::move(count));
 }

@@ -1,6 +1,7 @@
 // How a controller of the user's behaves, from its calls: it writes only with its Lease, does not spin, stays within its RBAC rules, and comes to rest.
 #include "harness/suites/core/own_conduct.hpp"
 
+#include "harness/check/conduct/collector_fight.hpp"
 #include "harness/check/conduct/election.hpp"
 #include "harness/check/conduct/missing_api.hpp"
 #include "harness/history/object_states.hpp"
@@ -87,7 +88,7 @@ ConductResult judge_lease_holder(const Observed&, const CallRecord& controller, 
 
 // No hot loop.
 
-constexpr Duration hot_loop_window = 10s;
+using check::hot_loop_window;
 
 /// The most calls in any window. A burst that pauses, as retries with a backoff do, counts a tenth, unless three windows in a row have one.
 struct HottestWindow {
@@ -137,6 +138,7 @@ std::set<Duration> retried_conflicts(const CallList& calls, std::size_t allowed)
 }
 
 ConductResult judge_hot_loop(const Observed& run, const CallRecord& controller, Findings& found) {
+  const std::vector<Duration> creations = check::creations_for_gone_owners(run);
   std::map<std::string, CallList> repeats;
   for (const ControllerCall* const call : controller.calls) {
     const std::string what = call->generate_name.empty() ? call->in_words() : kind_of_call(*call) + " " + call->namespace_name + "/" + call->generate_name;
@@ -149,8 +151,10 @@ ConductResult judge_hot_loop(const Observed& run, const CallRecord& controller, 
     const ControllerCall& last = *hottest.last;
     const std::string symptom = controller.name + " repeats " + kind_of_call(last);
     const std::string evidence = caller_of(last) + " repeated " + last.in_words() + " " + std::to_string(hottest.count) + " times within " + describe(hot_loop_window) + (last.status >= 400 ? ", with status " + std::to_string(last.status) : "") + "; at most " + std::to_string(allowed) + " are allowed";
-    const auto conflicts = is_trial(run) ? retried_conflicts(calls, allowed) : std::set<Duration>();
-    if (conflicts.empty()) found.at({"hot_loop", last.pod, last.node, symptom}, last.sent(), evidence);
+    const auto collected = check::calls_against_collector(calls, allowed, creations);
+    const auto conflicts = is_trial(run) && collected.empty() ? retried_conflicts(calls, allowed) : std::set<Duration>();
+    if (conflicts.empty() && collected.empty()) found.at({"hot_loop", last.pod, last.node, symptom}, last.sent(), evidence);
+    for (const Duration time : collected) found.at({"collected", controller.name, last.node, symptom}, time, evidence);
     for (const Duration time : conflicts) found.at({"conflicts", controller.name, last.node, symptom}, time, evidence);
   }
   return {counted(controller.calls.size(), "call") + ", none repeated too often"};

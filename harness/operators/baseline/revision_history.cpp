@@ -1,0 +1,139 @@
+#include "harness/operators/baseline/revision_history.hpp"
+
+#include <re2/re2.h>
+
+namespace skidpad::operators {
+namespace {
+
+std::string resource_of_pattern(const std::string& object) { return object.substr(0, object.find(' ')); }
+
+bool differs_in_revision_number(const Difference& one) {
+  static const RE2 revision("(?i)revision");
+  return one.field.starts_with("status.") && RE2::PartialMatch(one.field + one.expected, revision) && without_numbers(one.expected) == without_numbers(one.is);
+}
+
+using Content = std::pair<std::string, std::string>;  ///< a path and one of its values
+
+/// Revisions of one resource together. Their names are often generated, so they cannot be told apart.
+struct Revisions {
+  std::int64_t length = 0;
+  std::multiset<Content> contents;
+
+  bool operator==(const Revisions&) const = default;
+  void add(const std::string& path, const std::vector<std::string>& values) {
+    static const RE2 place_in_history(R"(^(metadata\.labels|status)\.|(?i:revision|generation)$)");
+    if (RE2::PartialMatch(path, place_in_history)) return;
+    for (const std::string& value : values) contents.emplace(path, value);
+  }
+  bool extends(const Revisions& older) const { return length > older.length && std::ranges::includes(contents, older.contents); }
+  Revisions without(const Revisions& part) const {
+    Revisions rest{.length = length - part.length};
+    std::ranges::set_difference(contents, part.contents, std::inserter(rest.contents, rest.contents.end()));
+    return rest;
+  }
+};
+
+/// How the history of one resource grows in undisturbed runs, up to a step.
+class UndisturbedHistory {
+ public:
+  UndisturbedHistory(const Learned& learned, const std::string& resource, std::int64_t last_step, const HiddenSteps& hidden) {
+    for (const LearnedStep& step : learned.steps) {
+      if (step.step > last_step) break;
+      Revisions all;
+      for (const auto& [object, index] : step.objects) {
+        if (resource_of_pattern(object) != resource) continue;
+        const LearnedObjects& like = *learned.objects(step.step, object);
+        all.length += like.most;
+        for (const auto& [path, field] : like.paths) {
+          all.add(path, field.values);
+          if (field.most > 0) varying_paths_.insert(path);
+        }
+      }
+      if (all != whole()) stages_.push_back({.all = std::move(all)});
+      if (!hidden.contains(step.step)) stages_.back().was_seen = true;
+    }
+  }
+
+  /// Whether these are its revisions, perhaps without those that hidden steps added and replaced. @param parts  by the pattern of their names
+  bool explains(std::vector<Revisions> parts) const {
+    Revisions history;
+    for (Revisions& part : parts) {
+      std::erase_if(part.contents, [this](const Content& one) { return varying_paths_.contains(one.first) && !whole().contents.contains(one); });
+      history.length += part.length;
+      history.contents.insert(part.contents.begin(), part.contents.end());
+    }
+    if (history.length == 0) return false;
+    if (!only_grows()) return history == whole();  // once revisions are removed, it is unknown what a step added
+    const auto is_mixed = [this](const Revisions& part) { return part.length == 1 && !was_added_at_once(part); };
+    return std::ranges::none_of(parts, is_mixed) && (history == whole() || lacks_hidden_stages(history) || has_returned(history));
+  }
+
+ private:
+  struct Stage {
+    Revisions all;
+    bool was_seen = false;  ///< in the trial, at the end of a step
+  };
+
+  const Revisions& whole() const { return stages_.back().all; }
+  std::size_t newest() const { return stages_.size() - 1; }
+  Revisions added_by(std::size_t stage) const { return stages_[stage].all.without(stages_[stage - 1].all); }
+
+  bool only_grows() const {
+    return std::ranges::adjacent_find(stages_, [](const Stage& older, const Stage& newer) { return !newer.all.extends(older.all); }) == stages_.end();
+  }
+
+  bool was_added_at_once(const Revisions& one) const {
+    for (std::size_t stage = 1; stage <= newest(); ++stage) {
+      if (std::ranges::includes(added_by(stage).contents, one.contents)) return true;
+    }
+    return false;
+  }
+
+  bool lacks_hidden_stages(const Revisions& history) const {
+    for (std::size_t first = 1; first < newest(); ++first) {
+      for (std::size_t last = first; last < newest() && !stages_[last].was_seen; ++last) {
+        if (history == whole().without(stages_[last].all.without(stages_[first - 1].all))) return true;
+      }
+    }
+    return false;
+  }
+
+  /// Whether it stayed at an earlier stage, to which hidden steps led back.
+  bool has_returned(const Revisions& history) const {
+    for (std::size_t hidden = newest() - 1; hidden > 1 && !stages_[hidden].was_seen; --hidden) {
+      if (history == stages_[hidden - 1].all && added_by(hidden - 1) == added_by(newest())) return true;
+    }
+    return false;
+  }
+
+  std::vector<Stage> stages_{Stage()};  ///< the empty history, and the history after each step that changed it
+  std::set<std::string> varying_paths_;
+};
+
+/// Whether the object is one revision, from before anything was hidden.
+bool predates_hiding(const Learned& learned, const std::string& object, std::int64_t step, const HiddenSteps& hidden) {
+  const auto is_one_after = [&](std::int64_t number) { return learned.objects(number, object) != nullptr && learned.objects(number, object)->most == 1; };
+  return is_one_after(step) && std::ranges::any_of(learned.steps, [&](const LearnedStep& one) { return one.step < *hidden.begin() && is_one_after(one.step); });
+}
+
+}  // namespace
+
+bool is_revision_history(std::string_view resource) { return resource.substr(0, resource.find_first_of(". ")).ends_with("revisions"); }
+
+void mark_history(std::vector<Difference>& all, const PlainState& state, const Learned& learned, std::int64_t step, const HiddenSteps& hidden) {
+  if (hidden.empty()) return;
+  std::map<std::string, std::vector<Revisions>> histories;
+  for (const auto& [object, like] : state) {
+    if (!is_revision_history(object)) continue;
+    Revisions& part = histories[resource_of_pattern(object)].emplace_back(Revisions{.length = like.count});
+    for (const auto& [path, values] : like.paths) part.add(path, values);
+  }
+  std::erase_if(histories, [&](const auto& entry) { return !UndisturbedHistory(learned, entry.first, step, hidden).explains(entry.second); });
+  if (histories.empty()) return;
+  for (Difference& one : all) {
+    const bool is_of_revision = histories.contains(resource_of_pattern(one.object)) && !predates_hiding(learned, one.object, step, hidden);
+    one.is_history = is_of_revision || differs_in_revision_number(one);
+  }
+}
+
+}  // namespace skidpad::operators

@@ -8,6 +8,9 @@
 
 namespace skidpad::history {
 
+/// A recorded Secret has the digests of the parts of its values in this further member. Release 0.1.0 did not write it.
+inline constexpr char secret_parts_key[] = "skidpadParts";
+
 /// The moment at which the cluster is at rest, ready or not.
 inline constexpr std::string_view when_at_rest = "at_rest";
 

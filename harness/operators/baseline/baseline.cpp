@@ -2,7 +2,7 @@
 
 #include <re2/re2.h>
 
-#include "harness/operators/baseline/learned.hpp"
+#include "harness/operators/baseline/plain_state.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/json_text.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -30,6 +30,11 @@ std::vector<std::string> with_items_sorted(std::vector<std::string> values) {
 
 const LearnedStep* Learned::step(std::int64_t number) const {
   const auto found = std::ranges::find(steps, number, &LearnedStep::step);
+  return found == steps.end() ? nullptr : &*found;
+}
+
+const LearnedStep* Learned::step_after(std::int64_t number) const {
+  const auto found = std::ranges::find_if(steps, [number](const LearnedStep& one) { return one.step > number; });
   return found == steps.end() ? nullptr : &*found;
 }
 
@@ -70,7 +75,7 @@ std::vector<std::string> Baseline::masked() const {
   for (const LearnedStep& step : learned_->steps) {
     for (const auto& [object, index] : step.objects) {
       for (const auto& [path, field] : learned_->objects(step.step, object)->paths) {
-        if (field.most > 0) all.insert(object + ": " + path);
+        if (field.most > 0 && whole_of_part(object, path).empty()) all.insert(object + ": " + path);
       }
     }
   }
@@ -78,6 +83,18 @@ std::vector<std::string> Baseline::masked() const {
 }
 
 std::vector<std::string> Baseline::undecided() const { return learned_->undecided; }
+
+TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* const> all, const Baseline& baseline) {
+  TrialPast past;
+  for (const LearnedStep& step : baseline.learned().steps) {
+    if (step.step < rest.step) past.hidden.insert(step.step);
+  }
+  for (const history::Rested* const seen : all) {
+    past.hidden.erase(seen->step);
+    if (seen->step < rest.step) past.last_rest = seen;
+  }
+  return past;
+}
 
 std::string encode(const Baseline& baseline) { return runtime::json_text(history::EventFields::write(baseline.learned())); }
 

@@ -61,8 +61,17 @@ Baseline decode_baseline(std::string_view text, std::string_view where);
 /// The steps of a trial whose end a controller did not see.
 using HiddenSteps = std::set<std::int64_t>;
 
+/// What a trial went through before a step.
+struct TrialPast {
+  HiddenSteps hidden;
+  const history::Rested* last_rest = nullptr;
+};
+
+/// @param all  the rests of the trial, in order. It records none for a hidden step.
+TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* const> all, const Baseline& baseline);
+
 /// Empty if the state is one in which undisturbed runs ended that step, or if they recorded none.
-std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot, const HiddenSteps& hidden = {});
+std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot, const TrialPast& past = {});
 
 /// Makes a run a trial. It is recorded before the first step. Subject: "run".
 struct TrialBegan : history::TypedEvent {

@@ -1,7 +1,10 @@
 // Each mask has a state that it accepts, and one beside it that still differs.
 #include <gtest/gtest.h>
 
+#include "harness/check/short_digest.hpp"
+#include "harness/operators/running/secret_parts.hpp"
 #include "harness/operators/testing/trial_story.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/random.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -95,6 +98,73 @@ TEST(Baseline, SeesAReferenceToAPredecessor) {
   const Baseline baseline = TrialStory{state('1', '1')}.learned();
   EXPECT_EQ(compared(baseline, state('2', '2')), "");
   EXPECT_EQ(compared(baseline, state('2', '1')), "configmaps shop/db: data is <another uid> <another address>, undisturbed <uid of services shop/db> <address of services shop/db>");
+}
+
+TEST(Baseline, ComparesTheHashThatAServiceSelects) {
+  const auto state = [](const std::string& hash) { return Snapshot{object("services", "db", Json{{"spec", {{"selector", {{"controller-revision-hash", hash}}}}}}.dump())}; };
+  const Baseline baseline = TrialStory{state("db-5d4f8c7b9")}.learned();
+  EXPECT_EQ(compared(baseline, state("db-5d4f8c7b9")), "");
+  EXPECT_NE(compared(baseline, state("db-6d4f8c7b9")), "");
+  EXPECT_EQ(compared(TrialStory{state("<any>")}.learned(), state("db-6d4f8c7b9")), "") << "as release 0.1.0 learned it";
+}
+
+/// Secrets with one key each, by name, as they are recorded.
+Snapshot recorded_secrets(const std::map<std::string, std::string>& values, bool with_parts = true) {
+  const auto secret = [](const std::string& value) { return Json{{"data", {{"k", runtime::base64_encode(value)}}}}; };
+  SecretParts parts;
+  for (const auto& [name, value] : values) parts.add(secret(value));
+  Snapshot all;
+  for (const auto& [name, value] : values) {
+    Json recorded = {{"data", {{"k", check::short_digest_of(runtime::base64_encode(value))}}}};
+    if (with_parts) recorded[history::secret_parts_key] = parts.of(secret(value));
+    all.push_back(object("secrets", name, recorded.dump()));
+  }
+  return all;
+}
+
+TEST(Baseline, ComparesWhatIsNotRandomInASecret) {
+  const auto state = [](const std::string& password, const std::string& in_url, const std::string& copy, const std::string& size = "2", bool with_parts = true) {
+    Snapshot all = recorded_secrets({{"login", password}, {"url", "postgres://app:" + in_url + "@db"}, {"conf", "size=" + size + "\nid=" + password.substr(1)}, {"fixed", size}}, with_parts);
+    all.push_back(object("configmaps", "copy", Json{{"data", {{"k", check::short_digest_of(copy)}}}}.dump()));
+    return all;
+  };
+  const auto sound = [&state](const std::string& password, bool with_parts = true) { return state(password, password, password, "2", with_parts); };
+  const Baseline baseline = learned_from({sound("password-a"), sound("password-b"), sound("password-c")});
+  EXPECT_EQ(compared(baseline, sound("password-d")), "");
+  EXPECT_TRUE(compared(baseline, state("password-d", "password-e", "password-d")).starts_with("secrets shop/url: data.k(contains)[] is absent"));
+  EXPECT_TRUE(compared(baseline, state("password-d", "password-d", "password-e")).starts_with("secrets shop/login: data.k(value) is unlike data.k of configmaps shop/copy"));
+  std::vector<std::string> stale;
+  for (const Difference& one : differences(baseline, 1, state("password-d", "password-d", "password-d", "1"))) stale.push_back(one.object + " " + one.field);
+  EXPECT_EQ(stale, (std::vector<std::string>{"secrets shop/conf data.k(lines)[]", "secrets shop/fixed data.k"}));
+  EXPECT_EQ(compared(baseline, sound("password-d", false)), "") << "a trial of release 0.1.0";
+  EXPECT_EQ(compared(learned_from({sound("password-a", false), sound("password-b", false)}), sound("password-d")), "") << "a baseline of release 0.1.0";
+}
+
+TEST(Baseline, MissesAValueThatEveryUndisturbedRunRenews) {
+  const auto state = [](const std::string& password, const std::string& second) {
+    Snapshot all = recorded_secrets({{"login", password}});
+    const Json annotations = {{"restartedAt", "2027-01-01T00:00:" + second + "Z"}};
+    all.push_back(object("deployments.apps", "web", Json{{"spec", {{"template", {{"metadata", {{"annotations", annotations}}}}}}}}.dump()));
+    return all;
+  };
+  const auto run = [&state](const std::string& first, const std::string& second) {
+    TrialStory story{state(second, "20")};
+    story.add(9s, "run", history::Rested{.step = 0, .reached = true, .objects = state(first, "10")});
+    return story.finished();
+  };
+  const Baseline always = decode_baseline(encode(learn_baseline(std::vector{run("a1", "a2"), run("b1", "b2")})), "f");
+  const Baseline sometimes = learn_baseline(std::vector{run("a1", "a2"), run("b1", "b1")});
+  const history::Rested before{.step = 0, .objects = state("c1", "11")}, before_hidden{.step = -1, .objects = before.objects};
+  const auto lost = [](const Baseline& baseline, const history::Rested& rest, const Snapshot& after) {
+    std::string fields;
+    for (const Difference& one : differences(baseline, 1, after, {.last_rest = &rest})) fields += one.field + " ";
+    return fields;
+  };
+  EXPECT_EQ(lost(always, before, state("c2", "21")), "");
+  EXPECT_EQ(lost(always, before, state("c1", "21")), "data.k ");
+  EXPECT_EQ(lost(always, before, state("c2", "11")), "spec.template.metadata.annotations.restartedAt ");
+  EXPECT_EQ(lost(sometimes, before, state("c1", "21")), "");
+  EXPECT_EQ(lost(always, before_hidden, state("c1", "11")), "");
 }
 
 TEST(Baseline, AcceptsEachRunThatItWasLearnedFrom) {

@@ -2,6 +2,7 @@
 #include "harness/check/describe.hpp"
 #include "harness/check/short_digest.hpp"
 #include "harness/operators/baseline/baseline.hpp"
+#include "harness/operators/baseline/renewals.hpp"
 #include "harness/operators/baseline/revision_history.hpp"
 #include "harness/runtime/printable.hpp"
 
@@ -43,6 +44,7 @@ const SortedValues& values_in(const PlainState& state, const std::string& object
 std::optional<Difference> field_difference(const LearnedField& field, const SortedValues& values, const PlainState& state) {
   const SortedValues lacking = values_beyond(field.values, values), further = values_beyond(values, field.values);
   if (field.most == 0 || !lacking.empty()) {
+    if (lacking == SortedValues{"<any>"} && further.size() == 1) return std::nullopt;  // a hash in a selector, as release 0.1.0 learned it
     // To be more up to date than undisturbed runs does no harm.
     if (with_items_sorted(lacking) == with_items_sorted(further) || (further == SortedValues{"<current>"} && lacking.size() == 1)) return std::nullopt;
     // A value is hidden only once the run has seen a Secret with it.
@@ -62,7 +64,15 @@ std::optional<Difference> field_difference(const LearnedField& field, const Sort
 }
 
 void compare_fields(const std::string& object, const LearnedObjects& expected, const PlainState& state, std::vector<Difference>& found) {
+  // Parts count where both sides have them, and the value as a whole does not differ.
+  const auto is_needless_part = [&](const std::string& path) {
+    const std::string whole = whole_of_part(object, path);
+    if (whole.empty()) return false;
+    const auto is_told = [&](const Difference& one) { return one.object == object && one.field == whole; };
+    return !expected.paths.contains(whole + "(value)") || values_in(state, object, whole + "(value)").empty() || std::ranges::any_of(found, is_told);
+  };
   const auto compare = [&](const std::string& path, const LearnedField& field) {
+    if (is_needless_part(path)) return;
     if (const auto one = field_difference(field, values_in(state, object, path), state)) found.push_back({object, path, one->expected, one->is, false, expected.follows});
   };
   for (const auto& [path, field] : expected.paths) compare(path, field);
@@ -80,7 +90,7 @@ std::string presence_in_words(std::int64_t count) {
 
 std::string Difference::in_words() const { return runtime::printable(object + (field.empty() ? "" : ": " + field) + " is " + is + ", undisturbed " + expected); }
 
-std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot, const HiddenSteps& hidden) {
+std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot, const TrialPast& past) {
   const Learned& learned = baseline.learned();
   if (learned.step(step) == nullptr) return {};
   PlainState state = plain_state(snapshot, learned);
@@ -95,7 +105,8 @@ std::vector<Difference> differences(const Baseline& baseline, std::int64_t step,
     if (like.count != nearest) found.push_back({object, "", presence_in_words(nearest), presence_in_words(like.count), like.count > nearest, like.follows || expected.follows});
     else if (like.count > 0) compare_fields(object, expected, state, found);
   }
-  mark_history(found, state, learned, step, hidden);
+  add_lost_renewals(found, learned, step, snapshot, past);
+  if (!repeats_revision_number(snapshot)) mark_history(found, state, learned, step, past.hidden);
   std::ranges::stable_sort(found, {}, [](const Difference& one) { return std::tuple(one.follows, one.is_history, !one.field.empty(), one.field.starts_with("status."), one.field.starts_with("metadata.")); });
   return found;
 }

@@ -18,7 +18,7 @@ constexpr IgnoredFields ignored_table[] = {
     {"Counts of restarts, retries, attempts, failures and reconciles in a status", "Every disturbance raises them.",
      R"(\S+ status\.(.*\.)?(?i:\w*(restarts|retries|attempts|failures|(restart|retry|attempt|failure|error|reconcile)count)))"},
     {"Conditions that are over, such as Degraded=False, or an earlier error in a log of conditions", "A run that never had that trouble lacks them.", ""},
-    {"Recent times, node names, revisions, node ports, template hashes and last-applied annotations", "They differ in every run. The field must still be there.", ""},
+    {"Times of this year and later, node names, revisions, node ports, last-applied annotations, and template hashes outside the selectors of Services", "They can differ in every run. The field must still be there.", ""},
     {"UIDs and addresses in other fields", "They are compared by the object that has them.", ""},
     {"The order of lists and lines", "A cache lists in any order.", ""},
     {"ReplicaSets, ControllerRevisions, endpoints, volumes, the pods of Jobs, the Jobs of CronJobs, kube-system, and unused claims",

@@ -39,10 +39,11 @@ struct LearnedStep {
   /// By "created OBJECT" or "deleted OBJECT": how often, up to the end of this step.
   std::map<std::string, std::int64_t> turnover;
   std::vector<std::string> failing_probes;  ///< in any run
+  std::vector<std::string> renewed;         ///< in every run; see renewed_values()
 
   void fields(history::EventFields& f) {
     f.required("step", step), f.required("reached", reached), f.milliseconds("longest_pause_ms", longest_pause), f.required("objects", objects), f.required("turnover", turnover);
-    f.sparse("failing_probes", failing_probes);
+    f.sparse("failing_probes", failing_probes), f.sparse("renewed", renewed);
   }
 };
 
@@ -67,6 +68,8 @@ struct Learned {
 
   /// Null if it is not known.
   const LearnedStep* step(std::int64_t number) const;
+  /// The next that is known; null if there is none.
+  const LearnedStep* step_after(std::int64_t number) const;
   /// Null if no run had such an object at the end of the step.
   const LearnedObjects* objects(std::int64_t number, const std::string& object) const;
   /// "RESOURCE [NAMESPACE/]PATTERN"

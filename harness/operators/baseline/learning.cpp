@@ -5,6 +5,7 @@
 #include "harness/history/controller_calls.hpp"
 #include "harness/operators/baseline/baseline.hpp"
 #include "harness/operators/baseline/plain_state.hpp"
+#include "harness/operators/baseline/renewals.hpp"
 #include "harness/operators/baseline/symptoms.hpp"
 #include "harness/operators/baseline/turnover.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -153,6 +154,19 @@ history::Snapshot with_lasting_ticks(const Rested& rest, const check::Observed& 
   return objects;
 }
 
+void learn_renewals(const std::vector<const UndisturbedRun*>& runs, LearnedStep& step, const Learned& learned) {
+  if (learned.steps.empty() || !step.reached) return;
+  const std::int64_t before = learned.steps.back().step;
+  std::map<std::string, std::size_t> runs_with;
+  for (const UndisturbedRun* const run : runs) {
+    if (!run->rests.contains(before)) return;
+    for (const std::string& field : renewed_values(run->rests.at(before)->objects, run->rests.at(step.step)->objects, learned)) ++runs_with[field];
+  }
+  for (const auto& [field, count] : runs_with) {
+    if (count == runs.size()) step.renewed.push_back(field);
+  }
+}
+
 void learn_step(std::int64_t number, const std::list<UndisturbedRun>& runs, Learned& learned) {
   std::vector<const UndisturbedRun*> there;
   for (const UndisturbedRun& run : runs) {
@@ -172,6 +186,7 @@ void learn_step(std::int64_t number, const std::list<UndisturbedRun>& runs, Lear
     for (const auto& [turn, turns] : run->turnover) step.turnover[turn] = std::max(step.turnover[turn], turns.until(number));
   }
   step.failing_probes.assign(failing_probes.begin(), failing_probes.end());
+  learn_renewals(there, step, learned);
   learn_states(std::move(states), step, learned);
   learned.steps.push_back(std::move(step));
 }

@@ -123,6 +123,8 @@ struct FieldCollector {
     if (value.is_null() || is_ignored_field(resource + " " + path, learned.ignored)) return;
     if (value == "" && path.starts_with("status.conditions[")) return;  // a message that was cleared is as good as none
     ticks = ticks || ticking.contains(&value);
+    if (resource == "secrets" && path == history::secret_parts_key) return;
+    if (value.is_string() && resource == "services" && path.starts_with("spec.selector.") && path.ends_with("-hash")) return put(path, value.get<std::string>(), ticks);
     if (value.is_string()) return add_text(path, value.get_ref<const std::string&>(), ticks, depth);
     if (path.ends_with(".observedGeneration") && value.is_number()) return put(path, value == generation ? "<current>" : "<not current>", false);
     // Only a few empty objects mean something else than none.
@@ -130,6 +132,14 @@ struct FieldCollector {
     for (auto item = value.begin(); item != value.end(); ++item) {
       if (value.is_array() && path == "status.conditions" && is_past_condition(value, item)) continue;
       add(value.is_array() ? path + "[" + texts.of(key_of_item(*item)) + "]" : path + (path.empty() ? "" : ".") + texts.of(item.key()), *item, ticks, depth + 1);
+    }
+  }
+
+  void add_secret_parts(const Json& secret) {
+    for (const auto& [key, parts] : list_at(secret, {history::secret_parts_key}).items()) {
+      const std::string whole = "data." + texts.of(key);
+      if (is_ignored_field(resource + " " + whole, learned.ignored) || ticking.contains(&runtime::find(secret, {"data", key}))) continue;
+      for (const auto& [name, digests] : parts.items()) add(pattern_in(learned.paths, resource, whole) + "(" + name + ")", digests, false, 1);
     }
   }
 
@@ -178,6 +188,11 @@ bool is_left_out_of_state(const history::ObjectState& state, const Json& object)
 
 }  // namespace
 
+std::string whole_of_part(const std::string& object, const std::string& path) {
+  const std::size_t part = path.find('(');  // which no key has
+  return object.starts_with("secrets ") && path.starts_with("data.") && part != std::string::npos ? path.substr(0, part) : "";
+}
+
 bool is_bookkeeping(std::string_view resource, std::string_view namespace_name) {
   static const std::set<std::string_view> resources{"replicasets.apps", "controllerrevisions.apps", "endpoints", "endpointslices.discovery.k8s.io", "persistentvolumes", "volumeattachments.storage.k8s.io", "ipaddresses.networking.k8s.io", "certificatesigningrequests.certificates.k8s.io"};
   return resources.contains(resource) || namespace_name == "kube-system";
@@ -200,7 +215,9 @@ PlainState plain_state(const history::Snapshot& snapshot, const Learned& learned
     ++like.count;
     like.follows = !state->written && !list_at(object, {"metadata", "ownerReferences"}).empty();
     like.is_spare = state->resource == "persistentvolumeclaims" && !state->written && !claims_in_use.contains(state->name);
-    FieldCollector{state->resource, runtime::find(object, {"metadata", "generation"}), texts, learned, like, values_at(object, state->ticking)}.add("", object, false, 0);
+    FieldCollector fields{state->resource, runtime::find(object, {"metadata", "generation"}), texts, learned, like, values_at(object, state->ticking)};
+    fields.add("", object, false, 0);
+    if (state->resource == "secrets") fields.add_secret_parts(object);
   }
   for (auto& [pattern, like] : plain) {
     for (auto& [path, values] : like.paths) std::ranges::sort(values);

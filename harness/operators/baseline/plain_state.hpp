@@ -24,6 +24,9 @@ using PlainState = std::map<std::string, PlainObjects>;
 /// Uses only the patterns of `learned`. Throws history::BadEvent.
 PlainState plain_state(const history::Snapshot& snapshot, const Learned& learned);
 
+/// "data.conf" for the path "data.conf(lines)[]" of a Secret; "" for other paths. See SecretParts.
+std::string whole_of_part(const std::string& object, const std::string& path);
+
 /// Kubernetes keeps such objects as a history or an index of others. They count only where a controller under test writes them.
 bool is_bookkeeping(std::string_view resource, std::string_view namespace_name);
 

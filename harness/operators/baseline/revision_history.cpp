@@ -120,6 +120,19 @@ bool predates_hiding(const Learned& learned, const std::string& object, std::int
 
 bool is_revision_history(std::string_view resource) { return resource.substr(0, resource.find_first_of(". ")).ends_with("revisions"); }
 
+bool repeats_revision_number(const history::Snapshot& snapshot) {
+  std::set<std::tuple<std::string, std::string, std::string, std::int64_t>> numbers;
+  for (const history::ObjectState& state : snapshot) {
+    if (!state.written || !is_revision_history(state.resource)) continue;
+    const Json object = state.object();
+    const Json& owners = runtime::list_at(object, {"metadata", "ownerReferences"});
+    const std::string owner = owners.empty() ? "" : runtime::text_at(owners.front(), {"uid"});
+    const std::int64_t number = std::max(runtime::integer_at(object, {"revision"}), runtime::integer_at(object, {"spec", "revision"}));
+    if (number > 0 && !numbers.emplace(state.resource, state.namespace_name, owner, number).second) return true;
+  }
+  return false;
+}
+
 void mark_history(std::vector<Difference>& all, const PlainState& state, const Learned& learned, std::int64_t step, const HiddenSteps& hidden) {
   if (hidden.empty()) return;
   std::map<std::string, std::vector<Revisions>> histories;

@@ -10,6 +10,9 @@ namespace skidpad::operators {
 /// As ControllerRevisions. @param resource  RESOURCE[.GROUP], and whatever follows it
 bool is_revision_history(std::string_view resource);
 
+/// Whether two revisions of one owner have the same number, which no hidden step explains.
+bool repeats_revision_number(const history::Snapshot& snapshot);
+
 /// Sets Difference::is_history if a history is that of undisturbed runs without the revisions of hidden steps:
 /// for its later revisions, and for the number of a revision in a status.
 void mark_history(std::vector<Difference>& all, const PlainState& state, const Learned& learned, std::int64_t step, const HiddenSteps& hidden);

@@ -120,26 +120,36 @@ void add_diff_of(const std::string& object, const std::vector<Difference>& all, 
   }
 }
 
+std::vector<std::string> diff_lines(std::int64_t step, std::vector<Difference> all) {
+  constexpr std::size_t differences_max = 20;
+  const std::size_t count = all.size();
+  all.resize(std::min(count, differences_max));
+  std::vector<std::string> objects, lines{"--- undisturbed runs, after step " + std::to_string(step), "+++ this trial"};
+  for (const Difference& one : all) {
+    if (std::ranges::count(objects, one.object) == 0) objects.push_back(one.object);
+  }
+  for (const std::string& object : objects) add_diff_of(object, all, lines);
+  if (count > all.size()) lines.push_back("  and " + check::counted(count - all.size(), "more difference"));
+  return lines;
+}
+
 }  // namespace
 
 std::vector<std::string> trial_diff(const history::RunRecord& record) {
-  constexpr std::size_t differences_max = 20;
   const auto began = trial_events<TrialBegan>(record);
   if (began.empty() || began.back().decoded() == nullptr) return {};
-  for (const auto& rest : trial_events<history::Rested>(record)) {
-    std::vector<Difference> all = differences(*began.back().decoded(), rest.step, rest.objects);
-    if (all.empty()) continue;
-    const std::size_t count = all.size();
-    all.resize(std::min(count, differences_max));
-    std::vector<std::string> objects, lines{"--- undisturbed runs, after step " + std::to_string(rest.step), "+++ this trial"};
-    for (const Difference& one : all) {
-      if (std::ranges::count(objects, one.object) == 0) objects.push_back(one.object);
-    }
-    for (const std::string& object : objects) add_diff_of(object, all, lines);
-    if (count > all.size()) lines.push_back("  and " + check::counted(count - all.size(), "more difference"));
-    return lines;
+  const Baseline& baseline = *began.back().decoded();
+  const auto events = trial_events<history::Rested>(record);
+  std::vector<const history::Rested*> rests;
+  for (const history::Rested& rest : events) rests.push_back(&rest);
+  std::vector<std::string> of_history;
+  for (const history::Rested* const rest : rests) {
+    std::vector<Difference> all = differences(baseline, rest->step, rest->objects, past_of(*rest, rests, baseline));
+    if (of_history.empty() && !all.empty()) of_history = diff_lines(rest->step, all);
+    std::erase_if(all, [](const Difference& one) { return one.is_history; });
+    if (!all.empty()) return diff_lines(rest->step, all);
   }
-  return {};
+  return of_history;
 }
 
 std::vector<std::string> trial_timeline(const history::RunRecord& record, const std::vector<std::string>& steps, Duration symptom) {

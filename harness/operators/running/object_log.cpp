@@ -1,7 +1,6 @@
 #include "harness/operators/running/object_log.hpp"
 
-#include <re2/re2.h>
-
+#include "harness/operators/running/secret_parts.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/scenario/objects/readiness.hpp"
 
@@ -18,13 +17,8 @@ namespace {
 std::string resource_in_group(const std::string& plural, const std::string& group) { return group.empty() ? plural : plural + "." + group; }
 std::string logged_name(const std::string& resource, const Json& object) { return resource + " " + client::key_of(object); }
 
-/// These vary between runs too, and yet are right to change. @param value  of a Secret, in base64
-std::string without_addresses_and_times(const std::string& value) {
-  static const RE2 varying(R"(\b\d{1,3}(\.\d{1,3}){3}\b|\b2\d{3}-\d\d-\d\d[T ][\d:.]+|\b[12]\d{9}(\d{3})*\b)", RE2::Latin1);
-  std::string text = runtime::base64_decoded(value, runtime::Base64::lenient).value_or(value);
-  RE2::GlobalReplace(&text, varying, "#");
-  return text;
-}
+/// @param value  of a Secret, in base64
+std::string lasting_part_of(const std::string& value) { return without_addresses_and_times(runtime::base64_decoded(value, runtime::Base64::lenient).value_or(value)); }
 
 /// Its status changes at each further try.
 bool keeps_crashing(const Json& pod) {
@@ -189,7 +183,7 @@ void ObjectLog::record_replaced_values(const Json& before, const Json& secret) {
   if (!run_.plan.scenario.trial || client::uid_of(before) != client::uid_of(secret)) return;
   for (const auto& [key, former] : list_at(before, {"data"}).items()) {
     const std::string value = text_at(secret, {"data", key});
-    if (former == "" || value.empty() || former == value || without_addresses_and_times(text_at(former, {})) == without_addresses_and_times(value)) continue;
+    if (former == "" || value.empty() || former == value || lasting_part_of(text_at(former, {})) == lasting_part_of(value)) continue;
     const history::ValueReplaced replaced{{}, step_, client::namespace_of(secret), client::name_of(secret), text_at(secret, {"metadata", "generateName"}), key};
     run_.recorder.event(run_.now(), logged_name("secrets", secret), replaced);
   }
@@ -231,10 +225,15 @@ bool ObjectLog::is_gone(const Json& owner, const std::string& namespace_name) co
 }
 
 history::Snapshot ObjectLog::snapshot() const {
+  SecretParts parts;
+  for (const auto& [name, followed] : objects_) {
+    if (followed.resource == "secrets") parts.add(*followed.object);
+  }
   history::Snapshot all;
   for (const auto& [name, followed] : objects_) {
     if (is_machinery(followed.resource, *followed.object)) continue;
     Json object = form_.of_object(followed.resource, *followed.object);
+    if (followed.resource == "secrets") object[history::secret_parts_key] = parts.of(*followed.object);
     const client::ResourceType& type = sources_.at(followed.resource).informer->type();
     object["apiVersion"] = type.api_version();  // the items of a list may lack these
     object["kind"] = type.kind;

@@ -76,7 +76,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     step_ = static_cast<std::int64_t>(step);
     const bool follows_hidden_step = is_hidden();
     co_await disturbances_.begin_step(static_cast<std::uint32_t>(step));
-    if (follows_hidden_step && is_hidden()) hidden_steps_.insert(step_ - 1);
+    if (follows_hidden_step && is_hidden()) past_.hidden.insert(step_ - 1);
     began_ = run_.now();
     objects_.begin_step(step_);
     recorder_.event(began_, "run", history::StepBegan{.step = step_});
@@ -134,7 +134,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   bool is_as_undisturbed() const {
     const auto hides_history = [](const scenario::Disturbance& one) { return is_revision_history(one.resource.value_or("")); };
     const auto is_expected = [&](const Difference& one) { return one.is_history && std::ranges::none_of(trial_->disturb, hides_history); };
-    return std::ranges::all_of(differences(*baseline_, step_, objects_.snapshot(), hidden_steps_), is_expected) && baseline_->unusual(step_, steady_state_.failing_probes()).empty();
+    return std::ranges::all_of(differences(*baseline_, step_, objects_.snapshot(), past_), is_expected) && baseline_->unusual(step_, steady_state_.failing_probes()).empty();
   }
   std::optional<Duration> lingering() const { return trial_ && trial_->linger && is_last_step() ? std::optional(run_.plan.resolved(*trial_->linger)) : std::nullopt; }
 
@@ -166,7 +166,10 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     const bool awaits_call = std::ranges::count_if(trial_->disturb, [this](const scenario::Disturbance& one) { return one.call && !scenario::is_of_view(one.how) && one.step == step_; }) > disturbances_made_;
     if (awaits_call) return unaided + pause;
     // The state may be right only because the harm is still to come.
-    return disturbed_at_ > began_ ? std::max(4 * Activity::moment, round_of_probes()) + std::min(pause, unaided) : Activity::moment;
+    if (disturbed_at_ > began_) return std::max(4 * Activity::moment, round_of_probes()) + std::min(pause, unaided);
+    // A renewed time must not fall into the same second as the one before.
+    const LearnedStep* const next = baseline_->learned().step_after(step_);
+    return next != nullptr && !next->renewed.empty() ? 3 * Activity::moment : Activity::moment;
   }
 
   /// A node that a bundled controller has repaired is Ready before the system's pods on it are, and those are not compared.
@@ -244,6 +247,8 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     if (differs || !goes_on) given_up_ = outcome;
     rested.last = is_last_step() || !given_up_.empty();
     if (trial_) rested.objects = objects_.snapshot(), rested.failing_probes = steady_state_.failing_probes();
+    last_rest_ = rested;
+    past_.last_rest = &last_rest_;
     recorder_.event(run_.now(), "run", std::move(rested));
     if (step_ == 0 && !given_up_.empty() && baseline_ == nullptr) run_.abort(outcome);
     run_.observer.note(outcome);
@@ -265,7 +270,8 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   Duration began_{}, new_call_at_{}, disturbed_at_{};
   std::int64_t disturbances_made_ = 0;  ///< since the last rest
   Duration longest_pause_{};            ///< likewise
-  HiddenSteps hidden_steps_;
+  history::Rested last_rest_;
+  TrialPast past_;
   std::string given_up_;
 };
 

@@ -175,6 +175,7 @@ TEST(TrialWaivers, ExcuseAHistoryOnlyIfItLacksWholeRevisionsOfHiddenSteps) {
   const std::string first = R"({"size": 1, "image": "a"})", second = R"({"size": 2, "image": "a", "tls": true})", third = R"({"size": 2, "image": "b", "tls": true})";
   const std::string without_tls = R"({"size": 2, "image": "b"})", old_size = R"({"size": 1, "image": "b"})";
   const std::string with_finalizer = R"({"size": 2, "image": "b", "tls": true, "metadata": {"finalizers": ["a"]}})";
+  const auto numbered = [](const std::string& revision, int number) { return R"({"revision": )" + std::to_string(number) + ", " + revision.substr(1); };
   struct Story {
     History step_0, step_1, step_2, trial;
     check::Verdict verdict = check::Verdict::fail;
@@ -189,6 +190,8 @@ TEST(TrialWaivers, ExcuseAHistoryOnlyIfItLacksWholeRevisionsOfHiddenSteps) {
                            {{}, {first, second}, {first, second, third, old_size}, {third, old_size}, check::Verdict::pass},
                            {{first}, {first, second}, {first, second, third}, {old_size, second}},
                            {{}, {first}, {first, second}, {second}, check::Verdict::pass},
+                           {{numbered(first, 1)}, {numbered(first, 1), second}, {numbered(first, 1), second, numbered(third, 3)}, {numbered(first, 1), numbered(third, 2)}, check::Verdict::pass},
+                           {{numbered(first, 1)}, {numbered(first, 1), second}, {numbered(first, 1), second, numbered(third, 3)}, {numbered(first, 1), numbered(third, 1)}},
                            {{first}, {first, second}, {first, second, first}, {first}, check::Verdict::pass},
                            {{first}, {first, second}, {first, second, first}, {first, second}},
                            {{first}, {first, second}, {first, second, third}, {second, without_tls}},

@@ -65,19 +65,9 @@ void judge_random_values(TrialStates& trial) {
   }
 }
 
-/// A trial records no state for a step whose end is hidden.
-operators::HiddenSteps hidden_steps_before(const Rested& rest, const TrialStates& trial) {
-  operators::HiddenSteps hidden;
-  for (const operators::LearnedStep& step : trial.baseline->learned().steps) {
-    if (step.step < rest.step) hidden.insert(step.step);
-  }
-  for (const Rested* const seen : trial.run.all<Rested>()) hidden.erase(seen->step);
-  return hidden;
-}
-
 std::string judge_same_state(TrialStates& trial) {
   for (const Rested* const rest : trial.rests) {
-    const std::vector<operators::Difference> all = operators::differences(*trial.baseline, rest->step, rest->objects, hidden_steps_before(*rest, trial));
+    const std::vector<operators::Difference> all = operators::differences(*trial.baseline, rest->step, rest->objects, operators::past_of(*rest, trial.run.all<Rested>(), *trial.baseline));
     for (const operators::Difference& one : all) trial.found.at({one.is_history ? "history" : "differs", one.object, "", symptom_of_difference(one.follows ? all.front() : one)}, rest->time, after_step_of(*rest) + one.in_words());
     for (const auto& [probe, observed] : trial.baseline->unusual(rest->step, rest->failing_probes)) {
       trial.found.at({"probe_fails", probe, "", probe + " fails"}, rest->time, after_step_of(*rest) + probe + " " + observed + "; undisturbed, it succeeds");
@@ -173,7 +163,7 @@ const GuaranteeType guarantee::same_end_state{
     .when = "the run is a trial",
     .details =
         "Reads `rested`, `value_replaced` and `trial_began`. Names, keys and values that vary between undisturbed runs are masked, but must be present, and random values that were equal must stay equal. "
-        "A random value in a Secret that a step has created must not be replaced, unless undisturbed runs replace it too. A probe must succeed after each step after which it succeeds in undisturbed runs. "
+        "A random value in a Secret that a step has created must not be replaced, unless undisturbed runs replace it too. A value in a Secret or an annotation of a pod template must change in a step in which it changes in all undisturbed runs. A probe must succeed after each step after which it succeeds in undisturbed runs. "
         "The `index.html` of an exploration lists what is never compared, such as times, the order of lists and counts of retries. `trial.ignore` adds to that.",
     .extent = Extent::outcome,
     .judge = judge_trial<judge_same_state, true>};

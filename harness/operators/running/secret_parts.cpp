@@ -1,0 +1,59 @@
+#include "harness/operators/running/secret_parts.hpp"
+
+#include <re2/re2.h>
+
+#include <ranges>
+
+#include "harness/check/short_digest.hpp"
+#include "harness/runtime/base64.hpp"
+
+namespace skidpad::operators {
+namespace {
+
+std::string plain_secret_value(const Json& encoded) {
+  std::string plain = runtime::base64_decoded(runtime::text_at(encoded, {}), runtime::Base64::lenient).value_or("");
+  if (plain.ends_with('\n')) plain.pop_back();
+  return plain;
+}
+
+bool is_readable_text(const std::string& plain) {
+  constexpr std::size_t bytes_max = 64UL * 1024;
+  static const RE2 text(R"([\t\n\r\PC]*)");
+  return plain.size() <= bytes_max && plain.find("-----BEGIN ") == std::string::npos && RE2::FullMatch(plain, text);
+}
+
+}  // namespace
+
+std::string without_addresses_and_times(std::string text) {
+  static const RE2 varying(R"(\b\d{1,3}(\.\d{1,3}){3}\b|\b2\d{3}-\d\d-\d\d[T ][\d:.]+|\b[12]\d{9}(\d{3})*\b)", RE2::Latin1);
+  RE2::GlobalReplace(&text, varying, "#");
+  return text;
+}
+
+void SecretParts::add(const Json& secret) {
+  constexpr std::size_t bytes_min = 8, values_max = 1000;  // each is searched for in all others
+  for (const Json& encoded : runtime::list_at(secret, {"data"})) {
+    std::string plain = plain_secret_value(encoded);
+    if (plain.size() >= bytes_min && values_.size() < values_max && is_readable_text(plain)) values_.insert(std::move(plain));
+  }
+}
+
+Json SecretParts::of(const Json& secret) const {
+  Json all = Json::object();
+  for (const auto& [key, encoded] : runtime::list_at(secret, {"data"}).items()) {
+    const std::string plain = plain_secret_value(encoded);
+    Json& parts = all[key];
+    parts["value"] = check::short_digest_of(plain);
+    if (!is_readable_text(plain)) continue;
+    for (const std::string& other : values_) {
+      if (other != plain && plain.find(other) != std::string::npos) parts["contains"].push_back(check::short_digest_of(other));
+    }
+    if (plain.find('\n') == std::string::npos) continue;
+    for (const auto line : std::views::split(plain, '\n')) {
+      if (!line.empty()) parts["lines"].push_back(check::short_digest_of(without_addresses_and_times({line.begin(), line.end()})));
+    }
+  }
+  return all;
+}
+
+}  // namespace skidpad::operators

@@ -65,6 +65,10 @@ TEST_F(MergedExploration, NeedsOneVerdictUnlessItIsAnEmptyShard) {
   EXPECT_THAT(gaps_of(one), IsEmpty());
   one.trials.push_back({.name = "a", .state = "not_reached"});
   EXPECT_THAT(gaps_of(one), ElementsAre("no trial came to a verdict"));
+  Ledger none = one;
+  none.trials.pop_back();
+  none.elsewhere.clear();
+  EXPECT_THAT(gaps_of(none), ElementsAre(HasSubstr("no trial was selected")));
 }
 
 TEST_F(MergedExploration, IsIncompleteIfAFifthOfItsTrialsMissTheirCall) {

@@ -83,6 +83,7 @@ std::vector<std::string> gaps_of(const Ledger& ledger, const KnownFindings& know
   std::vector<std::string> gaps;
   const bool is_empty_shard = planned == 0 && !ledger.elsewhere.empty();
   if (!ledger.obstacle.empty()) gaps.push_back(ledger.obstacle);
+  else if (std::ranges::count(ledger.trials, undisturbed_trial, &TrialEntry::name) == std::ssize(ledger.trials) && !is_empty_shard) gaps.emplace_back("no trial was selected; --dry-run without --only lists them all");
   else if (judged == 0 && !is_empty_shard) gaps.emplace_back("no trial came to a verdict");
   else if (missed > 0 && 5 * missed >= planned) gaps.push_back(std::to_string(missed) + " of " + check::counted(planned, "trial") + " did not reach their disturbance");
   const auto unrepeated = std::ranges::count_if(unrepeated_failures(ledger), [&](const OperatorFinding& failure) { return !is_known(known, ledger.scenario, failure); });

@@ -42,6 +42,7 @@ TEST(Baseline, MasksWhatVariesAndNoMore) {
       {"the spelling of a quantity", {"'cpu':'2','memory':'1024Mi'"}, "'cpu':'2000m','memory':'1Gi'", "'cpu':'2001m','memory':'1Gi'"},
       {"a node", {"'on':'worker-1'"}, "'on':'worker-2'", "'on':'control-plane-1'"},
       {"a resource version", {"'secretResourceVersion':'812'"}, "'secretResourceVersion':'907'", ""},
+      {"the number of a revision", {"'revision':'3'"}, "'revision':'4'", "'revision':'unknown'"},
       {"a generation", {"'observedGeneration':2"}, "'observedGeneration':2", "'observedGeneration':1"},
       {"a count of retries", {"'count':1"}, "'count':1,'retryCount':2", "'count':2"},
       {"the order of a list", {"'l':[{'name':'a','v':1},{'name':'b','v':2}]"}, "'l':[{'name':'b','v':2},{'name':'a','v':1}]", "'l':[{'name':'b','v':1},{'name':'a','v':2}]"},

@@ -44,7 +44,6 @@ const SortedValues& values_in(const PlainState& state, const std::string& object
 std::optional<Difference> field_difference(const LearnedField& field, const SortedValues& values, const PlainState& state) {
   const SortedValues lacking = values_beyond(field.values, values), further = values_beyond(values, field.values);
   if (field.most == 0 || !lacking.empty()) {
-    if (lacking == SortedValues{"<any>"} && further.size() == 1) return std::nullopt;  // a hash in a selector, as release 0.1.0 learned it
     // To be more up to date than undisturbed runs does no harm.
     if (with_items_sorted(lacking) == with_items_sorted(further) || (further == SortedValues{"<current>"} && lacking.size() == 1)) return std::nullopt;
     // A value is hidden only once the run has seen a Secret with it.
@@ -73,6 +72,9 @@ void compare_fields(const std::string& object, const LearnedObjects& expected, c
   };
   const auto compare = [&](const std::string& path, const LearnedField& field) {
     if (is_needless_part(path)) return;
+    // Release 0.1.0 did not learn the hash that a Service selects.
+    const bool is_selector = object.starts_with("services ") && path.starts_with("spec.selector.") && path.ends_with("-hash");
+    if (is_selector && field.values == SortedValues{"<any>"} && values_in(state, object, path).size() == 1) return;
     if (const auto one = field_difference(field, values_in(state, object, path), state)) found.push_back({object, path, one->expected, one->is, false, expected.follows});
   };
   for (const auto& [path, field] : expected.paths) compare(path, field);

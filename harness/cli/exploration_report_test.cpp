@@ -162,6 +162,20 @@ TEST(BugReport, ShowsADiffOfTheObjects) {
   EXPECT_THAT(trial_diff(usual.finished(usual.learned())), IsEmpty());
 }
 
+TEST(BugReport, ShowsAShorterHistoryOnlyIfNothingElseDiffers) {
+  using trial_samples::object;
+  const auto state = [](const std::vector<std::string>& revisions, const char* spec) {
+    history::Snapshot all{object("databases", "db", spec)};
+    for (const std::string& data : revisions) all.push_back(object("controllerrevisions.apps", "db-" + data, Json{{"data", data}}.dump()));
+    return all;
+  };
+  trial_samples::TrialStory usual{state({"a", "b"}, R"({"spec": 1})")};
+  usual.add(std::chrono::seconds(9), "run", history::Rested{.step = 0, .reached = true, .objects = state({"a"}, R"({"spec": 1})")});
+  const auto diff = [&](const char* spec) { return trial_diff(trial_samples::TrialStory{state({"b"}, spec)}.finished(usual.learned())); };
+  EXPECT_THAT(diff(R"({"spec": 1})"), testing::Contains("- controllerrevisions.apps shop/db-a"));
+  EXPECT_THAT(diff(R"({"spec": 2})"), AllOf(testing::Contains("+   spec: 2"), testing::Not(testing::Contains(HasSubstr("revisions")))));
+}
+
 constexpr char trial_text[] = R"(# It works.
 name: db
 topology: {etcd: 1, control_plane: 1, workers: 1}

@@ -75,8 +75,11 @@ std::vector<std::string> Baseline::masked() const {
   for (const LearnedStep& step : learned_->steps) {
     for (const auto& [object, index] : step.objects) {
       for (const auto& [path, field] : learned_->objects(step.step, object)->paths) {
-        if (field.most > 0 && whole_of_part(object, path).empty()) all.insert(object + ": " + path);
+        if (field.most > 0 && whole_of_part(object, path).empty() && !object.starts_with(newest_revisions_prefix)) all.insert(object + ": " + path);
       }
+    }
+    for (const LearnedDate& date : step.dates) {
+      if (date.varies) all.insert(date.object + ": " + date.field);
     }
   }
   return {all.begin(), all.end()};
@@ -85,7 +88,7 @@ std::vector<std::string> Baseline::masked() const {
 std::vector<std::string> Baseline::undecided() const { return learned_->undecided; }
 
 TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* const> all, const Baseline& baseline) {
-  TrialPast past;
+  TrialPast past{.elapsed = rest.time};
   for (const LearnedStep& step : baseline.learned().steps) {
     if (step.step < rest.step) past.hidden.insert(step.step);
   }
@@ -104,10 +107,13 @@ Baseline decode_baseline(std::string_view text, std::string_view where) try {
   if (runtime::integer_at(json.value(), {"format"}) != Learned::current_format) throw history::BadEvent("its format is not " + std::to_string(Learned::current_format));
   Learned learned;
   history::EventFields::read(json.value(), learned);
+  constexpr std::int64_t seconds_max = 100'000'000'000;  // beyond the year 3000
   std::set<std::int64_t> numbers;
   for (const LearnedStep& step : learned.steps) {
     const bool has_states = std::ranges::all_of(step.objects, [&learned](const auto& one) { return one.second >= 0 && one.second < std::ssize(learned.states); });
-    if (!has_states || !numbers.insert(step.step).second) throw history::BadEvent("step " + std::to_string(step.step) + " is damaged");
+    const auto is_seconds = [](std::int64_t number) { return number > -seconds_max && number < seconds_max; };
+    const bool has_dates = is_seconds(step.lasted_seconds) && std::ranges::all_of(step.dates, [&](const LearnedDate& one) { return is_seconds(one.at) && is_seconds(one.now); });
+    if (!has_states || !has_dates || !numbers.insert(step.step).second) throw history::BadEvent("step " + std::to_string(step.step) + " is damaged");
   }
   return Baseline(std::make_shared<const Learned>(std::move(learned)));
 } catch (const history::BadEvent& error) {

@@ -65,6 +65,7 @@ using HiddenSteps = std::set<std::int64_t>;
 struct TrialPast {
   HiddenSteps hidden;
   const history::Rested* last_rest = nullptr;
+  std::optional<runtime::Duration> elapsed{};  ///< since the run began. Dates are compared only with it.
 };
 
 /// @param all  the rests of the trial, in order. It records none for a hidden step.

@@ -20,7 +20,7 @@ Baseline learned_from(const std::vector<Snapshot>& states) {
 
 std::string compared(const Baseline& baseline, const Snapshot& state) {
   std::string text;
-  for (const Difference& one : differences(baseline, 1, state)) text += (text.empty() ? "" : "; ") + one.in_words();
+  for (const Difference& one : differences(baseline, 1, state, {.elapsed = 5min})) text += (text.empty() ? "" : "; ") + one.in_words();
   return text;
 }
 
@@ -35,7 +35,14 @@ TEST(Baseline, MasksWhatVariesAndNoMore) {
     const char *about, *runs[3], *same, *different;  ///< members of a status; a run without any is like the first
   };
   constexpr Case cases[] = {
-      {"a time that agrees by chance", {"'at':'2027-01-01T00:00:05Z'"}, "'at':'2027-03-01T10:00:05.5+01:00'", "'at':'0001-01-01T00:00:00Z'"},
+      {"a time that agrees by chance", {"'at':'2027-01-01T00:00:05Z'"}, "'at':'2027-01-01T01:04:05.5+01:00'", "'at':'0001-01-01T00:00:00Z'"},
+      {"a time of the run", {"'at':'2027-01-01T00:00:05Z'"}, "'at':'2026-12-31T23:58:05Z'", "'at':'2027-03-01T10:00:05Z'"},
+      {"a date of expiry", {"'at':'2027-04-01T00:00:05Z'", "'at':'2027-04-01T00:00:09Z'"}, "'at':'2027-04-01T00:04:41Z'", "'at':'2027-04-01T01:00:05Z'"},
+      {"a date of expiry that is now", {"'at':'until 2027/04/01 00:00:05'"}, "'at':'until 2027/04/01 00:01:05'", "'at':'until 2027/01/01 00:00:05'"},
+      {"a spelled date of expiry", {"'at':'Thu, 01 Apr 2027 00:00:05 GMT'"}, "'at':'Thu, 01 Apr 2027 00:03:05 GMT'", "'at':'Sat, 01 May 2027 00:00:05 GMT'"},
+      {"a Unix time of expiry", {"'at':1830000001", "'at':1830000003", "'at':1830000007"}, "'at':1830000100", "'at':1830090000"},
+      {"a fixed day", {"'at':'2030-06-10'"}, "'at':'2030-06-10'", "'at':'2030-06-12'"},
+      {"a random date", {"'at':'2027-04-01T00:00:05Z'", "'at':'2027-05-01T00:00:09Z'"}, "'at':'2027-06-01T00:00:05Z'", "'at':'never'"},
       {"Unix time", {"'at':1798761605"}, "'at':1798761999", "'at':2147483648"},
       {"a UID that begins like a hash", {"'v':'pvc-01234567-bcc3-46b0-822f-90a9bc2c43c6'"}, "'v':'pvc-967d87c6-bcc3-46b0-822f-90a9bc2c43c6'", "'v':'pvc-967d87c6'"},
       {"a value that was in a Secret", {"'v':'digest:a1fec5'"}, "'v':'MWYyZDFlMmU2N2Rm'", "'v':'MWYyZDFlMmU2N2Rn'"},
@@ -54,6 +61,10 @@ TEST(Baseline, MasksWhatVariesAndNoMore) {
       {"a random value", {"'id':'xk2'", "'id':'xp9'", "'id':'xq4'"}, "'id':'bbb'", "'id':''"},
       {"a random word", {"'m':'took 1.2s for ab'", "'m':'took 1.3s for cd'"}, "'m':'took 900ms for ef'", "'m':'failed for ef'"},
       {"a random line", {R"('c':'id=a1\nsize=3')", R"('c':'id=b2\nsize=3')"}, R"('c':'id=c3\nsize=3')", R"('c':'id=c3\nsize=2')"},
+      {"the rest of a random line", {"'u':'db://app:xk2@db:5432/a?size=3'", "'u':'db://app:p+9@db:5432/a?size=3'"}, "'u':'db://app:q,4!@db:5432/a?size=3'", "'u':'db://app:xq4@db:5432/a?size=2'"},
+      {"what is between random parts", {"'m':'a1 has 3 of b2'", "'m':'c3 has 3 of d4'"}, "'m':'e5 has 3 of f6'", "'m':'e5 has 2 of f6'"},
+      {"what belongs to one item", {"'l':[{'h':'a','p':1},{'h':'b','p':2}]"}, "'l':[{'h':'b','p':2},{'h':'a','p':1}]", "'l':[{'h':'a','p':2},{'h':'b','p':1}]"},
+      {"a race between items", {"'l':[{'h':'a','p':1},{'h':'b','p':2}]", "'l':[{'h':'a','p':2},{'h':'b','p':1}]"}, "'l':[{'h':'b','p':1},{'h':'a','p':2}]", "'l':[{'h':'a','p':2},{'h':'b','p':2}]"},
       {"JSON in a text", {R"('c':'{\'i\':1,\'n\':3}')", R"('c':'{\'i\':2,\'n\':3}')"}, R"('c':'{\'i\':7,\'n\':3}')", R"('c':'{\'i\':1,\'n\':4}')"},
       {"a random key", {"'m-a1':'up'", "'m-b2':'up'", "'m-c3':'up'"}, "'m-d4':'up'", "'m-d4':'down'"},
       {"a race", {"'phase':'Ready'", "'phase':'Starting'"}, "'phase':'Starting'", "'phase':'Failed'"},
@@ -83,6 +94,32 @@ TEST(Baseline, CountsObjectsWithGeneratedNamesAndFollowsReferencesToThem) {
   EXPECT_EQ(compared(baseline, trial), "");
   trial.push_back(object("pods", "db-rrrrr"));
   EXPECT_EQ(compared(baseline, trial), "pods shop/db-* is present 2 times, undisturbed present");
+}
+
+TEST(Baseline, SeesValuesThatAreSwappedBetweenGeneratedNames) {
+  const auto state = [](const std::string& suffix, int first, int second) {
+    const auto shard = [&suffix](const std::string& name, int size) { return object("configmaps", "db-" + name + suffix, Json{{"metadata", {{"generateName", "db-"}}}, {"data", {{"shard", name}, {"size", size}, {"id", name + suffix}}}}.dump()); };
+    return Snapshot{shard("a", first), shard("b", second)};
+  };
+  const Baseline baseline = learned_from({state("1x2y", 1, 2), state("3z4w", 1, 2)});
+  EXPECT_EQ(compared(baseline, state("5v6u", 1, 2)), "");
+  const std::string swapped = compared(baseline, state("5v6u", 2, 1));
+  EXPECT_TRUE(swapped.starts_with("configmaps shop/db-*: (values) is one with data.shard=")) << swapped;
+}
+
+TEST(Baseline, ComparesADateWithTheTimeOfItsOwnRun) {
+  const auto state = [](const std::string& created, const std::string& date) {
+    history::ObjectState one = object("databases", "db");
+    one.text = Json{{"metadata", {{"creationTimestamp", "2027-" + created + "Z"}}}, {"at", "2027-" + date + "Z"}}.dump();
+    return Snapshot{one};
+  };
+  const auto difference = [&state](const std::string& usual, const std::string& later) { return compared(TrialStory{state("01-01T10:02:11", usual)}.learned(), state("01-03T15:41:07", later)); };
+  EXPECT_EQ(difference("01-31T10:02:13", "02-02T15:41:29"), "") << "30 days later";
+  EXPECT_EQ(difference("01-31T10:02:13", "01-31T10:02:13"), "") << "a fixed date";
+  EXPECT_EQ(difference("01-01T11:00:00", "01-03T16:00:00"), "") << "the next full hour";
+  EXPECT_EQ(difference("01-01T10:15:00", "01-03T15:45:00"), "") << "the next quarter";
+  EXPECT_NE(difference("01-01T11:00:00", "01-03T18:00:00"), "");
+  EXPECT_EQ(difference("01-31T10:02:13", "04-03T15:41:29"), "databases shop/db: at is 2027-04-03T15:41:29Z (about 90 days ahead), undisturbed 2027-01-31T10:02:13Z (about 30 days ahead)");
 }
 
 TEST(Baseline, TellsOfPodsThatKeepCrashing) {
@@ -137,6 +174,12 @@ TEST(Baseline, ComparesWhatIsNotRandomInASecret) {
   std::vector<std::string> stale;
   for (const Difference& one : differences(baseline, 1, state("password-d", "password-d", "password-d", "1"))) stale.push_back(one.object + " " + one.field);
   EXPECT_EQ(stale, (std::vector<std::string>{"secrets shop/conf data.k(lines)[]", "secrets shop/fixed data.k"}));
+  for (const auto& [before, after] : {std::pair("db://app:", "@"), std::pair("Password=", ";host=")}) {
+    const auto address = [before = before, after = after](const std::string& password, const std::string& host) { return recorded_secrets({{"url", (before + password).append(after).append(host)}}); };
+    const Baseline of_address = learned_from({address("a1", "db-0"), address("b2", "db-0")});
+    EXPECT_EQ(compared(of_address, address("c3", "db-0")), "");
+    EXPECT_TRUE(compared(of_address, address("c3", "db-1")).starts_with("secrets shop/url: data.k(rest)[] is")) << before;
+  }
   EXPECT_EQ(compared(baseline, sound("password-d", false)), "") << "a trial of release 0.1.0";
   EXPECT_EQ(compared(learned_from({sound("password-a", false), sound("password-b", false)}), sound("password-d")), "") << "a baseline of release 0.1.0";
 }
@@ -169,7 +212,8 @@ TEST(Baseline, MissesAValueThatEveryUndisturbedRunRenews) {
 }
 
 TEST(Baseline, AcceptsEachRunThatItWasLearnedFrom) {
-  constexpr const char* values[] = {"1", "22", "null", R"("")", R"("a b")", R"("a,b")", R"("b,a")", R"("a\nb")", R"("db-a1b2")", R"("x=1 y")", R"(["a","a"])", R"(["a",""])", R"({"k1":1})", R"({"k2":"long enough"})", R"([{"name":"n"}])"};
+  constexpr const char* values[] = {"1", "22", "null", R"("")", R"("a b")", R"("a,b")", R"("b,a")", R"("a\nb")", R"("db-a1b2")", R"("x=1 y")", R"(["a","a"])", R"(["a",""])", R"({"k1":1})", R"({"k2":"long enough"})", R"([{"name":"n"}])",
+                                    R"("2027-06-01")", R"("2999-99-99 at 2028-01-01T00:00:07Z")", "1830000001", R"([{"a":1,"b":2},{"a":2,"b":1}])", R"([{"a":1,"b":1},{"a":2,"b":2}])"};
   constexpr const char* names[] = {"db", "db-0", "db-a1b2", "db-c3d4", "worker-1"};
   for (std::uint64_t seed = 0; seed < 60; ++seed) {
     runtime::Random random(seed);

@@ -2,6 +2,9 @@
 #include "harness/check/describe.hpp"
 #include "harness/check/short_digest.hpp"
 #include "harness/operators/baseline/baseline.hpp"
+#include "harness/operators/baseline/combinations.hpp"
+#include "harness/operators/baseline/dates.hpp"
+#include "harness/operators/baseline/phrases.hpp"
 #include "harness/operators/baseline/renewals.hpp"
 #include "harness/operators/baseline/revision_history.hpp"
 #include "harness/runtime/printable.hpp"
@@ -57,6 +60,7 @@ std::optional<Difference> field_difference(const LearnedField& field, const Sort
     const std::string outline = field.begins.empty() && field.ends.empty() ? "" : " like " + values_in_words({field.begins + "*" + field.ends});
     return Difference{.expected = field.choices.empty() ? check::counted(std::size_t(field.most), "varying value") + outline : "one of " + values_in_words(field.choices), .is = values_in_words(further)};
   }
+  if (const SortedValues missed = values_beyond(field.phrases, phrases_of(further)); !missed.empty()) return Difference{.expected = "with " + values_in_words(missed), .is = values_in_words(further)};
   const SortedValues& original = values_in(state, field.same_object, field.same_field);
   if (original.empty() || original == values) return std::nullopt;
   return Difference{.expected = "equal to it", .is = "unlike " + field.same_field + " of " + field.same_object};
@@ -67,20 +71,21 @@ void compare_fields(const std::string& object, const LearnedObjects& expected, c
   const auto is_needless_part = [&](const std::string& path) {
     const std::string whole = whole_of_part(object, path);
     if (whole.empty()) return false;
+    if (path.ends_with("(rest)[]") && !expected.paths.contains(path)) return true;
     const auto is_told = [&](const Difference& one) { return one.object == object && one.field == whole; };
     return !expected.paths.contains(whole + "(value)") || values_in(state, object, whole + "(value)").empty() || std::ranges::any_of(found, is_told);
   };
   const auto compare = [&](const std::string& path, const LearnedField& field) {
     if (is_needless_part(path)) return;
     // Release 0.1.0 did not learn the hash that a Service selects.
-    const bool is_selector = object.starts_with("services ") && path.starts_with("spec.selector.") && path.ends_with("-hash");
-    if (is_selector && field.values == SortedValues{"<any>"} && values_in(state, object, path).size() == 1) return;
+    if (field.values == SortedValues{"<any>"} && is_hash_in_selector(object.substr(0, object.find(' ') + 1) + path) && values_in(state, object, path).size() == 1) return;
     if (const auto one = field_difference(field, values_in(state, object, path), state)) found.push_back({object, path, one->expected, one->is, false, expected.follows});
   };
   for (const auto& [path, field] : expected.paths) compare(path, field);
   for (const auto& [path, values] : state.at(object).paths) {
     if (!expected.paths.contains(path)) compare(path, {});
   }
+  if (found.empty() || found.back().object != object) add_swapped_values(found, object, expected, state.at(object));
 }
 
 std::string presence_in_words(std::int64_t count) {
@@ -101,6 +106,8 @@ std::vector<Difference> differences(const Baseline& baseline, std::int64_t step,
   std::vector<Difference> found;
   for (const auto& [object, like] : state) {
     const LearnedObjects& expected = learned.objects(step, object) != nullptr ? *learned.objects(step, object) : none;
+    // Unless a step was hidden, every revision is compared anyway.
+    if (object.starts_with(newest_revisions_prefix) && (past.hidden.empty() || expected.most == 0)) continue;
     // What a timer creates is there in any number, in the steps in which it is there at all.
     if (learned.periods_ms.contains("created " + object) && expected.most > 0 && (like.count != 1 || expected.most != 1)) continue;
     const std::int64_t nearest = std::max(expected.least, std::min(like.count, expected.most));
@@ -108,7 +115,8 @@ std::vector<Difference> differences(const Baseline& baseline, std::int64_t step,
     else if (like.count > 0) compare_fields(object, expected, state, found);
   }
   add_lost_renewals(found, learned, step, snapshot, past);
-  if (!repeats_revision_number(snapshot)) mark_history(found, state, learned, step, past.hidden);
+  if (!past.hidden.empty()) mark_history(found, snapshot, state, learned, step, past.hidden);
+  if (past.elapsed) add_wrong_dates(found, *learned.step(step), state, *past.elapsed);
   std::ranges::stable_sort(found, {}, [](const Difference& one) { return std::tuple(one.follows, one.is_history, !one.field.empty(), one.field.starts_with("status."), one.field.starts_with("metadata.")); });
   return found;
 }

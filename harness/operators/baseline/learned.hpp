@@ -13,12 +13,13 @@ struct LearnedField {
   std::int64_t least = 0, most = 0;
   std::vector<std::string> choices;     ///< if they seem to be all there are
   std::string begins, ends;             ///< otherwise; with `#` for each number
+  std::vector<std::string> phrases;     ///< likewise; see phrases_of()
   std::string same_object, same_field;  ///< whose value it had in every run
 
   bool operator==(const LearnedField&) const = default;
   void fields(history::EventFields& f) {
     f.sparse("values", values), f.sparse("least", least), f.sparse("most", most), f.sparse("choices", choices), f.sparse("begins", begins), f.sparse("ends", ends);
-    f.sparse("same_object", same_object), f.sparse("same_field", same_field);
+    f.sparse("phrases", phrases), f.sparse("same_object", same_object), f.sparse("same_field", same_field);
   }
 };
 
@@ -26,9 +27,20 @@ struct LearnedObjects {
   std::int64_t least = 0, most = 0;
   bool follows = false;  ///< as in Difference
   std::map<std::string, LearnedField> paths;
+  std::map<std::string, std::vector<std::string>> combinations;  ///< as PlainObjects::members: a digest of each, sorted
 
   bool operator==(const LearnedObjects&) const = default;
-  void fields(history::EventFields& f) { f.required("least", least), f.required("most", most), f.sparse("follows", follows), f.required("fields", paths); }
+  void fields(history::EventFields& f) { f.required("least", least), f.required("most", most), f.sparse("follows", follows), f.required("fields", paths), f.sparse("combinations", combinations); }
+};
+
+/// A date that lies before or after the run. See PlainDate.
+struct LearnedDate {
+  std::string object, field;
+  std::int64_t at = 0, now = 0;
+  bool varies = false;  ///< the runs disagree about the dates of this field
+
+  bool operator==(const LearnedDate&) const = default;
+  void fields(history::EventFields& f) { f.required("object", object), f.required("field", field), f.sparse("at", at), f.sparse("now", now), f.sparse("varies", varies); }
 };
 
 struct LearnedStep {
@@ -40,10 +52,12 @@ struct LearnedStep {
   std::map<std::string, std::int64_t> turnover;
   std::vector<std::string> failing_probes;  ///< in any run
   std::vector<std::string> renewed;         ///< in every run; see renewed_values()
+  std::int64_t lasted_seconds = 0;          ///< the greatest leeway_of_dates(); 0 if dates were not learned
+  std::vector<LearnedDate> dates;
 
   void fields(history::EventFields& f) {
     f.required("step", step), f.required("reached", reached), f.milliseconds("longest_pause_ms", longest_pause), f.required("objects", objects), f.required("turnover", turnover);
-    f.sparse("failing_probes", failing_probes), f.sparse("renewed", renewed);
+    f.sparse("failing_probes", failing_probes), f.sparse("renewed", renewed), f.sparse("lasted_seconds", lasted_seconds), f.sparse("dates", dates);
   }
 };
 

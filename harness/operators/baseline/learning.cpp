@@ -4,6 +4,9 @@
 #include "harness/check/describe.hpp"
 #include "harness/history/controller_calls.hpp"
 #include "harness/operators/baseline/baseline.hpp"
+#include "harness/operators/baseline/combinations.hpp"
+#include "harness/operators/baseline/dates.hpp"
+#include "harness/operators/baseline/phrases.hpp"
 #include "harness/operators/baseline/plain_state.hpp"
 #include "harness/operators/baseline/renewals.hpp"
 #include "harness/operators/baseline/symptoms.hpp"
@@ -73,6 +76,18 @@ void learn_outline(const FieldValues& values, LearnedField& field) {
   field.ends = ends.substr(std::min(ends.find(' '), ends.size()));
 }
 
+/// Numbers that tick may agree by chance.
+void learn_phrases(const std::vector<FieldValues>& runs, bool ticks, LearnedField& field) {
+  const auto phrases_in = [&field](const FieldValues& values) {
+    FieldValues varying;
+    std::ranges::set_difference(values, field.values, std::back_inserter(varying));
+    return phrases_of(varying);
+  };
+  field.phrases = phrases_in(runs.front());
+  for (const FieldValues& values : runs) std::ranges::set_intersection(std::exchange(field.phrases, {}), phrases_in(values), std::back_inserter(field.phrases));
+  if (ticks) std::erase_if(field.phrases, [](const std::string& phrase) { return phrase != without_numbers(phrase); });
+}
+
 LearnedField learn_field(const std::vector<FieldValues>& runs, bool ticks) {
   const auto is_like_first = [&runs](const FieldValues& values) { return values == runs.front() || with_items_sorted(values) == with_items_sorted(runs.front()); };
   if (!ticks && std::ranges::all_of(runs, is_like_first)) return {.values = runs.front()};
@@ -96,6 +111,7 @@ LearnedField learn_field(const std::vector<FieldValues>& runs, bool ticks) {
   } else if (!ticks && runs_with.size() > 1) {
     learn_outline(varying, field);
   }
+  if (field.choices.empty() && runs.size() > 1) learn_phrases(runs, ticks, field);
   return field;
 }
 
@@ -122,6 +138,7 @@ LearnedObjects learn_objects(const std::string& object, std::vector<PlainState>&
     if (!is_random) continue;
     if (const auto [first, is_new] = random.try_emplace(values, object, path); !is_new) std::tie(field.same_object, field.same_field) = first->second;
   }
+  learn_combinations(present, learned);
   return learned;
 }
 
@@ -181,12 +198,14 @@ void learn_step(std::int64_t number, const std::list<UndisturbedRun>& runs, Lear
   std::set<std::string> failing_probes;
   for (const UndisturbedRun* const run : there) {
     states.push_back(plain_state(with_lasting_ticks(*run->rests.at(number), run->seen), learned));
+    step.lasted_seconds = std::max(step.lasted_seconds, leeway_of_dates(run->rests.at(number)->time));
     step.longest_pause = std::max(step.longest_pause, run->rests.at(number)->longest_pause);
     for (const auto& [probe, observed] : run->rests.at(number)->failing_probes) failing_probes.insert(probe);
     for (const auto& [turn, turns] : run->turnover) step.turnover[turn] = std::max(step.turnover[turn], turns.until(number));
   }
   step.failing_probes.assign(failing_probes.begin(), failing_probes.end());
   learn_renewals(there, step, learned);
+  learn_dates(states, step);
   learn_states(std::move(states), step, learned);
   learned.steps.push_back(std::move(step));
 }

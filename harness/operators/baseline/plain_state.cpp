@@ -4,7 +4,9 @@
 
 #include <ranges>
 
+#include "harness/operators/baseline/dates.hpp"
 #include "harness/operators/baseline/ignored_fields.hpp"
+#include "harness/operators/baseline/revision_history.hpp"
 #include "harness/runtime/json_text.hpp"
 
 namespace skidpad::operators {
@@ -31,7 +33,8 @@ class PlainTexts {
     if (runtime::WallTime created; runtime::parse_rfc3339(text_at(object, {"metadata", "creationTimestamp"}), created)) now_ = std::max(now_, created);
   }
 
-  std::string of(std::string_view text) const {
+  /// @param dates  gets those of the text, unless it is null
+  std::string of(std::string_view text, std::vector<PlainDate>* dates = nullptr) const {
     static const RE2 chosen(
         R"(-?([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})|\b(\d{1,3}(?:\.\d{1,3}){3})\b|)"
         R"(\b(2\d{3})(?:[-/]\d\d[-/]\d\d(?:[T _-]\d\d(?:[-:.]\d\d){1,2})?|[01]\d[0-3]\d[Tt_-]?\d{4,6})(?:\.\d+)?(?:Z| ?[-+]\d\d:?\d\d)?(?: UTC)?(?: m=[-+\d.]+)?|)"
@@ -42,7 +45,9 @@ class PlainTexts {
     for (re2::StringPiece found[6]; chosen.Match(text, from, text.size(), RE2::UNANCHORED, found, 6);) {
       if (!found[1].empty()) found[0] = found[1];  // with the hyphen, its first digits cannot be taken for a hash
       const auto begin = std::size_t(found[0].data() - text.data());
-      plain += without_generated(text.substr(from, begin - from)) + stand_in(found);
+      const std::string replacement = stand_in(found);
+      plain += without_generated(text.substr(from, begin - from)) + replacement;
+      if (dates != nullptr) note_date(found[0], found[4], replacement == "<time>", *dates);
       from = begin + found[0].size();
     }
     return plain + without_generated(text.substr(from));
@@ -54,6 +59,12 @@ class PlainTexts {
   void know_address(const std::string& address, const std::string& pattern) {
     stand_ins_[address] = "<address of " + pattern + ">";
     networks_.insert(network_of(address));
+  }
+
+  void note_date(re2::StringPiece whole, re2::StringPiece unix_time, bool is_masked, std::vector<PlainDate>& dates) const {
+    const std::int64_t now = now_.time_since_epoch() / std::chrono::seconds(1);
+    if (!unix_time.empty()) dates.push_back({std::stoll(std::string(unix_time)), now, is_masked});
+    else if (const auto at = is_masked ? seconds_of_date(std::string(whole), now) : std::nullopt) dates.push_back({*at, now, true});
   }
 
   /// Addresses outside the cluster and times long ago are somebody's settings, and stay.
@@ -84,6 +95,7 @@ class PlainTexts {
 
 /// Numbers that the cluster hands out or counts up, and copies of the object itself. @param field  "RESOURCE PATH"
 bool is_handed_out(const std::string& field, const std::string& value) {
+  if (is_hash_in_selector(field)) return false;
   static const RE2 numbers(R"((?i)(generation|revision|resource[-_]?version|nodeport)$)"), copies(R"((pod-template-hash|controller-revision-hash|last-applied(-configuration)?)$)");
   return RE2::PartialMatch(field, copies) || (!value.empty() && value.find_first_not_of("0123456789") == std::string::npos && RE2::PartialMatch(field, numbers) && (field.starts_with("services ") || field.find(" spec.") == std::string::npos || field.find("ersion") != std::string::npos || field.find(".metadata.") != std::string::npos));
 }
@@ -124,15 +136,16 @@ struct FieldCollector {
     if (value == "" && path.starts_with("status.conditions[")) return;  // a message that was cleared is as good as none
     ticks = ticks || ticking.contains(&value);
     if (resource == "secrets" && path == history::secret_parts_key) return;
-    if (value.is_string() && resource == "services" && path.starts_with("spec.selector.") && path.ends_with("-hash")) return put(path, value.get<std::string>(), ticks);
     if (value.is_string()) return add_text(path, value.get_ref<const std::string&>(), ticks, depth);
     if (path.ends_with(".observedGeneration") && value.is_number()) return put(path, value == generation ? "<current>" : "<not current>", false);
     // Only a few empty objects mean something else than none.
     if (value.is_primitive() || depth >= depth_max || (value.empty() && (path.ends_with("Selector") || path.ends_with("emptyDir")))) return add_text(path, runtime::json_text(value), ticks, depth_max);
+    const std::size_t begin = into.in_order.size();
     for (auto item = value.begin(); item != value.end(); ++item) {
       if (value.is_array() && path == "status.conditions" && is_past_condition(value, item)) continue;
       add(value.is_array() ? path + "[" + texts.of(key_of_item(*item)) + "]" : path + (path.empty() ? "" : ".") + texts.of(item.key()), *item, ticks, depth + 1);
     }
+    if (value.is_object() && (path.empty() || path.ends_with(']') || path.find('*', path.rfind('.') + 1) != std::string::npos)) into.members[path].emplace_back(begin, into.in_order.size());
   }
 
   void add_secret_parts(const Json& secret) {
@@ -155,15 +168,18 @@ struct FieldCollector {
     if (is_handed_out(resource + " " + path, text)) return put(path, "<any>", false);
     if ((path.ends_with(".cpu") || path.ends_with(".memory") || path.ends_with(".storage")) && canonical_quantity(text) != text) return put(path, canonical_quantity(text), ticks);
     if (Json nested; depth < nested_depth_max && (text.starts_with('{') || text.starts_with('[')) && runtime::read_json_text(text, nested) && !nested.empty()) return add(path, nested, ticks, depth + 1);
-    if (text.empty() || text.find("-----BEGIN ") != std::string::npos) return put(path, text, ticks);
+    if (text.empty() || text.find("-----BEGIN ") != std::string::npos || is_hash_in_selector(resource + " " + path)) return put(path, text, ticks);
+    std::vector<PlainDate> dates;
     for (const auto line : std::views::split(text, '\n')) {
-      if (!line.empty()) put(path, texts.of({line.begin(), line.end()}), ticks);
+      if (!line.empty()) put(path, texts.of({line.begin(), line.end()}, &dates), ticks);
     }
+    if (!dates.empty()) std::ranges::copy(dates, std::back_inserter(into.dates[pattern_in(learned.paths, resource, path)]));
   }
 
   void put(const std::string& path, std::string value, bool ticks) {
     const std::string pattern = pattern_in(learned.paths, resource, path);
     if (ticks && value != without_numbers(value)) into.ticking.insert(pattern);
+    into.in_order.emplace_back(pattern, value);
     into.paths[pattern].push_back(std::move(value));
   }
 };
@@ -186,7 +202,15 @@ bool is_left_out_of_state(const history::ObjectState& state, const Json& object)
   return !state.written && (is_bookkeeping(state.resource, state.namespace_name) || std::ranges::any_of(list_at(object, {"metadata", "ownerReferences"}), is_job));
 }
 
+void add_newest_revision(const PlainObjects& revision, PlainObjects& into) {
+  ++into.count;
+  into.ticking.insert(revision.ticking.begin(), revision.ticking.end());
+  for (const auto& [path, value] : revision.in_order) into.paths[path].push_back(path.starts_with("metadata.") || tells_place_in_history(path) ? without_numbers(value) : value);
+}
+
 }  // namespace
+
+bool is_hash_in_selector(std::string_view field) { return field.starts_with("services spec.selector.") && field.ends_with("-hash"); }
 
 std::string whole_of_part(const std::string& object, const std::string& path) {
   const std::size_t part = path.find('(');  // which no key has
@@ -210,14 +234,20 @@ PlainState plain_state(const history::Snapshot& snapshot, const Learned& learned
     if (!is_left_out_of_state(state, object)) objects.emplace_back(&state, std::move(object), pattern);
   }
   PlainState plain;
+  const std::set<const history::ObjectState*> newest = newest_revisions(snapshot);
   for (const auto& [state, object, pattern] : objects) {
     PlainObjects& like = plain[pattern];
     ++like.count;
+    like.is_written = like.is_written || state->written;
     like.follows = !state->written && !list_at(object, {"metadata", "ownerReferences"}).empty();
     like.is_spare = state->resource == "persistentvolumeclaims" && !state->written && !claims_in_use.contains(state->name);
     FieldCollector fields{state->resource, runtime::find(object, {"metadata", "generation"}), texts, learned, like, values_at(object, state->ticking)};
     fields.add("", object, false, 0);
     if (state->resource == "secrets") fields.add_secret_parts(object);
+    if (!newest.contains(state)) continue;
+    PlainObjects alone;
+    FieldCollector{state->resource, fields.generation, texts, learned, alone, fields.ticking}.add("", object, false, 0);
+    add_newest_revision(alone, plain[std::string(newest_revisions_prefix) + state->resource]);
   }
   for (auto& [pattern, like] : plain) {
     for (auto& [path, values] : like.paths) std::ranges::sort(values);

@@ -1,13 +1,19 @@
 /// @file plain_state.hpp
 /// A snapshot without what tells only when, where and by which way its state came about. A few runs can agree on such values by chance, so they are not left to learning.
 /// UIDs and addresses become the names of the objects that have them: a reference to a predecessor still shows.
-/// Not kept: the order of lists and lines, and which of several objects with generated names has which value.
+/// Not kept: the order of lists and lines.
 #pragma once
 
 #include "harness/history/object_states.hpp"
 #include "harness/operators/baseline/learned.hpp"
 
 namespace skidpad::operators {
+
+/// In Unix time.
+struct PlainDate {
+  std::int64_t at = 0, now = 0;  ///< `now` is the creation of the newest object
+  bool is_masked = false;        ///< otherwise it is a number, which may be no date
+};
 
 /// All whose names have one pattern.
 struct PlainObjects {
@@ -16,7 +22,15 @@ struct PlainObjects {
   bool is_spare = false;                                  ///< a claim that a StatefulSet left behind
   std::map<std::string, std::vector<std::string>> paths;  ///< the values of each are sorted
   std::set<std::string> ticking;                          ///< paths
+  bool is_written = false;                                ///< by a controller under test
+  std::map<std::string, std::vector<PlainDate>> dates;    ///< by path
+  /// Each path and value, and the range of those that each object or item has: by the path of the items, or "" for the objects.
+  std::vector<std::pair<std::string, std::string>> in_order;
+  std::map<std::string, std::vector<std::pair<std::size_t, std::size_t>>> members;
 };
+
+/// With a resource, it names a copy of the revision with the highest number of each owner, without its numbers.
+constexpr std::string_view newest_revisions_prefix = "newest ";
 
 /// By Learned::object_pattern().
 using PlainState = std::map<std::string, PlainObjects>;
@@ -26,6 +40,9 @@ PlainState plain_state(const history::Snapshot& snapshot, const Learned& learned
 
 /// "data.conf" for the path "data.conf(lines)[]" of a Secret; "" for other paths. See SecretParts.
 std::string whole_of_part(const std::string& object, const std::string& path);
+
+/// Unlike other hashes of templates, it decides which pods get traffic. @param field  "RESOURCE PATH"
+bool is_hash_in_selector(std::string_view field);
 
 /// Kubernetes keeps such objects as a history or an index of others. They count only where a controller under test writes them.
 bool is_bookkeeping(std::string_view resource, std::string_view namespace_name);

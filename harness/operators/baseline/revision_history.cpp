@@ -7,9 +7,32 @@ namespace {
 
 std::string resource_of_pattern(const std::string& object) { return object.substr(0, object.find(' ')); }
 
-bool differs_in_revision_number(const Difference& one) {
-  static const RE2 revision("(?i)revision");
-  return one.field.starts_with("status.") && RE2::PartialMatch(one.field + one.expected, revision) && without_numbers(one.expected) == without_numbers(one.is);
+using HistoryOwner = std::tuple<std::string, std::string, std::string>;  ///< resource, namespace and the owner's UID
+using NumberedRevisions = std::map<HistoryOwner, std::multimap<std::int64_t, const history::ObjectState*>>;
+
+NumberedRevisions numbered_revisions(const history::Snapshot& snapshot) {
+  NumberedRevisions all;
+  for (const history::ObjectState& state : snapshot) {
+    if (!state.written || !is_revision_history(state.resource)) continue;
+    const Json object = state.object();
+    const Json& owners = runtime::list_at(object, {"metadata", "ownerReferences"});
+    const std::string owner = owners.empty() ? "" : runtime::text_at(owners.front(), {"uid"});
+    const std::int64_t number = std::max(runtime::integer_at(object, {"revision"}), runtime::integer_at(object, {"spec", "revision"}));
+    if (number > 0) all[{state.resource, state.namespace_name, owner}].emplace(number, &state);
+  }
+  return all;
+}
+
+/// Whether a status has lower numbers of revisions, as far as so many missing ones explain that. @param newest  the highest number of each owner
+bool differs_in_revision_number(const Difference& one, std::int64_t missing, const std::set<std::int64_t>& newest) {
+  static const RE2 revision("(?i)revision"), number(R"((\d{1,9}))");
+  if (!one.field.starts_with("status.") || !RE2::PartialMatch(one.field + one.expected, revision) || without_numbers(one.expected) != without_numbers(one.is)) return false;
+  re2::StringPiece expected(one.expected), is(one.is);
+  for (std::int64_t usual = 0, own = 0; RE2::FindAndConsume(&expected, number, &usual) && RE2::FindAndConsume(&is, number, &own);) {
+    const bool has_moved_up = own > 0 && usual - own <= missing && (newest.empty() || own <= *newest.rbegin());
+    if (own > usual || (own < usual && !has_moved_up && !newest.contains(own))) return false;
+  }
+  return true;
 }
 
 using Content = std::pair<std::string, std::string>;  ///< a path and one of its values
@@ -21,8 +44,7 @@ struct Revisions {
 
   bool operator==(const Revisions&) const = default;
   void add(const std::string& path, const std::vector<std::string>& values) {
-    static const RE2 place_in_history(R"(^(metadata\.labels|status)\.|(?i:revision|generation)$)");
-    if (RE2::PartialMatch(path, place_in_history)) return;
+    if (tells_place_in_history(path)) return;
     for (const std::string& value : values) contents.emplace(path, value);
   }
   bool extends(const Revisions& older) const { return length > older.length && std::ranges::includes(contents, older.contents); }
@@ -110,6 +132,38 @@ class UndisturbedHistory {
   std::set<std::string> varying_paths_;
 };
 
+/// The labels and statuses of revisions, without numbers.
+struct HistoryPlaces {
+  std::int64_t length = 0;
+  std::multiset<Content> values;
+  std::map<std::string, std::int64_t> counts;  ///< by path
+  std::set<std::string> varying_paths;
+
+  void add(const std::string& path, const std::vector<std::string>& of_path, std::int64_t varying = 0) {
+    if (!tells_place_in_history(path)) return;
+    for (const std::string& value : of_path) values.emplace(path, without_numbers(value));
+    counts[path] += std::ssize(of_path);
+    if (varying > 0) varying_paths.insert(path);
+  }
+
+  /// Whether `part` has nothing else, and each of its revisions has what each of these has.
+  bool includes(HistoryPlaces part) const {
+    std::erase_if(part.values, [this](const Content& one) { return varying_paths.contains(one.first); });
+    const auto is_kept = [&](const auto& entry) { return entry.second < length || entry.first.find("[]") != std::string::npos || part.counts[entry.first] >= part.length; };
+    return std::ranges::includes(values, part.values) && std::ranges::all_of(counts, is_kept);
+  }
+};
+
+HistoryPlaces undisturbed_places(const Learned& learned, std::int64_t step, const std::string& resource) {
+  HistoryPlaces places;
+  for (const auto& [object, index] : learned.step(step)->objects) {
+    if (resource_of_pattern(object) != resource) continue;
+    places.length += learned.objects(step, object)->most;
+    for (const auto& [path, field] : learned.objects(step, object)->paths) places.add(path, field.values, field.most);
+  }
+  return places;
+}
+
 /// Whether the object is one revision, from before anything was hidden.
 bool predates_hiding(const Learned& learned, const std::string& object, std::int64_t step, const HiddenSteps& hidden) {
   const auto is_one_after = [&](std::int64_t number) { return learned.objects(number, object) != nullptr && learned.objects(number, object)->most == 1; };
@@ -120,32 +174,44 @@ bool predates_hiding(const Learned& learned, const std::string& object, std::int
 
 bool is_revision_history(std::string_view resource) { return resource.substr(0, resource.find_first_of(". ")).ends_with("revisions"); }
 
-bool repeats_revision_number(const history::Snapshot& snapshot) {
-  std::set<std::tuple<std::string, std::string, std::string, std::int64_t>> numbers;
-  for (const history::ObjectState& state : snapshot) {
-    if (!state.written || !is_revision_history(state.resource)) continue;
-    const Json object = state.object();
-    const Json& owners = runtime::list_at(object, {"metadata", "ownerReferences"});
-    const std::string owner = owners.empty() ? "" : runtime::text_at(owners.front(), {"uid"});
-    const std::int64_t number = std::max(runtime::integer_at(object, {"revision"}), runtime::integer_at(object, {"spec", "revision"}));
-    if (number > 0 && !numbers.emplace(state.resource, state.namespace_name, owner, number).second) return true;
-  }
-  return false;
+bool tells_place_in_history(const std::string& path) {
+  static const RE2 place(R"(^(metadata\.labels|status)\.|(?i:revision|generation)$)");
+  return RE2::PartialMatch(path, place);
 }
 
-void mark_history(std::vector<Difference>& all, const PlainState& state, const Learned& learned, std::int64_t step, const HiddenSteps& hidden) {
-  if (hidden.empty()) return;
+std::set<const history::ObjectState*> newest_revisions(const history::Snapshot& snapshot) {
+  std::set<const history::ObjectState*> newest;
+  for (const auto& [owner, revisions] : numbered_revisions(snapshot)) newest.insert(revisions.rbegin()->second);
+  return newest;
+}
+
+void mark_history(std::vector<Difference>& all, const history::Snapshot& snapshot, const PlainState& state, const Learned& learned, std::int64_t step, const HiddenSteps& hidden) {
+  std::set<std::int64_t> newest;
+  for (const auto& [owner, revisions] : numbered_revisions(snapshot)) {
+    if (std::ranges::adjacent_find(revisions, {}, [](const auto& one) { return one.first; }) != revisions.end()) return;  // no hidden step explains a number twice
+    newest.insert(revisions.rbegin()->first);
+  }
+  std::map<std::string, HistoryPlaces> places;
   std::map<std::string, std::vector<Revisions>> histories;
   for (const auto& [object, like] : state) {
     if (!is_revision_history(object)) continue;
     Revisions& part = histories[resource_of_pattern(object)].emplace_back(Revisions{.length = like.count});
-    for (const auto& [path, values] : like.paths) part.add(path, values);
+    HistoryPlaces& own = places[resource_of_pattern(object)];
+    own.length += like.count;
+    for (const auto& [path, values] : like.paths) part.add(path, values), own.add(path, values);
   }
-  std::erase_if(histories, [&](const auto& entry) { return !UndisturbedHistory(learned, entry.first, step, hidden).explains(entry.second); });
-  if (histories.empty()) return;
+  std::set<std::string> explained;
+  std::int64_t missing = 0;
+  for (const auto& [resource, parts] : histories) {
+    const HistoryPlaces usual = undisturbed_places(learned, step, resource);
+    if (!UndisturbedHistory(learned, resource, step, hidden).explains(parts) || !usual.includes(places[resource])) continue;
+    explained.insert(resource);
+    missing = std::max(missing, usual.length - places[resource].length);
+  }
+  if (explained.empty()) return;
   for (Difference& one : all) {
-    const bool is_of_revision = histories.contains(resource_of_pattern(one.object)) && !predates_hiding(learned, one.object, step, hidden);
-    one.is_history = is_of_revision || differs_in_revision_number(one);
+    const bool is_of_revision = explained.contains(resource_of_pattern(one.object)) && !predates_hiding(learned, one.object, step, hidden);
+    one.is_history = is_of_revision || differs_in_revision_number(one, missing, newest);
   }
 }
 

@@ -10,11 +10,14 @@ namespace skidpad::operators {
 /// As ControllerRevisions. @param resource  RESOURCE[.GROUP], and whatever follows it
 bool is_revision_history(std::string_view resource);
 
-/// Whether two revisions of one owner have the same number, which no hidden step explains.
-bool repeats_revision_number(const history::Snapshot& snapshot);
+/// Whether a field of a revision depends on the revisions around it: its number, labels and status.
+bool tells_place_in_history(const std::string& path);
+
+/// Of those that a controller under test has written: the one with the highest number of each owner.
+std::set<const history::ObjectState*> newest_revisions(const history::Snapshot& snapshot);
 
 /// Sets Difference::is_history if a history is that of undisturbed runs without the revisions of hidden steps:
-/// for its later revisions, and for the number of a revision in a status.
-void mark_history(std::vector<Difference>& all, const PlainState& state, const Learned& learned, std::int64_t step, const HiddenSteps& hidden);
+/// for its later revisions, and for the number of a revision in a status. @param hidden  is not empty
+void mark_history(std::vector<Difference>& all, const history::Snapshot& snapshot, const PlainState& state, const Learned& learned, std::int64_t step, const HiddenSteps& hidden);
 
 }  // namespace skidpad::operators

@@ -2,7 +2,7 @@
 
 #include "harness/check/short_digest.hpp"
 #include "harness/client/kubernetes/object.hpp"
-#include "harness/runtime/base64.hpp"
+#include "harness/operators/running/secret_parts.hpp"
 #include "harness/runtime/json_text.hpp"
 #include "harness/scenario/secrets/secret_values.hpp"
 
@@ -28,9 +28,7 @@ constexpr std::size_t found_bytes_min = 8;
 
 void RecordedForm::add_secret(const Json& secret) {
   for (const auto& [key, value] : runtime::list_at(secret, {"data"}).items()) {
-    const std::string encoded = runtime::text_at(value, {});
-    std::string plain = runtime::base64_decoded(encoded, runtime::Base64::lenient).value_or("");
-    if (plain.ends_with('\n')) plain.pop_back();
+    const std::string encoded = runtime::text_at(value, {}), plain = plain_secret_value(value);
     if (plain.size() < found_bytes_min || client::key_of(secret).find(plain) != std::string::npos || scenario::is_public_word(secret, key, plain)) continue;
     values_.emplace(encoded.size(), encoded);
     values_.emplace(plain.size(), plain);

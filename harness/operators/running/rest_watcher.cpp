@@ -74,9 +74,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
 
   Task<void> begin_step(std::size_t step) override {
     step_ = static_cast<std::int64_t>(step);
-    const bool follows_hidden_step = is_hidden();
     co_await disturbances_.begin_step(static_cast<std::uint32_t>(step));
-    if (follows_hidden_step && is_hidden()) past_.hidden.insert(step_ - 1);
     began_ = run_.now();
     objects_.begin_step(step_);
     recorder_.event(began_, "run", history::StepBegan{.step = step_});
@@ -134,7 +132,11 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   bool is_as_undisturbed() const {
     const auto hides_history = [](const scenario::Disturbance& one) { return is_revision_history(one.resource.value_or("")); };
     const auto is_expected = [&](const Difference& one) { return one.is_history && std::ranges::none_of(trial_->disturb, hides_history); };
-    return std::ranges::all_of(differences(*baseline_, step_, objects_.snapshot(), past_), is_expected) && baseline_->unusual(step_, steady_state_.failing_probes()).empty();
+    history::Rested now{.step = step_};
+    now.time = run_.now();
+    std::vector<const history::Rested*> rests;
+    for (const history::Rested& rest : rests_) rests.push_back(&rest);
+    return std::ranges::all_of(differences(*baseline_, step_, objects_.snapshot(), past_of(now, rests, *baseline_)), is_expected) && baseline_->unusual(step_, steady_state_.failing_probes()).empty();
   }
   std::optional<Duration> lingering() const { return trial_ && trial_->linger && is_last_step() ? std::optional(run_.plan.resolved(*trial_->linger)) : std::nullopt; }
 
@@ -247,8 +249,8 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     if (differs || !goes_on) given_up_ = outcome;
     rested.last = is_last_step() || !given_up_.empty();
     if (trial_) rested.objects = objects_.snapshot(), rested.failing_probes = steady_state_.failing_probes();
-    last_rest_ = rested;
-    past_.last_rest = &last_rest_;
+    if (!rests_.empty()) rests_.back().objects.clear();
+    rests_.push_back(rested);
     recorder_.event(run_.now(), "run", std::move(rested));
     if (step_ == 0 && !given_up_.empty() && baseline_ == nullptr) run_.abort(outcome);
     run_.observer.note(outcome);
@@ -270,8 +272,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   Duration began_{}, new_call_at_{}, disturbed_at_{};
   std::int64_t disturbances_made_ = 0;  ///< since the last rest
   Duration longest_pause_{};            ///< likewise
-  history::Rested last_rest_;
-  TrialPast past_;
+  std::vector<history::Rested> rests_;  ///< only the last has its objects
   std::string given_up_;
 };
 

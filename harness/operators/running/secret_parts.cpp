@@ -10,19 +10,33 @@
 namespace skidpad::operators {
 namespace {
 
-std::string plain_secret_value(const Json& encoded) {
-  std::string plain = runtime::base64_decoded(runtime::text_at(encoded, {}), runtime::Base64::lenient).value_or("");
-  if (plain.ends_with('\n')) plain.pop_back();
-  return plain;
-}
-
 bool is_readable_text(const std::string& plain) {
   constexpr std::size_t bytes_max = 64UL * 1024;
   static const RE2 text(R"([\t\n\r\PC]*)");
   return plain.size() <= bytes_max && plain.find("-----BEGIN ") == std::string::npos && RE2::FullMatch(plain, text);
 }
 
+/// In a URL, or after a name that tells.
+std::string without_passwords(std::string text) {
+  static const RE2 in_url(R"((://[^:/@\s]*:)\S*@)"), named(R"re((?i)((?:passw(?:or)?d|pwd|token|secret|key)"? ?[=:] ?"?)[^\s;&"]+)re");
+  RE2::GlobalReplace(&text, in_url, R"(\1#@)");
+  RE2::GlobalReplace(&text, named, R"(\1#)");
+  return text;
+}
+
+void add_digests_of_lines(const std::string& text, Json& digests) {
+  for (const auto line : std::views::split(text, '\n')) {
+    if (!line.empty()) digests.push_back(check::short_digest_of(without_addresses_and_times({line.begin(), line.end()})));
+  }
+}
+
 }  // namespace
+
+std::string plain_secret_value(const Json& encoded) {
+  std::string plain = runtime::base64_decoded(runtime::text_at(encoded, {}), runtime::Base64::lenient).value_or("");
+  if (plain.ends_with('\n')) plain.pop_back();
+  return plain;
+}
 
 std::string without_addresses_and_times(std::string text) {
   static const RE2 varying(R"(\b\d{1,3}(\.\d{1,3}){3}\b|\b2\d{3}-\d\d-\d\d[T ][\d:.]+|\b[12]\d{9}(\d{3})*\b)", RE2::Latin1);
@@ -45,13 +59,14 @@ Json SecretParts::of(const Json& secret) const {
     Json& parts = all[key];
     parts["value"] = check::short_digest_of(plain);
     if (!is_readable_text(plain)) continue;
+    std::string rest = plain;
     for (const std::string& other : values_) {
-      if (other != plain && plain.find(other) != std::string::npos) parts["contains"].push_back(check::short_digest_of(other));
+      if (other == plain || plain.find(other) == std::string::npos) continue;
+      parts["contains"].push_back(check::short_digest_of(other));
+      RE2::GlobalReplace(&rest, RE2::QuoteMeta(other), "#");
     }
-    if (plain.find('\n') == std::string::npos) continue;
-    for (const auto line : std::views::split(plain, '\n')) {
-      if (!line.empty()) parts["lines"].push_back(check::short_digest_of(without_addresses_and_times({line.begin(), line.end()})));
-    }
+    if (plain.find('\n') != std::string::npos) add_digests_of_lines(plain, parts["lines"]);
+    if (rest = without_passwords(rest); rest != plain) add_digests_of_lines(rest, parts["rest"]);
   }
   return all;
 }

@@ -12,13 +12,16 @@ class SecretParts {
  public:
   /// First, for each Secret that exists.
   void add(const Json& secret);
-  /// For each key: `value`, as it is recorded in other objects; its `lines`, if it has several; and the values of Secrets that it `contains`.
+  /// For each key: `value`, as it is recorded in other objects; its `lines`, if it has several; the values of Secrets that it `contains`; and the `rest` of its lines, without those and other passwords.
   /// Certificates, keys and values above 64 KiB have only the first.
   Json of(const Json& secret) const;
 
  private:
   std::set<std::string> values_;
 };
+
+/// Of a member of `data`, without a final newline.
+std::string plain_secret_value(const Json& encoded);
 
 /// These vary between runs too, and yet are right to change.
 std::string without_addresses_and_times(std::string text);

@@ -104,7 +104,7 @@ std::vector<Waiver> waivers() {
        .impairment = &views_behind,
        .after = {.fixed = 1s}},
       {.name = "shorter_history",
-       .because = "A controller keeps no revision of a specification that it never saw, and numbers the others differently. A history that lacks a revision of another step, is longer, repeats a number, or has other contents or another owner still counts.",
+       .because = "A controller keeps no revision of a specification that it never saw, and numbers the others differently. A history that lacks a revision of another step, is longer, repeats a number, or has other contents, labels, statuses, another owner or another newest revision still counts. So does a number in a status that the missing revisions do not explain.",
        .covers = {{&same_end_state, "history"}},
        .impairment = &steps_skipped},
       {.name = "host_overloaded",

@@ -155,6 +155,10 @@ TEST(TrialWaivers, DoNotExcuseAHistoryThatASkippedStepDoesNotExplain) {
                                     {.revision = R"({"data": "second", "paused": true})", .first = R"({"data": "second", "paused": true})"},
                                     {.revision = R"({"data": "second", "paused": true})"},
                                     {.status = "revision 1 has failed"},
+                                    {.status = "revision 7 is active"},
+                                    {.status = "revision 0 is active"},
+                                    {.revision = R"({"data": "second", "status": {"phase": "Failed"}})"},
+                                    {.revision = R"({"data": "second", "metadata": {"labels": {"app": "other"}}})"},
                                     {.lagging = "controllerrevisions.apps"},
                                     {.hidden_from_step = 1}};
   for (const ShorterHistory& story : stories) {
@@ -176,6 +180,9 @@ TEST(TrialWaivers, ExcuseAHistoryOnlyIfItLacksWholeRevisionsOfHiddenSteps) {
   const std::string without_tls = R"({"size": 2, "image": "b"})", old_size = R"({"size": 1, "image": "b"})";
   const std::string with_finalizer = R"({"size": 2, "image": "b", "tls": true, "metadata": {"finalizers": ["a"]}})";
   const auto numbered = [](const std::string& revision, int number) { return R"({"revision": )" + std::to_string(number) + ", " + revision.substr(1); };
+  const auto labelled = [](const std::string& revision, const std::string& role) { return R"({"metadata": {"labels": {"role": ")" + role + "\"}}, " + revision.substr(1); };
+  const std::string old = labelled(numbered(first, 1), "old"), old_second = labelled(numbered(second, 2), "old");
+  const History three = {old, old_second, labelled(numbered(third, 3), "active")};
   struct Story {
     History step_0, step_1, step_2, trial;
     check::Verdict verdict = check::Verdict::fail;
@@ -192,6 +199,11 @@ TEST(TrialWaivers, ExcuseAHistoryOnlyIfItLacksWholeRevisionsOfHiddenSteps) {
                            {{}, {first}, {first, second}, {second}, check::Verdict::pass},
                            {{numbered(first, 1)}, {numbered(first, 1), second}, {numbered(first, 1), second, numbered(third, 3)}, {numbered(first, 1), numbered(third, 2)}, check::Verdict::pass},
                            {{numbered(first, 1)}, {numbered(first, 1), second}, {numbered(first, 1), second, numbered(third, 3)}, {numbered(first, 1), numbered(third, 1)}},
+                           {{old}, {old, old_second}, three, {old, labelled(numbered(third, 2), "active")}, check::Verdict::pass},
+                           {{old}, {old, old_second}, three, {old, labelled(numbered(third, 2), "old")}},
+                           {{old}, {old, old_second}, three, {old, numbered(third, 2)}},
+                           {{}, {numbered(first, 1)}, {numbered(first, 1), numbered(second, 2), numbered(third, 3)}, {numbered(second, 1), numbered(third, 2)}, check::Verdict::pass},
+                           {{}, {numbered(first, 1)}, {numbered(first, 1), numbered(second, 2), numbered(third, 3)}, {numbered(second, 2), numbered(third, 1)}},
                            {{first}, {first, second}, {first, second, first}, {first}, check::Verdict::pass},
                            {{first}, {first, second}, {first, second, first}, {first, second}},
                            {{first}, {first, second}, {first, second, third}, {second, without_tls}},

@@ -28,6 +28,16 @@ bool can_be_disturbed(const ControllerCall& call) {
   return call.succeeded() && (is_read || call.is_work());
 }
 
+/// The values outside the statuses, by object and path.
+using Specifications = std::map<std::string, Json>;
+
+bool is_reduced(const Specifications& before, const Specifications& after) {
+  return std::ranges::any_of(before, [&after](const auto& entry) {
+    const auto later = after.find(entry.first);
+    return later == after.end() || (entry.second.is_number() && later->second.is_number() && later->second < entry.second);
+  });
+}
+
 /// Goes through the events of one run.
 class PointSurvey {
  public:
@@ -87,10 +97,13 @@ class PointSurvey {
       const Json leaves = object.flatten();
       for (const auto& [path, value] : leaves.items()) {
         // A switch that is turned off again was often absent before.
-        if (!value.is_null() && value != false) now[state.resource].insert(state.namespace_name + "/" + state.name + path + "=" + value.dump());
+        if (!value.is_null() && value != false) now[state.resource][state.namespace_name + "/" + state.name + path] = value;
       }
     }
-    for (auto& [resource, change] : found.changed[found.last_step]) change.undoes_last_step = !change.creates && !change.removes && now[resource] == specifications_[rested.step - 2][resource];
+    for (auto& [resource, change] : found.changed[found.last_step]) {
+      change.undoes_last_step = !change.creates && !change.removes && now[resource] == specifications_[rested.step - 2][resource];
+      change.reduces = is_reduced(specifications_[rested.step - 1][resource], now[resource]);
+    }
   }
 
   void note(const history::Rested& rested) {
@@ -108,7 +121,7 @@ class PointSurvey {
   const NamePattern& pattern_of_;
   bool has_ended_ = false;
   std::map<std::string, std::string> texts_, unowned_;
-  std::map<std::int64_t, std::map<std::string, std::set<std::string>>> specifications_;  ///< by step and resource
+  std::map<std::int64_t, std::map<std::string, Specifications>> specifications_;  ///< by step and resource
   std::set<std::string> created_by_calls_;
   std::map<std::string, std::vector<std::size_t>> deleted_;  ///< indexes of `calls`
 };

@@ -22,6 +22,7 @@ struct CallPoint {
 /// What happened to the objects of one resource in one step.
 struct StepChange {
   bool creates = false, removes = false;
+  bool reduces = false;           ///< outside the statuses, a number has fallen or a field is gone
   bool undoes_last_step = false;  ///< apart from their statuses, the same objects are again as they were two steps before
 };
 

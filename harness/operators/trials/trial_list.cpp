@@ -62,6 +62,14 @@ class TrialLister {
   bool watches(const std::string& process, const std::string& resource) const { return points_.watched.contains(process) && points_.watched.at(process).contains(resource); }
   bool changes_in(std::uint32_t step, const std::string& resource) const { return points_.changed.contains(step) && points_.changed.at(step).contains(resource); }
 
+  /// Whether a step asks for less, and whether objects go. A scale-down makes the same write as a scale-up, but by other code.
+  std::string direction_of(std::uint32_t step) const {
+    if (!points_.changed.contains(step)) return "";
+    const auto reduces = [this](const auto& entry) { return entry.second.reduces && points_.inputs.contains(entry.first); };
+    const auto removes = [](const auto& entry) { return entry.second.removes; };
+    return std::string(std::ranges::any_of(points_.changed.at(step), reduces) ? "reduces" : "") + (std::ranges::any_of(points_.changed.at(step), removes) ? "removes" : "");
+  }
+
   /// The controller's next write in that step, other than of a status; null if there is none.
   const CallPoint* write_after(const CallPoint& point) const {
     for (const CallPoint* next = &point + 1; next <= &points_.changes.back() && next->at.step == point.at.step; ++next) {
@@ -74,8 +82,8 @@ class TrialLister {
     const scenario::Disturbance& at = point.at;
     const CallPoint* const next = write_after(point);
     const bool is_status = point.call.subresource == "status", deletes = point.call.verb.starts_with("delete");
-    // The same write with the same one after it is the same code again.
-    const bool is_different = point.is_reliable && is_new({"write", at.process, *at.call, at.sets.value_or(""), next != nullptr ? *next->at.call : ""});
+    // The same write with the same one after it, in the same direction, is the same code again.
+    const bool is_different = point.is_reliable && is_new({"write", at.process, *at.call, at.sets.value_or(""), next != nullptr ? *next->at.call : "", direction_of(at.step)});
     const auto ranked = [is_different](Rank rank) { return is_different ? rank : std::max(rank, Rank::repeated); };
     const Rank of_kill = next == nullptr ? Rank::usual : Rank::likely;
     add(ranked(deletes ? Rank::first : of_kill), {disturbed_by(disturbances::killed, at)});

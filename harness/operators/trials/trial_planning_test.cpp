@@ -60,6 +60,16 @@ TEST(TrialList, KillsOnceAfterEachDifferentWriteAndAfterDeletesFirst) {
   EXPECT_TRUE(std::ranges::is_sorted(trials, {}, &PlannedTrial::is_extra));
 }
 
+TEST(TrialList, NeedsTheSameWriteAgainWhenAStepAsksForLess) {
+  Story story;
+  for (const int size : {1, 3, 5, 2, 1}) {
+    story.step();
+    if (story.steps > 1) story.call("update", "statefulsets", {"spec.replicas"});
+    story.add(history::Rested{.step = story.steps, .objects = {{.resource = "databases", .name = "db", .text = Json{{"metadata", Json::object()}, {"spec", {{"size", size}}}}.dump()}}});
+  }
+  EXPECT_THAT(needed(trials_of({story.record}), disturbances::fails), ElementsAre(HasSubstr("in step 2"), HasSubstr("in step 4")));
+}
+
 TEST(TrialList, ShowsTheViewOfADeleteAgainWhenTheObjectIsBack) {
   const std::vector<scenario::Disturbance> wanted{{.how = disturbances::old_view, .process = "operator", .step = 2, .call = "delete services shop/db", .resource = "databases", .until = 3}};
   EXPECT_THAT(trials_of({created_twice()}), Contains(testing::FieldsAre(wanted, false, false)));

@@ -163,8 +163,9 @@ const GuaranteeType guarantee::same_end_state{
     .when = "the run is a trial",
     .details =
         "Reads `rested`, `value_replaced` and `trial_began`. Names, keys and values that vary between undisturbed runs are masked, but must be present, and random values that were equal must stay equal. "
+        "The rest of a line with a random part is compared, and so are the distance of a date from the run and which values belong to one object or item of a list. "
         "A random value in a Secret that a step has created must not be replaced, unless undisturbed runs replace it too. A value in a Secret or an annotation of a pod template must change in a step in which it changes in all undisturbed runs. A probe must succeed after each step after which it succeeds in undisturbed runs. "
-        "The `index.html` of an exploration lists what is never compared, such as times, the order of lists and counts of retries. `trial.ignore` adds to that.",
+        "The `index.html` of an exploration lists what is never compared, such as the order of lists and counts of retries. `trial.ignore` adds to that.",
     .extent = Extent::outcome,
     .judge = judge_trial<judge_same_state, true>};
 

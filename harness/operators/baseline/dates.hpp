@@ -1,0 +1,22 @@
+/// @file dates.hpp
+/// A plain state has `<time>` for each time. These functions compare what that hides: how far a time, such as a date of expiry, is from the moment at which it was written.
+#pragma once
+
+#include "harness/operators/baseline/baseline.hpp"
+#include "harness/operators/baseline/plain_state.hpp"
+
+namespace skidpad::operators {
+
+/// Unix time; none if it is no date. A text without a zone is read as UTC, and one without a year as in that of `now`.
+std::optional<std::int64_t> seconds_of_date(const std::string& text, std::int64_t now);
+
+/// How far from the newest object's creation a run can have written something, in seconds. @param elapsed  since it began
+inline std::int64_t leeway_of_dates(runtime::Duration elapsed) { return (elapsed + std::chrono::minutes(1)) / std::chrono::seconds(1); }
+
+/// Sets LearnedStep::dates from the states of undisturbed runs. LearnedStep::lasted_seconds is known.
+void learn_dates(const std::vector<PlainState>& states, LearnedStep& step);
+
+/// Of objects that a controller has written. @param elapsed  since the run began
+void add_wrong_dates(std::vector<Difference>& found, const LearnedStep& step, const PlainState& state, runtime::Duration elapsed);
+
+}  // namespace skidpad::operators

@@ -4,9 +4,15 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
+import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfig;
+import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfigBuilder;
+import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +28,17 @@ public final class Greeter implements ResourceEventHandler<GenericKubernetesReso
 
   public static void main(String[] arguments) {
     Greeter greeter = new Greeter();
-    greeter.greetings.addEventHandler(greeter).run().stopped().toCompletableFuture().join();
+    Runnable lead = () -> greeter.greetings.addEventHandler(greeter).start();
+    LeaderElectionConfig election =
+        new LeaderElectionConfigBuilder()
+            .withName("greeter")
+            .withLock(new LeaseLock("greeter", "greeter", System.getenv("HOSTNAME")))
+            .withLeaseDuration(Duration.ofSeconds(15))
+            .withRenewDeadline(Duration.ofSeconds(10))
+            .withRetryPeriod(Duration.ofSeconds(2))
+            .withLeaderCallbacks(new LeaderCallbacks(lead, () -> System.exit(1), leader -> {}))
+            .build();
+    greeter.client.leaderElector().withConfig(election).build().run();
   }
 
   @Override
@@ -45,17 +61,23 @@ public final class Greeter implements ResourceEventHandler<GenericKubernetesReso
     if (greeting == null) {
       return;
     }
+    String text = greeting.get("spec", "text");
     ConfigMap wanted =
         new ConfigMapBuilder()
             .withNewMetadata()
             .withName(greeting.getMetadata().getName())
             .withNamespace(greeting.getMetadata().getNamespace())
             .endMetadata()
-            .addToData("text", greeting.<String>get("spec", "text"))
+            .addToData("text", text)
             .build();
     wanted.addOwnerReference(greeting);
     try {
       client.resource(wanted).fieldManager("greeter").forceConflicts().serverSideApply();
+      if (!text.equals(greeting.get("status", "text"))) {
+        GenericKubernetesResource done = client.getKubernetesSerialization().clone(greeting);
+        done.setAdditionalProperty("status", Map.of("text", text));
+        client.resource(done).updateStatus();
+      }
     } catch (KubernetesClientException error) {
       System.err.println(key + ": " + error.getMessage());
       worker.schedule(() -> reconcile(key), 1, TimeUnit.SECONDS);

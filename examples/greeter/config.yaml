@@ -9,11 +9,13 @@ spec:
     - name: v1
       served: true
       storage: true
+      subresources: {status: {}}
       schema:
         openAPIV3Schema:
           type: object
           properties:
             spec: {type: object, required: [text], properties: {text: {type: string}}}
+            status: {type: object, properties: {text: {type: string}}}
 ---
 {apiVersion: v1, kind: Namespace, metadata: {name: greeter}}
 ---
@@ -24,6 +26,8 @@ kind: ClusterRole
 metadata: {name: greeter}
 rules:
   - {apiGroups: [example.com], resources: [greetings], verbs: [get, list, watch, patch]}
+  - {apiGroups: [example.com], resources: [greetings/status], verbs: [update, patch]}
+  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, update, patch]}
   - {apiGroups: [""], resources: [configmaps, events], verbs: [create, patch]}
   - {apiGroups: [""], resources: [namespaces], verbs: [list, watch]}
   - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [list, watch]}

@@ -12,16 +12,14 @@ import kopf
 ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 
 
-def apply(config_map: dict[str, Any]) -> None:
-    metadata = config_map["metadata"]
-    path = f"/api/v1/namespaces/{metadata['namespace']}/configmaps/{metadata['name']}"
+def patch(path: str, form: str, body: dict[str, Any]) -> None:
     request = urllib.request.Request(
-        f"https://kubernetes.default.svc{path}?fieldManager=greeter&force=true",
+        f"https://kubernetes.default.svc{path}",
         method="PATCH",
-        data=json.dumps(config_map).encode(),
+        data=json.dumps(body).encode(),
         headers={
             "Authorization": f"Bearer {(ACCOUNT / 'token').read_text()}",
-            "Content-Type": "application/apply-patch+yaml",
+            "Content-Type": f"application/{form}",
         },
     )
     trust = ssl.create_default_context(cafile=ACCOUNT / "ca.crt")
@@ -37,7 +35,20 @@ def apply(config_map: dict[str, Any]) -> None:
 def greet(body: kopf.Body, **_: Any) -> None:
     config_map = {"apiVersion": "v1", "kind": "ConfigMap", "data": dict(body.spec)}
     kopf.adopt(config_map, owner=body, strict=True)
-    apply(config_map)
+    place = f"namespaces/{body.meta.namespace}"
+    patch(
+        f"/api/v1/{place}/configmaps/{body.meta.name}?fieldManager=greeter&force=true",
+        "apply-patch+yaml",
+        config_map,
+    )
+    if body.status.get("text") != body.spec["text"]:
+        # The version keeps it from writing to a newer Greeting of the same name.
+        version = {"resourceVersion": body.meta["resourceVersion"]}
+        patch(
+            f"/apis/example.com/v1/{place}/greetings/{body.meta.name}/status",
+            "merge-patch+json",
+            {"metadata": version, "status": {"text": body.spec["text"]}},
+        )
 
 
 if __name__ == "__main__":

@@ -35,14 +35,17 @@ class AnyOperator : public ::testing::Test {
 
   int explore(const std::string& file, const std::string& only) { return skidpad({"explore", file, "--for=11m", "--confirm-on=none", "--jobs=3", "--only=" + only}).code; }
 
-  void expect_each_kind_of_trial_to_pass(const std::string& file) {
+  void expect_each_kind_of_trial_to_pass(const std::string& file, bool holds_lease) {
     const std::string write = "`patch configmaps default/hello` in step 1";
-    const std::map<std::string, std::string> trials{{"killed", "operator is killed after " + write},
+    std::map<std::string, std::string> trials{{"killed", "operator is killed after " + write},
                                                     {"fails", "operator gets an error for " + write},
                                                     {"unanswered", "operator gets a timeout for " + write},
-                                                    {"down", "operator is down during step 2"},
+                                                    {"conflict", "greetings.example.com/status default/hello` that sets status.text in step 1"},
+{"late_view", "greetings.example.com/status default/hello` that sets status.text in step 1"},
+{"down", "operator is down during step 2"},
                                                     {"old_view", "of greetings.example.com from before step 2"},
                                                     {"unseen", "greetings.example.com from step 3 to the end of step 4"}};
+    if (holds_lease) trials["frozen"] = "operator is frozen after " + write;
     std::string only;
     for (const auto& [how, name] : trials) only += (only.empty() ? "" : ",") + how + ":" + name;
     EXPECT_EQ(explore(examples_ / "greeter" / file, only), 0);
@@ -50,6 +53,7 @@ class AnyOperator : public ::testing::Test {
     for (const auto& [how, name] : trials) {
       EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, HasSubstr(name)), Field(&TrialEntry::state, std::string(trial_state::passed))))) << name;
     }
+    EXPECT_GE(std::ranges::count(ledger.trials, trial_state::passed, &TrialEntry::state), std::ssize(trials));
   }
 
   /// A scenario for the greeter's manifests, in which this script is the operator. It calls by `api METHOD PATH [BODY]`.
@@ -73,12 +77,12 @@ create() { api POST /api/v1/namespaces/default/configmaps "{\"metadata\": {\"nam
 
 TEST_F(AnyOperator, InPythonGetsEachKindOfTrial) {
   if (!fs::exists(examples_ / "bin/python/installed")) GTEST_SKIP() << "needs kopf, which ./dev examples installs";
-  expect_each_kind_of_trial_to_pass("python.yaml");
+  expect_each_kind_of_trial_to_pass("python.yaml", false);
 }
 
 TEST_F(AnyOperator, InJavaGetsEachKindOfTrial) {
   if (!fs::exists(examples_ / "bin/greeter/dependency")) GTEST_SKIP() << "needs the program that ./dev examples builds with Maven";
-  expect_each_kind_of_trial_to_pass("java.yaml");
+  expect_each_kind_of_trial_to_pass("java.yaml", true);
 }
 
 TEST_F(AnyOperator, ThatPassesTheProxyByHasNoVerdict) {

@@ -3,6 +3,7 @@
 #include "harness/cli/exploration_shards.hpp"
 #include "harness/history/controller_calls.hpp"
 #include "harness/history/object_states.hpp"
+#include "harness/operators/baseline/symptoms.hpp"
 #include "harness/operators/findings/bug_report.hpp"
 #include "harness/operators/findings/trial_excerpts.hpp"
 #include "harness/operators/testing/trial_story.hpp"
@@ -151,6 +152,23 @@ TEST(KnownFindings, HaveACauseThatTrialsCanHave) {
   for (const char* cause : {"killed", "once", "+once", "unseen+", "unseen+once+once"}) {
     EXPECT_THAT([&] { read(cause); }, ThrowsMessage<UsageError>(AllOf(HasSubstr("known.yaml:1:"), HasSubstr("[0].cause"), HasSubstr("interrupted")))) << cause;
   }
+}
+
+TEST(KnownFindings, OfAConditionsMessageDoNotHideItsStatus) {
+  const auto symptoms = [](const char* status, const char* message) {
+    const auto story = [](const Json& condition) { return trial_samples::TrialStory{{trial_samples::object("databases", "db", Json{{"status", {{"conditions", {condition}}}}}.dump())}}; };
+    const Baseline baseline = story({{"type", "Ready"}, {"status", "True"}, {"message", "fine"}}).learned();
+    std::vector<std::string> texts;
+    for (const Symptom& one : symptoms_of(story({{"type", "Ready"}, {"status", status}, {"message", message}}).finished(baseline))) texts.push_back(one.text());
+    std::erase_if(texts, [](const std::string& text) { return !text.starts_with("same_end_state"); });
+    return texts;
+  };
+  const auto hides = [](const std::vector<std::string>& accepted, const std::vector<std::string>& found) {
+    return is_known(parse_known_findings("- {scenario: db, cause: unseen, symptoms: " + Json(accepted).dump() + "}", "known.yaml"), "db", {.cause = "unseen", .symptoms = found});
+  };
+  EXPECT_TRUE(hides(symptoms("True", "old"), symptoms("True", "older")));
+  EXPECT_FALSE(hides(symptoms("True", "old"), symptoms("False", "gave up")));
+  EXPECT_TRUE(hides({"same_end_state: databases shop/db status.conditions[Ready]"}, symptoms("True", "old"))) << "as release 0.1.0 wrote it";
 }
 
 TEST(BugReport, ShowsADiffOfTheObjects) {

@@ -87,7 +87,7 @@ std::vector<std::string> Baseline::masked() const {
 
 std::vector<std::string> Baseline::undecided() const { return learned_->undecided; }
 
-TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* const> all, const Baseline& baseline) {
+TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* const> all, std::span<const history::ObjectLife* const> lives, const Baseline& baseline) {
   TrialPast past{.elapsed = rest.time};
   for (const LearnedStep& step : baseline.learned().steps) {
     if (step.step < rest.step) past.hidden.insert(step.step);
@@ -95,6 +95,9 @@ TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* 
   for (const history::Rested* const seen : all) {
     past.hidden.erase(seen->step);
     if (seen->step < rest.step) past.last_rest = seen;
+  }
+  for (const history::ObjectLife* const life : lives) {
+    if (life->step == rest.step && life->change == history::ObjectLife::created) past.created.insert(baseline.learned().object_pattern(life->resource, life->namespace_name, life->name, life->generate_name));
   }
   return past;
 }

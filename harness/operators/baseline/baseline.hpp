@@ -23,6 +23,9 @@ struct Difference {
   std::string in_words() const;
 };
 
+/// Ends the symptom of a condition whose status is right.
+constexpr const char* details_suffix = " details";
+
 struct Learned;  // learned.hpp
 
 /// Cheap to copy.
@@ -65,11 +68,19 @@ using HiddenSteps = std::set<std::int64_t>;
 struct TrialPast {
   HiddenSteps hidden;
   const history::Rested* last_rest = nullptr;
+  std::set<std::string> created{};             ///< in the step, as Difference::object
   std::optional<runtime::Duration> elapsed{};  ///< since the run began. Dates are compared only with it.
 };
 
+template <class Event>
+std::vector<const Event*> pointers_to(const std::vector<Event>& events) {
+  std::vector<const Event*> pointers(events.size());
+  std::ranges::transform(events, pointers.begin(), [](const Event& one) { return &one; });
+  return pointers;
+}
+
 /// @param all  the rests of the trial, in order. It records none for a hidden step.
-TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* const> all, const Baseline& baseline);
+TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* const> all, std::span<const history::ObjectLife* const> lives, const Baseline& baseline);
 
 /// Empty if the state is one in which undisturbed runs ended that step, or if they recorded none.
 std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot, const TrialPast& past = {});

@@ -6,6 +6,7 @@
 #include "harness/operators/testing/trial_story.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/random.hpp"
+#include "harness/runtime/sha256.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::operators::baseline_test {
@@ -52,6 +53,7 @@ TEST(Baseline, MasksWhatVariesAndNoMore) {
       {"the number of a revision", {"'revision':'3'"}, "'revision':'4'", "'revision':'unknown'"},
       {"a generation", {"'observedGeneration':2"}, "'observedGeneration':2", "'observedGeneration':1"},
       {"a count of retries", {"'count':1"}, "'count':1,'retryCount':2", "'count':2"},
+      {"a limit of retries", {"'maxRetries':1"}, "'maxRetries':1,'retries':2", "'maxRetries':2"},
       {"the order of a list", {"'l':[{'name':'a','v':1},{'name':'b','v':2}]"}, "'l':[{'name':'b','v':2},{'name':'a','v':1}]", "'l':[{'name':'b','v':1},{'name':'a','v':2}]"},
       {"the order in a text", {"'l':'a,b,c'", "'l':'a,c,b'"}, "'l':'c,b,a'", "'l':'a,b'"},
       {"a condition that is over", {"'a':1"}, "'a':1,'conditions':[{'type':'Degraded','status':'False'}]", "'a':1,'conditions':[{'type':'Synced','status':'False'}]"},
@@ -105,6 +107,33 @@ TEST(Baseline, SeesValuesThatAreSwappedBetweenGeneratedNames) {
   EXPECT_EQ(compared(baseline, state("5v6u", 1, 2)), "");
   const std::string swapped = compared(baseline, state("5v6u", 2, 1));
   EXPECT_TRUE(swapped.starts_with("configmaps shop/db-*: (values) is one with data.shard=")) << swapped;
+}
+
+TEST(Baseline, ComparesAnOrderInWhichAllRunsAgree) {
+  const std::pair<const char*, const char*> specs[] = {{R"({"args": ["--from", "a", "--to", "b"]})", R"({"args": ["--from", "b", "--to", "a"]})"},
+                                                       {R"({"initContainers": [{"name": "a"}, {"name": "b"}]})", R"({"initContainers": [{"name": "b"}, {"name": "a"}]})"},
+                                                       {R"({"acl": "allow\ndeny"})", R"({"acl": "deny\nallow"})"},
+                                                       {R"({"servers": "a,b"})", R"({"servers": "b,a"})"}};
+  const auto state = [](const std::string& spec) { return Snapshot{object("databases", "db", R"({"spec": )" + spec + "}")}; };
+  for (const auto& [usual, other] : specs) {
+    EXPECT_EQ(compared(TrialStory{state(usual)}.learned(), state(usual)), "");
+    EXPECT_NE(compared(TrialStory{state(usual)}.learned(), state(other)).find("(order) is"), std::string::npos) << usual;
+    EXPECT_EQ(compared(learned_from({state(usual), state(usual), state(other)}), state(other)), "") << usual;
+    EXPECT_EQ(compared(TrialStory{.objects = state(usual), .ignored = {"databases spec.*(order)"}}.learned(), state(other)), "") << usual;
+  }
+  EXPECT_EQ(compared(TrialStory{state(R"({"env": [{"name": "a"}, {"name": "b"}]})")}.learned(), state(R"({"env": [{"name": "b"}, {"name": "a"}]})")), "");
+}
+
+TEST(Baseline, ComparesSettingsThatOnlyLookChosenByTheCluster) {
+  const std::tuple<const char*, Json, Json> cases[] = {{"tenant", "123e4567-e89b-42d3-a456-426614174001", "123e4567-e89b-42d3-a456-426614174002"}, {"nodePort", 30001, 30002}, {"host", "worker-1", "worker-2"}};
+  for (const auto& [key, usual, other] : cases) {
+    const auto state = [key = key](const Json& asked, const Json& made) {
+      return Snapshot{object("databases.example.com", "db", Json{{"spec", {{"asked", asked}}}}.dump()), object("services", "db", Json{{"spec", {{key, made}}}}.dump())};
+    };
+    EXPECT_EQ(compared(TrialStory{state(usual, usual)}.learned(), state(usual, usual)), "") << key;
+    EXPECT_NE(compared(TrialStory{state(usual, usual)}.learned(), state(usual, other)), "") << key;
+    EXPECT_EQ(compared(TrialStory{state("any", usual)}.learned(), state("any", other)), "") << key;
+  }
 }
 
 TEST(Baseline, ComparesADateWithTheTimeOfItsOwnRun) {
@@ -182,6 +211,58 @@ TEST(Baseline, ComparesWhatIsNotRandomInASecret) {
   }
   EXPECT_EQ(compared(baseline, sound("password-d", false)), "") << "a trial of release 0.1.0";
   EXPECT_EQ(compared(learned_from({sound("password-a", false), sound("password-b", false)}), sound("password-d")), "") << "a baseline of release 0.1.0";
+}
+
+TEST(Baseline, ComparesWhatASecretDerivesFromAnother) {
+  for (const bool is_header : {true, false}) {
+    const auto state = [is_header](const std::string& password, const std::string& source) {
+      return recorded_secrets({{"login", password}, {"auth", is_header ? "Basic " + runtime::base64_encode("admin:" + source) : runtime::to_hex(runtime::sha256(source))}});
+    };
+    const Baseline baseline = learned_from({state("password-a", "password-a"), state("password-b", "password-b")});
+    EXPECT_EQ(compared(baseline, state("password-c", "password-c")), "");
+    EXPECT_TRUE(compared(baseline, state("password-c", "password-d")).starts_with("secrets shop/auth: data.k(derives)[] is absent")) << is_header;
+  }
+}
+
+TEST(Baseline, MissesWorkThatLeavesNoTrace) {
+  const auto state = [](const std::string& sum, const std::string& first_uid, const std::string& second_uid) {
+    const auto pod = [](const std::string& uid) { return object("pods", "web-" + uid, Json{{"metadata", {{"generateName", "web-"}, {"uid", uid}}}}.dump()); };
+    return Snapshot{object("deployments.apps", "web", Json{{"spec", {{"env", {{{"name", "SUM"}, {"value", sum}}}}}}}.dump()), pod(first_uid), pod(second_uid)};
+  };
+  const auto run = [&state](const std::string& mark) {
+    TrialStory story{state("2" + mark, "ccccc", "ddddd")};
+    story.add(9s, "run", history::Rested{.step = 0, .reached = true, .objects = state("1" + mark, "aaaaa", "bbbbb")});
+    story.add(12s, "db", life(ObjectLife::created, "jobs.batch", "job"));
+    return story.finished();
+  };
+  const Baseline baseline = decode_baseline(encode(learn_baseline(std::vector{run("a"), run("b")})), "f");
+  const history::Rested before{.step = 0, .objects = state("1c", "aaaaa", "bbbbb")};
+  const auto lost = [&](const Snapshot& after, std::set<std::string> created) {
+    std::string text;
+    for (const Difference& one : differences(baseline, 1, after, {.last_rest = &before, .created = std::move(created)})) text += one.in_words();
+    return text;
+  };
+  const std::string job = "jobs.batch shop/db";
+  EXPECT_EQ(lost(state("2c", "ccccc", "ddddd"), {job}), "");
+  EXPECT_EQ(lost(state("2c", "ccccc", "ddddd"), {}), job + " is never created, undisturbed created and removed again");
+  EXPECT_EQ(lost(state("1c", "ccccc", "ddddd"), {job}), "deployments.apps shop/web: spec.env[SUM].value is as before the step, undisturbed renewed");
+  EXPECT_EQ(lost(state("2c", "ccccc", "bbbbb"), {job}), "pods shop/web-*: metadata.uid(each) is as before the step, undisturbed that of a replacement");
+}
+
+TEST(Baseline, MissesAChangeOfWhatTheClusterUsuallyChooses) {
+  struct Case {
+    const char *pointer, *before, *after;
+    bool is_missed = true;
+  };
+  constexpr Case cases[] = {{"/spec/nodePort", "30001", "30002"}, {"/spec/nodeSelector/host", "worker-1", "worker-2"}, {"/status/appliedGeneration", "1", "2"}, {"/spec/nodeName", "worker-1", "worker-2", false}, {"/status/resourceVersion", "1", "2", false}, {"/metadata/annotations/revision", "1", "2", false}};
+  for (const Case& one : cases) {
+    const auto state = [&one](const char* value) { return Snapshot{object("databases", "db", Json{{one.pointer, value}}.unflatten().dump())}; };
+    const history::Rested before{.step = 0, .reached = true, .objects = state(one.before)};
+    TrialStory story{state(one.after)};
+    story.add(9s, "run", before);
+    EXPECT_TRUE(differences(story.learned(), 1, state(one.after), {.last_rest = &before}).empty()) << one.pointer;
+    EXPECT_EQ(differences(story.learned(), 1, state(one.before), {.last_rest = &before}).size(), one.is_missed ? 1U : 0U) << one.pointer;
+  }
 }
 
 TEST(Baseline, MissesAValueThatEveryUndisturbedRunRenews) {

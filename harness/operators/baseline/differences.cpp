@@ -4,6 +4,7 @@
 #include "harness/operators/baseline/baseline.hpp"
 #include "harness/operators/baseline/combinations.hpp"
 #include "harness/operators/baseline/dates.hpp"
+#include "harness/operators/baseline/orders.hpp"
 #include "harness/operators/baseline/phrases.hpp"
 #include "harness/operators/baseline/renewals.hpp"
 #include "harness/operators/baseline/revision_history.hpp"
@@ -69,9 +70,9 @@ std::optional<Difference> field_difference(const LearnedField& field, const Sort
 void compare_fields(const std::string& object, const LearnedObjects& expected, const PlainState& state, std::vector<Difference>& found) {
   // Parts count where both sides have them, and the value as a whole does not differ.
   const auto is_needless_part = [&](const std::string& path) {
+    if ((path.ends_with("(given)") || path.ends_with("(rest)[]") || path.ends_with("(derives)[]")) && !expected.paths.contains(path)) return true;
     const std::string whole = whole_of_part(object, path);
     if (whole.empty()) return false;
-    if (path.ends_with("(rest)[]") && !expected.paths.contains(path)) return true;
     const auto is_told = [&](const Difference& one) { return one.object == object && one.field == whole; };
     return !expected.paths.contains(whole + "(value)") || values_in(state, object, whole + "(value)").empty() || std::ranges::any_of(found, is_told);
   };
@@ -85,7 +86,9 @@ void compare_fields(const std::string& object, const LearnedObjects& expected, c
   for (const auto& [path, values] : state.at(object).paths) {
     if (!expected.paths.contains(path)) compare(path, {});
   }
-  if (found.empty() || found.back().object != object) add_swapped_values(found, object, expected, state.at(object));
+  const auto is_alike = [&] { return found.empty() || found.back().object != object; };
+  if (is_alike()) add_swapped_values(found, object, expected, state.at(object));
+  if (is_alike()) add_wrong_orders(found, object, expected, state.at(object));
 }
 
 std::string presence_in_words(std::int64_t count) {
@@ -114,7 +117,7 @@ std::vector<Difference> differences(const Baseline& baseline, std::int64_t step,
     if (like.count != nearest) found.push_back({object, "", presence_in_words(nearest), presence_in_words(like.count), like.count > nearest, like.follows || expected.follows});
     else if (like.count > 0) compare_fields(object, expected, state, found);
   }
-  add_lost_renewals(found, learned, step, snapshot, past);
+  add_lost_renewals(found, learned, step, state, past);
   if (!past.hidden.empty()) mark_history(found, snapshot, state, learned, step, past.hidden);
   if (past.elapsed) add_wrong_dates(found, *learned.step(step), state, *past.elapsed);
   std::ranges::stable_sort(found, {}, [](const Difference& one) { return std::tuple(one.follows, one.is_history, !one.field.empty(), one.field.starts_with("status."), one.field.starts_with("metadata.")); });

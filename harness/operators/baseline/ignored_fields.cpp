@@ -19,9 +19,10 @@ constexpr IgnoredFields ignored_table[] = {
      R"(\S+ status\.(.*\.)?(?i:\w*(restarts|retries|attempts|failures|(restart|retry|attempt|failure|error|reconcile)count)))"},
     {"Conditions that are over, such as Degraded=False, or an earlier error in a log of conditions", "A run that never had that trouble lacks them.", ""},
     {"Times of this year and later", "A time that your controller writes must be as far from the run as undisturbed, give or take the length of the runs, or be the same date.", ""},
-    {"Node names, revisions, node ports, last-applied annotations, and template hashes outside the selectors of Services", "They can differ in every run. The field must still be there.", ""},
+    {"Node names, revisions, node ports, last-applied annotations, and template hashes outside the selectors of Services", "They can differ in every run. The field must still be there, and a node, port or UUID from the spec of a custom resource is compared.", ""},
     {"UIDs and addresses in other fields", "They are compared by the object that has them.", ""},
-    {"The order of lists and lines", "A cache lists in any order.", ""},
+    {"The order of lists and lines in metadata and status, and of items with names, except init containers", "A cache lists in any order.", ""},
+    {"Leases and Events", "They describe the moment.", ""},
     {"ReplicaSets, ControllerRevisions, endpoints, volumes, the pods of Jobs, the Jobs of CronJobs, kube-system, and unused claims",
      "Kubernetes keeps them as a history or an index. They count if your controller writes them.", ""},
 };
@@ -53,7 +54,12 @@ bool is_ignored_field(const std::string& field, std::span<const std::string> ask
     }
     return all;
   }());
-  return RE2::FullMatch(field, always) || std::ranges::any_of(asked, [&field](const std::string& pattern) { return fits_with_stars(pattern, field); });
+  static const RE2 limit(R"(\S+ status\.(.*\.)?(?i:(max|allowed)\w*(restarts|retries|attempts|failures|count)))");
+  return (RE2::FullMatch(field, always) && !RE2::FullMatch(field, limit)) || is_ignored_on_request(field, asked);
+}
+
+bool is_ignored_on_request(const std::string& field, std::span<const std::string> asked) {
+  return std::ranges::any_of(asked, [&field](const std::string& pattern) { return fits_with_stars(pattern, field); });
 }
 
 }  // namespace skidpad::operators

@@ -16,5 +16,7 @@ struct IgnoredFields {
 std::span<const IgnoredFields> ignored_fields();
 /// @param field  "RESOURCE PATH"  @param asked  see TrialSpec::ignore
 bool is_ignored_field(const std::string& field, std::span<const std::string> asked);
+/// By `asked` alone.
+bool is_ignored_on_request(const std::string& field, std::span<const std::string> asked);
 
 }  // namespace skidpad::operators

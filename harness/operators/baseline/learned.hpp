@@ -28,9 +28,10 @@ struct LearnedObjects {
   bool follows = false;  ///< as in Difference
   std::map<std::string, LearnedField> paths;
   std::map<std::string, std::vector<std::string>> combinations;  ///< as PlainObjects::members: a digest of each, sorted
+  std::map<std::string, std::string> orders;                     ///< by path: a digest of the values in their order
 
   bool operator==(const LearnedObjects&) const = default;
-  void fields(history::EventFields& f) { f.required("least", least), f.required("most", most), f.sparse("follows", follows), f.required("fields", paths), f.sparse("combinations", combinations); }
+  void fields(history::EventFields& f) { f.required("least", least), f.required("most", most), f.sparse("follows", follows), f.required("fields", paths), f.sparse("combinations", combinations), f.sparse("orders", orders); }
 };
 
 /// A date that lies before or after the run. See PlainDate.
@@ -52,12 +53,13 @@ struct LearnedStep {
   std::map<std::string, std::int64_t> turnover;
   std::vector<std::string> failing_probes;  ///< in any run
   std::vector<std::string> renewed;         ///< in every run; see renewed_values()
+  std::vector<std::string> passing;         ///< objects that every run creates in this step and removes again
   std::int64_t lasted_seconds = 0;          ///< the greatest leeway_of_dates(); 0 if dates were not learned
   std::vector<LearnedDate> dates;
 
   void fields(history::EventFields& f) {
     f.required("step", step), f.required("reached", reached), f.milliseconds("longest_pause_ms", longest_pause), f.required("objects", objects), f.required("turnover", turnover);
-    f.sparse("failing_probes", failing_probes), f.sparse("renewed", renewed), f.sparse("lasted_seconds", lasted_seconds), f.sparse("dates", dates);
+    f.sparse("failing_probes", failing_probes), f.sparse("renewed", renewed), f.sparse("passing", passing), f.sparse("lasted_seconds", lasted_seconds), f.sparse("dates", dates);
   }
 };
 

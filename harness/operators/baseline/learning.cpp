@@ -6,6 +6,7 @@
 #include "harness/operators/baseline/baseline.hpp"
 #include "harness/operators/baseline/combinations.hpp"
 #include "harness/operators/baseline/dates.hpp"
+#include "harness/operators/baseline/orders.hpp"
 #include "harness/operators/baseline/phrases.hpp"
 #include "harness/operators/baseline/plain_state.hpp"
 #include "harness/operators/baseline/renewals.hpp"
@@ -118,7 +119,7 @@ LearnedField learn_field(const std::vector<FieldValues>& runs, bool ticks) {
 /// The first field that had these random values, one in each run: its object and path.
 using RandomValues = std::map<std::vector<FieldValues>, std::pair<std::string, std::string>>;
 
-LearnedObjects learn_objects(const std::string& object, std::vector<PlainState>& states, RandomValues& random) {
+LearnedObjects learn_objects(const std::string& object, std::vector<PlainState>& states, std::span<const std::string> ignored, RandomValues& random) {
   LearnedObjects learned{.least = INT64_MAX};
   std::vector<PlainObjects*> present;
   for (PlainState& state : states) {
@@ -139,6 +140,7 @@ LearnedObjects learn_objects(const std::string& object, std::vector<PlainState>&
     if (const auto [first, is_new] = random.try_emplace(values, object, path); !is_new) std::tie(field.same_object, field.same_field) = first->second;
   }
   learn_combinations(present, learned);
+  learn_orders(object, present, ignored, learned);
   return learned;
 }
 
@@ -149,7 +151,7 @@ void learn_states(std::vector<PlainState> states, LearnedStep& step, Learned& le
   RandomValues random;
   std::vector<std::string> uncertain;
   for (auto& [object, index] : step.objects) {
-    LearnedObjects objects = learn_objects(object, states, random);
+    LearnedObjects objects = learn_objects(object, states, learned.ignored, random);
     if (objects.least != objects.most && !states.front()[object].is_spare) uncertain.push_back(object);
     const LearnedObjects* const before = learned.steps.empty() ? nullptr : learned.objects(learned.steps.back().step, object);
     index = before != nullptr && *before == objects ? before - learned.states.data() : std::ssize(learned.states);
@@ -171,16 +173,21 @@ history::Snapshot with_lasting_ticks(const Rested& rest, const check::Observed& 
   return objects;
 }
 
-void learn_renewals(const std::vector<const UndisturbedRun*>& runs, LearnedStep& step, const Learned& learned) {
+void learn_renewals(const std::vector<const UndisturbedRun*>& runs, const std::vector<PlainState>& states, LearnedStep& step, const Learned& learned) {
   if (learned.steps.empty() || !step.reached) return;
-  const std::int64_t before = learned.steps.back().step;
-  std::map<std::string, std::size_t> runs_with;
+  const LearnedStep& last = learned.steps.back();
+  std::vector<PlainState> before;
   for (const UndisturbedRun* const run : runs) {
-    if (!run->rests.contains(before)) return;
-    for (const std::string& field : renewed_values(run->rests.at(before)->objects, run->rests.at(step.step)->objects, learned)) ++runs_with[field];
+    if (!run->rests.contains(last.step)) return;
+    before.push_back(plain_state(run->rests.at(last.step)->objects, learned));
   }
-  for (const auto& [field, count] : runs_with) {
-    if (count == runs.size()) step.renewed.push_back(field);
+  step.renewed = renewed_values(before, states);
+  for (const auto& entry : runs.front()->turnover) {
+    const std::string &turn = entry.first, object = turn.substr(turn.find(' ') + 1);
+    const auto creates_it = [&](const UndisturbedRun* run) { return run->turnover.contains(turn) && run->turnover.at(turn).until(step.step) > run->turnover.at(turn).until(last.step); };
+    const auto keeps_it = [&object](const PlainState& state) { return state.contains(object); };
+    if (!turn.starts_with("created ") || entry.second.are_replicas || last.objects.contains(object)) continue;
+    if (std::ranges::all_of(runs, creates_it) && std::ranges::none_of(states, keeps_it)) step.passing.push_back(object);
   }
 }
 
@@ -204,7 +211,7 @@ void learn_step(std::int64_t number, const std::list<UndisturbedRun>& runs, Lear
     for (const auto& [turn, turns] : run->turnover) step.turnover[turn] = std::max(step.turnover[turn], turns.until(number));
   }
   step.failing_probes.assign(failing_probes.begin(), failing_probes.end());
-  learn_renewals(there, step, learned);
+  learn_renewals(there, states, step, learned);
   learn_dates(states, step);
   learn_states(std::move(states), step, learned);
   learned.steps.push_back(std::move(step));

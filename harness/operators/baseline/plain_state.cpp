@@ -4,8 +4,8 @@
 
 #include <ranges>
 
-#include "harness/operators/baseline/dates.hpp"
 #include "harness/operators/baseline/ignored_fields.hpp"
+#include "harness/operators/baseline/plain_texts.hpp"
 #include "harness/operators/baseline/revision_history.hpp"
 #include "harness/runtime/json_text.hpp"
 
@@ -14,84 +14,6 @@ namespace {
 
 using runtime::list_at;
 using runtime::text_at;
-
-/// Rewrites the texts of one snapshot.
-class PlainTexts {
- public:
-  void know(const history::ObjectState& state, const Json& object, const std::string& pattern) {
-    stand_ins_[text_at(object, {"metadata", "uid"})] = "<uid of " + pattern + ">";
-    if (state.resource == "pods" && !runtime::bool_at(object, {"spec", "hostNetwork"})) know_address(text_at(object, {"status", "podIP"}), pattern);
-    if (state.resource == "services") know_address(text_at(object, {"spec", "clusterIP"}), pattern);
-    if (state.resource == "nodes") {
-      for (const Json& address : list_at(object, {"status", "addresses"})) know_address(text_at(address, {"address"}), pattern);
-      know_address(text_at(object, {"spec", "podCIDR"}), pattern);
-    }
-    const auto words = words_of_name(state.name), masks = words_of_name(std::string_view(pattern).substr(pattern.find_last_of(" /") + 1));
-    for (std::size_t index = 0; index < words.size() && words.size() == masks.size(); ++index) {
-      if (words[index] != masks[index] && words[index].size() >= 4) generated_.emplace(words[index], masks[index]);
-    }
-    if (runtime::WallTime created; runtime::parse_rfc3339(text_at(object, {"metadata", "creationTimestamp"}), created)) now_ = std::max(now_, created);
-  }
-
-  /// @param dates  gets those of the text, unless it is null
-  std::string of(std::string_view text, std::vector<PlainDate>* dates = nullptr) const {
-    static const RE2 chosen(
-        R"(-?([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})|\b(\d{1,3}(?:\.\d{1,3}){3})\b|)"
-        R"(\b(2\d{3})(?:[-/]\d\d[-/]\d\d(?:[T _-]\d\d(?:[-:.]\d\d){1,2})?|[01]\d[0-3]\d[Tt_-]?\d{4,6})(?:\.\d+)?(?:Z| ?[-+]\d\d:?\d\d)?(?: UTC)?(?: m=[-+\d.]+)?|)"
-        R"(\b(\d{10})(?:\d{3}){0,3}(?:\.\d+)?\b|((?:\w{3},? +(?:\d\d \w{3} \d{4}|\w{3} +\d+) )\d\d:\d\d:\d\d)|)"
-        R"(\b(?:worker|control-plane)-\d+\b|kube-api-access-\w{5}\b|-[4-9bcdf]{6,10}\b)");
-    std::string plain;
-    std::size_t from = 0;
-    for (re2::StringPiece found[6]; chosen.Match(text, from, text.size(), RE2::UNANCHORED, found, 6);) {
-      if (!found[1].empty()) found[0] = found[1];  // with the hyphen, its first digits cannot be taken for a hash
-      const auto begin = std::size_t(found[0].data() - text.data());
-      const std::string replacement = stand_in(found);
-      plain += without_generated(text.substr(from, begin - from)) + replacement;
-      if (dates != nullptr) note_date(found[0], found[4], replacement == "<time>", *dates);
-      from = begin + found[0].size();
-    }
-    return plain + without_generated(text.substr(from));
-  }
-
- private:
-  static std::string network_of(const std::string& address) { return address.substr(0, address.find('.', address.find('.') + 1)); }
-
-  void know_address(const std::string& address, const std::string& pattern) {
-    stand_ins_[address] = "<address of " + pattern + ">";
-    networks_.insert(network_of(address));
-  }
-
-  void note_date(re2::StringPiece whole, re2::StringPiece unix_time, bool is_masked, std::vector<PlainDate>& dates) const {
-    const std::int64_t now = now_.time_since_epoch() / std::chrono::seconds(1);
-    if (!unix_time.empty()) dates.push_back({std::stoll(std::string(unix_time)), now, is_masked});
-    else if (const auto at = is_masked ? seconds_of_date(std::string(whole), now) : std::nullopt) dates.push_back({*at, now, true});
-  }
-
-  /// Addresses outside the cluster and times long ago are somebody's settings, and stay.
-  std::string stand_in(const re2::StringPiece (&found)[6]) const {
-    const auto& [whole, uid, address, year, unix_time, spelled_time] = found;
-    const std::string text(whole);
-    if (const auto known = stand_ins_.find(text); known != stand_ins_.end()) return known->second;
-    if (!uid.empty()) return "<another uid>";
-    if (!address.empty()) return networks_.contains(network_of(text)) ? "<another address>" : text;
-    if (!year.empty()) return std::string(year) >= runtime::format_rfc3339(now_ - std::chrono::days(2)).substr(0, 4) ? "<time>" : text;
-    if (!unix_time.empty()) return std::abs(std::stoll(std::string(unix_time)) - now_.time_since_epoch() / std::chrono::seconds(1)) < 2 * 86400 ? "<time>" : text;
-    return spelled_time.empty() ? without_chosen_parts(text) : "<time>";
-  }
-
-  std::string without_generated(std::string_view text) const {
-    std::string plain;
-    for (const std::string_view word : words_of_name(text)) {
-      const auto found = generated_.find(word);
-      plain += found == generated_.end() ? word : std::string_view(found->second);
-    }
-    return plain;
-  }
-
-  std::map<std::string, std::string, std::less<>> stand_ins_, generated_;
-  std::set<std::string> networks_;
-  runtime::WallTime now_{};
-};
 
 /// Numbers that the cluster hands out or counts up, and copies of the object itself. @param field  "RESOURCE PATH"
 bool is_handed_out(const std::string& field, const std::string& value) {
@@ -129,6 +51,7 @@ struct FieldCollector {
   const Learned& learned;
   PlainObjects& into;
   std::set<const Json*> ticking{};
+  bool is_written = false;
 
   void add(const std::string& path, const Json& value, bool ticks, int depth) {
     constexpr int depth_max = 64;
@@ -165,15 +88,30 @@ struct FieldCollector {
 
   void add_text(const std::string& path, const std::string& text, bool ticks, int depth) {
     constexpr int nested_depth_max = 32;
-    if (is_handed_out(resource + " " + path, text)) return put(path, "<any>", false);
+    if (is_handed_out(resource + " " + path, text)) return add_exact(path, text, "<any>", ticks), put(path, "<any>", false);
     if ((path.ends_with(".cpu") || path.ends_with(".memory") || path.ends_with(".storage")) && canonical_quantity(text) != text) return put(path, canonical_quantity(text), ticks);
     if (Json nested; depth < nested_depth_max && (text.starts_with('{') || text.starts_with('[')) && runtime::read_json_text(text, nested) && !nested.empty()) return add(path, nested, ticks, depth + 1);
-    if (text.empty() || text.find("-----BEGIN ") != std::string::npos || is_hash_in_selector(resource + " " + path)) return put(path, text, ticks);
+    if (text.empty() || text.find("-----BEGIN ") != std::string::npos || is_hash_in_selector(resource + " " + path)) return add_exact(path, text, text, ticks), put(path, text, ticks);
     std::vector<PlainDate> dates;
     for (const auto line : std::views::split(text, '\n')) {
-      if (!line.empty()) put(path, texts.of({line.begin(), line.end()}, &dates), ticks);
+      if (line.empty()) continue;
+      const std::string exact(line.begin(), line.end()), plain = texts.of(exact, &dates);
+      add_exact(path, exact, plain, ticks);
+      put(path, plain, ticks);
     }
     if (!dates.empty()) std::ranges::copy(dates, std::back_inserter(into.dates[pattern_in(learned.paths, resource, path)]));
+  }
+
+  /// What `plain` may hide. A status and the place of a pod also change by chance, and Kubernetes counts in metadata.
+  void add_exact(const std::string& path, const std::string& exact, const std::string& plain, bool ticks) {
+    static const RE2 placed(R"(<(another )?address|(worker|control-plane)-\*)"), chooses_node(R"(\.(nodeSelector|affinity)\.)");
+    const bool is_counted = plain == "<any>", is_status = path.starts_with("status.");
+    if (!is_written || (is_status && (!is_counted || path.ends_with("ersion"))) || path == "spec.nodeName" || !whole_of_part(resource + " ", path).empty()) return;
+    const std::string pattern = pattern_in(learned.paths, resource, path);
+    const bool changes_by_itself = ticks || (is_counted && path.starts_with("metadata.")) || (RE2::PartialMatch(plain, placed) && !RE2::PartialMatch(path, chooses_node));
+    if (!changes_by_itself) into.exact[pattern].insert(with_items_sorted({exact}).front());
+    if (exact == plain || is_status) return;
+    for (std::string& given : texts.given_in(path, exact)) into.paths[pattern + "(given)"].push_back(std::move(given));
   }
 
   void put(const std::string& path, std::string value, bool ticks) {
@@ -200,6 +138,11 @@ bool is_left_out_of_state(const history::ObjectState& state, const Json& object)
   if (!text_at(object, {"metadata", "annotations", "control-plane.alpha.kubernetes.io/leader"}).empty()) return true;
   const auto is_job = [](const Json& owner) { return text_at(owner, {"apiVersion"}) == "batch/v1"; };
   return !state.written && (is_bookkeeping(state.resource, state.namespace_name) || std::ranges::any_of(list_at(object, {"metadata", "ownerReferences"}), is_job));
+}
+
+/// A custom resource without an owner.
+bool is_given_by_user(const history::ObjectState& state, const Json& object) {
+  return std::ranges::count(state.resource, '.') > 1 && !state.resource.ends_with(".k8s.io") && list_at(object, {"metadata", "ownerReferences"}).empty();
 }
 
 void add_newest_revision(const PlainObjects& revision, PlainObjects& into) {
@@ -233,6 +176,9 @@ PlainState plain_state(const history::Snapshot& snapshot, const Learned& learned
     for (const Json& volume : list_at(object, {"spec", "volumes"})) claims_in_use.insert(text_at(volume, {"persistentVolumeClaim", "claimName"}));
     if (!is_left_out_of_state(state, object)) objects.emplace_back(&state, std::move(object), pattern);
   }
+  for (const auto& [state, object, pattern] : objects) {
+    if (is_given_by_user(*state, object)) texts.know_given(runtime::find(object, {"spec"}));
+  }
   PlainState plain;
   const std::set<const history::ObjectState*> newest = newest_revisions(snapshot);
   for (const auto& [state, object, pattern] : objects) {
@@ -241,8 +187,10 @@ PlainState plain_state(const history::Snapshot& snapshot, const Learned& learned
     like.is_written = like.is_written || state->written;
     like.follows = !state->written && !list_at(object, {"metadata", "ownerReferences"}).empty();
     like.is_spare = state->resource == "persistentvolumeclaims" && !state->written && !claims_in_use.contains(state->name);
-    FieldCollector fields{state->resource, runtime::find(object, {"metadata", "generation"}), texts, learned, like, values_at(object, state->ticking)};
+    FieldCollector fields{state->resource, runtime::find(object, {"metadata", "generation"}), texts, learned, like, values_at(object, state->ticking), state->written};
     fields.add("", object, false, 0);
+    const bool keeps_uid = (state->written || state->resource == "pods") && !is_ignored_on_request(state->resource + " " + std::string(uid_path), learned.ignored);
+    if (keeps_uid) like.exact[std::string(uid_path)].insert(text_at(object, {"metadata", "uid"}));
     if (state->resource == "secrets") fields.add_secret_parts(object);
     if (!newest.contains(state)) continue;
     PlainObjects alone;

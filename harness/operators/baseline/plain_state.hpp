@@ -1,7 +1,6 @@
 /// @file plain_state.hpp
 /// A snapshot without what tells only when, where and by which way its state came about. A few runs can agree on such values by chance, so they are not left to learning.
 /// UIDs and addresses become the names of the objects that have them: a reference to a predecessor still shows.
-/// Not kept: the order of lists and lines.
 #pragma once
 
 #include "harness/history/object_states.hpp"
@@ -23,11 +22,15 @@ struct PlainObjects {
   std::map<std::string, std::vector<std::string>> paths;  ///< the values of each are sorted
   std::set<std::string> ticking;                          ///< paths
   bool is_written = false;                                ///< by a controller under test
+  /// By path: the values as they are, unless they change by themselves. Of objects that no controller under test writes, only pods have one: their UID.
+  std::map<std::string, std::multiset<std::string>> exact;
   std::map<std::string, std::vector<PlainDate>> dates;    ///< by path
   /// Each path and value, and the range of those that each object or item has: by the path of the items, or "" for the objects.
   std::vector<std::pair<std::string, std::string>> in_order;
   std::map<std::string, std::vector<std::pair<std::size_t, std::size_t>>> members;
 };
+
+constexpr std::string_view uid_path = "metadata.uid";
 
 /// With a resource, it names a copy of the revision with the highest number of each owner, without its numbers.
 constexpr std::string_view newest_revisions_prefix = "newest ";

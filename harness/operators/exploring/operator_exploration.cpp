@@ -160,13 +160,27 @@ class ExplorationCourse {
     if (!options_.only.empty()) ledger_.notes.push_back("only these kinds of trial were made: " + check::listed(options_.only, options_.only.size()));
   }
 
+  /// @param only  KIND or KIND:TEXT
+  static bool selects(const std::string& only, const scenario::Disturbance& one) {
+    const std::string how(one.how->word);
+    return only == how || (only.starts_with(how + ":") && scenario::in_words(one).find(only.substr(how.size() + 1)) != std::string::npos);
+  }
+
+  /// A text that fits no trial is mistyped, or names a call that the controller no longer makes.
+  void note_idle_selections(const std::vector<PlannedTrial>& all) {
+    for (const std::string& only : options_.only) {
+      const auto is_selected = [&](const PlannedTrial& trial) { return is_wanted(trial) && std::ranges::any_of(trial.disturb, std::bind_front(selects, only)); };
+      const std::string name = "--only " + only;
+      if (only.find(':') == std::string::npos || std::ranges::any_of(all, is_selected) || std::ranges::count(ledger_.trials, name, &TrialEntry::name) > 0) continue;
+      ledger_.trials.push_back({.name = name, .state = trial_state::unknown, .reason = "it selects no trial; --dry-run without --only lists them all"});
+    }
+  }
+
   bool is_wanted(const PlannedTrial& trial) const {
     const auto is_chosen = [this](const scenario::Disturbance& one) {
       // Not one that another controller brings along.
       if (std::ranges::count(scenario::controllers_under_trial(plan_.trials.scenario), one.process, &scenario::OwnDeployment::name) == 0) return false;
-      const std::string how(one.how->word);
-      const auto selects = [&](const std::string& only) { return only == how || (only.starts_with(how + ":") && scenario::in_words(one).find(only.substr(how.size() + 1)) != std::string::npos); };
-      return options_.only.empty() || std::ranges::any_of(options_.only, selects);
+      return options_.only.empty() || std::ranges::any_of(options_.only, [&one](const std::string& only) { return selects(only, one); });
     };
     return std::ranges::all_of(trial.disturb, is_chosen) && !(trial.is_extra && options_.no_extras);
   }
@@ -185,12 +199,14 @@ class ExplorationCourse {
     }
     std::vector<PlannedTrial> trials;
     ledger_.elsewhere.clear();
-    for (PlannedTrial& trial : list_trials(points)) {
+    const std::vector<PlannedTrial> all = list_trials(points);
+    for (const PlannedTrial& trial : all) {
       if (!is_wanted(trial) || points.changes.empty()) continue;
-      if (shard_of_trial(trial, ledger_.shards) == ledger_.shard) trials.push_back(std::move(trial));
+      if (shard_of_trial(trial, ledger_.shards) == ledger_.shard) trials.push_back(trial);
       else if (!trial.is_extra) ledger_.elsewhere.push_back(trial.name());
     }
     queue_.emplace(ledger_, trials);
+    if (!trials.empty() || !ledger_.elsewhere.empty()) note_idle_selections(all);
     if (points.last_step < steps) ledger_.trials.push_back({.name = "all after step " + std::to_string(points.last_step), .state = trial_state::unknown, .reason = "no undisturbed run came further"});
   }
 

@@ -140,11 +140,11 @@ std::vector<std::string> trial_diff(const history::RunRecord& record) {
   if (began.empty() || began.back().decoded() == nullptr) return {};
   const Baseline& baseline = *began.back().decoded();
   const auto events = trial_events<history::Rested>(record);
-  std::vector<const history::Rested*> rests;
-  for (const history::Rested& rest : events) rests.push_back(&rest);
+  const auto lives = trial_events<history::ObjectLife>(record);
+  const auto rests = pointers_to(events);
   std::vector<std::string> of_history;
   for (const history::Rested* const rest : rests) {
-    std::vector<Difference> all = differences(baseline, rest->step, rest->objects, past_of(*rest, rests, baseline));
+    std::vector<Difference> all = differences(baseline, rest->step, rest->objects, past_of(*rest, rests, pointers_to(lives), baseline));
     if (of_history.empty() && !all.empty()) of_history = diff_lines(rest->step, all);
     std::erase_if(all, [](const Difference& one) { return one.is_history; });
     if (!all.empty()) return diff_lines(rest->step, all);

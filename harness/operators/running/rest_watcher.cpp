@@ -104,6 +104,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
  private:
   void recorded(const history::Event& event) override {
     if (event.kind == history::ConductAsked::kind) asked_[event.subject] = history::typed<history::ConductAsked>(event);
+    if (event.kind == history::ObjectLife::kind) lives_.push_back(history::typed<history::ObjectLife>(event));
     if (event.kind == history::ControllerExited::kind) kinds_of_calls_.clear();
     if (event.kind == history::ControllerCall::kind) note_call(history::typed<history::ControllerCall>(event));
     if (event.kind == history::CallsBegan::kind) {
@@ -134,9 +135,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     const auto is_expected = [&](const Difference& one) { return one.is_history && std::ranges::none_of(trial_->disturb, hides_history); };
     history::Rested now{.step = step_};
     now.time = run_.now();
-    std::vector<const history::Rested*> rests;
-    for (const history::Rested& rest : rests_) rests.push_back(&rest);
-    return std::ranges::all_of(differences(*baseline_, step_, objects_.snapshot(), past_of(now, rests, *baseline_)), is_expected) && baseline_->unusual(step_, steady_state_.failing_probes()).empty();
+    return std::ranges::all_of(differences(*baseline_, step_, objects_.snapshot(), past_of(now, pointers_to(rests_), pointers_to(lives_), *baseline_)), is_expected) && baseline_->unusual(step_, steady_state_.failing_probes()).empty();
   }
   std::optional<Duration> lingering() const { return trial_ && trial_->linger && is_last_step() ? std::optional(run_.plan.resolved(*trial_->linger)) : std::nullopt; }
 
@@ -251,6 +250,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     if (trial_) rested.objects = objects_.snapshot(), rested.failing_probes = steady_state_.failing_probes();
     if (!rests_.empty()) rests_.back().objects.clear();
     rests_.push_back(rested);
+    lives_.clear();
     recorder_.event(run_.now(), "run", std::move(rested));
     if (step_ == 0 && !given_up_.empty() && baseline_ == nullptr) run_.abort(outcome);
     run_.observer.note(outcome);
@@ -273,6 +273,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   std::int64_t disturbances_made_ = 0;  ///< since the last rest
   Duration longest_pause_{};            ///< likewise
   std::vector<history::Rested> rests_;  ///< only the last has its objects
+  std::vector<history::ObjectLife> lives_;  ///< since then
   std::string given_up_;
 };
 

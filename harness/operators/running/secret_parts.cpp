@@ -6,6 +6,7 @@
 
 #include "harness/check/short_digest.hpp"
 #include "harness/runtime/base64.hpp"
+#include "harness/runtime/sha256.hpp"
 
 namespace skidpad::operators {
 namespace {
@@ -22,6 +23,15 @@ std::string without_passwords(std::string text) {
   RE2::GlobalReplace(&text, in_url, R"(\1#@)");
   RE2::GlobalReplace(&text, named, R"(\1#)");
   return text;
+}
+
+/// Of all that may be base64, as in a header for basic authentication.
+std::string decoded_words(const std::string& text) {
+  static const RE2 word(R"(([A-Za-z0-9+/]{11,}={0,2}))");
+  std::string all;
+  re2::StringPiece rest(text);
+  for (std::string one; RE2::FindAndConsume(&rest, word, &one);) all += runtime::base64_decoded(one, runtime::Base64::lenient).value_or("") + "\n";
+  return all;
 }
 
 void add_digests_of_lines(const std::string& text, Json& digests) {
@@ -48,7 +58,7 @@ void SecretParts::add(const Json& secret) {
   constexpr std::size_t bytes_min = 8, values_max = 1000;  // each is searched for in all others
   for (const Json& encoded : runtime::list_at(secret, {"data"})) {
     std::string plain = plain_secret_value(encoded);
-    if (plain.size() >= bytes_min && values_.size() < values_max && is_readable_text(plain)) values_.insert(std::move(plain));
+    if (plain.size() >= bytes_min && values_.size() < values_max && is_readable_text(plain)) values_[plain] = runtime::to_hex(runtime::sha256(plain));
   }
 }
 
@@ -60,7 +70,9 @@ Json SecretParts::of(const Json& secret) const {
     parts["value"] = check::short_digest_of(plain);
     if (!is_readable_text(plain)) continue;
     std::string rest = plain;
-    for (const std::string& other : values_) {
+    const std::string decoded = decoded_words(plain);
+    for (const auto& [other, sum] : values_) {
+      if (plain.find(sum) != std::string::npos || decoded.find(other) != std::string::npos) parts["derives"].push_back(check::short_digest_of(other));
       if (other == plain || plain.find(other) == std::string::npos) continue;
       parts["contains"].push_back(check::short_digest_of(other));
       RE2::GlobalReplace(&rest, RE2::QuoteMeta(other), "#");

@@ -38,13 +38,13 @@ class AnyOperator : public ::testing::Test {
   void expect_each_kind_of_trial_to_pass(const std::string& file, bool holds_lease) {
     const std::string write = "`patch configmaps default/hello` in step 1";
     std::map<std::string, std::string> trials{{"killed", "operator is killed after " + write},
-                                                    {"fails", "operator gets an error for " + write},
-                                                    {"unanswered", "operator gets a timeout for " + write},
-                                                    {"conflict", "greetings.example.com/status default/hello` that sets status.text in step 1"},
-{"late_view", "greetings.example.com/status default/hello` that sets status.text in step 1"},
-{"down", "operator is down during step 2"},
-                                                    {"old_view", "of greetings.example.com from before step 2"},
-                                                    {"unseen", "greetings.example.com from step 3 to the end of step 4"}};
+                                              {"fails", "operator gets an error for " + write},
+                                              {"unanswered", "operator gets a timeout for " + write},
+                                              {"conflict", "greetings.example.com/status default/hello` that sets status.text in step 1"},
+                                              {"late_view", "greetings.example.com/status default/hello` that sets status.text in step 1"},
+                                              {"down", "operator is down during step 2"},
+                                              {"old_view", "of greetings.example.com from before step 2"},
+                                              {"unseen", "greetings.example.com from step 3 to the end of step 4"}};
     if (holds_lease) trials["frozen"] = "operator is frozen after " + write;
     std::string only;
     for (const auto& [how, name] : trials) only += (only.empty() ? "" : ",") + how + ":" + name;
@@ -89,6 +89,15 @@ TEST_F(AnyOperator, ThatPassesTheProxyByHasNoVerdict) {
   const auto end = skidpad({"run", scenario_of("await_greeting; create a; server=10.96.0.1; create b"), "--driver=process"});
   EXPECT_EQ(end.code, 2);
   EXPECT_THAT(end.output, HasSubstr("/api/v1/namespaces/default/configmaps"));
+}
+
+TEST_F(AnyOperator, WithALeaseForItsApplicationGetsTrialsButNotMistypedOnes) {
+  const std::string lease = R"(api POST /apis/coordination.k8s.io/v1/namespaces/default/leases '{"metadata": {"name": "app"}, "spec": {"leaseDurationSeconds": 1}}')";
+  const std::string file = scenario_of("await_greeting; " + lease + " && create a", "{patience: 8s}");
+  EXPECT_EQ(explore(file, "killed:default/a,killed:mistyped"), 2);
+  const Ledger ledger = read_ledger(out_);
+  EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, HasSubstr("default/a")), Field(&TrialEntry::state, std::string(trial_state::passed)))));
+  EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, "--only killed:mistyped"), Field(&TrialEntry::state, std::string(trial_state::unknown)))));
 }
 
 TEST_F(AnyOperator, ThatCrashesAtItsStartIsQuoted) {

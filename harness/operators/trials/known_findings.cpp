@@ -3,6 +3,7 @@
 #include <cstring>
 #include <ranges>
 
+#include "harness/operators/baseline/baseline.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/yaml.hpp"
 #include "harness/scenario/loader.hpp"
@@ -90,7 +91,7 @@ bool is_known(const KnownFindings& known, const std::string& explored, const Ope
   std::set<std::string> unlisted(finding.symptoms.begin(), finding.symptoms.end());
   for (const KnownFinding& one : known) {
     if (!one.is_about(explored, finding)) continue;
-    for (const std::string& symptom : one.symptoms) unlisted.erase(symptom);
+    for (const std::string& symptom : one.symptoms) unlisted.erase(symptom), unlisted.erase(symptom + details_suffix);
   }
   return unlisted.empty() && !finding.symptoms.empty();
 }

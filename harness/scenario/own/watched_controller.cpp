@@ -156,6 +156,7 @@ void WatchedController::note_call(history::ControllerCall call, std::string_view
 void WatchedController::note_election(const history::ControllerCall& call) {
   if (!call.is_of_lease() || !call.holder || !call.succeeded()) return;
   if (named_.lease ? named_.lease != client::make_key(call.namespace_name, call.name) : !call.about_node.empty()) return;
+  if (call.holder->empty() && !named_.lease && lease_ != client::make_key(call.namespace_name, call.name)) return;  // such as one that it makes for its application
   elects_ = true;
   if (!call.is_write()) return;
   leader_ = call.holder->empty() ? "" : call.pod;

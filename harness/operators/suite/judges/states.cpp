@@ -49,10 +49,13 @@ std::string pattern_of_state(const TrialStates& trial, const history::ObjectStat
   return (trial.baseline != nullptr ? trial.baseline->learned() : nothing).object_pattern(state.resource, state.namespace_name, state.name, runtime::text_at(object, {"metadata", "generateName"}));
 }
 
-/// All fields of one item of a list make one symptom.
-std::string symptom_of_difference(const operators::Difference& one) {
+/// All fields of one item of a list make one symptom. To accept a stale message of a condition must not hide a wrong status.
+std::string symptom_of_difference(const operators::Difference& one, const std::vector<operators::Difference>& all) {
   if (one.field.empty()) return one.object + (one.is_extra ? " extra" : " missing");
-  return one.object + " " + one.field.substr(0, std::min(one.field.rfind(']'), one.field.size()) + 1);
+  const std::string item = one.field.substr(0, std::min(one.field.rfind(']'), one.field.size()) + 1);
+  const auto is_its_status = [&](const operators::Difference& other) { return other.object == one.object && other.field == item + ".status"; };
+  const bool is_detail = item.starts_with("status.conditions[") && std::ranges::none_of(all, is_its_status);
+  return one.object + " " + item + (is_detail ? operators::details_suffix : "");
 }
 
 /// Whoever has read the first password is locked out, although all objects agree on the second.
@@ -67,8 +70,8 @@ void judge_random_values(TrialStates& trial) {
 
 std::string judge_same_state(TrialStates& trial) {
   for (const Rested* const rest : trial.rests) {
-    const std::vector<operators::Difference> all = operators::differences(*trial.baseline, rest->step, rest->objects, operators::past_of(*rest, trial.run.all<Rested>(), *trial.baseline));
-    for (const operators::Difference& one : all) trial.found.at({one.is_history ? "history" : "differs", one.object, "", symptom_of_difference(one.follows ? all.front() : one)}, rest->time, after_step_of(*rest) + one.in_words());
+    const std::vector<operators::Difference> all = operators::differences(*trial.baseline, rest->step, rest->objects, operators::past_of(*rest, trial.run.all<Rested>(), trial.run.all<history::ObjectLife>(), *trial.baseline));
+    for (const operators::Difference& one : all) trial.found.at({one.is_history ? "history" : "differs", one.object, "", symptom_of_difference(one.follows ? all.front() : one, all)}, rest->time, after_step_of(*rest) + one.in_words());
     for (const auto& [probe, observed] : trial.baseline->unusual(rest->step, rest->failing_probes)) {
       trial.found.at({"probe_fails", probe, "", probe + " fails"}, rest->time, after_step_of(*rest) + probe + " " + observed + "; undisturbed, it succeeds");
     }
@@ -163,9 +166,9 @@ const GuaranteeType guarantee::same_end_state{
     .when = "the run is a trial",
     .details =
         "Reads `rested`, `value_replaced` and `trial_began`. Names, keys and values that vary between undisturbed runs are masked, but must be present, and random values that were equal must stay equal. "
-        "The rest of a line with a random part is compared, and so are the distance of a date from the run and which values belong to one object or item of a list. "
-        "A random value in a Secret that a step has created must not be replaced, unless undisturbed runs replace it too. A value in a Secret or an annotation of a pod template must change in a step in which it changes in all undisturbed runs. A probe must succeed after each step after which it succeeds in undisturbed runs. "
-        "The `index.html` of an exploration lists what is never compared, such as the order of lists and counts of retries. `trial.ignore` adds to that.",
+        "The rest of a line with a random part is compared, and so are the distance of a date from the run and which values belong to one object or item of a list. So is an order in which all undisturbed runs agree. "
+        "A random value in a Secret that a step has created must not be replaced, unless undisturbed runs replace it too. A masked value must change, a pod must be replaced, and a passing object must be created in a step in which all undisturbed runs do so. A probe must succeed after each step after which it succeeds in undisturbed runs. "
+        "The `index.html` of an exploration lists what is never compared, such as the order of lists in a status and counts of retries. `trial.ignore` adds to that.",
     .extent = Extent::outcome,
     .judge = judge_trial<judge_same_state, true>};
 

@@ -156,7 +156,7 @@ TEST(KnownFindings, HaveACauseThatTrialsCanHave) {
 
 TEST(KnownFindings, OfAConditionsMessageDoNotHideItsStatus) {
   const auto symptoms = [](const char* status, const char* message) {
-    const auto story = [](const Json& condition) { return trial_samples::TrialStory{{trial_samples::object("databases", "db", Json{{"status", {{"conditions", {condition}}}}}.dump())}}; };
+    const auto story = [](const Json& condition) { return trial_samples::TrialStory{{trial_samples::object("databases", "db", Json{{"status", {{"conditions", Json::array({condition})}}}}.dump())}}; };
     const Baseline baseline = story({{"type", "Ready"}, {"status", "True"}, {"message", "fine"}}).learned();
     std::vector<std::string> texts;
     for (const Symptom& one : symptoms_of(story({{"type", "Ready"}, {"status", status}, {"message", message}}).finished(baseline))) texts.push_back(one.text());

@@ -68,7 +68,7 @@ std::optional<Difference> field_difference(const LearnedField& field, const Sort
 }
 
 void compare_fields(const std::string& object, const LearnedObjects& expected, const PlainState& state, std::vector<Difference>& found) {
-  // Parts count where both sides have them, and the value as a whole does not differ.
+  // Parts count where both sides have them, and the value as a whole does not differ. Some only say what must not be lacking.
   const auto is_needless_part = [&](const std::string& path) {
     if ((path.ends_with("(given)") || path.ends_with("(rest)[]") || path.ends_with("(derives)[]")) && !expected.paths.contains(path)) return true;
     const std::string whole = whole_of_part(object, path);

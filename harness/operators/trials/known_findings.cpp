@@ -56,9 +56,13 @@ KnownFinding known_finding_from(const YamlValue& value, const std::string& path)
 
 }  // namespace
 
+bool KnownFinding::lists(const std::string& symptom) const {
+  return std::ranges::any_of(symptoms, [&symptom](const std::string& listed) { return symptom == listed || symptom == listed + details_suffix; });
+}
+
 bool KnownFinding::is_about(const std::string& explored, const OperatorFinding& finding) const {
   const bool has_cause = ("+" + finding.cause + "+").find("+" + cause + "+") != std::string::npos;  // a pair shows the bugs of both its halves
-  return scenario == explored && has_cause && std::ranges::find_first_of(symptoms, finding.symptoms) != symptoms.end();
+  return scenario == explored && has_cause && std::ranges::any_of(finding.symptoms, [this](const std::string& symptom) { return lists(symptom); });
 }
 
 KnownFindings parse_known_findings(std::string_view text, const std::string& file) {
@@ -90,8 +94,7 @@ std::string write_known_findings(const KnownFindings& known) {
 bool is_known(const KnownFindings& known, const std::string& explored, const OperatorFinding& finding) {
   std::set<std::string> unlisted(finding.symptoms.begin(), finding.symptoms.end());
   for (const KnownFinding& one : known) {
-    if (!one.is_about(explored, finding)) continue;
-    for (const std::string& symptom : one.symptoms) unlisted.erase(symptom), unlisted.erase(symptom + details_suffix);
+    if (one.is_about(explored, finding)) std::erase_if(unlisted, [&one](const std::string& symptom) { return one.lists(symptom); });
   }
   return unlisted.empty() && !finding.symptoms.empty();
 }

@@ -17,6 +17,8 @@ struct KnownFinding {
   std::string note;
   friend bool operator==(const KnownFinding&, const KnownFinding&) = default;
 
+  /// A condition includes its details.
+  bool lists(const std::string& symptom) const;
   /// Whether it lists any symptom of that finding.
   bool is_about(const std::string& explored, const OperatorFinding& finding) const;
 };

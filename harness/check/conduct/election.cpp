@@ -10,6 +10,18 @@ using PodCalls = std::vector<const ControllerCall*>;
 std::string lease_key(const ControllerCall& call) { return call.namespace_name + "/" + call.name; }
 bool is_ballot(const Election& election, const ControllerCall& call) { return call.is_of_lease() && !call.dry_run && election.leases.contains(lease_key(call)); }
 
+/// Those that it writes, and that nobody ever holds. It makes them for its application.
+std::set<std::string> leases_never_held(const CallRecord& controller) {
+  std::set<std::string> written, held;
+  for (const ControllerCall* const call : controller.calls) {
+    if (!call->holder || !call->succeeded()) continue;
+    if (!call->holder->empty()) held.insert(lease_key(*call));
+    else if (call->is_write()) written.insert(lease_key(*call));
+  }
+  std::erase_if(written, [&held](const std::string& lease) { return held.contains(lease); });
+  return written;
+}
+
 /// The one that the scenario names; else those that several pods compete for; else the first that is renewed, or taken in its namespace. Never a node's or a single pod's own.
 std::set<std::string> election_leases(const CallRecord& controller) {
   const std::string& named = controller.began.lease;
@@ -17,10 +29,11 @@ std::set<std::string> election_leases(const CallRecord& controller) {
   std::map<std::string, std::set<std::string>> pods;
   std::map<std::string, int> writes;
   std::string first_renewed, first_taken;
+  const std::set<std::string> never_held = leases_never_held(controller);
   for (const ControllerCall* const call : controller.calls) {
     if (!call->is_of_lease() || call->name.empty()) continue;
     if (call->name == named) return {lease_key(*call)};
-    if (!call->about_node.empty() || call->namespace_name == "kube-node-lease" || (!call->pod.empty() && call->name.ends_with(call->pod))) continue;
+    if (never_held.contains(lease_key(*call)) || !call->about_node.empty() || call->namespace_name == "kube-node-lease" || (!call->pod.empty() && call->name.ends_with(call->pod))) continue;
     pods[lease_key(*call)].insert(call->pod);
     if (call->is_write() && call->verb != "delete" && ++writes[lease_key(*call)] == 2 && first_renewed.empty()) first_renewed = lease_key(*call);
     if (first_taken.empty() && call->is_write() && call->holder && call->namespace_name == controller.began.namespace_name) first_taken = lease_key(*call);

@@ -121,6 +121,17 @@ TEST_F(OwnConduct, ALonePodMustRenewTheLeaseThatItTook) {
   EXPECT_EQ(lease_verdict(), "fail");
 }
 
+TEST_F(OwnConduct, ALeaseThatNobodyEverHoldsIsNoElection) {
+  replicas = 1;
+  ControllerCall without_holder = renewal("a");
+  without_holder.holder = "";
+  call(2s, without_holder), call(3s, without_holder);
+  repeat_call(run, {4s, 60s}, 2s, patch("a"));
+  EXPECT_EQ(lease_verdict(), "pass");
+  call(1s, renewal("a"));
+  EXPECT_EQ(lease_verdict(), "fail") << "it has stepped down, and writes on";
+}
+
 TEST_F(OwnConduct, ALeaseMustNotBeTakenEarly) {
   lead("a", {2s, 20s}), lead("b", {21s, 150s});
   EXPECT_EQ(lease_verdict(), "fail");

@@ -224,6 +224,14 @@ TEST(Baseline, ComparesWhatASecretDerivesFromAnother) {
   }
 }
 
+TEST(Baseline, ComparesADateOfExpiryInASecret) {
+  const auto state = [](const std::string& token, const std::string& until, bool has_parts = true) { return recorded_secrets({{"token", "token=" + token + " expires=" + until}}, has_parts); };
+  const Baseline baseline = learned_from({state("a1", "2027-04-01T00:00:05Z"), state("b2", "2027-04-01T00:00:09Z")});
+  EXPECT_EQ(compared(baseline, state("c3", "2027-04-01T00:01:41Z")), "");
+  EXPECT_TRUE(compared(baseline, state("c3", "2027-01-01T00:01:41Z")).starts_with("secrets shop/token: data.k(times)[] is 2027-01-01T00:01:41Z"));
+  EXPECT_EQ(compared(learned_from({state("a1", "2027-04-01T00:00:05Z", false), state("b2", "2027-04-01T00:00:09Z", false)}), state("c3", "2027-04-01T00:01:41Z")), "") << "a baseline of release 0.1.0";
+}
+
 TEST(Baseline, MissesWorkThatLeavesNoTrace) {
   const auto state = [](const std::string& sum, const std::string& first_uid, const std::string& second_uid) {
     const auto pod = [](const std::string& uid) { return object("pods", "web-" + uid, Json{{"metadata", {{"generateName", "web-"}, {"uid", uid}}}}.dump()); };
@@ -254,7 +262,7 @@ TEST(Baseline, MissesAChangeOfWhatTheClusterUsuallyChooses) {
     const char *pointer, *before, *after;
     bool is_missed = true;
   };
-  constexpr Case cases[] = {{"/spec/nodePort", "30001", "30002"}, {"/spec/nodeSelector/host", "worker-1", "worker-2"}, {"/status/appliedGeneration", "1", "2"}, {"/spec/nodeName", "worker-1", "worker-2", false}, {"/status/resourceVersion", "1", "2", false}, {"/metadata/annotations/revision", "1", "2", false}};
+  constexpr Case cases[] = {{"/spec/nodePort", "30001", "30002"}, {"/spec/last restart", "2027-01-01T00:00:10Z", "2027-01-01T00:00:20Z"}, {"/spec/nodeSelector/host", "worker-1", "worker-2"}, {"/status/appliedGeneration", "1", "2"}, {"/spec/nodeName", "worker-1", "worker-2", false}, {"/status/resourceVersion", "1", "2", false}, {"/metadata/annotations/revision", "1", "2", false}};
   for (const Case& one : cases) {
     const auto state = [&one](const char* value) { return Snapshot{object("databases", "db", Json{{one.pointer, value}}.unflatten().dump())}; };
     const history::Rested before{.step = 0, .reached = true, .objects = state(one.before)};

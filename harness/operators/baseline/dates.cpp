@@ -37,11 +37,6 @@ bool is_of_the_run(const WrittenDate& date) {
   return least <= 0 && 0 <= most;
 }
 
-const std::vector<PlainDate>& dates_in(const PlainState& state, const std::string& object, const std::string& path) {
-  static const std::vector<PlainDate> none;
-  return state.contains(object) && state.at(object).dates.contains(path) ? state.at(object).dates.at(path) : none;
-}
-
 bool has_date_like(const std::vector<PlainDate>& dates, std::int64_t leeway, const WrittenDate& wanted) {
   return std::ranges::any_of(dates, [&](const PlainDate& one) { return dates_agree({one.at, one.now, leeway}, wanted); });
 }
@@ -78,11 +73,11 @@ std::int64_t seconds_of_zone(const std::string& text) {
 void learn_dates_of_field(const std::vector<PlainState>& states, const std::string& object, const std::string& path, LearnedStep& step) {
   std::vector<LearnedDate> distant;
   for (const PlainState& state : states) {
-    for (const PlainDate& one : dates_in(state, object, path)) {
+    for (const PlainDate& one : values_in(state, object, path, &PlainObjects::dates)) {
       const WrittenDate date{one.at, one.now, step.lasted_seconds};
       const auto is_known = [&](const LearnedDate& known) { return dates_agree(date, {known.at, known.now, date.leeway}); };
       if (is_of_the_run(date) || std::ranges::any_of(distant, is_known)) continue;
-      if (std::ranges::all_of(states, [&](const PlainState& other) { return has_date_like(dates_in(other, object, path), date.leeway, date); })) {
+      if (std::ranges::all_of(states, [&](const PlainState& other) { return has_date_like(values_in(other, object, path, &PlainObjects::dates), date.leeway, date); })) {
         distant.push_back({.object = object, .field = path, .at = date.at, .now = date.now});
       } else if (one.is_masked) {
         step.dates.push_back({.object = object, .field = path, .varies = true});
@@ -146,7 +141,7 @@ void add_wrong_dates(std::vector<Difference>& found, const LearnedStep& step, co
   for (const auto& [object, like] : state) {
     if (!like.is_written || skipped.contains({object, ""})) continue;
     for (const auto& [path, dates] : like.dates) {
-      if (skipped.contains({object, path})) continue;
+      if (skipped.contains({object, path}) || (may_be_added(path) && !expected.contains({object, path}))) continue;
       if (const auto one = date_difference(dates, leeway_of_dates(elapsed), expected[{object, path}], step.lasted_seconds)) found.push_back({object, path, one->expected, one->is});
     }
   }

@@ -39,11 +39,6 @@ bool may_vary_to(const LearnedField& field, const std::string& value) {
   return (field.least == 0 || !text.empty()) && text.starts_with(field.begins) && text.ends_with(field.ends);
 }
 
-const SortedValues& values_in(const PlainState& state, const std::string& object, const std::string& path) {
-  static const SortedValues none;
-  return state.contains(object) && state.at(object).paths.contains(path) ? state.at(object).paths.at(path) : none;
-}
-
 /// Without the object and the field.
 std::optional<Difference> field_difference(const LearnedField& field, const SortedValues& values, const PlainState& state) {
   const SortedValues lacking = values_beyond(field.values, values), further = values_beyond(values, field.values);
@@ -68,9 +63,9 @@ std::optional<Difference> field_difference(const LearnedField& field, const Sort
 }
 
 void compare_fields(const std::string& object, const LearnedObjects& expected, const PlainState& state, std::vector<Difference>& found) {
-  // Parts count where both sides have them, and the value as a whole does not differ. Some only say what must not be lacking.
+  // Parts count where both sides have them, and the value as a whole does not differ.
   const auto is_needless_part = [&](const std::string& path) {
-    if ((path.ends_with("(given)") || path.ends_with("(rest)[]") || path.ends_with("(derives)[]")) && !expected.paths.contains(path)) return true;
+    if (may_be_added(path) && !expected.paths.contains(path)) return true;
     const std::string whole = whole_of_part(object, path);
     if (whole.empty()) return false;
     const auto is_told = [&](const Difference& one) { return one.object == object && one.field == whole; };

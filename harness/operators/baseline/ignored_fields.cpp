@@ -27,6 +27,9 @@ constexpr IgnoredFields ignored_table[] = {
      "Kubernetes keeps them as a history or an index. They count if your controller writes them.", ""},
 };
 
+/// Settings, although they are named like the counts in the table.
+constexpr const char* limits_of_counts = R"(\S+ status\.(.*\.)?(?i:(max|allowed)\w*(restarts|retries|attempts|failures|count)))";
+
 /// Paths hold brackets, so fnmatch() will not do.
 bool fits_with_stars(std::string_view pattern, std::string_view text) {
   std::size_t star = pattern.find('*');
@@ -54,7 +57,7 @@ bool is_ignored_field(const std::string& field, std::span<const std::string> ask
     }
     return all;
   }());
-  static const RE2 limit(R"(\S+ status\.(.*\.)?(?i:(max|allowed)\w*(restarts|retries|attempts|failures|count)))");
+  static const RE2 limit(limits_of_counts);
   return (RE2::FullMatch(field, always) && !RE2::FullMatch(field, limit)) || is_ignored_on_request(field, asked);
 }
 

@@ -160,6 +160,8 @@ std::string whole_of_part(const std::string& object, const std::string& path) {
   return object.starts_with("secrets ") && path.starts_with("data.") && part != std::string::npos ? path.substr(0, part) : "";
 }
 
+bool may_be_added(std::string_view path) { return path.ends_with("(given)") || path.ends_with("(rest)[]") || path.ends_with("(derives)[]") || path.ends_with("(times)[]"); }
+
 bool is_bookkeeping(std::string_view resource, std::string_view namespace_name) {
   static const std::set<std::string_view> resources{"replicasets.apps", "controllerrevisions.apps", "endpoints", "endpointslices.discovery.k8s.io", "persistentvolumes", "volumeattachments.storage.k8s.io", "ipaddresses.networking.k8s.io", "certificatesigningrequests.certificates.k8s.io"};
   return resources.contains(resource) || namespace_name == "kube-system";

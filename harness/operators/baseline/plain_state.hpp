@@ -41,8 +41,19 @@ using PlainState = std::map<std::string, PlainObjects>;
 /// Uses only the patterns of `learned`. Throws history::BadEvent.
 PlainState plain_state(const history::Snapshot& snapshot, const Learned& learned);
 
+/// Empty if the state lacks the object or the path. @param of  PlainObjects::paths, exact or dates
+template <class Values>
+const Values& values_in(const PlainState& state, const std::string& object, const std::string& path, std::map<std::string, Values> PlainObjects::*of) {
+  static const Values none;
+  return state.contains(object) && (state.at(object).*of).contains(path) ? (state.at(object).*of).at(path) : none;
+}
+inline const std::vector<std::string>& values_in(const PlainState& state, const std::string& object, const std::string& path) { return values_in(state, object, path, &PlainObjects::paths); }
+
 /// "data.conf" for the path "data.conf(lines)[]" of a Secret; "" for other paths. See SecretParts.
 std::string whole_of_part(const std::string& object, const std::string& path);
+
+/// Such a part of a value only says what must not be lacking.
+bool may_be_added(std::string_view path);
 
 /// Unlike other hashes of templates, it decides which pods get traffic. @param field  "RESOURCE PATH"
 bool is_hash_in_selector(std::string_view field);

@@ -9,22 +9,25 @@ constexpr std::string_view each_uid_path = "metadata.uid(each)";
 /// None unless both states have the values.
 std::optional<bool> is_renewed(const PlainState& before, const PlainState& after, const std::string& object, const std::string& field) {
   const std::string path = field == each_uid_path ? std::string(uid_path) : field;
-  const auto has_it = [&](const PlainState& state) { return state.contains(object) && state.at(object).exact.contains(path); };
-  if (!has_it(before) || !has_it(after)) return std::nullopt;
-  const auto &former = before.at(object).exact.at(path), &current = after.at(object).exact.at(path);
+  const auto &former = values_in(before, object, path, &PlainObjects::exact), &current = values_in(after, object, path, &PlainObjects::exact);
+  if (former.empty() || current.empty()) return std::nullopt;
   if (field != each_uid_path) return former != current;
   return std::ranges::none_of(former, [&current](const std::string& uid) { return current.contains(uid); });
 }
 
-const std::vector<std::string>* plain_values(const PlainState& state, const std::string& object, const std::string& path) {
-  return state.contains(object) && state.at(object).paths.contains(path) ? &state.at(object).paths.at(path) : nullptr;
+/// Of an entry of renewed_values(). Both can hold spaces. The object is "" if the state lacks it.
+std::pair<std::string, std::string> object_and_field(const std::string& entry, const PlainState& state) {
+  for (std::size_t space = entry.rfind(' '); space != std::string::npos && space > 0; space = entry.rfind(' ', space - 1)) {
+    if (state.contains(entry.substr(0, space))) return {entry.substr(0, space), entry.substr(space + 1)};
+  }
+  return {};
 }
 
 /// Whether all runs change it to the same plain values.
 bool shows_anyway(const PlainState& before, const std::vector<PlainState>& after, const std::string& object, const std::string& path) {
-  const auto* const values = plain_values(after.front(), object, path);
-  const auto has_them = [&](const PlainState& state) { return plain_values(state, object, path) != nullptr && *plain_values(state, object, path) == *values; };
-  return values != nullptr && !has_them(before) && std::ranges::all_of(after, has_them);
+  const std::vector<std::string>& values = values_in(after.front(), object, path);
+  const auto has_them = [&](const PlainState& state) { return values_in(state, object, path) == values; };
+  return !values.empty() && !has_them(before) && std::ranges::all_of(after, has_them);
 }
 
 }  // namespace
@@ -42,7 +45,7 @@ std::vector<std::string> renewed_values(const std::vector<PlainState>& before, c
     if (!before.front().contains(object)) continue;
     const auto& former = before.front().at(object).exact;
     for (const auto& [path, values] : like.exact) {
-      if (!former.contains(path) || former.at(path).size() != values.size() || path.find(' ') != std::string::npos || shows_anyway(before.front(), after, object, path)) continue;
+      if (!former.contains(path) || former.at(path).size() != values.size() || shows_anyway(before.front(), after, object, path)) continue;
       if (path != uid_path || values.size() == 1 || !add(object, std::string(each_uid_path))) add(object, path);
     }
   }
@@ -61,7 +64,7 @@ void add_lost_renewals(std::vector<Difference>& found, const Learned& learned, s
   std::set<std::pair<std::string, std::string>> told;
   for (const Difference& one : found) told.emplace(one.object, one.field);
   for (const std::string& entry : known->renewed) {
-    const std::string object = entry.substr(0, entry.rfind(' ')), field = entry.substr(entry.rfind(' ') + 1);
+    const auto [object, field] = object_and_field(entry, state);
     if (is_renewed(before, state, object, field).value_or(true) || told.contains({object, field}) || told.contains({object, ""})) continue;
     const bool is_uid = field.starts_with(uid_path);
     found.push_back({.object = object, .field = field, .expected = is_uid ? "that of a replacement" : "renewed", .is = "as before the step", .follows = state.at(object).follows});

@@ -172,7 +172,8 @@ class ExplorationCourse {
       const auto is_selected = [&](const PlannedTrial& trial) { return is_wanted(trial) && std::ranges::any_of(trial.disturb, std::bind_front(selects, only)); };
       const std::string name = "--only " + only;
       if (only.find(':') == std::string::npos || std::ranges::any_of(all, is_selected) || std::ranges::count(ledger_.trials, name, &TrialEntry::name) > 0) continue;
-      ledger_.trials.push_back({.name = name, .state = trial_state::unknown, .reason = "it selects no trial; --dry-run without --only lists them all"});
+      const std::string options = options_.no_extras ? "--only and --no-extras" : "--only";
+      ledger_.trials.push_back({.name = name, .state = trial_state::unknown, .reason = "it selects no trial; --dry-run without " + options + " lists them all"});
     }
   }
 

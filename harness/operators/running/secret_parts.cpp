@@ -40,6 +40,15 @@ void add_digests_of_lines(const std::string& text, Json& digests) {
   }
 }
 
+/// Not Unix times, which look like numeric passwords.
+Json times_in(const std::string& text) {
+  static const RE2 time(R"(\b(2\d{3}-\d\d-\d\d[T ]\d\d:\d\d:\d\d)[.\d]*(Z| ?[-+]\d\d:?\d\d)?)");
+  Json all;
+  re2::StringPiece rest(text);
+  for (std::string local, zone; RE2::FindAndConsume(&rest, time, &local, &zone);) all.push_back(local + zone);
+  return all;
+}
+
 }  // namespace
 
 std::string plain_secret_value(const Json& encoded) {
@@ -78,6 +87,7 @@ Json SecretParts::of(const Json& secret) const {
       RE2::GlobalReplace(&rest, RE2::QuoteMeta(other), "#");
     }
     if (plain.find('\n') != std::string::npos) add_digests_of_lines(plain, parts["lines"]);
+    if (Json times = times_in(plain); !times.empty()) parts["times"] = std::move(times);
     if (rest = without_passwords(rest); rest != plain) add_digests_of_lines(rest, parts["rest"]);
   }
   return all;

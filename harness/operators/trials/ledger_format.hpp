@@ -29,7 +29,7 @@ inline runtime::FormatTable known_findings_format() {
       .about = "A list of at most 256 KiB for `--known`. A finding is known if all its symptoms are listed for its scenario and cause.",
       .rows = {
           {"scenario, cause", "the scenario's name, and the kind of disturbance. A cause also covers the pairs that include it. With `+once`, it covers only failures that did not repeat"},
-          {"symptoms", "compared as text"},
+          {"symptoms", "compared as text; one that names a condition also accepts the same with ` details` at its end"},
           {"note", "optional, such as a link to the issue"},
       }};
 }

@@ -242,6 +242,21 @@ TEST_F(KubeletSim, ARestartedKubeletCorrectsWhatOthersSayOfItsPods) {
   EXPECT_TRUE(world_.run_until(world_.now() + 1min, is_ready));
 }
 
+TEST_F(KubeletSim, LeavesTheConditionsOfOthersAsTheyWroteThem) {
+  start_api();
+  Json pod = Json::object();
+  pod["metadata"] = {{"name", "job"}, {"namespace", "default"}};
+  pod["spec"] = {{"nodeName", "n1"}, {"containers", Json::array({{{"name", "job"}, {"image", "server:1"}, {"args", {"--port=8081"}}}})}};
+  pod["status"]["conditions"] = Json::array({{{"type", "example.com/registered"}, {"status", "False"}}});
+  api_.put(client::types::pods, std::move(pod));
+  start_kubelet({"--kubeconfig=/kubeconfig"});
+  ASSERT_TRUE(world_.run_until(world_.now() + 1min, [this] { return client::is_pod_ready(*api_.get(client::types::pods, "default/job")); }));
+  client::set_condition(api_.all(client::types::pods).at("default/job")["status"]["conditions"], "example.com/registered", "True", "", "", world_.wall_now());
+  api_.touch(client::types::pods, "default/job");
+  pass(1min);
+  EXPECT_EQ(client::condition_status(*api_.get(client::types::pods, "default/job"), "example.com/registered"), "True");
+}
+
 TEST_F(KubeletSim, APodWaitsUntilItsClaimIsBoundAndUsesThatVolume) {
   start_api();
   Json pod = Json::object();

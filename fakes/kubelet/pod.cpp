@@ -29,10 +29,6 @@ Duration grace_of(const Json& pod) {
   return std::chrono::seconds(std::clamp<std::int64_t>(integer_at(pod, {"spec", "terminationGracePeriodSeconds"}, 30), 0, 365 * 24 * 3600));
 }
 
-bool is_own_condition(const std::string& type) {
-  return type == "DisruptionTarget" || type == "PodReadyToStartContainers" || type == "Initialized" || type == "Ready" || type == "ContainersReady";
-}
-
 }  // namespace
 
 Pod::Pod(PodServices& services, Json pod, bool static_pod) : services_(services), static_(static_pod) {

@@ -66,6 +66,8 @@ struct PodFacts {
 std::string qos_class(const Json& pod);
 /// Pending, Running, Succeeded or Failed.
 std::string pod_phase(const Json& pod, const PodFacts& facts);
+/// Of a pod's conditions, the kubelet decides these, and PodScheduled.
+inline bool is_own_condition(std::string_view type) { return type == "DisruptionTarget" || type == "PodReadyToStartContainers" || type == "Initialized" || type == "Ready" || type == "ContainersReady"; }
 /// @param before  the status last reported or seen: keeps transition times and other writers' conditions
 Json make_pod_status(const Json& pod, const PodFacts& facts, const Json& before, WallTime now);
 /// True if every init container has done its work.

@@ -1,5 +1,7 @@
 #include "fakes/kubelet/status_manager.hpp"
 
+#include "fakes/kubelet/pod_status.hpp"
+
 namespace skidpad::fakes::kubelet {
 
 using runtime::Error;
@@ -44,6 +46,12 @@ void name_what_has_gone(Json& status, const Json& reported) {
   }
 }
 
+/// Such as readiness gates. Merged by type, they stay as the API has them, which may be newer than our copy.
+void drop_conditions_of_others(Json& status) {
+  if (!runtime::find(status, {"conditions"}).is_array()) return;
+  std::erase_if(status["conditions"].get_ref<Json::array_t&>(), [](const Json& one) { return !is_own_condition(text_at(one, {"type"})) && text_at(one, {"type"}) != "PodScheduled"; });
+}
+
 /// Merged by address, a new one would stand beside the old, which the API refuses.
 void replace_addresses(Json& status) {
   for (const char* list : {"podIPs", "hostIPs"}) {
@@ -62,6 +70,7 @@ void StatusManager::set(const std::string& uid, const Json& pod, std::string api
   entry.name = client::name_of(pod);
   if (!api_uid.empty()) entry.api_uid = std::move(api_uid);
   entry.status = std::move(status);
+  drop_conditions_of_others(entry.status);
   ++entry.version;
   queue_.add(uid);
 }

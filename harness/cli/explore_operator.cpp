@@ -62,9 +62,10 @@ struct StoredClusters {
 };
 
 int print_planned_trials(const operators::Ledger& ledger) {
-  for (const operators::TrialEntry& trial : ledger.trials) runtime::print_line(std::cout, (trial.is_extra ? "extra  " : "trial  ") + trial.name);
+  const auto is_unknown = [](const operators::TrialEntry& trial) { return trial.state == operators::trial_state::unknown; };
+  for (const operators::TrialEntry& trial : ledger.trials) runtime::print_line(std::cout, is_unknown(trial) ? "unknown  " + trial.name + ": " + trial.reason : (trial.is_extra ? "extra  " : "trial  ") + trial.name);
   if (!ledger.obstacle.empty()) runtime::print_line(std::cout, ledger.obstacle);
-  return ledger.obstacle.empty() ? 0 : 2;
+  return ledger.obstacle.empty() && std::ranges::none_of(ledger.trials, is_unknown) ? 0 : 2;
 }
 
 int explore_one_operator(const Installation& installation, const operators::ExplorationReport& report, ExploreCommand command, const scenario::Scenario& scenario, std::chrono::seconds time) {

@@ -10,9 +10,10 @@ namespace skidpad::history {
 /// From now on its calls go through the proxy.
 struct CallsBegan : TypedEvent {
   static constexpr std::string_view kind = "calls_began";
+  static constexpr std::string_view no_lease = "none";
   std::string namespace_name, deployment;
   std::int64_t replicas = 1;
-  std::string lease;  ///< NAME or NAMESPACE/NAME if the scenario says which; otherwise the calls show it
+  std::string lease;  ///< NAME, NAMESPACE/NAME or no_lease if the scenario says which; otherwise the calls show it
   void fields(EventFields& f) { f.field("namespace", namespace_name), f.field("deployment", deployment), f.field("replicas", replicas), f.sparse("lease", lease); }
 };
 

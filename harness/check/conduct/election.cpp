@@ -25,6 +25,7 @@ std::set<std::string> leases_never_held(const CallRecord& controller) {
 /// The one that the scenario names; else those that several pods compete for; else the first that is renewed, or taken in its namespace. Never a node's or a single pod's own.
 std::set<std::string> election_leases(const CallRecord& controller) {
   const std::string& named = controller.began.lease;
+  if (named == history::CallsBegan::no_lease) return {};
   if (named.find('/') != std::string::npos) return {named};
   std::map<std::string, std::set<std::string>> pods;
   std::map<std::string, int> writes;

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/check/short_digest.hpp"
+#include "harness/operators/running/recorded_form.hpp"
 #include "harness/operators/running/secret_parts.hpp"
 #include "harness/operators/testing/trial_story.hpp"
 #include "harness/runtime/base64.hpp"
@@ -262,7 +263,7 @@ TEST(Baseline, MissesAChangeOfWhatTheClusterUsuallyChooses) {
     const char *pointer, *before, *after;
     bool is_missed = true;
   };
-  constexpr Case cases[] = {{"/spec/nodePort", "30001", "30002"}, {"/spec/last restart", "2027-01-01T00:00:10Z", "2027-01-01T00:00:20Z"}, {"/spec/nodeSelector/host", "worker-1", "worker-2"}, {"/status/appliedGeneration", "1", "2"}, {"/spec/nodeName", "worker-1", "worker-2", false}, {"/status/resourceVersion", "1", "2", false}, {"/metadata/annotations/revision", "1", "2", false}};
+  constexpr Case cases[] = {{"/spec/nodePort", "30001", "30002"}, {"/spec/last restart", "2027-01-01T00:00:10Z", "2027-01-01T00:00:20Z"}, {"/spec/nodeSelector/host", "worker-1", "worker-2"}, {"/status/appliedGeneration", "1", "2"}, {"/spec/nodeName", "worker-1", "worker-2", false}, {"/status/resourceVersion", "1", "2", false}, {"/metadata/annotations/deployment.kubernetes.io~1revision", "1", "2", false}, {"/metadata/annotations/example.com~1generation", "1", "2"}, {"/spec/template/spec/nodeName", "worker-1", "worker-2"}};
   for (const Case& one : cases) {
     const auto state = [&one](const char* value) { return Snapshot{object("databases", "db", Json{{one.pointer, value}}.unflatten().dump())}; };
     const history::Rested before{.step = 0, .reached = true, .objects = state(one.before)};
@@ -271,6 +272,23 @@ TEST(Baseline, MissesAChangeOfWhatTheClusterUsuallyChooses) {
     EXPECT_TRUE(differences(story.learned(), 1, state(one.after), {.last_rest = &before}).empty()) << one.pointer;
     EXPECT_EQ(differences(story.learned(), 1, state(one.before), {.last_rest = &before}).size(), one.is_missed ? 1U : 0U) << one.pointer;
   }
+}
+
+TEST(Baseline, ComparesAStatusThatRepeatsANodeOfTheSpecification) {
+  const auto state = [](const char* wanted, const char* current) { return Snapshot{object("sites.example.com", "db", Json{{"spec", {{"node", wanted}}}, {"status", {{"node", current}}}}.dump())}; };
+  const Baseline baseline = learned_from({state("worker-2", "worker-2"), state("worker-2", "worker-2")});
+  EXPECT_EQ(compared(baseline, state("worker-2", "worker-2")), "");
+  EXPECT_TRUE(compared(baseline, state("worker-2", "worker-1")).starts_with("sites.example.com shop/db: status.node(given) is absent"));
+  EXPECT_EQ(compared(learned_from({state("any", "worker-2"), state("any", "worker-2")}), state("any", "worker-1")), "");
+}
+
+TEST(Baseline, ComparesTheExtendedResourcesOfANode) {
+  const auto state = [](const char* memory, const char* devices) {
+    return Snapshot{object("nodes", "worker-1", RecordedForm().of_object("nodes", {{"metadata", Json::object()}, {"status", {{"capacity", {{"memory", memory}, {"example.com/gpu", devices}}}}}}).dump())};
+  };
+  const Baseline baseline = learned_from({state("1Gi", "2"), state("1Gi", "2")});
+  EXPECT_EQ(compared(baseline, state("2Gi", "2")), "");
+  EXPECT_EQ(compared(baseline, state("1Gi", "1")), "nodes shop/worker-*: status.capacity.example.com/gpu is 1, undisturbed 2");
 }
 
 TEST(Baseline, MissesAValueThatEveryUndisturbedRunRenews) {

@@ -104,11 +104,13 @@ struct FieldCollector {
 
   /// What `plain` may hide. A status and the place of a pod also change by chance, and Kubernetes counts in metadata.
   void add_exact(const std::string& path, const std::string& exact, const std::string& plain, bool ticks) {
-    static const RE2 placed(R"(<(another )?address|(worker|control-plane)-\*)"), chooses_node(R"(\.(nodeSelector|affinity)\.)");
+    static const RE2 placed(R"(<(another )?address|(worker|control-plane)-\*)"), chooses_node(R"(\.(nodeSelector|affinity)\.|\.nodeName$)");
+    static const RE2 counted_by_cluster(R"(^metadata\..*(kubernetes\.io/|deprecated\.|pod-template-|controller-revision-|last-applied|ersion$))");
     const bool is_counted = plain == "<any>", is_status = path.starts_with("status.");
+    if (is_written && is_status && exact != plain && texts.is_given(exact)) into.paths[pattern_in(learned.paths, resource, path) + "(given)"].push_back(exact);
     if (!is_written || (is_status && (!is_counted || path.ends_with("ersion"))) || path == "spec.nodeName" || !whole_of_part(resource + " ", path).empty()) return;
     const std::string pattern = pattern_in(learned.paths, resource, path);
-    const bool changes_by_itself = ticks || (is_counted && path.starts_with("metadata.")) || (RE2::PartialMatch(plain, placed) && !RE2::PartialMatch(path, chooses_node));
+    const bool changes_by_itself = ticks || (is_counted && RE2::PartialMatch(path, counted_by_cluster)) || (RE2::PartialMatch(plain, placed) && !RE2::PartialMatch(path, chooses_node));
     if (!changes_by_itself) into.exact[pattern].insert(with_items_sorted({exact}).front());
     if (exact == plain || is_status) return;
     for (std::string& given : texts.given_in(path, exact)) into.paths[pattern + "(given)"].push_back(std::move(given));

@@ -43,7 +43,7 @@ PlainState plain_state(const history::Snapshot& snapshot, const Learned& learned
 
 /// Empty if the state lacks the object or the path. @param of  PlainObjects::paths, exact or dates
 template <class Values>
-const Values& values_in(const PlainState& state, const std::string& object, const std::string& path, std::map<std::string, Values> PlainObjects::*of) {
+const Values& values_in(const PlainState& state, const std::string& object, const std::string& path, std::map<std::string, Values> PlainObjects::* of) {
   static const Values none;
   return state.contains(object) && (state.at(object).*of).contains(path) ? (state.at(object).*of).at(path) : none;
 }

@@ -19,6 +19,7 @@ class PlainTexts {
   std::string of(std::string_view text, std::vector<PlainDate>* dates = nullptr) const;
   /// The settings in a field that only look chosen by the cluster, such as a fixed UUID, node or node port.
   std::vector<std::string> given_in(const std::string& path, const std::string& text) const;
+  bool is_given(const std::string& text) const { return given_texts_.contains(text); }
 
  private:
   void know_address(const std::string& address, const std::string& pattern);

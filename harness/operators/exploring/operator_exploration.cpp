@@ -45,6 +45,7 @@ class ExplorationCourse {
     const auto next = [this] { return next_child(); };
     const auto ended = [this](std::size_t index, int code) { end_job(index, code); };
     const auto meanwhile = [this] {
+      tell_crash();
       show_progress();
       return is_over() ? runtime::ChildrenGoOn::stop : runtime::ChildrenGoOn::ask_again;
     };
@@ -208,7 +209,7 @@ class ExplorationCourse {
     }
     queue_.emplace(ledger_, trials);
     if (!trials.empty() || !ledger_.elsewhere.empty()) note_idle_selections(all);
-    if (points.last_step < steps) ledger_.trials.push_back({.name = "all after step " + std::to_string(points.last_step), .state = trial_state::unknown, .reason = "no undisturbed run came further"});
+    if (points.last_step < steps) ledger_.trials.push_back({.name = "all after step " + std::to_string(points.last_step), .state = trial_state::unknown, .reason = "no undisturbed run came further; see " + plan_.trials.folder + "/" + bench_.directories().back()});
   }
 
   /// Also those that an earlier sitting could not try on a real API server.
@@ -228,6 +229,15 @@ class ExplorationCourse {
   void tell_suspect(const TrialEntry& trial) const {
     clear_progress();
     plan_.report.tell_suspect(ledger_, trial);
+  }
+
+  /// The undisturbed runs wait for minutes before they give up.
+  void tell_crash() {
+    const std::string crash = queue_ || has_told_crash_ ? "" : bench_.crash_so_far();
+    if (crash.empty()) return;
+    has_told_crash_ = true;
+    clear_progress();
+    runtime::print_line(std::cerr, crash);
   }
 
   std::string progress() const {
@@ -266,7 +276,7 @@ class ExplorationCourse {
   std::size_t jobs_ = 0, new_trials_ = 0;
   const std::size_t findings_before_ = ledger_.findings.size();
   std::size_t findings_taken_up_ = 0;
-  bool has_new_finding_ = false, is_baseline_whole_ = false;
+  bool has_new_finding_ = false, is_baseline_whole_ = false, has_told_crash_ = false;
   std::exception_ptr error_;
   const Clock::time_point began_ = Clock::now();
   const std::int64_t seconds_before_ = ledger_.seconds, processor_seconds_before_ = ledger_.processor_seconds - processor_seconds_of_ended_runs();

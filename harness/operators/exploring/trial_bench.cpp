@@ -1,6 +1,7 @@
 #include "harness/operators/exploring/trial_bench.hpp"
 
 #include <filesystem>
+#include <fstream>
 
 #include "harness/check/judge.hpp"
 #include "harness/history/object_states.hpp"
@@ -8,6 +9,7 @@
 #include "harness/operators/baseline/symptoms.hpp"
 #include "harness/operators/exploring/trial_files.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/own/controller_logs.hpp"
 
 namespace skidpad::operators {
 namespace {
@@ -73,6 +75,7 @@ std::optional<TrialJob> TrialBench::undisturbed(std::size_t wanted, Ended ended)
   if (begun_ >= wanted) return std::nullopt;
   ++learning_;
   TrialJob job = job_of(setup_.scenario);
+  if (first_output_.empty()) first_output_ = setup_.folder + "/" + job.directory + trial_output_name;
   job.child.arguments.push_back("--seed=" + std::to_string(setup_.seed + begun_++));
   job.ended = [this, directory = job.directory, ended = std::move(ended)](int code) {
     --learning_;
@@ -83,6 +86,16 @@ std::optional<TrialJob> TrialBench::undisturbed(std::size_t wanted, Ended ended)
     ended(outcome);
   };
   return job;
+}
+
+std::string TrialBench::crash_so_far() const {
+  constexpr std::string_view after_time = " s  ";
+  std::ifstream output(first_output_);
+  for (std::string line; std::getline(output, line);) {
+    const std::size_t time = line.find(after_time);
+    if (time != std::string::npos && line.find(scenario::crash_words) != std::string::npos) return line.substr(time + after_time.size());
+  }
+  return "";
 }
 
 void TrialBench::learn_from(const TrialOutcome& outcome) {

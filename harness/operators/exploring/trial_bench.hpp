@@ -50,6 +50,8 @@ class TrialBench {
   const std::vector<std::string>& directories() const { return directories_; }
   /// Why there will be no baseline; "" while there may be one.
   const std::string& obstacle() const { return obstacle_; }
+  /// What the first undisturbed run has printed about a controller that keeps crashing; "" if nothing.
+  std::string crash_so_far() const;
 
  private:
   TrialJob job_of(const scenario::Scenario& scenario);
@@ -63,7 +65,7 @@ class TrialBench {
   std::vector<history::RunRecord> records_;
   std::vector<std::string> directories_;
   std::optional<Baseline> baseline_;
-  std::string trouble_, obstacle_;
+  std::string trouble_, obstacle_, first_output_;
 };
 
 }  // namespace skidpad::operators

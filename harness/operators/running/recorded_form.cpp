@@ -15,11 +15,15 @@ void replace_by_digest(Json& value) {
   if (value != "") value = short_digest_of(runtime::json_text(value));
 }
 
-/// The rest of a Node's status is about its machine.
-Json conditions_of_node(const Json& node) {
+/// Its conditions and extended resources. The rest of a Node's status is about its machine.
+Json status_of_node(const Json& node) {
   Json conditions = Json::array();
   for (const Json& condition : runtime::list_at(node, {"status", "conditions"})) conditions.push_back({{"type", runtime::text_at(condition, {"type"})}, {"status", runtime::text_at(condition, {"status"})}});
-  return {{"conditions", std::move(conditions)}};
+  Json status = {{"conditions", std::move(conditions)}};
+  for (const auto& [name, amount] : runtime::list_at(node, {"status", "capacity"}).items()) {
+    if (name.find('/') != std::string::npos) status["capacity"][name] = amount;
+  }
+  return status;
 }
 
 constexpr std::size_t found_bytes_min = 8;
@@ -71,7 +75,7 @@ Json RecordedForm::of_object(const std::string& resource, Json object) const {
   Json metadata = std::move(object["metadata"]);
   for (const char* const key : {"resourceVersion", "managedFields"}) metadata.erase(key);
   const bool is_secret = resource == "secrets", is_definition = resource == "customresourcedefinitions.apiextensions.k8s.io";
-  if (resource == "nodes") object["status"] = conditions_of_node(object);
+  if (resource == "nodes") object["status"] = status_of_node(object);
   if (is_secret && object.contains("data")) std::for_each(object["data"].begin(), object["data"].end(), replace_by_digest);
   if (is_definition) {
     for (Json& version : object["spec"]["versions"]) replace_by_digest(version["schema"]);

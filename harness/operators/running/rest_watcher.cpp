@@ -226,7 +226,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     const Activity& activity = objects_.activity();
     rested.down = controller_down();
     if (!rested.down.empty()) {
-      rested.unrest = rested.down + " does not run, or has no leader";
+      rested.unrest = rested.down + " does not run, or has no leader (if it elects none, set `lease: none`)";
     } else if (run_.now() - activity.stirred_at() < patience_) {
       rested.restless = activity.last_object();
       rested.unrest = rested.restless + " keeps changing: " + activity.last_change();

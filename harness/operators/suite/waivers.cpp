@@ -1,5 +1,7 @@
 // What a trial need not answer for.
+#include "harness/check/conduct/call_record.hpp"
 #include "harness/history/controller_calls.hpp"
+#include "harness/operators/baseline/name_patterns.hpp"
 #include "harness/operators/baseline/revision_history.hpp"
 #include "harness/operators/suite/judges.hpp"
 #include "harness/suites/core/judges.hpp"
@@ -11,7 +13,14 @@ namespace {
 Impairments find_undisturbed_symptoms(const JudgedRun& run) {
   const auto* const began = run.last<operators::TrialBegan>();
   if (began == nullptr || !began->disturbed || began->decoded() == nullptr) return {};
-  return {{{Duration(), run.end}, began->decoded()->learned().symptoms, "the undisturbed runs", false}};
+  std::vector<std::string> symptoms = began->decoded()->learned().symptoms;
+  // A symptom names no particular node. `same_end_state` compares how many are cordoned.
+  for (const auto* const look : run.all<core::Traces>()) {
+    for (const core::Traces::Trace& trace : look->left) {
+      if (std::ranges::count(symptoms, "cordon " + operators::without_chosen_parts(trace.object)) > 0) symptoms.push_back(trace.object);
+    }
+  }
+  return {{{Duration(), run.end}, std::move(symptoms), "the undisturbed runs", false}};
 }
 
 const ImpairmentKind undisturbed_symptoms{"undisturbed_symptoms", "The whole of a disturbed trial, for each symptom that its undisturbed runs have.", find_undisturbed_symptoms};
@@ -52,6 +61,17 @@ Impairments find_steps_skipped(const JudgedRun& run) {
 
 const ImpairmentKind steps_skipped{"steps_skipped", "From a disturbance `unseen` that lasts into another step, unless it hides revisions, to the end.", find_steps_skipped};
 
+Impairments find_steps_hurried(const JudgedRun& run) {
+  const auto* const began = run.last<operators::TrialBegan>();
+  Impairments found;
+  for (const auto* const step : run.all<history::StepBegan>()) {
+    if (began != nullptr && began->disturbed && step->step > 1) found.push_back({{step->time, step->time + check::hot_loop_window}, {}, "step " + std::to_string(step->step), false});
+  }
+  return found;
+}
+
+const ImpairmentKind steps_hurried{"steps_hurried", "The first 10 s of each step after the first, in a disturbed trial.", find_steps_hurried};
+
 Impairments find_crowded_outages(const JudgedRun& run) {
   const auto* const began = run.last<operators::TrialBegan>();
   const auto breaks_cluster = [](const FaultInterval& fault) { return !fault.is_mishap() && !fault.targets.empty(); };
@@ -75,7 +95,7 @@ std::vector<Waiver> waivers() {
   return {
       {.name = "undisturbed_too",
        .because = "The undisturbed runs fail with the same symptom. They report it once, so that it does not hide what each trial finds.",
-       .covers = {{&no_panic, ""}, {&no_stuck_finalizer, ""}, {&no_orphan, "owner_gone"}, {&only_lease_holder_writes, ""}, {&no_hot_loop, ""}, {&no_forbidden_call, ""}, {&comes_to_rest, ""}},
+       .covers = {{&no_panic, ""}, {&no_stuck_finalizer, ""}, {&no_orphan, "owner_gone"}, {&only_lease_holder_writes, ""}, {&no_hot_loop, ""}, {&no_forbidden_call, ""}, {&comes_to_rest, ""}, {&no_traces_left, "cordon"}},
        .impairment = &undisturbed_symptoms,
        .scope = Scope::subject},
       {.name = "replicas_follow",
@@ -103,6 +123,10 @@ std::vector<Waiver> waivers() {
        .covers = {{&api_writes_bounded, "collected"}},
        .impairment = &views_behind,
        .after = {.fixed = 1s}},
+      {.name = "steps_in_a_row",
+       .because = "A trial goes on as soon as a step has the right result, so the calls of several steps add up. Too many calls within one step still count, and so do writes after its last change.",
+       .covers = {{&no_hot_loop, "several_steps"}, {&api_writes_bounded, "several_steps"}},
+       .impairment = &steps_hurried},
       {.name = "shorter_history",
        .because = "A controller keeps no revision of a specification that it never saw, and numbers the others differently. A history that lacks a revision of another step, is longer, repeats a number, or has other contents, labels, statuses, another owner or another newest revision still counts. So does a number in a status that the missing revisions do not explain.",
        .covers = {{&same_end_state, "history"}},

@@ -19,6 +19,14 @@ void write_panic(Timeline& run, const Spot& spot) {
 
 void undisturbed_runs_panic(Timeline& run) { run.add(onset, "run", operators::TrialBegan{.disturbed = true, .baseline = operators::encode(TrialStory{.log = {"panic: at known.go:1"}}.learned())}); }
 
+void write_cordon(Timeline& run, const Spot& spot) { run.add(spot.at, "after", core::Traces{.left = {{"Node/" + spot.where, std::string(core::Traces::cordon)}}}); }
+
+void undisturbed_runs_cordon(Timeline& run) {
+  TrialStory story;
+  story.add(story.end, "after", core::Traces{.left = {{"Node/worker-1", std::string(core::Traces::cordon)}}});
+  run.add(onset, "run", operators::TrialBegan{.disturbed = true, .baseline = operators::encode(story.learned())});
+}
+
 void write_extra_pod(Timeline& run, const Spot& spot) {
   TrialStory{.end = run.end}.tell(run, TrialStory().learned());
   run.add(spot.at, "pod", operators::trial_samples::life("created", "pods", "1", "set"));
@@ -79,6 +87,18 @@ void write_busy_api(Timeline& run, const Spot& spot, int busy_samples_after) {
   for (int index = -12; index <= busy_samples_after + 1; ++index) run.sample(spot.at + index * 2s - 1s, std::string(core::api_revision_metric), std::max(index + 3, 0) * 10'000.0);
 }
 
+void hurried_trial(Timeline& run) {
+  run.add(onset - 1s, "run", operators::TrialBegan{.disturbed = true});
+  run.add(onset, "run", history::StepBegan{.step = 2});
+}
+
+/// The spot is the time of one call too many. The step in between is not one that the waiver knows.
+void write_calls_of_two_steps(Timeline& run, const Spot& spot) {
+  TrialStory{.end = run.end}.tell(run, std::nullopt);
+  run.add(spot.at - 4s, "run", history::StepBegan{.step = 1});
+  check::call_samples::repeat_call(run, {spot.at - 8s, spot.at}, 200ms, check::call_samples::patch("a"));
+}
+
 /// Undisturbed runs begin with one revision, and end with two and a status that names the second.
 struct ShorterHistory {
   std::vector<std::string> revisions{"db-1"};
@@ -122,12 +142,14 @@ void trial_on_this_machine(Timeline& run) {
 const Cases cases{
     {.waiver = "host_overloaded", .impairment = trial_on_this_machine, .offence = etcd_outage, .leaves_doubt = true},
     {.waiver = "undisturbed_too", .impairment = undisturbed_runs_panic, .offence = {&trials::guarantee::no_panic, "panic", write_panic}, .from = std::nullopt, .until = 2h, .where = "known.go", .elsewhere = "new.go"},
+    {.waiver = "undisturbed_too", .impairment = undisturbed_runs_cordon, .offence = {&core::guarantee::no_traces_left, "cordon", write_cordon}, .from = std::nullopt, .until = 2h, .where = "worker-2", .elsewhere = "control-plane-1"},
     {.waiver = "replicas_follow", .impairment = disturbed_by("old_view"), .offence = {&trials::guarantee::no_extra_create_or_delete, "replica", write_extra_pod}, .until = 20s},
     {.waiver = "replicas_follow", .impairment = disturbed_by("node_restarts"), .offence = {&trials::guarantee::no_extra_create_or_delete, "taken_back", write_taken_back}, .until = 20s},
     {.waiver = "older_spec_followed", .impairment = disturbed_by("old_view"), .offence = {&trials::guarantee::no_extra_create_or_delete, "older_spec", [](Timeline& run, const Spot& spot) { OlderSpec().write(run, spot.at); }}, .until = 20s},
     {.waiver = "conflicts_while_behind", .impairment = disturbed_by("unseen"), .offence = {&core::guarantee::no_hot_loop, "conflicts", write_conflicts}, .until = 11s, .where = "op", .elsewhere = "other"},
     {.waiver = "collected_while_behind", .impairment = disturbed_by("old_view"), .offence = {&core::guarantee::no_hot_loop, "collected", [](Timeline& run, const Spot& spot) { write_collected(run, spot, 200ms, 200ms); }}, .until = 11s, .where = "op", .elsewhere = "other"},
     {.waiver = "collector_busy_while_behind", .impairment = disturbed_by("unseen"), .offence = {&core::guarantee::api_writes_bounded, "collected", [](Timeline& run, const Spot& spot) { write_busy_api(run, spot, 3); }}, .until = 11s},
+    {.waiver = "steps_in_a_row", .impairment = hurried_trial, .offence = {&core::guarantee::no_hot_loop, "several_steps", write_calls_of_two_steps}, .until = 10s},
     {.waiver = "shorter_history", .impairment = unseen_for_a_moment, .offence = {&trials::guarantee::same_end_state, "history", [](Timeline& run, const Spot& spot) { ShorterHistory().write(run, spot.at); }}},
 };
 
@@ -137,6 +159,26 @@ TEST(TrialWaivers, DoNotExcuseMoreCallsThanTheGarbageCollectorCauses) {
     disturbed_by("old_view")(run);
     write_collected(run, {.at = onset + 9s, .where = "op"}, 50ms, creations_every);
     EXPECT_EQ(check::judge(core::guarantee::no_hot_loop, check::JudgedRun(run.finished()), check::waivers()).verdict, verdict) << creations_every.count();
+  }
+}
+
+TEST(TrialWaivers, DoNotExcuseTooManyCallsWithinOneStep) {
+  for (const auto& [last, verdict] : {std::pair(4s, check::Verdict::pass), std::pair(9s, check::Verdict::fail)}) {
+    Timeline run;
+    TrialStory{.end = run.end}.tell(run, std::nullopt);
+    hurried_trial(run);
+    check::call_samples::repeat_call(run, {onset - 5s, onset + last}, 200ms, check::call_samples::patch("a"));
+    EXPECT_EQ(check::judge(core::guarantee::no_hot_loop, check::JudgedRun(run.finished()), check::waivers()).verdict, verdict) << last.count();
+  }
+}
+
+TEST(TrialWaivers, DoNotExcuseAnApiThatStaysBusyAfterTheLastChangeOfAStep) {
+  for (const auto& [quiet, verdict] : {std::pair(1s, check::Verdict::pass), std::pair(14s, check::Verdict::fail)}) {
+    Timeline run;
+    hurried_trial(run);
+    run.add(onset + 20s, "run", history::Rested{.step = 2, .reached = true, .quiet = quiet});
+    for (int index = -10; index <= 10; ++index) run.sample(onset + index * 2s, std::string(core::api_revision_metric), std::max(index, 0) * 10'000.0);
+    EXPECT_EQ(check::judge(core::guarantee::api_writes_bounded, check::JudgedRun(run.finished()), check::waivers()).verdict, verdict) << quiet.count();
   }
 }
 

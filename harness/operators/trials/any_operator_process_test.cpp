@@ -108,6 +108,12 @@ TEST_F(AnyOperator, ThatCrashesAtItsStartIsQuoted) {
   EXPECT_THAT(end.output, HasSubstr("operator exits with code 3: error: no licence file"));
 }
 
+TEST_F(AnyOperator, ThatCrashesAtItsStartIsQuotedWhileAnExplorationWaits) {
+  const auto end = skidpad({"explore", scenario_of("echo 'error: no licence file'; exit 3"), "--for=1m", "--jobs=1", "--confirm-on=none"});
+  EXPECT_EQ(end.code, 2);
+  EXPECT_THAT(end.error_output, HasSubstr("operator exits with code 3: error: no licence file; install[0] goes on waiting"));
+}
+
 TEST_F(AnyOperator, ThatEmptiesItsStoreWhenItResumesLosesData) {
   if (runtime::find_on_path("redis-server").empty()) GTEST_SKIP() << "needs redis-server";
   scratch_.write("store.yaml", R"(apiVersion: v1

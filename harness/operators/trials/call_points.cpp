@@ -46,6 +46,7 @@ class PointSurvey {
       if (history::is_cleanup(event) || has_ended_) break;
       if (event.kind == history::StepBegan::kind) found.last_step = static_cast<std::uint32_t>(history::typed<history::StepBegan>(event).step);
       else if (event.kind == ControllerCall::kind) note(history::typed<ControllerCall>(event));
+      else if (event.kind == history::CallsBegan::kind) note(history::typed<history::CallsBegan>(event));
       else if (event.kind == ObjectLife::kind) note(history::typed<ObjectLife>(event));
       else if (event.kind == history::Rested::kind) note(history::typed<history::Rested>(event));
     }
@@ -64,10 +65,14 @@ class PointSurvey {
  private:
   static std::string object_key(const std::string& resource, const std::string& namespace_name, const std::string& name) { return resource + " " + namespace_name + "/" + name; }
 
+  void note(const history::CallsBegan& began) {
+    if (began.lease == history::CallsBegan::no_lease) without_election_.insert(began.subject);
+  }
+
   void note(ControllerCall call) {
     const std::string resource = resource_text(call), object = object_key(resource, call.namespace_name, call.name);
     if (call.verb == "watch" && call.succeeded()) found.watched[call.subject].emplace(resource, found.last_step);
-    if (call.is_of_lease() && call.is_write() && call.about_node.empty()) found.electing.insert(call.subject);
+    if (call.is_of_lease() && call.is_write() && call.about_node.empty() && !without_election_.contains(call.subject)) found.electing.insert(call.subject);
     if (!can_be_disturbed(call)) return;
     if (call.verb == "update" && call.changed == false) idle_writes.insert("update " + call.resource + (call.subresource.empty() ? "" : "/" + call.subresource));
     if (call.status == 201) created_by_calls_.insert(object);
@@ -81,8 +86,12 @@ class PointSurvey {
   void note(const ObjectLife& life) {
     StepChange& change = found.changed[found.last_step][life.resource];
     (life.change == ObjectLife::created ? change.creates : change.removes) = true;
-    if (life.change != ObjectLife::created) return;
     const std::string object = object_key(life.resource, life.namespace_name, life.name);
+    if (life.change != ObjectLife::created) return void(removed_in_.emplace(object, found.last_step));
+    if (const auto removal = removed_in_.extract(object); removal && removal.mapped() < found.last_step) {
+      std::optional<std::uint32_t>& again = found.changed[removal.mapped()][life.resource].made_again;
+      again = again.value_or(found.last_step);
+    }
     if (life.owner_uid.empty() && found.last_step > 0) unowned_[object] = life.resource;
     for (const std::size_t index : std::exchange(deleted_[object], {})) calls[index].made_again = found.last_step;
   }
@@ -122,7 +131,8 @@ class PointSurvey {
   bool has_ended_ = false;
   std::map<std::string, std::string> texts_, unowned_;
   std::map<std::int64_t, std::map<std::string, Specifications>> specifications_;  ///< by step and resource
-  std::set<std::string> created_by_calls_;
+  std::set<std::string> created_by_calls_, without_election_;
+  std::map<std::string, std::uint32_t> removed_in_;  ///< the step, by object
   std::map<std::string, std::vector<std::size_t>> deleted_;  ///< indexes of `calls`
 };
 

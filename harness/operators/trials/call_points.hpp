@@ -24,6 +24,7 @@ struct StepChange {
   bool creates = false, removes = false;
   bool reduces = false;           ///< outside the statuses, a number has fallen or a field is gone
   bool undoes_last_step = false;  ///< apart from their statuses, the same objects are again as they were two steps before
+  std::optional<std::uint32_t> made_again;  ///< the first later step that creates an object with the name of a removed one
 };
 
 struct CallPoints {

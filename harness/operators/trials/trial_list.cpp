@@ -20,6 +20,9 @@ scenario::Disturbance lasting_until(std::uint32_t step, scenario::Disturbance at
   return at;
 }
 
+/// One patch can create an object or change it, and a controller may recover from only one of them.
+std::string work_of(const CallPoint& point) { return write_name(point.at) + (point.call.status == 201 ? " creates" : ""); }
+
 class TrialLister {
   using Rank = TrialRank;
 
@@ -83,7 +86,7 @@ class TrialLister {
     const CallPoint* const next = write_after(point);
     const bool is_status = point.call.subresource == "status", deletes = point.call.verb.starts_with("delete");
     // The same write with the same one after it, in the same direction, is the same code again.
-    const bool is_different = point.is_reliable && is_new({"write", at.process, *at.call, at.sets.value_or(""), next != nullptr ? *next->at.call : "", direction_of(at.step)});
+    const bool is_different = point.is_reliable && is_new({"write", at.process, work_of(point), next != nullptr ? work_of(*next) : "", direction_of(at.step)});
     const auto ranked = [is_different](Rank rank) { return is_different ? rank : std::max(rank, Rank::repeated); };
     const Rank of_kill = next == nullptr ? Rank::usual : Rank::likely;
     add(ranked(deletes ? Rank::first : of_kill), {disturbed_by(disturbances::killed, at)});
@@ -109,11 +112,20 @@ class TrialLister {
     if (!points_.watched.contains(at.process)) return;
     const bool opens_step = at.step > 0 && is_new({"view", at.process, step});
     if (opens_step) add(is_different ? Rank::usual : Rank::repeated, {disturbed_by(disturbances::old_view, at)});
+    if (opens_step) add_views_of_predecessors(at);
     if (point.made_again && is_new({"delete", at.process, step, resource})) add_old_views(Rank::first, lasting_until(*point.made_again, at));
     else if (opens_step && at.step < points_.last_step) add_old_views(Rank::extra, lasting_until(at.step + 1, at));
     if (!watches(at.process, resource) || !is_new({"late", at.process, point.call.verb, resource, point.call.subresource})) return;
     const bool may_do_twice = at.call->ends_with('*') || points_.inputs.contains(resource);
     add(may_do_twice ? Rank::usual : Rank::extra, {disturbed_by(disturbances::late_view, at, resource)});
+  }
+
+  /// The controller takes a deleted object for the one that has its name now. It need not delete anything itself to do harm: it can hand out the old UID, or clean up outside the API.
+  void add_views_of_predecessors(const scenario::Disturbance& at) {
+    if (!points_.changed.contains(at.step)) return;
+    for (const auto& [resource, change] : points_.changed.at(at.step)) {
+      if (change.made_again && points_.inputs.contains(resource) && watches(at.process, resource)) add(Rank::first, {disturbed_by(disturbances::old_view, lasting_until(*change.made_again, at), resource)});
+    }
   }
 
   /// Each resource has its own watch cache, so one can lag alone.
@@ -131,6 +143,7 @@ class TrialLister {
       // No controller can act on a change that was undone before it looked. One that it refuses as an update, it may accept together with an earlier one.
       if (changes_again && !points_.changed.at(at.step + 1).at(resource).undoes_last_step && !points_.is_ignored(at.step + 1)) add(Rank::likely, {disturbed_by(disturbances::unseen, lasting_until(at.step + 1, at), resource)});
       if (change.removes) add(Rank::likely, {disturbed_by(disturbances::unseen, at, resource)});
+      if (change.made_again && is_new({"predecessors", at.process, std::to_string(at.step)})) add_views_of_predecessors(at);
       return;
     }
     const bool is_different = is_new({"unseen", at.process, resource, change.creates ? "creates" : "", change.removes ? "removes" : ""});

@@ -70,9 +70,30 @@ TEST(TrialList, NeedsTheSameWriteAgainWhenAStepAsksForLess) {
   EXPECT_THAT(needed(trials_of({story.record}), disturbances::fails), ElementsAre(HasSubstr("in step 2"), HasSubstr("in step 4")));
 }
 
+TEST(TrialList, NeedsTheSameWriteAgainBeforeOtherWork) {
+  Story story;
+  story.step().call("update", "databases", {"status.seen"}).add(history::ControllerCall{.verb = "patch", .resource = "services", .namespace_name = "shop", .name = "db", .status = 201, .changed = true});
+  for (const char* const field : {"spec.ports", "spec.ports", "spec.selector"}) story.step().call("update", "databases", {"status.seen"}).call("patch", "services", {field});
+  std::vector<std::string> kills = needed(trials_of({story.record}), disturbances::killed);
+  std::erase_if(kills, [](const std::string& name) { return name.find("status.seen") == std::string::npos; });
+  EXPECT_THAT(kills, ElementsAre(HasSubstr("in step 1"), HasSubstr("in step 2"), HasSubstr("in step 4")));
+}
+
 TEST(TrialList, ShowsTheViewOfADeleteAgainWhenTheObjectIsBack) {
   const std::vector<scenario::Disturbance> wanted{{.how = disturbances::old_view, .process = "operator", .step = 2, .call = "delete services shop/db", .resource = "databases", .until = 3}};
   EXPECT_THAT(trials_of({created_twice()}), Contains(testing::FieldsAre(wanted, false, false)));
+}
+
+TEST(TrialList, ShowsAPredecessorEvenIfTheControllerDeletesNothing) {
+  Story story;
+  story.call("watch", "databases").step().life("created", "databases");
+  story.step().life("marked", "databases").call("update", "databases", {"metadata.finalizers"}).life("removed", "databases");
+  const auto views = [&story] { return needed(trials_of({story.record}), disturbances::old_view); };
+  story.step();
+  EXPECT_THAT(views(), Not(Contains(HasSubstr("after step 3"))));
+  story.step().life("created", "databases");
+  EXPECT_THAT(views(), Contains("operator restarts after step 4 with a view of databases from before step 2"));
+  EXPECT_THAT(views(), Contains(HasSubstr("after step 4 with a view of databases from before `update databases shop/db`")));
 }
 
 TEST(TrialList, NamesAWriteByAFieldThatEveryRunChanges) {

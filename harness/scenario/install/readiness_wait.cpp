@@ -3,6 +3,7 @@
 #include "harness/scenario/install/install_order.hpp"
 #include "harness/scenario/objects/readiness.hpp"
 #include "harness/scenario/objects/stuck.hpp"
+#include "harness/scenario/own/controller_logs.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -58,6 +59,11 @@ Task<void> ReadinessWait::look_for_hopeless() {
   if (pending.is_done) co_return;
   const history::StuckObject stuck = co_await explain_stuck(*run_.admin, pending.type, pending.object);
   if (looks_ == install_looks_until_note) run_.observer.note(field_ + " waits for " + stuck.text());
+  if (looks_ >= install_looks_until_note && !has_told_crash_) {
+    const std::string crash = co_await crash_of_controller(run_);
+    has_told_crash_ = !crash.empty();
+    if (has_told_crash_) run_.observer.note(crash + field_ + " goes on waiting");
+  }
   if (!tells_of_missing_image(stuck.summary) && std::ranges::none_of(stuck.pods, tells_of_missing_image)) {
     pending.lacks_image_since.reset();
     co_return;

@@ -38,6 +38,7 @@ class ReadinessWait {
   Instant due_;
   std::deque<Pending> pending_;
   std::size_t looks_ = 0;
+  bool has_told_crash_ = false;
 };
 
 }  // namespace skidpad::scenario

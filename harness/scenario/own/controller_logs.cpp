@@ -65,11 +65,22 @@ std::string last_words_in(const std::string& log) {
   return runtime::printable((last_error.empty() ? last : last_error).substr(0, bytes_max));
 }
 
+/// The statuses, without those of init containers that have done their work.
+Json containers_that_may_crash(const Json& pod) {
+  Json all = Json::array();
+  for (const Json& init : runtime::list_at(pod, {"status", "initContainerStatuses"})) {
+    if (runtime::integer_at(init, {"state", "terminated", "exitCode"}, -1) != 0) all.push_back(init);
+  }
+  for (const Json& container : runtime::list_at(pod, {"status", "containerStatuses"})) all.push_back(container);
+  return all;
+}
+
 Task<runtime::Result<std::string>> find_crash(RunContext& run) {
   for (const OwnDeployment& controller : run.plan.scenario.controllers.own) {
     const auto pods = co_await pods_of_controller(run, controller);
     for (const client::ObjectPointer& pod : pods) {
-      for (const Json& container : runtime::list_at(*pod, {"status", "containerStatuses"})) {
+      const Json containers = containers_that_may_crash(*pod);
+      for (const Json& container : containers) {
         const bool has_just_ended = !runtime::find(container, {"state", "terminated"}).is_null();
         const Json& end = runtime::find(container, {has_just_ended ? "state" : "lastState", "terminated"});
         const std::string name = runtime::text_at(container, {"name"});
@@ -77,7 +88,7 @@ Task<runtime::Result<std::string>> find_crash(RunContext& run) {
         std::string target = client::types::pods.path(client::namespace_of(*pod), client::name_of(*pod), "log") + "?tailLines=200&container=" + name + (has_just_ended ? "" : "&previous=true");
         const auto log = co_await run.admin->raw("GET", std::move(target));
         const std::string words = log ? last_words_in(log.value()) : "";
-        co_return controller.name + " exits with code " + std::to_string(runtime::integer_at(end, {"exitCode"})) + (words.empty() ? "" : ": " + words) + "; ";
+        co_return controller.name + crash_words + std::to_string(runtime::integer_at(end, {"exitCode"})) + (words.empty() ? "" : ": " + words) + "; ";
       }
     }
   }

@@ -13,6 +13,8 @@ bool names_error(std::string_view log_line);
 /// As CONTROLLER/POD_CONTAINER.log and CONTROLLER/POD_CONTAINER.previous.log. Takes at most 30 s.
 Task<void> keep_controller_logs(RunContext& run);
 
+constexpr const char* crash_words = " exits with code ";
+
 /// "operator exits with code 1: LINE; " if a container of a controller has ended by itself and does not run; otherwise "".
 Task<std::string> crash_of_controller(RunContext& run);
 

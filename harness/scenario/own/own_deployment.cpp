@@ -16,4 +16,10 @@ language::TextRule namespaced_name_rule() {
   return {pattern, [](std::string_view text) { return RE2::FullMatch(std::string(text), compiled); }, "NAMESPACE/NAME, such as my-system/controller-manager"};
 }
 
+language::TextRule lease_rule() {
+  static constexpr char pattern[] = "^(none|[a-z0-9][-a-z0-9]{0,62}/[a-z0-9][-.a-z0-9]{0,252})$";
+  static const RE2 compiled(pattern);
+  return {pattern, [](std::string_view text) { return RE2::FullMatch(std::string(text), compiled); }, "NAMESPACE/NAME, such as my-system/controller-manager, or none"};
+}
+
 }  // namespace skidpad::scenario

@@ -23,6 +23,12 @@ namespace {
 using namespace std::chrono_literals;
 namespace of_core = suites::core::guarantee;
 
+/// A disturbed trial of a user's operator waits for each cordon that undisturbed runs lack. After a fault, one may still go later.
+bool has_waited_for_cordons(const Scenario& scenario) {
+  const auto is_step = [](const Fault& fault) { return fault.kind->is_step; };
+  return scenario.trial && !scenario.trial->disturb.empty() && !scenario.controllers.own.empty() && std::ranges::all_of(scenario.faults, is_step);
+}
+
 class CoreWatcher final : public Watcher {
  public:
   using Watcher::Watcher;
@@ -84,7 +90,7 @@ class CoreWatcher final : public Watcher {
     const Duration blind_max = 2 * client::InformerOptions().backoff_max;  // is a controller whose watch broke again and again, whatever the timers
     const Instant due = run_.runtime.now() + blind_max + timers.healer_unhealthy_after + 4 * timers.node_monitor_grace_period;
     // Where the cluster was there before, its owner's own cordons are, too.
-    if (run_.driver.existing() == nullptr) co_await look_at_traces(*run_.admin, strategies_, run_.recorder, run_.start, due);
+    if (run_.driver.existing() == nullptr) co_await look_at_traces(*run_.admin, strategies_, run_.recorder, run_.start, due, !has_waited_for_cordons(run_.plan.scenario));
     if (conduct_) co_await conduct_->look_at_machine_actions();
     co_await look_at_machine_requests(run_.runtime, run_.provider, run_.recorder, run_.start);
   }

@@ -1,5 +1,6 @@
 // How much is written to the API: a controller that takes its own writes for news, or writes what is there already, never lets the store rest.
 #include "harness/check/conduct/collector_fight.hpp"
+#include "harness/history/object_states.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -27,12 +28,26 @@ std::size_t busy_samples_at_end(const std::vector<double>& shares) {
   return std::size_t(std::ranges::find_if(shares.rbegin(), shares.rend(), [](double share) { return share <= 1; }) - shares.rbegin());
 }
 
-/// Whether the API rests, except for the samples in which objects were created for an owner that is gone. @param times  at which each sample begins
-bool rests_without(const std::vector<Duration>& creations, std::vector<double> shares, const std::vector<Duration>& times) {
-  for (const Duration time : creations) {
+/// Whether the API rests, except for the samples that hold these moments. @param times  at which each sample begins
+bool rests_without(const std::vector<Duration>& moments, std::vector<double> shares, const std::vector<Duration>& times) {
+  for (const Duration time : moments) {
     if (const auto next = std::ranges::upper_bound(times, time); next != times.begin()) shares[std::size_t(next - times.begin()) - 1] = 0;
   }
   return quietest_quarter(shares) <= 1 && busy_samples_at_end(shares) < samples_min;
+}
+
+/// In a trial, the beginnings of the steps that came to rest, and of the samples up to their last change.
+std::vector<Duration> moments_of_steps(const Observed& run, const std::vector<Duration>& times) {
+  std::vector<Duration> moments;
+  if (std::ranges::find(run.events, history::trial_began_kind, &Seen::kind) == run.events.end()) return moments;
+  const auto rests = run.all<history::Rested>();
+  for (const auto* const step : run.all<history::StepBegan>()) {
+    const auto rest = std::ranges::find(rests, step->step, &history::Rested::step);
+    if (rest == rests.end() || !(*rest)->reached) continue;
+    moments.push_back(step->time);
+    std::ranges::copy_if(times, std::back_inserter(moments), [&](Duration time) { return step->time < time && time <= (*rest)->time - (*rest)->quiet; });
+  }
+  return moments;
 }
 
 Findings judge_api_writes(const Observed& run) {
@@ -63,6 +78,8 @@ Findings judge_api_writes(const Observed& run) {
   if ((quiet > 1 || never_stopped) && rests_without(creations, shares, times)) {
     const std::string evidence = "the API never rested, because " + counted(creations.size(), "object") + " had an owner that was already gone";
     for (const Duration time : std::set{creations.front(), creations.back()}) found.at({"collected", "api"}, time, evidence);
+  } else if ((quiet > 1 || never_stopped) && rests_without(moments_of_steps(run, times), shares, times)) {
+    found.at({"several_steps", "api"}, run.last<history::StepBegan>()->time, "the API never rested, because each step began soon after the one before");
   } else if (quiet > 1) found.within({"never_rests", "api"}, {Duration::zero(), run.end}, count);
   else if (never_stopped) found.within({"never_rests", "api"}, {since, run.end}, "from " + describe(since) + " to the end, more than " + std::to_string(std::int64_t(allowed)) + " writes in every " + describe(run.timers.healer_poll_interval));
   return found.held(std::move(count));

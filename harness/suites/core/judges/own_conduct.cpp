@@ -137,6 +137,17 @@ std::set<Duration> retried_conflicts(const CallList& calls, std::size_t allowed)
   return {excess.front(), excess.back()};
 }
 
+/// Whether there are too many calls in a window only where a step begins in it.
+bool adds_up_over_steps(const Observed& run, const CallList& calls, std::size_t allowed) {
+  const auto steps = run.all<history::StepBegan>();
+  const auto step_of = [&steps](const ControllerCall* call) { return std::ranges::upper_bound(steps, call->sent(), {}, &history::StepBegan::time); };
+  for (std::size_t index = allowed; index < calls.size(); ++index) {
+    const ControllerCall *const first = calls[index - allowed], *const last = calls[index];
+    if (last->sent() - first->sent() < hot_loop_window && step_of(first) == step_of(last)) return false;
+  }
+  return true;
+}
+
 ConductResult judge_hot_loop(const Observed& run, const CallRecord& controller, Findings& found) {
   const std::vector<Duration> creations = check::creations_for_gone_owners(run);
   std::map<std::string, CallList> repeats;
@@ -153,7 +164,7 @@ ConductResult judge_hot_loop(const Observed& run, const CallRecord& controller, 
     const std::string evidence = caller_of(last) + " repeated " + last.in_words() + " " + std::to_string(hottest.count) + " times within " + describe(hot_loop_window) + (last.status >= 400 ? ", with status " + std::to_string(last.status) : "") + "; at most " + std::to_string(allowed) + " are allowed";
     const auto collected = check::calls_against_collector(calls, allowed, creations);
     const auto conflicts = is_trial(run) && collected.empty() ? retried_conflicts(calls, allowed) : std::set<Duration>();
-    if (conflicts.empty() && collected.empty()) found.at({"hot_loop", last.pod, last.node, symptom}, last.sent(), evidence);
+    if (conflicts.empty() && collected.empty()) found.at({is_trial(run) && adds_up_over_steps(run, calls, allowed) ? "several_steps" : "hot_loop", last.pod, last.node, symptom}, last.sent(), evidence);
     for (const Duration time : collected) found.at({"collected", controller.name, last.node, symptom}, time, evidence);
     for (const Duration time : conflicts) found.at({"conflicts", controller.name, last.node, symptom}, time, evidence);
   }

@@ -132,6 +132,20 @@ TEST_F(OwnConduct, ALeaseThatNobodyEverHoldsIsNoElection) {
   EXPECT_EQ(lease_verdict(), "fail") << "it has stepped down, and writes on";
 }
 
+TEST_F(OwnConduct, AScenarioCanSayThatThereIsNoElection) {
+  const auto says_none = [](history::Event& event) {
+    if (event.kind == history::CallsBegan::kind) event.fields["lease"] = history::CallsBegan::no_lease;
+  };
+  replicas = 1;
+  call(1s, renewal("a"));
+  repeat_call(run, {4s, 60s}, 2s, patch("a"));
+  EXPECT_EQ(lease_verdict(), "fail");
+  EXPECT_EQ(verdict(only_lease_holder_writes, says_none), "pass");
+  replicas = 2;
+  repeat_call(run, {5s, 60s}, 2s, patch("b"));
+  EXPECT_NE(verdict(only_lease_holder_writes, says_none), "pass") << "two pods write";
+}
+
 TEST_F(OwnConduct, ALeaseMustNotBeTakenEarly) {
   lead("a", {2s, 20s}), lead("b", {21s, 150s});
   EXPECT_EQ(lease_verdict(), "fail");

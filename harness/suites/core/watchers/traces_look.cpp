@@ -78,12 +78,13 @@ Task<Result<Strategies>> strategies_now(client::KubernetesClient& api) {
   co_return strategies;
 }
 
-Task<void> look_at_traces(client::KubernetesClient& api, const Strategies& before, history::Recorder& recorder, runtime::Instant start, runtime::Instant due) {
+Task<void> look_at_traces(client::KubernetesClient& api, const Strategies& before, history::Recorder& recorder, runtime::Instant start, runtime::Instant due, bool awaits_cordons) {
   runtime::Runtime& runtime = api.runtime();
+  const auto is_awaited = [awaits_cordons](const suites::core::Traces::Trace& trace) { return awaits_cordons || trace.what != suites::core::Traces::cordon; };
   for (;;) {
     auto left = co_await traces_now(api, before);
     const bool is_last = runtime.now() >= due;
-    if (left && (left.value().empty() || is_last)) {
+    if (left && (std::ranges::none_of(left.value(), is_awaited) || is_last)) {
       recorder.event(runtime.now() - start, "after", suites::core::Traces{.left = std::move(left.value())});
       co_return;
     }

@@ -12,6 +12,7 @@ using Strategies = std::map<std::string, Json>;
 runtime::Task<runtime::Result<Strategies>> strategies_now(client::KubernetesClient& api);
 
 /// Looks again until nothing is left, for as long as until `due`: some of it goes a moment after the cluster is well. Records the event `traces`.
-runtime::Task<void> look_at_traces(client::KubernetesClient& api, const Strategies& before, history::Recorder& recorder, runtime::Instant start, runtime::Instant due);
+/// @param awaits_cordons  otherwise a cordon is recorded without waiting for it to go
+runtime::Task<void> look_at_traces(client::KubernetesClient& api, const Strategies& before, history::Recorder& recorder, runtime::Instant start, runtime::Instant due, bool awaits_cordons);
 
 }  // namespace skidpad::scenario

@@ -48,6 +48,8 @@ TEST(Baseline, MasksWhatVariesAndNoMore) {
       {"Unix time", {"'at':1798761605"}, "'at':1798761999", "'at':2147483648"},
       {"a UID that begins like a hash", {"'v':'pvc-01234567-bcc3-46b0-822f-90a9bc2c43c6'"}, "'v':'pvc-967d87c6-bcc3-46b0-822f-90a9bc2c43c6'", "'v':'pvc-967d87c6'"},
       {"a value that was in a Secret", {"'v':'digest:a1fec5'"}, "'v':'MWYyZDFlMmU2N2Rm'", "'v':'MWYyZDFlMmU2N2Rn'"},
+      {"a value that a later step puts into a Secret", {"'v':'at digest:a1fec5***/x'"}, "'v':'at MWYyZDFlMmU2N2Rm/x'", "'v':'at MWYyZDFlMmU2N2Rn/x'"},
+      {"the text beside such a value", {"'v':'at digest:a1fec5***/x'"}, "'v':'at digest:a1fec5/x'", "'v':'at MWYyZDFlMmU2N2Rm/y'"},
       {"the spelling of a quantity", {"'cpu':'2','memory':'1024Mi'"}, "'cpu':'2000m','memory':'1Gi'", "'cpu':'2001m','memory':'1Gi'"},
       {"a node", {"'on':'worker-1'"}, "'on':'worker-2'", "'on':'control-plane-1'"},
       {"a resource version", {"'secretResourceVersion':'812'"}, "'secretResourceVersion':'907'", ""},

@@ -1,9 +1,9 @@
 // Compares a snapshot with what was learned.
 #include "harness/check/describe.hpp"
-#include "harness/check/short_digest.hpp"
 #include "harness/operators/baseline/baseline.hpp"
 #include "harness/operators/baseline/combinations.hpp"
 #include "harness/operators/baseline/dates.hpp"
+#include "harness/operators/baseline/hidden_values.hpp"
 #include "harness/operators/baseline/orders.hpp"
 #include "harness/operators/baseline/phrases.hpp"
 #include "harness/operators/baseline/renewals.hpp"
@@ -39,14 +39,23 @@ bool may_vary_to(const LearnedField& field, const std::string& value) {
   return (field.least == 0 || !text.empty()) && text.starts_with(field.begins) && text.ends_with(field.ends);
 }
 
+bool are_same_but_hidden(const SortedValues& values, SortedValues others) {
+  if (values.size() != others.size()) return false;
+  for (const std::string& value : values) {
+    const auto match = std::ranges::find_if(others, [&value](const std::string& other) { return differ_only_in_hiding(value, other); });
+    if (match == others.end()) return false;
+    others.erase(match);
+  }
+  return true;
+}
+
 /// Without the object and the field.
 std::optional<Difference> field_difference(const LearnedField& field, const SortedValues& values, const PlainState& state) {
   const SortedValues lacking = values_beyond(field.values, values), further = values_beyond(values, field.values);
   if (field.most == 0 || !lacking.empty()) {
     // To be more up to date than undisturbed runs does no harm.
     if (with_items_sorted(lacking) == with_items_sorted(further) || (further == SortedValues{"<current>"} && lacking.size() == 1)) return std::nullopt;
-    // A value is hidden only once the run has seen a Secret with it.
-    if (lacking.size() == 1 && further.size() == 1 && (lacking[0] == check::short_digest_of(further[0]) || further[0] == check::short_digest_of(lacking[0]))) return std::nullopt;
+    if (are_same_but_hidden(lacking, further)) return std::nullopt;
     if (further.empty() && !values.empty()) return Difference{.expected = "with it", .is = "without " + values_in_words(lacking)};
     if (lacking.empty() && !field.values.empty()) return Difference{.expected = "without it", .is = "with an extra " + values_in_words(further)};
     return Difference{.expected = values_in_words(lacking, further), .is = values_in_words(further, lacking)};

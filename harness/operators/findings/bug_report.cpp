@@ -1,5 +1,7 @@
 #include "harness/operators/findings/bug_report.hpp"
 
+#include <re2/re2.h>
+
 #include <sstream>
 
 #include "harness/operators/baseline/baseline.hpp"
@@ -110,7 +112,9 @@ std::string markdown_sentence(const std::string& text) {
 
 }  // namespace
 
-std::string short_title(const std::string& text) {
+std::string short_title(std::string text) {
+  static const RE2 group(R"(^([a-z0-9]+)\.[-.a-z0-9]+ )");
+  if (text.size() > title_bytes_max) RE2::Replace(&text, group, R"(\1 )");
   return text.size() <= title_bytes_max ? text : text.substr(0, std::min(text.rfind(' ', title_bytes_max - 4), title_bytes_max - 4)) + " ...";
 }
 

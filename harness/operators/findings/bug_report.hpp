@@ -19,7 +19,7 @@ struct BugReport {
 };
 
 /// At most 100 bytes.
-std::string short_title(const std::string& text);
+std::string short_title(std::string text);
 inline bool is_diff(const reports::Excerpt& section) { return !section.lines.empty() && section.lines.front().starts_with("--- "); }
 
 /// None unless the run is a trial that failed, and its files can be read.

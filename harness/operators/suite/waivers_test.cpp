@@ -142,7 +142,7 @@ void trial_on_this_machine(Timeline& run) {
 const Cases cases{
     {.waiver = "host_overloaded", .impairment = trial_on_this_machine, .offence = etcd_outage, .leaves_doubt = true},
     {.waiver = "undisturbed_too", .impairment = undisturbed_runs_panic, .offence = {&trials::guarantee::no_panic, "panic", write_panic}, .from = std::nullopt, .until = 2h, .where = "known.go", .elsewhere = "new.go"},
-    {.waiver = "undisturbed_too", .impairment = undisturbed_runs_cordon, .offence = {&core::guarantee::no_traces_left, "cordon", write_cordon}, .from = std::nullopt, .until = 2h, .where = "worker-2", .elsewhere = "control-plane-1"},
+    {.waiver = "undisturbed_too", .impairment = undisturbed_runs_cordon, .offence = {&core::guarantee::no_traces_left, "cordon", write_cordon}, .from = std::nullopt, .where = "worker-2", .elsewhere = "control-plane-1"},
     {.waiver = "replicas_follow", .impairment = disturbed_by("old_view"), .offence = {&trials::guarantee::no_extra_create_or_delete, "replica", write_extra_pod}, .until = 20s},
     {.waiver = "replicas_follow", .impairment = disturbed_by("node_restarts"), .offence = {&trials::guarantee::no_extra_create_or_delete, "taken_back", write_taken_back}, .until = 20s},
     {.waiver = "older_spec_followed", .impairment = disturbed_by("old_view"), .offence = {&trials::guarantee::no_extra_create_or_delete, "older_spec", [](Timeline& run, const Spot& spot) { OlderSpec().write(run, spot.at); }}, .until = 20s},

@@ -7,6 +7,7 @@
 #include "harness/operators/running/idle_clock.hpp"
 #include "harness/operators/running/object_log.hpp"
 #include "harness/operators/running/process_log.hpp"
+#include "harness/scenario/own/controller_logs.hpp"
 #include "harness/scenario/own/own_controllers.hpp"
 
 namespace skidpad::operators {
@@ -189,6 +190,12 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     return down.empty() ? longest : longest + 2 * run_.own->find(down)->lease_duration() + run_.plan.timers.kubelet_backoff_max;
   }
 
+  /// A controller without a readiness probe can crash again and again, and yet get through `install`.
+  Task<void> tell_crash() {
+    const std::string crash = co_await scenario::crash_of_controller(run_);
+    if (!crash.empty()) run_.observer.note(crash + "the run goes on waiting");
+  }
+
   /// False if it does not get quiet.
   Task<bool> await_quiet(std::function<bool()> is_recovering) {
     auto* const load = dynamic_cast<driver::ShowsLoad*>(&run_.driver);
@@ -206,6 +213,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
       for (IdleClock* const clock : {&quiet, &calm, &stalled, &waited}) clock->pass(tick, busy);
       if (std::exchange(progressed, activity.progressed_at()) != activity.progressed_at()) stalled = {};
       const bool is_down = !controller_down().empty();
+      if (is_down && step_ == 0 && waited.idle() > 10s && !std::exchange(has_looked_for_crash_, true)) co_await tell_crash();
       if (is_down || std::max(activity.stirred_at(), new_call_at_) >= before) calm = {};
       if (std::exchange(worked, activity.worked_at()) != activity.worked_at() || is_down) {
         longest_pause_ = std::max(longest_pause_, quiet.idle() - calm.idle());
@@ -275,6 +283,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   std::vector<history::Rested> rests_;  ///< only the last has its objects
   std::vector<history::ObjectLife> lives_;  ///< since then
   std::string given_up_;
+  bool has_looked_for_crash_ = false;
 };
 
 }  // namespace

@@ -109,9 +109,9 @@ TEST_F(AnyOperator, ThatCrashesAtItsStartIsQuoted) {
 }
 
 TEST_F(AnyOperator, ThatCrashesAtItsStartIsQuotedWhileAnExplorationWaits) {
-  const auto end = skidpad({"explore", scenario_of("echo 'error: no licence file'; exit 3"), "--for=1m", "--jobs=1", "--confirm-on=none"});
+  const auto end = skidpad({"explore", scenario_of("echo 'error: no licence file'; exit 3"), "--for=90s", "--jobs=1", "--confirm-on=none"});
   EXPECT_EQ(end.code, 2);
-  EXPECT_THAT(end.error_output, HasSubstr("operator exits with code 3: error: no licence file; install[0] goes on waiting"));
+  EXPECT_THAT(end.error_output, HasSubstr("operator exits with code 3: error: no licence file; the run goes on waiting"));
 }
 
 TEST_F(AnyOperator, ThatEmptiesItsStoreWhenItResumesLosesData) {

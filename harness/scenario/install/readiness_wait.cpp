@@ -62,7 +62,7 @@ Task<void> ReadinessWait::look_for_hopeless() {
   if (looks_ >= install_looks_until_note && !has_told_crash_) {
     const std::string crash = co_await crash_of_controller(run_);
     has_told_crash_ = !crash.empty();
-    if (has_told_crash_) run_.observer.note(crash + field_ + " goes on waiting");
+    if (has_told_crash_) run_.observer.note(crash + "the run goes on waiting");
   }
   if (!tells_of_missing_image(stuck.summary) && std::ranges::none_of(stuck.pods, tells_of_missing_image)) {
     pending.lacks_image_since.reset();

@@ -72,6 +72,11 @@ public final class Greeter implements ResourceEventHandler<GenericKubernetesReso
             .build();
     wanted.addOwnerReference(greeting);
     try {
+      // The cache can still hold a deleted Greeting of this name. With that owner, the ConfigMap would be removed.
+      GenericKubernetesResource current = client.resource(greeting).get();
+      if (current == null || !current.getMetadata().getUid().equals(greeting.getMetadata().getUid())) {
+        return;
+      }
       client.resource(wanted).fieldManager("greeter").forceConflicts().serverSideApply();
       if (!text.equals(greeting.get("status", "text"))) {
         GenericKubernetesResource done = client.getKubernetesSerialization().clone(greeting);

@@ -47,6 +47,10 @@ func (r reconciler) keep(ctx context.Context, site *Website, object client.Objec
 	object.SetNamespace(site.Namespace)
 	object.SetName(site.Name)
 	_, err := ctrl.CreateOrUpdate(ctx, r.Client, object, func() error {
+		// SetControllerReference compares only names, and the cache can still hold a deleted Website of this name.
+		if owner := metav1.GetControllerOf(object); owner != nil && owner.UID != site.UID {
+			return fmt.Errorf("%s belongs to another Website", object.GetName())
+		}
 		describe()
 		return ctrl.SetControllerReference(site, object, r.Scheme())
 	})

@@ -3,9 +3,11 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"log"
 	"log/slog"
+	"syscall"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -74,8 +76,10 @@ func main() {
 	err := run(ctx, *ignoreLease)
 	if planted[leaderForever] && err != nil && err.Error() == "leader election lost" {
 		log.Print("Restarting the manager: ", err)
-		time.Sleep(200 * time.Millisecond) // Its ports have to close.
-		err = run(ctx, true)
+		// The old manager closes its ports only after Start has returned.
+		for err = run(ctx, true); errors.Is(err, syscall.EADDRINUSE); err = run(ctx, true) {
+			time.Sleep(50 * time.Millisecond)
+		}
 	}
 	if err != nil {
 		log.Fatal(err)

@@ -232,6 +232,9 @@ TEST(Baseline, ComparesADateOfExpiryInASecret) {
   const Baseline baseline = learned_from({state("a1", "2027-04-01T00:00:05Z"), state("b2", "2027-04-01T00:00:09Z")});
   EXPECT_EQ(compared(baseline, state("c3", "2027-04-01T00:01:41Z")), "");
   EXPECT_TRUE(compared(baseline, state("c3", "2027-01-01T00:01:41Z")).starts_with("secrets shop/token: data.k(times)[] is 2027-01-01T00:01:41Z"));
+  const Baseline of_the_run = learned_from({state("a1", "2027-01-01T00:00:05Z"), state("b2", "2027-01-01T00:00:09Z")});
+  EXPECT_EQ(compared(of_the_run, state("c3", "2027-01-01T00:00:41Z")), "");
+  EXPECT_TRUE(compared(of_the_run, state("c3", "2027-04-01T00:01:41Z")).starts_with("secrets shop/token: data.k(times)[] is 2027-04-01T00:01:41Z"));
   EXPECT_EQ(compared(learned_from({state("a1", "2027-04-01T00:00:05Z", false), state("b2", "2027-04-01T00:00:09Z", false)}), state("c3", "2027-04-01T00:01:41Z")), "") << "a baseline of release 0.1.0";
 }
 

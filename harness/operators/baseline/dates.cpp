@@ -129,7 +129,7 @@ void learn_dates(const std::vector<PlainState>& states, LearnedStep& step) {
   for (const auto& [object, path] : fields) learn_dates_of_field(states, object, path, step);
 }
 
-void add_wrong_dates(std::vector<Difference>& found, const LearnedStep& step, const PlainState& state, runtime::Duration elapsed) {
+void add_wrong_dates(std::vector<Difference>& found, const Learned& learned, const LearnedStep& step, const PlainState& state, runtime::Duration elapsed) {
   if (step.lasted_seconds == 0) return;
   std::set<std::pair<std::string, std::string>> skipped;
   std::map<std::pair<std::string, std::string>, std::vector<WrittenDate>> expected;
@@ -140,8 +140,9 @@ void add_wrong_dates(std::vector<Difference>& found, const LearnedStep& step, co
   }
   for (const auto& [object, like] : state) {
     if (!like.is_written || skipped.contains({object, ""})) continue;
+    const LearnedObjects* const usual = learned.objects(step.step, object);
     for (const auto& [path, dates] : like.dates) {
-      if (skipped.contains({object, path}) || (may_be_added(path) && !expected.contains({object, path}))) continue;
+      if (skipped.contains({object, path}) || (may_be_added(path) && (usual == nullptr || !usual->paths.contains(path)))) continue;
       if (const auto one = date_difference(dates, leeway_of_dates(elapsed), expected[{object, path}], step.lasted_seconds)) found.push_back({object, path, one->expected, one->is});
     }
   }

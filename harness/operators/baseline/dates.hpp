@@ -17,6 +17,6 @@ inline std::int64_t leeway_of_dates(runtime::Duration elapsed) { return (elapsed
 void learn_dates(const std::vector<PlainState>& states, LearnedStep& step);
 
 /// Of objects that a controller has written. @param elapsed  since the run began
-void add_wrong_dates(std::vector<Difference>& found, const LearnedStep& step, const PlainState& state, runtime::Duration elapsed);
+void add_wrong_dates(std::vector<Difference>& found, const Learned& learned, const LearnedStep& step, const PlainState& state, runtime::Duration elapsed);
 
 }  // namespace skidpad::operators

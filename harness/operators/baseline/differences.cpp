@@ -123,7 +123,7 @@ std::vector<Difference> differences(const Baseline& baseline, std::int64_t step,
   }
   add_lost_renewals(found, learned, step, state, past);
   if (!past.hidden.empty()) mark_history(found, snapshot, state, learned, step, past.hidden);
-  if (past.elapsed) add_wrong_dates(found, *learned.step(step), state, *past.elapsed);
+  if (past.elapsed) add_wrong_dates(found, learned, *learned.step(step), state, *past.elapsed);
   std::ranges::stable_sort(found, {}, [](const Difference& one) { return std::tuple(one.follows, one.is_history, !one.field.empty(), one.field.starts_with("status."), one.field.starts_with("metadata.")); });
   return found;
 }

@@ -130,9 +130,13 @@ Task<Result<std::vector<ObjectPointer>>> Disturber::caller() const {
   co_return std::vector<ObjectPointer>(1, pod);
 }
 
-Task<Result<void>> Disturber::spoil_call(std::string status) {
+void Disturber::record_spoiled(const std::string& status) {
   record_begin({history::Effect::calls_failing}, wanted_.process, {point_.call.node});
   record_by_proxy(call_text(point_.call) + " got status " + status);
+}
+
+Task<Result<void>> Disturber::spoil_call(std::string status) {
+  record_spoiled(status);
   co_await run_.runtime.sleep_for(duration_or(poll_interval));
   record_end();
   co_return runtime::success();

@@ -70,6 +70,8 @@ class Disturber {
   /// After stop(): until the controller calls and leads again.
   Task<Result<void>> await_comeback();
   /// The proxy has given the call this status.
+  void record_spoiled(const std::string& status);
+  /// Records that, and its end after the `duration`.
   Task<Result<void>> spoil_call(std::string status);
   void let_go();
 

@@ -17,7 +17,7 @@ class Frozen final : public Disturber {
     const std::function<bool()> is_replaced = [this] { return !controller().lacks_leader() && client::name_of(*controller().pods().front()) != point_.call.pod; };
     if (!wanted_.duration && controller().pods().size() > 1) co_await wait_until(is_replaced, lease);
     CO_TRY(co_await heal());
-    if (is_replaced()) co_await run_.runtime.sleep_for(lease);  // a correct controller needs that long to notice
+    if (is_replaced()) co_await run_.runtime.sleep_for(lease + usual_duration);  // it has one Lease to notice, and a wrong one must get time to write after that
     co_return runtime::success();
   }
 };

@@ -77,6 +77,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     step_ = static_cast<std::int64_t>(step);
     co_await disturbances_.begin_step(static_cast<std::uint32_t>(step));
     began_ = run_.now();
+    if (step_ == 1) first_step_ = {began_, run_.view->newest_revision()};
     objects_.begin_step(step_);
     recorder_.event(began_, "run", history::StepBegan{.step = step_});
   }
@@ -156,6 +157,14 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     return "";
   }
 
+  /// After steps that have kept the API busy, a whole sample of its revision must show that it rests.
+  Duration quiet_for_sample(Duration worked_at) const {
+    constexpr double writes_min = 100, writes_per_second_min = 15;
+    const auto writes = double(run_.view->newest_revision() - first_step_.revision);
+    const bool was_busy = writes > std::max(writes_min, writes_per_second_min * runtime::seconds(worked_at - first_step_.time));
+    return is_compared() && is_last_step() && was_busy ? 2 * scenario::scrape_interval(run_.plan.timers) : Duration::zero();
+  }
+
   /// For how long nothing must have happened, as things are now.
   Duration quiet_needed() const {
     const Duration unaided = trial_ ? patience_ * 2 / 5 : Duration(6s);  // longer than the usual requeues
@@ -220,7 +229,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
         quiet = calm;
         if (stalled.idle() > unrest_max()) co_return false;
       }
-      if (calm.idle() >= Activity::moment && !activity.is_undecided() && quiet.idle() >= quiet_needed()) {
+      if (calm.idle() >= Activity::moment && !activity.is_undecided() && quiet.idle() >= quiet_for_sample(worked) && quiet.idle() >= quiet_needed()) {
         const Duration asked = run_.now();
         const auto read = co_await run_.admin->get(client::types::namespaces, "", run_.plan.workload_namespace);  // without an API, all is quiet
         if (read && std::max(activity.stirred_at(), disturbed_at_) < asked && !is_being_disturbed() && quiet.idle() >= quiet_needed()) co_return true;
@@ -278,6 +287,10 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   std::map<std::string, history::ConductAsked> asked_;
   std::int64_t step_ = 0, rested_step_ = -1;
   Duration began_{}, new_call_at_{}, disturbed_at_{};
+  struct {
+    Duration time{};
+    std::int64_t revision = 0;
+  } first_step_;
   std::int64_t disturbances_made_ = 0;  ///< since the last rest
   Duration longest_pause_{};            ///< likewise
   std::vector<history::Rested> rests_;  ///< only the last has its objects

@@ -190,7 +190,11 @@ Task<void> TrialCalls::carry_out(const PassingCall& passing, Rules rules) {
     if (edits_object(call) && call.is_work()) before = co_await read(std::string(passing.request.path()));
     refusing = co_await refusing_rule(passing, rules, before);
   }
-  if (refusing != nullptr && refusing->effect != calls::Effect::conflict) co_return co_await passing.answer(reach(refusing, call).value());
+  if (refusing != nullptr && refusing->effect != calls::Effect::conflict) {
+    point_of(refusing).user_agent = passing.request.headers.get("User-Agent");
+    ++point_of(refusing).refusals;
+    co_return co_await passing.answer(reach(refusing, call).value());
+  }
   if (refusing != nullptr) co_await touch(passing);
   // Before it is known whether this is the call, because its event may overtake its answer.
   for (const auto& rule : rules) {

@@ -21,6 +21,8 @@ struct DisturbancePoint {
   std::shared_ptr<calls::Rule> rule;  ///< its `held` are pods, whose calls and answers wait until a signal has arrived
   runtime::Event reached;
   history::ControllerCall call;       ///< at which it was reached
+  std::string user_agent;             ///< of the last call that was refused
+  int refusals = 0;
   driver::proxy::Lag* lag = nullptr;  ///< of a view
   bool looks_back = false;            ///< the lag only notes the revision at this point, and is turned on later
   bool holds_writes = false;          ///< of every pod, except for Leases and Events

@@ -173,13 +173,17 @@ TEST(TrialWaivers, DoNotExcuseTooManyCallsWithinOneStep) {
 }
 
 TEST(TrialWaivers, DoNotExcuseAnApiThatStaysBusyAfterTheLastChangeOfAStep) {
-  for (const auto& [quiet, verdict] : {std::pair(1s, check::Verdict::pass), std::pair(14s, check::Verdict::fail)}) {
+  const auto verdict = [](Duration works_for, int busy_samples, int samples) {
     Timeline run;
     hurried_trial(run);
-    run.add(onset + 20s, "run", history::Rested{.step = 2, .reached = true, .quiet = quiet});
-    for (int index = -10; index <= 10; ++index) run.sample(onset + index * 2s, std::string(core::api_revision_metric), std::max(index, 0) * 10'000.0);
-    EXPECT_EQ(check::judge(core::guarantee::api_writes_bounded, check::JudgedRun(run.finished()), check::waivers()).verdict, verdict) << quiet.count();
-  }
+    run.add(onset + samples * 2s, "run", history::Rested{.step = 2, .reached = true, .quiet = samples * 2s - works_for});
+    for (int index = 0; index <= samples; ++index) run.sample(onset + index * 2s, std::string(core::api_revision_metric), std::min(index, busy_samples) * 10'000.0);
+    return check::judge(core::guarantee::api_writes_bounded, check::JudgedRun(run.finished()), check::waivers()).verdict;
+  };
+  EXPECT_EQ(verdict(9s, 5, 6), check::Verdict::pass);
+  EXPECT_EQ(verdict(13s, 7, 8), check::Verdict::fail) << "the step is busy for too long";
+  EXPECT_EQ(verdict(9s, 6, 6), check::Verdict::unknown) << "it was never seen at rest";
+  EXPECT_EQ(verdict(5s, 10, 10), check::Verdict::fail);
 }
 
 TEST(TrialWaivers, DoNotExcuseAnApiThatStaysBusyAfterTheGarbageCollector) {

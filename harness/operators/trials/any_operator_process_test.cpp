@@ -100,6 +100,17 @@ TEST_F(AnyOperator, WithALeaseForItsApplicationGetsTrialsButNotMistypedOnes) {
   EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, "--only killed:mistyped"), Field(&TrialEntry::state, std::string(trial_state::unknown)))));
 }
 
+TEST_F(AnyOperator, WhoseClientRepeatsCallsStillMeetsTheError) {
+  const std::string library = "patiently() { for try in $(seq 11); do \"$@\" && return; sleep 0.4; done; false; }\nawait_greeting; ";
+  for (const auto& [work, code] : {std::pair("patiently create a", 1), std::pair("until patiently create a; do sleep 1; done", 0)}) {
+    const std::string file = scenario_of(library + work, "{patience: 5s, disturb: [{how: fails, process: operator, step: 1, call: create configmaps default/a}]}");
+    fs::remove_all(out_);
+    const auto end = skidpad({"run", file, "--driver=process"});
+    EXPECT_EQ(end.code, code) << work;
+    EXPECT_EQ(end.output.find("configmaps default/a is absent") != std::string::npos, code == 1) << work;
+  }
+}
+
 TEST_F(AnyOperator, ThatCrashesAtItsStartIsQuoted) {
   const std::string file = scenario_of("echo starting; echo 'error: no licence file'; echo bye; exit 3");
   std::ofstream(file, std::ios::app) << "steady_state: {within: 20s}\n";

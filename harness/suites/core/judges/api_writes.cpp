@@ -2,6 +2,7 @@
 #include "harness/check/conduct/collector_fight.hpp"
 #include "harness/history/object_states.hpp"
 #include "harness/suites/core/judges.hpp"
+#include "harness/suites/core/own_conduct.hpp"
 
 namespace skidpad::suites::core {
 namespace {
@@ -39,7 +40,7 @@ bool rests_without(const std::vector<Duration>& moments, std::vector<double> sha
 /// In a trial, the beginnings of the steps that came to rest, and of the samples up to their last change.
 std::vector<Duration> moments_of_steps(const Observed& run, const std::vector<Duration>& times) {
   std::vector<Duration> moments;
-  if (std::ranges::find(run.events, history::trial_began_kind, &Seen::kind) == run.events.end()) return moments;
+  if (!is_trial(run)) return moments;
   const auto rests = run.all<history::Rested>();
   for (const auto* const step : run.all<history::StepBegan>()) {
     const auto rest = std::ranges::find(rests, step->step, &history::Rested::step);
@@ -48,6 +49,15 @@ std::vector<Duration> moments_of_steps(const Observed& run, const std::vector<Du
     std::ranges::copy_if(times, std::back_inserter(moments), [&](Duration time) { return step->time < time && time <= (*rest)->time - (*rest)->quiet; });
   }
   return moments;
+}
+
+/// The last of these moments whose sample has too many writes.
+Duration last_busy(const std::vector<Duration>& moments, const std::vector<double>& shares, const std::vector<Duration>& times) {
+  Duration last{};
+  for (const Duration time : moments) {
+    if (const auto next = std::ranges::upper_bound(times, time); next != times.begin() && shares[std::size_t(next - times.begin()) - 1] > 1) last = std::max(last, time);
+  }
+  return last;
 }
 
 Findings judge_api_writes(const Observed& run) {
@@ -75,11 +85,13 @@ Findings judge_api_writes(const Observed& run) {
   const double quiet = quietest_quarter(shares), allowed = per_second * runtime::seconds(run.timers.healer_poll_interval) + writes_free;
   std::string count = std::to_string(std::int64_t(std::max(0.0, quiet * allowed))) + " writes in " + describe(run.timers.healer_poll_interval) + " in the quietest quarter of the run, at most " + std::to_string(std::int64_t(allowed)) + " allowed";
   const std::vector<Duration> creations = check::creations_for_gone_owners(run);
+  const std::vector<Duration> steps = moments_of_steps(run, times);
   if ((quiet > 1 || never_stopped) && rests_without(creations, shares, times)) {
     const std::string evidence = "the API never rested, because " + counted(creations.size(), "object") + " had an owner that was already gone";
     for (const Duration time : std::set{creations.front(), creations.back()}) found.at({"collected", "api"}, time, evidence);
-  } else if ((quiet > 1 || never_stopped) && rests_without(moments_of_steps(run, times), shares, times)) {
-    found.at({"several_steps", "api"}, run.last<history::StepBegan>()->time, "the API never rested, because each step began soon after the one before");
+  } else if ((quiet > 1 || never_stopped) && rests_without(steps, shares, times)) {
+    if (shares.back() > 1) return found.cannot_tell("the API was still busy when the trial ended");
+    found.at({"several_steps", "api"}, last_busy(steps, shares, times), "the API never rested, because each step began soon after the one before");
   } else if (quiet > 1) found.within({"never_rests", "api"}, {Duration::zero(), run.end}, count);
   else if (never_stopped) found.within({"never_rests", "api"}, {since, run.end}, "from " + describe(since) + " to the end, more than " + std::to_string(std::int64_t(allowed)) + " writes in every " + describe(run.timers.healer_poll_interval));
   return found.held(std::move(count));

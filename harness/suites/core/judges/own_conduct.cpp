@@ -8,11 +8,12 @@
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
+
+bool is_trial(const Observed& run) { return std::ranges::find(run.events, history::trial_began_kind, &Seen::kind) != run.events.end(); }
+
 namespace {
 
 using CallList = std::vector<const ControllerCall*>;
-
-bool is_trial(const Observed& run) { return std::ranges::find(run.events, history::trial_began_kind, &Seen::kind) != run.events.end(); }
 
 /// What to say of one controller if it has no violation.
 struct ConductResult {
@@ -58,12 +59,26 @@ void accuse_unelected_writers(const CallRecord& controller, Findings& found) {
   }
 }
 
+/// A write by which a pod keeps a Lease in its own name, as a leader does. Null if there is none.
+const ControllerCall* renewal_as_leader(const CallRecord& controller) {
+  constexpr int writes_min = 3;
+  std::map<std::string, int> writes;
+  for (const ControllerCall* const call : controller.calls) {
+    const bool is_own = !call->pod.empty() && call->holder.value_or("").find(call->pod) != std::string::npos && !call->name.ends_with(call->pod) && call->about_node.empty();
+    if (is_own && call->is_write() && call->succeeded() && ++writes[call->namespace_name + "/" + call->name] == writes_min) return call;
+  }
+  return nullptr;
+}
+
 ConductResult judge_lease_holder(const Observed&, const CallRecord& controller, Findings& found) {
   const Election election = election_of(controller);
   const std::string leases = listed({election.leases.begin(), election.leases.end()});
   const auto writes = std::ranges::count_if(controller.calls, [&controller](const ControllerCall* call) { return needs_lease(controller, *call); });
   ConductResult result{counted(std::size_t(writes), "write") + (election.leases.empty() ? " without an election, by one pod at a time" : " under the Lease " + leases)};
   if (election.leases.empty()) accuse_unelected_writers(controller, found);
+  if (const ControllerCall* const renewal = controller.began.lease == history::CallsBegan::no_lease ? renewal_as_leader(controller) : nullptr) {
+    result.doubt = caller_of(*renewal) + " renews a Lease in its own name; replace `lease: none` with `lease: " + renewal->namespace_name + "/" + renewal->name + "`";
+  }
   for (const WritesWithoutLease& row : election.unleased) {
     const ControllerCall& last = *row.last;
     const std::string leader = election.leader_at(last.sent());

@@ -141,9 +141,11 @@ TEST_F(OwnConduct, AScenarioCanSayThatThereIsNoElection) {
   repeat_call(run, {4s, 60s}, 2s, patch("a"));
   EXPECT_EQ(lease_verdict(), "fail");
   EXPECT_EQ(verdict(only_lease_holder_writes, says_none), "pass");
+  call(2s, renewal("a")), call(3s, renewal("a"));
+  EXPECT_EQ(verdict(only_lease_holder_writes, says_none), "unknown") << "it does lead";
   replicas = 2;
   repeat_call(run, {5s, 60s}, 2s, patch("b"));
-  EXPECT_NE(verdict(only_lease_holder_writes, says_none), "pass") << "two pods write";
+  EXPECT_EQ(verdict(only_lease_holder_writes, says_none), "fail") << "two pods write";
 }
 
 TEST_F(OwnConduct, ALeaseMustNotBeTakenEarly) {

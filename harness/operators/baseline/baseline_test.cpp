@@ -227,6 +227,25 @@ TEST(Baseline, ComparesWhatASecretDerivesFromAnother) {
   }
 }
 
+TEST(Baseline, KnowsTheUsualHashesOfAPassword) {
+  for (const char* const hash : {"5f4dcc3b5aa765d61d8327deb882cf99", "admin:{SHA}W6ph5Mm5Pz8GgiULbPgzG37mj9g=", "XohImNooBHFR0OVvjcYpJ3NgPQ1qq73WKhHvch0VQtg="}) {
+    const Baseline baseline = learned_from({recorded_secrets({{"login", "password"}, {"auth", std::string(hash) + " a1"}}), recorded_secrets({{"login", "password"}, {"auth", std::string(hash) + " b2"}})});
+    EXPECT_EQ(compared(baseline, recorded_secrets({{"login", "password"}, {"auth", std::string(hash) + " c3"}})), "");
+    EXPECT_TRUE(compared(baseline, recorded_secrets({{"login", "password"}, {"auth", "0123456789abcdef c3"}})).starts_with("secrets shop/auth: data.k(derives)[] is absent")) << hash;
+  }
+}
+
+TEST(Baseline, ComparesAUnixTimeInASecretIfItsNameTells) {
+  const auto state = [](const std::string& token, std::int64_t day, std::int64_t second) {
+    constexpr std::int64_t new_year = 1'798'761'600;
+    return recorded_secrets({{"token", "token=" + token + " expires_at=" + std::to_string(new_year + day * 86'400 + second) + " pin=1234567890"}});
+  };
+  const Baseline baseline = learned_from({state("a1", 90, 5), state("b2", 90, 9)});
+  EXPECT_EQ(compared(baseline, state("c3", 90, 101)), "");
+  EXPECT_TRUE(compared(baseline, state("c3", 0, 101)).starts_with("secrets shop/token: data.k(times)[] is 2027-01-01T00:01:41Z"));
+  EXPECT_EQ(state("a1", 90, 5).front().text.find("2009-"), std::string::npos) << "the PIN is not recorded";
+}
+
 TEST(Baseline, ComparesADateOfExpiryInASecret) {
   const auto state = [](const std::string& token, const std::string& until, bool has_parts = true) { return recorded_secrets({{"token", "token=" + token + " expires=" + until}}, has_parts); };
   const Baseline baseline = learned_from({state("a1", "2027-04-01T00:00:05Z"), state("b2", "2027-04-01T00:00:09Z")});

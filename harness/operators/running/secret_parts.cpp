@@ -1,5 +1,6 @@
 #include "harness/operators/running/secret_parts.hpp"
 
+#include <openssl/evp.h>
 #include <re2/re2.h>
 
 #include <ranges>
@@ -7,6 +8,7 @@
 #include "harness/check/short_digest.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/sha256.hpp"
+#include "harness/runtime/time.hpp"
 
 namespace skidpad::operators {
 namespace {
@@ -40,12 +42,28 @@ void add_digests_of_lines(const std::string& text, Json& digests) {
   }
 }
 
-/// Not Unix times, which look like numeric passwords.
+/// In hexadecimal and in base64. A host in FIPS mode lacks MD5.
+std::vector<std::string> hashes_of(const std::string& value) {
+  std::vector<std::string> all;
+  for (const EVP_MD* const algorithm : {::EVP_md5(), ::EVP_sha1(), ::EVP_sha256(), ::EVP_sha512()}) {
+    std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
+    unsigned size = 0;
+    if (::EVP_Digest(value.data(), value.size(), digest.data(), &size, algorithm, nullptr) != 1) continue;
+    const std::string bytes(digest.begin(), digest.begin() + size);
+    all.insert(all.end(), {runtime::to_hex(bytes), runtime::base64_encode(bytes)});
+  }
+  return all;
+}
+
+/// A Unix time looks like a numeric password, so it counts only after a name that tells.
 Json times_in(const std::string& text) {
   static const RE2 time(R"(\b(2\d{3}-\d\d-\d\d[T ]\d\d:\d\d:\d\d)[.\d]*(Z| ?[-+]\d\d:?\d\d)?)");
   Json all;
   re2::StringPiece rest(text);
   for (std::string local, zone; RE2::FindAndConsume(&rest, time, &local, &zone);) all.push_back(local + zone);
+  static const RE2 unix_time(R"re((?:(?i:\bexp|expir[a-z]*|until|after|time|timestamp|date|[-_]at)|At)"? ?[=:] ?"?([12]\d{9})(?:\d{3})?\b)re");
+  rest = text;
+  for (std::string seconds; RE2::FindAndConsume(&rest, unix_time, &seconds);) all.push_back(runtime::format_rfc3339(runtime::WallTime(std::chrono::seconds(std::stoll(seconds)))));
   return all;
 }
 
@@ -67,7 +85,7 @@ void SecretParts::add(const Json& secret) {
   constexpr std::size_t bytes_min = 8, values_max = 1000;  // each is searched for in all others
   for (const Json& encoded : runtime::list_at(secret, {"data"})) {
     std::string plain = plain_secret_value(encoded);
-    if (plain.size() >= bytes_min && values_.size() < values_max && is_readable_text(plain)) values_[plain] = runtime::to_hex(runtime::sha256(plain));
+    if (plain.size() >= bytes_min && values_.size() < values_max && is_readable_text(plain)) values_[plain] = hashes_of(plain);
   }
 }
 
@@ -80,14 +98,15 @@ Json SecretParts::of(const Json& secret) const {
     if (!is_readable_text(plain)) continue;
     std::string rest = plain;
     const std::string decoded = decoded_words(plain);
-    for (const auto& [other, sum] : values_) {
-      if (plain.find(sum) != std::string::npos || decoded.find(other) != std::string::npos) parts["derives"].push_back(check::short_digest_of(other));
+    const auto is_part = [&plain](const std::string& hash) { return plain.find(hash) != std::string::npos; };
+    for (const auto& [other, hashes] : values_) {
+      if (std::ranges::any_of(hashes, is_part) || decoded.find(other) != std::string::npos) parts["derives"].push_back(check::short_digest_of(other));
       if (other == plain || plain.find(other) == std::string::npos) continue;
       parts["contains"].push_back(check::short_digest_of(other));
       RE2::GlobalReplace(&rest, RE2::QuoteMeta(other), "#");
     }
     if (plain.find('\n') != std::string::npos) add_digests_of_lines(plain, parts["lines"]);
-    if (Json times = times_in(plain); !times.empty()) parts["times"] = std::move(times);
+    if (Json times = times_in(key + "=" + plain); !times.empty()) parts["times"] = std::move(times);
     if (rest = without_passwords(rest); rest != plain) add_digests_of_lines(rest, parts["rest"]);
   }
   return all;

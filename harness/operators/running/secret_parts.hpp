@@ -12,12 +12,12 @@ class SecretParts {
  public:
   /// First, for each Secret that exists.
   void add(const Json& secret);
-  /// For each key: `value`, as it is recorded in other objects; its `lines`, if it has several; the values of Secrets that it `contains`, or `derives` by base64 or SHA-256; the `rest` of its lines, without those and other passwords; and its `times`, as they are.
+  /// For each key: `value`, as it is recorded in other objects; its `lines`, if it has several; the values of Secrets that it `contains`, or `derives` by base64 or a hash without salt; the `rest` of its lines, without those and other passwords; and its `times`, as they are.
   /// Certificates, keys and values above 64 KiB have only the first.
   Json of(const Json& secret) const;
 
  private:
-  std::map<std::string, std::string> values_;  ///< each with its SHA-256
+  std::map<std::string, std::vector<std::string>> values_;  ///< each with its hashes
 };
 
 /// Of a member of `data`, without a final newline.

@@ -16,6 +16,7 @@ using namespace std::chrono_literals;
 
 /// A word for each start, and each value seen. After a value, ! is an error, = a copy that is right already, and ~ a wait of seconds.
 std::string diary;
+runtime::Duration retry_pause = 1s;
 
 Task<void> copy_value(client::KubernetesClient& api, client::ObjectPointer wish) {
   const std::string value = text_at(*wish, {"data", "value"});
@@ -36,7 +37,7 @@ Task<void> copy_value(client::KubernetesClient& api, client::ObjectPointer wish)
     }
     if (copy) break;
     diary += "!";
-    co_await api.runtime().sleep_for(1s);
+    co_await api.runtime().sleep_for(retry_pause);
   }
   if (api.runtime().now() > seen + 3s) diary += "~";
 }
@@ -129,6 +130,12 @@ TEST(Disturbances, AreWhatTheControllerExperiences) {
     SCOPED_TRACE(disturbance);
     EXPECT_EQ(experience_of(scenario_with(disturbance)), experience);
   }
+}
+
+TEST(Disturbances, RefuseTenRepeatsOfACallIfTheFirstComesAtOnce) {
+  const runtime::Duration usual = std::exchange(retry_pause, 100ms);
+  EXPECT_EQ(experience_of(scenario_with("fails, step: 1, call: update configmaps default/c*")), " start a" + std::string(11, '!') + " b c");
+  retry_pause = usual;
 }
 
 TEST(Disturbances, NeverMakeAConsistentListOld) { EXPECT_EQ(experience_of(scenario_with("old_view, step: 2, until: 3", "consistent")), " start a b c start c="); }

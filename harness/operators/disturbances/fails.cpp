@@ -15,12 +15,14 @@ class Fails final : public Disturber {
   Task<void> refuse_repeats() {
     constexpr int repeats_max = 10;
     constexpr Duration pause_max = std::chrono::milliseconds(4500);
+    // A later first repeat is the controller's own, unless its library is known to repeat.
+    const Duration first_pause_max = point_.user_agent.starts_with("fabric8") ? pause_max : std::chrono::milliseconds(500);
     point_.rule->repeats_until = Instant::max();
     int refused = 0;
     const std::function<bool()> is_repeated = [this, &refused] { return point_.refusals > refused; };
     while (is_repeated() && point_.refusals <= repeats_max) {
       refused = point_.refusals;
-      co_await wait_until(is_repeated, pause_max);
+      co_await wait_until(is_repeated, refused == 1 ? first_pause_max : pause_max);
     }
   }
 
@@ -35,7 +37,7 @@ class Fails final : public Disturber {
 
 constexpr Kind fails_kind{
     {.word = "fails",
-     .about = "the write, get or list has no effect, and gets status 500; so do up to ten repeats in a row, unless the client is client-go",
+     .about = "the write, get or list has no effect, and gets status 500; so do up to ten repeats by a client library such as fabric8",
      .in_production = "Any call can fail, such as while an API server, etcd or a webhook restarts.",
      .in_words = [](const scenario::Disturbance& it, const std::string& point) { return it.process + " gets an error for " + point + it.lasting(); },
      .duration = Key::optional},

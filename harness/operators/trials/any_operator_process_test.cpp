@@ -101,7 +101,9 @@ TEST_F(AnyOperator, WithALeaseForItsApplicationGetsTrialsButNotMistypedOnes) {
 }
 
 TEST_F(AnyOperator, WhoseClientRepeatsCallsStillMeetsTheError) {
-  const std::string library = "patiently() { for try in $(seq 11); do \"$@\" && return; sleep 0.4; done; false; }\nawait_greeting; ";
+  const std::string library = R"sh(curl() { command curl -A fabric8-kubernetes-client/7 "$@"; }
+patiently() { for try in $(seq 11); do "$@" && return; sleep 0.6; done; false; }
+await_greeting; )sh";
   for (const auto& [work, code] : {std::pair("patiently create a", 1), std::pair("until patiently create a; do sleep 1; done", 0)}) {
     const std::string file = scenario_of(library + work, "{patience: 5s, disturb: [{how: fails, process: operator, step: 1, call: create configmaps default/a}]}");
     fs::remove_all(out_);

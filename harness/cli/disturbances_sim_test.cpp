@@ -134,7 +134,7 @@ TEST(Disturbances, AreWhatTheControllerExperiences) {
 
 TEST(Disturbances, RefuseTenRepeatsOfACallIfTheFirstComesAtOnce) {
   const runtime::Duration usual = std::exchange(retry_pause, 100ms);
-  EXPECT_EQ(experience_of(scenario_with("fails, step: 1, call: update configmaps default/c*")), " start a" + std::string(11, '!') + " b c");
+  EXPECT_EQ(experience_of(scenario_with("fails, step: 1, call: update configmaps default/c*")), " start a!!!!!! b c") << "each of five more tries makes two updates";
   retry_pause = usual;
 }
 

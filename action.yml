@@ -3,11 +3,15 @@ description: Break a Kubernetes cluster by script, and fail the job unless it re
 
 inputs:
   scenario:
-    description: Scenario names, groups or files, one per line. Give one of `scenario`, `matrix` and `explore`.
+    description: Scenario names, groups or files, one per line. Give one of `scenario`, `matrix`, `explore` and `chart`.
   matrix:
     description: A matrix file.
   explore:
     description: Scenarios of operators to explore, one per line. Each new finding fails the step and gets an annotation.
+  chart:
+    description: Folder or package of a Helm chart to gate. The runner needs helm.
+  repo:
+    description: For `chart`. Folder or URL with its published versions, the newest of which is upgraded.
   known:
     description: For `explore`. A known.yaml with the findings that you accept.
   time:
@@ -17,7 +21,7 @@ inputs:
   seed:
     description: For `scenario` and `explore`. The seed of all random choices.
   arguments:
-    description: More arguments for `skidpad run`, `skidpad matrix` or `skidpad explore`, one per line, such as `--profile=eased`.
+    description: More arguments for `skidpad run`, `skidpad matrix`, `skidpad explore` or `skidpad gate`, one per line, such as `--profile=eased`.
   out:
     description: The folder for records and reports. Each step of a job needs its own.
     default: skidpad-report
@@ -41,6 +45,8 @@ runs:
         INPUT_SCENARIO: ${{ inputs.scenario }}
         INPUT_MATRIX: ${{ inputs.matrix }}
         INPUT_EXPLORE: ${{ inputs.explore }}
+        INPUT_CHART: ${{ inputs.chart }}
+        INPUT_REPO: ${{ inputs.repo }}
         INPUT_KNOWN: ${{ inputs.known }}
         INPUT_TIME: ${{ inputs.time }}
         INPUT_DRIVER: ${{ inputs.driver }}

@@ -36,10 +36,16 @@ download() {
 
 trap report_verdict EXIT
 arguments=()
-given=$(for input in "${INPUT_SCENARIO:-}" "${INPUT_MATRIX:-}" "${INPUT_EXPLORE:-}"; do [[ -z ${input//[[:space:]]/} ]] || printf x; done)
-[[ $given == x ]] || refuse "expected exactly one of the inputs scenario, matrix and explore"
+given=$(for input in "${INPUT_SCENARIO:-}" "${INPUT_MATRIX:-}" "${INPUT_EXPLORE:-}" "${INPUT_CHART:-}"; do [[ -z ${input//[[:space:]]/} ]] || printf x; done)
+[[ $given == x ]] || refuse "expected exactly one of the inputs scenario, matrix, explore and chart"
 [[ -n ${INPUT_EXPLORE:-} || -z ${INPUT_KNOWN:-}${INPUT_TIME:-} ]] || refuse "known and time are for explore"
-if [[ -n ${INPUT_MATRIX:-} ]]; then
+[[ -n ${INPUT_CHART:-} || -z ${INPUT_REPO:-} ]] || refuse "repo is for chart"
+out_flag=--out
+if [[ -n ${INPUT_CHART:-} ]]; then
+  [[ -z ${INPUT_DRIVER:-}${INPUT_SEED:-} ]] || refuse "driver and seed are for a scenario; a chart's policy names its own"
+  arguments=(gate "--chart=$INPUT_CHART" ${INPUT_REPO:+"--repo=$INPUT_REPO"} --run)
+  out_flag=--results
+elif [[ -n ${INPUT_MATRIX:-} ]]; then
   [[ -z ${INPUT_DRIVER:-}${INPUT_SEED:-} ]] || refuse "driver and seed are for a scenario; a matrix names its own"
   arguments=(matrix "$INPUT_MATRIX")
 else
@@ -73,7 +79,7 @@ if [[ ${INPUT_DRIVER:-process} == process ]] && ((EUID != 0)) && ! unshare -Urn 
   as_root=(sudo bash -c 'source "$0" && rm "$0" && SKIDPAD_STATE=/var/tmp/skidpad exec "$@"' "$folder/environment")
 fi
 code=0
-"${as_root[@]}" "$folder/bin/skidpad" "${arguments[@]}" "--out=$INPUT_OUT" | tee "$folder/output" || code=$?
+"${as_root[@]}" "$folder/bin/skidpad" "${arguments[@]}" "$out_flag=$INPUT_OUT" | tee "$folder/output" || code=$?
 [[ ${#as_root[@]} == 0 || ! -e $INPUT_OUT ]] || sudo chown -R --from=0 "$EUID" -- "$INPUT_OUT"
 tail -n 500 "$folder/output" | sed 's/^/    /' >>"$GITHUB_STEP_SUMMARY"
 has_run=1

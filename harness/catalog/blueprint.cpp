@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/catalog/service_misfits.hpp"
 #include "harness/catalog/service_planner.hpp"
 #include "harness/catalog/source_lines.hpp"
 #include "harness/client/cel/text_patterns.hpp"
@@ -159,6 +160,7 @@ Blueprint make_blueprint(const TemplateVersion& version, Answers given, const Bl
     if (draft.command.release.empty() && draft.command.component != "etcd") draft.command.release = own_release.empty() ? blueprint.release : own_release;
     plan_service(draft, options, blueprint);
   }
+  find_misfits(drafts, blueprint);
   plan_planes(drafts, blueprint);
   for (ServiceDraft& draft : drafts) {
     fit_to_control_plane(draft, find_draft(drafts, "kube-apiserver"));

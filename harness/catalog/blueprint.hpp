@@ -75,7 +75,7 @@ struct Untested {
 
 /// Something with which the template cannot work.
 struct Flaw {
-  std::string rule;  ///< refused_flag, health_check or scale
+  std::string rule;  ///< refused_flag, health_check, scale, wrong_image or misspelled_key
   std::string service;
   Problem problem;
 };

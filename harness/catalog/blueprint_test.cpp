@@ -70,6 +70,8 @@ TEST(Blueprint, PortsFollowFromReleaseImageAndFlags) {
       {"k8s:v1.5.2", "kube-apiserver --insecure-port=80 --insecure-bind-address=0.0.0.0", "port: 80, request_line: GET /healthz", "", 6443},
       {"k8s:v1.12.7", "kube-apiserver --secure-port=443", "port: 6443", "does not listen"},
       {"k8s:v1.12.7", "kube-apiserver --anonymous-auth=false", "port: 6443, request_line: GET /healthz", "without credentials"},
+      {"k8s:v1.34.3", "kube-apiserver", "port: 6443, request_line: GET /livez/ping", "", 6443},
+      {"k8s:v1.34.3", "kube-apiserver", "port: 6443, request_line: GET /livez/pong", "does not serve"},
       {"rancher/etcd:v2.3.7-17", "", "port: 2378, request_line: GET /health", "", 2381},
       {"etcd:3.5.21", "", "port: 2378", "does not listen"},
       {"etcd:3.5.21", "", "port: 2379, request_line: HEAD /health", "expected GET"},

@@ -136,6 +136,10 @@ std::string ComponentCommand::value_of(std::string_view name, std::string_view o
   return std::string(otherwise);
 }
 
+std::string component_of_image(const std::string& image) { return component_in_image(last_path_part(client::machines::image_repository(image))); }
+
+std::string release_in_image(const ComponentCommand& command) { return release_in_tag(command.image, command.component); }
+
 ComponentCommand read_component_command(const Service& service, const ServiceFields& fields) {
   ComponentCommand command{.image = service.image, .has_host_network = fields.text("net") == "host" || fields.text("network_mode") == "host"};
   std::vector<CommandWord> words = fields.entrypoint;

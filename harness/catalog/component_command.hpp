@@ -33,4 +33,9 @@ struct ComponentCommand {
 /// By the command; without a program in it by the image; and last by the service's name.
 ComponentCommand read_component_command(const Service& service, const ServiceFields& fields);
 
+/// Empty unless the image is named after one component.
+std::string component_of_image(const std::string& image);
+/// Empty if the tag names none.
+std::string release_in_image(const ComponentCommand& command);
+
 }  // namespace skidpad::catalog

@@ -67,11 +67,26 @@ class PortTable {
     add_urls({.port_here = 2381, .other_paths = {"/version", "/members"}}, command_.value_of("listen-peer-urls", "http://:2380"));
   }
 
+  /// The API server also serves each of its checks by itself.
+  std::vector<std::string> single_checks(const std::vector<std::string>& paths) const {
+    std::vector<std::string> checks;
+    for (const std::string& path : paths) {
+      if (path == "/version") continue;
+      for (const char* name : {"/ping", "/log", "/etcd", "/autoregister-completion"}) checks.push_back(path + name);
+    }
+    if (release_.minor >= 19) checks.insert(checks.end(), {"/readyz/shutdown", "/readyz/informer-sync"});
+    if (release_.minor >= 25) checks.emplace_back("/readyz/etcd-readiness");
+    return checks;
+  }
+
   void add_apiserver() {
     ServedPort served{.port_here = 6443, .paths = {"/healthz", "/version"}};
     if (release_.minor >= 16) served.paths = {"/healthz", "/livez", "/readyz", "/version"};
+    // With RBAC, a client without credentials may ask only for the sum of the checks.
+    if (command_.value_of("authorization-mode").find("RBAC") == std::string::npos) served.other_paths = single_checks(served.paths);
     add(served, command_.value_of("secure-port", "6443"), command_.value_of("bind-address")).needs_credentials = refuses_anonymous() || release_.minor < 6;
-    served.other_paths = {"/", "/api", "/apis", "/metrics", "/healthz/ping"};
+    served.other_paths = single_checks(served.paths);
+    served.other_paths.insert(served.other_paths.begin(), {"/", "/api", "/apis", "/metrics"});
     if (release_.minor < 20) add(served, command_.value_of("insecure-port", command_.value_of("port", "8080")), command_.value_of("insecure-bind-address", command_.value_of("address", "127.0.0.1")));
   }
 

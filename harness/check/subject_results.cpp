@@ -52,6 +52,7 @@ SubjectResult result_of(const JudgedRun& run, const Subject& subject, const std:
   result.wanted = std::max(worst->wanted, subject.is_service() ? first->ready : 0);
   result.is_healthy = !subject.last().is_degraded();
   result.rests_on_status = subject.probes.empty();
+  result.is_stand_in = subject.last().stand_in;
   if (result.rests_on_status) result.unobserved = subject.unobserved;
   if (subject.last().ready > 0 || subject.has_limit(run.expected)) result.down = subject.absent;
   std::set<std::string> sources{subject.id};

@@ -15,7 +15,7 @@ struct Restarts {
 
 struct SubjectResult {
   std::string id;  ///< or "cluster", which counts nodes and is down without its API
-  bool has_failed = false, rests_on_status = false;
+  bool has_failed = false, rests_on_status = false, is_stand_in = false;
   std::int64_t lowest = 0, wanted = 0;
   std::vector<Interval> degraded, down, unobserved;
   bool is_healthy = true;                 ///< at the end

@@ -115,7 +115,8 @@ ClusterToAdopt cluster_to_adopt(const AdoptOptions& options) {
     if (const std::string why = driver::adopted::refuse_context(options.context, cluster, wanted.allowed); !why.empty()) throw UsageError("the cluster is left alone: " + why);
     wanted.allowed.push_back(cluster);
   }
-  wanted.inventory = inventory_named_by(options);
+  wanted.inventory = options.created ? options.created() : inventory_named_by(options);
+  if (options.created) wanted.allowed.push_back(wanted.inventory.cluster);
   if (!options.workload_image.empty()) wanted.inventory.workload_image = options.workload_image;
   return wanted;
 }

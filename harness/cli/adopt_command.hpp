@@ -15,6 +15,7 @@ struct AdoptOptions {
   std::string kind_cluster;                  ///< that is there; "" = one is made
   std::string kubeconfig;                    ///< in place of an inventory: only the API is used
   std::string context;                       ///< of that kubeconfig; "" = the current one
+  std::function<machines::Inventory()> created{};  ///< in place of either: that of a cluster which a night has created, and will delete
   bool names_kubeconfig() const { return !kubeconfig.empty() || !context.empty(); }
   bool any() const { return names_kubeconfig() || !inventory.empty() || !allowed_clusters.empty() || !workload_image.empty() || !kind_cluster.empty(); }
 };

@@ -14,7 +14,7 @@ ClusterOfRuns::ClusterOfRuns(const Installation& installation, const RunCommand&
   if (command.profile && !is_made()) throw UsageError("--profile: the cluster has timers of its own, which are read from it; expected no --profile");
   if (!is_kinds_ && !command.assets.release.empty()) throw UsageError("--release: the cluster has its own; expected no --release");
   if (is_kinds_ && !command.dry_run) find_kind();
-  if (!is_made() && !command.dry_run) guard_.emplace(installation);
+  if (!is_made() && !command.dry_run && !command.adopt.created) guard_.emplace(installation);
 }
 
 driver::adopted::AdoptedDriver& ClusterOfRuns::driver(const KindShape& shape) {

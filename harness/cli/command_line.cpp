@@ -20,6 +20,7 @@
 #include "harness/cli/run_secrets.hpp"
 #include "harness/driver/process/container/container_init.hpp"
 #include "harness/driver/process/node_init.hpp"
+#include "harness/scenario/charts/post_render.hpp"
 #include "harness/driver/process/supervisor.hpp"
 #include "harness/language/values.hpp"
 #include "harness/runtime/printable.hpp"
@@ -163,6 +164,7 @@ int command_line_main(int argument_count, char** arguments) {
   try {
     if (argument_count == 3 && std::string_view(arguments[1]) == follow_verb) return CatalogCopy(arguments[2]).keep_up_to_date();
     if (argument_count == 4 && arguments[1] == secrets_guard_verb) return guard_secrets(arguments[2], arguments[3]);
+    if (argument_count == 3 && arguments[1] == scenario::post_render_verb) return scenario::post_render(arguments[2]);
     if (argument_count == 2 && arguments[1] == cluster_guard_verb) return guard_cluster();
     return parse_and_run(argument_count, arguments);
   } catch (const UsageError& error) {

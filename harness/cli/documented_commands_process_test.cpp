@@ -14,6 +14,7 @@ namespace {
 const std::regex cannot_be_run(
     "--assets|/opt/|--component|--engine|s3://|kind-configs|--driver kind|lab\\.yaml"  // need binaries, clusters or services of the user's
     "|examples/operator"                                                               // has a test of its own, which needs Go
+    "|--chart"                                                                         // likewise, and needs helm
     "|assets get"                                                                      // needs the internet
     "|node_doctor|one-worker-lost|my-scenario|my-operator"                             // need files that the page does not give
     "|explore |serve |each-step|etcd-watch-goes-back|run (conformance|all)");          // take many minutes, or never end

@@ -3,6 +3,7 @@
 #include "harness/cli/check_command.hpp"
 #include "harness/cli/exploration_shards.hpp"
 #include "harness/cli/flags.hpp"
+#include "harness/cli/chart_inputs.hpp"
 #include "harness/operators/init/init_command.hpp"
 #include "harness/scenario/words.hpp"
 
@@ -52,9 +53,15 @@ void add_explore(const Commands& commands) {
   add_trial_options(command, values);
 }
 
+struct InitRequest : operators::InitCommand {
+  std::string chart, repository;
+};
+
 void add_init(const Commands& commands) {
-  const auto [command, values] = commands.add<operators::InitCommand>("init", "Print a scenario for an operator, from its manifests and samples.", operators::init_scenario);
-  command.footer("The scenario creates each sample, changes it, deletes it and creates it again. Save it with `> my-operator.yaml`. Its comments say what was left out. The exit code is 2 if no sample has a CRD among what is installed.");
+  const auto [command, values] = commands.add<InitRequest>("init", "Write scenarios for an operator or a Helm chart.", [](const InitRequest& asked) {
+    return asked.chart.empty() ? operators::init_scenario(asked) : init_chart({asked.chart, asked.repository, asked.images}, asked.out);
+  });
+  command.footer("For an operator, the scenario creates each sample, changes it, deletes it and creates it again. Save it with `> my-operator.yaml`. Its comments say what was left out. The exit code is 2 if no sample has a CRD among what is installed.");
   add_value(command, "--install PATH", values.install, "Kustomization, chart, file or folder that installs the operator and its CRDs. Default: config/default.");
   add_value(command, "--image PATTERN=PROGRAM", values.images, "Program or image archive that runs for the images that match, such as 'controller*=./bin/manager'. Without a pattern, it runs for the only image, or that of the container `manager`. Other images get stand-ins. Default: bin/manager.");
   add_value(command, "--sample PATH", values.samples, "File, folder or kustomization with custom resources and the objects that they need. At most 15 samples are used, and from folders at most 3 of a kind. Default: config/samples.");
@@ -62,6 +69,9 @@ void add_init(const Commands& commands) {
   add_value(command, "--out DIR", values.out, "Write one scenario for each sample into this directory. Default: print one scenario for all samples.");
   add_value(command, "--values FILE", values.values, "File of values for the charts.");
   add_value(command, "--set KEY=VALUE", values.set, "One value for the charts, which wins over the files.");
+  CLI::Option* chart = add_value(command, "--chart PATH", values.chart, "Instead, write the policy and the scenarios with which `skidpad gate` tests this chart, into --out or NAME-gate.");
+  for (const char* of_operator : {"--install", "--sample", "--namespace", "--values", "--set"}) chart->excludes(of_operator);
+  add_value(command, "--repo DIR", values.repository, "With --chart: its published packages, as for `skidpad gate`.")->needs(chart);
 }
 
 void add_shrink(const Commands& commands) {

@@ -4,12 +4,11 @@
 #include <filesystem>
 #include <iostream>
 
-#include "harness/cli/gate_inputs.hpp"
 #include "harness/cli/gate_report.hpp"
+#include "harness/cli/gated.hpp"
 #include "harness/cli/missing_runs.hpp"
 #include "harness/cli/signing.hpp"
 #include "harness/gate/envelope.hpp"
-#include "harness/gate/files.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -67,85 +66,67 @@ std::vector<std::string> existing_results(std::vector<std::string> results) {
   return results;
 }
 
-void print_gate_json(const Json& answer) { std::cout << answer.dump(2, ' ', true, Json::error_handler_t::replace) << std::endl; }
-
-int stop_without_runs(const GateCommand& command, const gate::Template& subject, const std::vector<gate::Finding>& mistakes) {
-  if (command.json) print_gate_json(answer_as_json(subject, {.answer = gate::Answer::fail, .findings = mistakes}, {.not_run = "the template was refused without a run"}));
-  else print_mistakes(subject, mistakes, std::cout);
-  return gate_exit_code(gate::Answer::fail);
-}
-
-void tell_decision(const Installation& installation, const GateCommand& command, const gate::Template& subject, const gate::ExpectedRuns& expected, const gate::Decision& decision, const gate::Coverage& coverage) {
+void tell_decision(const GateCommand& command, const Gated& gated, const gate::Decision& decision, const std::vector<MissingRun>& missing) {
   if (command.json) {
-    Json answer = answer_as_json(subject, decision, coverage);
-    for (const gate::LeftOut& one : expected.scope().left_out()) answer["leftOut"].push_back(one.name);
-    return print_gate_json(answer);
+    Json answer = answer_as_json(gated.files(), decision);
+    answer.update(gated.account_as_json());
+    for (const gate::LeftOut& one : gated.mistakes().empty() ? gated.scope().left_out() : std::vector<gate::LeftOut>()) answer["leftOut"].push_back(one.name);
+    std::cout << answer.dump(2, ' ', true, Json::error_handler_t::replace) << std::endl;
+    return;
   }
-  print_decision(decision, subject, expected.scope(), std::cout);
-  if (!decision.passed.empty()) print_coverage(coverage, std::cout);
+  if (!gated.mistakes().empty()) return print_mistakes(gated.files(), decision.findings, std::cout);
+  print_decision(decision, gated.files(), gated.scope(), std::cout);
+  gated.print_account(std::cout);
   std::vector<std::string> commands;
-  for (const MissingRun& run : missing_runs(installation, command, expected.scope().policy(), expected, decision.missing)) commands.push_back(to_command(run));
-  print_commands(commands, std::cout);
-}
-
-void check_verdict_keeps_digest(const GateCommand& command) {
-  std::error_code ignored;
-  const fs::path verdict = fs::weakly_canonical(fs::absolute(command.statement, ignored), ignored);
-  const fs::path folder = fs::canonical(command.subject);
-  if (command.key.empty() || !gate::is_below(verdict, folder) || verdict == folder / gate::statement_file) return;
-  throw UsageError("--out: " + runtime::printable(command.statement) + " would change the template that it signs; expected " + gate::statement_file + ", or a file outside " + runtime::printable(command.subject));
+  for (const MissingRun& run : missing) commands.push_back(to_command(run));
+  if (!command.make_missing || decision.answer != gate::Answer::fail) print_commands(commands, std::cout);
 }
 
 }  // namespace
 
-int gate(const Installation& installation, const GateCommand& command) {
-  const Candidate candidate = read_candidate(command.subject);
-  const gate::Template& subject = candidate.files;
-  check_verdict_keeps_digest(command);
-  const gate::Policy policy = gate::read_policy(command.policy);
-  std::vector<gate::Finding> mistakes;
-  for (const std::string& mistake : candidate.mistakes) mistakes.push_back({gate::Finding::Kind::refused, "template_mistake", mistake, ""});
-  if (!mistakes.empty()) return stop_without_runs(command, subject, mistakes);
-  std::vector<std::string> earlier_results = command.results;
-  std::erase_if(earlier_results, [](const std::string& folder) {
-    std::error_code ignored;
-    return !fs::is_directory(folder, ignored);
-  });
-  const gate::PolicyScope scope = scope_of(installation, policy, candidate, read_trials(policy, candidate, command.catalog), earlier_results);
-  if (candidate.is_plain_folder()) runtime::print_line(std::cerr, "note: " + subject.directory + " has no rancher-compose.yml, so it is a plain folder: the verdict names its files, and no cluster is made from them");
-  if (!scope.note_on_profile().empty()) runtime::print_line(std::cerr, "note: " + policy.file + ": " + scope.note_on_profile());
-  mistakes = findings_without_runs(*scope.trials(), scope.wanted_survivals());
-  if (!mistakes.empty()) return stop_without_runs(command, subject, mistakes);
+int gate(const Installation& installation, GateCommand command) {
+  const std::unique_ptr<Gated> gated = command.chart.empty() ? gated_template(installation, command) : gated_chart(installation, command);
+  if (!gated->mistakes().empty()) {
+    tell_decision(command, *gated, {.answer = gate::Answer::fail, .findings = gated->mistakes()}, {});
+    return gate_exit_code(gate::Answer::fail);
+  }
+  const gate::PolicyScope& scope = gated->scope();
+  if (!scope.note_on_profile().empty()) runtime::print_line(std::cerr, "note: " + scope.policy().file + ": " + scope.note_on_profile());
   if (!scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());
   gate::ExpectedRuns expected(scope);
   std::optional<gate::PrivateKey> key;  // a wrong password is known before hours of runs
-  if (!command.key.empty()) key = signing_key(command.key, "--key");
+  if (!command.key.empty()) key = signing_key(command.key, command.key == command.run_key ? "--sign-with" : "--key");
   if (command.make_missing) {
-    check_runs_would_count(command, policy);
+    check_runs_would_count(command, scope.policy());
     make_folder(command.results.front());
   }
   const std::vector<std::string> results = existing_results(command.results);
+  WallTime judged_at;
   const auto decide = [&] {
-    const WallTime now = wall_now();
+    judged_at = wall_now();
     gate::JudgedBefore before = judged_before(installation);
-    return std::pair(gate::decide({subject, expected, results, now, now, for_each_at_once, before}), now);
+    return gate::decide({gated->files(), expected, results, judged_at, judged_at, for_each_at_once, before});
   };
-  auto [decision, judged_at] = decide();
-  if (command.make_missing && !decision.missing.empty()) {
-    if (!make_runs(installation, missing_runs(installation, command, policy, expected, decision.missing), command.jobs)) return 130;
-    std::tie(decision, judged_at) = decide();
+  gate::Decision decision = decide();
+  const auto comes_first = [&gated](const gate::Cell& cell) { return gated->comes_first(cell); };
+  for (const bool is_first_round : {true, false}) {
+    std::vector<gate::Cell> cells = decision.missing;
+    if (is_first_round) std::erase_if(cells, std::not_fn(comes_first));
+    if (!command.make_missing || cells.empty()) continue;
+    if (!make_runs(installation, missing_runs(installation, command, *gated, expected, cells), command.jobs, is_first_round)) return 130;
+    decision = decide();
+    if (is_first_round && (decision.answer == gate::Answer::fail || std::ranges::any_of(decision.missing, comes_first))) break;
   }
   if (const std::string note = expected.note_on_absent_files(); !note.empty()) runtime::print_line(std::cerr, "note: " + note);
-  gate::Decision& answer = decision;
-  const gate::Coverage coverage = gate::coverage_of(expected, answer.passed);
-  tell_decision(installation, command, subject, expected, answer, coverage);
+  gated->conclude(expected, decision);
+  tell_decision(command, *gated, decision, missing_runs(installation, command, *gated, expected, decision.missing));
   std::ostream& notes = command.json ? std::cerr : std::cout;
-  const int code = gate_exit_code(answer.answer);
+  const int code = gate_exit_code(decision.answer);
   if (code != 0 && key) notes << "\nnothing is signed: only a pass is" << std::endl;
   if (code == 0 && !key) notes << "\nthis answer is not signed: --key signs it" << std::endl;
   if (code != 0 || !key) return code;
-  gate::Statement statement = statement_of(subject, scope, std::move(answer), judged_at);
-  statement.coverage = coverage;
+  gate::Statement statement = statement_of(gated->files(), scope, std::move(decision), judged_at);
+  gated->complete(statement);
   history::write_whole_file(command.statement, gate::sign_statement(gate::to_json(statement), *key));
   notes << "\nsigned   " << runtime::printable(command.statement) << ", which holds until " << runtime::format_rfc3339(statement.expires) << std::endl;
   return 0;

@@ -1,5 +1,5 @@
 /// @file gate_command.hpp
-/// `skidpad gate`: whether a version of a template may be published.
+/// `skidpad gate`: whether a chart or a version of a template may be published.
 #pragma once
 
 #include <string>
@@ -23,9 +23,12 @@ struct GateCommand {
   std::size_t repeat_count = 0;       ///< of simulated runs that `verify` makes again
   std::string catalog = {};           ///< with the versions that upgrades begin with; "": the one in which the template lies
   bool json = false;
+  std::string chart = {};             ///< in place of `subject`
+  std::string repository = {};        ///< --repo
+  std::vector<std::string> images = {};
 };
 
 /// Exit code: 0 pass, 1 fail, 2 not enough evidence.
-int gate(const Installation& installation, const GateCommand& command);
+int gate(const Installation& installation, GateCommand command);
 
 }  // namespace skidpad::cli

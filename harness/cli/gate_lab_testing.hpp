@@ -92,13 +92,15 @@ deadline: "5m"
     std::string key = "ci.key";
     std::optional<scenario::ProfileName> profile = std::nullopt;
     std::vector<std::string> answers = {};
+    std::string from_template = {};
   };
   /// In the place of the one with this seed.
   void run(const Run& wanted) const {
     std::filesystem::remove_all(run_path(wanted.seed));
     RunCommand command;
     command.driver = scenario::DriverName::sim;
-    command.scenarios = {path(wanted.scenario)};
+    command.scenarios = {wanted.from_template.empty() ? path(wanted.scenario) : wanted.scenario};
+    if (!wanted.from_template.empty()) command.from_template = path(wanted.from_template);
     command.seed = wanted.seed;
     command.out = run_path(wanted.seed);
     command.profile = wanted.profile;

@@ -49,7 +49,7 @@ void print_findings(const gate::Decision& decision, std::ostream& out) {
 }
 
 void print_basis(const gate::Basis& basis, const gate::PolicyScope& scope, std::ostream& out) {
-  for (const auto& [kind, count] : basis) runtime::print_line(out, "rests on " + gate::describe(kind, count, scope.template_release()));
+  for (const auto& [kind, count] : basis) runtime::print_line(out, "rests on " + gate::describe(kind, count, scope.trials() == nullptr && scope.template_release().empty() ? kind.release : scope.template_release()));
   std::map<std::string, std::vector<std::string>> by_reason;
   for (const gate::LeftOut& one : scope.left_out()) by_reason[one.reason].push_back(one.name);
   for (const auto& [reason, names] : by_reason) {
@@ -90,7 +90,7 @@ void print_mistakes(const gate::Template& subject, const std::vector<Finding>& m
   for (const Finding& mistake : mistakes) runtime::print_line(out, "refused  " + mistake.name + ": " + mistake.what);
 }
 
-Json answer_as_json(const gate::Template& subject, const gate::Decision& decision, const gate::Coverage& coverage) {
+Json answer_as_json(const gate::Template& subject, const gate::Decision& decision) {
   Json json = {{"answer", word_of(decision.answer)}, {"template", {{"name", subject.name}, {"digest", subject.digest}}}, {"findings", Json::array()}, {"missing", Json::array()}, {"leftOut", Json::array()}};
   for (const Finding& finding : decision.findings) {
     const std::string_view kind = word_of(finding.kind);
@@ -98,7 +98,6 @@ Json answer_as_json(const gate::Template& subject, const gate::Decision& decisio
   }
   for (const gate::Cell& cell : decision.missing) json["missing"].push_back(gate::to_text(cell));
   json["restsOn"] = gate::to_json(decision.basis);
-  json.update(gate::to_json(coverage));
   return json;
 }
 

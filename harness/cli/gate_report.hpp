@@ -21,7 +21,7 @@ void print_coverage(const gate::Coverage& coverage, std::ostream& out);
 /// The answer for a template that is stopped without a run.
 void print_mistakes(const gate::Template& subject, const std::vector<gate::Finding>& mistakes, std::ostream& out);
 /// For --json. Fields that a statement has too have the same names.
-Json answer_as_json(const gate::Template& subject, const gate::Decision& decision, const gate::Coverage& coverage);
+Json answer_as_json(const gate::Template& subject, const gate::Decision& decision);
 /// @param commands  that make the missing runs
 void print_commands(const std::vector<std::string>& commands, std::ostream& out);
 

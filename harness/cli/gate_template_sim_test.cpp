@@ -57,6 +57,12 @@ TEST_F(TemplateGate, StopsBrokenTemplatesByNameWithoutARun) {
       {settings, "    strategy: recreateOnQuorum\n", "", "etcd_strategy", "the default"},
       {settings, "quorum: 2", "quorum: 1", "etcd_quorum", "rancher-compose.yml:6: etcd.health_check.recreate_on_quorum_strategy_config.quorum"},
       {services, "kubernetes:", "a: {image: kubelet}\nb: {image: kube-proxy}\nc: {image: kube-scheduler}\nkubernetes:", "scale", "kube-controller-manager: no service runs it"},
+      {services, "etcd:3.5.21", "etcd:2.2.5", "wrong_image", "docker-compose.yml:2: etcd.image"},
+      {services, "k8s:v1.32.13", "kube-proxy:v1.32.13", "wrong_image", "is the image of kube-proxy"},
+      {services, "kubernetes:", "a: {image: 'kube-scheduler:v1.33.1'}\nkubernetes:", "wrong_image", "expected v1.31 to v1.32"},
+      {services, "kubernetes:", "a: {image: kube-scheduler, command: --leader-elect-renew-deadline=20s}\nkubernetes:", "refused_flag", "exits at once"},
+      {services, "etcd:3.5.21", "etcd:3.5.21\n  environment: {ETCD_HEARTBEAT_INTERVAL: 300}", "refused_flag", "at least 5 times"},
+      {settings, "health_check: {port: 6443}", "helth_check: {port: 6443}", "misspelled_key", "rancher-compose.yml:9: kubernetes.helth_check"},
       {settings, "max: 3", "max: 4", "etcd_quorum", "expected at least 3"},
       {services, "--cloud-provider=aws", "--insecure-port=0", "refused_flag", "docker-compose.yml:5: kubernetes.command.--insecure-port"},
       {settings, "v1.32.13", "v1.33.1", "refused_flag", "cloud-provider was removed after v1.32"},
@@ -144,11 +150,42 @@ TEST_F(TemplateGate, AsksForTheUpgradeFromEachVersionThatIsAllowed) {
 TEST_F(TemplateGate, PublishesNoVersionThatAnUntestedUpgradeLeadsTo) {
   const GateLab passed(first());
   passed.write("config.yml", "name: Kubernetes\n");
-  passed.write("0/rancher-compose.yml", ".catalog: {name: Kubernetes, version: v1.33.1}\n");
-  passed.write("policy.yaml", passed.policy("upgrades: true\n"));
-  expect_said(passed.gate(), 0, "untested upgrade_from");
+  for (const char* folder : {"0", "catalog/infra-templates/k8s/6"}) {
+    passed.write(folder + std::string("/rancher-compose.yml"), ".catalog: {name: Kubernetes, version: v1.32.1}\n");
+    passed.write(folder + std::string("/docker-compose.yml"), "version: '2'\n");
+  }
+  ask(passed, "upgrades: true\nseeds: 3\n");
+  passed.run({.seed = 3});
+  std::filesystem::rename(passed.run_path(3), passed.path("results/crash"));
+  passed.run({.seed = 3, .scenario = "template-upgrade", .from_template = "0"});
+  expect_said(passed.gate(), 0, "PASS");
   passed.replace("catalog/infra-templates/k8s/7/rancher-compose.yml", "v1.12.10", "v1.32.10");
   expect_said(passed.publish(), 1, "refused  untested_upgrade");
+}
+
+TEST_F(TemplateGate, LacksEvidenceIfNoUpgradeOrRecoveryThatThePolicyAsksForWasMade) {
+  const GateLab passed(first());
+  passed.write("config.yml", "name: Kubernetes\n");
+  passed.write("0/rancher-compose.yml", ".catalog: {name: Kubernetes, version: v1.33.1}\n");
+  passed.write("policy.yaml", passed.policy("upgrades: true\n"));
+  expect_said(passed.gate(), 2, "missing  upgrades");
+
+  passed.replace("small-crash.yaml", R"(kind: kill_process, target: one_worker, process: kube_apiserver)", "kind: packet_duplication, target: one_worker");
+  for (const std::uint64_t seed : GateLab::seeds) passed.run({.seed = seed});
+  passed.write("policy.yaml", passed.policy(""));
+  expect_said(passed.gate(), 0, "PASS");
+  passed.write("policy.yaml", passed.policy("recovery_max: 1us\n"));
+  expect_said(passed.gate(), 2, "missing  recovery_max");
+}
+
+TEST_F(TemplateGate, StartsAnEmptyCatalog) {
+  const GateLab passed(first());
+  std::filesystem::remove_all(passed.path("catalog"));
+  expect_said(passed.publish(), 64, "an existing folder");
+  std::filesystem::create_directory(passed.path("catalog"));
+  expect_said(passed.publish(), 0, "infra-templates/kubernetes/0");
+  expect_said(passed.publish(), 0, "already");
+  EXPECT_NE(passed.read("catalog/infra-templates/kubernetes/config.yml").find("v1.32.13-rancher1-1"), std::string::npos);
 }
 
 }  // namespace

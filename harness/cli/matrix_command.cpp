@@ -12,9 +12,11 @@
 #include "harness/check/describe.hpp"
 #include "harness/cli/asset_folders.hpp"
 #include "harness/cli/assets.hpp"
+#include "harness/cli/check_command.hpp"
 #include "harness/cli/chosen_template.hpp"
 #include "harness/cli/doctor.hpp"
 #include "harness/cli/gate_inputs.hpp"
+#include "harness/cli/night_cluster.hpp"
 #include "harness/cli/night_lock.hpp"
 #include "harness/cli/night_progress.hpp"
 #include "harness/cli/night_report.hpp"
@@ -65,7 +67,7 @@ RunCommand command_for(const NightPlan& plan, const WantedCell& wanted, const st
   const bool is_own = plan.variant_of(wanted).is_own;
   command.scenarios = {is_own ? plan.scenarios[wanted.scenario].argument : directory + "/scenarios/" + wanted.cell.topology + "/" + wanted.cell.scenario + ".yaml"};
   command.seed = wanted.cell.seed;
-  if (!matrix.releases.empty()) command.assets.release = wanted.cell.release;
+  if (!matrix.releases.empty() && !matrix.cluster) command.assets.release = wanted.cell.release;
   if (command.driver == DriverName::process) command.assets.directory = matrix.assets.value_or("");
   const bool is_there = command.driver == DriverName::remote || command.driver == DriverName::kind;
   if (command.driver == DriverName::remote) command.adopt.inventory = matrix.inventory.value_or("");
@@ -78,7 +80,7 @@ RunCommand command_for(const NightPlan& plan, const WantedCell& wanted, const st
 int print_cells(const NightPlan& plan) {
   std::size_t misfits = 0;
   for (const WantedCell& wanted : plan.cells) {
-    const std::string& misfit = plan.variant_of(wanted).misfit;
+    const std::string misfit = plan.misfit_of(wanted);
     misfits += !misfit.empty();
     std::cout << night::describe(wanted.cell) << runtime::printable(misfit.empty() ? "" : "  not applicable: " + misfit) << "\n";
   }
@@ -235,10 +237,12 @@ class NightRunner {
   /// False if it was stopped.
   bool run() {
     settle_misfits();
+    if (plan_.matrix.cluster) return run_on_created_clusters();
     // Clusters of real processes keep time by the clock: they run alone.
     return run_some(true, at_once_) && run_some(false, 1);
   }
   const night::Schedule& schedule() const { return schedule_; }
+  const std::vector<std::string>& cluster_errors() const { return cluster_errors_; }
 
  private:
   struct Begun {
@@ -256,7 +260,7 @@ class NightRunner {
 
   void settle_misfits() {
     for (std::size_t i = 0; i < plan_.cells.size(); ++i) {
-      const std::string& misfit = plan_.variant_of(plan_.cells[i]).misfit;
+      const std::string misfit = plan_.misfit_of(plan_.cells[i]);
       if (misfit.empty() || schedule_.is_done(i)) continue;
       RunResult result;
       result.cell = plan_.cells[i].cell;
@@ -278,12 +282,41 @@ class NightRunner {
     return runtime::run_children(next, at_once, [&](std::size_t index, int code) { ended(begun[index], code); }, [&] { progress_.tick(); });
   }
 
-  runtime::ChildRun prepare(const Begun& begun) const {
+  /// The runs of a release whose cluster cannot be created stay open, for the same command to resume.
+  bool run_on_created_clusters() {
+    NightCluster cluster(plan_, directory_);
+    std::set<std::string> uncreated;
+    const auto tell = [this](const std::string& error) {
+      if (!error.empty()) cluster_errors_.push_back(error);
+      return error.empty();
+    };
+    while (const auto one = runtime::stop_signal_caught() ? std::nullopt : schedule_.begin_next(false)) {
+      const WantedCell& wanted = plan_.cells[one->cell];
+      if (uncreated.contains(wanted.cell.release)) continue;
+      if (cluster.release() != wanted.cell.release) {
+        if (!tell(cluster.remove())) break;
+        if (!tell(cluster.create(wanted.cell.release))) uncreated.insert(wanted.cell.release);
+        if (uncreated.contains(wanted.cell.release) || runtime::stop_signal_caught()) continue;
+      }
+      const Begun begun{*one, std::string(history::night_file::runs) + "/" + night::folder_name(wanted.cell, one->attempt), now_as_text()};
+      std::optional child = prepare(begun, [&cluster] { return cluster.inventory(); });
+      int code = 0;
+      (void)runtime::run_children([&child] { return std::exchange(child, std::nullopt); }, 1, [&code](std::size_t, int end) { code = end; }, [this] { progress_.tick(); });
+      ended(begun, code);
+      const bool is_healthy = code == check::exit_code(check::Verdict::not_applicable) || (code == 0 && !plan_.upgrades_cluster(wanted) && cluster.is_as_described());
+      if (!is_healthy && !tell(cluster.remove())) break;
+    }
+    (void)tell(cluster.remove());
+    return !runtime::stop_signal_caught();
+  }
+
+  runtime::ChildRun prepare(const Begun& begun, std::function<machines::Inventory()> created = nullptr) const {
     const std::string folder = directory_ + "/" + begun.folder;
     fs::remove_all(folder);  // of a run that was cut off
     fs::create_directories(folder);
     RunCommand command = command_for(plan_, plan_.cells[begun.next.cell], directory_);
     command.out = folder;
+    command.adopt.created = std::move(created);
     command.subject = asked_.subject;
     command.template_inputs = asked_.template_inputs;
     if (scenario::upgrades_template(plan_.variant_of(plan_.cells[begun.next.cell]).scenario)) command.from_template = asked_.from_template;
@@ -330,10 +363,11 @@ class NightRunner {
   night::Pace pace_;
   night::ResultWriter writer_;
   NightProgress progress_;
+  std::vector<std::string> cluster_errors_;
 };
 
 /// What is left of a night, on this machine. False if it was stopped.
-bool run_here(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, const std::string& directory, const night::NightHeader& header) {
+bool run_here(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, const std::string& directory, const night::NightHeader& header, std::vector<std::string>& cluster_errors) {
   std::vector<RunResult> earlier;
   if (!command.before.empty()) earlier = night::read_night(command.before).results;
   if (night::holds_night(directory)) (void)open_night(directory, header);  // refused before anything is waited for
@@ -348,7 +382,9 @@ bool run_here(const Installation& installation, const NightPlan& plan, const Mat
     if (known > 0) std::cerr << ", " << runner.schedule().done_count() << " done before";
     std::cerr << std::endl;
   }
-  return runner.run();
+  const bool is_whole = runner.run();
+  cluster_errors = runner.cluster_errors();
+  return is_whole;
 }
 
 /// The same in a cluster. The folder is begun here, so that the same command finds its way back.
@@ -425,8 +461,16 @@ int run_matrix(const Installation& installation, const MatrixCommand& command) {
   const auto& drivers = plan.matrix.drivers;
   const bool on_this_host = std::find(drivers.begin(), drivers.end(), scenario::DriverName::process) != drivers.end();
   if (const std::string busy = on_this_host ? busy_host() : ""; !busy.empty()) std::cerr << "limit: " << busy << std::endl;
-  const bool is_whole = run_here(installation, plan, command, directory, header);
-  const int code = tell_night(directory, command.before);
+  std::vector<std::string> cluster_errors;
+  const bool is_whole = run_here(installation, plan, command, directory, header, cluster_errors);
+  const auto was_run = [](const RunResult& result) { return !result.directory.empty(); };
+  if (!cluster_errors.empty() && std::ranges::none_of(night::read_night(directory).results, was_run)) {
+    for (const std::string& error : std::span(cluster_errors).first(cluster_errors.size() - 1)) runtime::print_line(std::cerr, "error: " + error);
+    throw UsageError(cluster_errors.back());
+  }
+  int code = tell_night(directory, command.before);
+  for (const std::string& error : cluster_errors) runtime::print_line(std::cerr, "error: " + error);
+  if (!cluster_errors.empty()) code = worse_exit_code(code, check::exit_code(check::Verdict::unknown));
   if (!is_whole) {
     std::cerr << "stopped; run the same command to continue" << std::endl;
     return check::exit_code(check::Verdict::unknown);

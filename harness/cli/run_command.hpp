@@ -29,6 +29,7 @@ struct RunCommand {
   runtime::LogLevel log_level = runtime::LogLevel::warning;  ///< of simulated programs
   bool interrupt_each_step = false;     ///< of an upgrade; see interrupted_upgrades.hpp
   std::string subject;                  ///< --template: folder of the version that the runs are evidence for; "" = none
+  std::string chart;                    ///< --chart: the same for a Helm chart, which the scenario installs
   std::string from_template;            ///< --from-template: folder of the version from which the cluster upgrades to the subject; "" = none
   TemplateInputs template_inputs;
   std::shared_ptr<const catalog::Blueprint> recorded_template;  ///< of a run that is replayed, in the place of a folder

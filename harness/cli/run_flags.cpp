@@ -50,6 +50,7 @@ void add_run(const Commands& commands) {
   command.add_flag("--interrupt-each-step", values.interrupt_each_step, "Repeat an upgrade scenario with every kind of interruption at every step, and write one report of all runs.");
   add_value(command, "--undisturbed FILE", values.undisturbed, "For a scenario with `trial`: compare it with this undisturbed.json from `skidpad explore`, which must be of the same steps and the same operator. Default: make three undisturbed runs first.");
   add_value(command, "--template DIR", values.subject, "Make the cluster from this version of a catalog template, and record the run as evidence for it. See `skidpad gate`.");
+  add_value(command, "--chart PATH", values.chart, "Record the run as evidence for this Helm chart, which the scenario must install. See `skidpad gate`.")->excludes("--template");
   add_value(command, "--from-template DIR", values.from_template, "For the scenario template-upgrade: start from this version, and upgrade to that of --template.");
   add_template_inputs(command, values.template_inputs);
   add_value(command, "--stored DIR", values.stored, "Keep what takes time to prepare in this private directory, and start from what earlier runs have kept there. Runs may share it at the same time.");

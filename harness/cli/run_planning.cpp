@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "harness/catalog/next_blueprint.hpp"
+#include "harness/cli/chart_inputs.hpp"
 #include "harness/cli/kind_releases.hpp"
 #include "harness/cli/own_images.hpp"
 #include "harness/cli/own_program.hpp"
@@ -32,6 +33,7 @@ Proof read_proof(const RunCommand& command) {
   if (!command.subject.empty()) proof.subject = gate::read_template(command.subject);
   if (!command.from_template.empty() && !proof.subject) throw UsageError("--from-template: needs --template, the version to upgrade to");
   if (!command.from_template.empty()) proof.origin = gate::read_template(command.from_template, "--from-template");
+  if (!command.chart.empty()) proof.subject = files_of_package(scenario::read_package(command.chart), command.chart);
   if (!command.sign_with.empty()) proof.key = signing_key(command.sign_with, "--sign-with");
   return proof;
 }
@@ -197,6 +199,8 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
   const auto is_translated = [](const scenario::Fault& fault) { return !fault.translated_from.file.empty(); };
   if (std::ranges::any_of(wanted.scenario.faults, is_translated)) options.scenario_text = scenario::write_short_scenario(wanted.scenario);  // it then needs no Chaos Mesh file
   options.skidpad_version = version;
+  options.skidpad_program = installation.executable;
+  if (!command.chart.empty()) require_chart_in(wanted.scenario, *binaries.proof.subject);
   // A bundled scenario's name is found from any folder, a path only when it is whole.
   const std::string scenario = wanted.argument == wanted.file ? fs::absolute(wanted.file).string() : wanted.argument;
   options.run_command = machines::shell_quoted(installation.command) + " run " + machines::shell_quoted(scenario);

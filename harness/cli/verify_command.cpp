@@ -4,14 +4,17 @@
 #include <iostream>
 
 #include "harness/check/describe.hpp"
+#include "harness/cli/chart_inputs.hpp"
 #include "harness/cli/gate_report.hpp"
 #include "harness/cli/repeated_runs.hpp"
 #include "harness/cli/signing.hpp"
+#include "harness/gate/chart_account.hpp"
 #include "harness/gate/envelope.hpp"
 #include "harness/gate/files.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/charts/chart_drafts.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -27,8 +30,8 @@ std::nullopt_t tell_refused(const std::string& name, const std::string& why) {
 
 std::string in_brackets(const std::string& digest) { return " (" + digest.substr(0, 12) + ")"; }
 
-/// The statement, if the key has signed it, for this template and policy, and it is in force.
-std::optional<gate::Statement> statement_in_force(const GateCommand& command, const gate::Template& subject, const gate::Policy& policy, runtime::WallTime now) {
+/// The statement, if the key has signed it, for these files and this policy, and it is in force. @param policy  null: any
+std::optional<gate::Statement> statement_in_force(const GateCommand& command, const gate::Template& subject, const gate::Policy* policy, runtime::WallTime now) {
   const gate::PublicKey key = verifying_key(command.key, "--key");
   const auto opened = gate::open_statement(gate::read_bytes(command.statement), {&key, 1});
   if (!opened) return tell_refused(opened.error().reason, command.statement + " " + opened.error().message);
@@ -37,10 +40,11 @@ std::optional<gate::Statement> statement_in_force(const GateCommand& command, co
   const gate::Statement& statement = read.value();
   tell_holds("signature", "by " + command.key + " (" + key.id() + "), on " + format_rfc3339(statement.judged_at));
   if (statement.template_digest != subject.digest)
-    return tell_refused("other_template", "it is about " + statement.template_name + in_brackets(statement.template_digest) + "; " + command.subject + " has other files" + in_brackets(subject.digest));
-  tell_holds("template", subject.name + ", " + std::to_string(subject.files.size()) + " files as they were tested" + in_brackets(subject.digest));
-  if (statement.policy_sha256 != policy.sha256) return tell_refused("other_policy", "it was given under " + statement.policy_name + in_brackets(statement.policy_sha256) + "; " + policy.file + " is another one" + in_brackets(policy.sha256));
-  tell_holds("policy", policy.file + in_brackets(policy.sha256));
+    return tell_refused("other_template", "it is about " + statement.template_name + in_brackets(statement.template_digest) + "; " + subject.directory + " has other files" + in_brackets(subject.digest));
+  tell_holds(command.chart.empty() ? "template" : "chart", subject.name + ", " + std::to_string(subject.files.size()) + " files as they were tested" + in_brackets(subject.digest));
+  if (statement.chart.is_null() != command.chart.empty()) return tell_refused("statement_kind", command.chart.empty() ? "it is about a chart; expected --chart" : "it is about a folder, and no run had to install it as a chart");
+  if (policy != nullptr && statement.policy_sha256 != policy->sha256) return tell_refused("other_policy", "it was given under " + statement.policy_name + in_brackets(statement.policy_sha256) + "; " + policy->file + " is another one" + in_brackets(policy->sha256));
+  if (policy != nullptr) tell_holds("policy", policy->file + in_brackets(policy->sha256));
   if (statement.judged_at > now + std::chrono::minutes(5)) return tell_refused("future_date", "it is dated " + format_rfc3339(statement.judged_at) + ", which is in the future");
   if (statement.expires <= now) return tell_refused("expired", "it held until " + format_rfc3339(statement.expires));
   return statement;
@@ -117,12 +121,54 @@ void note_flaws(const Candidate& candidate) {
   }
 }
 
+/// A chart's verdict says what was tested, so the runs are needed only to distrust its signer.
+bool verify_chart(const Installation& installation, const GateCommand& command) {
+  if (command.repeat_count > 0) throw UsageError("--repeat: is for templates; expected `skidpad replay` for a run of a chart");
+  const scenario::ChartPackage package = scenario::read_package(command.chart);
+  const gate::Template files = files_of_package(package, command.chart);
+  std::optional<gate::Policy> policy;
+  if (!command.policy.empty()) policy = gate::read_policy(command.policy);
+  else if (!command.results.empty()) policy = gate::read_policy(command.results.front() + "/" + default_policy_folder + "/" + scenario::drafted_policy);
+  const runtime::WallTime now = wall_now();
+  const std::optional<gate::Statement> statement = statement_in_force(command, files, policy ? &*policy : nullptr, now);
+  if (!statement) return false;
+  const std::string digest = runtime::to_hex(runtime::sha256(package.bytes));
+  if (digest == statement->package_sha256) tell_holds("package", "sha256:" + digest);
+  else runtime::print_line(std::cout, "note     the files were packed again, so tools such as cosign will see another digest than the verdict has");
+  if (policy && !command.results.empty()) {
+    const gate::PolicyScope scope = scope_for_chart(installation, *policy, files);
+    gate::ExpectedRuns expected(scope);
+    gate::JudgedBefore before = judged_before(installation);
+    const gate::Decision decision = gate::decide({files, expected, command.results, now, statement->judged_at, for_each_at_once, before, true});
+    if (!derive_again(*statement, decision)) {
+      print_findings(decision, std::cout);
+      return false;
+    }
+  } else {
+    runtime::print_line(std::cout, "note     the runs were not judged again; --results does that");
+  }
+  tell_holds("expiry", "holds until " + format_rfc3339(statement->expires));
+  for (const gate::ShownRun& run : statement->runs) {
+    if (run.is_excused) runtime::print_line(std::cout, "excused  " + run.name + " passes only by an exception of the policy");
+  }
+  for (const auto& [kind, count] : statement->basis.value_or(gate::Basis())) runtime::print_line(std::cout, "rests on " + gate::describe(kind, count, kind.release));
+  std::cout << "\n";
+  for (const std::string& line : gate::lines_of_account(statement->chart)) runtime::print_line(std::cout, line);
+  return true;
+}
+
+int tell_verified(bool is_verified, const GateCommand& command) {
+  std::cout << "\n";
+  runtime::print_line(std::cout, (is_verified ? "PASS  " : "REFUSED  ") + command.statement);
+  return is_verified ? 0 : 1;
+}
+
 }  // namespace
 
 std::optional<Verified> verify_statement(const Installation& installation, const GateCommand& command, const Candidate& candidate) {
   const gate::Policy policy = gate::read_policy(command.policy);
   const runtime::WallTime now = wall_now();
-  const std::optional<gate::Statement> statement = statement_in_force(command, candidate.files, policy, now);
+  const std::optional<gate::Statement> statement = statement_in_force(command, candidate.files, &policy, now);
   if (!statement) return std::nullopt;
   std::optional<gate::TemplateTrials> trials;
   std::vector<std::string> untested_origins;
@@ -139,7 +185,7 @@ std::optional<Verified> verify_statement(const Installation& installation, const
   if (statement->basis && !scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());
   gate::ExpectedRuns expected(scope);
   gate::JudgedBefore before = judged_before(installation);
-  const gate::Decision decision = gate::decide({candidate.files, expected, command.results, now, statement->judged_at, for_each_at_once, before});
+  const gate::Decision decision = gate::decide({candidate.files, expected, command.results, now, statement->judged_at, for_each_at_once, before, true});
   const std::optional<gate::Basis> basis = derive_again(*statement, decision);
   if (!basis) {
     print_findings(decision, std::cout);
@@ -162,6 +208,7 @@ std::optional<Verified> verify_statement(const Installation& installation, const
   for (const std::string& idle : scope.idle_keys()) runtime::print_line(std::cout, "note     " + idle);
   for (const gate::Finding& finding : decision.findings) {
     if (finding.kind == gate::Finding::Kind::excused) runtime::print_line(std::cout, "excused  " + finding.name + ": " + finding.what);
+    if (finding.kind == gate::Finding::Kind::missing && finding.directory.empty()) runtime::print_line(std::cout, "note     the gate would not pass it today: " + finding.what);
   }
   print_basis(*basis, scope, std::cout);
   print_coverage(coverage, std::cout);
@@ -173,13 +220,12 @@ std::optional<Verified> verify_statement(const Installation& installation, const
 }
 
 int verify(const Installation& installation, const GateCommand& command) {
+  if (!command.chart.empty()) return tell_verified(verify_chart(installation, command), command);
   const Candidate candidate = read_candidate(command.subject);
   const std::optional<Verified> verified = verify_statement(installation, command, candidate);
   if (verified && verified->is_of_other_release) runtime::print_line(std::cout, "note     these runs are no evidence for the template's release, and `skidpad publish` refuses the verdict");
   if (verified && !candidate.mistakes.empty()) runtime::print_line(std::cout, "note     the template has a mistake, and `skidpad publish` refuses it: " + candidate.mistakes.front());
-  std::cout << "\n";
-  runtime::print_line(std::cout, (verified ? "PASS  " : "REFUSED  ") + command.statement);
-  return verified ? 0 : 1;
+  return tell_verified(verified.has_value(), command);
 }
 
 }  // namespace skidpad::cli

@@ -130,6 +130,7 @@ struct NodePlan {
   bool etcd = false;
   bool control_plane = false;
   bool worker = false;   ///< takes ordinary pods
+  bool is_node = true;   ///< false: a host of an existing cluster that has no Node object
   bool real_kubelet = false;  ///< the user's, over a container runtime
   std::string zone;      ///< "" where there are none
   std::map<std::string, std::string> labels = {};  ///< of its Node, beside those of its roles

@@ -32,7 +32,10 @@ struct ExistingCluster {
   std::set<std::string> nodes_without_access;  ///< known through the API alone: no command runs on them
   std::string controller_image;  ///< from which a run installs the bundled controllers that it needs; "" = it installs none
   bool makes_machines = false;   ///< its provider creates and deletes them
+  bool replaces_nodes = false;   ///< its own controllers replace a lost worker
   bool is_disposable = false;    ///< it was made for this command, and goes with it
+  bool can_roll_back = false;    ///< its owner has a command for that
+  std::string upgrade_to;        ///< the release that its owner's upgrade must reach; "" = any other
   std::vector<std::string> served_kinds;  ///< as charts ask for them: "GROUP/VERSION" and "GROUP/VERSION/Kind"
 
   bool installs_controllers() const { return !controller_image.empty(); }

@@ -21,6 +21,8 @@ constexpr std::string_view note_prefix = "installed.skidpad.dev/";
 constexpr char claim_mark[] = "skidpad.dev/claim-of";
 constexpr char claims_of[] = "/";  ///< before the name of a StatefulSet, in place of a name
 
+constexpr char unmarked = '%';     ///< before a name; no name has it
+
 constexpr runtime::Duration finalizers_patience = 30s;  ///< for those of the installed operators; then they are removed
 constexpr runtime::Duration objects_patience = 2min;  ///< for those of one note
 
@@ -86,12 +88,14 @@ class Removal {
   }
 
   Task<Result<void>> find_named(std::string collection, std::string name, LiveObjects& found) {
+    const bool needs_no_mark = name.starts_with(unmarked);
+    if (needs_no_mark) name.erase(0, 1);
     const std::string path = name.starts_with(claims_of) ? collection : collection + "/" + runtime::percent_encode(name);
     const auto answer = co_await read(path);
     // With a broken conversion webhook it goes as an instance of its definition.
     if (!answer && answer.error().message.find("conversion webhook") != std::string::npos) co_return runtime::success();
     if (!answer) co_return answer.error();
-    if (is_installed_by(answer.value(), run_)) found.push_back({path, answer.value()});
+    if (is_installed_by(answer.value(), run_) || (needs_no_mark && !answer.value().is_null())) found.push_back({path, answer.value()});
     for (const Json& claim : list_at(answer.value(), {"items"})) {
       if (!is_installed_by(claim, run_) || name != claims_of + client::annotation(claim, claim_mark)) continue;
       found.push_back({collection + "/" + client::name_of(claim), claim});
@@ -225,6 +229,11 @@ bool is_installed_by(const Json& object, const std::string& run_namespace) { ret
 void InstallNote::add(const client::ResourceType& type, const Json& object) {
   names_[type.path(client::namespace_of(object))].push_back(client::name_of(object));
   if (uninstalling::has_claim_templates(object)) names_[client::types::persistent_volume_claims.path(client::namespace_of(object))].push_back(uninstalling::claims_of + client::name_of(object));
+}
+
+void InstallNote::add_unmarked(const client::ResourceType& type, const Json& object) {
+  add(type, object);
+  names_[type.path(client::namespace_of(object))].back() = uninstalling::unmarked + client::name_of(object);
 }
 
 runtime::Task<runtime::Result<void>> InstallNote::write_down(client::KubernetesClient& api, std::string run_namespace, runtime::Duration time) const {

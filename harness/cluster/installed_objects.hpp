@@ -1,7 +1,7 @@
 /// @file installed_objects.hpp
 /// The user's objects in an existing cluster, for the time of one run.
-/// Promise: each is noted on the run's Namespace before it is created, so that it is also removed after a killed run. Only what bears the run's mark is
-/// deleted, with the contents of such a Namespace and the instances of such a CustomResourceDefinition.
+/// Promise: each is noted on the run's Namespace before it is created, so that it is also removed after a killed run. Only what bears the run's mark, or
+/// was absent when it was noted for Helm, is deleted, with the contents of such a Namespace and the instances of such a CustomResourceDefinition.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
@@ -16,6 +16,8 @@ bool is_installed_by(const Json& object, const std::string& run_namespace);
 class InstallNote {
  public:
   void add(const client::ResourceType& type, const Json& object);
+  /// One that does not exist now, and that another program will create without the mark.
+  void add_unmarked(const client::ResourceType& type, const Json& object);
   /// @param time  of the run; later notes are undone first
   runtime::Task<runtime::Result<void>> write_down(client::KubernetesClient& api, std::string run_namespace, runtime::Duration time) const;
 

@@ -65,6 +65,9 @@ void take_timers(const catalog::Blueprint& blueprint, history::Timers& timers) {
   for (const TimerFlag& flag : template_timer_flags) {
     if (const auto set = timer_in_template(blueprint, flag); set > runtime::Duration::zero()) timers.*flag.timer = set;
   }
+  // Each component's own timers fit each other, but the longest of two components need not.
+  if (timers.leader_renew_deadline <= timers.leader_retry_period) timers.leader_renew_deadline = stock.leader_renew_deadline;
+  if (timers.leader_lease_duration <= timers.leader_renew_deadline) timers.leader_lease_duration = stock.leader_lease_duration;
 }
 
 void add_controllers_for(const catalog::Blueprint& blueprint, std::map<std::string, language::Settings, std::less<>>& controllers) {

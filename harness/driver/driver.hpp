@@ -77,6 +77,8 @@ struct Prospect {
   std::string why;  ///< why not, or on what it depends
 };
 
+enum class ReleaseChange { upgrade, rollback };
+
 class Driver {
  public:
   virtual ~Driver() = default;
@@ -109,7 +111,7 @@ class Driver {
   /// Where the run is recorded, for what else should be read there.
   virtual void keep_logs_in(const std::string& /*directory*/) {}
   /// Runs the command by which the owner upgrades the cluster, to its end. Only with Capability::owner_upgrade.
-  virtual Task<Result<void>> upgrade() { co_return runtime::Error(runtime::ErrorCode::unsupported, lacks(Capability::owner_upgrade)); }
+  virtual Task<Result<void>> upgrade(ReleaseChange /*change*/) { co_return runtime::Error(runtime::ErrorCode::unsupported, lacks(Capability::owner_upgrade)); }
   /// `/bin/sh` in a container of a real runtime, by the driver's own way to the node. @param id  as the pod's status has it
   virtual Task<Result<std::unique_ptr<runtime::StandardStreams>>> shell_in_container(std::string node, std::string /*id*/) {
     co_return runtime::Error(runtime::ErrorCode::unsupported, "skidpad has no access to node " + node);

@@ -13,10 +13,10 @@ inline bool may_pass(const runtime::Error& error) {
 
 /// Calls `ask` until it succeeds or fails for good, for a minute at most. Asking twice has to be harmless.
 template <typename Ask>
-Task<Result<Json>> ask_until_answered(runtime::Runtime& runtime, const Ask& ask) {
+std::invoke_result_t<Ask> ask_until_answered(runtime::Runtime& runtime, const Ask& ask) {
   const runtime::Instant due = runtime.now() + std::chrono::minutes(1);
   for (;;) {
-    Result<Json> answer = co_await ask();
+    auto answer = co_await ask();
     if (answer || !may_pass(answer.error()) || runtime.now() >= due) co_return answer;
     co_await runtime.sleep_for(std::chrono::milliseconds(50));
   }

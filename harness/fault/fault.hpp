@@ -62,6 +62,8 @@ class Fault {
   /// Does the slow part of inject() that the cluster cannot feel, so that the fault takes effect when it is recorded. inject() works without it.
   virtual Task<void> prepare() { co_return; }
   virtual Task<Result<void>> inject() = 0;
+  /// While inject() runs in the background: whether it has changed enough for the next fault to come in its middle.
+  virtual Task<bool> is_under_way() { co_return true; }
   /// While inject() takes its time: what holds it up; "" if it cannot say.
   virtual std::string waits_for() const { return ""; }
   /// In place of heal(), after an inject() that failed, or an inject() or heal() that was stopped at any of its waits: takes back what there is of the fault,

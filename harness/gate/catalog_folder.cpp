@@ -44,6 +44,15 @@ std::string title_of(const fs::path& folder) {
   return config ? runtime::text_at(config.value(), {"name"}) : "";
 }
 
+std::string folder_name_for(const std::string& title) {
+  std::string name;
+  for (const unsigned char letter : title) {
+    if (std::isalnum(letter) != 0) name += static_cast<char>(std::tolower(letter));
+    else if (!name.empty() && !name.ends_with('-')) name += '-';
+  }
+  return name.substr(0, name.find_last_not_of('-') + 1);
+}
+
 /// Of a publication that was killed; those of living ones stay.
 void sweep(const fs::path& folder) {
   for (const std::string& name : names_in(folder)) {
@@ -78,10 +87,17 @@ class Staging {
 CatalogFolder::CatalogFolder(const std::string& catalog, const std::string& name, const std::string& title) {
   const fs::path templates = fs::path(catalog) / "infra-templates";
   std::error_code ignored;
-  if (!fs::is_directory(templates, ignored)) throw UsageError("--catalog: " + catalog + ": has no folder infra-templates; expected a catalog");
+  if (!fs::is_directory(templates, ignored) && (title.empty() || !fs::is_directory(catalog, ignored)))
+    throw UsageError("--catalog: " + catalog + ": has no folder infra-templates; expected a catalog, or an existing folder to start one in");
   std::vector<std::string> fitting;
   for (const std::string& each : names_in(templates))
     if (name.empty() ? !title.empty() && title_of(templates / each) == title : each == name) fitting.push_back(each);
+  const auto has_title = [&](const std::string& each) { return title_of(templates / each) == title; };
+  if (fitting.empty() && !title.empty() && std::ranges::none_of(names_in(templates), has_title)) {
+    const std::string folder = name.empty() ? folder_name_for(title) : name;
+    if (folder.empty() || folder != folder_name_for(folder)) throw UsageError("--name: is missing or no name for a new template; expected lower-case letters, digits and dashes, such as k8s");
+    if (!fs::exists(templates / folder, ignored)) fitting.push_back(folder);
+  }
   if (fitting.size() != 1) {
     const std::string known = runtime::joined(names_in(templates), ", ");
     if (!name.empty()) throw UsageError("--name: " + templates.string() + " has no template " + name + "; expected one of " + known);
@@ -135,6 +151,10 @@ std::string CatalogFolder::find_withdrawn(const std::string& digest) const {
 }
 
 std::string CatalogFolder::add(const Template& subject, const std::string& statement) const {
+  std::error_code unmade;
+  fs::create_directories(directory_, unmade);
+  const fs::path config = fs::path(directory_) / "config.yml";
+  if (!unmade && !fs::exists(config)) history::write_whole_file(config, "name: " + Json(subject.title).dump() + "\nversion: " + Json(subject.version).dump() + "\n");
   sweep(directory_);
   const Staging staging(directory_);
   for (const auto& [name, source] : subject.files) {

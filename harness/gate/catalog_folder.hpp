@@ -26,6 +26,7 @@ struct PublishedVersion {
 class CatalogFolder {
  public:
   /// @param name  of the template, such as k8s; "": the one whose config.yml has the title
+  /// @param title  of a template to publish; if no folder has it yet, add() makes one
   /// Throws UsageError.
   CatalogFolder(const std::string& catalog, const std::string& name, const std::string& title);
 

@@ -41,7 +41,7 @@ class Judging {
     look_for_removed(evidence);
     for (const Evidence& run : evidence) weigh(run);
     for (auto& [cell, finding] : undecided_) {
-      if (!passed_.contains(cell)) decision_.findings.push_back(std::move(finding));
+      if (!passed_.contains(cell) && !failed_.contains(cell)) decision_.findings.push_back(std::move(finding));
     }
     for (const Cell& cell : scope_.cells()) {
       if (passed_.contains(cell) || failed_.contains(cell)) continue;
@@ -50,6 +50,8 @@ class Judging {
     if (decision_.missing.empty()) {
       look_for_guarantees();
       look_for_topologies();
+      look_for_recoveries();
+      look_for_upgrades();
       forget_other_templates();
     }
     std::sort(decision_.shown.begin(), decision_.shown.end(), [](const ShownRun& a, const ShownRun& b) { return std::tie(a.name, a.digest) < std::tie(b.name, b.digest); });
@@ -84,7 +86,7 @@ class Judging {
 
   std::optional<Refusal> objection_to(const RunHeader& run) const {
     const history::Header& header = run.header;
-    if (!header.made_for) return Refusal{"no_template", "does not say which template it was made for; expected a run with --template"};
+    if (!header.made_for) return Refusal{"no_template", "does not say which template it was made for; expected a run with --template or --chart"};
     const history::Purpose& purpose = *header.made_for;
     if (purpose.template_digest != question_.subject.digest)
       return Refusal{other_template, "was made for " + purpose.template_name + " with other files (" + short_digest(purpose.template_digest) + "); this one is " + short_digest(question_.subject.digest)};
@@ -186,6 +188,12 @@ class Judging {
     return broken;
   }
 
+  /// A run that ends at a failure leaves out the faults after it.
+  static bool has_failed_otherwise(const Evidence& run) {
+    const auto is_other = [](const RunVerdict::Broken& one) { return one.verdict == Verdict::fail && one.guarantee != suites::core::guarantee::faults_recorded.name; };
+    return std::ranges::any_of(run.judged.broken, is_other);
+  }
+
   void weigh(const Evidence& run) {
     const Cell cell = *question_.expected.cell_of(run.header);
     if (run.judged.verdict == Verdict::not_applicable) {
@@ -196,7 +204,7 @@ class Judging {
     bool is_excused = false;
     for (const RunVerdict::Broken& broken : broken_by(run)) {
       if (broken.guarantee == suites::core::guarantee::faults_recorded.name) {
-        add(Kind::refused, "missing_faults", broken.reason, run.directory);
+        if (!has_failed_otherwise(run)) add(Kind::refused, "missing_faults", broken.reason, run.directory);
         verdict = check::combine(verdict, Verdict::unknown);
         continue;
       }
@@ -214,6 +222,7 @@ class Judging {
     }
     if (verdict == Verdict::fail) {
       failed_.insert(cell);
+      decision_.failed.push_back(run);
       hold(cell, run);
     }
     if (verdict != Verdict::pass) return;
@@ -229,6 +238,7 @@ class Judging {
 
   void hold(const Cell& cell, const Evidence& run) {
     ++decision_.basis[kind_of(run)];
+    if (run.judged.recovery_time || !run.judged.broken.empty()) measured_.insert({cell.driver, cell.scenario});
     for (const std::string& guarantee : run.judged.held) held_.insert({cell.driver, guarantee});
     if (const auto type = run.header.topology.find("type"); type != run.header.topology.end()) topologies_.insert({cell.driver, type->second});
   }
@@ -257,6 +267,35 @@ class Judging {
       }
   }
 
+  void lack(std::string name, std::string what) {
+    lacks_something_ |= !question_.is_about_signed_verdict;
+    add(Kind::missing, std::move(name), std::move(what), "");
+  }
+
+  /// Faults that disturb nothing meet any limit.
+  void look_for_recoveries() {
+    for (const RecoveryLimit& limit : policy_.recovery_max) {
+      const std::vector<std::string> names = scope_.scenarios().meant_by(limit.scenario);
+      std::map<std::string, bool> is_measured_on;
+      for (const Cell& cell : scope_.cells()) {
+        const bool is_limited = limit.scenario.empty() || std::ranges::count(names, cell.scenario) > 0;
+        if (is_limited) is_measured_on[cell.driver] |= measured_.contains({cell.driver, cell.scenario});
+      }
+      for (const auto& [driver, is_measured] : is_measured_on) {
+        if (is_measured) continue;
+        const std::string runs = limit.scenario.empty() ? "no run" : "no run of " + limit.scenario;
+        lack(std::string(recovery_word), runs + " on driver " + driver + " had a recovery to measure; expected faults that disturb the steady state");
+      }
+    }
+  }
+
+  void look_for_upgrades() {
+    if (!wants_upgrades(policy_) || std::ranges::any_of(scope_.cells(), [](const Cell& cell) { return !cell.from.empty(); })) return;
+    lack("upgrades",
+         "the policy asks for upgrades, and the catalog has no version from which a cluster can upgrade to this one; "
+         "expected an upgrade_from that allows one, or for a first version a policy without upgrades");
+  }
+
   const Question& question_;
   const PolicyScope& scope_;
   const Policy& policy_;
@@ -265,6 +304,7 @@ class Judging {
   std::multimap<Cell, Finding> undecided_;  ///< of runs that were cut off; another may have gone to its end since
   std::set<std::pair<std::string, std::string>> held_;  ///< driver and guarantee
   std::set<std::pair<std::string, std::string>> topologies_;  ///< driver and topology
+  std::set<std::pair<std::string, std::string>> measured_;  ///< driver and scenario, with a recovery time or a failure
   bool lacks_something_ = false;            ///< that no single missing run would show
 };
 

@@ -42,6 +42,7 @@ struct Decision {
   std::vector<Cell> missing;               ///< runs to make
   std::vector<ShownRun> shown;             ///< what the answer rests on, sorted
   std::vector<Evidence> passed;            ///< the same runs
+  std::vector<Evidence> failed;
   Basis basis;                             ///< of all runs that passed or failed
   std::size_t wanted_count = 0;            ///< of runs, by the policy
   std::size_t unrelated_count = 0;         ///< runs of scenarios that nobody asks for, and of other templates where none is missing
@@ -56,6 +57,8 @@ struct Question {
   WallTime judged_at;                      ///< ages and exceptions are as of then
   ForEach for_each;
   JudgedBefore& before;
+  /// A signed verdict stays valid, although an upgrade or a recovery time that it lacks is required today.
+  bool is_about_signed_verdict = false;
 };
 
 Decision decide(const Question& question);

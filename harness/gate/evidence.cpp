@@ -34,6 +34,10 @@ RunVerdict verdict_of(const check::Judgement& judgement) {
     if (guarantee.verdict == check::Verdict::fail || guarantee.verdict == check::Verdict::unknown) verdict.broken.push_back({guarantee.name, guarantee.verdict, guarantee.reason});
   }
   for (const history::FaultInterval& fault : judgement.faults) verdict.faults.insert(fault.kind);
+  for (const check::SubjectResult& row : judgement.subjects) {
+    if (check::is_workload_id(row.id)) verdict.workloads.push_back({row.id, row.has_failed, !row.degraded.empty(), row.is_stand_in, row.wanted, check::total_of(row.down)});
+  }
+  verdict.untested = judgement.untested;
   return verdict;
 }
 

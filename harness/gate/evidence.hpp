@@ -27,12 +27,20 @@ struct RunVerdict {
     check::Verdict verdict = check::Verdict::fail;  ///< fail or unknown
     std::string reason;
   };
+  struct Workload {
+    std::string id;
+    bool has_failed = false, was_disturbed = false, is_stand_in = false;
+    std::int64_t replicas = 0;
+    runtime::Duration down{};
+  };
   check::Verdict verdict = check::Verdict::unknown;
   std::string summary;
   std::vector<Broken> broken;
   std::set<std::string> held;
   std::optional<runtime::Duration> recovery_time;
   std::multiset<std::string> faults;        ///< kinds of those that were made
+  std::vector<Workload> workloads;
+  std::vector<std::string> untested;
 };
 
 struct Evidence {

@@ -24,13 +24,14 @@ inline runtime::FormatTable policy_format() {
           {"profile", "timers: `kubernetes`, `fast`, `eased` or `kind`; the scenario's or the driver's when absent. Clusters of `kind` and `remote` keep their own"},
           {"binaries", "components, such as `kube-apiserver`, that must be the release's real binaries on driver `process`. Otherwise skidpad's own count, which behave the same for every release"},
           {"guarantees", "each must have been judged on each driver. All other guarantees of a run must hold as well"},
-          {"recovery_max", "longest recovery time, for all scenarios or as a map by scenario, in addition to their own limits. A scenario's entry overrides its group's"},
+          {"recovery_max", "longest recovery time, for all scenarios or as a map by scenario, in addition to their own limits. A scenario's entry overrides its group's. On each driver, some run of each entry must have a recovery to measure"},
           {"run_age_max", "maximum age of a run at the time of the verdict, such as `7d`"},
           {"valid_for", "how long the verdict is valid; 90 days when absent"},
           {"runs_signed_by", "public keys, one of which must have signed each run. Without this key, anyone can alter a run and remove its signature"},
           {"answers", "up to 100 named sets of answers, such as `{defaults: {}, separated: {CONSTRAINT_TYPE: required}}`. Each run on `sim` and `process` is required with each set; the template's defaults when absent"},
-          {"upgrades", "`true` requires the scenario `template-upgrade`, there and back, from each older version of the catalog that `upgrade_from` allows, on `sim` and `process`. Naming that scenario does the same"},
+          {"upgrades", "`true` requires the scenario `template-upgrade`, there and back, from each older version of the catalog that `upgrade_from` allows, on `sim` and `process`. Naming that scenario does the same. For a chart, it requires an upgrade from a published version. Without any such version, there is not enough evidence"},
           {"survives_loss_of", "`kube-apiserver`, `etcd` or both: the template needs 2 API servers or 3 members, and must pass `one-api-server-lost` or `etcd-member-loss`"},
+          {"redundancy", "for a chart: `true` fails a workload that is down while one pod or node is lost or drained, or during an upgrade. Otherwise that is a warning"},
           {"exceptions", "a list; see the next table"},
       }};
 }
@@ -57,7 +58,7 @@ inline runtime::FormatTable statement_format() {
       .about = "A [DSSE](https://github.com/secure-systems-lab/dsse) envelope around an [in-toto statement](https://github.com/in-toto/attestation), signed with an ed25519 or ECDSA P-256 key. Only a pass is signed. A catalog holds it as `verdict.dsse.json`; a withdrawn version also has `withdrawn.json`, with `reason`, `date` and a signed `envelope`.",
       .rows = {
           {"_type, predicateType", "an in-toto statement v1 with the test result predicate v0.1"},
-          {"subject", "the template's `name` and `digest`. Both `dirHash` and `sha256` are the SHA-256 of the sorted `sha256sum` listing of its files"},
+          {"subject", "the template's `name` and `digest`. Both `dirHash` and `sha256` are the SHA-256 of the sorted `sha256sum` listing of its files. For a chart, `sha256` is that of its package"},
           {"predicate", "`result` is `PASSED`, or `WARNED` if an exception was needed; `configuration` has the `name` and `digest` (`sha256`) of the policy; `passedTests` and `warnedTests` name the runs, and `failedTests` is empty; for `skidpad.*`, see the next table"},
       }};
 }
@@ -75,6 +76,7 @@ inline runtime::FormatTable statement_details_format() {
           {"templateRun, releaseAlone", "whether a cluster was made from the template, and if not, why. A verdict without these fields rests on the release alone"},
           {"answers", "the policy's sets of answers by name, with `secret-withheld` for each secret"},
           {"upgradesFrom", "the digest of each version from which a cluster upgraded, and to which it went back"},
+          {"chart", "for a chart: its `name` and `version`, the table as `trials` and `rows` (`subject`, `cells`), its `warnings`, what is `untested`, and in `upgradesFrom` the `dirHash` of each earlier version"},
           {"untested", "the `service`, `field` and `reason` of everything that no run applied; `answers` names the sets if that is so only with some"},
       }};
 }
@@ -101,9 +103,11 @@ inline runtime::FormatTable refusal_format() {
           {"foreign_key, signature_wrong", "it was signed with another key, or altered afterwards"},
           {"expired_exception", "the exception that the run needs has ended"},
           {"template_mistake", "`skidpad catalog check` finds an error in the template"},
-          {"refused_flag", "the release of the template, or of a component's image, lacks the flag, or refuses its value or the way in which the command is written"},
+          {"refused_flag", "the release of the template, or of a component's image, lacks the flag, or refuses its value or the way in which the command is written, or its timers contradict each other"},
           {"health_check", "the template has a health check that can never succeed or is invalid"},
           {"scale", "a component has a scale of 0, the template lacks just one of kube-apiserver, kube-controller-manager, kube-scheduler and kubelet, or a service's affinities allow no host"},
+          {"wrong_image", "a component runs from the image of another one, or its release does not work with the API server's"},
+          {"misspelled_key", "a service has a key that is nearly one that skidpad reads, such as `helth_check`"},
           {"etcd_strategy", "etcd's health check has the strategy `recreate`, which is the default"},
           {"etcd_quorum", "the quorum of etcd's health check is below a majority of its largest scale"},
           {"loss_not_survived", "the template has one API server or fewer than three etcd members, and the policy or one of its scenarios takes one away"},

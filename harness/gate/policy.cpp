@@ -139,6 +139,7 @@ void read_template_demands(const PolicyValue& document, Policy& policy) {
     policy.upgrades = upgrades->truth();
     policy.upgrades_place = upgrades->place();
   }
+  if (const auto redundancy = document.find("redundancy"); redundancy && redundancy->truth()) policy.redundancy = redundancy->place();
   if (const auto survived = document.find("survives_loss_of")) {
     constexpr std::string_view components[] = {"kube-apiserver", "etcd"};
     for (const PolicyValue& one : survived->items()) policy.survives_loss_of.push_back(one.word(components));

@@ -86,6 +86,7 @@ struct Policy {
   std::vector<AnswerSet> answers{AnswerSet()};
   bool upgrades = false;                    ///< from each version that upgrade_from allows, and back
   std::vector<std::string> survives_loss_of;  ///< kube-apiserver, etcd
+  std::optional<Place> redundancy;          ///< set if it is required
   std::vector<Place> topology_places, guarantee_places;
   Place controller_tests_place, profile_place, upgrades_place, survival_place;
 };

@@ -33,8 +33,9 @@ Json to_json(const Statement& statement) {
     predicate["skidpad"]["leftOut"] = statement.left_out;
   }
   if (statement.coverage) predicate["skidpad"].update(to_json(*statement.coverage));
+  if (!statement.chart.is_null()) predicate["skidpad"]["chart"] = statement.chart;
   // A dirHash is the SHA-256 of the list of files. Tools such as cosign know it by that name alone.
-  const Json digest{{"dirHash", statement.template_digest}, {"sha256", statement.template_digest}};
+  const Json digest{{"dirHash", statement.template_digest}, {"sha256", statement.chart.is_null() ? statement.template_digest : statement.package_sha256}};
   return in_toto_statement(Json::array({{{"name", statement.template_name}, {"digest", digest}}}), std::move(predicate));
 }
 
@@ -48,7 +49,9 @@ runtime::Result<Statement> statement_from_json(const Json& json) {
   Statement statement;
   statement.template_name = runtime::text_at(subjects.front(), {"name"});
   statement.template_digest = runtime::text_at(subjects.front(), {"digest", "dirHash"});
-  if (runtime::text_at(subjects.front(), {"digest", "sha256"}, statement.template_digest) != statement.template_digest) return other("its subject has two digests that differ");
+  statement.chart = runtime::find(own, {"chart"});
+  if (!statement.chart.is_null()) statement.package_sha256 = runtime::text_at(subjects.front(), {"digest", "sha256"});
+  else if (runtime::text_at(subjects.front(), {"digest", "sha256"}, statement.template_digest) != statement.template_digest) return other("its subject has two digests that differ");
   statement.template_release = runtime::text_at(own, {"templateRelease"});
   if (runtime::find(own, {"restsOn"}).is_array()) statement.basis = basis_from_json(runtime::list_at(own, {"restsOn"}));
   for (const Json& name : runtime::list_at(own, {"leftOut"}))

@@ -35,6 +35,8 @@ struct Statement {
   std::optional<Basis> basis;            ///< none in statements of the first form, which took runs of any release
   std::vector<std::string> left_out;     ///< scenarios of suites, by LeftOut::name
   std::optional<Coverage> coverage;      ///< none in statements from before templates were run
+  std::string package_sha256;            ///< of a chart's package, whose files have template_digest
+  Json chart;                            ///< as account_of_chart() gives it; null for a template
 };
 
 /// The outermost part of any of our statements.

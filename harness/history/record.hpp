@@ -202,7 +202,7 @@ struct FaultInterval {
   bool is_on(std::string_view node) const { return std::find(targets.begin(), targets.end(), node) != targets.end(); }
   /// When nothing of it is felt any more; for one that is never taken back, when it was seen to be made.
   Duration over() const { return healed.value_or(witnesses.empty() ? injected : witnesses.front().time) + lingers; }
-  bool is_step() const { return kind == "apply" || kind == "patch" || kind == "delete"; }
+  bool is_step() const { return kind == "apply" || kind == "patch" || kind == "delete" || kind.starts_with("helm_"); }
   /// Whether it happened at one call of a simulated controller.
   bool is_mishap() const { return kind.starts_with(mishap_prefix); }
   static constexpr std::string_view mishap_prefix = "mishap_";

@@ -110,6 +110,8 @@ InventoryNode read_node(JsonReader& outer, const Json& json, const std::string& 
   if (!runtime::is_ipv4(node.address)) reader.refuse(reader.path_of("address"), "the node's InternalIP, an IPv4 address");
   node.roles = reader.text_list("roles", true);
   for (std::size_t i = 0; i < node.roles.size(); ++i) one_of(reader, "roles[" + std::to_string(i) + "]", node.roles[i], {"control_plane", "etcd", "worker"});
+  node.is_node = reader.value("is_node").is_null() || yes_or_no(reader, "is_node");
+  if (!node.is_node && std::ranges::count(node.roles, "worker") > 0) reader.refuse(reader.path_of("is_node"), "true for a worker");
   const bool by_ssh = !reader.value("ssh").is_null();
   const bool by_container = !reader.value("container").is_null();
   if (is_supervised && (by_ssh || by_container)) reader.refuse(reader.path_of(by_ssh ? "ssh" : "container"), "nothing: `supervised` says how the nodes are reached");
@@ -210,9 +212,12 @@ Result<Inventory> inventory_from_json(const Json& json) {
     if (inventory.controller_image.empty()) inventory.controller_image = inventory.workload_image;
     if (inventory.controller_image.empty()) reader.refuse("machines", "`controller_image` as well: skidpad's image, for the controllers that replace machines");
   }
+  inventory.replaces_nodes = yes_or_no(reader, "replaces_nodes");
+  inventory.distribution = read_distribution(reader);
   if (!reader.value("etcd").is_null()) inventory.etcd = read_etcd(reader);
   inventory.etcd_restore = reader.text("etcd_restore");
   inventory.upgrade = reader.text_list("upgrade");
+  inventory.rollback = reader.text_list("rollback");
   if (!reader.value("stop_when").is_null()) inventory.stop_when = read_stop_conditions(reader);
   const Json& nodes = reader.list("nodes");
   if (nodes.empty() || nodes.size() > nodes_read_max) reader.refuse("nodes", "a list of 1 to " + std::to_string(nodes_read_max) + " nodes");

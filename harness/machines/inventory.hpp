@@ -12,6 +12,7 @@
 
 #include "harness/client/redfish.hpp"
 #include "harness/client/stop_conditions.hpp"
+#include "harness/machines/distribution.hpp"
 #include "harness/runtime/json.hpp"
 
 namespace skidpad::machines {
@@ -48,6 +49,7 @@ struct InventoryNode {
   std::vector<std::string> roles;  ///< "control_plane", "etcd", "worker"
   std::variant<SshAccess, ContainerAccess> access;
   bool has_access = true;          ///< false: it is known through the API alone, and never given to a NodeBackend
+  bool is_node = true;             ///< false: a host of the control plane or of etcd that has no Node object
   // How its power is switched; see node_power.hpp. At most one of both; neither: by the container engine, else not at all.
   std::vector<std::string> power_off;  ///< commands of the user's, run on this machine, never by a shell: libvirt, a cloud's own ...
   std::vector<std::string> power_on;
@@ -78,9 +80,13 @@ struct Inventory {
   std::string controller_image;  ///< "" = no controller is installed
   MachineCommands machines;
   std::size_t nodes_max = 1;   ///< that the faults of one run may touch
+  bool replaces_nodes = false;  ///< the cluster's own controllers replace a worker that is lost
+  Distribution distribution;
   std::optional<EtcdAccess> etcd;
   std::string etcd_restore;    ///< a script of the owner's for a quorum that is lost for good; "" = the distribution's
   std::vector<std::string> upgrade;  ///< the owner's command that upgrades the cluster, run on this machine, never by a shell
+  std::vector<std::string> rollback;  ///< likewise, back to the release before
+  std::string upgrade_to;      ///< the release that `upgrade` must reach; "" = any other. Not in the file
   client::StopConditions stop_when;  ///< of every run, beside what its scenario says
   std::string supervised;      ///< state directory of a cluster that `skidpad up` made: its nodes are reached through its supervisor
   std::vector<InventoryNode> nodes;

@@ -27,6 +27,24 @@ TEST(Inventory, ReadsHowEachNodeIsReached) {
   EXPECT_EQ(inventory.nodes[1].power_off, (std::vector<std::string>{"off", "b c"}));
 }
 
+TEST(Inventory, ReadsADistributionsPathsAndHostsThatAreNoNodes) {
+  Json json = good();
+  json["distribution"] = {{"etcd_data", "/var/lib/k0s/etcd/"}, {"kubelet_unit", "k0sworker.service"}, {"api_port", 7443}};
+  json["nodes"][0]["is_node"] = false;
+  const Inventory inventory = inventory_from_json(json).value();
+  EXPECT_EQ(inventory.distribution.etcd_data, "/var/lib/k0s/etcd");
+  EXPECT_EQ(inventory.distribution.kubelet_unit, "k0sworker");
+  EXPECT_EQ(inventory.distribution.kubelet_data, "/var/lib/kubelet");
+  EXPECT_FALSE(inventory.nodes[0].is_node);
+  for (const char* path : {"etcd", "/", "/var/lib/a b", "/var/$(reboot)", "/var/*"}) {
+    json["distribution"]["etcd_data"] = path;
+    EXPECT_TRUE(inventory_from_json(json).error().message.starts_with("distribution.etcd_data: ")) << path;
+  }
+  json = good();
+  json["nodes"][1]["is_node"] = false;
+  EXPECT_TRUE(inventory_from_json(json).error().message.starts_with("nodes[1].is_node: "));
+}
+
 TEST(Inventory, ReadsPowerAndStopConditions) {
   const auto read = inventory_from_json(good().patch(runtime::parse_json(R"([
       {"op": "add", "path": "/nodes/0/redfish", "value": {"url": "https://bmc", "user": "admin", "password_file": "/p", "insecure": "True"}},

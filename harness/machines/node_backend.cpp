@@ -73,6 +73,10 @@ class AdoptedNodes final : public NodeBackend {
   std::optional<std::string> chosen_address(const std::string& machine_name) const override { return alive(machine_name) ? nodes_.at(machine_name)->inventory.address : ""; }
   Task<Result<void>> install(const Machine& machine, std::vector<MachineFile>) override { return carry_out("install " + machine.spec.name, install_now(machine.spec)); }
   Task<Result<void>> destroy(const std::string& machine_name) override { return carry_out("delete " + machine_name, destroy_now(machine_name)); }
+  Task<Result<void>> give_up(std::string node) override {
+    if (nodes_.contains(node) && !nodes_.at(node)->gone) co_return co_await forget(*nodes_.at(node));
+    co_return success();
+  }
   std::set<std::string> installed() const override { return supply_->created(); }
   bool alive(const std::string& machine_name) const override {
     const auto found = nodes_.find(machine_name);
@@ -151,7 +155,11 @@ class AdoptedNodes final : public NodeBackend {
     const std::string name = machine_name;
     const auto found = nodes_.find(name);
     if (found != nodes_.end() && found->second->off) co_return success();  // who has no power has no trouble either
-    if (change_wanted.flush) co_return co_await change_for_good(name, "sync -f /var/lib/kubelet /var/lib/kubelet/pods/*/volumes/*/*/. /var/lib/kubelet/pods/*/volumes/*/*/mount /var/lib/etcd /etc 2>/dev/null; :", "");
+    if (change_wanted.flush) {
+      const std::string& kubelet = options_.distribution.kubelet_data;
+      const std::string volumes = kubelet + "/pods/*/volumes/*/*/";
+      co_return co_await change_for_good(name, "sync -f " + kubelet + " " + volumes + ". " + volumes + "mount " + options_.distribution.etcd_data + " /etc 2>/dev/null; :", "");
+    }
     if (change_wanted.sync_delay && *change_wanted.sync_delay > Duration{}) co_return unsupported(name, NodeAbility::slow_disk);
     if (!change_wanted.full) co_return success();
     if (!*change_wanted.full) co_return co_await undo(name, full_disk_name);
@@ -330,6 +338,7 @@ class AdoptedNodes final : public NodeBackend {
   NodeState& take_in(InventoryNode described);
   Task<Result<void>> install_now(MachineSpec spec);
   Task<Result<void>> destroy_now(std::string name);
+  Task<Result<void>> forget(NodeState& node);
   Task<Result<void>> look(NodeState& node);
   Task<Result<void>> find_neighbours();
   Task<void> ask_controller(NodeState& node);
@@ -392,6 +401,11 @@ Task<Result<void>> AdoptedNodes::destroy_now(std::string name) {
   const runtime::Mutex::Held held = co_await node.changing.lock();
   CO_TRY(co_await supply_->remove(node.inventory));
   if (options_.dry_run) co_return success();
+  co_return co_await forget(node);
+}
+
+Task<Result<void>> AdoptedNodes::forget(NodeState& node) {
+  const std::string name = node.inventory.name;
   node.off = node.gone = true;
   node.inventory.roles.clear();
   node.guardian->stops();
@@ -411,7 +425,7 @@ Task<Result<void>> AdoptedNodes::destroy_now(std::string name) {
 
 Task<Result<void>> AdoptedNodes::look(NodeState& node) {
   const std::string& name = node.inventory.name;
-  auto printed = co_await node.access->run(words("/bin/sh", "-c", facts_script), "", read_time);
+  auto printed = co_await node.access->run(words("/bin/sh", "-c", options_.distribution.with_variables(facts_script)), "", read_time);
   if (!printed) co_return printed.error();
   auto facts = parse_facts(printed.value().output);
   if (!facts) co_return Error(ErrorCode::unsupported, "node " + name + ": " + facts.error().message + ": " + printed.value().error);

@@ -21,6 +21,7 @@ struct NodeBackendOptions {
   std::string skidpad = "skidpad";  ///< this program: its `power` switches nodes by Redfish
   std::string member_script;    ///< the owner's, in place of the distribution's; see node_member.hpp
   std::string state_directory;  ///< here: undos and ssh's control sockets, below nodes/RUN_ID
+  Distribution distribution;
   MachineCommands machines;
   std::string kubeconfig;       ///< for those commands
   std::size_t deleted_max = 1;  ///< of the machines that were there before the run
@@ -69,6 +70,8 @@ class NodeBackend : public MachineBackend {
   virtual Task<Result<CommandOutput>> run(std::string node, std::vector<std::string> argv, std::string input, Duration timeout) = 0;
   /// The machines that it has created or reinstalled.
   virtual std::set<std::string> installed() const { return {}; }
+  /// The cluster has replaced the node: its machine is neither switched on nor asked again. Its guardian, if it still runs, ends its faults.
+  virtual Task<Result<void>> give_up(std::string /*node*/) { co_return runtime::success(); }
   /// Stops a systemd unit, or starts it again.
   virtual Task<Result<void>> set_unit(std::string node, std::string unit, bool running) = 0;
   /// Ends every fault on every node, and the guardians. At the end of each run, whatever came of it; goes on after a failure and reports the first.

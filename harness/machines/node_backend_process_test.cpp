@@ -307,7 +307,7 @@ TEST_F(NodeBackendTest, SetsAClockThroughTheTimeSinceBootAndBack) {
   machines_->on(1, "printf '#!/bin/sh\\n[ \"$1\" = -s ] && echo $2 >>/run/dates\\n' >/usr/local/sbin/date; chmod 755 /usr/local/sbin/date");
   NodeClock clock;
   clock.boot_id = machines_->on(1, "cat /proc/sys/kernel/random/boot_id");
-  const std::string printed = machines_->on(1, facts_script);
+  const std::string printed = machines_->on(1, Distribution().with_variables(facts_script));
   const Result<NodeFacts> facts = parse_facts(printed + "\n");
   ASSERT_TRUE(facts) << printed;
   EXPECT_FALSE(facts.value().may_set_clock);

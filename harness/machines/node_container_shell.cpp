@@ -6,7 +6,7 @@ namespace {
 // k3s and RKE2 have a containerd of their own, possibly beside another.
 constexpr const char* container_shell_script = R"SH(
 PATH=$PATH:/var/lib/rancher/rke2/bin
-for socket in /run/k3s/containerd/containerd.sock /run/containerd/containerd.sock /run/crio/crio.sock /run/cri-dockerd.sock; do
+for socket in "$2" /run/k3s/containerd/containerd.sock /run/containerd/containerd.sock /run/crio/crio.sock /run/cri-dockerd.sock; do
   [ -S "$socket" ] || continue
   if crictl -r "unix://$socket" inspect "$1" >/dev/null 2>&1 </dev/null; then exec crictl -r "unix://$socket" exec -i "$1" /bin/sh; fi
   case $socket in *containerd*) ;; *) continue ;; esac
@@ -20,8 +20,8 @@ exit 1
 
 }  // namespace
 
-std::vector<std::string> container_shell_command(const std::string& container_id) {
-  return {"/bin/sh", "-c", container_shell_script, "sh", container_id.substr(container_id.rfind('/') + 1)};
+std::vector<std::string> container_shell_command(const std::string& container_id, const std::string& socket) {
+  return {"/bin/sh", "-c", container_shell_script, "sh", container_id.substr(container_id.rfind('/') + 1), socket};
 }
 
 }  // namespace skidpad::machines

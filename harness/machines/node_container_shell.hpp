@@ -8,6 +8,6 @@
 namespace skidpad::machines {
 
 /// @param container_id  as a pod's status has it, such as containerd://4f2a
-std::vector<std::string> container_shell_command(const std::string& container_id);
+std::vector<std::string> container_shell_command(const std::string& container_id, const std::string& socket);
 
 }  // namespace skidpad::machines

@@ -15,7 +15,7 @@ echo "ssh $SSH_CONNECTION"
 ip -o -4 addr show 2>/dev/null | while read -r number device family address rest; do echo "address ${address%/*}"; done
 # An agent of k3s or RKE2 that reaches no server falls back on the address where it registered.
 {
-  sed -n 's|^ *server: *"\{0,1\}https://||p' /etc/kubernetes/kubelet.conf | head -n 1
+  sed -n 's|^ *server: *"\{0,1\}https://||p' "$kubelet_kubeconfig" | head -n 1
   sed -n 's|.*"ServerURL": *"https://||p' /var/lib/rancher/*/agent/etc/*agent-load-balancer.json
 } 2>/dev/null | sed -e 's|^\[\([^]]*\)\].*|\1|' -e t -e 's|[:/"].*||' | sort -u | while read -r server; do
   case $server in
@@ -67,7 +67,7 @@ if command -v tc >/dev/null && command -v unshare >/dev/null; then
 else
   echo "netem there is no program tc"
 fi
-for directory in /var/lib/etcd /var/lib/rancher /var/lib/kubelet /var/lib; do
+for directory in "$etcd_data" /var/lib/rancher "$kubelet_data" /var/lib; do
   [ -d "$directory" ] || continue
   echo "disk $(stat -c %d "$directory") $(stat -f -c %i "$directory") $directory"
   break
@@ -90,7 +90,7 @@ while read -r key value; do [ "$key" != CapEff: ] || echo "capabilities $value";
 if [ -d /run/systemd/system ] && command -v systemctl >/dev/null; then
   echo "systemd yes"
   # Another runtime may run beside the kubelet's, such as Docker's containerd beside that of k3s.
-  endpoint=$({ tr '\0' ' ' <"/proc/$(pidof -s kubelet)/cmdline"; echo; cd /var/lib/kubelet && cat kubeadm-flags.env instance-config.yaml config.yaml; } 2>/dev/null |
+  endpoint=$({ tr '\0' ' ' <"/proc/$(pidof -s kubelet)/cmdline"; echo; cat "$kubelet_data/kubeadm-flags.env" "$kubelet_data/instance-config.yaml" "$kubelet_config"; } 2>/dev/null |
     sed -n 's|.*container-\{0,1\}[rR]untime-\{0,1\}[eE]ndpoint[=: "]*\([^ "]*/[^ "]*\).*|\1|p' | head -n 1)
   [ -n "$endpoint" ] || [ ! -d /run/k3s/containerd ] || endpoint=embedded
   case $endpoint in
@@ -99,7 +99,7 @@ if [ -d /run/systemd/system ] && command -v systemctl >/dev/null; then
     */run/containerd/containerd.sock | *docker*) units='containerd docker' ;;
     *) units= ;;
   esac
-  for unit in $units; do
+  for unit in ${runtime_unit:-$units}; do
     ! systemctl is-active --quiet "$unit" || { echo "runtime $unit"; break; }
   done
   for unit in chronyd chrony ntpd ntp ntpsec openntpd systemd-timesyncd; do

@@ -34,7 +34,7 @@ struct NodeFacts {
   NodeClock clock;
 };
 
-/// Only reads. What needs a trial is tried where it changes nothing.
+/// For Distribution::with_variables(). Only reads. What needs a trial is tried where it changes nothing.
 extern const std::string facts_script;
 /// corrupt if it is not what the script prints.
 Result<NodeFacts> parse_facts(std::string_view printed);

@@ -13,7 +13,8 @@ constexpr const char* inspect_script = R"SH({ nft list tables 2>/dev/null; for t
   grep -v -e '^table ip6\{0,1\} \(raw\|mangle\|nat\|filter\|security\)$' | sed 's/^/rules /'
 tc qdisc show 2>/dev/null | grep -v -e ' dev \(veth\|cali\|lxc\|cni\|tap\)' -e ' 0: ' | sed 's/^/qdiscs /'
 while read -r device path type rest; do
-  case $path in /var/lib/kubelet/* | /run/containerd/* | /var/lib/containerd/* | /var/lib/docker/* | /run/netns/* | /run/k3s/* | /run/user/* | /proc/* | */io.containerd.*) continue ;; esac
+  case $path in "${runtime_data:-none}"/* | "${runtime_state:-none}"/*) continue ;; esac
+  case $path in "$kubelet_data"/* | /run/containerd/* | /var/lib/containerd/* | /var/lib/docker/* | /run/netns/* | /run/k3s/* | /run/user/* | /proc/* | */io.containerd.*) continue ;; esac
   case $path in /var/lib/containers/storage/* | /run/containers/storage/* | /run/credentials/*.service) continue ;; esac
   case $type:$path in nsfs:/run/*ns/*) continue ;; esac
   echo "mounts $type $path"
@@ -39,7 +40,7 @@ if [ -d /run/systemd/system ] && command -v systemctl >/dev/null; then
     case $active$notes in inactive*" skipped:$unit "*) active=active ;; active* | failed*) ;; *) continue ;; esac
     case $unit in
       '' | run-* | session-* | user@* | user-runtime* | *scope | sshd@[0-9]* | ssh@[0-9]*) continue ;;
-      kubelet.* | containerd.* | crio.* | docker.* | *ntp* | chrony* | systemd-timesyncd.*) ;;  # faults stop these
+      "$kubelet_unit".* | "$runtime_unit".* | containerd.* | crio.* | docker.* | *ntp* | chrony* | systemd-timesyncd.*) ;;  # faults stop these
       *) case $active$notes in active*" $unit "*) continue ;; esac ;;
     esac
     echo "units $active $unit"
@@ -59,10 +60,10 @@ done
 ip route show type unreachable 2>/dev/null | sed 's/^/rules route: /'
 cksum /etc/hosts 2>/dev/null | while read -r sum size path; do echo "files $path $sum"; done
 for path in /run/skidpad /var/lib/skidpad; do [ ! -e "$path" ] || find "$path" | sed 's/^/files /'; done
-for directory in /var/lib/etcd /var/lib/rancher /var/lib/kubelet /var/lib; do
+for directory in "$etcd_data" /var/lib/rancher "$kubelet_data" /var/lib; do
   for path in "$directory"/.skidpad-*; do [ ! -e "$path" ] || echo "files $path"; done
 done
-[ ! -d /etc/kubernetes ] || find /etc/kubernetes -type f -exec cksum {} + | while read -r sum size path; do echo "files $path $sum"; done
+[ ! -d "$configuration" ] || find -H "$configuration" -type f -exec cksum {} + | while read -r sum size path; do echo "files $path $sum"; done
 echo "now $(date +%s)"
 echo "end"
 )SH";
@@ -85,7 +86,7 @@ Task<Result<NodeSnapshot>> inspect_node(runtime::Runtime& runtime, InventoryNode
   const std::string directory = options.state_directory + "/nodes";
   CO_TRY(runtime.disk().make_directories(directory, 0700));
   const std::unique_ptr<NodeAccess> access = make_node_access(runtime, node, directory);
-  auto printed = co_await access->run(words("/bin/sh", "-c", inspect_script), "", std::chrono::seconds(30));
+  auto printed = co_await access->run(words("/bin/sh", "-c", options.distribution.with_variables(inspect_script)), "", std::chrono::seconds(30));
   co_await access->disconnect();
   if (!printed) co_return printed.error();
   NodeSnapshot snapshot;

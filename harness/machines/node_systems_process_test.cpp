@@ -17,7 +17,7 @@ class NodeSystems : public testing::NodesFixture<1> {
   void set_units(const std::string& units) const {
     machines_->on(1, "mkdir -p /run/systemd/system; cp " + write_program("systemctl", systemctl_model) + " /usr/local/bin; echo '" + units + "' >/run/units");
   }
-  std::string runtime_after(const std::string& change) const { return parse_facts(machines_->on(1, change + "\nPATH=/usr/local/bin:$PATH\n" + facts_script)).value().runtime_unit; }
+  std::string runtime_after(const std::string& change) const { return parse_facts(machines_->on(1, change + "\nPATH=/usr/local/bin:$PATH\n" + Distribution().with_variables(facts_script))).value().runtime_unit; }
 };
 
 TEST_F(NodeSystems, HaveUnitsAndMountsThatComeAndGoWithoutBeingLeftovers) {

@@ -4,7 +4,9 @@
 #include <set>
 
 #include "harness/cluster/kubernetes_releases.hpp"
+#include "harness/language/shell_command.hpp"
 #include "harness/scenario/document_reader.hpp"
+#include "harness/runtime/sha256.hpp"
 #include "harness/scenario/key_reference.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/named_scenarios.hpp"
@@ -58,6 +60,16 @@ void describe(Visitor& visit, Exclusion& it) {
 }
 
 template <class Visitor>
+void describe(Visitor& visit, ClusterCommands& it) {
+  const TextRule line = language::shell_command_rule();
+  visit.field(Field{"create", Need::required, "creates a cluster of `{release}`, and prints only its kubeconfig or inventory, at most 1 MiB, or the path of one"}, it.create, line);
+  visit.field(Field{"upgrade", Need::optional, "upgrades it to `{release}`, which is the next one of `releases`; for the fault `owner_upgrade`"}, it.upgrade, line);
+  visit.field(Field{"rollback", Need::optional, "takes it back to `{release}`, with which it was created"}, it.rollback, line);
+  visit.field(Field{"delete", Need::required, "deletes it, also if `create` has failed or skidpad was killed"}, it.remove, line);
+  visit.field(Field{"timeout", Need::optional, "for `create` and for `delete`; 30m when absent"}, it.timeout, SpanRule{});
+}
+
+template <class Visitor>
 void describe(Visitor& visit, Matrix& it) {
   visit.field(Field{"releases", Need::optional, "Kubernetes releases; the scenario's own when absent"}, it.releases, ListRule<TextRule>{cluster::release_rule(), 1, many, true});
   visit.field(Field{"topologies", Need::optional, "replace the scenarios' topologies; an entry may be just a type. A scenario that does not fit one is not applicable"}, it.topologies, ListRule<Plain>{{}, 1, 50, true});
@@ -73,6 +85,7 @@ void describe(Visitor& visit, Matrix& it) {
   visit.field(Field{"inventory", Need::optional, "inventory file for driver `remote`"}, it.inventory, free_text("a file that `skidpad discover` wrote"));
   visit.field(Field{"allow_clusters", Need::optional, "existing clusters that may be disrupted, as for `--allow-cluster`"}, it.allow_clusters, ListRule<TextRule>{free_text("a cluster's name"), 1, 50, true});
   visit.field(Field{"workload_image", Need::optional, "workload image on existing clusters"}, it.workload_image, free_text("an image"));
+  visit.field(Field{"cluster", Need::optional, "your commands that make a cluster of each release, for driver `remote`, which is then the default. They run in `/bin/sh`, in the matrix file's folder"}, it.cluster, Plain{});
 }
 
 namespace {
@@ -179,7 +192,18 @@ void check_keys_of_drivers(const Value& document, const Matrix& matrix) {
   if (matrix.workload_image && !has(DriverName::remote) && !has(DriverName::kind)) idle("workload_image", "kind or remote");
 }
 
+void check_cluster_commands(const Value& document, const Matrix& matrix) {
+  const ClusterCommands& commands = *matrix.cluster;
+  if (matrix.drivers != std::vector{DriverName::remote}) refuse(document, "drivers", "are not those of `cluster`; expected only remote, or a matrix for each");
+  if (matrix.inventory) refuse(document, "inventory", "is given beside `cluster`; expected `create` to print it");
+  if (matrix.releases.empty()) refuse(document, "cluster", "has no release to create; expected `releases`");
+  if (commands.rollback && !commands.upgrade) refuse(document, "cluster.rollback", "has nothing to take back; expected `upgrade` too");
+  if (commands.upgrade && matrix.releases.size() < 2) refuse(document, "cluster.upgrade", "has no release to go to; expected at least two `releases`, the oldest first");
+  if (commands.timeout && !commands.timeout->multiples.empty()) refuse(document, "cluster.timeout", "counts in timers of a cluster; expected a duration such as 30m");
+}
+
 void check(const Value& document, const Matrix& matrix) {
+  if (matrix.cluster) check_cluster_commands(document, matrix);
   const auto as_it_is = [](const std::string& text) { return text; };
   const auto as_word = [](auto value) { return std::string(to_word(value)); };
   const auto as_number = [](std::uint32_t seed) { return std::to_string(seed); };
@@ -241,6 +265,7 @@ Matrix parse_matrix(std::string_view text, std::string_view file) {
     Matrix matrix;
     DocumentReader().record(document, matrix, "");
     make_distinct(matrix.seeds);
+    if (matrix.cluster && matrix.drivers.empty()) matrix.drivers = {DriverName::remote};
     check(document, matrix);
     if (matrix.drivers.empty()) matrix.drivers = {DriverName::sim};
     if (matrix.seeds.empty()) matrix.seeds = {1};
@@ -276,6 +301,10 @@ Json to_json(const Matrix& matrix) {
     object["exclude"].push_back(std::move(item));
   }
   if (matrix.controller_tests == true) object[scenario::controller_tests_key] = true;  // false changes no run
+  if (matrix.cluster) {  // by their digest, since a command line may hold a token
+    const ClusterCommands& it = *matrix.cluster;
+    object["cluster"] = runtime::to_hex(runtime::sha256(it.create + "\n" + it.upgrade.value_or("") + "\n" + it.rollback.value_or("")));
+  }
   put(object, "assets", matrix.assets);
   put(object, "inventory", matrix.inventory);
   if (!matrix.allow_clusters.empty()) object["allow_clusters"] = matrix.allow_clusters;

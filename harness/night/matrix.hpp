@@ -44,6 +44,14 @@ struct Exclusion {
   friend bool operator==(const Exclusion&, const Exclusion&) = default;
 };
 
+/// Command lines for /bin/sh, in which {release} stands for a release.
+struct ClusterCommands {
+  std::string create, remove;
+  std::optional<std::string> upgrade, rollback;
+  std::optional<language::TimeSpan> timeout;  ///< of `create` and `delete`
+  friend bool operator==(const ClusterCommands&, const ClusterCommands&) = default;
+};
+
 struct Matrix {
   std::vector<std::string> releases;               ///< empty: the scenario's own, or the default
   std::vector<MatrixTopology> topologies;          ///< empty: the scenario's own
@@ -59,6 +67,7 @@ struct Matrix {
   std::optional<std::string> inventory;            ///< as --inventory
   std::vector<std::string> allow_clusters;         ///< as --allow-cluster
   std::optional<std::string> workload_image;       ///< as --workload-image
+  std::optional<ClusterCommands> cluster;          ///< in place of `inventory`
   friend bool operator==(const Matrix&, const Matrix&) = default;
 };
 

@@ -212,16 +212,48 @@ void check_drivers(const NightPlan& plan, const scenario::Value& document) {
   for (std::size_t i = 0; i < matrix.drivers.size(); ++i) {
     const std::string path = "drivers[" + std::to_string(i) + "]";
     const DriverName driver = matrix.drivers[i];
-    if (driver == DriverName::remote && !matrix.inventory) refuse_at(document, plan.file, path, "remote needs to know the cluster; expected `inventory` and `allow_clusters`, too");
+    if (driver == DriverName::remote && !matrix.inventory && !matrix.cluster) refuse_at(document, plan.file, path, "remote needs to know the cluster; expected `inventory` and `allow_clusters`, too");
     if (!belongs_to_cluster(driver)) continue;
     if (!matrix.profiles.empty()) refuse_at(document, plan.file, "profiles", "are for clusters that are made, and those of driver " + std::string(scenario::to_word(driver)) + " have timers of their own; expected a matrix for each");
-    if (driver == DriverName::remote && !matrix.releases.empty()) refuse_at(document, plan.file, "releases", "are for clusters that are made, and that of driver remote has its own; expected a matrix for each");
+    if (driver == DriverName::remote && !matrix.cluster && !matrix.releases.empty()) refuse_at(document, plan.file, "releases", "are for clusters that are made, and that of driver remote has its own; expected a matrix for each");
     if (matrix.topologies.size() > 1 || matrix.topologies.front().type != own_topology)
       refuse_at(document, plan.file, "topologies", "are for clusters that are made, and those of driver " + std::string(scenario::to_word(driver)) + " have their own; expected a matrix for each");
   }
 }
 
+/// One cluster serves all runs of its release, and an upgrade uses it up.
+void order_by_cluster(NightPlan& plan, const scenario::Value& document) {
+  const auto upgrades = [&plan](const WantedCell& wanted) { return plan.upgrades_cluster(wanted); };
+  if (plan.matrix.cluster->upgrade && std::ranges::none_of(plan.cells, upgrades))
+    refuse_at(document, plan.file, "cluster.upgrade", "applies to no run; expected a scenario with owner_upgrade, such as upgraded-by-its-owner");
+  const std::vector<std::string>& releases = plan.matrix.releases;
+  std::ranges::stable_sort(plan.cells, {}, [&](const WantedCell& wanted) { return std::pair(std::ranges::find(releases, wanted.cell.release), upgrades(wanted)); });
+}
+
 }  // namespace
+
+bool NightPlan::upgrades_cluster(const WantedCell& cell) const {
+  return std::ranges::any_of(variant_of(cell).scenario.faults, [](const scenario::Fault& fault) { return fault.kind->needs == driver::Capability::owner_upgrade; });
+}
+
+std::string NightPlan::release_after(const std::string& release) const {
+  const auto found = std::ranges::find(matrix.releases, release);
+  return std::distance(found, matrix.releases.end()) < 2 ? "" : *std::next(found);
+}
+
+std::string NightPlan::misfit_of(const WantedCell& cell) const {
+  if (!matrix.cluster) return variant_of(cell).misfit;
+  const std::vector<DriverName>& drivers = variant_of(cell).scenario.drivers;
+  if (!fits(drivers, DriverName::remote)) return "the scenario is not meant for driver remote";
+  if (!upgrades_cluster(cell)) return "";
+  if (!matrix.cluster->upgrade) return "the matrix has no command cluster.upgrade";
+  return release_after(cell.cell.release).empty() ? "the matrix has no later release to upgrade to" : "";
+}
+
+std::string NightPlan::mistake_at(const std::string& field, const std::string& what) const {
+  const scenario::Position position = scenario::locate(document_of(scenario::read_scenario_file(file, "matrix")), field);
+  return scenario::ScenarioError(file, scenario::Refusal{scenario::Stage::sense, position, field, what}).what();
+}
 
 Variant variant_on(const scenario::Scenario& scenario, const MatrixTopology& wanted) {
   Variant variant{"", true, scenario};
@@ -275,6 +307,7 @@ NightPlan read_night_plan(const fs::path& file, const fs::path& scenario_folder,
   if (count > cells_max) refuse_at(document, plan.file, "document", "asks for " + std::to_string(count) + " runs; expected at most " + std::to_string(cells_max));
   CellMaker(plan, document, exclusions_by_name(plan, document, scenarios)).make();
   if (plan.cells.empty()) refuse_at(document, plan.file, "exclude", "leaves nothing to run; expected it to spare something");
+  if (matrix.cluster) order_by_cluster(plan, document);
   for (const WantedCell& wanted : plan.cells) {
     const WantedScenario& one = plan.scenarios[wanted.scenario];
     if (wanted.cell.driver == scenario::to_word(DriverName::remote)) scenario::require_written_blast_radius(one.scenario, one.file);

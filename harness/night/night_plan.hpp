@@ -43,6 +43,14 @@ struct NightPlan {
   TemplateReleases template_releases;
   std::string note_on_profile;     ///< for the user, if the matrix leaves open what `conformance` means
 
+  /// Why a cell needs no run; "" if it does.
+  std::string misfit_of(const WantedCell& cell) const;
+  /// Whether its scenario has the user's command change the cluster's release.
+  bool upgrades_cluster(const WantedCell& cell) const;
+  /// The next of the matrix; "" for the last.
+  std::string release_after(const std::string& release) const;
+  /// "FILE:LINE:COLUMN: FIELD: WHAT"
+  std::string mistake_at(const std::string& field, const std::string& what) const;
   const Variant& variant_of(const WantedCell& cell) const { return variants[cell.scenario][cell.topology]; }
 };
 

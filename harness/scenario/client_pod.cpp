@@ -36,7 +36,9 @@ std::vector<std::string> client_pod_arguments(const Scenario& scenario) {
 std::vector<const cluster::NodePlan*> safest_nodes_first(const cluster::ClusterPlan& plan, const BlastRadius& radius) {
   std::vector<const cluster::NodePlan*> nodes;
   nodes.reserve(plan.nodes.size());
-  for (const cluster::NodePlan& node : plan.nodes) nodes.push_back(&node);
+  for (const cluster::NodePlan& node : plan.nodes) {
+    if (node.is_node) nodes.push_back(&node);
+  }
   std::stable_partition(nodes.begin(), nodes.end(), [&radius](const cluster::NodePlan* node) { return std::none_of(radius.roles.begin(), radius.roles.end(), [node](Role role) { return plays(*node, role); }); });
   return nodes;
 }

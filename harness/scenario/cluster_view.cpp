@@ -304,7 +304,7 @@ void ClusterView::follow_plan() { counted_nodes_.reset(); }
 Health ClusterView::nodes() const {
   if (counted_nodes_) return *counted_nodes_;
   Health& health = counted_nodes_.emplace();
-  health.wanted = assets_.plan.nodes.size() + nodes_added_;
+  health.wanted = static_cast<std::size_t>(std::ranges::count(assets_.plan.nodes, true, &cluster::NodePlan::is_node)) + nodes_added_;
   for (const auto& [key, node] : node_informer_.store().objects()) health.healthy += client::is_node_ready(*node) ? 1 : 0;
   return health;
 }

@@ -7,6 +7,7 @@
 #include "harness/fault/asking_again.hpp"
 #include "harness/history/etcd_events.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/scenario/charts/chart_watcher.hpp"
 #include "harness/scenario/own/called_resources.hpp"
 #include "harness/scenario/own/own_controllers.hpp"
 #include "harness/scenario/own/own_rules.hpp"
@@ -272,7 +273,7 @@ void FaultSchedule::go_without(std::size_t index, const char* joint, const std::
 bool FaultSchedule::is_at_work() const { return run_.view->is_replacing() || (run_.managed_etcd && run_.managed_etcd->is_progressing()); }
 
 bool FaultSchedule::end_with_recovery() {
-  if (run_.runtime.now() < run_.mishaps_felt_until) return false;
+  if (run_.runtime.now() < run_.mishaps_felt_until || !in_background_.empty()) return false;
   const auto& faults = run_.plan.scenario.faults;
   bool all_ended = true;
   for (std::size_t index = 0; index < faults.size(); ++index) {
@@ -478,6 +479,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   const bool is_confined = scene.follows_leader && wanted.kind->needs_our == "kube-apiserver" && (objects().aimer.cluster_outlives_run() || has_chosen_radius(run_.plan.scenario));
   if (is_confined) from.nodes = nodes_for_later_leaders(run_, objects().aimer, aim, id);
   std::unique_ptr<fault::Fault> fault = std::move(scoped.fault);
+  if (wanted.is_helm_step()) fault = run_.charts->prepare_step(index);
   if (!fault) fault = wanted.kind->is_step ? objects().steps.prepare(index) : wanted.kind->make(order_in_run(run_, index, scene, aim, from));
   const Duration lasts = wanted.duration ? run_.plan.resolved(*wanted.duration) : Duration::zero();
   const auto control_plane = run_.assets.plan.control_plane_nodes();
@@ -497,12 +499,13 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   const std::shared_ptr<fault::Fault> made = std::move(fault);
   lasting_[id] = made;  // from now on whoever ends the run takes it back
   asked_until_[id] = wanted.duration ? run_.runtime.now() + lasts : Instant::max();
+  if (wanted.is_in_background() && !wanted.is_helm_step()) co_return co_await begin_in_background(index, made);
   unfinished_.insert(id);
   being_made_ = id;
   const auto injected = co_await inject(index, *made);
   being_made_.clear();
   if (!injected) {
-    if (wanted.kind->is_step) objects().steps.refuse_bad_input(index, injected.error());
+    if (wanted.kind->is_step && !wanted.is_helm_step()) objects().steps.refuse_bad_input(index, injected.error());
     go_without(index, " could not be made: ", injected.error().message);
     co_return co_await heal_later(id, made, Duration::zero());
   }
@@ -526,6 +529,31 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   if (wanted.until_recovered.value_or(false)) co_return healers_.spawn("heal " + id, heal_with_recovery(index, made, lasts));
   await_controllers_after(wanted, run_.runtime.now() + lasts, lasts);
   if (wanted.duration) healers_.spawn("heal " + id, heal_later(id, made, lasts));
+}
+
+Task<void> FaultSchedule::begin_in_background(std::size_t index, std::shared_ptr<fault::Fault> fault) {
+  const std::string id = id_of(index);
+  in_background_.insert(id);
+  healers_.spawn(id, finish_in_background(index, fault));
+  for (bool is_under_way = false; !is_under_way && in_background_.contains(id);) {
+    co_await run_.runtime.sleep_for(250ms);
+    is_under_way = co_await fault->is_under_way();
+  }
+  if (in_background_.contains(id) || index + 1 == run_.plan.scenario.faults.size()) co_return;
+  run_.recorder.event(run_.now(), history::event_kind::fault_not_made, id, {{"reason", "it was over before the next fault could come in its middle"}});
+}
+
+Task<void> FaultSchedule::finish_in_background(std::size_t index, std::shared_ptr<fault::Fault> fault) {
+  const std::string id = id_of(index);
+  const auto injected = co_await inject(index, *fault);
+  if (injected) {
+    co_await have_witnessed(id, fault);
+  } else {
+    run_.recorder.event(run_.now(), history::event_kind::fault_not_made, id, {{"reason", injected.error().message}});
+    run_.observer.note("fault " + id + " could not be made: " + injected.error().message);
+  }
+  felt_until_ = std::max(felt_until_, run_.runtime.now());
+  in_background_.erase(id);
 }
 
 /// Of a kind that cannot overlap. One whose time is up may last a moment longer, as its witness took time. @return  one that stays; "" if none does

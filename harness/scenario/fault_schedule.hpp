@@ -71,6 +71,8 @@ class FaultSchedule {
   Task<void> defer_writes_for(std::size_t index);
   Task<std::string> await_end_of_rivals(std::size_t index, std::vector<fault::TargetMachine> targets);
   Task<runtime::Result<void>> inject(std::size_t index, fault::Fault& fault);
+  Task<void> begin_in_background(std::size_t index, std::shared_ptr<fault::Fault> fault);
+  Task<void> finish_in_background(std::size_t index, std::shared_ptr<fault::Fault> fault);
   Task<void> have_witnessed(std::string id, std::shared_ptr<fault::Fault> fault);
   void record_sighting(const std::string& id, const fault::Sighting& sighting);
   void witness_those_felt_now();
@@ -98,6 +100,7 @@ class FaultSchedule {
   std::map<std::string, std::shared_ptr<fault::Fault>> lasting_;  ///< from before their injection until they are taken back
   std::set<std::string> unfinished_;                  ///< those whose injection failed, or that are being injected or healed
   std::string being_made_;
+  std::set<std::string> in_background_;
   std::map<std::string, std::string> without_effect_;  ///< those that have had none yet, and why
   std::map<std::string, Instant> asked_until_;         ///< their duration, from their injection
   std::optional<Instant> deadline_;                    ///< from the first fault on the whole cluster on

@@ -163,7 +163,8 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   if (!cluster.is_disposable && std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("flag"); })) return "the scenario changes the flags of the control plane for good, which skidpad never does to an existing cluster";
   if (std::string missing = lacks_etcd(scenario, cluster, fit); !missing.empty()) return missing;
   if (!scenario.controllers.have(cluster::Duty::replaces_nodes) && !scenario.redfish && !has_own) {
-    if (std::string why = do_without_lost_workers(scenario, fit); !why.empty()) return why;
+    if (cluster.replaces_nodes && hits_workers_alone(scenario)) leave_replacement_to_cluster(scenario, fit);
+    else if (std::string why = do_without_lost_workers(scenario, fit); !why.empty()) return why;
   }
   if (scenario.expect.nodes_replaced == 0 && !scenario.controllers.have(cluster::Duty::replaces_nodes)) scenario.expect.nodes_replaced.reset();
   if (const auto dropped = drop_unjudgeable(scenario); !dropped.empty()) fit.left_out.push_back("not judged, since the cluster has nothing that they are about: " + runtime::joined(dropped, ", "));

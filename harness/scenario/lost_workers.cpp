@@ -41,6 +41,14 @@ std::string fit_lost_machines(Scenario& scenario, const cluster::ExistingCluster
   return keeps_quorum || cluster.is_disposable ? "" : "the scenario may destroy the quorum of etcd, which skidpad does only to a new kind cluster";
 }
 
+void leave_replacement_to_cluster(Scenario& scenario, Fit& fit) {
+  if (std::ranges::none_of(scenario.faults, loses_power_for_good)) return;
+  Expect& expect = scenario.expect;
+  expect.nodes_replaced.reset();
+  for (auto* of_healer : {&expect.decided_within, &expect.acted_within, &expect.converged_within, &expect.redundancy_within}) of_healer->reset();
+  fit.left_out.emplace_back("how fast a lost worker is replaced: the cluster's own controllers have until the deadline");
+}
+
 std::string do_without_lost_workers(Scenario& scenario, Fit& fit) {
   if (is_about_objects(scenario)) return "";  // its own `nodes_ready` says whether they must come back, as on any other cluster
   std::uint32_t lost = 0;

@@ -13,5 +13,7 @@ std::string fit_lost_machines(Scenario& scenario, const cluster::ExistingCluster
 
 /// Where nobody replaces nodes, what is asked is whether the workload gets over their loss. Why that cannot be asked; "" if it can, or none is lost.
 std::string do_without_lost_workers(Scenario& scenario, Fit& fit);
+/// Instead of that, where the cluster's own controllers replace them: the limits that are about skidpad's healer go.
+void leave_replacement_to_cluster(Scenario& scenario, Fit& fit);
 
 }  // namespace skidpad::scenario

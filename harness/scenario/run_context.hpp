@@ -17,6 +17,7 @@
 
 namespace skidpad::scenario {
 
+class ChartWatcher;
 class OwnControllers;
 
 /// Why a run did not come to its natural end. Thrown inside a run, caught once in Runner::run().
@@ -74,6 +75,7 @@ struct RunContext {
   SteadyObjects* objects = nullptr;  ///< of a watcher: see objects/steady_objects.hpp
   SubjectBoard* subjects = nullptr;  ///< of a watcher
   Proving* proving = nullptr;  ///< likewise
+  ChartWatcher* charts = nullptr;  ///< a watcher
   OwnControllers* own = nullptr;  ///< a watcher; null where no controller calls through a proxy
   /// Not a child of the program's own stop: after Ctrl-C healing still works, then these are stopped.
   runtime::StopState background;

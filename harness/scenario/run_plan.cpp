@@ -413,6 +413,8 @@ std::string missing_capability(const Scenario& scenario, const driver::Driver& d
     const bool may_do_with_less = fault.aims_at_pods() && !fault.kind->takes_pods && driver.lacks(Capability::own_programs).empty();
     if (!fault.kind->needs || may_do_with_less) continue;  // the pods are looked at before the first fault
     if (fault.kind->needs == Capability::withhold_names && runs_own_images(scenario) && driver.existing() == nullptr) return "fault dns_failure does not reach the programs and archives of `images`; aim it at their pods instead";
+    const bool lacks_rollback = fault.settings.flag("rollback") && driver.existing() != nullptr && !driver.existing()->can_roll_back;
+    if (fault.kind->needs == Capability::owner_upgrade && lacks_rollback) return "nothing says how to roll the cluster back; expected the command `rollback`";
     if (const std::string why = driver.lacks(*fault.kind->needs); !why.empty()) {
       return "fault " + std::string(to_word(fault.kind)) + " cannot be made by driver " + driver.name() + " here: " + why;
     }

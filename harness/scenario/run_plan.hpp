@@ -37,6 +37,7 @@ struct RunOptions {
   std::string scenario_text;            ///< of that file, for the run directory
   std::string skidpad_version;
   std::function<void(const std::string& file, const std::string& text)> keep_log;  ///< of a user's controller; null: logs are not fetched
+  std::string skidpad_program;  ///< which Helm runs as its post-renderer
   std::function<void(const std::string& secret)> hide_secret;  ///< told the values of the cluster's Secrets; null: those are not watched
 };
 

@@ -190,7 +190,9 @@ struct Fault {
   bool is(fault::Kind other) const { return kind->word == other().word; }
   history::Effects effects() const { return fault::effects_of(*kind.type, process.value_or("")); }
   bool skips_time() const { return effects().has(history::Effect::time_skipped); }
-  bool runs_commands() const { return kind->needs == driver::Capability::own_programs; }
+  bool runs_commands() const { return kind->needs == driver::Capability::own_programs && !kind->is_step; }
+  bool is_helm_step() const { return kind->word.starts_with("helm_"); }
+  bool is_in_background() const { return settings.flag("background"); }
   /// Whether it hits certain pods, and not their nodes or a program there.
   bool hits_pods() const;
   /// Whether it is to hit them alone, by fault::OnPods, where that is possible.

@@ -11,6 +11,7 @@
 #include "harness/scenario/secrets/secret_watcher.hpp"
 #include "harness/scenario/subjects/subjects_watcher.hpp"
 #include "harness/scenario/watcher.hpp"
+#include "harness/suites/charts/suite.hpp"
 #include "harness/suites/core/suite.hpp"
 #include "harness/suites/core/templates/suite.hpp"
 #include "harness/suites/data/suite.hpp"
@@ -30,7 +31,7 @@ std::vector<Item> of_all_suites(std::vector<Item> suites::Suite::* items) {
 
 std::span<const suites::Suite* const> suites::all() {
   static const std::vector<const Suite*> found = [] {
-    std::vector<const Suite*> named{&core::suite(), &templates::suite(), &data::suite(), &trials::suite()};
+    std::vector<const Suite*> named{&core::suite(), &templates::suite(), &data::suite(), &charts::suite(), &trials::suite()};
     for (const cluster::Addon* const controller : cluster::addons()) {
       for (const auto suite : {controller->suite, controller->second_suite}) {
         if (suite != nullptr && std::ranges::count(named, &suite()) == 0) named.push_back(&suite());

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# kubeadm_cluster.bash [WORKERS]: `./dev lab kubeadm`. Runs in the lab. A cluster by plain kubeadm with default timers, for `--driver remote`.
+# kubeadm_cluster.bash [WORKERS|remove]: `./dev lab kubeadm`. Runs in the lab. A cluster by plain kubeadm with default timers, for `--driver remote`.
 set -euo pipefail
 source kind-configs/lab/versions.bash
 readonly cluster=kubeadm first=kubeadm-control-plane network=10.89.0 inventory=build/lab/inventory.yaml kubeconfig=$PWD/build/lab/kubeadm.kubeconfig
@@ -36,6 +36,7 @@ YAML
 }
 
 remove_cluster
+[[ ${1:-} != remove ]] || exit 0
 trap remove_cluster EXIT
 docker network create --subnet "$network.0/24" "$cluster" >/dev/null
 echo "creating $first"

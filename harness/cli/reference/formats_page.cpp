@@ -103,7 +103,7 @@ Markdown formats_page() {
   add_formats(page, {bundle::manifest_format()});
   add_formats(page, {gate::policy_format(), gate::exception_format()});
   add_formats(page, {gate::statement_format(), gate::statement_details_format(), gate::refusal_format()});
-  add_formats(page, {machines::inventory_format(), machines::inventory_node_format()});
+  add_formats(page, {machines::inventory_format(), machines::inventory_node_format(), machines::distribution_format()});
   add_limits(page);
   return page;
 }

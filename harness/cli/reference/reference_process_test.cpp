@@ -130,6 +130,7 @@ TEST(Reference, InventoryTablesListEveryKeyThatTheReaderAccepts) {
   Json inventory = Json::parse(R"({
     "cluster": "lab", "uid": "u", "kubeconfig": "k", "context": "c",
     "etcd": {"ca_file": "a", "certificate_file": "b", "key_file": "c"},
+    "distribution": {"api_port": 1},
     "stop_when": {"alerts": {"prometheus": "http://127.0.0.1"}},
     "nodes": [
       {"name": "a", "address": "127.0.0.2", "roles": ["etcd"], "ssh": {"host": "a"}, "redfish": {"url": "https://127.0.0.1", "user": "u", "password_file": "p"}},
@@ -137,7 +138,8 @@ TEST(Reference, InventoryTablesListEveryKeyThatTheReaderAccepts) {
   Json accepted = with_accepted_keys(inventory, inventory);
   EXPECT_TRUE(accepted.contains("nodes_max"));
   for (const Json& node : accepted["nodes"]) expect_fields(machines::inventory_node_format(), node);
-  accepted["nodes"] = nullptr;
+  expect_fields(machines::distribution_format(), accepted["distribution"]);
+  accepted["nodes"] = accepted["distribution"] = nullptr;
   expect_fields(machines::inventory_format(), accepted);
 }
 

@@ -1,5 +1,7 @@
 #include "harness/client/kubernetes/leader_elector.hpp"
 
+#include "harness/runtime/usage_error.hpp"
+
 #include "harness/client/kubernetes/event_recorder.hpp"
 #include "harness/runtime/json_text.hpp"
 
@@ -194,6 +196,8 @@ void LeaderElectionFlags::add_to(runtime::Flags& flags) {
 }
 
 LeaderElectionOptions LeaderElectionFlags::options(std::string default_name) const {
+  if (leader_elect && (lease_duration <= renew_deadline || renew_deadline <= retry_period))
+    throw UsageError("--leader-elect-renew-deadline: expected less than the lease duration, and more than the retry period");
   LeaderElectionOptions options;
   options.lease_namespace = resource_namespace;
   options.lease_name = resource_name.empty() ? std::move(default_name) : resource_name;

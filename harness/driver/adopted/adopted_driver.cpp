@@ -94,26 +94,28 @@ Task<Result<void>> AdoptedDriver::install_controllers(const cluster::ClusterSpec
   co_return co_await cluster::install_controllers(admin, options_.cluster.run_namespace, std::move(objects));
 }
 
-Task<Result<void>> AdoptedDriver::upgrade() {
+Task<Result<void>> AdoptedDriver::upgrade(ReleaseChange change) {
+  const std::vector<std::string>& words = change == ReleaseChange::rollback ? options_.rollback : options_.upgrade;
+  const std::string name = change == ReleaseChange::rollback ? "rollback" : "upgrade";
   runtime::ProcessSpec command;
   command.executable = "/bin/sh";  // finds the program on the PATH
-  const std::string log = log_directory_ + "/upgrade.log";
+  const std::string log = log_directory_ + "/" + name + ".log";
   command.arguments = {"-c", "log=$1; shift; exec \"$@\" >\"$log\" 2>&1 </dev/null", "sh", log};
   if (options_.home_network && ::geteuid() == 0 && !process::in_user_namespace()) {
     const std::string network = "/proc/" + std::to_string(::getpid()) + "/fd/" + std::to_string(options_.home_network.number());
     command.arguments.insert(command.arguments.end(), {"nsenter", "--net=" + network, "--"});
   }
-  command.arguments.insert(command.arguments.end(), options_.upgrade.begin(), options_.upgrade.end());
+  command.arguments.insert(command.arguments.end(), words.begin(), words.end());
   command.environment = runtime::own_environment();
-  if (options_.backend.show) options_.backend.show("this machine", machines::shell_line(options_.upgrade));
+  if (options_.backend.show) options_.backend.show("this machine", machines::shell_line(words));
   if (options_.backend.dry_run) co_return runtime::success();
   CO_TRY(const auto kubeconfig, PrivateKubeconfig::create(runtime_->disk(), options_.kubeconfig, options_.context));
   command.environment["KUBECONFIG"] = kubeconfig->path();
   is_upgraded_ = true;
   auto done = co_await runtime_->processes().run(std::move(command));
-  if (!done) co_return wrap(done.error(), "upgrade");
+  if (!done) co_return wrap(done.error(), name);
   if (done.value().status.code == 0) co_return runtime::success();
-  co_return Error(ErrorCode::io, options_.upgrade.front() + " ended with exit code " + std::to_string(done.value().status.code) + "; its output is in " + log);
+  co_return Error(ErrorCode::io, "the " + name + " command ended with exit code " + std::to_string(done.value().status.code) + "; its output is in " + log);
 }
 
 Task<Result<std::unique_ptr<runtime::StandardStreams>>> AdoptedDriver::shell_in_container(std::string node, std::string id) {
@@ -124,17 +126,36 @@ Task<Result<std::unique_ptr<runtime::StandardStreams>>> AdoptedDriver::shell_in_
   CO_TRY(runtime_->disk().make_directories(sockets, 0700));
   const auto access = machines::make_node_access(*runtime_, *found, sockets);
   CO_TRY(co_await access->run(machines::words("true"), "", 10s));
-  CO_TRY(std::unique_ptr<runtime::StandardStreams> shell, access->start(machines::container_shell_command(id)));
+  CO_TRY(std::unique_ptr<runtime::StandardStreams> shell, access->start(machines::container_shell_command(id, options_.backend.distribution.runtime_socket)));
   co_return shell;
 }
 
+/// Those that the cluster's own controllers have replaced, and not the run's healer. They are not compared any more.
+Task<std::set<std::string>> AdoptedDriver::give_up_replaced_nodes(client::KubernetesClient& api) {
+  std::set<std::string> replaced;
+  auto listing = api.list_all(client::types::nodes);
+  const auto listed = co_await runtime::with_timeout(*runtime_, 10s, std::move(listing));
+  const auto machines = co_await machines_->list();
+  if (!listed || !machines) co_return replaced;
+  Json nodes = Json::object();
+  for (const client::ObjectPointer& node : listed.value().items) nodes["items"].push_back(*node);
+  for (const auto& [name, successor] : successors(options_.cluster.assets.plan.nodes, nodes_of(nodes, Json::object()))) {
+    const auto has_machine = [&machines](const std::string& node) { return std::ranges::any_of(machines.value(), [&node](const auto& one) { return one.spec.name == node; }); };
+    if (has_machine(successor)) continue;
+    replaced.insert(name);
+    options_.settings_before.erase(name);
+  }
+  std::erase_if(options_.nodes, [&replaced](const machines::InventoryNode& node) { return replaced.contains(node.name); });
+  co_return replaced;
+}
+
 /// Faults have been healed before; this is for those that could not be.
-Task<Result<void>> AdoptedDriver::switch_on_all() {
+Task<Result<void>> AdoptedDriver::switch_on_all(std::set<std::string> except) {
   auto machines = co_await machines_->list();
   if (!machines) co_return machines.error();
   Result<void> done = runtime::success();
   for (const auto& machine : machines.value()) {
-    if (machine.state != MachineState::off) continue;
+    if (machine.state != MachineState::off || except.contains(machine.spec.name)) continue;
     auto on = co_await machines_->set_power(machine.spec.name, true);
     if (!on && done) done = wrap(on.error(), "switching on " + machine.spec.name);
   }
@@ -170,7 +191,7 @@ Task<Result<NodeChanges>> AdoptedDriver::compare_nodes() {
     const auto before = options_.before.find(node.name);
     for (;;) {
       auto after = co_await machines::inspect_node(*runtime_, node, options_.backend);
-      const NodeChanges changes = after ? changes_on_node(before == options_.before.end() ? nullptr : &before->second, after.value(), upgrader) : NodeChanges();
+      const NodeChanges changes = after ? changes_on_node(before == options_.before.end() ? nullptr : &before->second, after.value(), upgrader, options_.backend.distribution) : NodeChanges();
       if ((!after || changes.contains(unexpected_changes)) && runtime_->now() < due) {
         co_await runtime_->sleep_for(1s);
         continue;
@@ -218,13 +239,16 @@ Task<Leftovers> AdoptedDriver::tear_down() {
     if (!done) left.push_back(std::string(what) + ": " + done.error().message);
   };
   std::vector<std::string> undone;
+  std::set<std::string> replaced;
   if (nodes_) {
+    client::KubernetesClient api(*runtime_, options_.cluster.assets.admin);
+    if (!options_.cluster.is_disposable && !options_.cluster.only_shown) replaced = co_await give_up_replaced_nodes(api);
     auto healed = co_await machines_->heal_all_links();
     tell("links", healed);
-    auto powered = co_await switch_on_all();
+    auto powered = co_await switch_on_all(replaced);
     tell("power", powered);
     auto listed = co_await machines_->list();
-    auto taken_back = co_await nodes_->finish(*runtime_);
+    auto taken_back = co_await nodes_->finish(*runtime_, replaced);
     tell("faults", taken_back);
     if (listed && options_.cluster.makes_machines) follow_machines(listed.value());
   } else {
@@ -243,6 +267,7 @@ Task<Leftovers> AdoptedDriver::tear_down() {
   Leftovers leftovers;
   leftovers.checked = compared && objects;
   changes[unexpected_changes] = std::move(left);
+  if (!replaced.empty()) changes["replaced_nodes"].assign(replaced.begin(), replaced.end());
   leftovers.found = changes;
   co_return leftovers;
 }

@@ -24,6 +24,7 @@ struct AdoptedDriverOptions {
   std::string kubeconfig;             ///< the inventory's, for the owner's command
   std::string context;                ///< the only one that the command gets
   std::vector<std::string> upgrade;   ///< that command; empty = there is none
+  std::vector<std::string> rollback;
   runtime::FileDescriptor home_network;  ///< the network that its owner knows, where this program has entered the cluster's
   std::vector<std::string> limits;
   std::vector<machines::InventoryNode> nodes;             ///< to be compared; none where their machines are skidpad's own
@@ -59,13 +60,14 @@ class AdoptedDriver final : public Driver {
   const cluster::ExistingCluster* existing() const override { return &options_.cluster; }
   void keep_logs_in(const std::string& directory) override { log_directory_ = directory; }
   Task<Result<void>> install_controllers(const cluster::ClusterSpec& wanted) override;
-  Task<Result<void>> upgrade() override;
+  Task<Result<void>> upgrade(ReleaseChange change) override;
   Task<Result<std::unique_ptr<runtime::StandardStreams>>> shell_in_container(std::string node, std::string id) override;
   void run(Task<void> task) override { runtime_->run_until_complete(std::move(task)); }
   Task<Leftovers> tear_down() override;
 
  private:
-  Task<Result<void>> switch_on_all();
+  Task<std::set<std::string>> give_up_replaced_nodes(client::KubernetesClient& api);
+  Task<Result<void>> switch_on_all(std::set<std::string> except);
   void follow_machines(const std::vector<client::machines::Machine>& machines);
   Task<Result<NodeChanges>> compare_nodes();
   Task<Result<std::vector<std::string>>> compare_node_objects(client::KubernetesClient& api);

@@ -29,7 +29,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr char kubelet_file[] = "/var/lib/kubelet/config.yaml";
 constexpr std::uint16_t etcd_port = 2379;
 constexpr std::uint16_t kubelets_port = 10250;
 
@@ -73,6 +72,7 @@ class Adoption {
       TRY(follow_machines());
     }
     if (std::string why = refuse_by_facts(inventory_, facts_); !why.empty()) return refused(std::move(why));
+    add_what_inventory_knows(inventory_, facts_);
     set_aside_nodes_without_access();
     TRY(runtime_->run_until_complete(check_rights()));
     if (!options_.dry_run) {
@@ -215,6 +215,7 @@ class Adoption {
     if (!options_.skidpad.empty()) backend.skidpad = options_.skidpad;
     backend.state_directory = options_.state_directory;
     backend.member_script = member_script_;
+    backend.distribution = inventory_.distribution;
     backend.machines = inventory_.machines;
     backend.deleted_max = inventory_.nodes_max;
     if (for_machines_) backend.kubeconfig = for_machines_->path();
@@ -278,6 +279,9 @@ class Adoption {
     cluster_.controller_image = inventory_.controller_image;
     cluster_.is_disposable = options_.made.has_value();
     cluster_.assets.worker_template.labels["role"] = "worker";
+    cluster_.can_roll_back = !inventory_.rollback.empty();
+    cluster_.upgrade_to = inventory_.upgrade_to;
+    cluster_.replaces_nodes = inventory_.replaces_nodes;
     cluster_.touched_max = inventory_.nodes_max;
     cluster_.stop_when = inventory_.stop_when;
     cluster_.one_process = is_release_of("k3s", facts_.release);
@@ -296,6 +300,7 @@ class Adoption {
       planned.control_plane = node.control_plane;
       planned.etcd = node.etcd;
       planned.worker = node.worker;
+      planned.is_node = node.is_node;
       planned.zone = node.zone;
       plan.nodes.push_back(std::move(planned));
       spec.control_plane_count += node.control_plane ? 1 : 0;
@@ -401,7 +406,7 @@ class Adoption {
   /// Where the API does not lead to /configz.
   Task<void> read_kubelet_file() {
     if (facts_.kubelets_told) co_return;
-    auto text = co_await read_node_file(cluster_.assets.plan.nodes.back().name, kubelet_file);
+    auto text = co_await read_node_file(cluster_.assets.plan.nodes.back().name, inventory_.distribution.kubelet_config);
     const auto config = text ? runtime::parse_yaml(text.value()) : Result<Json>(text.error());
     if (config) apply_kubelet(config.value(), cluster_.spec.timers);
     else limits_.push_back("no kubelet reports its timers, so the defaults are assumed: " + config.error().message);
@@ -417,8 +422,8 @@ class Adoption {
       if (unit.name == "kubelet") timers.kubelet_restart_delay = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(unit.restart_seconds));
     }
     if (!inventory_.supervised.empty()) co_return;
-    for (const char* path : {"/etc/systemd/system/kubelet.service", "/usr/lib/systemd/system/kubelet.service", "/lib/systemd/system/kubelet.service"}) {
-      auto unit = co_await machines_->read_file(node, path);
+    for (const char* directory : {"/etc/systemd/system/", "/usr/lib/systemd/system/", "/lib/systemd/system/"}) {
+      auto unit = co_await machines_->read_file(node, directory + inventory_.distribution.kubelet_unit + ".service");
       if (!unit) continue;
       if (const auto delay = restart_delay_of(unit.value())) timers.kubelet_restart_delay = *delay;
       co_return;
@@ -436,13 +441,17 @@ class Adoption {
   Task<void> find_etcd() {
     const machines::EtcdAccess given = inventory_.etcd.value_or(machines::EtcdAccess{});
     cluster::ClusterAssets& assets = cluster_.assets;
-    const EtcdFiles files = etcd_files_of(facts_.release);
+    const EtcdFiles files = etcd_files_of(facts_.release, inventory_.distribution);
     auto authority = co_await read_etcd_file(given.ca_file, files.authority);
     auto certificate = co_await read_etcd_file(given.certificate_file, files.certificate);
     auto key = co_await read_etcd_file(given.key_file, files.key);
     std::string why = assets.plan.etcd_nodes().empty() ? "no node of the cluster is known to run it" : "";
     for (const auto* read : {&authority, &certificate, &key}) {
       if (!*read && why.empty()) why = read->error().message;
+    }
+    for (const cluster::NodePlan* node : assets.plan.etcd_nodes()) {
+      const std::uint16_t port = inventory_.distribution.etcd_port;
+      if (port != etcd_port) runtime_->network().redirect(runtime::Endpoint{node->address, etcd_port}, runtime::Endpoint{node->address, port});
     }
     if (why.empty()) {
       assets.etcd_ca_pem = authority.value();
@@ -488,6 +497,7 @@ class Adoption {
     driver.kubeconfig = inventory_.kubeconfig;
     driver.context = inventory_.context;
     driver.upgrade = inventory_.upgrade;
+    driver.rollback = inventory_.rollback;
     driver.home_network = std::move(home_network_);
     driver.host_gateway = host_gateway_;
     driver.why_writes_survive = why_writes_survive_;

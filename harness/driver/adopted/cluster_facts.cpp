@@ -141,12 +141,25 @@ Json pods_of_k3s(const Json& nodes) {
 
 bool is_release_of(std::string_view distribution, std::string_view release) { return release.find("+" + std::string(distribution)) != std::string_view::npos; }
 
-EtcdFiles etcd_files_of(std::string_view release) {
+EtcdFiles etcd_files_of(std::string_view release, const machines::Distribution& told) {
+  EtcdFiles files{"/etc/kubernetes/pki/etcd/ca.crt", "/etc/kubernetes/pki/apiserver-etcd-client.crt", "/etc/kubernetes/pki/apiserver-etcd-client.key"};
   for (const char* distribution : {"k3s", "rke2"}) {
     const std::string directory = "/var/lib/rancher/" + std::string(distribution) + "/server/tls/etcd/";
-    if (is_release_of(distribution, release)) return {directory + "server-ca.crt", directory + "client.crt", directory + "client.key"};
+    if (is_release_of(distribution, release)) files = {directory + "server-ca.crt", directory + "client.crt", directory + "client.key"};
   }
-  return {"/etc/kubernetes/pki/etcd/ca.crt", "/etc/kubernetes/pki/apiserver-etcd-client.crt", "/etc/kubernetes/pki/apiserver-etcd-client.key"};
+  if (!told.etcd_ca.empty()) files.authority = told.etcd_ca;
+  if (!told.etcd_certificate.empty()) files.certificate = told.etcd_certificate;
+  if (!told.etcd_key.empty()) files.key = told.etcd_key;
+  return files;
+}
+
+void add_what_inventory_knows(const machines::Inventory& inventory, ClusterFacts& facts) {
+  for (const machines::InventoryNode& host : inventory.nodes) {
+    const auto plays = [&host](const char* role) { return std::ranges::count(host.roles, role) > 0; };
+    if (!host.is_node) facts.nodes.push_back({.name = host.name, .address = host.address, .control_plane = plays("control_plane"), .etcd = plays("etcd"), .is_node = false});
+  }
+  std::ranges::sort(facts.nodes, {}, [](const NodeFacts& node) { return std::pair(order_of(node), node.name); });
+  if (inventory.distribution.api_port != 0) facts.apiserver_port = inventory.distribution.api_port;
 }
 
 std::vector<NodeFacts> nodes_of(const Json& nodes, const Json& system_pods) {

@@ -8,6 +8,7 @@
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/history/timers.hpp"
+#include "harness/machines/inventory.hpp"
 #include "harness/runtime/version.hpp"
 
 namespace skidpad::driver::adopted {
@@ -25,6 +26,7 @@ struct NodeFacts {
   bool etcd = false;
   bool worker = false;      ///< takes ordinary pods, and is neither of the others while there are such nodes
   bool ready = false;
+  bool is_node = true;      ///< false: a host that only the inventory knows
   friend bool operator==(const NodeFacts&, const NodeFacts&) = default;
 };
 
@@ -50,7 +52,7 @@ bool is_release_of(std::string_view distribution, std::string_view release);
 struct EtcdFiles {
   std::string authority, certificate, key;
 };
-EtcdFiles etcd_files_of(std::string_view release);
+EtcdFiles etcd_files_of(std::string_view release, const machines::Distribution& told = {});
 /// Nodes, from the lists of all Nodes and of kube-system's pods.
 std::vector<NodeFacts> nodes_of(const Json& nodes, const Json& system_pods);
 /// Stock timers of the release, changed by what the control plane's flags say.
@@ -59,6 +61,9 @@ history::Timers timers_of(const Json& system_pods, const runtime::Version& relea
 void apply_kubelet(const Json& configz, history::Timers& timers);
 /// RestartSec of a systemd unit: "10" or "10s"; none if it does not say.
 std::optional<runtime::Duration> restart_delay_of(const std::string& unit);
+
+/// Hosts that are no Nodes, and the port of their API servers.
+void add_what_inventory_knows(const machines::Inventory& inventory, ClusterFacts& facts);
 
 Task<Result<ClusterFacts>> look_at_cluster(client::KubernetesClient& api);
 

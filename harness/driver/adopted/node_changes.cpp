@@ -24,16 +24,31 @@ bool is_of_rewritten_manifest(const std::string& line, const std::vector<std::st
 
 }  // namespace
 
-NodeChanges changes_on_node(const machines::NodeSnapshot* before, const machines::NodeSnapshot& after, Upgrader upgrader) {
+NodeChanges changes_on_node(const machines::NodeSnapshot* before, const machines::NodeSnapshot& after, Upgrader upgrader, const machines::Distribution& distribution) {
   const std::vector<std::string> differences = machines::differences(before == nullptr ? machines::NodeSnapshot() : *before, after);
   NodeChanges changes;
   for (const std::string& line : differences) {
     if (before == nullptr && !may_be_of_a_fault(line)) continue;
-    if (upgrader == Upgrader::owner && mentions(line, " /etc/kubernetes/")) changes["kubernetes_files"].push_back(line);
+    if (upgrader == Upgrader::owner && mentions(line, " " + distribution.configuration + "/")) changes["kubernetes_files"].push_back(line);
     else if (upgrader == Upgrader::version_operator && is_of_rewritten_manifest(line, differences)) changes["rewritten_manifests"].push_back(line);
     else changes[unexpected_changes].push_back(line);
   }
   return changes;
+}
+
+std::map<std::string, std::string> successors(const std::vector<cluster::NodePlan>& before, std::vector<NodeFacts> now) {
+  std::vector<const cluster::NodePlan*> gone;
+  for (const cluster::NodePlan& old : before) {
+    if (std::erase_if(now, [&old](const NodeFacts& node) { return node.name == old.name; }) == 0 && old.is_node) gone.push_back(&old);
+  }
+  std::map<std::string, std::string> found;
+  for (const cluster::NodePlan* old : gone) {
+    const auto next = std::ranges::find_if(now, [old](const NodeFacts& node) { return node.ready && node.control_plane == old->control_plane && node.worker == old->worker; });
+    if (next == now.end()) continue;
+    found[old->name] = next->name;
+    now.erase(next);
+  }
+  return found;
 }
 
 std::vector<std::string> left_by_replacements(const SettingsOfNodes& before, const SettingsOfNodes& after, const std::set<std::string>& deleted_machines) {

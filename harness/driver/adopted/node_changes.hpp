@@ -5,7 +5,9 @@
 
 #include <set>
 
+#include "harness/cluster/cluster_plan.hpp"
 #include "harness/cluster/node_settings.hpp"
+#include "harness/driver/adopted/cluster_facts.hpp"
 #include "harness/machines/node_backend.hpp"
 
 namespace skidpad::driver::adopted {
@@ -23,7 +25,11 @@ enum class Upgrader : std::uint8_t {
 };
 
 /// @param before  null for a machine that was installed during the run; there, only what skidpad's faults leave counts
-NodeChanges changes_on_node(const machines::NodeSnapshot* before, const machines::NodeSnapshot& after, Upgrader upgrader);
+NodeChanges changes_on_node(const machines::NodeSnapshot* before, const machines::NodeSnapshot& after, Upgrader upgrader,
+                            const machines::Distribution& distribution = {});
+
+/// Each Node that is gone and whose place a new, Ready Node with the same roles has taken, with the name of that one.
+std::map<std::string, std::string> successors(const std::vector<cluster::NodePlan>& before, std::vector<NodeFacts> now);
 
 /// Nodes of deleted machines, and new Nodes that are cordoned or have a taint of skidpad's.
 std::vector<std::string> left_by_replacements(const SettingsOfNodes& before, const SettingsOfNodes& after, const std::set<std::string>& deleted_machines);

@@ -21,6 +21,20 @@ TEST(NodeChanges, AreGroupedByWhatAnUpgradeMayExplain) {
   EXPECT_TRUE(changes_on_node(&before, before, Upgrader::owner).empty());
 }
 
+TEST(NodeChanges, CountANodeAsReplacedOnlyByANewReadyOneWithItsRoles) {
+  const std::vector<cluster::NodePlan> before{
+      {.name = "host", .control_plane = true, .is_node = false}, {.name = "a", .worker = true}, {.name = "b", .worker = true}, {.name = "c", .worker = true}};
+  const NodeFacts kept{.name = "c", .worker = true, .ready = true}, fresh{.name = "x", .worker = true, .ready = true};
+  EXPECT_THAT(successors(before, {kept, fresh}), ElementsAre(Pair("a", "x")));
+  EXPECT_TRUE(successors(before, {kept, {.name = "x", .worker = true}, {.name = "y", .control_plane = true, .ready = true}}).empty());
+}
+
+TEST(NodeChanges, OfAnUpgradeAreThoseInTheDistributionsOwnDirectory) {
+  const machines::NodeSnapshot before, after{{"files", {"/etc/k0s/k0s.yaml 1", "/etc/kubernetes/a 1"}}};
+  const NodeChanges changes = changes_on_node(&before, after, Upgrader::owner, {.configuration = "/etc/k0s"});
+  EXPECT_THAT(changes.at("kubernetes_files"), ElementsAre("files: + /etc/k0s/k0s.yaml 1"));
+}
+
 TEST(NodeChanges, IncludeAnOrphanedNodeAndACordonedReplacement) {
   const cluster::NodeSettings cordoned{{"cordon", ""}, {"label zone", "a"}, {"taint dedicated:NoSchedule", ""}};
   const SettingsOfNodes before{{"kept", cordoned}}, after{{"kept", cordoned}, {"lost", {}}, {"lost-r2", cordoned}};

@@ -74,8 +74,9 @@ NodeService::~NodeService() {
   if (thread_.joinable()) thread_.join();
 }
 
-Task<Result<void>> NodeService::finish(runtime::Clock& clock) {
+Task<Result<void>> NodeService::finish(runtime::Clock& clock, std::set<std::string> replaced) {
   ASSERT(end_.valid());
+  replaced_ = std::move(replaced);
   stop_();
   while (end_.wait_for(0s) != std::future_status::ready) co_await clock.sleep_for(20ms);
   co_return end_.get();
@@ -136,6 +137,7 @@ void NodeService::serve(const MakeNodeBackend& make, const std::vector<MachineSp
     }
   }
   installed_ = backend->installed();
+  for (const std::string& node : replaced_) (void)runtime.run_until_complete(backend->give_up(node));  // take_back() reports what is left
   ended_.set_value(runtime.run_until_complete(backend->take_back()));
 }
 

@@ -36,7 +36,8 @@ class NodeService {
   const std::string& user_token() const { return user_token_; }
   const Lacking& lacking() const { return lacking_; }
   /// Ends the service and takes every fault back. @param clock  lets the caller's other tasks go on meanwhile
-  Task<Result<void>> finish(runtime::Clock& clock);
+  /// @param replaced  nodes whose machines are the cluster's own matter by now
+  Task<Result<void>> finish(runtime::Clock& clock, std::set<std::string> replaced);
   /// Once finished: the machines that were created or reinstalled.
   const std::set<std::string>& installed() const { return installed_; }
 
@@ -49,6 +50,7 @@ class NodeService {
   std::string user_token_;
   Lacking lacking_;
   std::set<std::string> installed_;
+  std::set<std::string> replaced_;
   std::function<void()> stop_;  ///< from any thread, while the service runs
   std::promise<Result<void>> ended_;
   std::future<Result<void>> end_ = ended_.get_future();

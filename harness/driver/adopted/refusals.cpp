@@ -42,6 +42,7 @@ constexpr char discover_again[] = "; `skidpad discover` writes the inventory ane
 
 std::string refuse_node(const InventoryNode& node, const NodeFacts* there) {
   const std::string who = "the inventory's node " + node.name;
+  if (!node.is_node) return there == nullptr ? "" : who + " has `is_node: false`, and the cluster has a Node of that name";
   if (there == nullptr) return who + " is not in the cluster" + discover_again;
   if (there->address != node.address) return who + " has the address " + node.address + " there, and " + (there->address.empty() ? "none" : there->address) + " in the cluster" + discover_again;
   std::vector<std::string> roles = node.roles, seen = roles_of(*there);

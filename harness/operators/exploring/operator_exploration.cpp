@@ -7,7 +7,7 @@
 
 #include "harness/check/describe.hpp"
 #include "harness/operators/exploring/confirmations.hpp"
-#include "harness/operators/exploring/host_room.hpp"
+#include "harness/runtime/real/host_room.hpp"
 #include "harness/operators/exploring/rhythm.hpp"
 #include "harness/operators/trials/ledger_summary.hpp"
 #include "harness/runtime/printable.hpp"
@@ -49,7 +49,7 @@ class ExplorationCourse {
       show_progress();
       return is_over() ? runtime::ChildrenGoOn::stop : runtime::ChildrenGoOn::ask_again;
     };
-    ledger_.has_ended = runtime::run_paced_children(next, options_.jobs > 0 ? options_.jobs : HostRoom::runs_max, ended, meanwhile);
+    ledger_.has_ended = runtime::run_paced_children(next, options_.jobs > 0 ? options_.jobs : runtime::HostRoom::runs_max, ended, meanwhile);
     clear_progress();
     if (error_) std::rethrow_exception(error_);
     confirmations_.give_up("the exploration ended first; the same command continues it");
@@ -271,7 +271,7 @@ class ExplorationCourse {
   std::optional<TrialQueue> queue_;  ///< after the first undisturbed runs
   std::vector<TrialOutcome> undisturbed_;     ///< until then
   std::vector<std::string> idle_writes_, idle_steps_;
-  HostRoom room_;
+  runtime::HostRoom room_;
   std::map<std::size_t, Running> running_;
   std::size_t jobs_ = 0, new_trials_ = 0;
   const std::size_t findings_before_ = ledger_.findings.size();

@@ -11,7 +11,8 @@ namespace skidpad::scenario {
 
 struct HelmChart {
   std::string chart;
-  std::optional<std::string> repository, version, release, namespace_name;
+  std::optional<std::string> repository, version, release, namespace_name, published;
+  std::optional<bool> is_rendered;
   std::vector<std::string> values;
   std::optional<InlineJson> set;
   std::vector<std::string> api_versions;
@@ -47,6 +48,8 @@ void describe(Visitor& visit, HelmChart& it) {
   visit.field(Field{"chart", Need::required, "folder or .tgz of the chart. With `repo` or `version`, or as an oci:// URL, helm fetches it"}, it.chart, file_path_rule());
   visit.field(Field{"repo", Need::optional, "URL of the chart's repository"}, it.repository, helm_word_rule());
   visit.field(Field{"version", Need::optional, "version of the chart to fetch"}, it.version, helm_word_rule());
+  visit.field(Field{"published", Need::optional, "folder with the published versions of the chart. The newest one before `chart` is installed instead, and `helm_upgrade` goes to `chart`"}, it.published, file_path_rule());
+  visit.field(Field{"render", Need::optional, "true: skidpad applies the output of `helm template` itself, as on `sim`. When absent, it does so with `skip`, `trial` or `controllers.own`, unless a step needs the release"}, it.is_rendered, Plain{});
   visit.field(Field{"release", Need::optional, "name of the release; the chart's name when absent"}, it.release, object_rules::name());
   visit.field(Field{"namespace", Need::optional, "namespace of the release, which is created if it is missing; the entry's, or `default`, when absent"}, it.namespace_name, object_rules::namespace_name());
   visit.field(Field{"values", Need::optional, "files of values; later ones win"}, it.values, ListRule<TextRule>{file_path_rule(), 0, 50, false});
@@ -59,7 +62,7 @@ void describe(Visitor& visit, InstallEntry& it) {
   using namespace language;
   visit.field(Field{"file", Need::optional, "YAML or JSON file of at most 64 MiB, or a folder with such files in it or below it. Paths begin at the scenario's folder. A path alone is short for this key"}, it.file, file_path_rule());
   visit.field(Field{"kustomize", Need::optional, "folder of a kustomization, built by your `kustomize` or else your `kubectl`, within 2 minutes"}, it.kustomize, file_path_rule());
-  visit.field(Field{"helm", Need::optional, "chart, rendered with its CRDs by your `helm template` within 2 minutes. Pre-install and post-install hooks run one by one, by weight and name, and follow their delete policy; other hooks and tests are left out"}, it.helm, Plain{});
+  visit.field(Field{"helm", Need::optional, "chart, installed by your `helm`. On `sim`, or if it has to be fetched, it is rendered with its CRDs by `helm template` within 2 minutes. Then pre-install and post-install hooks run one by one, by weight and name, and follow their delete policy; other hooks and tests are left out"}, it.helm, Plain{});
   visit.field(Field{"object", Need::optional, "one object, written out, to a depth of 64 levels. The scenario is recorded, so keep Secrets in files"}, it.object, Plain{});
   visit.field(Field{"objects", Need::optional, "a list of objects, written out"}, it.objects, Plain{});
   visit.field(Field{"namespace", Need::optional, "for objects that name none; it is created if it is missing. When absent: `default`, or the run's own namespace on `kind` and `remote`"}, it.namespace_name, object_rules::namespace_name());

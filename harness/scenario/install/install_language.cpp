@@ -2,6 +2,7 @@
 
 #include "harness/check/describe.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/scenario/charts/chart_steps.hpp"
 #include "harness/scenario/install/user_files.hpp"
 
 namespace skidpad::scenario {
@@ -67,6 +68,12 @@ TextRule helm_word_rule() { return {"^[^\\x00-\\x1f]+$", install_forms::is_one_l
 TextRule skipped_object_rule() { return {"^[A-Z][A-Za-z0-9]{0,62}(/[^\\x00-\\x1f]+)?$", install_forms::names_objects, "a kind such as ServiceMonitor, or an object such as ConfigMap/settings"}; }
 
 void expand_install_shorthands(Value& document) {
+  if (Entry* faults = document.find("faults")) {
+    for (Entry& step : faults->value.entries) {
+      const Entry* kind = step.value.find("kind");
+      if (kind != nullptr && kind->value.text == "helm_upgrade") install_forms::expand_chart(step.value);
+    }
+  }
   Entry* install = document.find("install");
   if (install == nullptr) return;
   if (install->value.is_scalar() || install->value.is_map()) install_forms::wrap_value(install->value, "");
@@ -78,6 +85,11 @@ void expand_install_shorthands(Value& document) {
   }
 }
 
+bool is_skipped(const InstallEntry& entry, const Json& object) {
+  const std::string kind = runtime::text_at(object, {"kind"});
+  return std::ranges::count(entry.skip, kind) > 0 || std::ranges::count(entry.skip, kind + "/" + runtime::text_at(object, {"metadata", "name"})) > 0;
+}
+
 std::optional<Problem> find_install_problem(const Scenario& scenario) {
   for (std::size_t i = 0; i < scenario.install.size(); ++i) {
     const InstallEntry& entry = scenario.install[i];
@@ -87,7 +99,7 @@ std::optional<Problem> find_install_problem(const Scenario& scenario) {
     if (entry.namespace_name && entry.namespace_name != entry.home()) return Problem{install_field(i) + ".namespace", "differs from helm.namespace; expected one of them"};
     if (entry.helm && entry.helm->set && !entry.helm->set->text.starts_with('{')) return Problem{install_field(i) + ".helm.set", "is not a map; expected one such as {image.tag: v2}"};
   }
-  return std::nullopt;
+  return find_chart_problem(scenario);
 }
 
 std::string install_field(std::size_t index) { return "install[" + std::to_string(index) + "]"; }

@@ -10,6 +10,9 @@ namespace skidpad::scenario {
 /// Writes out the short forms: a path for an entry or a chart, one item for a list, and `set` as helm's command line has it.
 void expand_install_shorthands(Value& document);
 
+/// By the entry's `skip`.
+bool is_skipped(const InstallEntry& entry, const Json& object);
+
 std::optional<Problem> find_install_problem(const Scenario& scenario);
 
 /// "install[2]"

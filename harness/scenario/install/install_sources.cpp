@@ -8,6 +8,7 @@
 #include "harness/client/kubernetes/quantity.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/charts/chart_steps.hpp"
 #include "harness/scenario/install/install_language.hpp"
 #include "harness/scenario/install/install_order.hpp"
 #include "harness/scenario/install/renderers.hpp"
@@ -51,18 +52,17 @@ void check_quantities(const Manifest& manifest, const Json& value, const std::st
 class InstallSource {
  public:
   InstallSource(const Scenario& scenario, std::size_t index, UserFiles& files)
-      : scenario_(scenario), entry_(scenario.install[index]), files_(files), entry_field_(install_field(index)), field_(entry_field_ + "." + source_key_of(entry_)) {}
+      : scenario_(scenario), index_(index), entry_(scenario.install[index]), files_(files), entry_field_(install_field(index)), field_(entry_field_ + "." + source_key_of(entry_)) {}
 
   std::vector<Manifest> read() {
     Rendered rendered = render();
     std::vector<Manifest>& manifests = rendered.manifests;
     if (manifests.size() > entry_objects_max) refuse("has " + std::to_string(manifests.size()) + " objects; expected at most " + std::to_string(entry_objects_max));
-    leave_out_skipped(manifests);
-    std::erase_if(manifests, [](const Manifest& manifest) { return hook_of(manifest.object) == HelmHook::other; });
+    std::erase_if(manifests, [this](const Manifest& one) { return is_skipped(entry_, one.object) || hook_of(one.object) == HelmHook::other; });
     if (manifests.empty()) refuse("has no object to install; expected at least one");
     Json objects = Json::array();
     for (Manifest& manifest : manifests) {
-      if (manifest.file.empty()) manifest = {std::move(manifest.object), files_.scenario_file, locate(files_.document, field_).line};
+      if (manifest.file.empty()) manifest = {std::move(manifest.object), files_.scenario_file, locate(files_.document, field_).line, nullptr, true, manifest.chart_file};
       check_metadata(manifest, objects.size());
       const bool is_built_in = runtime::text_at(manifest.object, {"apiVersion"}).find('.') == std::string::npos;
       if (is_built_in) check_quantities(manifest, runtime::find(manifest.object, {"spec"}), "spec");
@@ -71,7 +71,7 @@ class InstallSource {
     const std::string text = objects.dump(1);
     for (const std::filesystem::path& file : rendered.sources) files_.digests[digest_name(file, files_.folder)] = digest_of_user_file(file);
     if (rendered.has_remote_source) files_.digests[field_] = runtime::to_hex(runtime::sha256(text));
-    if (!entry_.object && !entry_.objects && !may_hold_secret(objects)) files_.copies[entry_field_ + ".file/objects.json"] = text + "\n";
+    if (!entry_.object && !entry_.objects && !has_helm_steps(scenario_, index_) && !may_hold_secret(objects)) files_.copies[entry_field_ + ".file/objects.json"] = text + "\n";
     return std::move(manifests);
   }
 
@@ -96,8 +96,13 @@ class InstallSource {
   Rendered render() const {
     if (entry_.file) return render_or_recall("files", manifest_files_in(*entry_.file), Rendering::repeatable, [this] { return Rendered{read_files(*entry_.file)}; }).value();
     if (entry_.object || entry_.objects) return {read_written_out(entry_.object ? *entry_.object : *entry_.objects)};
-    auto rendered = entry_.helm ? render_chart(with_earlier_kinds(*entry_.helm), *entry_.home(), files_.release) : render_kustomization(*entry_.kustomize);
+    const HelmChart chart = entry_.helm ? with_earlier_kinds(first_chart_of(scenario_, index_, files_)) : HelmChart();
+    auto rendered = entry_.helm ? render_chart(chart, *entry_.home(), files_.release) : render_kustomization(*entry_.kustomize);
     if (!rendered) refuse(rendered.error().message);
+    for (Manifest& manifest : rendered.value().manifests) {
+      if (entry_.helm && manifest.chart_file.empty()) manifest.chart_file = "templates";  // a stored rendering does not say which
+    }
+    if (entry_.helm && !chart.is_remote()) files_.charts[entry_field_] = {chart, identity_of_chart(chart.chart), rendered.value().manifests};
     return std::move(rendered.value());
   }
 
@@ -121,14 +126,6 @@ class InstallSource {
     return manifests;
   }
 
-  void leave_out_skipped(std::vector<Manifest>& manifests) const {
-    const std::set<std::string> skipped(entry_.skip.begin(), entry_.skip.end());
-    std::erase_if(manifests, [&](const Manifest& manifest) {
-      const std::string kind = runtime::text_at(manifest.object, {"kind"});
-      return skipped.contains(kind) || skipped.contains(kind + "/" + client::name_of(manifest.object));
-    });
-  }
-
   /// A generated name is chosen here, as it must be noted before the object is created.
   void check_metadata(Manifest& manifest, std::size_t number) const {
     for (const std::string key : {"name", "namespace"}) {
@@ -142,6 +139,7 @@ class InstallSource {
   }
 
   const Scenario& scenario_;
+  std::size_t index_;
   const InstallEntry& entry_;
   UserFiles& files_;
   std::string entry_field_, field_;
@@ -157,11 +155,18 @@ void add_install_files(Scenario& scenario, std::vector<NamedFile>& files) {
     if (!entry.helm) continue;
     if (!entry.helm->is_remote()) files.push_back({install_field(i) + ".helm.chart", &entry.helm->chart, FileUse::source});
     for (std::size_t k = 0; k < entry.helm->values.size(); ++k) files.push_back({install_field(i) + ".helm.values[" + std::to_string(k) + "]", &entry.helm->values[k], FileUse::data});
+    if (entry.helm->published) files.push_back({install_field(i) + ".helm.published", &*entry.helm->published, FileUse::source});
+  }
+  for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+    Step& step = scenario.faults[i].step;
+    if (step.chart) files.push_back({step_field(i) + ".chart", &*step.chart, FileUse::source});
+    for (std::size_t k = 0; k < step.values.size(); ++k) files.push_back({step_field(i) + ".values[" + std::to_string(k) + "]", &step.values[k], FileUse::data});
   }
 }
 
 void read_install_sources(const Scenario& scenario, UserFiles& files) {
   for (std::size_t i = 0; i < scenario.install.size(); ++i) files.install.push_back(InstallSource(scenario, i, files).read());
+  load_upgrades(scenario, files);
 }
 
 bool may_hold_secret(const Json& value) { return has_secret_name(value) || !secret_values_in(value, NameLike::kept).empty(); }

@@ -1,6 +1,7 @@
 #include "harness/scenario/install/installer.hpp"
 
 #include "harness/check/describe.hpp"
+#include "harness/scenario/charts/chart_watcher.hpp"
 #include "harness/scenario/install/install_language.hpp"
 #include "harness/scenario/install/install_order.hpp"
 #include "harness/scenario/install/preparation.hpp"
@@ -182,7 +183,11 @@ Task<void> install_all(RunContext& run) {
   if (!run.plan.scenario.loaded.files) run.abort("the files of `install` were not loaded");
   ObjectApplier applier(run);
   std::vector<InstallBatch> batches = co_await prepare_install(run, applier);
-  for (std::size_t i = 0; i < batches.size(); ++i) {
+  for (std::size_t i = 0; i < run.plan.scenario.install.size(); ++i) {
+    if (is_installed_by_helm(run, i)) {
+      co_await run.charts->install(i, batches);
+      continue;
+    }
     installing::EntryInstaller installer(run, applier, i);
     co_await installer.install(std::move(batches[i].manifests));
   }

@@ -21,6 +21,7 @@ struct Manifest {
   std::size_t line = 1;
   std::shared_ptr<const runtime::YamlValue> source{};  ///< for the places of its fields; may be null
   bool is_steady = true;                               ///< of an installed one: whether it is part of the steady state
+  std::string chart_file{};                            ///< its template's path in a chart, if it is from one
 };
 
 std::vector<Manifest> parse_manifests(std::string_view bytes, const std::string& file);

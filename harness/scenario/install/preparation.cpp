@@ -1,7 +1,10 @@
 #include "harness/scenario/install/preparation.hpp"
 
 #include "harness/runtime/joined.hpp"
+#include "harness/scenario/charts/chart_steps.hpp"
+#include "harness/scenario/charts/chart_watcher.hpp"
 #include "harness/scenario/images/planned_images.hpp"
+#include "harness/scenario/install/install_language.hpp"
 #include "harness/scenario/install/granted_writes.hpp"
 #include "harness/scenario/install/install_order.hpp"
 #include "harness/scenario/install/stand_in_gaps.hpp"
@@ -17,14 +20,15 @@ class InstallPreparation {
 
   Task<std::vector<InstallBatch>> prepare() {
     for (std::size_t i = 0; i < entries_.size(); ++i) add_batch(entries_[i], run_.plan.scenario.loaded.files->install.at(i));
+    add_upgrades();
     co_await look_for_issuers();
-    for (std::size_t i = 0; i < entries_.size(); ++i) co_await place(batches_[i], entries_[i].home().value_or(run_.plan.workload_namespace));
+    for (std::size_t i = 0; i < batches_.size(); ++i) co_await place(batches_[i], entries_[entry_of(i)].home().value_or(run_.plan.workload_namespace));
     if (run_.driver.existing() != nullptr) co_await look_for_secrets();
     else sources_.is_stand_in = std::bind_front(runs_only_stand_ins, run_.plan.scenario.images);
     const auto issued = provide_certificates(batches_, sources_, run_.runtime.pki());
     if (!issued) throw RunAborted{"error", issued.error().message, issued.error().code == runtime::ErrorCode::invalid};
-    if (run_.driver.existing() != nullptr) co_await rehearse();
-    else bridge_gaps();
+    if (run_.driver.existing() == nullptr) bridge_gaps();
+    co_await rehearse();
     if (!issued.value().empty()) run_.observer.note("install: certificates issued for " + runtime::joined(issued.value(), ", "));
     co_return std::move(batches_);
   }
@@ -40,6 +44,24 @@ class InstallPreparation {
     }
     if (const auto home = entry.home(); home && namespaces_.insert(*home).second) manifests.push_back({{{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", *home}}}}, manifests.front().file});
     batches_.push_back({std::move(manifests), entry.certificates});
+  }
+
+  std::size_t entry_of(std::size_t batch) const {
+    const std::optional<std::size_t>& step = batches_[batch].step;
+    return step ? entry_of_step(run_.plan.scenario, run_.plan.scenario.faults[*step]).value() : batch;
+  }
+
+  void add_upgrades() {
+    const Scenario& scenario = run_.plan.scenario;
+    for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+      if (!scenario.faults[i].is(fault::types::helm_upgrade)) continue;
+      const InstallEntry& entry = entries_[entry_of_step(scenario, scenario.faults[i]).value()];
+      std::vector<Manifest> manifests = scenario.loaded.files->charts.at(step_field(i)).manifests;
+      std::erase_if(manifests, [&entry](const Manifest& one) {
+        return hook_of(one.object) == HelmHook::other || is_skipped(entry, one.object) || client::name_of(one.object).empty();
+      });
+      batches_.push_back({std::move(manifests), entry.certificates, i});
+    }
   }
 
   bool runs_cert_manager(const Json& object) const {
@@ -118,9 +140,11 @@ class InstallPreparation {
     if (is_invalid || error.code == runtime::ErrorCode::already_exists || (error.code == runtime::ErrorCode::forbidden && says("\" cannot "))) give_up_manifest(run_, manifest, error);
   }
 
+  /// Also for Helm, whose error would not name the line.
   Task<void> rehearse() {
-    for (const InstallBatch& batch : batches_) {
-      for (const Manifest& manifest : batch.manifests) {
+    for (std::size_t i = 0; i < batches_.size(); ++i) {
+      if (run_.driver.existing() == nullptr && !is_installed_by_helm(run_, entry_of(i))) continue;
+      for (const Manifest& manifest : batches_[i].manifests) {
         if (!coming_kinds_.contains(versioned_kind(manifest.object))) co_await rehearse(manifest);
       }
     }

@@ -8,7 +8,7 @@
 
 namespace skidpad::scenario {
 
-/// One batch for each entry.
+/// One batch for each entry, and then one for each helm_upgrade.
 Task<std::vector<InstallBatch>> prepare_install(RunContext& run, ObjectApplier& applier);
 
 /// Ends the run: as bad input if the error is the manifest's fault.

@@ -19,11 +19,6 @@ bool has_created_its_pods(const Json& object) {
   return kind == "Job" ? count("active") > 0 : count("replicas") >= runtime::integer_at(object, {"spec", "replicas"}, 1);
 }
 
-bool tells_of_missing_image(const std::string& pod) {
-  constexpr std::string_view reasons[] = {"ErrImage", "ImagePullBackOff", "InvalidImageName"};
-  return std::ranges::any_of(reasons, [&pod](std::string_view reason) { return pod.find(reason) != std::string::npos; });
-}
-
 /// A Pod that is Ready has not done a hook's work yet.
 bool is_awaited_no_longer(const Json& object) {
   const bool is_hook_pod = runtime::text_at(object, {"kind"}) == "Pod" && hook_of(object) != HelmHook::none;
@@ -31,6 +26,11 @@ bool is_awaited_no_longer(const Json& object) {
 }
 
 }  // namespace
+
+bool tells_of_missing_image(const std::string& pod) {
+  constexpr std::string_view reasons[] = {"ErrImage", "ImagePullBackOff", "InvalidImageName"};
+  return std::ranges::any_of(reasons, [&pod](std::string_view reason) { return pod.find(reason) != std::string::npos; });
+}
 
 void ReadinessWait::add(client::ResourceType type, Json object) {
   // A claim may wait for its first consumer, which a later entry brings.

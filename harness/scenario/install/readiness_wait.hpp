@@ -8,6 +8,9 @@
 
 namespace skidpad::scenario {
 
+/// @param pod  its state in words
+bool tells_of_missing_image(const std::string& pod);
+
 class ReadinessWait {
  public:
   /// @param field  of the scenario, for messages

@@ -23,6 +23,13 @@ void add_changes_of_folder(const std::filesystem::path& inner, const std::filesy
   }
 }
 
+bool has_other_predecessor(const HelmChart& helm, const std::string& field, const std::filesystem::path& folder, const std::map<std::string, std::string>& digests) {
+  std::error_code ignored;
+  if (!std::filesystem::exists(folder / helm.chart, ignored) || !std::filesystem::exists(folder / *helm.published, ignored)) return false;
+  const auto earlier = find_earlier_chart(folder / *helm.published, identity_of_chart(folder / helm.chart));
+  return earlier && !digests.contains(field + std::string(published_digest_infix) + identity_of_chart(*earlier).title());
+}
+
 /// The scenario of a finding has the absolute paths of the machine that found it. Their longest end that is in `folder` stands for them.
 std::filesystem::path place_in(const std::filesystem::path& folder, const std::filesystem::path& path) {
   std::error_code ignored;
@@ -54,6 +61,10 @@ std::vector<std::string> changed_user_files(Scenario scenario, const std::filesy
   for (const NamedFile& named : files_named_by(scenario)) {
     if (named.use == FileUse::manifests) add_changes_of_folder(folder / *named.path, folder, digests, changed);
     if (named.field.ends_with(".chart")) add_changes_of_folder(folder / *named.path / "templates", folder, digests, changed);
+  }
+  for (std::size_t i = 0; i < scenario.install.size(); ++i) {
+    const std::optional<HelmChart>& helm = scenario.install[i].helm;
+    if (helm && helm->published && has_other_predecessor(*helm, install_field(i), folder, digests)) changed.insert("version in " + *helm->published);
   }
   return {changed.begin(), changed.end()};
 }

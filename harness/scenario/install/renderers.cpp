@@ -164,16 +164,17 @@ void trace_to_templates(std::vector<Manifest>& manifests, const std::string& out
   std::istringstream lines(output);
   std::size_t number = 0;
   fs::path file;
-  std::string text;
+  std::string text, source;
   for (Manifest& manifest : manifests) {
     for (std::string line; number < manifest.line && std::getline(lines, line); ++number) {
       if (!line.starts_with("# Source: ")) continue;
-      const fs::path named = chart / line.substr(line.find('/') + 1);
-      if (std::exchange(file, named) != named) text = is_file(file) ? "\n" + read_manifest_bytes(file) : "";
+      source = line.substr(line.find('/') + 1);
+      const fs::path named = chart / source;
+      if (std::exchange(file, named) != named) text = !chart.empty() && is_file(file) ? "\n" + read_manifest_bytes(file) : "";
     }
     const std::size_t at = text.find("\nkind: " + text_at(manifest.object, {"kind"}));
     const std::size_t line = at == std::string::npos ? 1 : 1 + static_cast<std::size_t>(std::ranges::count(std::string_view(text).substr(0, at), '\n'));
-    manifest = Manifest{std::move(manifest.object), text.empty() ? "" : file.string(), line};
+    manifest = Manifest{std::move(manifest.object), text.empty() ? "" : file.string(), line, nullptr, true, source};
   }
 }
 
@@ -242,12 +243,26 @@ runtime::Result<Rendered> render_kustomization(std::filesystem::path folder) {
   return render_or_recall("kustomize " + folder.string(), {runtime::find_on_path("kustomize"), runtime::find_on_path("kubectl")}, Rendering::repeatable, [&folder] { return rendering::run_kustomize(folder); });
 }
 
+std::vector<std::string> value_flags(const HelmChart& chart) {
+  std::vector<std::string> words;
+  for (const std::string& file : chart.values) words.push_back("--values=" + (file.find(',') == std::string::npos ? file : '"' + file + '"'));
+  if (chart.set) rendering::add_set_flags("", runtime::parse_json(chart.set->text).value(), words);
+  return words;
+}
+
+runtime::Result<std::vector<Manifest>> objects_of_helm_output(const std::string& output) {
+  TRY(std::vector<Manifest> manifests, rendering::objects_in_output(output));
+  rendering::trace_to_templates(manifests, output, "");
+  return manifests;
+}
+
+runtime::Result<std::string> output_of_renderer(const std::vector<std::string>& words) { return rendering::output_of(words); }
+
 runtime::Result<Rendered> render_chart(const HelmChart& chart, const std::string& namespace_name, const std::string& release) {
   std::vector<std::string> words{"helm", "template", "--include-crds", "--namespace=" + namespace_name, "--kube-version=" + release};
-  for (const std::string& file : chart.values) words.push_back("--values=" + (file.find(',') == std::string::npos ? file : '"' + file + '"'));
+  std::ranges::copy(value_flags(chart), std::back_inserter(words));
   words.push_back("--api-versions=" + rendering::built_in_kinds());
   for (const std::string& version : chart.api_versions) words.push_back("--api-versions=" + version);
-  if (chart.set) rendering::add_set_flags("", runtime::parse_json(chart.set->text).value(), words);
   std::vector<std::filesystem::path> files = rendering::files_of_chart(chart);
   files.insert(files.end(), {runtime::find_on_path("helm"), chart.chart + "/.helmignore"});
   const std::string key = runtime::joined(rendering::helm_command(words, chart, {chart.release.value_or(""), chart.chart}), "\n");

@@ -23,4 +23,11 @@ runtime::Result<Rendered> render_kustomization(std::filesystem::path folder);
 /// @param release  of Kubernetes
 runtime::Result<Rendered> render_chart(const HelmChart& chart, const std::string& namespace_name, const std::string& release);
 
+/// The flags of helm for a chart's `values` and `set`.
+std::vector<std::string> value_flags(const HelmChart& chart);
+/// Of `helm template` or `helm get`, each with its `chart_file`.
+runtime::Result<std::vector<Manifest>> objects_of_helm_output(const std::string& output);
+/// Runs helm or kustomize, for at most 2 minutes.
+runtime::Result<std::string> output_of_renderer(const std::vector<std::string>& words);
+
 }  // namespace skidpad::scenario

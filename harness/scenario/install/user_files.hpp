@@ -5,6 +5,7 @@
 
 #include <filesystem>
 
+#include "harness/scenario/charts/loaded_chart.hpp"
 #include "harness/scenario/document.hpp"
 #include "harness/scenario/install/manifest_file.hpp"
 #include "harness/scenario/scenario.hpp"
@@ -37,6 +38,7 @@ struct UserFiles {
   std::vector<std::vector<Manifest>> install;  ///< for each entry
   std::map<std::string, std::string> digests;  ///< SHA-256 by path relative to the folder
   std::map<std::string, std::string> copies;   ///< for the run directory, by "FIELD/FILE"; none that may hold a secret
+  std::map<std::string, LoadedChart> charts;   ///< those on this machine, by "install[0]" or "faults[2]"
   std::string release;                         ///< of Kubernetes, which charts were told
   std::vector<std::string> served_kinds;  ///< of an existing cluster, likewise
 };

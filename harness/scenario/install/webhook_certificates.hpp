@@ -15,6 +15,7 @@ namespace skidpad::scenario {
 struct InstallBatch {
   std::vector<Manifest> manifests;
   std::optional<bool> certificates{};  ///< as the entry has it
+  std::optional<std::size_t> step{};   ///< the helm_upgrade that brings these objects, in place of an entry
 };
 
 /// What the cluster has, or will have by the installation.

@@ -68,6 +68,7 @@ std::set<std::string> inline_secrets_of(const Scenario& scenario) {
   }
   for (const Fault& fault : scenario.faults) {
     add_inline_secrets(fault.step.manifest, "", secrets);
+    add_inline_secrets(fault.step.set, "", secrets);
     add_inline_secrets(fault.step.patch, fault.step.objects ? fault.step.objects->kind : "", secrets);
   }
   return secrets;
@@ -89,6 +90,9 @@ std::set<std::string> secrets_of_scenario(const Scenario& scenario, const std::f
   if (scenario.loaded.files) {
     for (const std::vector<Manifest>& entry : scenario.loaded.files->install) {
       for (const Manifest& manifest : entry) secrets.merge(secret_values_in(manifest.object));
+    }
+    for (const auto& [field, chart] : scenario.loaded.files->charts) {
+      for (const Manifest& manifest : chart.manifests) secrets.merge(secret_values_in(manifest.object));
     }
     return secrets;
   }

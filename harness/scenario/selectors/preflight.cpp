@@ -54,8 +54,8 @@ Task<void> check_before_faults(RunContext& run, ObjectAccess& access, Situation 
       const auto followed = co_await access.awaited.follow(*fault.awaited);
       if (!followed && !follows_step && is_bad_kind(followed.error())) run.refuse("faults[" + std::to_string(index) + "].when.kind", followed.error().message);
     }
-    if (fault.kind->is_step) co_await access.steps.check(index, may_appear_later(scenario, index));
-    else if (!fault.is_optional.value_or(false) && !may_appear_later(scenario, index)) co_await try_selectors(run, access.aimer, index, situation, scene);
+    if (fault.kind->is_step && !fault.is_helm_step()) co_await access.steps.check(index, may_appear_later(scenario, index));
+    else if (!fault.kind->is_step && !fault.is_optional.value_or(false) && !may_appear_later(scenario, index)) co_await try_selectors(run, access.aimer, index, situation, scene);
     follows_step = follows_step || fault.kind->is_step;
   }
 }

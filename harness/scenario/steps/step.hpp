@@ -26,6 +26,9 @@ struct Step {
   std::optional<InlineJson> manifest;  ///< apply
   std::optional<StepObjects> objects;  ///< patch, delete
   std::optional<InlineJson> patch;
+  std::optional<std::string> chart{};  ///< helm_upgrade, as are the next two
+  std::vector<std::string> values{};
+  std::optional<InlineJson> set{};
   friend bool operator==(const Step&, const Step&) = default;
 };
 
@@ -67,6 +70,12 @@ void describe(Visitor& visit, StepObjects& it) {
 template <class Visitor>
 void describe_step(Visitor& visit, std::string_view kind, Step& it) {
   using namespace language;
+  if (kind == "helm_upgrade") {
+    visit.field(Field{"chart", Need::optional, "folder or .tgz to upgrade to; the entry's `chart` when absent"}, it.chart, object_rules::file());
+    visit.field(Field{"values", Need::optional, "files of values, which win over the entry's files"}, it.values, ListRule<TextRule>{object_rules::file(), 0, 50, false});
+    visit.field(Field{"set", Need::optional, "values that win over all others, such as `{image.tag: v2}`"}, it.set, Plain{});
+  }
+  if (kind.starts_with("helm_")) return;
   if (kind == "apply") {
     visit.field(Field{"object", Need::optional, "one manifest, in place of `file`. It is stored with the scenario, so keep Secrets in a file"}, it.manifest, Plain{});
   } else {

@@ -66,7 +66,7 @@ std::optional<Problem> check_patch_form(const Json& patch, const std::string& ty
 }  // namespace
 
 std::optional<Problem> check_step(const Fault& fault, const std::string& path) {
-  if (!fault.kind->is_step) return std::nullopt;
+  if (!fault.kind->is_step || fault.is_helm_step()) return std::nullopt;
   const Step& step = fault.step;
   if (step.file.has_value() == (step.manifest || step.objects)) return Problem{path + ".object", std::string(step.file ? "contradicts `file`" : "is missing") + "; expected either `object` or `file`"};
   if (!step.file && fault.settings.has("namespace")) return Problem{path + ".namespace", "goes only with `file`; expected it within `object`"};
@@ -94,6 +94,7 @@ std::optional<Problem> check_awaited(const Fault& fault, const std::string& path
 std::string fault_in_words(const Fault& fault) {
   const std::string kind(fault.kind->word);
   const Step& step = fault.step;
+  if (fault.is_helm_step()) return kind;
   if (step.file) return kind + " " + runtime::printable(runtime::file_name(*step.file));
   if (step.manifest) return kind + " " + runtime::printable(manifest_title(Json::parse(step.manifest->text)));
   if (step.objects) return kind + " " + objects_in_words({.kind = step.objects->kind, .namespace_name = step.objects->namespace_name, .name = step.objects->name, .selector = step.objects->selector});

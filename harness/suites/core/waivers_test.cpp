@@ -182,6 +182,7 @@ const Cases cases{
     {.waiver = "local_kubelet_lists_again", .impairment = api_away_from_real_kubelets, .offence = node_outage, .from = std::nullopt, .until = 1min + 120s, .lasts = 90s, .where = "control-plane-1", .elsewhere = "worker-1"},
     {.waiver = "local_kubelet_lists_again", .impairment = one_api_server_killed, .offence = node_outage, .from = std::nullopt, .until = 1min + 120s, .lasts = 90s, .where = "control-plane-1", .elsewhere = "control-plane-2"},
     {.waiver = "kubelets_heard_late", .impairment = fault_for(1min, "slow_disk", one), .offence = node_outage, .until = 1min + 50s, .longest = 80s},
+    {.waiver = "node_replaced", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_replaced, .elsewhere = "worker-2"},
     {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
     {.waiver = "pods_reached", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = subject_outage, .until = 63s, .where = "reached", .elsewhere = "other"},
     {.waiver = "step_or_fault", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = outage_by_step, .until = 0s, .where = "reached", .elsewhere = "other", .leaves_doubt = true},

@@ -132,6 +132,9 @@ inline void write_absence(Timeline& run, Interval time, const std::string& node)
   run.node(time.end, node, true);
 }
 
+inline void write_replacement(Timeline& run, const Spot& spot) { run.add(spot.at, "", history::CleanupDone{.checked = true, .left = {{"replaced_nodes", {spot.where}}}}); }
+
+inline const Offence node_replaced{&core::guarantee::nothing_left_behind, "replaced_node", write_replacement};
 inline const Offence etcd_outage{&core::guarantee::no_outage_without_cause, "etcd", [](Timeline& run, const Spot& spot) { write_outage(run, spot.outage(), "etcd"); }};
 inline const Offence api_outage{&core::guarantee::no_outage_without_cause, "api", [](Timeline& run, const Spot& spot) { write_outage(run, spot.outage(), "api"); }};
 inline const Offence api_unanswered{&core::guarantee::no_outage_without_cause, "api_client", [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), "api"); }};

@@ -96,6 +96,7 @@ const Offence flag_lost{&component_settings_kept, "flag_lost", write_flag_lost};
 const Cases cases{
     {.waiver = "manifests_upgraded", .impairment = upgraded_in_a_minute, .offence = manifest_left},
     {.waiver = "files_upgraded", .impairment = fault_once("owner_upgrade", {"worker-1"}), .offence = file_left},
+    {.waiver = "nodes_rolled", .impairment = fault_once("owner_upgrade", {"worker-1"}), .offence = node_replaced, .elsewhere = "worker-2"},
     {.waiver = "instance_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = claimed_early, .until = 1min, .elsewhere = "worker-2"},
     {.waiver = "being_upgraded", .impairment = upgraded_in_a_minute, .offence = whole_late, .from = -3s, .until = 1min + 10s},
     {.waiver = "instance_exchanged", .impairment = upgraded_in_a_minute, .offence = api_unanswered, .until = 1min + 10s, .longest = 60s},

@@ -41,6 +41,7 @@ Findings judge_leftovers(const JudgedRun& run) {
       const std::string evidence = "left behind: " + what + ": " + item;
       if (what == "rewritten_manifests") found.within({"manifest", item}, {{}, cleanup->time}, evidence);
       else if (what == "kubernetes_files") found.within({"kubernetes_file", item}, {{}, cleanup->time}, evidence);
+      else if (what == "replaced_nodes") found.within({"replaced_node", item}, {{}, cleanup->time}, "the cluster has replaced node " + item);
       else found.at({"leftover", item}, cleanup->time, evidence);
     }
   }

@@ -1,52 +1,92 @@
 /// The owner of a cluster upgrades it by the means of its distribution, such as `kubeadm upgrade`. What runs afterwards is judged, not how it came there.
 #include <map>
 
+#include "harness/cluster/existing_cluster.hpp"
 #include "harness/fault/fault_type.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/version.hpp"
 
 namespace skidpad::fault {
 namespace {
 
 class OwnerUpgrade final : public LastingFault {
  public:
-  explicit OwnerUpgrade(Scene scene) : scene_(scene) {}
+  OwnerUpgrade(Scene scene, driver::ReleaseChange change) : scene_(scene), change_(change) {}
 
   Task<Result<void>> inject() override {
-    CO_TRY(before_, co_await release());
-    co_return co_await scene_.driver.upgrade();
+    CO_TRY(before_, co_await versions());
+    co_return co_await scene_.driver.upgrade(change_);
   }
 
-  /// What the API servers and kubelets say that they are, not the command.
+  Task<bool> is_under_way() override {
+    const auto now = co_await versions();
+    if (!now || before_.api.empty()) co_return false;
+    const auto is_new = [this](const auto& kubelets) { return kubelets.second > before_.kubelets[kubelets.first]; };
+    co_return now.value().api != before_.api || std::ranges::any_of(now.value().kubelets, is_new);
+  }
+
+  /// What the API servers and kubelets say that they are, not the command. A kubelet that has just restarted gets time to say so.
   Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "versions";
-    sighting.independent = true;
-    auto after = co_await release();
-    auto nodes = co_await scene_.admin.list(client::types::nodes);
-    if (!after || !nodes) {
-      sighting.evidence = after ? nodes.error().message : after.error().message;
+    runtime::Runtime& runtime = scene_.driver.runtime();
+    const runtime::Instant due = runtime.now() + std::chrono::minutes(1);
+    auto after = co_await versions();
+    while ((!after || (after.value().api != before_.api && !has_arrived(after.value()))) && runtime.now() < due) {
+      co_await runtime.sleep_for(std::chrono::seconds(1));
+      after = co_await versions();
+    }
+    Sighting sighting{.witness = "versions", .independent = true};
+    if (!after) {
+      sighting.evidence = after.error().message;
       co_return sighting;
     }
-    std::map<std::string, std::size_t> kubelets;
-    for (const client::ObjectPointer& node : nodes.value().items) ++kubelets[runtime::text_at(*node, {"status", "nodeInfo", "kubeletVersion"})];
     std::vector<std::string> counted;
-    for (const auto& [version, count] : kubelets) counted.push_back(std::to_string(count) + " of " + version);
-    sighting.confirmed = after.value() != before_;
-    sighting.evidence = "the API is " + after.value() + ", before it was " + before_ + "; kubelets: " + runtime::joined(counted, ", ");
+    for (const auto& [version, count] : after.value().kubelets) counted.push_back(std::to_string(count) + " of " + version);
+    sighting.confirmed = after.value().api != before_.api && has_arrived(after.value());
+    sighting.evidence = "the API is " + after.value().api + ", before it was " + before_.api + "; kubelets: " + runtime::joined(counted, ", ");
+    if (!has_arrived(after.value())) sighting.evidence += "; expected " + goal() + " everywhere";
     co_return sighting;
   }
 
  private:
-  Task<Result<std::string>> release() {
+  struct Versions {
+    std::string api;
+    std::map<std::string, std::size_t> kubelets;
+  };
+
+  Task<Result<Versions>> versions() {
     auto version = co_await scene_.admin.raw("GET", "/version");
     if (!version) co_return runtime::wrap(version.error(), "asking for the cluster's version");
     CO_TRY(const Json told, runtime::parse_json(version.value()));
-    co_return runtime::text_at(told, {"gitVersion"});
+    CO_TRY(const auto nodes, co_await scene_.admin.list(client::types::nodes));
+    Versions found{runtime::text_at(told, {"gitVersion"})};
+    for (const client::ObjectPointer& node : nodes.items) ++found.kubelets[runtime::text_at(*node, {"status", "nodeInfo", "kubeletVersion"})];
+    co_return found;
+  }
+
+  /// "" if any other release will do.
+  std::string goal() const {
+    const cluster::ExistingCluster* const existing = scene_.driver.existing();
+    if (existing == nullptr) return "";
+    return change_ == driver::ReleaseChange::rollback ? existing->spec.release : existing->upgrade_to;
+  }
+
+  bool has_arrived(const Versions& now) const {
+    const auto wanted = runtime::parse_version(goal());
+    const auto is_wanted = [&wanted](const std::string& text) {
+      const auto version = runtime::parse_version(text);
+      return version && runtime::compare(version.value(), wanted.value()) == 0;
+    };
+    return !wanted || (is_wanted(now.api) && std::ranges::all_of(now.kubelets, [&](const auto& kubelets) { return is_wanted(kubelets.first); }));
   }
 
   Scene scene_;
-  std::string before_;
+  driver::ReleaseChange change_;
+  Versions before_;
 };
+
+std::unique_ptr<Fault> make_owner_upgrade(Order order) {
+  return std::make_unique<OwnerUpgrade>(order.scene, order.settings.flag("rollback") ? driver::ReleaseChange::rollback : driver::ReleaseChange::upgrade);
+}
 
 }  // namespace
 
@@ -56,9 +96,11 @@ FaultType owner_upgrade() {
   return {.word = "owner_upgrade",
           .about = "an administrator's action: the cluster is upgraded by a command that the inventory names, such as a script around `kubeadm upgrade`",
           .witness = "the versions that the components report",
+          .keys = {Key{"rollback", Need::optional, "true: the command `rollback` runs instead, and must bring back the release with which the run began", language::FlagRule{}},
+                   Key{"background", Need::optional, "true: the next fault begins as soon as an API server or a kubelet has another release", language::FlagRule{}}},
           .needs = driver::Capability::owner_upgrade,
           .effects = {history::Effect::upgrade_asked},
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<OwnerUpgrade>(order.scene); }};
+          .make = make_owner_upgrade};
 }
 
 }  // namespace types

@@ -1,11 +1,11 @@
 /// @file host_room.hpp
-/// How many trials this host takes at once. They mostly wait, so that is more than it has processors.
+/// How many local clusters this host takes at once. They mostly wait, so that is more than it has processors.
 #pragma once
 
 #include <chrono>
 #include <cstdint>
 
-namespace skidpad::operators {
+namespace skidpad::runtime {
 
 class HostRoom {
  public:
@@ -24,4 +24,4 @@ class HostRoom {
   double idle_share_ = 1;  ///< over the last seconds
 };
 
-}  // namespace skidpad::operators
+}  // namespace skidpad::runtime

@@ -1,13 +1,15 @@
-#include "harness/operators/exploring/host_room.hpp"
+#include "harness/runtime/real/host_room.hpp"
 
 #include <sched.h>
 
+#include <algorithm>
 #include <fstream>
 #include <limits>
+#include <utility>
 
 #include "harness/runtime/real/child_runs.hpp"
 
-namespace skidpad::operators {
+namespace skidpad::runtime {
 namespace {
 
 constexpr std::size_t trials_per_processor_min = 3, trials_per_processor_max = 12;
@@ -34,7 +36,7 @@ std::int64_t memory_left() {
 std::size_t processors_within_quota() {
   std::size_t quota = 0, period = 0;
   std::ifstream("/sys/fs/cgroup/cpu.max") >> quota >> period;
-  return period == 0 ? runtime::processor_count() : std::clamp<std::size_t>(quota / period, 1, runtime::processor_count());
+  return period == 0 ? processor_count() : std::clamp<std::size_t>(quota / period, 1, processor_count());
 }
 
 }  // namespace
@@ -66,8 +68,8 @@ bool HostRoom::takes_another(std::size_t running) {
   if (now - sampled_at_ < std::chrono::milliseconds(500 / processors_)) return false;
   sampled_at_ = now;
   sample();
-  const bool has_idle_time = idle_share_ > trial_idle_share_min && processors_ == runtime::processor_count();
+  const bool has_idle_time = idle_share_ > trial_idle_share_min && processors_ == processor_count();
   return running < processors_ * (has_idle_time ? trials_per_processor_max : trials_per_processor_min) && memory_left() > trial_memory_reserve;
 }
 
-}  // namespace skidpad::operators
+}  // namespace skidpad::runtime

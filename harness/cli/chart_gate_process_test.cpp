@@ -1,0 +1,109 @@
+// The gate for charts, with real Helm: the example passes, and each mistake that is planted in it stops it by name.
+#include <gmock/gmock.h>
+
+#include "harness/cli/command_testing.hpp"
+#include "harness/cli/installation.hpp"
+
+namespace skidpad::cli::chart_gate_test {
+namespace {
+
+using namespace testing;
+using ::testing::AllOf;
+using ::testing::HasSubstr;
+
+class ChartGate : public ::testing::Test {
+ protected:
+  /// `shop` is the example, and `published` has its predecessor.
+  void SetUp() override {
+    if (find_on_path("helm").empty()) GTEST_SKIP() << "needs helm";
+    const Outcome made = shell(R"(cp -r "$SOURCE/examples/charts/shop" .; helm package shop --version 1.3.0 --app-version 1.3 --destination published)");
+    ASSERT_EQ(made.code, 0) << made.out;
+  }
+  Outcome shell(const std::string& line) const {
+    const std::map<std::string, std::string> variables{{"SOURCE", SKIDPAD_SOURCE_DIR}, {"PATH", SKIDPAD_BINARY_DIR ":" + std::string(std::getenv("PATH"))}};
+    return Command(scratch_, {"bash", "-ec", "exec 2>&1; " + line}, {scratch_.path(), variables}).wait(1200s);
+  }
+  void expect(const std::string& line, int code, const ::testing::Matcher<std::string>& said) const {
+    const Outcome outcome = shell(line);
+    EXPECT_EQ(outcome.code, code) << line << "\n"
+                                  << outcome.out;
+    EXPECT_THAT(outcome.out, said) << line;
+  }
+  /// Runs only the one drafted scenario that is meant to find it.
+  void expect_refusal(const std::string& edit, const std::string& scenario, const std::string& name, const std::string& what) const {
+    ASSERT_EQ(shell("cd shop/templates; " + edit + "; cd ../..; skidpad init --chart shop --repo published").code, 0);
+    scratch_.write("one.yaml", "scenarios: [./shop-gate/" + scenario + ".yaml]\ndrivers: [process]\n");
+    expect("skidpad gate --chart shop --policy one.yaml --run", 1, AllOf(HasSubstr("failed   " + name + ": "), HasSubstr(what)));
+  }
+
+  const Scratch scratch_;
+};
+
+TEST_F(ChartGate, PassesTheExampleAndSignsItsPackage) {
+  const auto tells_what_was_tested = AllOf(HasSubstr("back+node"), HasSubstr("warning  redundancy: StatefulSet shop/shop-database, with 1 replica"),
+                                           HasSubstr("stand-ins ran in their place"), HasSubstr("rests on the upgrade from shop 1.3.0"));
+  expect("skidpad gate-key ci; skidpad gate --chart shop --repo published --run --sign-with ci.key --out verdict.json", 0, tells_what_was_tested);
+  const std::string verify = "skidpad verify --statement verdict.json --key ci.pub --chart ";
+  expect(verify + "shop-1.4.0.tgz", 0, AllOf(HasSubstr("ok       package"), tells_what_was_tested));
+  expect(verify + "shop --results run/gate/shop-1.4.0", 0, HasSubstr("judged again from the recorded files"));
+  expect(verify + "published/shop-1.3.0.tgz", 1, HasSubstr("refused  other_template"));
+
+  const std::string stricter = "cd run/gate/shop-1.4.0/default-policy; sed 's/redundancy: false/redundancy: true/' policy.yaml >strict.yaml; cd -; ";
+  expect(stricter + "skidpad gate --chart shop --policy run/gate/shop-1.4.0/default-policy/strict.yaml", 1, HasSubstr("failed   redundancy"));
+  expect("helm package shop --version 1.3.1 --destination published; skidpad gate --chart shop --repo published", 2, HasSubstr("4 are missing"));
+  expect("echo '# changed' >>shop/values.yaml; skidpad gate --chart shop --repo published", 2, HasSubstr("refused  other_template"));
+}
+
+TEST_F(ChartGate, StopsABudgetThatBlocksEveryDrain) {
+  expect_refusal("sed -i 's/maxUnavailable: 1/minAvailable: 2/' budget.yaml", "drain-shop-web", "drains_allowed", "(templates/budget.yaml) blocks every drain");
+}
+
+TEST_F(ChartGate, StopsReplicasThatShareANode) {
+  const std::string together =
+      "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: "
+      "[{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: shop-database}}}]}}";
+  expect_refusal("sed -i '/^    spec:/a\\      " + together + "' web.yaml", "node-shop-web", "replicas_spread", "(templates/web.yaml) share a node");
+}
+
+TEST_F(ChartGate, StopsAChangeOfAnImmutableField) {
+  expect_refusal("sed -i 's/1Gi/2Gi/' ../values.yaml", "upgrade", "immutable_fields_kept", "StatefulSet shop/shop-database (templates/database.yaml)");
+}
+
+TEST_F(ChartGate, StopsAPasswordThatEachUpgradeGeneratesAndRecordsNone) {
+  const std::string edit = R"(sed -i 's/PASSWORD: .*/PASSWORD: {{ print "hunter2" (randAlphaNum 9) | b64enc }}/' secret.yaml)";
+  expect_refusal(edit, "reapply", "passwords_kept", "PASSWORD of Secret shop/shop (templates/secret.yaml) is generated anew");
+  expect("! grep -rlE 'hunter2|aHVudGVy' run", 0, "");
+}
+
+TEST_F(ChartGate, StopsAnUpgradeThatLeavesItsClaimBehind) {
+  expect_refusal("sed -i 's/-database/-db/' database.yaml", "upgrade", "claims_kept", "data-shop-database-0 (templates/database.yaml) is no longer mounted");
+}
+
+TEST_F(ChartGate, StopsAHookThatCannotRunTwice) {
+  expect_refusal("sed -i 's/before-hook-creation,hook-succeeded/hook-failed/' migration.yaml", "reapply", "hooks_repeatable", "(templates/migration.yaml)");
+}
+
+TEST_F(ChartGate, StopsObjectsThatStayAfterUninstalling) {
+  expect_refusal("sed -i 's/,hook-succeeded//' migration.yaml", "uninstall", "uninstall_complete", "(templates/migration.yaml) is left");
+}
+
+TEST_F(ChartGate, RefusesBadInputWithOneErrorAndWritesNothing) {
+  const std::pair<std::string, std::string> cases[] = {
+      {"head -c 300 published/*.tgz >cut.tgz; skidpad gate --run --chart cut.tgz", "error: cut.tgz: is damaged"},
+      {"tar -czPf out.tgz shop/Chart.yaml shop/../published; skidpad gate --run --chart out.tgz", "error: out.tgz: "},
+      {"skidpad gate --run --chart shop --repo publishd", "error: publishd: does not exist"},
+      {"cd shop; skidpad gate --run --chart .", "would become part of the chart"},
+      {"echo '{{ .Values.none.here }}' >shop/templates/bad.yaml; skidpad gate --run --chart shop", "shop/templates/bad.yaml:1:"}};
+  for (const auto& [line, error] : cases) {
+    expect(line, 64, AllOf(HasSubstr(error), ::testing::MatchesRegex("error: [^\n]*\n")));
+    EXPECT_FALSE(fs::exists(scratch_.path("run"))) << line;
+  }
+}
+
+TEST_F(ChartGate, CountsNoRunOfAnotherChart) {
+  ASSERT_EQ(shell("skidpad init --chart shop; cp -r shop other; echo '# changed' >>other/values.yaml").code, 0);
+  expect("skidpad gate --chart other --policy shop-gate/policy.yaml --run", 64, HasSubstr("does not install the files of other"));
+}
+
+}  // namespace
+}  // namespace skidpad::cli::chart_gate_test

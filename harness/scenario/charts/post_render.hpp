@@ -1,0 +1,19 @@
+/// @file post_render.hpp
+/// Carries what skidpad changes in a chart's objects over to those that Helm renders, as Helm's post-renderer.
+/// Promise: a document without an edit stays as it is, byte for byte. Limits: Helm 3 gives a post-renderer no hooks.
+#pragma once
+
+#include "harness/scenario/install/manifest_file.hpp"
+
+namespace skidpad::scenario {
+
+/// `skidpad post-render EDITS`, which is not for users.
+inline constexpr std::string_view post_render_verb = "post-render";
+int post_render(const std::string& edits_file);
+
+/// "Kind/namespace/name" as the template writes it.
+std::string edit_key(const Json& object);
+/// @param edits  by edit_key(): a JSON Patch, or null to leave the object out. An operation that does not fit is skipped.
+std::string with_edits(const std::string& documents, const Json& edits);
+
+}  // namespace skidpad::scenario

@@ -51,7 +51,7 @@ std::vector<std::string_view> keys_of(InputKind kind) {
   switch (kind) {
     case InputKind::matrix: return {"releases", "topologies", "scenarios", "controller_tests", "drivers", "profiles", "seeds", "exclude", "retries", "stop_early", "assets", "inventory", "allow_clusters", "workload_image", "cluster"};
     case InputKind::policy: return {"scenarios", "controller_tests", "drivers", "topologies", "releases", "seeds", "profile", "binaries", "guarantees", "recovery_max", "run_age_max", "valid_for", "runs_signed_by", "answers", "upgrades", "survives_loss_of", "redundancy", "exceptions"};
-    case InputKind::inventory: return {"cluster", "uid", "kubeconfig", "context", "workload_image", "nodes_max", "supervised", "etcd", "etcd_restore", "controller_image", "machines", "upgrade", "rollback", "stop_when", "nodes"};
+    case InputKind::inventory: return {"cluster", "uid", "kubeconfig", "context", "workload_image", "nodes_max", "supervised", "etcd", "etcd_restore", "controller_image", "machines", "upgrade", "rollback", "replaces_nodes", "distribution", "stop_when", "nodes"};
     case InputKind::scenario: break;
   }
   scenario::KeyCollector collector;

@@ -31,7 +31,7 @@ class NightOfCommands : public ::testing::Test {
     return condition();
   }
 
-  static constexpr char up[] = "skidpad up --topology standalone --release {release} >&2; cat state/default/kubeconfig";
+  static constexpr char up[] = "skidpad up --topology standalone --release {release} >&2; echo state/default/kubeconfig";
   const Scratch scratch_;
 };
 

@@ -58,6 +58,7 @@ class Account {
     release_[trial].is_tried = true;
     release_[trial].has_failed |= has_failed;
     for (const RunVerdict::Workload& workload : run.judged.workloads) {
+      if (trial == "install" && workload.id.starts_with("Pod/") && !workload.has_failed) continue;  // that of a test
       Row& row = rows_[workload.id];
       row.replicas = std::max(row.replicas, workload.replicas);
       row.is_stand_in |= workload.is_stand_in;

@@ -77,7 +77,7 @@ std::vector<std::string> differences_between(const NightHeader& before, const Ni
   }
   add("binaries of a release changed", rebuilt_binaries(before, now, ""));
   std::vector<std::string> keys;
-  for (const char* key : {"topologies", "seeds", "exclude", "retries", "stop_early", "assets", "inventory", "workload_image", "template", "cluster"}) {
+  for (const char* key : {"topologies", "seeds", "exclude", "retries", "stop_early", "assets", "inventory", "workload_image", "template", "cluster", "cluster_commands"}) {
     if (runtime::find(before.matrix, {key}) != runtime::find(now.matrix, {key})) keys.emplace_back(key);
   }
   add("the matrix differs in", keys);

@@ -303,7 +303,7 @@ Json to_json(const Matrix& matrix) {
   if (matrix.controller_tests == true) object[scenario::controller_tests_key] = true;  // false changes no run
   if (matrix.cluster) {  // by their digest, since a command line may hold a token
     const ClusterCommands& it = *matrix.cluster;
-    object["cluster"] = runtime::to_hex(runtime::sha256(it.create + "\n" + it.upgrade.value_or("") + "\n" + it.rollback.value_or("")));
+    object["cluster_commands"] = runtime::to_hex(runtime::sha256(it.create + "\n" + it.upgrade.value_or("") + "\n" + it.rollback.value_or("")));
   }
   put(object, "assets", matrix.assets);
   put(object, "inventory", matrix.inventory);

@@ -223,6 +223,7 @@ history::Header header_of(const RunPlan& plan, DriverName driver) {
                      {"etcd", std::to_string(plan.cluster.etcd_count)},
                      {"control_plane", std::to_string(plan.cluster.control_plane_count)},
                      {"workers", std::to_string(plan.cluster.worker_count)}};
+  if (plan.options.existing && plan.options.existing->shares_planes) header.topology["planes"] = "shared";
   if (plan.cluster.zone_count > 0) header.topology["zones"] = std::to_string(plan.cluster.zone_count);
   if (plan.cluster.dns_replicas > 0) header.topology["dns_replicas"] = std::to_string(plan.cluster.dns_replicas);
   header.versions = {{"kubernetes", plan.cluster.release}, {"etcd", plan.cluster.etcd_release}};

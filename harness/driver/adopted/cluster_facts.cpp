@@ -271,6 +271,10 @@ Task<Result<ClusterFacts>> look_at_cluster(KubernetesClient& api) {
   Json system_pods = as_list(pods.value());
   for (Json& pod : pods_of_k3s(all_nodes)) system_pods["items"].push_back(std::move(pod));
   facts.nodes = nodes_of(all_nodes, system_pods);
+  for (const Json& node : list_at(all_nodes, {"items"})) {
+    const NodeFacts& roles = *std::ranges::find(facts.nodes, client::name_of(node), &NodeFacts::name);
+    facts.shares_planes |= (roles.control_plane || roles.etcd) && !refuses_pods(node);
+  }
   facts.timers = timers_of(system_pods, release.value());
   for (const Json& pod : list_at(system_pods, {"items"})) facts.apps.insert(text_at(client::labels_of(pod), {"app"}));
   if (static_pod(system_pods, "kube-controller-manager") == nullptr) facts.unread.push_back("the controller-manager is no pod that can be seen: its timers are assumed to be those of a stock one");

@@ -36,8 +36,9 @@ const GuaranteeType guarantee::planes_respected{
     .name = "planes_respected",
     .claim = "Pods ran only on nodes of their plane, and stayed Pending with a reason if it had none",
     .when = "pods were watched",
-    .details = "Compares `placement` with the topology. Your own pods belong on the workers, unless they tolerate or select a node role, name their node, or are in kube-system. "
-               "In an existing cluster whose control plane has no taint at the start, nodes may be in several planes.",
+    .details =
+        "Compares `placement` with the topology. Your own pods belong on the workers, unless they tolerate or select a node role, name their node, or are in kube-system. "
+        "In an existing cluster whose control plane has no taint at the start, nodes may be in several planes.",
     .requestable = true,
     .judge = judge_planes};
 

@@ -170,7 +170,7 @@ TEST_F(TemplateGate, LacksEvidenceIfNoUpgradeOrRecoveryThatThePolicyAsksForWasMa
   passed.write("policy.yaml", passed.policy("upgrades: true\n"));
   expect_said(passed.gate(), 2, "missing  upgrades");
 
-  passed.replace("small-crash.yaml", R"(kind: kill_process, target: one_worker, process: kube_apiserver)", "kind: packet_duplication, target: one_worker");
+  passed.replace("small-crash.yaml", "process: kube_apiserver", "process: kubelet");  // it is back before anything notices
   for (const std::uint64_t seed : GateLab::seeds) passed.run({.seed = seed});
   passed.write("policy.yaml", passed.policy(""));
   expect_said(passed.gate(), 0, "PASS");

@@ -54,7 +54,7 @@ EDIT_EVIDENCE(template_runs, a_service_was_overlooked, templated) {
 TEST(TemplateRun, FailsByName) {
   const std::pair<const char*, const char*> cases[] = {
       {"placer: {image: kube-scheduler, health_check: {port: 10255}}", "service placer: the health check on port 10255 does not succeed"},
-      {"store: {image: etcd, command: --election-timeout=101}", "service store: 0 of 1 instance run with the flags --election-timeout=101"}};
+      {"store: {image: etcd, command: --election-timeout=101}", "store.command.--election-timeout: etcd exits at once"}};
   scenario::Scenario wanted = bundled("kubelet-crash");
   lighten(wanted);
   for (const auto& [compose, evidence] : cases) {

@@ -116,6 +116,7 @@ TEST_F(GateAsUsersCallIt, NoCommandPrintsUsersTextAsItIs) {
   const std::string evidence = R"( --template "$H/template" --policy "$H/exception.yaml" --results "$H/results")", statement = R"( --statement "$H/verdict.json" --key "$H/ci.pub")" + evidence;
   const std::pair<std::string, int> commands[] = {
       {R"(mkdir "$H"; cp -r same/template catalog small-crash.yaml exception.yaml "$H"; cp rancher-compose.yml "$H/template"; echo 'scenarios: ./small-crash.yaml' > "$H/$H.yaml"; skidpad gate-key "$H/ci")", 0},
+      {R"(sed -i 's/process: kubelet/process: kube_apiserver, duration: "2s"/' "$H/small-crash.yaml")", 0},  // so that there is a recovery to excuse
       {"skidpad gate" + evidence, 2},
       {R"(skidpad gate --run --key "$H/ci.key" --out "$H/verdict.json")" + evidence, 0},
       {"skidpad verify" + statement, 0},

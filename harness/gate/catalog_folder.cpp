@@ -92,11 +92,10 @@ CatalogFolder::CatalogFolder(const std::string& catalog, const std::string& name
   std::vector<std::string> fitting;
   for (const std::string& each : names_in(templates))
     if (name.empty() ? !title.empty() && title_of(templates / each) == title : each == name) fitting.push_back(each);
-  const auto has_title = [&](const std::string& each) { return title_of(templates / each) == title; };
-  if (fitting.empty() && !title.empty() && std::ranges::none_of(names_in(templates), has_title)) {
+  if (!title.empty() && names_in(templates).empty()) {  // in any other catalog, an unknown name is a typo
     const std::string folder = name.empty() ? folder_name_for(title) : name;
     if (folder.empty() || folder != folder_name_for(folder)) throw UsageError("--name: is missing or no name for a new template; expected lower-case letters, digits and dashes, such as k8s");
-    if (!fs::exists(templates / folder, ignored)) fitting.push_back(folder);
+    fitting.push_back(folder);
   }
   if (fitting.size() != 1) {
     const std::string known = runtime::joined(names_in(templates), ", ");

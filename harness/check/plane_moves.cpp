@@ -32,7 +32,6 @@ std::map<std::string, Duration> marked_machines(const Observed& run, bool histor
 bool may_share_planes(const Observed& run, const std::vector<std::string>& planes, Duration time) {
   const auto first = run.header.topology.find("type");
   if (first == run.header.topology.end() || planes.size() <= 1) return true;
-  if (run.header.topology.contains("planes")) return true;  // an existing cluster that never kept them apart
   bool has_workers = run.topology("workers") != 0;
   const auto allows = [&](const std::string& type) { return type != "separated-planes" && (type != "overlapping-planes" || !has_workers || std::ranges::count(planes, "worker") == 0); };
   bool is_allowed = allows(first->second);

@@ -33,7 +33,8 @@ struct ExistingCluster {
   std::string controller_image;  ///< from which a run installs the bundled controllers that it needs; "" = it installs none
   bool makes_machines = false;   ///< its provider creates and deletes them
   bool replaces_nodes = false;   ///< its own controllers replace a lost worker
-  bool shares_planes = false;    ///< its owner lets ordinary pods run on nodes of the control plane or of etcd
+  /// The nodes of the control plane or of etcd on which its owner lets ordinary pods run.
+  std::vector<std::string> untainted;
   bool is_disposable = false;    ///< it was made for this command, and goes with it
   bool can_roll_back = false;    ///< its owner has a command for that
   std::string upgrade_to;        ///< the release that its owner's upgrade must reach; "" = any other

@@ -5,6 +5,7 @@
 #include "harness/cluster/own_controller.hpp"
 #include "harness/cluster/templated_cluster.hpp"
 #include "harness/fault/etcd_release_fault.hpp"
+#include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/fields.hpp"
@@ -223,7 +224,7 @@ history::Header header_of(const RunPlan& plan, DriverName driver) {
                      {"etcd", std::to_string(plan.cluster.etcd_count)},
                      {"control_plane", std::to_string(plan.cluster.control_plane_count)},
                      {"workers", std::to_string(plan.cluster.worker_count)}};
-  if (plan.options.existing && plan.options.existing->shares_planes) header.topology["planes"] = "shared";
+  if (const auto& it = plan.options.existing; it && !it->untainted.empty()) header.topology["untainted"] = runtime::joined(it->untainted, " ");
   if (plan.cluster.zone_count > 0) header.topology["zones"] = std::to_string(plan.cluster.zone_count);
   if (plan.cluster.dns_replicas > 0) header.topology["dns_replicas"] = std::to_string(plan.cluster.dns_replicas);
   header.versions = {{"kubernetes", plan.cluster.release}, {"etcd", plan.cluster.etcd_release}};

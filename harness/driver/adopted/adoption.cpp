@@ -282,7 +282,7 @@ class Adoption {
     cluster_.can_roll_back = !inventory_.rollback.empty();
     cluster_.upgrade_to = inventory_.upgrade_to;
     cluster_.replaces_nodes = inventory_.replaces_nodes;
-    cluster_.shares_planes = facts_.shares_planes;
+    cluster_.untainted = facts_.untainted;
     cluster_.touched_max = inventory_.nodes_max;
     cluster_.stop_when = inventory_.stop_when;
     cluster_.one_process = is_release_of("k3s", facts_.release);

@@ -273,7 +273,7 @@ Task<Result<ClusterFacts>> look_at_cluster(KubernetesClient& api) {
   facts.nodes = nodes_of(all_nodes, system_pods);
   for (const Json& node : list_at(all_nodes, {"items"})) {
     const NodeFacts& roles = *std::ranges::find(facts.nodes, client::name_of(node), &NodeFacts::name);
-    facts.shares_planes |= (roles.control_plane || roles.etcd) && !refuses_pods(node);
+    if ((roles.control_plane || roles.etcd) && !refuses_pods(node)) facts.untainted.push_back(roles.name);
   }
   facts.timers = timers_of(system_pods, release.value());
   for (const Json& pod : list_at(system_pods, {"items"})) facts.apps.insert(text_at(client::labels_of(pod), {"app"}));

@@ -39,7 +39,7 @@ struct ClusterFacts {
   std::set<std::string> apps;           ///< labels "app" of kube-system's pods: controllers of ours, if any
   std::string etcd_image;               ///< "" where etcd is no static pod
   std::vector<std::string> unread;      ///< one line each, for the report
-  bool shares_planes = false;           ///< a node of the control plane or of etcd takes ordinary pods
+  std::vector<std::string> untainted;   ///< the nodes of the control plane or of etcd that take ordinary pods
   bool kubelets_told = false;           ///< their timers
 };
 

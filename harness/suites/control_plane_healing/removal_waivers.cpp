@@ -63,7 +63,7 @@ Waiver loss_unconfirmed() {
 Waiver role_label_late() {
   return {.name = "role_label_late",
           .because = "A kubelet may not label its Node with a role, so a new machine's static pods run there before the healer can do that.",
-          .covers = {{&core::guarantee::planes_respected, "misplaced"}},
+          .covers = {{&core::guarantee::planes_respected, ""}},
           .impairment = &join_unattended,
           .scope = Scope::subject,
           .after = {.leases = 1, .backoff = true}};

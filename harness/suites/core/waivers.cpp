@@ -1,4 +1,6 @@
 // What excuses a violation in any cluster.
+#include <boost/algorithm/string/split.hpp>
+
 #include "harness/check/impairments.hpp"
 #include "harness/history/plane_events.hpp"
 #include "harness/suites/core/judges.hpp"
@@ -179,6 +181,18 @@ const ImpairmentKind disk_wiped{
       return wipes;
     }};
 
+const ImpairmentKind control_plane_untainted{
+    "control_plane_untainted",
+    "A node of an existing cluster's control plane or etcd has no taint before the run. Lasts until the cluster is asked for another topology.",
+    [](const JudgedRun& run) {
+      const auto names = run.header.topology.find("untainted");
+      if (names == run.header.topology.end()) return Impairments();
+      Impairment found{{Duration::zero(), run.end}, {}, "a control plane without a taint"};
+      boost::split(found.nodes, names->second, [](char letter) { return letter == ' '; });
+      if (const auto wishes = run.all<history::TopologyWish>(); !wishes.empty()) found.time.end = wishes.front()->time;
+      return Impairments{found};
+    }};
+
 }  // namespace
 
 std::vector<Waiver> waivers() {
@@ -261,6 +275,11 @@ std::vector<Waiver> waivers() {
        .because = "An existing cluster's own controllers may replace a node that they cannot reach.",
        .covers = {{&nothing_left_behind, "replaced_node"}},
        .impairment = &node_unreachable,
+       .scope = Scope::subject},
+      {.name = "planes_shared_by_owner",
+       .because = "The cluster's owner lets ordinary pods run on these nodes.",
+       .covers = {{&planes_respected, "planes_mixed"}},
+       .impairment = &control_plane_untainted,
        .scope = Scope::subject},
       {.name = "pods_taken",
        .because = "The fault itself stopped the pods.",

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/check/testing/calls.hpp"
+#include "harness/history/plane_events.hpp"
 #include "harness/suites/core/own_conduct.hpp"
 #include "harness/suites/testing/waiver_case.hpp"
 
@@ -24,6 +25,18 @@ void api_away_from_real_kubelets(Timeline& run) {
 void one_api_server_killed(Timeline& run) {
   run.record.header.binaries["kubelet"].owner = "cluster";
   run.inject(onset, onset + 1min, "kill_process", {"control-plane-1"}, "kube_apiserver");
+}
+
+void untainted_until_moved(Timeline& run) {
+  run.record.header.topology["untainted"] = "control-plane-1 control-plane-3";
+  run.add(onset, "cluster", history::TopologyWish{.type = "separated-planes"});
+}
+
+void write_mixed_planes(Timeline& run, const Spot& spot) {
+  run.record.header.topology["type"] = "separated-planes";
+  const Interval time = spot.over(30s);
+  run.add(time.begin, "Pod/default/web", core::Placement{.plane = "worker", .node = spot.where, .node_planes = {"control_plane", "worker"}});
+  run.add(time.end, "Pod/default/web", core::Placement{.gone = true});
 }
 
 void member_never_back(Timeline& run) {
@@ -183,6 +196,7 @@ const Cases cases{
     {.waiver = "local_kubelet_lists_again", .impairment = one_api_server_killed, .offence = node_outage, .from = std::nullopt, .until = 1min + 120s, .lasts = 90s, .where = "control-plane-1", .elsewhere = "control-plane-2"},
     {.waiver = "kubelets_heard_late", .impairment = fault_for(1min, "slow_disk", one), .offence = node_outage, .until = 1min + 50s, .longest = 80s},
     {.waiver = "node_replaced", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_replaced, .elsewhere = "worker-2"},
+    {.waiver = "planes_shared_by_owner", .impairment = untainted_until_moved, .offence = {&planes_respected, "planes_mixed", write_mixed_planes}, .from = std::nullopt, .until = 0s, .where = "control-plane-1", .elsewhere = "control-plane-2"},
     {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
     {.waiver = "pods_reached", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = subject_outage, .until = 63s, .where = "reached", .elsewhere = "other"},
     {.waiver = "step_or_fault", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = outage_by_step, .until = 0s, .where = "reached", .elsewhere = "other", .leaves_doubt = true},

@@ -43,7 +43,7 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject},
       {.name = "added_node_unlabelled",
        .because = "A kubelet may not label its Node with a role, so a new machine's static pods run there before the plane mover can do that.",
-       .covers = {{&core::guarantee::planes_respected, "misplaced"}},
+       .covers = {{&core::guarantee::planes_respected, ""}},
        .impairment = &addition_unattended,
        .scope = Scope::subject,
        .after = {.polls = 9, .leases = 1}},

@@ -31,6 +31,21 @@ TEST(CelRules, SayWhatTheRealServerSays) {
   }
 }
 
+// kube-apiserver 1.33 accepts the first, which is what Traefik does with two timeouts in each of any number of routes.
+TEST(CelRules, CostLittleWhereTheyCompareDurationsOrReadNumbersAsText) {
+  const auto errors_of = [](const std::string& rule) {
+    const Json either{{"x-kubernetes-int-or-string", true}};
+    const Json schema{{"type", "object"}, {"properties", {{"a", either}, {"b", either}}}, {"x-kubernetes-validations", {{{"rule", rule}}}}};
+    FieldErrors errors;
+    RuleBudget budget;
+    check_rule_texts(schema, {.count_max = 10'000}, budget, errors);
+    return errors.size();
+  };
+  const std::string times = "[self.a, self.b].map(t, string(t).matches('^[0-9]+$') ? duration(string(t) + 's') : duration(string(t)))";
+  EXPECT_EQ(errors_of("[" + times + "].all(d, d[0] == duration('0s') || d[0] <= d[1])"), 0U);
+  EXPECT_EQ(errors_of("string(self.a).matches('^[0-9]+$')"), 1U);
+}
+
 TEST(CelRules, AreLeftWhereTheyCostTooMuch) {
   const Json schema = Json::parse(R"SCHEMA({"type":"object","properties":{"a":{"type":"array","items":{"type":"array","x-kubernetes-validations":[{"rule":"self.all(x, self.all(y, true))"}]}},
     "b":{"type":"string","x-kubernetes-validations":[{"rule":"self != 'x'"}]}}})SCHEMA");

@@ -123,7 +123,7 @@ class CostEstimation {
     if (estimate.size) return *estimate.size;
     if (const auto known = size_at(estimate.path)) return *known;
     const std::string& type = types_.type_of(node);
-    return type == "int" || type == "uint" || type == "double" || type == "bool" ? Size{1, 1} : Size{};
+    return type == "int" || type == "uint" || type == "double" || type == "bool" || types_.is_time(node) ? Size{1, 1} : Size{};
   }
 
   Estimate choice(const Node& node, const Names* names) const {
@@ -203,6 +203,9 @@ class CostEstimation {
         return {text ? scaled(joined.max, per_character) : 1, text || lists ? std::optional<Size>(joined) : std::nullopt, {}};
       }
     }
+    // What has no known type may be bytes, whose text is no longer than they are.
+    if (name == "string" && sizes.size() == 1 && types_.type_of(node.parts[0]) == "dyn")
+      return {std::max<std::uint64_t>(scaled(sizes[0].max, per_character), 1), Size{sizes[0].min / 4, sizes[0].max}, {}};
     for (const char* reader : {"url", "ip", "isIP", "cidr", "isCIDR", "quantity", "isQuantity"}) {
       if (name == reader && !sizes.empty()) return {scaled(sizes[0].max, per_character), name == "url" ? std::optional<Size>(sizes[0]) : std::nullopt, {}};
     }

@@ -1,3 +1,5 @@
+#include <boost/algorithm/string/replace.hpp>
+
 #include "fakes/kubelet/exec_session.hpp"
 #include "fakes/kubelet/pod_container.hpp"
 #include "fakes/kubelet/prober.hpp"
@@ -263,6 +265,8 @@ Result<ProcessSpec> Pod::make_launch(Container& container, const Image& image, E
   std::string resolver = resolver_configuration();
   if (resolver.empty()) {
     TRY(resolver, disk.read("/etc/resolv.conf"));
+    // The node's loopback address would be the pod's own, and a DNS server that forwards to it would ask itself.
+    if (!network_namespace().empty()) boost::replace_all(resolver, "nameserver 127.0.0.1\n", "nameserver " + services_.node_address + "\n");
   }
   TRY(disk.make_directories(site.directory));
   (void)disk.remove(site.directory + client::machines::container_pid_file);

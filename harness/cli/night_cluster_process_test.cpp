@@ -75,5 +75,30 @@ TEST_F(NightOfCommands, DeletesTheClusterWhenItIsStoppedOrKilled) {
   }
 }
 
+// kubectl stands for a controller that gives a node up, but never adds another.
+TEST(ClusterThatReplacesNodes, HasNoMachineSwitchedOnWhoseNodeItHasDeletedUntilTheRunEnds) {
+  if (::geteuid() != 0) GTEST_SKIP() << "needs root";
+  const Scratch scratch;
+  ASSERT_EQ(run_skidpad(scratch, {"up", "--topology=standalone", "--workers=1", "--no-healer"}, {}, 120s).code, 0);
+  const std::string kubeconfig = "--kubeconfig=" + scratch.path("state/default/kubeconfig");
+  const auto kubectl = [&](std::vector<std::string> words) {
+    words.insert(words.begin(), {"kubectl", kubeconfig});
+    return Command(scratch, std::move(words)).wait(70s).code;
+  };
+  const std::string inventory = run_skidpad(scratch, {"discover", kubeconfig, "--name=mine"}).out + "replaces_nodes: true\n";
+  const std::string scenario =
+      "steady_state: {hold: 1s, within: 1m, nodes_ready: all}\nfaults: [{kind: power_off, target: one_worker, duration: 15s}]\n"
+      "blast_radius: {nodes: 1, roles: [worker]}\ndeadline: 20s\n";
+  Command run(scratch, {skidpad, "run", scratch.write("loss.yaml", scenario), "--driver=remote", "--allow-cluster=mine",
+                        "--inventory=" + scratch.write("mine.yaml", inventory), "--out=" + scratch.path("run")});
+  EXPECT_EQ(kubectl({"wait", "--for=condition=Ready=Unknown", "node/worker-1", "--timeout=60s"}), 0);
+  EXPECT_EQ(kubectl({"delete", "node/worker-1"}), 0);
+  const Outcome outcome = run.wait(200s);
+  EXPECT_EQ(outcome.code, 1) << outcome.error << outcome.out;
+  EXPECT_THAT(outcome.error, HasSubstr("nothing was left to switch on"));
+  EXPECT_EQ(kubectl({"wait", "--for=condition=Ready", "node/worker-1", "--timeout=60s"}), 0);
+  run_skidpad(scratch, {"down"});
+}
+
 }  // namespace
 }  // namespace skidpad::cli::night_cluster_test

@@ -1,5 +1,7 @@
 #include "harness/fault/machine_fault.hpp"
 
+#include "harness/client/kubernetes/object.hpp"
+#include "harness/cluster/existing_cluster.hpp"
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/shared_states.hpp"
 #include "harness/runtime/side_by_side.hpp"
@@ -91,7 +93,21 @@ class MachineFault final : public Fault {
     co_return runtime::success();
   }
 
+  /// The cluster's own controllers have deleted its Node, and perhaps its machine, for which a boot would wait in vain.
+  /// If no Node has taken its place at the end, the driver switches it on.
+  Task<bool> is_given_up(std::string name) {
+    const cluster::ExistingCluster* const existing = scene_.driver.existing();
+    if (existing == nullptr || !existing->replaces_nodes) co_return false;
+    const auto is_its_node = [&name](const cluster::NodePlan& node) { return node.name == name && node.is_node; };
+    if (std::ranges::none_of(existing->assets.plan.nodes, is_its_node)) co_return false;
+    const auto node = co_await scene_.admin.get(client::types::nodes, "", name);
+    co_return node ? client::is_deleting(node.value()) : node.error().code == runtime::ErrorCode::not_found;
+  }
+
   Task<Result<void>> switch_on(TargetMachine target) {
+    const bool stays_off = co_await is_given_up(target.name);
+    replaced_ += stays_off ? 1 : 0;
+    if (stays_off) co_return runtime::success();
     const bool moves = scene_.in_force.machines_to_move.contains(target.name);
     const auto at_boot = moves ? client::machines::AddressAtBoot::changed : client::machines::AddressAtBoot::kept;
     auto on = co_await scene_.driver.machines().set_power(target.name, true, at_boot);

@@ -1,4 +1,6 @@
 # The distribution's own upgrade completes, although a worker loses its power in the middle.
+topology: {etcd: 1, control_plane: 1, workers: 2}
+workload: {traffic: [{kind: api, clients: 2, keys: 4, every: "500ms"}]}
 steady_state: {hold: "5s", within: "4m", nodes_ready: all, etcd_healthy: all, api_servers_ready: all}
 faults:
   - {kind: owner_upgrade, target: all_nodes, background: true}

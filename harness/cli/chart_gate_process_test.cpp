@@ -58,6 +58,11 @@ TEST_F(ChartGate, StopsABudgetThatBlocksEveryDrain) {
   expect_refusal("sed -i 's/maxUnavailable: 1/minAvailable: 2/' budget.yaml", "drain-shop-web", "drains_allowed", "(templates/budget.yaml) blocks every drain");
 }
 
+TEST_F(ChartGate, StopsSuchABudgetAlsoIfItIsAHook) {
+  const std::string edit = "sed -i 's|maxUnavailable: 1|minAvailable: 2|; s|^metadata:|&\\n  annotations: {helm.sh/hook: post-install}|' budget.yaml";
+  expect_refusal(edit, "drain-shop-web", "drains_allowed", "(templates/budget.yaml) blocks every drain");
+}
+
 TEST_F(ChartGate, StopsReplicasThatShareANode) {
   const std::string together =
       "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: "
@@ -75,8 +80,40 @@ TEST_F(ChartGate, StopsAPasswordThatEachUpgradeGeneratesAndRecordsNone) {
   expect("! grep -rlE 'hunter2|aHVudGVy' run", 0, "");
 }
 
+TEST_F(ChartGate, StopsAPasswordThatIsGeneratedUnderANewKey) {
+  expect_refusal("sed -i 's/PASSWORD/DB_PASSWORD/g' secret.yaml", "upgrade", "passwords_kept", "PASSWORD of Secret shop/shop (templates/secret.yaml) is deleted");
+}
+
+TEST_F(ChartGate, StopsARollbackHookThatCannotRunTwice) {
+  const std::string edit = "sed 's|hook: .*|hook: pre-rollback|; s|delete-policy: .*|delete-policy: hook-failed|; s|^  name: .*|  name: undo|' migration.yaml >undo.yaml";
+  expect_refusal(edit, "uninstall", "hooks_repeatable", "(templates/undo.yaml)");
+}
+
+TEST_F(ChartGate, NamesValuesThatAnOlderPolicyLeavesOut) {
+  const std::string line = "skidpad init --chart shop; mkdir shop/ci; echo 'web: {replicas: 3}' >shop/ci/big-values.yaml; ";
+  expect(line + "skidpad gate --chart shop --policy shop-gate/policy.yaml", 2, HasSubstr("untested ci/big-values.yaml: no scenario"));
+}
+
+TEST_F(ChartGate, ListsACertificateThatEachUpgradeGeneratesAsUntested) {
+  scratch_.write("shop/templates/tls.yaml",
+                 "apiVersion: v1\nkind: Secret\nmetadata: {name: tls}\ndata:\n  ca: {{ (genCA \"ca\" 1).Cert | b64enc }}\n");
+  scratch_.write("one.yaml", "scenarios: [./shop-gate/reapply.yaml]\ndrivers: [process]\n");
+  expect("skidpad init --chart shop; skidpad gate --chart shop --policy one.yaml --run", 0, HasSubstr("each upgrade generates a new certificate"));
+}
+
 TEST_F(ChartGate, StopsAnUpgradeThatLeavesItsClaimBehind) {
   expect_refusal("sed -i 's/-database/-db/' database.yaml", "upgrade", "claims_kept", "data-shop-database-0 (templates/database.yaml) is no longer mounted");
+}
+
+TEST_F(ChartGate, StopsAnUpgradeThatKeepsItsClaimButHidesItsData) {
+  const std::string edit = "sed -i 's|mountPath: /data|&, subPath: v2|' database.yaml";
+  expect_refusal(edit, "upgrade", "claims_kept", "data-shop-database-0 (templates/database.yaml) is no longer mounted");
+}
+
+TEST_F(ChartGate, LosesANodeInAnUpgradeThatStopsAllPodsFirst) {
+  const std::string edit = "rm shop/templates/database.yaml; sed -i 's/^spec:/&\\n  strategy: {type: Recreate}/;T;:rest;n;brest' shop/templates/web.yaml; ";
+  ASSERT_EQ(shell(edit + "helm package shop --version 1.3.0 --app-version 1.3 -d published; skidpad init --chart shop --repo published").code, 0);
+  expect("skidpad run shop-gate/upgrade-node-lost.yaml --driver process", 0, HasSubstr("power_off on worker-"));
 }
 
 TEST_F(ChartGate, StopsAHookThatCannotRunTwice) {

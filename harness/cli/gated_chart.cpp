@@ -8,6 +8,7 @@
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/charts/chart_drafts.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -28,6 +29,12 @@ class GatedChart final : public Gated {
     else if (!command.repository.empty()) earlier_ = scenario::find_earlier_chart(published_folder(inputs, identity, folder), identity);
     policy_ = gate::read_policy(command.policy);
     scope_ = std::make_unique<gate::PolicyScope>(scope_for_chart(installation, policy_, files_));
+    for (const auto& [file, text] : scenario::value_sets_of(command.chart, package_)) unused_values_.insert(fs::path(file).filename());
+    for (const gate::Cell& cell : scope_->cells()) {
+      for (const scenario::InstallEntry& entry : scope_->find(cell.scenario)->scenario.install) {
+        for (const std::string& file : entry.helm ? entry.helm->values : std::vector<std::string>()) unused_values_.erase(fs::path(file).filename());
+      }
+    }
   }
 
   const gate::Template& files() const override { return files_; }
@@ -40,6 +47,7 @@ class GatedChart final : public Gated {
   void conclude(const gate::ExpectedRuns& /*expected*/, gate::Decision& decision) override {
     account_ = gate::account_of_chart(*scope_, decision);
     account_.update({{"name", package_.identity.name}, {"version", package_.identity.version}});
+    for (const std::string& file : unused_values_) account_["untested"].push_back("ci/" + file + ": no scenario of the policy has these values");
     if (decision.answer == gate::Answer::pass) look_for_upgrade(decision);
     if (policy_.redundancy) insist_on_redundancy(decision);
   }
@@ -92,6 +100,7 @@ class GatedChart final : public Gated {
   std::optional<std::filesystem::path> earlier_;  ///< that --repo has, if the policy is the user's
   gate::Policy policy_;
   std::unique_ptr<gate::PolicyScope> scope_;
+  std::set<std::string> unused_values_;  ///< names of files in `ci`
   Json account_;
 };
 

@@ -96,7 +96,7 @@ class Account {
     }
     std::vector<std::string> untested(untested_.begin(), untested_.end());
     if (!stand_ins.empty()) untested.insert(untested.begin(), "the programs of " + check::listed(stand_ins) + ": stand-ins ran in their place");
-    if (origins_.empty() && !asked.contains("upgrade")) untested.emplace_back("upgrade and rollback: no earlier version was given or found");
+    if (origins_.empty() && !asked.contains("upgrade")) untested.emplace_back("upgrade and rollback: no scenario begins with an earlier version");
     return {{"trials", trials}, {"rows", rows}, {"warnings", warnings}, {"untested", untested}, {"upgradesFrom", origins_}};
   }
 

@@ -329,6 +329,7 @@ Situation FaultSchedule::situation() const {
       situation.nodes_with_workload.push_back(runtime::text_at(*pod, {"spec", "nodeName"}));
       situation.installed_pods.push_back(client::key_of(*pod));
     }
+    if (situation.nodes_with_workload.empty() && run_.charts != nullptr) situation.nodes_with_workload = run_.charts->workers_with_pods();
   } else {
     situation.nodes_with_workload = run_.view->nodes_with_workload();
   }

@@ -36,10 +36,13 @@ class Rendering {
     const std::string with = values.empty() ? "" : " with " + fs::path(values).filename().string();
     if (!rendered) throw UsageError(chart.string() + with + ": " + rendered.error().message);
     for (Manifest& manifest : rendered.value().manifests) {
+      has_rollback_hooks_ |= is_hook_for(manifest.object, "rollback");
       if (!is_hook_for(manifest.object, "")) objects_.push_back(std::move(manifest.object));
     }
     if (objects_.empty()) throw UsageError(chart.string() + with + ": renders no object; expected values that make some, as ci/NAME-values.yaml");
   }
+
+  bool has_rollback_hooks() const { return has_rollback_hooks_; }
 
   /// Those that run pods on Linux.
   std::vector<Json> workloads() const {
@@ -97,6 +100,7 @@ class Rendering {
 
  private:
   std::vector<Json> objects_;
+  bool has_rollback_hooks_ = false;
 };
 
 bool stops_to_update(const Json& workload) {
@@ -135,7 +139,8 @@ std::vector<Trial> trials_of_workloads(const Rendering& rendering, const std::st
   return trials;
 }
 
-std::vector<Trial> trials_of_release(bool has_workloads, bool has_published) {
+std::vector<Trial> trials_of_release(const Rendering& rendering, bool has_published) {
+  const bool has_workloads = !rendering.workloads().empty();
   const std::string upgrade = "kind: helm_upgrade", rollback = "when: recovered, kind: helm_rollback", early = ", background: true";
   const std::string node_lost = std::string("kind: power_off, target: ") + (has_workloads ? "worker_with_workload" : "one_worker") + R"(, duration: )" + long_enough_to_evict;
   std::vector<Trial> trials{
@@ -147,8 +152,11 @@ std::vector<Trial> trials_of_release(bool has_workloads, bool has_published) {
     trials.push_back({"upgrade-node-lost", "The upgrade completes although a node is lost.", {upgrade + early, node_lost}, "", is_any, true});
     trials.push_back({"rollback-node-lost", "The rollback completes although a node is lost.", {upgrade, rollback + early, node_lost}, "", is_any, true});
   }
-  const std::string uninstall = "when: recovered, kind: helm_uninstall";
-  trials.push_back({"uninstall", "Uninstalling leaves nothing, also after an upgrade.", {upgrade, uninstall}, "", stops_to_update});
+  // Helm runs the hooks of the version that it returns to, so the rollback to the published one has run none of these.
+  std::vector<std::string> last{upgrade};
+  if (rendering.has_rollback_hooks()) last.insert(last.end(), 2, rollback);
+  last.emplace_back("when: recovered, kind: helm_uninstall");
+  trials.push_back({"uninstall", "Uninstalling leaves nothing, also after an upgrade.", last, "", stops_to_update});
   return trials;
 }
 
@@ -162,7 +170,8 @@ class Drafter {
   }
 
   std::map<std::string, std::string> draft() && {
-    const std::map<std::string, std::string> sets = value_sets();
+    std::map<std::string, std::string> sets = value_sets_of(request_.chart, package_);
+    if (sets.empty()) sets[""];
     for (const auto& [file, text] : sets) add_set(file, text, sets.size() > 1);
     std::string policy = "# What " + package_.identity.name + " must pass. Each scenario can also be run alone, with `skidpad run FILE`.\nscenarios:\n";
     for (const std::string& file : scenarios_) policy += "  - ./" + file + "\n";
@@ -172,21 +181,6 @@ class Drafter {
   }
 
  private:
-  /// By their paths in the chart, as chart-testing has them; "" for the defaults.
-  std::map<std::string, std::string> value_sets() const {
-    const auto is_set = [](const std::string& path) { return path.starts_with("ci/") && path.rfind('/') == 2 && path.ends_with("-values.yaml"); };
-    std::map<std::string, std::string> sets;
-    std::ranges::copy_if(package_.files, std::inserter(sets, sets.end()), [&](const auto& file) { return is_set(file.first); });
-    std::error_code ignored;
-    for (const fs::directory_entry& entry : fs::directory_iterator(request_.chart / "ci", ignored)) {  // .helmignore often lists it
-      const std::string path = "ci/" + entry.path().filename().string();
-      if (is_set(path)) sets[path] = read_manifest_bytes(entry.path());
-    }
-    if (sets.size() > chart_value_sets_max) throw UsageError(request_.chart.string() + ": ci has too many sets of values; expected at most 100");
-    if (sets.empty()) sets[""];
-    return sets;
-  }
-
   std::string path(const fs::path& given) const {
     const std::string relative = fs::weakly_canonical(fs::absolute(given)).lexically_proximate(fs::weakly_canonical(fs::absolute(request_.folder)));
     return as_yaml(relative.starts_with("..") || relative.starts_with('/') ? relative : "./" + relative);
@@ -222,7 +216,7 @@ class Drafter {
     if (earlier_) renderings.emplace_back(*earlier_, name_, saved);
     std::vector<Trial> trials{{"install", "The chart can be installed, and its tests pass.", {"kind: helm_test"}}};
     std::ranges::move(trials_of_workloads(renderings.front(), name_), std::back_inserter(trials));
-    std::ranges::move(trials_of_release(!renderings.front().workloads().empty(), earlier_.has_value()), std::back_inserter(trials));
+    std::ranges::move(trials_of_release(renderings.front(), earlier_.has_value()), std::back_inserter(trials));
     const std::string prefix = is_one_of_many ? base.substr(0, base.rfind("-values.yaml")) + "-" : "";
     for (const Trial& trial : trials) {
       std::string name = name_from_file(prefix + trial.name + ".yaml");
@@ -257,6 +251,20 @@ class Drafter {
 
 }  // namespace
 }  // namespace chart_drafts
+
+std::map<std::string, std::string> value_sets_of(const std::filesystem::path& chart, const ChartPackage& package) {
+  namespace fs = std::filesystem;
+  const auto is_set = [](const std::string& path) { return path.starts_with("ci/") && path.rfind('/') == 2 && path.ends_with("-values.yaml"); };
+  std::map<std::string, std::string> sets;
+  std::ranges::copy_if(package.files, std::inserter(sets, sets.end()), [&](const auto& file) { return is_set(file.first); });
+  std::error_code ignored;
+  for (const fs::directory_entry& entry : fs::directory_iterator(chart / "ci", ignored)) {  // .helmignore often lists it
+    const std::string path = "ci/" + entry.path().filename().string();
+    if (is_set(path)) sets[path] = read_manifest_bytes(entry.path());
+  }
+  if (sets.size() > chart_value_sets_max) throw UsageError(chart.string() + ": ci has too many sets of values; expected at most 100");
+  return sets;
+}
 
 std::map<std::string, std::string> draft_chart_trials(const ChartRequest& request, const ChartPackage& package) {
   return chart_drafts::Drafter(request, package).draft();

@@ -250,7 +250,7 @@ Task<Result<void>> ChartRelease::change(const Command& command) {
   }
   CO_TRY(const std::vector<Manifest> values_before, co_await looks_.live(those_with_values(current.all())));
   CO_TRY(const std::vector<Manifest> claims_before, co_await looks_.claims_of(current.all()));
-  for (const Manifest& claim : revisions_.size() == 1 ? claims_before : std::vector<Manifest>()) first_claims_.insert(client::uid_of(claim.object));
+  if (revisions_.size() == 1) looks_.remember_mounts(claims_before, current.objects);
   leave_all_but(target.objects, current.objects);
   for (const Manifest& manifest : target.objects) run_.subjects->record_write(manifest.object);
   CO_TRY(co_await run_helm(command, target));
@@ -259,14 +259,13 @@ Task<Result<void>> ChartRelease::change(const Command& command) {
   for (const Manifest& manifest : entry_.is_steady ? objects() : std::vector<Manifest>()) {
     co_await run_.objects->join(manifest.object, SteadyObjects::Job::must_not_fail);
   }
-  CO_TRY(const history::ClaimsCompared claims, co_await looks_.compare_claims(claims_before, objects(), first_claims_));
+  CO_TRY(const history::ClaimsCompared claims, co_await looks_.compare_claims(claims_before, objects()));
   run_.recorder.event(run_.now(), command.subject, claims);
   if (!is_upgrade) co_return runtime::success();
   const std::vector<Manifest> rendered = those_with_values(target.all());
   CO_TRY(const std::vector<Manifest> values_after, co_await looks_.live(rendered));
-  const bool is_same_again = target.loaded->chart == current.loaded->chart;
-  const auto counts = [&](const std::string& name) { return target.loaded->generated.contains(name) || (is_same_again && name.starts_with("Secret/")); };
-  run_.recorder.event(run_.now(), command.subject, looks_.compare_values(values_before, values_after, rendered, counts));
+  const history::PasswordsCompared values = looks_.compare_values(values_before, values_after, rendered, *current.loaded, *target.loaded);
+  run_.recorder.event(run_.now(), command.subject, values);
   co_return runtime::success();
 }
 

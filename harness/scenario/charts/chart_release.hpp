@@ -34,6 +34,7 @@ class ChartRelease {
   const std::string& failure() const { return failure_; }
   /// Of the last revision, without hooks.
   const std::vector<Manifest>& objects() const { return revisions_.back().objects; }
+  const std::vector<Manifest>& hooks() const { return revisions_.back().hooks; }
   /// The highest that Helm has stored; 0 for none.
   Task<runtime::Result<std::int64_t>> stored_revision();
 
@@ -64,8 +65,7 @@ class ChartRelease {
   HelmCommand helm_;
   ReleaseLooks looks_;
   std::vector<Revision> revisions_;
-  std::set<std::string> first_claims_;  ///< UIDs of those before the first change
-  std::set<std::string> hooks_run_;     ///< by identity
+  std::set<std::string> hooks_run_;  ///< by identity
   std::string failure_;
   bool is_busy_ = false;
 };

@@ -14,6 +14,14 @@ namespace skidpad::scenario {
 
 using namespace std::chrono_literals;
 
+namespace {
+
+bool is_staying(const RunContext& run, const Json& pod) {
+  return !client::is_deleting(pod) && !client::is_pod_finished(pod) && is_users_pod(run, pod);
+}
+
+}  // namespace
+
 class ChartWatcher::StepFault final : public fault::LastingFault {
  public:
   StepFault(ChartWatcher& charts, std::size_t index)
@@ -34,6 +42,10 @@ class ChartWatcher::StepFault final : public fault::LastingFault {
     const std::set<std::string> pods_before = staying_pods();
     release_.begin(command_);
     while (release_.is_busy() && !(step_.is_in_background() && staying_pods() != pods_before)) co_await run_.runtime.sleep_for(20ms);
+    // A workload that stops to be updated is nowhere for a moment, and the next fault would find no node.
+    const Instant due = run_.runtime.now() + run_.plan.resolved(run_.plan.scenario.steady_state.within);
+    const bool awaits_pod = step_.is_in_background() && !pods_before.empty() && release_.failure().empty();
+    while (awaits_pod && charts_.workers_with_pods().empty() && run_.runtime.now() < due) co_await run_.runtime.sleep_for(20ms);
     if (release_.is_busy() || release_.failure().empty()) co_return runtime::success();
     co_return runtime::Error(runtime::ErrorCode::io, release_.failure());
   }
@@ -54,7 +66,7 @@ class ChartWatcher::StepFault final : public fault::LastingFault {
   std::set<std::string> staying_pods() const {
     std::set<std::string> uids;
     for (const auto& [key, pod] : run_.view->pod_informer().store().objects()) {
-      if (!client::is_deleting(*pod) && !client::is_pod_finished(*pod) && is_users_pod(run_, *pod)) uids.insert(client::uid_of(*pod));
+      if (is_staying(run_, *pod)) uids.insert(client::uid_of(*pod));
     }
     return uids;
   }
@@ -70,6 +82,23 @@ class ChartWatcher::StepFault final : public fault::LastingFault {
 bool is_installed_by_helm(const RunContext& run, std::size_t entry) {
   const Scenario& scenario = run.plan.scenario;
   return scenario.install[entry].helm && run.driver.simulated_world() == nullptr && why_chart_is_rendered(scenario, entry).empty();
+}
+
+std::vector<std::string> ChartWatcher::workers_with_pods() const {
+  if (releases_.empty()) return {};
+  std::set<std::string> busy;
+  for (const auto& [key, pod] : run_.view->pod_informer().store().objects()) {
+    if (is_staying(run_, *pod)) busy.insert(runtime::text_at(*pod, {"spec", "nodeName"}));
+  }
+  std::vector<std::string> workers = run_.view->worker_names();
+  std::erase_if(workers, [&busy](const std::string& name) { return !busy.contains(name); });
+  return workers;
+}
+
+std::vector<Manifest> ChartWatcher::hooks() const {
+  std::vector<Manifest> all;
+  for (const auto& [entry, release] : releases_) std::ranges::copy(release.hooks(), std::back_inserter(all));
+  return all;
 }
 
 Task<void> ChartWatcher::before_install() {

@@ -17,6 +17,9 @@ class ChartWatcher final : public Watcher {
   /// Ends the run if the release is not ready in time. @param batches  of prepare_install()
   Task<void> install(std::size_t entry, const std::vector<InstallBatch>& batches);
   std::unique_ptr<fault::Fault> prepare_step(std::size_t index);
+  /// The workers with a pod of the user's that is starting or running; none without a release. In an upgrade, no pod may be ready.
+  std::vector<std::string> workers_with_pods() const;
+  std::vector<Manifest> hooks() const;
 
   Task<void> before_install() override;
   void add_conditions(std::vector<Condition>& conditions) const override;

@@ -5,6 +5,7 @@
 #include "harness/scenario/charts/chart_package.hpp"
 #include "harness/scenario/charts/helm_command.hpp"
 #include "harness/scenario/charts/helm_failure.hpp"
+#include "harness/scenario/charts/loaded_chart.hpp"
 #include "harness/scenario/charts/post_render.hpp"
 #include "harness/scenario/install/install_order.hpp"
 #include "harness/scenario/loader.hpp"
@@ -80,6 +81,26 @@ TEST(PostRenderer, EditsOnlyTheDocumentsThatItIsToldOf) {
   const std::string edited = with_edits(documents, edits);
   ASSERT_TRUE(edited.starts_with(untouched + "---\n")) << edited;
   EXPECT_EQ(Json::parse(edited.substr(untouched.size() + 4))["metadata"]["annotations"], Json({{"own", "x"}, {"ours", "y"}}));
+}
+
+TEST(ChartValues, AreFoundInArgumentsAndUrlsByKeysThatHoldNone) {
+  const Json workload = Json::parse(R"({"apiVersion": "apps/v1", "kind": "Deployment", "spec": {"template": {"spec": {"containers": [{"name": "web",
+    "command": ["sh", "-c", "login with password a1"], "args": ["--port=80", "--password=b2", "--token", "c3", "serve"],
+    "env": [{"name": "DATABASE", "value": "postgres://u:d4@db/x"}, {"name": "HOME_PAGE", "value": "http://web:80/"}]}]}}}})");
+  const std::map<std::string, std::string> expected{{"-c in container web", "login with password a1\n"},
+                                                    {"--password in container web", "=b2"},
+                                                    {"--token in container web", "c3\n"},
+                                                    {"DATABASE", "postgres://u:d4@db/x"}};
+  EXPECT_EQ(values_in(workload), expected);
+}
+
+TEST(ChartValues, DifferByAPasswordButNotByATime) {
+  const auto values = [](const std::string& time, const std::string& password) {
+    return values_in({{"kind", "ConfigMap"}, {"data", {{"conf", "# rendered " + time + "\npassword = " + password}}}});
+  };
+  const std::string early = "2026-01-02 03:04:05.678 +0000 UTC m=+0.04", late = "2026-01-02 03:04:09.1 +0000 UTC m=+0.051";
+  EXPECT_EQ(values(early, "a"), values(late, "a"));
+  EXPECT_NE(values(early, "a"), values(late, "b"));
 }
 
 TEST(HelmSteps, AreRefusedWhereTheyCouldNotWork) {

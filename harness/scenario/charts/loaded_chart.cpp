@@ -22,6 +22,30 @@ std::map<std::string, std::string> values_in_chart(const std::vector<Manifest>& 
   return all;
 }
 
+void find_generated(LoadedChart& loaded, const std::vector<Manifest>& rendered_again) {
+  const std::map<std::string, std::string> again = values_in_chart(rendered_again);
+  for (const auto& [name, value] : values_in_chart(loaded.manifests)) {
+    if (again.contains(name) && again.at(name) != value) loaded.generated.insert(name);
+  }
+}
+
+/// By flag, so that an argument is found again when others are added.
+std::map<std::string, std::string> arguments_of(const Json& container) {
+  static const RE2 flag(R"((--?[A-Za-z][\w.-]*)(=[\s\S]*)?)");
+  std::map<std::string, std::string> arguments;
+  for (const char* list : {"command", "args"}) {
+    std::string open;
+    for (const Json& item : runtime::list_at(container, {list})) {
+      const std::string word = runtime::text_at(item, {});
+      std::string name, value;
+      if (RE2::FullMatch(word, flag, &name, &value)) arguments[name] += value;
+      else arguments[open.empty() ? list : open] += word + "\n";
+      open = value.empty() ? name : "";
+    }
+  }
+  return arguments;
+}
+
 HelmChart chart_of_upgrade(const Step& step, const std::string& own_path, HelmChart chart) {
   chart.chart = step.chart.value_or(own_path);
   chart.values.insert(chart.values.end(), step.values.begin(), step.values.end());
@@ -59,28 +83,30 @@ void load_upgrades(const Scenario& scenario, UserFiles& files) {
     const std::size_t entry = entry_of_step(scenario, fault).value();
     LoadedChart loaded{chart_of_upgrade(fault.step, scenario.install[entry].helm->chart, files.charts.at(install_field(entry)).chart)};
     loaded.identity = identity_of_chart(loaded.chart.chart);
-    const auto render = [&] {
-      auto rendered = render_chart(loaded.chart, *loaded.chart.namespace_name, files.release);
+    const auto render = [&](const HelmChart& chart) {
+      auto rendered = render_chart(chart, *chart.namespace_name, files.release);
       if (!rendered) throw UsageError(scenario_error(scenario, step_field(i), rendered.error().message));
       return std::move(rendered.value());
     };
-    Rendered first = render();
+    Rendered first = render(loaded.chart);
     for (const std::filesystem::path& file : first.sources) files.digests[digest_name(file, files.folder)] = digest_of_user_file(file);
     loaded.manifests = std::move(first.manifests);
-    const std::map<std::string, std::string> again = values_in_chart(render().manifests);
-    for (const auto& [name, value] : values_in_chart(loaded.manifests)) {
-      if (again.contains(name) && again.at(name) != value) loaded.generated.insert(name);
-    }
+    find_generated(loaded, render(loaded.chart).manifests);
+    LoadedChart& installed = files.charts.at(install_field(entry));
+    if (installed.chart == loaded.chart) installed.generated = loaded.generated;
+    else find_generated(installed, render(installed.chart).manifests);
     files.charts[step_field(i)] = std::move(loaded);
   }
 }
 
 std::map<std::string, std::string> values_in(const Json& object) {
   using runtime::list_at, runtime::text_at;
-  static const RE2 telling("(?i)pass|secret|token|key|salt|cookie|credential");
+  static const RE2 telling(R"((?i)pass|pwd|secret|token|key|salt|cookie|credential|auth|://[^/@\s]*:[^/@\s]+@)");
+  static const RE2 time(R"(\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d[.\d]*( [+-]\d{4} \w+ m=\+[.\d]+)?)");
   const std::string kind = text_at(object, {"kind"});
   std::map<std::string, std::string> values;
-  const auto add = [&](const std::string& key, const std::string& value) {
+  const auto add = [&](const std::string& key, std::string value) {
+    RE2::GlobalReplace(&value, time, "TIME");
     if (kind == "Secret" || RE2::PartialMatch(key + value, telling)) values[key] = value;
   };
   if (kind == "Secret" || kind == "ConfigMap") {
@@ -94,6 +120,7 @@ std::map<std::string, std::string> values_in(const Json& object) {
   for (const char* list : {"initContainers", "containers"}) {
     for (const Json& container : list_at(pod_template_in(object), {"spec", list})) {
       for (const Json& variable : list_at(container, {"env"})) add(text_at(variable, {"name"}), text_at(variable, {"value"}));
+      for (const auto& [flag, value] : arguments_of(container)) add(flag + " in container " + text_at(container, {"name"}), value);
     }
   }
   return values;

@@ -17,7 +17,7 @@ struct LoadedChart {
   HelmChart chart;  ///< with its release and namespace
   ChartIdentity identity;
   std::vector<Manifest> manifests;    ///< with every hook
-  std::set<std::string> generated{};  ///< by value_name(): the values that differ between two renderings; only for an upgrade
+  std::set<std::string> generated{};  ///< by value_name(): the values that differ between two renderings; only with an upgrade
 };
 
 /// Among a run's digests, after the field of an entry and before the title of the chart.
@@ -28,7 +28,8 @@ HelmChart first_chart_of(const Scenario& scenario, std::size_t entry, UserFiles&
 /// Adds the chart of each `helm_upgrade` to `files.charts`, which has those of the entries. Throws UsageError.
 void load_upgrades(const Scenario& scenario, UserFiles& files);
 
-/// What may be a password, by key: all of a Secret, and what looks like one in a ConfigMap or in a workload's variables.
+/// What may be a password, by key: all of a Secret, and what looks like one in a ConfigMap or in a workload's variables and arguments.
+/// No key is part of a value. Times are left out.
 std::map<std::string, std::string> values_in(const Json& object);
 std::string value_name(const Json& object, const std::string& key);
 

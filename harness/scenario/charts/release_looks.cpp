@@ -2,6 +2,8 @@
 
 #include <re2/re2.h>
 
+#include <filesystem>
+
 #include "harness/fault/asking_again.hpp"
 #include "harness/history/subject_events.hpp"
 #include "harness/scenario/install/install_order.hpp"
@@ -14,15 +16,50 @@ namespace {
 using runtime::list_at;
 using runtime::text_at;
 
-bool uses_claim(const Json& object, const Json& claim) {
-  if (client::namespace_of(object) != client::namespace_of(claim) || is_hook_for(object, "")) return false;
+const Json& pod_spec_of(const Json& object) {
+  return runtime::find(pod_template_in(text_at(object, {"kind"}) == "CronJob" ? runtime::find(object, {"spec", "jobTemplate"}) : object), {"spec"});
+}
+
+/// The names under which the object's pods have the claim as a volume.
+std::set<std::string> volumes_of_claim(const Json& object, const Json& claim) {
+  std::set<std::string> volumes;
+  if (client::namespace_of(object) != client::namespace_of(claim) || is_hook_for(object, "")) return volumes;
   const std::string name = client::name_of(claim);
-  const bool is_cron_job = text_at(object, {"kind"}) == "CronJob";
-  for (const Json& volume : list_at(pod_template_in(is_cron_job ? runtime::find(object, {"spec", "jobTemplate"}) : object), {"spec", "volumes"})) {
-    if (text_at(volume, {"persistentVolumeClaim", "claimName"}) == name) return true;
+  for (const Json& volume : list_at(pod_spec_of(object), {"volumes"})) {
+    if (text_at(volume, {"persistentVolumeClaim", "claimName"}) == name) volumes.insert(text_at(volume, {"name"}));
   }
-  const auto makes_it = [&](const Json& from) { return name.substr(0, name.rfind('-')) == client::name_of(from) + "-" + client::name_of(object); };
-  return std::ranges::any_of(list_at(object, {"spec", "volumeClaimTemplates"}), makes_it);
+  for (const Json& from : list_at(object, {"spec", "volumeClaimTemplates"})) {
+    if (name.substr(0, name.rfind('-')) == client::name_of(from) + "-" + client::name_of(object)) volumes.insert(client::name_of(from));
+  }
+  return volumes;
+}
+
+bool uses_claim(const Json& object, const Json& claim) { return !volumes_of_claim(object, claim).empty(); }
+
+/// Each ends with a slash, which alone is the whole volume.
+std::set<std::string> mounted_folders(const std::vector<Manifest>& manifests, const Json& claim) {
+  std::set<std::string> folders;
+  for (const Manifest& manifest : manifests) {
+    const std::set<std::string> volumes = volumes_of_claim(manifest.object, claim);
+    const auto add = [&](const Json& mounts) {
+      for (const Json& mount : mounts) {
+        const std::string folder = "/" + text_at(mount, {"subPath"}) + text_at(mount, {"subPathExpr"}) + "/";
+        if (volumes.contains(text_at(mount, {"name"}))) folders.insert(std::filesystem::path(folder).lexically_normal());
+      }
+    };
+    for (const char* list : {"initContainers", "containers"}) {
+      for (const Json& container : list_at(pod_spec_of(manifest.object), {list})) {
+        for (const char* mounts : {"volumeMounts", "volumeDevices"}) add(list_at(container, {mounts}));
+      }
+    }
+  }
+  return folders;
+}
+
+bool reaches_any(const std::set<std::string>& mounted, const std::set<std::string>& folders) {
+  return std::ranges::any_of(folders, [&mounted](const std::string& folder) {
+    return std::ranges::any_of(mounted, [&folder](const std::string& parent) { return folder.starts_with(parent); });
+  });
 }
 
 const Manifest* find_object(const std::vector<Manifest>& manifests, const Json& object) {
@@ -53,6 +90,34 @@ const Manifest* predecessor_of(const Json& object, const std::string& key, const
   return found == before.end() ? nullptr : &*found;
 }
 
+/// A generated value is nowhere any more, and the new version generates one under a key that is new.
+std::vector<history::ChartFate> generated_under_other_keys(const std::vector<Manifest>& before, const std::vector<Manifest>& after,
+                                                           const std::vector<Manifest>& rendered, const LoadedChart& from, const LoadedChart& to) {
+  std::set<std::string> new_keys, values;
+  for (const Manifest& manifest : after) {
+    for (const auto& [key, value] : values_in(manifest.object)) new_keys.insert(key), values.insert(value);
+  }
+  bool generates_another = false;
+  for (const Manifest& manifest : rendered) {
+    for (const auto& [key, value] : values_in(manifest.object)) {
+      const bool is_generated = to.generated.contains(value_name(manifest.object, key)) && !value.starts_with("-----BEGIN ");
+      const Manifest* const earlier = is_generated ? predecessor_of(manifest.object, key, before, rendered) : nullptr;
+      generates_another |= is_generated && (earlier == nullptr || !values_in(earlier->object).contains(key));
+    }
+  }
+  std::vector<history::ChartFate> lost;
+  for (const Manifest& manifest : generates_another ? before : std::vector<Manifest>()) {
+    const std::map<std::string, std::string> then = values_in(manifest.object);
+    const Manifest* const same = find_object(after, manifest.object);
+    for (const auto& [key, value] : then) {
+      const bool has_key = same != nullptr ? values_in(same->object).contains(key) : new_keys.contains(key);
+      const bool is_password = from.generated.contains(value_name(manifest.object, key)) && !is_part_of_certificate(then, value);
+      if (is_password && !has_key && !values.contains(value)) lost.push_back({chart_object(manifest), key, "deleted"});
+    }
+  }
+  return lost;
+}
+
 /// Kubernetes or skidpad has made it, or it goes with its owner.
 bool is_nobodys_leftover(const Json& object) {
   const std::string kind = text_at(object, {"kind"}), name = client::name_of(object);
@@ -65,7 +130,8 @@ bool is_kept_on_purpose(const Manifest& left, const std::vector<Manifest>& manif
   const auto made_it = [&left](const Manifest& one) { return one.object["kind"] == "StatefulSet" && uses_claim(one.object, left.object); };
   const bool is_claim_of_set = left.object["kind"] == "PersistentVolumeClaim" && left.chart_file.empty() && std::ranges::any_of(manifests, made_it);
   const bool is_of_crds_folder = left.chart_file.starts_with("crds/") || left.chart_file.find("/crds/") != std::string::npos;
-  return client::annotation(left.object, "helm.sh/resource-policy") == "keep" || is_claim_of_set || is_hook_for(left.object, "test") ||
+  const bool is_test = is_hook_for(left.object, "test") && !is_hook_for(left.object, "pre-") && !is_hook_for(left.object, "post-");
+  return client::annotation(left.object, "helm.sh/resource-policy") == "keep" || is_claim_of_set || is_test ||
          (is_of_crds_folder && left.chart_file.find("templates/") == std::string::npos);
 }
 
@@ -119,10 +185,13 @@ Task<runtime::Result<std::vector<Manifest>>> ReleaseLooks::claims_of(const std::
 }
 
 history::PasswordsCompared ReleaseLooks::compare_values(const std::vector<Manifest>& before, const std::vector<Manifest>& after,
-                                                        const std::vector<Manifest>& rendered,
-                                                        const std::function<bool(const std::string&)>& counts) {
+                                                        const std::vector<Manifest>& rendered, const LoadedChart& from, const LoadedChart& to) {
   using namespace release_looks;
+  const auto counts = [&](const std::string& name) {
+    return to.generated.contains(name) || from.generated.contains(name) || (to.chart == from.chart && name.starts_with("Secret/"));
+  };
   history::PasswordsCompared compared;
+  compared.values = generated_under_other_keys(before, after, rendered, from, to);
   for (const Manifest& manifest : rendered) {
     const Manifest* const live = find_object(after, manifest.object);
     std::map<std::string, std::string> now = live != nullptr ? values_in(live->object) : std::map<std::string, std::string>();
@@ -141,17 +210,20 @@ history::PasswordsCompared ReleaseLooks::compare_values(const std::vector<Manife
   return compared;
 }
 
+void ReleaseLooks::remember_mounts(const std::vector<Manifest>& claims, const std::vector<Manifest>& manifests) {
+  for (const Manifest& claim : claims) first_mounts_[client::uid_of(claim.object)] = release_looks::mounted_folders(manifests, claim.object);
+}
+
 Task<runtime::Result<history::ClaimsCompared>> ReleaseLooks::compare_claims(const std::vector<Manifest>& before,
-                                                                            const std::vector<Manifest>& manifests,
-                                                                            const std::set<std::string>& first_claims) {
+                                                                            const std::vector<Manifest>& manifests) {
   CO_TRY(const std::vector<Manifest> after, co_await live(before));
   history::ClaimsCompared compared;
   for (const Manifest& claim : before) {
     const Manifest* const now = release_looks::find_object(after, claim.object);
     const bool is_gone = now == nullptr || client::is_deleting(now->object) || client::uid_of(now->object) != client::uid_of(claim.object);
-    const auto uses_it = [&claim](const Manifest& one) { return release_looks::uses_claim(one.object, claim.object); };
-    const bool was_mounted = runtime::text_at(claim.object, {"status", "phase"}) == "Bound";
-    const bool is_dropped = was_mounted && first_claims.contains(client::uid_of(claim.object)) && std::ranges::none_of(manifests, uses_it);
+    const std::set<std::string>& first = first_mounts_[client::uid_of(claim.object)];
+    const bool was_mounted = !first.empty() && runtime::text_at(claim.object, {"status", "phase"}) == "Bound";
+    const bool is_dropped = was_mounted && !release_looks::reaches_any(release_looks::mounted_folders(manifests, claim.object), first);
     compared.claims.push_back({chart_object(claim), "", is_gone ? "deleted" : (is_dropped ? "unused" : "kept")});
   }
   co_return compared;

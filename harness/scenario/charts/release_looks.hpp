@@ -22,12 +22,13 @@ class ReleaseLooks {
   /// The claims that these objects define, mount or make from templates, each with the file of its user.
   Task<runtime::Result<std::vector<Manifest>>> claims_of(const std::vector<Manifest>& manifests);
 
-  /// @param counts  whether a value of the new version is one that must stay
+  /// @param before,after  live
+  /// @param rendered  those of `to`
   history::PasswordsCompared compare_values(const std::vector<Manifest>& before, const std::vector<Manifest>& after,
-                                            const std::vector<Manifest>& rendered, const std::function<bool(const std::string&)>& counts);
-  /// @param first_claims  UIDs of those that must stay in use
-  Task<runtime::Result<history::ClaimsCompared>> compare_claims(const std::vector<Manifest>& before, const std::vector<Manifest>& manifests,
-                                                                const std::set<std::string>& first_claims);
+                                            const std::vector<Manifest>& rendered, const LoadedChart& from, const LoadedChart& to);
+  /// Before the first change: the claims that these objects mount must stay mounted.
+  void remember_mounts(const std::vector<Manifest>& claims, const std::vector<Manifest>& manifests);
+  Task<runtime::Result<history::ClaimsCompared>> compare_claims(const std::vector<Manifest>& before, const std::vector<Manifest>& manifests);
 
   /// Before the installation: what is there does not belong to the release.
   Task<runtime::Result<void>> remember_others(std::string namespace_name);
@@ -41,6 +42,8 @@ class ReleaseLooks {
   RunContext& run_;
   ObjectApplier& applier_;
   std::set<std::string> others_;  ///< UIDs
+  /// By the UID of a claim: the folders of it that the first version mounts.
+  std::map<std::string, std::set<std::string>> first_mounts_;
 };
 
 }  // namespace skidpad::scenario

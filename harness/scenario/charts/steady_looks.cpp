@@ -3,6 +3,7 @@
 #include "harness/check/subjects.hpp"
 #include "harness/client/kubernetes/daemon_pod.hpp"
 #include "harness/client/kubernetes/selector.hpp"
+#include "harness/scenario/charts/chart_watcher.hpp"
 #include "harness/scenario/charts/release_looks.hpp"
 #include "harness/scenario/subjects/subject_board.hpp"
 
@@ -54,6 +55,7 @@ Task<void> look_at_installed(RunContext& run) {
   if (asks_for(run, "replicas_spread")) run.recorder.event(run.now(), "before", replicas_now(run));
   if (!asks_for(run, "drains_allowed")) co_return;
   std::vector<Manifest> installed = run.installed;
+  if (run.charts != nullptr) std::ranges::copy(run.charts->hooks(), std::back_inserter(installed));
   std::erase_if(installed, [](const Manifest& one) { return one.object["kind"] != "PodDisruptionBudget"; });
   ObjectApplier applier(run);
   ReleaseLooks looks(run, applier);

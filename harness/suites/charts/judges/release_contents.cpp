@@ -65,8 +65,9 @@ const GuaranteeType guarantee::passwords_kept{
     .when = "a step upgrades a release",
     .details =
         "Reads `passwords_compared`. A value counts as generated if two renderings of the chart differ in it; in an upgrade to the same chart and "
-        "values, all values of Secrets count. ConfigMaps and variables count if they mention a password, secret, token or key. "
-        "A new certificate is listed as untested, and bcrypt hashes are not compared.",
+        "values, all values of Secrets count. ConfigMaps, variables and arguments count if they mention a password, secret, token or key, "
+        "or have a URL with a password. If the new version generates a value under a new key, each earlier one must still be somewhere. "
+        "A new certificate is listed as untested. Times and bcrypt hashes are not compared.",
     .extent = Extent::outcome,
     .judge = judge_passwords};
 
@@ -74,7 +75,9 @@ const GuaranteeType guarantee::claims_kept{
     .name = "claims_kept",
     .claim = "No upgrade or rollback deleted a claim of the release, or stopped mounting one of the first version",
     .when = "a step upgrades a release",
-    .details = "Reads `claims_compared`. The annotation `helm.sh/resource-policy: keep` saves a new claim from a rollback. Claims that an operator makes are not compared.",
+    .details =
+        "Reads `claims_compared`. A mount of another `subPath` does not count, because it hides the data. "
+        "The annotation `helm.sh/resource-policy: keep` saves a new claim from a rollback. Claims that an operator makes are not compared.",
     .extent = Extent::outcome,
     .judge = judge_claims};
 

@@ -103,6 +103,7 @@ Task<void> Pod::start(Container& container) {
   event(false, "Pulled", "Container image \"" + container.state.image + "\" already present on machine", &container);
   auto spec = co_await make_process(container, *image);
   if (terminating_ || container.running()) co_return;
+  if (breaks_non_root_policy(pod_, container.spec)) spec = Error(ErrorCode::invalid, "container's runAsUser breaks non-root policy");
   if (!spec) {
     fail_with(container, "CreateContainerConfigError", spec.error().message);
     event(true, "Failed", "Error: " + spec.error().message, &container);

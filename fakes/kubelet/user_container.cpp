@@ -55,20 +55,20 @@ void choose_command(const Json& container, const Image& image, ContainerLaunch& 
 }
 
 /// The container's setting, or else the pod's.
-const Json& security_setting(const ContainerSite& site, std::string_view name) {
-  const Json& own = runtime::find(site.container, {"securityContext", name});
-  return own.is_null() ? runtime::find(site.pod, {"spec", "securityContext", name}) : own;
+const Json& security_setting(const Json& pod, const Json& container, std::string_view name) {
+  const Json& own = runtime::find(container, {"securityContext", name});
+  return own.is_null() ? runtime::find(pod, {"spec", "securityContext", name}) : own;
 }
 
 runtime::Result<void> choose_user(const ContainerSite& site, const Image& image, ContainerLaunch& launch) {
-  const bool is_non_root = security_setting(site, "runAsNonRoot") == true;
+  const bool is_non_root = security_setting(site.pod, site.container, "runAsNonRoot") == true;
   // A program has no image that would name a user: this is the one of distroless images.
   std::string user = is_non_root ? "65532:65532" : "";
   if (image.kind == ImageKind::archive) user = image.substitute->config.user;
-  if (const Json& named = security_setting(site, "runAsUser"); named.is_number_integer()) user = named.dump();
+  if (const Json& named = security_setting(site.pod, site.container, "runAsUser"); named.is_number_integer()) user = named.dump();
   launch.user = user.substr(0, user.find(':'));
   if (launch.user != user) launch.group = user.substr(launch.user.size() + 1);
-  if (const Json& named = security_setting(site, "runAsGroup"); named.is_number_integer()) launch.group = named.dump();
+  if (const Json& named = security_setting(site.pod, site.container, "runAsGroup"); named.is_number_integer()) launch.group = named.dump();
   for (const Json& group : list_at(site.pod, {"spec", "securityContext", "supplementalGroups"})) {
     if (group.is_number_integer()) launch.further_groups.push_back(group.get<std::uint32_t>());
   }
@@ -163,12 +163,16 @@ runtime::Result<ContainerLaunch> plan_launch(const ContainerSite& site, const Im
   if (image.kind == ImageKind::archive) {
     launch.image_root = image.substitute->path;
     launch.oci_runtime = site.patterns.oci_runtime;
-    launch.is_root_read_only = security_setting(site, "readOnlyRootFilesystem") == true;
+    launch.is_root_read_only = security_setting(site.pod, site.container, "readOnlyRootFilesystem") == true;
   } else {
     show_program(site, image.executable, launch);
   }
   std::ranges::stable_sort(launch.mounts, {}, &ContainerMount::destination);
   return launch;
+}
+
+bool breaks_non_root_policy(const Json& pod, const Json& container) {
+  return security_setting(pod, container, "runAsNonRoot") == true && security_setting(pod, container, "runAsUser") == 0;
 }
 
 std::string hosts_file_of(const Json& pod, const std::string& address, const std::string& hostname) {

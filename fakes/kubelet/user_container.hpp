@@ -16,6 +16,9 @@ runtime::ProcessSpec stand_in_process(const Json& pod, ContainerKind kind, const
 /// What runs for a container of that pod. The store must have patterns.
 client::machines::ImageKind kind_in_pod(ImageStore& images, const Json& pod, ContainerKind kind, const std::string& image);
 
+/// Whether the manifest alone keeps the container from starting, whatever its image: it both forbids root and asks for it.
+bool breaks_non_root_policy(const Json& pod, const Json& container);
+
 struct ContainerSite {
   const Json& pod;
   const Json& container;

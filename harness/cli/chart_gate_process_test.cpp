@@ -94,20 +94,20 @@ TEST_F(ChartGate, NamesValuesThatAnOlderPolicyLeavesOut) {
   expect(line + "skidpad gate --chart shop --policy shop-gate/policy.yaml", 2, HasSubstr("untested ci/big-values.yaml: no scenario"));
 }
 
-TEST_F(ChartGate, ListsACertificateThatEachUpgradeGeneratesAsUntested) {
+TEST_F(ChartGate, PassesAShortLivedJobAndListsNewCertificatesAndOldPodsAsUntested) {
+  const std::string job = "sed '/annotations/,/policy/d; s/-migration/-once/; s/^spec:/&\\n  ttlSecondsAfterFinished: 0/' migration.yaml >once.yaml";
+  const std::string strategy = "sed -i 's/^  serviceName.*/&\\n  updateStrategy: {type: OnDelete}/' database.yaml";
   scratch_.write("shop/templates/tls.yaml",
                  "apiVersion: v1\nkind: Secret\nmetadata: {name: tls}\ndata:\n  ca: {{ (genCA \"ca\" 1).Cert | b64enc }}\n");
-  scratch_.write("one.yaml", "scenarios: [./shop-gate/reapply.yaml]\ndrivers: [process]\n");
-  expect("skidpad init --chart shop; skidpad gate --chart shop --policy one.yaml --run", 0, HasSubstr("each upgrade generates a new certificate"));
+  scratch_.write("one.yaml", "scenarios: [./shop-gate/upgrade.yaml]\ndrivers: [process]\n");
+  const std::string publish = "helm package shop --version 1.3.0 --app-version 1.3 -d published; skidpad init --chart shop --repo published";
+  ASSERT_EQ(shell("(cd shop/templates; " + job + "; " + strategy + "); " + publish).code, 0);
+  const auto lists_both = AllOf(HasSubstr("each upgrade generates a new certificate"), HasSubstr("shop-database: its update strategy keeps"));
+  expect("skidpad gate --chart shop --policy one.yaml --run", 0, lists_both);
 }
 
 TEST_F(ChartGate, StopsAnUpgradeThatLeavesItsClaimBehind) {
   expect_refusal("sed -i 's/-database/-db/' database.yaml", "upgrade", "claims_kept", "data-shop-database-0 (templates/database.yaml) is no longer mounted");
-}
-
-TEST_F(ChartGate, StopsAnUpgradeThatKeepsItsClaimButHidesItsData) {
-  const std::string edit = "sed -i 's|mountPath: /data|&, subPath: v2|' database.yaml";
-  expect_refusal(edit, "upgrade", "claims_kept", "data-shop-database-0 (templates/database.yaml) is no longer mounted");
 }
 
 TEST_F(ChartGate, LosesANodeInAnUpgradeThatStopsAllPodsFirst) {

@@ -174,8 +174,11 @@ TEST_F(MachineTest, PowerOffEndsDaemonsTooAndTheDiskSurvives) {
   for (const HostProcess& process : processes) EXPECT_FALSE(is_alive(process.host_pid, process.start_time)) << process.host_pid;
   EXPECT_EQ(read_text(data).value(), "line\n");
   rig.links.unplug("a");
+  const std::string resolver = rig.state.path() + "/machines/a/disk/etc/resolv.conf";
+  std::filesystem::resize_file(resolver, 0);  // as a disk does that loses what was not synced
   rig.boot("a", "10.240.1.1", {helper_unit("append", {"append", data})});
   EXPECT_TRUE(eventually([&] { return read_text(data).value() == "line\nline\n"; }));
+  EXPECT_TRUE(read_text(resolver).value().starts_with("nameserver"));
 }
 
 TEST_F(MachineTest, RestartsAUnitThatEndsAndLogsIt) {

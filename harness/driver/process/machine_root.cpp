@@ -137,7 +137,8 @@ Result<void> change_root(const OpenMount& root, const MachineBoot& boot) {
 Result<MachineMount> etc_file(const MachineBoot& boot, const std::string& name, const std::string& otherwise) {
   const std::string own = boot.root + "/etc/" + name;
   TRY(make_directories(boot.root + "/etc"));
-  if (::access(own.c_str(), F_OK) != 0) {
+  std::error_code missing;
+  if (fs::file_size(own, missing) == 0 || missing) {  // a power cut may have emptied it
     TRY(write_text(own, otherwise));
   }
   return MachineMount{MountKind::writable, "/etc/" + name, own};

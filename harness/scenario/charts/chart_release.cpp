@@ -36,6 +36,11 @@ std::vector<Manifest> those_with_values(std::vector<Manifest> manifests) {
   return manifests;
 }
 
+bool keeps_old_pods(const Json& workload) {
+  const Json& strategy = runtime::find(workload, {"spec", "updateStrategy"});
+  return runtime::text_at(strategy, {"type"}) == "OnDelete" || runtime::integer_at(strategy, {"rollingUpdate", "partition"}) > 0;
+}
+
 }  // namespace
 
 std::vector<Manifest> ChartRelease::Revision::all() const {
@@ -250,7 +255,6 @@ Task<Result<void>> ChartRelease::change(const Command& command) {
   }
   CO_TRY(const std::vector<Manifest> values_before, co_await looks_.live(those_with_values(current.all())));
   CO_TRY(const std::vector<Manifest> claims_before, co_await looks_.claims_of(current.all()));
-  if (revisions_.size() == 1) looks_.remember_mounts(claims_before, current.objects);
   leave_all_but(target.objects, current.objects);
   for (const Manifest& manifest : target.objects) run_.subjects->record_write(manifest.object);
   CO_TRY(co_await run_helm(command, target));
@@ -259,9 +263,13 @@ Task<Result<void>> ChartRelease::change(const Command& command) {
   for (const Manifest& manifest : entry_.is_steady ? objects() : std::vector<Manifest>()) {
     co_await run_.objects->join(manifest.object, SteadyObjects::Job::must_not_fail);
   }
-  CO_TRY(const history::ClaimsCompared claims, co_await looks_.compare_claims(claims_before, objects()));
+  CO_TRY(const history::ClaimsCompared claims, co_await looks_.compare_claims(claims_before, revisions_.front().objects, objects()));
   run_.recorder.event(run_.now(), command.subject, claims);
   if (!is_upgrade) co_return runtime::success();
+  const history::Untested not_rolled{.why = "its update strategy keeps pods of the earlier version, so the upgrade does not replace them"};
+  for (const Manifest& manifest : target.loaded->chart == current.loaded->chart ? std::vector<Manifest>() : objects()) {
+    if (keeps_old_pods(manifest.object)) run_.recorder.event(run_.now(), manifest_title(manifest.object), not_rolled);
+  }
   const std::vector<Manifest> rendered = those_with_values(target.all());
   CO_TRY(const std::vector<Manifest> values_after, co_await looks_.live(rendered));
   const history::PasswordsCompared values = looks_.compare_values(values_before, values_after, rendered, *current.loaded, *target.loaded);

@@ -20,6 +20,21 @@ bool is_staying(const RunContext& run, const Json& pod) {
   return !client::is_deleting(pod) && !client::is_pod_finished(pod) && is_users_pod(run, pod);
 }
 
+constexpr char job_lifetime[] = "ttlSecondsAfterFinished";
+
+/// So that it can be read whether they have succeeded. @return the Jobs that were changed, as they were
+std::vector<Json> keep_finished_jobs(std::vector<Manifest>& manifests, Duration at_least) {
+  const std::int64_t seconds = std::chrono::duration_cast<std::chrono::seconds>(at_least).count();
+  std::vector<Json> changed;
+  for (Manifest& manifest : manifests) {
+    Json& job = manifest.object;
+    if (job["kind"] != "Job" || is_hook_for(job, "") || runtime::integer_at(job, {"spec", job_lifetime}, seconds) >= seconds) continue;
+    changed.push_back(job);
+    job["spec"][job_lifetime] = seconds;
+  }
+  return changed;
+}
+
 }  // namespace
 
 class ChartWatcher::StepFault final : public fault::LastingFault {
@@ -135,10 +150,13 @@ Task<void> ChartWatcher::install(std::size_t entry, const std::vector<InstallBat
     if (!batch.step || entry_of_step(scenario, scenario.faults[*batch.step]) != entry) continue;
     upgrades_[*batch.step] = release.fit(charts.at(step_field(*batch.step)), batch.manifests);
   }
-  release.begin({"install", field, release.fit(charts.at(field), batches[entry].manifests)});
+  const Duration within = run_.plan.resolved(scenario.install[entry].within.value_or(scenario.steady_state.within));
+  std::vector<Manifest> manifests = batches[entry].manifests;
+  const std::vector<Json> kept_jobs = keep_finished_jobs(manifests, within);
+  release.begin({"install", field, release.fit(charts.at(field), std::move(manifests))});
   co_await until_idle(release);
   if (!release.failure().empty()) run_.abort(field + ": " + release.failure());
-  ReadinessWait wait(run_, field, began + run_.plan.resolved(scenario.install[entry].within.value_or(scenario.steady_state.within)));
+  ReadinessWait wait(run_, field, began + within);
   ObjectApplier applier(run_);
   for (const Manifest& manifest : scenario.install[entry].is_awaited ? release.objects() : std::vector<Manifest>()) {
     const auto type = co_await applier.type_of(manifest.object);
@@ -147,6 +165,14 @@ Task<void> ChartWatcher::install(std::size_t entry, const std::vector<InstallBat
     if (stored) wait.add(type.value(), stored.value());
   }
   co_await wait.until_ready();
+  for (const Json& job : kept_jobs) {  // an upgrade may rely on their being gone
+    const auto type = co_await applier.type_of(job);
+    if (!type) run_.abort(field + ": " + type.error().message);
+    Json patch;
+    patch["spec"][job_lifetime] = job["spec"][job_lifetime];
+    const auto patched = co_await run_.admin->patch(type.value(), client::namespace_of(job), client::name_of(job), client::PatchType::merge, patch);
+    if (!patched) run_.abort(field + ": " + patched.error().message);
+  }
   const std::string text = "Helm has installed " + charts.at(field).identity.title() + ", with " + check::counted(release.objects().size(), "object");
   run_.recorder.event(run_.now(), history::event_kind::note, field, {{"text", text}});
   run_.observer.note(field + ": " + text);

@@ -2,10 +2,9 @@
 
 #include <re2/re2.h>
 
-#include <filesystem>
-
 #include "harness/fault/asking_again.hpp"
 #include "harness/history/subject_events.hpp"
+#include "harness/scenario/charts/claim_mounts.hpp"
 #include "harness/scenario/install/install_order.hpp"
 #include "harness/scenario/subjects/subject_board.hpp"
 
@@ -15,52 +14,6 @@ namespace {
 
 using runtime::list_at;
 using runtime::text_at;
-
-const Json& pod_spec_of(const Json& object) {
-  return runtime::find(pod_template_in(text_at(object, {"kind"}) == "CronJob" ? runtime::find(object, {"spec", "jobTemplate"}) : object), {"spec"});
-}
-
-/// The names under which the object's pods have the claim as a volume.
-std::set<std::string> volumes_of_claim(const Json& object, const Json& claim) {
-  std::set<std::string> volumes;
-  if (client::namespace_of(object) != client::namespace_of(claim) || is_hook_for(object, "")) return volumes;
-  const std::string name = client::name_of(claim);
-  for (const Json& volume : list_at(pod_spec_of(object), {"volumes"})) {
-    if (text_at(volume, {"persistentVolumeClaim", "claimName"}) == name) volumes.insert(text_at(volume, {"name"}));
-  }
-  for (const Json& from : list_at(object, {"spec", "volumeClaimTemplates"})) {
-    if (name.substr(0, name.rfind('-')) == client::name_of(from) + "-" + client::name_of(object)) volumes.insert(client::name_of(from));
-  }
-  return volumes;
-}
-
-bool uses_claim(const Json& object, const Json& claim) { return !volumes_of_claim(object, claim).empty(); }
-
-/// Each ends with a slash, which alone is the whole volume.
-std::set<std::string> mounted_folders(const std::vector<Manifest>& manifests, const Json& claim) {
-  std::set<std::string> folders;
-  for (const Manifest& manifest : manifests) {
-    const std::set<std::string> volumes = volumes_of_claim(manifest.object, claim);
-    const auto add = [&](const Json& mounts) {
-      for (const Json& mount : mounts) {
-        const std::string folder = "/" + text_at(mount, {"subPath"}) + text_at(mount, {"subPathExpr"}) + "/";
-        if (volumes.contains(text_at(mount, {"name"}))) folders.insert(std::filesystem::path(folder).lexically_normal());
-      }
-    };
-    for (const char* list : {"initContainers", "containers"}) {
-      for (const Json& container : list_at(pod_spec_of(manifest.object), {list})) {
-        for (const char* mounts : {"volumeMounts", "volumeDevices"}) add(list_at(container, {mounts}));
-      }
-    }
-  }
-  return folders;
-}
-
-bool reaches_any(const std::set<std::string>& mounted, const std::set<std::string>& folders) {
-  return std::ranges::any_of(folders, [&mounted](const std::string& folder) {
-    return std::ranges::any_of(mounted, [&folder](const std::string& parent) { return folder.starts_with(parent); });
-  });
-}
 
 const Manifest* find_object(const std::vector<Manifest>& manifests, const Json& object) {
   const auto found = std::ranges::find(manifests, subject_id(object), [](const Manifest& one) { return subject_id(one.object); });
@@ -176,7 +129,7 @@ Task<runtime::Result<std::vector<Manifest>>> ReleaseLooks::claims_of(const std::
       Json claim = *item;
       claim.update({{"apiVersion", "v1"}, {"kind", "PersistentVolumeClaim"}});
       const Manifest* const defined = release_looks::find_object(manifests, claim);
-      const auto user = std::ranges::find_if(manifests, [&claim](const Manifest& one) { return release_looks::uses_claim(one.object, claim); });
+      const auto user = std::ranges::find_if(manifests, [&claim](const Manifest& one) { return uses_claim(one.object, claim); });
       if (defined == nullptr && user == manifests.end()) continue;
       used.push_back({.object = std::move(claim), .chart_file = (defined != nullptr ? *defined : *user).chart_file});
     }
@@ -210,20 +163,15 @@ history::PasswordsCompared ReleaseLooks::compare_values(const std::vector<Manife
   return compared;
 }
 
-void ReleaseLooks::remember_mounts(const std::vector<Manifest>& claims, const std::vector<Manifest>& manifests) {
-  for (const Manifest& claim : claims) first_mounts_[client::uid_of(claim.object)] = release_looks::mounted_folders(manifests, claim.object);
-}
-
 Task<runtime::Result<history::ClaimsCompared>> ReleaseLooks::compare_claims(const std::vector<Manifest>& before,
-                                                                            const std::vector<Manifest>& manifests) {
+                                                                            const std::vector<Manifest>& first, const std::vector<Manifest>& manifests) {
   CO_TRY(const std::vector<Manifest> after, co_await live(before));
   history::ClaimsCompared compared;
   for (const Manifest& claim : before) {
     const Manifest* const now = release_looks::find_object(after, claim.object);
     const bool is_gone = now == nullptr || client::is_deleting(now->object) || client::uid_of(now->object) != client::uid_of(claim.object);
-    const std::set<std::string>& first = first_mounts_[client::uid_of(claim.object)];
-    const bool was_mounted = !first.empty() && runtime::text_at(claim.object, {"status", "phase"}) == "Bound";
-    const bool is_dropped = was_mounted && !release_looks::reaches_any(release_looks::mounted_folders(manifests, claim.object), first);
+    const bool is_bound = runtime::text_at(claim.object, {"status", "phase"}) == "Bound";
+    const bool is_dropped = is_bound && !is_still_mounted(claim.object, first, manifests);
     compared.claims.push_back({chart_object(claim), "", is_gone ? "deleted" : (is_dropped ? "unused" : "kept")});
   }
   co_return compared;

@@ -26,9 +26,9 @@ class ReleaseLooks {
   /// @param rendered  those of `to`
   history::PasswordsCompared compare_values(const std::vector<Manifest>& before, const std::vector<Manifest>& after,
                                             const std::vector<Manifest>& rendered, const LoadedChart& from, const LoadedChart& to);
-  /// Before the first change: the claims that these objects mount must stay mounted.
-  void remember_mounts(const std::vector<Manifest>& claims, const std::vector<Manifest>& manifests);
-  Task<runtime::Result<history::ClaimsCompared>> compare_claims(const std::vector<Manifest>& before, const std::vector<Manifest>& manifests);
+  /// @param first  the objects of the first version: what they mount must stay mounted
+  Task<runtime::Result<history::ClaimsCompared>> compare_claims(const std::vector<Manifest>& before, const std::vector<Manifest>& first,
+                                                                const std::vector<Manifest>& manifests);
 
   /// Before the installation: what is there does not belong to the release.
   Task<runtime::Result<void>> remember_others(std::string namespace_name);
@@ -42,8 +42,6 @@ class ReleaseLooks {
   RunContext& run_;
   ObjectApplier& applier_;
   std::set<std::string> others_;  ///< UIDs
-  /// By the UID of a claim: the folders of it that the first version mounts.
-  std::map<std::string, std::set<std::string>> first_mounts_;
 };
 
 }  // namespace skidpad::scenario

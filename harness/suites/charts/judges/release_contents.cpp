@@ -76,7 +76,8 @@ const GuaranteeType guarantee::claims_kept{
     .claim = "No upgrade or rollback deleted a claim of the release, or stopped mounting one of the first version",
     .when = "a step upgrades a release",
     .details =
-        "Reads `claims_compared`. A mount of another `subPath` does not count, because it hides the data. "
+        "Reads `claims_compared`. A claim is not mounted any more if another volume has its path, if only an init container has it, or if its "
+        "`subPath` or its StatefulSet's `ordinals` hide the data. "
         "The annotation `helm.sh/resource-policy: keep` saves a new claim from a rollback. Claims that an operator makes are not compared.",
     .extent = Extent::outcome,
     .judge = judge_claims};

@@ -44,7 +44,8 @@ struct RequestCounts {
 /// As the API servers count them.
 class Requests {
  public:
-  Requests(std::string state_directory, client::Kubeconfig admin) : state_directory_(std::move(state_directory)), admin_(std::move(admin)) {}
+  Requests(std::string state_directory, client::Kubeconfig admin)
+      : state_directory_(std::move(state_directory)), admin_(std::move(admin)) {}
 
   /// In a thread of its own: who enters the cluster's network cannot leave it.
   RequestCounts since_last_asked() {
@@ -69,7 +70,9 @@ class Requests {
       const auto text = co_await api.raw("GET", "/metrics");
       const auto lines = workload::parse_metrics(text.value(), "/metrics");
       for (const workload::MetricLine& line : lines.value()) {
-        if (line.name == "apiserver_flowcontrol_dispatched_requests_total") (line.labels.at("flow_schema") == "exempt" ? counts.of_administrators : counts.of_others) += line.value;
+        if (line.name == "apiserver_flowcontrol_dispatched_requests_total") {
+          (line.labels.at("flow_schema") == "exempt" ? counts.of_administrators : counts.of_others) += line.value;
+        }
       }
     }
   }
@@ -124,7 +127,9 @@ Task<Duration> time_to_see_a_change(client::KubernetesClient& api, Trace& trace)
 
 void measure(benchmark::State& state, const std::string& folder, pid_t& run) {
   const std::string kubeconfig = folder + "/default/kubeconfig", inventory = folder + "/lab.yaml", scenario = folder + "/looking-on.yaml";
-  if (run_skidpad({"up", "--workers=97", "--no-healer", "--profile=kubernetes"}) != 0) throw std::runtime_error("the cluster did not come up");
+  if (run_skidpad({"up", "--workers=97", "--no-healer", "--profile=kubernetes"}) != 0) {
+    throw std::runtime_error("the cluster did not come up");
+  }
   std::ofstream(scenario) << looking_on;
   runtime::RealRuntime runtime;
   const client::Kubeconfig admin = client::load_kubeconfig(runtime.disk(), kubeconfig).value();
@@ -132,8 +137,12 @@ void measure(benchmark::State& state, const std::string& folder, pid_t& run) {
   Requests requests(folder + "/default", admin);
   requests.since_last_asked();
   const Instant begun = runtime.now();
-  if (run_skidpad({"discover", "--kubeconfig=" + kubeconfig, "--name=lab"}, inventory) != 0) throw std::runtime_error("the cluster was not discovered");
-  run = start_skidpad({"run", scenario, "--driver=remote", "--inventory=" + inventory, "--allow-cluster=lab", "--quiet", "--out=" + folder + "/run"}, folder + "/run.txt");
+  if (run_skidpad({"discover", "--kubeconfig=" + kubeconfig, "--name=lab"}, inventory) != 0) {
+    throw std::runtime_error("the cluster was not discovered");
+  }
+  run = start_skidpad(
+      {"run", scenario, "--driver=remote", "--inventory=" + inventory, "--allow-cluster=lab", "--quiet", "--out=" + folder + "/run"},
+      folder + "/run.txt");
   Trace trace(runtime, folder + "/run/trace.jsonl");
   runtime.run_until_complete(trace.wait_for("\"steady_state\"", "\"before\""));
   const double adoption_seconds = runtime::seconds(runtime.now() - begun);

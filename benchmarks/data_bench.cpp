@@ -61,7 +61,9 @@ void lengthen_history(const std::filesystem::path& record, std::vector<history::
     file << history::encode(write) << '\n';
   }
   for (history::Operation& operation : operations) {
-    if (operation.operation == "data_read" && operation.observed) *operation.observed += " " + std::to_string(first_value) + ".." + std::to_string(first_value + added - 1);
+    if (operation.operation == "data_read" && operation.observed) {
+      *operation.observed += " " + std::to_string(first_value) + ".." + std::to_string(first_value + added - 1);
+    }
     file << history::encode(operation) << '\n';
   }
 }
@@ -69,7 +71,8 @@ void lengthen_history(const std::filesystem::path& record, std::vector<history::
 void long_lived_client(benchmark::State& state) {
   const ScenarioRun run("fast", fast_client);
   for ([[maybe_unused]] auto _ : state) {
-    const Usage of_run = measure_skidpad({"run", run.record().parent_path() / "fast.yaml", "--driver=process", "--out=" + run.record().string()});
+    const Usage of_run =
+        measure_skidpad({"run", run.record().parent_path() / "fast.yaml", "--driver=process", "--out=" + run.record().string()});
     const Usage of_judging = measure_skidpad({"check", run.record()});
     if (of_run.code != 0) return state.SkipWithError("the run did not pass");
     std::vector<history::Operation> operations = history::read_run_directory(run.record()).operations;

@@ -77,7 +77,11 @@ void verdict(benchmark::State& state) {
   for (auto _ : state) {
     const Quiet quiet;
     make_results(installation, folder);
-    cli::GateCommand command{.subject = folder / "template", .policy = folder / "policy.yaml", .results = {folder / "results"}, .key = folder / "key", .statement = folder / "verdict.json"};
+    cli::GateCommand command{.subject = folder / "template",
+                             .policy = folder / "policy.yaml",
+                             .results = {folder / "results"},
+                             .key = folder / "key",
+                             .statement = folder / "verdict.json"};
     state.counters["first_seconds"] = seconds_of([&] { return cli::gate(installation, command); }, state);
     command.key += ".pub";
     state.counters["again_seconds"] = seconds_of([&] { return cli::verify(installation, command); }, state);

@@ -38,7 +38,8 @@ constexpr int hang_count = 4;
 std::optional<double> seconds_to_replacement(const history::RunRecord& record) {
   const runtime::Duration hung = history::fault_intervals(record.events).at(0).injected;
   for (const history::Event& event : record.events) {
-    const bool is_replaced = event.kind == "health_member" && runtime::integer_at(event.fields, {"restarts"}) > 0 && runtime::bool_at(event.fields, {"running"});
+    const bool is_replaced =
+        event.kind == "health_member" && runtime::integer_at(event.fields, {"restarts"}) > 0 && runtime::bool_at(event.fields, {"running"});
     if (is_replaced && event.time > hung) return runtime::seconds(event.time - hung);
   }
   return std::nullopt;
@@ -72,11 +73,15 @@ double cpu_seconds_of(const runtime::Process& process) {
   return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_nsec) / 1e9;
 }
 
-/// The agents and the controller are their own programs. This process plays the API and every container, each at a loopback address of its own.
+/// The agents and the controller are their own programs. This process plays the API and every container, each at a loopback address of its
+/// own.
 class CheckedCluster {
  public:
   CheckedCluster(runtime::Runtime& runtime, std::string folder)
-      : runtime_(runtime), folder_(std::move(folder)), containers_(runtime, std::bind_front(&CheckedCluster::answer, this)), tasks_(runtime.stop()) {}
+      : runtime_(runtime),
+        folder_(std::move(folder)),
+        containers_(runtime, std::bind_front(&CheckedCluster::answer, this)),
+        tasks_(runtime.stop()) {}
   ~CheckedCluster() {
     for (const auto& process : processes_) process->signal(runtime::Signal::kill);
   }
@@ -93,7 +98,9 @@ class CheckedCluster {
     state.counters["checks_per_second"] = answered_ / seconds;
     const double due = pod_count * 3 * seconds / 2;  // three reporters, every two seconds
     const bool all_live = std::ranges::none_of(processes_, [](const auto& process) { return process->exit_status().has_value(); });
-    if (!all_live || healthy_count() < pod_count || answered_ < 0.9 * due) co_return runtime::Error(runtime::ErrorCode::unavailable, "not every container was checked and found healthy");
+    if (!all_live || healthy_count() < pod_count || answered_ < 0.9 * due) {
+      co_return runtime::Error(runtime::ErrorCode::unavailable, "not every container was checked and found healthy");
+    }
     co_return runtime::success();
   }
 
@@ -110,14 +117,19 @@ class CheckedCluster {
     for (int pod = 0; pod < pod_count; ++pod) TRY(add_pod(pod));
     for (int service = 0; service < service_count; ++service) {
       const std::string name = "app-" + std::to_string(service);
-      const Json spec = {{"selector", {{"matchLabels", {{"app", name}}}}}, {"port", served_port}, {"requestLine", "GET /healthz HTTP/1.0"}, {"interval", 2000}};
+      const Json spec = {{"selector", {{"matchLabels", {{"app", name}}}}},
+                         {"port", served_port},
+                         {"requestLine", "GET /healthz HTTP/1.0"},
+                         {"interval", 2000}};
       api_.put(health::health_checks, {{"metadata", {{"name", name}, {"namespace", "default"}}}, {"spec", spec}});
     }
     for (int node = 0; node < node_count; ++node) {
       const std::string name = node_name(node), address = address_on(node, 1);
-      const Json status = {{"addresses", Json::array({{{"type", "InternalIP"}, {"address", address}}})}, {"conditions", Json::array({{{"type", "Ready"}, {"status", "True"}}})}};
+      const Json status = {{"addresses", Json::array({{{"type", "InternalIP"}, {"address", address}}})},
+                           {"conditions", Json::array({{{"type", "Ready"}, {"status", "True"}}})}};
       api_.put(client::types::nodes, {{"metadata", {{"name", name}}}, {"status", status}});
-      TRY(spawn(health::agent_name, {"--node-name=" + name, "--node-address=" + address, "--state-dir=" + folder_ + "/" + name, "--kubelet-dir=" + folder_}));
+      TRY(spawn(health::agent_name,
+                {"--node-name=" + name, "--node-address=" + address, "--state-dir=" + folder_ + "/" + name, "--kubelet-dir=" + folder_}));
     }
     return spawn("health-checker", {"--metrics-port=0"});
   }
@@ -128,10 +140,14 @@ class CheckedCluster {
     options.at = {address_on(number % node_count, 2 + number / node_count), served_port};
     TRY(auto listener, runtime_.network().listen(options));
     tasks_.spawn(name, containers_.serve(std::move(listener)));
-    const Json container = {{"name", "app"}, {"containerID", "containerd://" + runtime_.random().name_suffix(64)}, {"state", {{"running", Json::object()}}}};
-    api_.put(client::types::pods, {{"metadata", {{"name", name}, {"namespace", "default"}, {"labels", {{"app", "app-" + std::to_string(number * service_count / pod_count)}}}}},
-                                   {"spec", {{"nodeName", node_name(number % node_count)}, {"containers", Json::array({{{"name", "app"}}})}}},
-                                   {"status", {{"phase", "Running"}, {"podIP", options.at.address}, {"containerStatuses", Json::array({container})}}}});
+    const Json container = {
+        {"name", "app"}, {"containerID", "containerd://" + runtime_.random().name_suffix(64)}, {"state", {{"running", Json::object()}}}};
+    api_.put(
+        client::types::pods,
+        {{"metadata",
+          {{"name", name}, {"namespace", "default"}, {"labels", {{"app", "app-" + std::to_string(number * service_count / pod_count)}}}}},
+         {"spec", {{"nodeName", node_name(number % node_count)}, {"containers", Json::array({{{"name", "app"}}})}}},
+         {"status", {{"phase", "Running"}, {"podIP", options.at.address}, {"containerStatuses", Json::array({container})}}}});
     return runtime::success();
   }
 
@@ -185,7 +201,9 @@ void thousand_containers(benchmark::State& state) {
     runtime::RealRuntime runtime(options);
     CheckedCluster cluster(runtime, folder);
     try {
-      if (const auto measured = runtime.run_until_complete(cluster.measure(state)); !measured) state.SkipWithError(measured.error().message.c_str());
+      if (const auto measured = runtime.run_until_complete(cluster.measure(state)); !measured) {
+        state.SkipWithError(measured.error().message.c_str());
+      }
     } catch (const runtime::Cancelled&) {
       state.SkipWithError("interrupted");
     }

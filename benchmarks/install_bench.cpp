@@ -1,4 +1,5 @@
-// An `install` of 200 objects on real processes, until all are ready: a definition with 38 custom resources, and 20 applications with a pod each.
+// An `install` of 200 objects on real processes, until all are ready: a definition with 38 custom resources, and 20 applications with a pod
+// each.
 #include <benchmark/benchmark.h>
 #include <sys/times.h>
 
@@ -56,7 +57,8 @@ BENCHMARK(install_200_objects)->UseManualTime()->Iterations(3)->Unit(benchmark::
 void stored_against_fresh(benchmark::State& state) {
   const ScenarioRun run("stored", scenario);
   const std::string fields = numbered("NAME: {type: string, description: " + std::string(200, 'a') + "},\n  ", 4000);
-  std::ofstream(run.record().parent_path() / "objects.yaml") << boost::replace_all_copy(std::string(once), "{type: object}", "{type: object, properties: {" + fields + "}}");
+  std::ofstream(run.record().parent_path() / "objects.yaml")
+      << boost::replace_all_copy(std::string(once), "{type: object}", "{type: object, properties: {" + fields + "}}");
   const auto ticks_of_run = [&] {
     tms before{}, after{};
     ::times(&before);

@@ -18,7 +18,8 @@ void write_large_scenario(const std::string& folder, int nodes) {
   std::ofstream manifests(folder + "/apps.yaml");
   for (int index = 0; index < nodes / 10; ++index) {
     const std::string name = "app-" + std::to_string(index), labels = "{app: " + name + "}";
-    manifests << "---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: " << name << "}\nspec:\n  replicas: 100\n  selector: {matchLabels: " << labels << "}\n"
+    manifests << "---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: " << name
+              << "}\nspec:\n  replicas: 100\n  selector: {matchLabels: " << labels << "}\n"
               << "  template: {metadata: {labels: " << labels << "}, spec: {containers: [{name: app, image: app}]}}\n";
   }
   std::ofstream(folder + "/large.yaml") << "topology: {workers: " << nodes << R"(}
@@ -33,7 +34,8 @@ Cost cost_of_run(int nodes) {
   write_large_scenario(folder.path(), nodes);
   int status = -1;
   rusage usage{};
-  ::wait4(start_skidpad({"run", folder.path() + "/large.yaml", "--driver=sim", "--seed=1", "--out=" + folder.path() + "/run"}), &status, 0, &usage);
+  ::wait4(start_skidpad({"run", folder.path() + "/large.yaml", "--driver=sim", "--seed=1", "--out=" + folder.path() + "/run"}), &status, 0,
+          &usage);
   const auto seconds = [](timeval time) { return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6; };
   return {status == 0, seconds(usage.ru_utime) + seconds(usage.ru_stime), static_cast<double>(usage.ru_maxrss) / (1 << 20)};
 }

@@ -1,6 +1,6 @@
-// What a night costs beside its runs. Overhead: a run that does not apply to the simulator ends at once, so all that is left of its time is the matrix's,
-// judging and reports included. Merge: two parts with 5,000 results each, as text, without run directories.
-// Page: the report of a night with 1,000 runs, in a browser.
+// What a night costs beside its runs. Overhead: a run that does not apply to the simulator ends at once, so all that is left of its time is
+// the matrix's, judging and reports included. Merge: two parts with 5,000 results each, as text, without run directories. Page: the report
+// of a night with 1,000 runs, in a browser.
 #include <benchmark/benchmark.h>
 #include <fcntl.h>
 #include <sys/resource.h>
@@ -52,7 +52,9 @@ double processor_seconds() {
   for (const int who : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
     rusage used{};
     ::getrusage(who, &used);
-    for (const timeval& time : {used.ru_utime, used.ru_stime}) seconds += static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+    for (const timeval& time : {used.ru_utime, used.ru_stime}) {
+      seconds += static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+    }
   }
   return seconds;
 }
@@ -73,7 +75,8 @@ void cell_overhead(benchmark::State& state) {
     if (cli::run_matrix(installation, command) != 3) state.SkipWithError("the runs were expected not to apply");
   }
   state.counters["processor_seconds_per_cell"] = (processor_seconds() - before) / static_cast<double>(state.iterations() * cells);
-  state.counters["seconds_per_cell"] = benchmark::Counter(cells, benchmark::Counter::kIsIterationInvariantRate | benchmark::Counter::kInvert);
+  state.counters["seconds_per_cell"] =
+      benchmark::Counter(cells, benchmark::Counter::kIsIterationInvariantRate | benchmark::Counter::kInvert);
 }
 BENCHMARK(cell_overhead)->Iterations(3)->UseRealTime()->Unit(benchmark::kMillisecond);
 
@@ -85,7 +88,8 @@ night::Night part_of(const Workplace& place, std::uint64_t first, std::uint64_t 
   night::ResultWriter writer(night.directory);
   for (std::uint64_t i = first; i < first + count; ++i) {
     night::RunResult result;
-    result.cell = {"scenario-" + std::to_string(i % 50), "sim", "v1.32." + std::to_string(i / 50 % 10), "overlapping-planes", "kubernetes", i / 500};
+    result.cell = {
+        "scenario-" + std::to_string(i % 50), "sim", "v1.32." + std::to_string(i / 50 % 10), "overlapping-planes", "kubernetes", i / 500};
     result.verdict = i % 97 == 0 ? check::Verdict::fail : check::Verdict::pass;
     result.recovery_seconds = 100 + static_cast<double>(i % 40);
     result.recovery_limit_seconds = 165;
@@ -112,8 +116,9 @@ std::string find_browser() {
   const char* folders = std::getenv("PATH");
   std::istringstream path(folders == nullptr ? "" : folders);
   for (std::string folder; std::getline(path, folder, ':');) {
-    for (const char* name : {"/chromium", "/chromium-browser", "/google-chrome"})
+    for (const char* name : {"/chromium", "/chromium-browser", "/google-chrome"}) {
       if (::access((folder + name).c_str(), X_OK) == 0) return folder + name;
+    }
   }
   return "";
 }
@@ -135,8 +140,10 @@ void page_of_1000(benchmark::State& state) {
   const Workplace place;
   const std::string night = part_of(place, 0, 1000).directory;
   (void)cli::tell_night(night, "");
-  const std::string command = browser + " --headless --no-sandbox --disable-gpu --no-first-run --disable-background-networking --disable-component-update --disable-sync --user-data-dir=" + place.path("browser") +
-                              " --dump-dom file://" + night + "/index.html 2>/dev/null";
+  const std::string command = browser +
+                              " --headless --no-sandbox --disable-gpu --no-first-run --disable-background-networking "
+                              "--disable-component-update --disable-sync --user-data-dir=" +
+                              place.path("browser") + " --dump-dom file://" + night + "/index.html 2>/dev/null";
   double milliseconds = 0;
   for (auto _ : state) {
     const std::string page = output_of(command), mark = "data-ready=\"";

@@ -1,5 +1,6 @@
-// What the proxy adds to a call: an update of 4 KiB over TLS and HTTP/2, sent in turn directly and through the proxy, which reads both bodies and records the call.
-// Client, proxy and server share one thread, so the figure leaves out the time that the kernel takes to wake another process.
+// What the proxy adds to a call: an update of 4 KiB over TLS and HTTP/2, sent in turn directly and through the proxy, which reads both
+// bodies and records the call. Client, proxy and server share one thread, so the figure leaves out the time that the kernel takes to wake
+// another process.
 #include <benchmark/benchmark.h>
 
 #include "harness/driver/proxy/loopback_testing.hpp"
@@ -19,15 +20,20 @@ Task<void> echo(const runtime::HttpRequest& request, runtime::HttpResponder& res
 }
 
 runtime::HttpRequest update() {
-  Json object = {{"apiVersion", "v1"}, {"kind", "ConfigMap"}, {"metadata", {{"name", "a"}, {"namespace", "default"}, {"resourceVersion", "7"}}}};
+  Json object = {
+      {"apiVersion", "v1"}, {"kind", "ConfigMap"}, {"metadata", {{"name", "a"}, {"namespace", "default"}, {"resourceVersion", "7"}}}};
   for (int key = 0; key < 100; ++key) object["data"]["key-" + std::to_string(key)] = std::string(28, 'x');
-  return {.method = "PUT", .target = "/api/v1/namespaces/default/configmaps/a", .headers = {{"Authorization", "Bearer " + std::string(1000, 't')}}, .body = object.dump()};
+  return {.method = "PUT",
+          .target = "/api/v1/namespaces/default/configmaps/a",
+          .headers = {{"Authorization", "Bearer " + std::string(1000, 't')}},
+          .body = object.dump()};
 }
 
 Task<void> measure(runtime::RealRuntime& runtime, benchmark::State& state) {
   history::MemorySink sink;
   history::Recorder recorder(sink, sink, sink);
-  scenario::CallReader reader({[](const std::string&) { return false; }, [](const std::string&, const std::string&) { return std::string(); }});
+  scenario::CallReader reader(
+      {[](const std::string&) { return false; }, [](const std::string&, const std::string&) { return std::string(); }});
   const auto record = [&](history::ControllerCall call, std::string_view request, std::string_view answer) {
     reader.read(call, request, answer);
     recorder.event(runtime::Duration::zero(), "bench", std::move(call));

@@ -13,7 +13,9 @@ namespace skidpad {
 
 class ScenarioRun {
  public:
-  ScenarioRun(const std::string& name, const char* scenario) : folder_(make_folder()), file_(folder_ / (name + ".yaml")) { std::ofstream(file_) << scenario; }
+  ScenarioRun(const std::string& name, const char* scenario) : folder_(make_folder()), file_(folder_ / (name + ".yaml")) {
+    std::ofstream(file_) << scenario;
+  }
   ScenarioRun(const ScenarioRun&) = delete;
   ScenarioRun& operator=(const ScenarioRun&) = delete;
   ~ScenarioRun() { std::filesystem::remove_all(folder_); }

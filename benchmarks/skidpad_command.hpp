@@ -35,7 +35,9 @@ inline int exit_code_of(pid_t child) {
   return WIFEXITED(status) ? WEXITSTATUS(status) : 128;
 }
 
-inline int run_skidpad(std::vector<std::string> arguments, const std::string& output_file = "") { return exit_code_of(start_skidpad(std::move(arguments), output_file)); }
+inline int run_skidpad(std::vector<std::string> arguments, const std::string& output_file = "") {
+  return exit_code_of(start_skidpad(std::move(arguments), output_file));
+}
 
 /// @param process  its folder in /proc
 inline double resident_mib_of(const std::filesystem::path& process) {

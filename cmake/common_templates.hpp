@@ -1,5 +1,5 @@
-// What many files would instantiate for themselves: the precompiled header does it for them, and its object file has the code. Measured: a file that
-// writes much JSON compiles in two thirds of the time. Nothing calls this.
+// What many files would instantiate for themselves: the precompiled header does it for them, and its object file has the code. Measured: a
+// file that writes much JSON compiles in two thirds of the time. Nothing calls this.
 #pragma once
 #include "harness/runtime/runtime.hpp"
 
@@ -52,8 +52,9 @@ Task<Result<void>> use_result(Value value) {
   co_return Result<Value>(runtime::Error()).error();
 }
 
-inline Task<void> use_all(Json json, std::string text, bool flag, int number, std::int64_t big, std::uint64_t size, double fraction, std::vector<std::string> list,
-                          std::map<std::string, std::string> map, std::string_view view, std::set<std::string> set) {
+inline Task<void> use_all(Json json, std::string text, bool flag, int number, std::int64_t big, std::uint64_t size, double fraction,
+                          std::vector<std::string> list, std::map<std::string, std::string> map, std::string_view view,
+                          std::set<std::string> set) {
   use_literals(json, std::make_index_sequence<48>());
   use_values_of(json, text);
   use_values_of(json, flag);
@@ -70,7 +71,8 @@ inline Task<void> use_all(Json json, std::string text, bool flag, int number, st
   number = json.get<int>() + json.value("a", number);
   big = json.get<std::int64_t>() + json.value("a", big);
   size = json.get<std::uint64_t>();
-  flag = json.get<bool>() || json.value("a", flag) || json == text || json == Json() || json.contains(text) || json == number || json == flag;
+  flag =
+      json.get<bool>() || json.value("a", flag) || json == text || json == Json() || json.contains(text) || json == number || json == flag;
   for (const Json& item : json) flag = item.is_null();
   for (const auto& [key, value] : json.items()) flag = key.empty() || value.is_null();
   json.update(json);

@@ -12,7 +12,8 @@ extern const char source[];
 extern const char binary[];
 }  // namespace skidpad::test_folders
 
-// The checkout and its build/bin, to be written next to string literals. As literals themselves they would keep checkouts from sharing the compiler cache.
+// The checkout and its build/bin, to be written next to string literals. As literals themselves they would keep checkouts from sharing the
+// compiler cache.
 #define SKIDPAD_SOURCE_DIR "" + std::string(::skidpad::test_folders::source) + ""
 #define SKIDPAD_BINARY_DIR "" + std::string(::skidpad::test_folders::binary) + ""
 

@@ -10,7 +10,8 @@
 
 namespace {
 
-/// The file that was started and each link on the way from there to the program, so that a user's link to fakes/kubelet is a kubelet; then argument 0.
+/// The file that was started and each link on the way from there to the program, so that a user's link to fakes/kubelet is a kubelet; then
+/// argument 0.
 std::vector<std::string> own_names(const char* argument_0) {
   constexpr std::size_t links_max = 40;  // as the kernel
   std::vector<std::string> names;

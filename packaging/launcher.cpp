@@ -1,5 +1,6 @@
-// In the release archive, bin/NAME is this static program. It starts lib/NAME with the dynamic loader and the libraries that lie beside it, so that nothing
-// of the host is needed but its kernel. Unlike LD_LIBRARY_PATH, the loader's options do not reach the host's programs that skidpad starts.
+// In the release archive, bin/NAME is this static program. It starts lib/NAME with the dynamic loader and the libraries that lie beside it,
+// so that nothing of the host is needed but its kernel. Unlike LD_LIBRARY_PATH, the loader's options do not reach the host's programs that
+// skidpad starts.
 #include <sys/auxv.h>
 #include <unistd.h>
 
@@ -16,7 +17,8 @@ namespace {
 /// The archive's OpenSSL knows only where Debian keeps them.
 void find_certificate_authorities() {
   if (::access("/usr/lib/ssl/certs", F_OK) == 0) return;
-  for (const char* file : {"/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"}) {
+  for (const char* file :
+       {"/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"}) {
     if (::access(file, R_OK) == 0) ::setenv("SSL_CERT_FILE", file, 0);
   }
 }
@@ -37,6 +39,7 @@ int main(int argument_count, char** arguments) {
   command.insert(command.end(), arguments + 1, arguments + argument_count + 1);
   find_certificate_authorities();
   ::execv(loader.c_str(), const_cast<char**>(command.data()));
-  std::fprintf(stderr, "error: %s: %s; keep the unpacked archive together, and link to its bin/skidpad instead of copying it\n", loader.c_str(), std::strerror(errno));
+  std::fprintf(stderr, "error: %s: %s; keep the unpacked archive together, and link to its bin/skidpad instead of copying it\n",
+               loader.c_str(), std::strerror(errno));
   return 126;
 }

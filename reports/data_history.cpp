@@ -17,7 +17,8 @@ std::string edn_text(const std::string& text) { return Json(text).dump(-1, ' ', 
 /// A record may hold any text where a number should be.
 std::string edn_number(const std::optional<std::string>& text) {
   if (!text) return "nil";
-  return !text->empty() && text->find_first_not_of("0123456789", text->front() == '-' ? 1 : 0) == std::string::npos ? *text : edn_text(*text);
+  return !text->empty() && text->find_first_not_of("0123456789", text->front() == '-' ? 1 : 0) == std::string::npos ? *text
+                                                                                                                    : edn_text(*text);
 }
 
 std::string edn_values(const std::optional<std::string>& ranges) {

@@ -11,11 +11,14 @@ constexpr double fold_width = 60;
 
 }  // namespace
 
-FoldedTime::FoldedTime(const history::RunRecord& record) : FoldedTime(check::Observed(record, history::fault_intervals(record.events)).leaps()) {}
+FoldedTime::FoldedTime(const history::RunRecord& record)
+    : FoldedTime(check::Observed(record, history::fault_intervals(record.events)).leaps()) {}
 
 FoldedTime::FoldedTime(const std::vector<check::Interval>& skipped) {
   for (const check::Interval& time : skipped) {
-    if (const double length = runtime::seconds(time.end - time.begin); length > fold_width) folds_.push_back({runtime::seconds(time.begin), length});
+    if (const double length = runtime::seconds(time.end - time.begin); length > fold_width) {
+      folds_.push_back({runtime::seconds(time.begin), length});
+    }
   }
 }
 

@@ -1,7 +1,7 @@
 /// @file night.hpp
-/// A night of many runs, told to people and to what reads reports for them: one page, a text for a pull request, JUnit, and annotations of two code hosts.
-/// Promise: pure text from data. The page is one file that loads nothing; it is complete without its script, which only filters. All recorded text is escaped
-/// for where it goes, annotations and Markdown included.
+/// A night of many runs, told to people and to what reads reports for them: one page, a text for a pull request, JUnit, and annotations of
+/// two code hosts. Promise: pure text from data. The page is one file that loads nothing; it is complete without its script, which only
+/// filters. All recorded text is escaped for where it goes, annotations and Markdown included.
 #pragma once
 
 #include <cstdint>
@@ -95,7 +95,8 @@ std::string night_html(const NightPicture& picture);
 std::string night_markdown(const NightPicture& picture);
 /// One suite per setting, one test case per scenario and seed, whether it was run or not, and one for each gap.
 std::string night_junit(const NightPicture& picture);
-/// "::error file=...::...", for the cells that did not pass, as GitHub Actions reads them from a step's output: at most ten errors and ten warnings.
+/// "::error file=...::...", for the cells that did not pass, as GitHub Actions reads them from a step's output: at most ten errors and ten
+/// warnings.
 std::string night_annotations(const NightPicture& picture);
 /// GitLab's code quality report: the same as JSON.
 std::string night_code_quality(const NightPicture& picture);

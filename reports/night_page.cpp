@@ -25,14 +25,18 @@ std::string_view night_shape(Verdict verdict) {
   return "";
 }
 
-std::string night_word(Verdict verdict) { return verdict == Verdict::not_applicable ? "not applicable" : std::string(check::name(verdict)); }
+std::string night_word(Verdict verdict) {
+  return verdict == Verdict::not_applicable ? "not applicable" : std::string(check::name(verdict));
+}
 
 std::string night_chip(Verdict verdict, const std::string& more = "") {
-  return "<span class=\"chip " + std::string(check::name(verdict)) + "\"><span aria-hidden=\"true\">" + std::string(night_shape(verdict)) + "</span> " + escape(night_word(verdict)) + more + "</span>";
+  return "<span class=\"chip " + std::string(check::name(verdict)) + "\"><span aria-hidden=\"true\">" + std::string(night_shape(verdict)) +
+         "</span> " + escape(night_word(verdict)) + more + "</span>";
 }
 
 std::string night_section(const std::string& id, const std::string& title, const std::string& lead, const std::string& body) {
-  return "<section class=\"long\" id=\"" + id + "\"><h2>" + escape(title) + "</h2>" + (lead.empty() ? "" : "<p class=\"lead\">" + escape(lead) + "</p>") + body + "</section>\n";
+  return "<section class=\"long\" id=\"" + id + "\"><h2>" + escape(title) + "</h2>" +
+         (lead.empty() ? "" : "<p class=\"lead\">" + escape(lead) + "</p>") + body + "</section>\n";
 }
 
 /// A path as a link takes it: names of folders may hold what separates parts of an address.
@@ -40,17 +44,21 @@ std::string link_to(const std::string& directory) {
   constexpr char digits[] = "0123456789ABCDEF";
   std::string address;
   for (const unsigned char byte : directory) {
-    const bool plain = (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z') || (byte >= '0' && byte <= '9') || std::string_view("-_./").find(static_cast<char>(byte)) != std::string_view::npos;
+    const bool plain = (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z') || (byte >= '0' && byte <= '9') ||
+                       std::string_view("-_./").find(static_cast<char>(byte)) != std::string_view::npos;
     if (plain) address += static_cast<char>(byte);
     else address += {'%', digits[byte >> 4], digits[byte & 15]};
   }
   return "./" + address + "/report.html";
 }
 
-std::string run_link(const NightRun& run, const std::string& text) { return run.directory.empty() ? escape(text) : "<a href=\"" + link_to(run.directory) + "\">" + escape(text) + "</a>"; }
+std::string run_link(const NightRun& run, const std::string& text) {
+  return run.directory.empty() ? escape(text) : "<a href=\"" + link_to(run.directory) + "\">" + escape(text) + "</a>";
+}
 
 std::string night_figure(const std::string& term, std::size_t value, const std::string& note = "") {
-  return "<div><dt>" + escape(term) + "</dt><dd>" + std::to_string(value) + (note.empty() ? "" : "<small>" + escape(note) + "</small>") + "</dd></div>";
+  return "<div><dt>" + escape(term) + "</dt><dd>" + std::to_string(value) + (note.empty() ? "" : "<small>" + escape(note) + "</small>") +
+         "</dd></div>";
 }
 
 std::string night_list(const std::vector<std::string>& lines) {
@@ -66,9 +74,17 @@ std::string night_top(const NightPicture& picture) {
   for (const NightCell& cell : picture.cells) {
     for (const NightRun& run : cell.runs) wall += run.wall_seconds.value_or(0);
   }
-  std::string html = "<header class=\"top " + std::string(check::name(verdict)) + "\"><div class=\"verdict-row\"><span class=\"verdict\">" + std::string(night_shape(verdict)) + " " + escape(night_word(verdict)) + "</span><h1>" + escape(picture.name) + "</h1></div>";
-  html += "<p class=\"hypothesis\">Begun " + escape(picture.started_at) + " with skidpad " + escape(picture.skidpad_version) + (picture.shard.empty() ? "" : ", part " + escape(picture.shard) + " of the night") + "</p>" + (picture.grade.empty() ? "" : "<p class=\"hypothesis\"><strong>" + escape(picture.cluster) + "</strong>: " + escape(picture.grade) + "</p>") + "<dl class=\"figures\">";
-  html += night_figure("Runs", counts.runs, counts.runs > 0 ? seconds_text(wall) + " in all" : "") + night_figure("Fail", counts.fail) + night_figure("Unknown", counts.unknown) + night_figure("Pass", counts.pass);
+  std::string html = "<header class=\"top " + std::string(check::name(verdict)) + "\"><div class=\"verdict-row\"><span class=\"verdict\">" +
+                     std::string(night_shape(verdict)) + " " + escape(night_word(verdict)) + "</span><h1>" + escape(picture.name) +
+                     "</h1></div>";
+  html += "<p class=\"hypothesis\">Begun " + escape(picture.started_at) + " with skidpad " + escape(picture.skidpad_version) +
+          (picture.shard.empty() ? "" : ", part " + escape(picture.shard) + " of the night") + "</p>" +
+          (picture.grade.empty()
+               ? ""
+               : "<p class=\"hypothesis\"><strong>" + escape(picture.cluster) + "</strong>: " + escape(picture.grade) + "</p>") +
+          "<dl class=\"figures\">";
+  html += night_figure("Runs", counts.runs, counts.runs > 0 ? seconds_text(wall) + " in all" : "") + night_figure("Fail", counts.fail) +
+          night_figure("Unknown", counts.unknown) + night_figure("Pass", counts.pass);
   if (counts.not_applicable > 0) html += night_figure("Not applicable", counts.not_applicable);
   html += night_figure("Flakes", counts.flakes, counts.retries > 0 ? check::counted(counts.retries, "further attempt") : "");
   if (counts.spared > 0) html += night_figure("Spared", counts.spared, "another seed had decided");
@@ -84,16 +100,24 @@ std::string missing_html(const NightPicture& picture) {
 std::string changes_html(const NightPicture& picture) {
   if (!picture.before) return "";
   const std::string title = "New since " + *picture.before;
-  if (picture.changes.empty()) return night_section("new", title, "Since then, " + no_changes_text(picture) + ".", night_list(beside_the_verdicts(picture)));
+  if (picture.changes.empty()) {
+    return night_section("new", title, "Since then, " + no_changes_text(picture) + ".", night_list(beside_the_verdicts(picture)));
+  }
   std::string rows;
   for (const NightChange& change : picture.changes) {
     const NightCell& cell = picture.cells[change.cell];
     const NightRun* run = telling_run(cell);
     if (run == nullptr && !cell.runs.empty()) run = &cell.runs.front();
-    rows += "<tr><td>" + night_chip(cell.verdict) + "<span class=\"claim\"> " + escape(title_of(change.kind)) + "</span></td><td class=\"wide\">" + (run == nullptr ? escape(cell.scenario) : run_link(*run, cell.scenario)) + "<div class=\"claim\">" + escape(title_of(cell.setting)) + "</div></td><td class=\"reason\">" +
+    rows += "<tr><td>" + night_chip(cell.verdict) + "<span class=\"claim\"> " + escape(title_of(change.kind)) +
+            "</span></td><td class=\"wide\">" + (run == nullptr ? escape(cell.scenario) : run_link(*run, cell.scenario)) +
+            "<div class=\"claim\">" + escape(title_of(cell.setting)) + "</div></td><td class=\"reason\">" +
             escape(text_of(picture, change)) + "</td></tr>";
   }
-  return night_section("new", title, "", night_list(beside_the_verdicts(picture)) + "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>What</th><th>Scenario</th><th>Before and now</th></tr></thead><tbody>" + rows + "</tbody></table></div>");
+  return night_section("new", title, "",
+                       night_list(beside_the_verdicts(picture)) +
+                           "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>What</th><th>Scenario</th><th>Before and "
+                           "now</th></tr></thead><tbody>" +
+                           rows + "</tbody></table></div>");
 }
 
 std::string failures_html(const NightPicture& picture) {
@@ -101,11 +125,19 @@ std::string failures_html(const NightPicture& picture) {
   for (const NightCell* failed : cells_not_passed(picture)) {
     const NightCell& cell = *failed;
     const NightRun* run = telling_run(cell);
-    rows += "<tr><td>" + night_chip(cell.verdict) + "</td><td class=\"wide\">" + run_link(*run, cell.scenario) + "<div class=\"claim\">" + escape(title_of(cell.setting)) + "</div></td><td class=\"reason\">" + escape(why_not(cell)) + "<div class=\"claim\">" + escape(seeds_that(cell, cell.verdict)) + "</div>" +
-            (run->repeat_command.empty() ? "" : "<details><summary>Repeat it</summary><code>" + escape(run->repeat_command) + "</code></details>") + "</td></tr>";
+    rows +=
+        "<tr><td>" + night_chip(cell.verdict) + "</td><td class=\"wide\">" + run_link(*run, cell.scenario) + "<div class=\"claim\">" +
+        escape(title_of(cell.setting)) + "</div></td><td class=\"reason\">" + escape(why_not(cell)) + "<div class=\"claim\">" +
+        escape(seeds_that(cell, cell.verdict)) + "</div>" +
+        (run->repeat_command.empty() ? ""
+                                     : "<details><summary>Repeat it</summary><code>" + escape(run->repeat_command) + "</code></details>") +
+        "</td></tr>";
   }
   if (rows.empty()) return "";
-  return night_section("failures", "What did not pass", "", "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>Verdict</th><th>Scenario</th><th>Why</th></tr></thead><tbody>" + rows + "</tbody></table></div>");
+  return night_section(
+      "failures", "What did not pass", "",
+      "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>Verdict</th><th>Scenario</th><th>Why</th></tr></thead><tbody>" + rows +
+          "</tbody></table></div>");
 }
 
 /// Rows of a table, those that failed first.
@@ -129,7 +161,8 @@ Columns columns_of(const NightPicture& picture) {
   for (const NightCell& cell : picture.cells) settings.insert(cell.setting);
   Columns columns{{settings.begin(), settings.end()}, {}};
   for (const auto part : {&NightSetting::release, &NightSetting::topology, &NightSetting::driver, &NightSetting::profile}) {
-    const bool differs = std::any_of(settings.begin(), settings.end(), [&](const NightSetting& setting) { return setting.*part != (*settings.begin()).*part; });
+    const bool differs = std::any_of(settings.begin(), settings.end(),
+                                     [&](const NightSetting& setting) { return setting.*part != (*settings.begin()).*part; });
     if (differs) columns.parts.push_back(part);
   }
   if (columns.parts.empty()) columns.parts.push_back(&NightSetting::release);
@@ -144,12 +177,16 @@ std::string field_html(const NightCell* cell) {
     same += run.verdict == cell->verdict;
     flakes += run.is_flake;
   }
-  std::string hint = title_of(cell->setting) + "\n" + (cell->verdict == Verdict::pass ? check::counted(cell->runs.size(), "seed") + " passed" : why_not(*cell));
+  std::string hint = title_of(cell->setting) + "\n" +
+                     (cell->verdict == Verdict::pass ? check::counted(cell->runs.size(), "seed") + " passed" : why_not(*cell));
   if (flakes > 0) hint += "\n" + check::counted(flakes, "flake");
-  std::string html = "<td class=\"" + std::string(check::name(cell->verdict)) + "\"><a href=\"#runs\" data-find=\"" + escape(cell->scenario + " " + title_of(cell->setting)) + "\" title=\"" + escape(hint) + "\">" + std::string(night_shape(cell->verdict)) +
-                     "<span class=\"sr\"> " + escape(night_word(cell->verdict)) + "</span>";
+  std::string html = "<td class=\"" + std::string(check::name(cell->verdict)) + "\"><a href=\"#runs\" data-find=\"" +
+                     escape(cell->scenario + " " + title_of(cell->setting)) + "\" title=\"" + escape(hint) + "\">" +
+                     std::string(night_shape(cell->verdict)) + "<span class=\"sr\"> " + escape(night_word(cell->verdict)) + "</span>";
   const std::size_t seeds = cell->runs.size() + cell->not_run.size();
-  if (seeds > 1 && cell->verdict != Verdict::not_applicable) html += " <small>" + std::to_string(same) + "/" + std::to_string(seeds) + "</small>";
+  if (seeds > 1 && cell->verdict != Verdict::not_applicable) {
+    html += " <small>" + std::to_string(same) + "/" + std::to_string(seeds) + "</small>";
+  }
   if (flakes > 0) html += " <small class=\"flake\">≈<span class=\"sr\"> flake</span></small>";
   return html + "</a></td>";
 }
@@ -165,11 +202,13 @@ std::string matrix_html(const NightPicture& picture) {
       std::size_t end = i + 1;
       const bool is_last = part == columns.parts.back();
       const auto equal_so_far = [&](const NightSetting& one, const NightSetting& other) {
-        return std::all_of(columns.parts.begin(), std::find(columns.parts.begin(), columns.parts.end(), part) + 1, [&](const auto each) { return one.*each == other.*each; });
+        return std::all_of(columns.parts.begin(), std::find(columns.parts.begin(), columns.parts.end(), part) + 1,
+                           [&](const auto each) { return one.*each == other.*each; });
       };
       while (!is_last && end < columns.settings.size() && equal_so_far(columns.settings[i], columns.settings[end])) ++end;
       const std::string text = columns.settings[i].*part;
-      head += "<th scope=\"col\"" + (end - i > 1 ? " colspan=\"" + std::to_string(end - i) + "\"" : std::string()) + ">" + escape(text.empty() ? "its own" : text) + "</th>";
+      head += "<th scope=\"col\"" + (end - i > 1 ? " colspan=\"" + std::to_string(end - i) + "\"" : std::string()) + ">" +
+              escape(text.empty() ? "its own" : text) + "</th>";
       i = end;
     }
     head += "</tr>";
@@ -186,7 +225,10 @@ std::string matrix_html(const NightPicture& picture) {
     }
     body += "</tr>";
   }
-  return night_section("matrix", "Matrix of verdicts", "A number says how many seeds showed the verdict; ≈ marks flakes. A click lists the runs behind a field.", "<div class=\"scroll\"><table class=\"matrix\"><thead>" + head + "</thead><tbody>" + sorted.all() + "</tbody></table></div>");
+  return night_section(
+      "matrix", "Matrix of verdicts",
+      "A number says how many seeds showed the verdict; ≈ marks flakes. A click lists the runs behind a field.",
+      "<div class=\"scroll\"><table class=\"matrix\"><thead>" + head + "</thead><tbody>" + sorted.all() + "</tbody></table></div>");
 }
 
 std::string slowest_html(const NightPicture& picture) {
@@ -194,20 +236,34 @@ std::string slowest_html(const NightPicture& picture) {
   for (const auto& [cell, run] : slowest_recoveries(picture, slowest_max)) {
     const double limit = run->recovery_limit_seconds.value_or(0);
     const int share = limit > 0 ? static_cast<int>(std::min(100.0, *run->recovery_seconds / limit * 100)) : 0;
-    rows += "<tr><td class=\"wide\">" + run_link(*run, cell->scenario) + "<div class=\"claim\">" + escape(title_of(cell->setting) + ", seed " + std::to_string(run->seed)) + "</div></td><td class=\"number recovery\">" + escape(seconds_text(*run->recovery_seconds)) + "</td><td class=\"number limit\">" +
-            (limit > 0 ? escape(seconds_text(limit)) : "") + "</td><td class=\"share\">" + (limit > 0 ? "<meter min=\"0\" max=\"100\" high=\"90\" optimum=\"0\" value=\"" + std::to_string(share) + "\"></meter> " + std::to_string(share) + "%" : "") + "</td></tr>";
+    rows += "<tr><td class=\"wide\">" + run_link(*run, cell->scenario) + "<div class=\"claim\">" +
+            escape(title_of(cell->setting) + ", seed " + std::to_string(run->seed)) + "</div></td><td class=\"number recovery\">" +
+            escape(seconds_text(*run->recovery_seconds)) + "</td><td class=\"number limit\">" +
+            (limit > 0 ? escape(seconds_text(limit)) : "") + "</td><td class=\"share\">" +
+            (limit > 0 ? "<meter min=\"0\" max=\"100\" high=\"90\" optimum=\"0\" value=\"" + std::to_string(share) + "\"></meter> " +
+                             std::to_string(share) + "%"
+                       : "") +
+            "</td></tr>";
   }
   if (rows.empty()) return "";
-  return night_section("slowest", "Slowest recoveries", "Those nearest to their limit, one of each scenario.", "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>Scenario</th><th class=\"number\">Recovered in</th><th class=\"number\">Limit</th><th>Part of it</th></tr></thead><tbody>" + rows + "</tbody></table></div>");
+  return night_section("slowest", "Slowest recoveries", "Those nearest to their limit, one of each scenario.",
+                       "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>Scenario</th><th class=\"number\">Recovered in</th><th "
+                       "class=\"number\">Limit</th><th>Part of it</th></tr></thead><tbody>" +
+                           rows + "</tbody></table></div>");
 }
 
 std::string flakes_html(const NightPicture& picture) {
   std::string rows;
   for (const auto& [cell, run] : flakes_of(picture)) {
-    rows += "<tr><td class=\"wide\">" + run_link(*run, cell->scenario) + "<div class=\"claim\">" + escape(title_of(cell->setting) + ", seed " + std::to_string(run->seed)) + "</div></td><td class=\"number attempts\">" + std::to_string(run->attempts) + "</td><td class=\"reason\">" + escape(run->other_reason) + "</td></tr>";
+    rows += "<tr><td class=\"wide\">" + run_link(*run, cell->scenario) + "<div class=\"claim\">" +
+            escape(title_of(cell->setting) + ", seed " + std::to_string(run->seed)) + "</div></td><td class=\"number attempts\">" +
+            std::to_string(run->attempts) + "</td><td class=\"reason\">" + escape(run->other_reason) + "</td></tr>";
   }
   if (rows.empty()) return "";
-  return night_section("flakes", "Flakes", "They passed only after a retry.", "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>Scenario</th><th class=\"number\">Attempts</th><th>What was wrong before</th></tr></thead><tbody>" + rows + "</tbody></table></div>");
+  return night_section("flakes", "Flakes", "They passed only after a retry.",
+                       "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>Scenario</th><th "
+                       "class=\"number\">Attempts</th><th>What was wrong before</th></tr></thead><tbody>" +
+                           rows + "</tbody></table></div>");
 }
 
 std::string runs_html(const NightPicture& picture) {
@@ -215,13 +271,23 @@ std::string runs_html(const NightPicture& picture) {
   for (const NightCell& cell : picture.cells) {
     const std::string setting = escape(title_of(cell.setting)), scenario = escape(cell.scenario);
     for (const NightRun& run : cell.runs) {
-      rows.like(run.verdict) += "<tr data-verdict=\"" + std::string(check::name(run.verdict)) + "\"><td>" + night_chip(run.verdict, run.is_flake ? " ≈" : "") + "</td><td class=\"wide\">" + run_link(run, cell.scenario) + "</td><td>" + setting + "</td><td class=\"number seed\">" + std::to_string(run.seed) + "</td><td class=\"number recovery\">" +
-                                (run.recovery_seconds ? escape(seconds_text(*run.recovery_seconds)) : "") + "</td><td class=\"reason\">" + escape(run.reason) + "</td></tr>\n";
+      rows.like(run.verdict) += "<tr data-verdict=\"" + std::string(check::name(run.verdict)) + "\"><td>" +
+                                night_chip(run.verdict, run.is_flake ? " ≈" : "") + "</td><td class=\"wide\">" +
+                                run_link(run, cell.scenario) + "</td><td>" + setting + "</td><td class=\"number seed\">" +
+                                std::to_string(run.seed) + "</td><td class=\"number recovery\">" +
+                                (run.recovery_seconds ? escape(seconds_text(*run.recovery_seconds)) : "") + "</td><td class=\"reason\">" +
+                                escape(run.reason) + "</td></tr>\n";
     }
   }
-  const std::string controls = R"html(<div class="controls" hidden><label>Find <input id="find" type="search" placeholder="node-loss v1.32" autocomplete="off"></label>
+  const std::string controls =
+      R"html(<div class="controls" hidden><label>Find <input id="find" type="search" placeholder="node-loss v1.32" autocomplete="off"></label>
 <label><input type="checkbox" value="fail" checked> fail</label><label><input type="checkbox" value="unknown" checked> unknown</label><label><input type="checkbox" value="pass" checked> pass</label><label><input type="checkbox" value="not_applicable" checked> not applicable</label><output id="shown"></output></div>)html";
-  return night_section("runs", "All runs", "", controls + "<div class=\"scroll\"><table class=\"runs cards\"><thead><tr><th>Verdict</th><th>Scenario</th><th>Setting</th><th class=\"number\">Seed</th><th class=\"number\">Recovered in</th><th>Why</th></tr></thead><tbody id=\"all\">" + rows.all() + "</tbody></table></div>");
+  return night_section(
+      "runs", "All runs", "",
+      controls +
+          "<div class=\"scroll\"><table class=\"runs cards\"><thead><tr><th>Verdict</th><th>Scenario</th><th>Setting</th><th "
+          "class=\"number\">Seed</th><th class=\"number\">Recovered in</th><th>Why</th></tr></thead><tbody id=\"all\">" +
+          rows.all() + "</tbody></table></div>");
 }
 
 constexpr char night_style[] = R"css(
@@ -253,8 +319,10 @@ constexpr char night_script[] = R"js(
 }  // namespace
 
 std::string night_html(const NightPicture& picture) {
-  std::string html = page_head(night_word(verdict_of(picture)) + ": " + picture.name + ", " + picture.started_at, night_style, Scripts::in_page);
-  html += night_top(picture) + failures_html(picture) + missing_html(picture) + changes_html(picture) + matrix_html(picture) + flakes_html(picture) + slowest_html(picture) + runs_html(picture);
+  std::string html =
+      page_head(night_word(verdict_of(picture)) + ": " + picture.name + ", " + picture.started_at, night_style, Scripts::in_page);
+  html += night_top(picture) + failures_html(picture) + missing_html(picture) + changes_html(picture) + matrix_html(picture) +
+          flakes_html(picture) + slowest_html(picture) + runs_html(picture);
   return html + "</main>\n<script>" + night_script + "</script>\n</body>\n</html>\n";
 }
 

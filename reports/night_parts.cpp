@@ -15,9 +15,13 @@ constexpr std::size_t seeds_shown_max = 4;
 constexpr double noticed_seconds_min = 0.1;  // less is no recovery: the steady state was never left
 
 /// How much of its limit a recovery used; those without a limit come last.
-double share_of_limit(const NightRun& run) { return run.recovery_limit_seconds && *run.recovery_limit_seconds > 0 ? *run.recovery_seconds / *run.recovery_limit_seconds : 0; }
+double share_of_limit(const NightRun& run) {
+  return run.recovery_limit_seconds && *run.recovery_limit_seconds > 0 ? *run.recovery_seconds / *run.recovery_limit_seconds : 0;
+}
 
-bool is_slower(const NightRun& one, const NightRun& other) { return std::pair(share_of_limit(one), *one.recovery_seconds) > std::pair(share_of_limit(other), *other.recovery_seconds); }
+bool is_slower(const NightRun& one, const NightRun& other) {
+  return std::pair(share_of_limit(one), *one.recovery_seconds) > std::pair(share_of_limit(other), *other.recovery_seconds);
+}
 
 }  // namespace
 
@@ -89,7 +93,8 @@ std::string seeds_that(const NightCell& cell, Verdict verdict) {
     if (run.verdict == verdict) seeds.push_back(std::to_string(run.seed));
   }
   if (seeds.empty()) return "";
-  return (seeds.size() == 1 ? "seed " : "seeds ") + check::listed(seeds, seeds_shown_max) + (cell.runs.size() > seeds.size() ? " of " + std::to_string(cell.runs.size()) : "");
+  return (seeds.size() == 1 ? "seed " : "seeds ") + check::listed(seeds, seeds_shown_max) +
+         (cell.runs.size() > seeds.size() ? " of " + std::to_string(cell.runs.size()) : "");
 }
 
 std::optional<double> mean_recovery(const NightCell& cell) {
@@ -103,7 +108,9 @@ std::optional<double> mean_recovery(const NightCell& cell) {
   return number == 0 ? std::nullopt : std::optional<double>(sum / number);
 }
 
-std::string seconds_text(double seconds) { return check::describe(std::chrono::duration_cast<runtime::Duration>(std::chrono::duration<double>(std::clamp(seconds, 0.0, 1e9)))); }
+std::string seconds_text(double seconds) {
+  return check::describe(std::chrono::duration_cast<runtime::Duration>(std::chrono::duration<double>(std::clamp(seconds, 0.0, 1e9))));
+}
 
 std::string_view title_of(NightChange::Kind kind) {
   switch (kind) {
@@ -120,10 +127,15 @@ std::string_view title_of(NightChange::Kind kind) {
 std::string text_of(const NightPicture& picture, const NightChange& change) {
   const NightCell& cell = picture.cells[change.cell];
   std::string now;
-  if (change.kind == NightChange::Kind::slower || change.kind == NightChange::Kind::quicker) now = seconds_text(mean_recovery(cell).value_or(0));
-  else if (cell.verdict == Verdict::pass) now = "pass";
-  else now = std::string(check::name(cell.verdict)) + ": " + why_not(cell);
-  return (change.before.empty() ? "" : change.before + "; now ") + now + (change.beside.empty() ? "" : " [" + runtime::joined(change.beside, "; ") + "]");
+  if (change.kind == NightChange::Kind::slower || change.kind == NightChange::Kind::quicker) {
+    now = seconds_text(mean_recovery(cell).value_or(0));
+  } else if (cell.verdict == Verdict::pass) {
+    now = "pass";
+  } else {
+    now = std::string(check::name(cell.verdict)) + ": " + why_not(cell);
+  }
+  return (change.before.empty() ? "" : change.before + "; now ") + now +
+         (change.beside.empty() ? "" : " [" + runtime::joined(change.beside, "; ") + "]");
 }
 
 int urgency_of(Verdict verdict) {
@@ -148,7 +160,10 @@ std::vector<std::string> what_is_missing(const NightPicture& picture, std::size_
   for (const NightCell& cell : picture.cells) {
     std::vector<std::string> seeds;
     for (const std::uint64_t seed : cell.not_run) seeds.push_back(std::to_string(seed));
-    if (!seeds.empty()) cells.push_back("not run: " + cell.scenario + " (" + title_of(cell.setting) + "), " + (seeds.size() == 1 ? "seed " : "seeds ") + check::listed(seeds, seeds_shown_max));
+    if (!seeds.empty()) {
+      cells.push_back("not run: " + cell.scenario + " (" + title_of(cell.setting) + "), " + (seeds.size() == 1 ? "seed " : "seeds ") +
+                      check::listed(seeds, seeds_shown_max));
+    }
   }
   std::vector<std::string> lines;
   for (const std::vector<std::string>& list : {picture.gaps, cells}) {
@@ -179,7 +194,8 @@ std::vector<SlowRun> slowest_recoveries(const NightPicture& picture, std::size_t
   }
   std::vector<SlowRun> slowest;
   for (const auto& [scenario, slow] : by_scenario) slowest.push_back(slow);
-  std::stable_sort(slowest.begin(), slowest.end(), [](const SlowRun& one, const SlowRun& other) { return is_slower(*one.run, *other.run); });
+  std::stable_sort(slowest.begin(), slowest.end(),
+                   [](const SlowRun& one, const SlowRun& other) { return is_slower(*one.run, *other.run); });
   slowest.resize(std::min(slowest.size(), count_max));
   return slowest;
 }

@@ -15,7 +15,9 @@ using check::Verdict;
 
 constexpr std::size_t failures_shown_max = 20, missing_shown_max = 10, slow_shown_max = 5, reason_shown_max = 300;
 
-std::string in_markdown(const std::string& text) { return escape_markdown(text.substr(0, reason_shown_max)) + (text.size() > reason_shown_max ? " ..." : ""); }
+std::string in_markdown(const std::string& text) {
+  return escape_markdown(text.substr(0, reason_shown_max)) + (text.size() > reason_shown_max ? " ..." : "");
+}
 
 std::string heading_word(Verdict verdict) {
   switch (verdict) {
@@ -42,7 +44,8 @@ std::string annotation_title(const NightCell& cell) { return cell.scenario + " (
 
 std::string annotation_text(const NightCell& cell) {
   const NightRun* run = telling_run(cell);
-  return std::string(check::name(cell.verdict)) + ": " + why_not(cell) + " (" + seeds_that(cell, cell.verdict) + ")" + (run == nullptr || run->repeat_command.empty() ? "" : "; repeat: " + run->repeat_command);
+  return std::string(check::name(cell.verdict)) + ": " + why_not(cell) + " (" + seeds_that(cell, cell.verdict) + ")" +
+         (run == nullptr || run->repeat_command.empty() ? "" : "; repeat: " + run->repeat_command);
 }
 
 struct SuiteCounts {
@@ -62,20 +65,25 @@ struct SuiteCounts {
     errors += cell.not_run.size();
   }
   std::string text() const {
-    return " tests=\"" + std::to_string(tests) + "\" failures=\"" + std::to_string(failures) + "\" errors=\"" + std::to_string(errors) + "\" skipped=\"" + std::to_string(skipped) + "\" time=\"" + decimal(seconds, 3) + "\"";
+    return " tests=\"" + std::to_string(tests) + "\" failures=\"" + std::to_string(failures) + "\" errors=\"" + std::to_string(errors) +
+           "\" skipped=\"" + std::to_string(skipped) + "\" time=\"" + decimal(seconds, 3) + "\"";
   }
 };
 
 std::string junit_opening(const NightCell& cell, std::uint64_t seed, double seconds) {
-  return "    <testcase classname=\"" + escape(title_of(cell.setting)) + "\" name=\"" + escape(cell.scenario) + " seed " + std::to_string(seed) + "\"" + (cell.file.empty() ? "" : " file=\"" + escape(cell.file) + "\"") + " time=\"" + decimal(seconds, 3) + "\">";
+  return "    <testcase classname=\"" + escape(title_of(cell.setting)) + "\" name=\"" + escape(cell.scenario) + " seed " +
+         std::to_string(seed) + "\"" + (cell.file.empty() ? "" : " file=\"" + escape(cell.file) + "\"") + " time=\"" + decimal(seconds, 3) +
+         "\">";
 }
 
 std::string junit_case(const NightCell& cell, const NightRun& run) {
-  const std::string message = " message=\"" + escape((run.failed.empty() ? "" : run.failed.front() + ": ") + run.reason) + "\"", repeat = run.repeat_command.empty() ? "" : "repeat: " + escape(run.repeat_command);
+  const std::string message = " message=\"" + escape((run.failed.empty() ? "" : run.failed.front() + ": ") + run.reason) + "\"",
+                    repeat = run.repeat_command.empty() ? "" : "repeat: " + escape(run.repeat_command);
   std::string xml = junit_opening(cell, run.seed, run.wall_seconds.value_or(0));
   switch (run.verdict) {
     case Verdict::pass:
-      if (run.is_flake) xml += "<flakyFailure type=\"flake\" message=\"" + escape(run.other_reason) + "\"/>";  // as Surefire has it: read by some, and no failure to the others
+      // As Surefire has it: read by some, and no failure to the others.
+      if (run.is_flake) xml += "<flakyFailure type=\"flake\" message=\"" + escape(run.other_reason) + "\"/>";
       break;
     case Verdict::fail: xml += "<failure type=\"fail\"" + message + ">" + repeat + "</failure>"; break;
     case Verdict::unknown: xml += "<error type=\"unknown\"" + message + ">" + repeat + "</error>"; break;
@@ -88,15 +96,22 @@ std::string junit_case(const NightCell& cell, const NightRun& run) {
 std::string junit_cases(const NightCell& cell) {
   std::string xml;
   for (const NightRun& run : cell.runs) xml += junit_case(cell, run);
-  for (const std::uint64_t seed : cell.not_run) xml += junit_opening(cell, seed, 0) + "<error type=\"not_run\" message=\"the run was not made\"/></testcase>\n";
-  for (const std::uint64_t seed : cell.spared) xml += junit_opening(cell, seed, 0) + "<skipped message=\"the run was not made: another seed had decided the verdict\"/></testcase>\n";
+  for (const std::uint64_t seed : cell.not_run) {
+    xml += junit_opening(cell, seed, 0) + "<error type=\"not_run\" message=\"the run was not made\"/></testcase>\n";
+  }
+  for (const std::uint64_t seed : cell.spared) {
+    xml += junit_opening(cell, seed, 0) + "<skipped message=\"the run was not made: another seed had decided the verdict\"/></testcase>\n";
+  }
   return xml;
 }
 
 std::string junit_gaps(const std::vector<std::string>& gaps) {
   if (gaps.empty()) return "";
   std::string xml = "  <testsuite name=\"parts\"" + SuiteCounts{.tests = gaps.size(), .errors = gaps.size()}.text() + ">\n";
-  for (const std::string& gap : gaps) xml += "    <testcase classname=\"parts\" name=\"" + escape(gap) + "\" time=\"0\"><error type=\"incomplete\" message=\"" + escape(gap) + "\"/></testcase>\n";
+  for (const std::string& gap : gaps) {
+    xml += "    <testcase classname=\"parts\" name=\"" + escape(gap) + "\" time=\"0\"><error type=\"incomplete\" message=\"" + escape(gap) +
+           "\"/></testcase>\n";
+  }
   return xml + "  </testsuite>\n";
 }
 
@@ -109,8 +124,10 @@ std::string incomplete_text(const NightPicture& picture) {
 std::string failures_markdown(const NightPicture& picture) {
   const std::vector<const NightCell*> cells = cells_not_passed(picture);
   std::string rows;
-  for (const NightCell* cell : std::span(cells).first(std::min(cells.size(), failures_shown_max)))
-    rows += "| " + heading_word(cell->verdict) + " | " + in_markdown(cell->scenario) + " | " + in_markdown(title_of(cell->setting)) + " | " + in_markdown(why_not(*cell)) + " | " + in_markdown(seeds_that(*cell, cell->verdict)) + " |\n";
+  for (const NightCell* cell : std::span(cells).first(std::min(cells.size(), failures_shown_max))) {
+    rows += "| " + heading_word(cell->verdict) + " | " + in_markdown(cell->scenario) + " | " + in_markdown(title_of(cell->setting)) +
+            " | " + in_markdown(why_not(*cell)) + " | " + in_markdown(seeds_that(*cell, cell->verdict)) + " |\n";
+  }
   if (cells.size() > failures_shown_max) rows += "| | and " + std::to_string(cells.size() - failures_shown_max) + " more | | | |\n";
   return markdown_table("What did not pass", "| | scenario | setting | why | |\n|---|---|---|---|---|\n", rows, true);
 }
@@ -122,33 +139,48 @@ std::string annotations_of(const std::string& command, std::span<const NightCell
   const std::size_t single_count = cells.size() <= room ? cells.size() : room - 1;
   std::string text, rest;
   for (const NightCell* cell : cells.first(single_count)) {
-    text += command + "file=" + for_github(cell->file, true) + ",line=1,title=" + for_github(annotation_title(*cell), true) + "::" + for_github(annotation_text(*cell), false) + "\n";
+    text += command + "file=" + for_github(cell->file, true) + ",line=1,title=" + for_github(annotation_title(*cell), true) +
+            "::" + for_github(annotation_text(*cell), false) + "\n";
   }
   for (const NightCell* cell : cells.subspan(single_count)) rest += "\n" + annotation_title(*cell);
   if (rest.empty()) return text;
-  return text + command + "title=" + std::to_string(cells.size() - single_count) + " more did not pass::" + for_github("The night's report has the reasons." + rest, false) + "\n";
+  return text + command + "title=" + std::to_string(cells.size() - single_count) +
+         " more did not pass::" + for_github("The night's report has the reasons." + rest, false) + "\n";
 }
 
 }  // namespace
 
 std::string night_markdown(const NightPicture& picture) {
   const NightCounts counts = count(picture);
-  std::string text = "### " + heading_word(verdict_of(picture)) + ": " + in_markdown(picture.name) + "\n\n" + check::counted(counts.runs, "run") + ": " + counts_text(counts) + (counts.flakes > 0 ? "; " + check::counted(counts.flakes, "flake") : "") + "\n";
+  std::string text = "### " + heading_word(verdict_of(picture)) + ": " + in_markdown(picture.name) + "\n\n" +
+                     check::counted(counts.runs, "run") + ": " + counts_text(counts) +
+                     (counts.flakes > 0 ? "; " + check::counted(counts.flakes, "flake") : "") + "\n";
   if (!picture.grade.empty()) text += "\n**" + in_markdown(picture.cluster) + "**: " + in_markdown(picture.grade) + "\n";
-  text += failures_markdown(picture) + markdown_list("Missing:", what_is_missing(picture, missing_shown_max)) + markdown_list("Note:", picture.notes);
+  text += failures_markdown(picture) + markdown_list("Missing:", what_is_missing(picture, missing_shown_max)) +
+          markdown_list("Note:", picture.notes);
   std::string rows;
   for (const NightChange& change : picture.changes) {
     const NightCell& cell = picture.cells[change.cell];
-    rows += "| " + std::string(title_of(change.kind)) + " | " + in_markdown(cell.scenario) + " | " + in_markdown(title_of(cell.setting)) + " | " + in_markdown(text_of(picture, change)) + " |\n";
+    rows += "| " + std::string(title_of(change.kind)) + " | " + in_markdown(cell.scenario) + " | " + in_markdown(title_of(cell.setting)) +
+            " | " + in_markdown(text_of(picture, change)) + " |\n";
   }
   if (picture.before && rows.empty()) text += "\nSince " + in_markdown(*picture.before) + ", " + no_changes_text(picture) + ".\n";
-  text += markdown_table("New since " + in_markdown(picture.before.value_or("")), "| | scenario | setting | before and now |\n|---|---|---|---|\n", rows, true);
+  text += markdown_table("New since " + in_markdown(picture.before.value_or("")),
+                         "| | scenario | setting | before and now |\n|---|---|---|---|\n", rows, true);
   text += markdown_list("Beside the verdicts:", beside_the_verdicts(picture));
   rows.clear();
-  for (const auto& [cell, run] : flakes_of(picture)) rows += "| " + in_markdown(cell->scenario) + " | " + in_markdown(title_of(cell->setting)) + " | " + std::to_string(run->seed) + " | " + std::to_string(run->attempts) + " | " + in_markdown(run->other_reason) + " |\n";
-  text += markdown_table("Flakes", "| scenario | setting | seed | attempts | what was wrong before |\n|---|---|---|---|---|\n", rows, false);
+  for (const auto& [cell, run] : flakes_of(picture)) {
+    rows += "| " + in_markdown(cell->scenario) + " | " + in_markdown(title_of(cell->setting)) + " | " + std::to_string(run->seed) + " | " +
+            std::to_string(run->attempts) + " | " + in_markdown(run->other_reason) + " |\n";
+  }
+  text +=
+      markdown_table("Flakes", "| scenario | setting | seed | attempts | what was wrong before |\n|---|---|---|---|---|\n", rows, false);
   rows.clear();
-  for (const auto& [cell, run] : slowest_recoveries(picture, slow_shown_max)) rows += "| " + in_markdown(cell->scenario) + " | " + in_markdown(title_of(cell->setting)) + " | " + seconds_text(*run->recovery_seconds) + " | " + (run->recovery_limit_seconds ? seconds_text(*run->recovery_limit_seconds) : "") + " |\n";
+  for (const auto& [cell, run] : slowest_recoveries(picture, slow_shown_max)) {
+    rows += "| " + in_markdown(cell->scenario) + " | " + in_markdown(title_of(cell->setting)) + " | " +
+            seconds_text(*run->recovery_seconds) + " | " + (run->recovery_limit_seconds ? seconds_text(*run->recovery_limit_seconds) : "") +
+            " |\n";
+  }
   return text + markdown_table("Slowest recoveries", "| scenario | setting | recovered in | limit |\n|---|---|---|---|\n", rows, false);
 }
 
@@ -159,7 +191,8 @@ std::string night_junit(const NightPicture& picture) {
     suites[cell.setting].push_back(&cell);
     all.add(cell);
   }
-  std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"" + escape(picture.name) + "\"" + all.text() + ">\n" + junit_gaps(picture.gaps);
+  std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"" + escape(picture.name) + "\"" + all.text() + ">\n" +
+                    junit_gaps(picture.gaps);
   for (const auto& [setting, cells] : suites) {
     SuiteCounts counts;
     std::string cases;
@@ -167,7 +200,8 @@ std::string night_junit(const NightPicture& picture) {
       counts.add(*cell);
       cases += junit_cases(*cell);
     }
-    xml += "  <testsuite name=\"" + escape(title_of(setting)) + "\"" + counts.text() + (picture.started_at.empty() ? "" : " timestamp=\"" + escape(picture.started_at) + "\"") + ">\n" + cases + "  </testsuite>\n";
+    xml += "  <testsuite name=\"" + escape(title_of(setting)) + "\"" + counts.text() +
+           (picture.started_at.empty() ? "" : " timestamp=\"" + escape(picture.started_at) + "\"") + ">\n" + cases + "  </testsuite>\n";
   }
   return xml + "</testsuites>\n";
 }
@@ -176,7 +210,8 @@ std::string night_annotations(const NightPicture& picture) {
   std::vector<const NightCell*> failed, unknown;
   for (const NightCell* cell : cells_not_passed(picture)) (cell->verdict == Verdict::fail ? failed : unknown).push_back(cell);
   const std::string missing = incomplete_text(picture);
-  std::string text = annotations_of("::error ", failed, annotations_max) + annotations_of("::warning ", unknown, annotations_max - (missing.empty() ? 0 : 1));
+  std::string text = annotations_of("::error ", failed, annotations_max) +
+                     annotations_of("::warning ", unknown, annotations_max - (missing.empty() ? 0 : 1));
   if (!missing.empty()) text += "::warning title=The night is incomplete::" + for_github(missing, false) + "\n";
   return text;
 }
@@ -193,11 +228,12 @@ std::string night_code_quality(const NightPicture& picture) {
                       {"location", {{"path", cell.file}, {"lines", {{"begin", 1}}}}}});
   }
   if (const std::string missing = incomplete_text(picture); !missing.empty()) {
-    issues.push_back({{"description", "The night is incomplete: " + missing},
-                      {"check_name", "incomplete"},
-                      {"fingerprint", runtime::to_hex(runtime::sha256("incomplete " + picture.name))},
-                      {"severity", "minor"},
-                      {"location", {{"path", picture.cells.empty() ? picture.name : picture.cells.front().file}, {"lines", {{"begin", 1}}}}}});
+    issues.push_back(
+        {{"description", "The night is incomplete: " + missing},
+         {"check_name", "incomplete"},
+         {"fingerprint", runtime::to_hex(runtime::sha256("incomplete " + picture.name))},
+         {"severity", "minor"},
+         {"location", {{"path", picture.cells.empty() ? picture.name : picture.cells.front().file}, {"lines", {{"begin", 1}}}}}});
   }
   return issues.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
@@ -207,7 +243,8 @@ std::string night_summary(const NightPicture& picture) {
   const auto say = [&text](const std::string& line) { text += printable(line) + "\n"; };
   const std::vector<const NightCell*> cells = cells_not_passed(picture);
   for (const NightCell* cell : std::span(cells).first(std::min(cells.size(), failures_shown_max))) {
-    say((cell->verdict == Verdict::fail ? "FAIL     " : "UNKNOWN  ") + cell->scenario + " (" + title_of(cell->setting) + "), " + seeds_that(*cell, cell->verdict));
+    say((cell->verdict == Verdict::fail ? "FAIL     " : "UNKNOWN  ") + cell->scenario + " (" + title_of(cell->setting) + "), " +
+        seeds_that(*cell, cell->verdict));
     say("           " + why_not(*cell));
   }
   if (cells.size() > failures_shown_max) say("         and " + std::to_string(cells.size() - failures_shown_max) + " more");
@@ -216,14 +253,17 @@ std::string night_summary(const NightPicture& picture) {
   if (picture.before) say((picture.changes.empty() ? no_changes_text(picture) : "new") + " since " + *picture.before);
   for (const NightChange& change : picture.changes) {
     const NightCell& cell = picture.cells[change.cell];
-    say("  " + std::string(title_of(change.kind)) + ": " + cell.scenario + " (" + title_of(cell.setting) + "): " + text_of(picture, change));
+    say("  " + std::string(title_of(change.kind)) + ": " + cell.scenario + " (" + title_of(cell.setting) +
+        "): " + text_of(picture, change));
   }
   for (const std::string& difference : beside_the_verdicts(picture)) say("  " + difference);
   if (!picture.grade.empty()) say(picture.cluster + ": " + picture.grade);
   const NightCounts counts = count(picture);
   const std::string parts = counts_text(counts);
-  say(check::counted(counts.runs, "run") + (parts.empty() ? "" : ": ") + parts + (counts.flakes > 0 ? "; " + check::counted(counts.flakes, "flake") : "") +
-      (picture.shard.empty() ? "" : "; this is part " + picture.shard + " of the night alone") + (picture.gaps.empty() ? "" : "; the night is incomplete"));
+  say(check::counted(counts.runs, "run") + (parts.empty() ? "" : ": ") + parts +
+      (counts.flakes > 0 ? "; " + check::counted(counts.flakes, "flake") : "") +
+      (picture.shard.empty() ? "" : "; this is part " + picture.shard + " of the night alone") +
+      (picture.gaps.empty() ? "" : "; the night is incomplete"));
   return text;
 }
 

@@ -16,9 +16,10 @@ struct Excerpt {
   std::string title;
   std::vector<std::string> lines;
 };
-/// Unless the run passed: the last writes to each stuck object and by each controller, and the ends of the logs of the pods that matter most.
-/// Of a trial that failed: its bug report.
-std::vector<Excerpt> failure_excerpts(const history::RunRecord& record, const check::Judgement& judgement, const Presentation& presentation);
+/// Unless the run passed: the last writes to each stuck object and by each controller, and the ends of the logs of the pods that matter
+/// most. Of a trial that failed: its bug report.
+std::vector<Excerpt> failure_excerpts(const history::RunRecord& record, const check::Judgement& judgement,
+                                      const Presentation& presentation);
 
 /// The calls of one pod in one slice of a timeline.
 struct CallSlice {

@@ -30,11 +30,14 @@ std::string sample(std::string_view name, const Labels& labels, double value) {
 }
 
 Labels labels_of(const NightSeries& series) {
-  return {{"scenario", series.scenario}, {"driver", series.driver}, {"release", series.release}, {"topology", series.topology}, {"profile", series.profile}};
+  return {{"scenario", series.scenario},
+          {"driver", series.driver},
+          {"release", series.release},
+          {"topology", series.topology},
+          {"profile", series.profile}};
 }
 
-std::string_view word(Number number) { return number == Number::recovery ? "recovery" : number == Number::passes ? "passes"
-                                                                                                                 : "flakes"; }
+std::string_view word(Number number) { return number == Number::recovery ? "recovery" : number == Number::passes ? "passes" : "flakes"; }
 
 /// The samples of one family. Of the newest night only: a series that was not run then has none, and Prometheus sees it end.
 std::string samples_of(std::string_view name, const trend::Trend& trend) {

@@ -62,7 +62,8 @@ TEST(TrendPage, KeepsTextText) {
   EXPECT_NE(html.find("&lt;script&gt;"), std::string::npos);
   RunList list;
   list.folder = hostile;
-  list.runs.push_back({std::string(hostile), std::string(hostile), std::string(hostile), std::string(hostile), 1, {}, std::string(hostile), false, "", {}});
+  list.runs.push_back(
+      {std::string(hostile), std::string(hostile), std::string(hostile), std::string(hostile), 1, {}, std::string(hostile), false, "", {}});
   EXPECT_EQ(run_list_html(list).find("<script>alert"), std::string::npos);
   EXPECT_EQ(file_list_html(std::string(hostile), {{std::string(hostile), 1}}).find("<script>alert"), std::string::npos);
   EXPECT_EQ(trend_text(trend).find("\"\\\n"), std::string::npos);
@@ -79,7 +80,9 @@ TEST(TrendPage, IsNotGreenWhileTheNewestNightLacksAPart) {
   ASSERT_NE(trend_html(trend, no_link).find("class=\"top pass\""), std::string::npos);
   trend.nights.back().missing = {"part 2/2 is missing"};
   EXPECT_NE(trend_html(trend, no_link).find("class=\"top unknown\""), std::string::npos);
-  for (const std::string& text : {trend_html(trend, no_link), trend_text(trend), trend_json(trend)}) EXPECT_NE(text.find("part 2/2 is missing"), std::string::npos) << text;
+  for (const std::string& text : {trend_html(trend, no_link), trend_text(trend), trend_json(trend)}) {
+    EXPECT_NE(text.find("part 2/2 is missing"), std::string::npos) << text;
+  }
   EXPECT_NE(trend_metrics(trend).find("\nskidpad_night_incomplete 1\n"), std::string::npos);
 }
 
@@ -96,7 +99,8 @@ TEST(RunList, PutsFailuresFirstHoweverManyRunsPassedSince) {
 }
 
 TEST(TrendMetrics, AreLinesThatPrometheusReads) {
-  const std::regex sample(R"re(skidpad_[a-z_]+(\{[a-z]+="([^"\\\n]|\\.)*"(,[a-z]+="([^"\\\n]|\\.)*")*\})? [0-9.]+)re"), comment("# (TYPE skidpad_[a-z_]+ gauge|HELP skidpad_[a-z_]+ [^\n]+)");
+  const std::regex sample(R"re(skidpad_[a-z_]+(\{[a-z]+="([^"\\\n]|\\.)*"(,[a-z]+="([^"\\\n]|\\.)*")*\})? [0-9.]+)re"),
+      comment("# (TYPE skidpad_[a-z_]+ gauge|HELP skidpad_[a-z_]+ [^\n]+)");
   for (const std::string_view scenario : {std::string_view("node-loss"), hostile}) {
     std::istringstream lines(trend_metrics(sample_trend(scenario)));
     int samples = 0;
@@ -107,7 +111,8 @@ TEST(TrendMetrics, AreLinesThatPrometheusReads) {
     }
     EXPECT_EQ(samples, 8);
   }
-  EXPECT_NE(trend_metrics(sample_trend()).find("number=\"recovery\",direction=\"worse\"} 7\n"), std::string::npos) << trend_metrics(sample_trend());
+  EXPECT_NE(trend_metrics(sample_trend()).find("number=\"recovery\",direction=\"worse\"} 7\n"), std::string::npos)
+      << trend_metrics(sample_trend());
 }
 
 std::set<std::string> names_in(const std::string& text) {
@@ -135,7 +140,9 @@ TEST(Dashboard, AndAlertsAskForMetricsThatThereAre) {
   const std::string metrics = trend_metrics(sample_trend());
   const std::regex label(R"re(([a-z]+)=~?\\?")re");
   for (const std::string& text : {dashboard, alerts}) {
-    for (std::sregex_iterator at(text.begin(), text.end(), label), end; at != end; ++at) EXPECT_TRUE((*at)[1] == "state" || metrics.find((*at)[1].str() + "=\"") != std::string::npos) << at->str();
+    for (std::sregex_iterator at(text.begin(), text.end(), label), end; at != end; ++at) {
+      EXPECT_TRUE((*at)[1] == "state" || metrics.find((*at)[1].str() + "=\"") != std::string::npos) << at->str();
+    }
   }
 }
 

@@ -48,25 +48,29 @@ Row row_of(const Trend& trend, const NightSeries& series) {
   for (const SeriesNight& night : series.nights) cells += night.cells, passed += night.passed, flakes += night.flakes;
   const SeriesNight& last = series.nights.back();
   const bool is_old = last.night + 1 < trend.nights.size();
-  return {printable(series.scenario),
-          printable(series.release.empty() ? "-" : series.release),
-          printable(series.driver),
-          printable(series.topology),
-          printable(series.profile),
-          std::to_string(series.nights.size()),
-          std::to_string(passed) + "/" + std::to_string(cells),
-          std::to_string(flakes),
-          (last.recovery_seconds ? span_of(*last.recovery_seconds) : std::string("-")) + (is_old ? " on " + trend.nights[last.night].name : ""),
-          spark_line(series)};
+  return {
+      printable(series.scenario),
+      printable(series.release.empty() ? "-" : series.release),
+      printable(series.driver),
+      printable(series.topology),
+      printable(series.profile),
+      std::to_string(series.nights.size()),
+      std::to_string(passed) + "/" + std::to_string(cells),
+      std::to_string(flakes),
+      (last.recovery_seconds ? span_of(*last.recovery_seconds) : std::string("-")) + (is_old ? " on " + trend.nights[last.night].name : ""),
+      spark_line(series)};
 }
 
 /// What a reader has to know about a series, one line each.
 std::vector<std::string> news_of(const Trend& trend, const NightSeries& series) {
   std::vector<std::string> lines;
-  for (const Move& move : series.moves) lines.push_back((move.is_worse() ? "worse  since " : "better since ") + trend.nights[move.night].name + ": " + move_text(move));
+  for (const Move& move : series.moves) {
+    lines.push_back((move.is_worse() ? "worse  since " : "better since ") + trend.nights[move.night].name + ": " + move_text(move));
+  }
   if (!series.failing_since) return lines;
   const SeriesNight& last = series.nights.back();
-  std::string line = "fails  since " + trend.nights[*series.failing_since].name + ": " + std::to_string(last.cells - last.passed) + " of " + std::to_string(last.cells) + " in the last night";
+  std::string line = "fails  since " + trend.nights[*series.failing_since].name + ": " + std::to_string(last.cells - last.passed) + " of " +
+                     std::to_string(last.cells) + " in the last night";
   if (!last.failed.empty()) line += ", " + printable(check::listed(last.failed, 3));
   if (!last.directory.empty()) line += "  " + printable(last.directory);
   lines.push_back(std::move(line));
@@ -80,7 +84,8 @@ nlohmann::ordered_json json_of(const Trend& trend, const NightSeries& series) {
   json["release"] = series.release;
   json["topology"] = series.topology;
   json["profile"] = series.profile;
-  json["failing_since"] = series.failing_since ? nlohmann::ordered_json(trend.nights[*series.failing_since].name) : nlohmann::ordered_json(nullptr);
+  json["failing_since"] =
+      series.failing_since ? nlohmann::ordered_json(trend.nights[*series.failing_since].name) : nlohmann::ordered_json(nullptr);
   json["moves"] = nlohmann::ordered_json::array();
   for (const Move& move : series.moves) {
     nlohmann::ordered_json one;
@@ -129,7 +134,9 @@ std::string trend_text(const Trend& trend) {
   std::stable_partition(all.begin(), all.end(), [](const NightSeries* series) { return series->moves.empty() && !series->failing_since; });
   for (const NightSeries* series : all) rows.push_back(row_of(trend, *series));
   std::vector<std::size_t> widths(rows.front().size());
-  const auto columns = [](const std::string& text) { return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xC0) != 0x80; })); };
+  const auto columns = [](const std::string& text) {
+    return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xC0) != 0x80; }));
+  };
   for (const Row& row : rows) {
     for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], columns(row[i]));
   }
@@ -137,18 +144,22 @@ std::string trend_text(const Trend& trend) {
   std::size_t quiet = 0;
   for (std::size_t i = 0; i < rows.size(); ++i) {
     std::string line;
-    for (std::size_t column = 0; column < rows[i].size(); ++column) line += rows[i][column] + std::string(widths[column] - columns(rows[i][column]) + 2, ' ');
+    for (std::size_t column = 0; column < rows[i].size(); ++column) {
+      line += rows[i][column] + std::string(widths[column] - columns(rows[i][column]) + 2, ' ');
+    }
     text += line.substr(0, line.find_last_not_of(' ') + 1) + "\n";
     if (i == 0) continue;
     const std::vector<std::string> news = news_of(trend, *all[i - 1]);
     for (const std::string& one : news) text += "    " + one + "\n";
     quiet += news.empty() ? 1 : 0;
   }
-  const std::string range = trend.nights.size() == 1 ? trend.nights.front().name : trend.nights.front().name + " to " + trend.nights.back().name;
+  const std::string range =
+      trend.nights.size() == 1 ? trend.nights.front().name : trend.nights.front().name + " to " + trend.nights.back().name;
   for (const trend::Night& night : trend.nights) {
     if (!night.missing.empty()) text += "incomplete " + night.name + ": " + printable(check::listed(night.missing, 5)) + "\n";
   }
-  return text + "\n" + check::counted(trend.nights.size(), "night") + ", " + range + "; " + std::to_string(quiet) + " of " + std::to_string(trend.series.size()) + " series without a change or a failure\n";
+  return text + "\n" + check::counted(trend.nights.size(), "night") + ", " + range + "; " + std::to_string(quiet) + " of " +
+         std::to_string(trend.series.size()) + " series without a change or a failure\n";
 }
 
 std::string trend_json(const Trend& trend) {
@@ -156,7 +167,13 @@ std::string trend_json(const Trend& trend) {
   json["format"] = "skidpad-trend";
   json["format_version"] = 1;
   json["nights"] = nlohmann::ordered_json::array();
-  for (const trend::Night& night : trend.nights) json["nights"].push_back({{"name", night.name}, {"started_at", runtime::format_rfc3339(night.begun)}, {"directory", night.directory}, {"runs", night.results.size()}, {"missing", night.missing}});
+  for (const trend::Night& night : trend.nights) {
+    json["nights"].push_back({{"name", night.name},
+                              {"started_at", runtime::format_rfc3339(night.begun)},
+                              {"directory", night.directory},
+                              {"runs", night.results.size()},
+                              {"missing", night.missing}});
+  }
   json["series"] = nlohmann::ordered_json::array();
   for (const NightSeries& series : trend.series) json["series"].push_back(json_of(trend, series));
   return json.dump(2, ' ', true, nlohmann::ordered_json::error_handler_t::replace) + "\n";

@@ -15,7 +15,8 @@ using check::Aftermath;
 using check::InterruptedUpgrade;
 using runtime::Duration;
 
-constexpr Aftermath aftermaths[] = {Aftermath::went_on, Aftermath::taken_back, Aftermath::restored, Aftermath::no_way_back, Aftermath::stuck, Aftermath::unknown};
+constexpr Aftermath aftermaths[] = {Aftermath::went_on,     Aftermath::taken_back, Aftermath::restored,
+                                    Aftermath::no_way_back, Aftermath::stuck,      Aftermath::unknown};
 
 /// A pair of releases and the steps between them.
 struct Pair {
@@ -88,8 +89,11 @@ std::vector<Pair> pairs_of(const UpgradePicture& picture) {
   }
   std::vector<Pair> sorted;
   for (auto& [title, pair] : pairs) {
-    const auto average = [&, &title = title](const std::string& step) { return begun.at({title, step}).first / begun.at({title, step}).second; };
-    std::stable_sort(pair.steps.begin(), pair.steps.end(), [&](const std::string& one, const std::string& other) { return average(one) < average(other); });
+    const auto average = [&, &title = title](const std::string& step) {
+      return begun.at({title, step}).first / begun.at({title, step}).second;
+    };
+    std::stable_sort(pair.steps.begin(), pair.steps.end(),
+                     [&](const std::string& one, const std::string& other) { return average(one) < average(other); });
     sorted.push_back(std::move(pair));
   }
   return sorted;
@@ -103,7 +107,8 @@ const InterruptedRun* cell_of(const Pair& pair, const std::string& step, const s
 std::vector<const Caption*> columns_of(const UpgradePicture& picture, const Pair& pair) {
   std::vector<const Caption*> columns;
   for (const Caption& caption : picture.interruptions) {
-    const bool is_tried = std::any_of(pair.cells.begin(), pair.cells.end(), [&](const auto& cell) { return cell.first.second == caption.word; });
+    const bool is_tried =
+        std::any_of(pair.cells.begin(), pair.cells.end(), [&](const auto& cell) { return cell.first.second == caption.word; });
     if (is_tried) columns.push_back(&caption);
   }
   return columns;
@@ -113,7 +118,8 @@ std::vector<const Caption*> columns_of(const UpgradePicture& picture, const Pair
 std::string counts_of(const Pair& pair) {
   std::vector<std::string> counts;
   for (const Aftermath aftermath : aftermaths) {
-    const auto count = std::count_if(pair.cells.begin(), pair.cells.end(), [aftermath](const auto& cell) { return cell.second->upgrade.aftermath == aftermath; });
+    const auto count = std::count_if(pair.cells.begin(), pair.cells.end(),
+                                     [aftermath](const auto& cell) { return cell.second->upgrade.aftermath == aftermath; });
     if (count > 0) counts.push_back(std::to_string(count) + " " + std::string(title(aftermath)));
   }
   return runtime::joined(counts, ", ");
@@ -121,8 +127,10 @@ std::string counts_of(const Pair& pair) {
 
 /// Why somebody should look at a run; "" if nobody has to.
 std::string concern_of(const InterruptedRun& run) {
-  const bool needs_person = run.upgrade.aftermath == Aftermath::stuck || run.upgrade.aftermath == Aftermath::no_way_back || run.upgrade.aftermath == Aftermath::unknown;
-  std::string concern = needs_person ? std::string(title(run.upgrade.aftermath)) + (run.upgrade.why.empty() ? "" : ": " + run.upgrade.why) : "";
+  const bool needs_person = run.upgrade.aftermath == Aftermath::stuck || run.upgrade.aftermath == Aftermath::no_way_back ||
+                            run.upgrade.aftermath == Aftermath::unknown;
+  std::string concern =
+      needs_person ? std::string(title(run.upgrade.aftermath)) + (run.upgrade.why.empty() ? "" : ": " + run.upgrade.why) : "";
   if (!run.broken.empty()) concern += (concern.empty() ? "" : "; ") + std::string("broken: ") + runtime::joined(run.broken, ", ");
   return concern;
 }
@@ -131,7 +139,8 @@ std::string cell_html(const InterruptedRun* run) {
   if (run == nullptr) return "<td class=\"none\">–</td>";
   const InterruptedUpgrade& upgrade = run->upgrade;
   const std::string hint = !upgrade.why.empty() ? upgrade.why : std::string(meaning(upgrade.aftermath));
-  std::string html = "<td class=\"" + std::string(run->broken.empty() ? style_of(upgrade.aftermath) : "fail") + "\"><a href=\"" + escape(run->folder) + "/report.html\" title=\"" + escape(hint) + "\"><span aria-hidden=\"true\">" +
+  std::string html = "<td class=\"" + std::string(run->broken.empty() ? style_of(upgrade.aftermath) : "fail") + "\"><a href=\"" +
+                     escape(run->folder) + "/report.html\" title=\"" + escape(hint) + "\"><span aria-hidden=\"true\">" +
                      std::string(shape_of(upgrade.aftermath)) + "</span> " + std::string(title(upgrade.aftermath)) + "</a>";
   if (upgrade.took) html += "<small>" + escape(check::describe(*upgrade.took)) + "</small>";
   if (!run->broken.empty()) html += "<small>broken: " + escape(runtime::joined(run->broken, ", ")) + "</small>";
@@ -140,8 +149,11 @@ std::string cell_html(const InterruptedRun* run) {
 
 std::string pair_html(const UpgradePicture& picture, const Pair& pair) {
   const std::vector<const Caption*> columns = columns_of(picture, pair);
-  std::string html = "<section class=\"long\"><h2>" + escape(pair.title) + "</h2><p class=\"lead\">" + escape(counts_of(pair)) + "</p><div class=\"scroll\"><table class=\"steps\"><thead><tr><th scope=\"col\">Interrupted when ...</th>";
-  for (const Caption* column : columns) html += "<th scope=\"col\" title=\"" + escape(column->about) + "\">" + escape(column->title) + "</th>";
+  std::string html = "<section class=\"long\"><h2>" + escape(pair.title) + "</h2><p class=\"lead\">" + escape(counts_of(pair)) +
+                     "</p><div class=\"scroll\"><table class=\"steps\"><thead><tr><th scope=\"col\">Interrupted when ...</th>";
+  for (const Caption* column : columns) {
+    html += "<th scope=\"col\" title=\"" + escape(column->about) + "\">" + escape(column->title) + "</th>";
+  }
   html += "</tr></thead><tbody>";
   for (const std::string& step : pair.steps) {
     const Caption caption = caption_of(picture.steps, step);
@@ -155,19 +167,28 @@ std::string pair_html(const UpgradePicture& picture, const Pair& pair) {
     for (const Caption* column : columns) {
       const InterruptedRun* run = cell_of(pair, step, column->word);
       const std::string concern = run == nullptr ? "" : concern_of(*run);
-      if (!concern.empty()) concerns += "<li><a href=\"" + escape(run->folder) + "/report.html\">" + escape(caption_of(picture.steps, step).title + ", " + column->title) + "</a>: " + escape(concern) + "</li>";
+      if (!concern.empty()) {
+        concerns += "<li><a href=\"" + escape(run->folder) + "/report.html\">" +
+                    escape(caption_of(picture.steps, step).title + ", " + column->title) + "</a>: " + escape(concern) + "</li>";
+      }
     }
   }
-  return html + (concerns.empty() ? "" : "<h3>Where an administrator has to act</h3><ul class=\"concerns\">" + concerns + "</ul>") + "</section>\n";
+  return html + (concerns.empty() ? "" : "<h3>Where an administrator has to act</h3><ul class=\"concerns\">" + concerns + "</ul>") +
+         "</section>\n";
 }
 
 std::string legend_html(const UpgradePicture& picture) {
   std::string html = "<section><h2>How to read it</h2><table><tbody>";
   for (const Aftermath aftermath : aftermaths) {
-    html += "<tr><td><span class=\"chip " + std::string(style_of(aftermath)) + "\">" + std::string(shape_of(aftermath)) + " " + std::string(title(aftermath)) + "</span></td><td>" + escape(meaning(aftermath)) + "</td></tr>";
+    html += "<tr><td><span class=\"chip " + std::string(style_of(aftermath)) + "\">" + std::string(shape_of(aftermath)) + " " +
+            std::string(title(aftermath)) + "</span></td><td>" + escape(meaning(aftermath)) + "</td></tr>";
   }
-  for (const Caption& caption : picture.interruptions) html += "<tr><td><strong>" + escape(caption.title) + "</strong></td><td>" + escape(caption.about) + "</td></tr>";
-  return html + "</tbody></table><p class=\"lead\" style=\"margin-top:12px\">Times are from the interruption until the cluster ran one release for good. Each cell is one run and links to its report.</p></section>\n";
+  for (const Caption& caption : picture.interruptions) {
+    html += "<tr><td><strong>" + escape(caption.title) + "</strong></td><td>" + escape(caption.about) + "</td></tr>";
+  }
+  return html +
+         "</tbody></table><p class=\"lead\" style=\"margin-top:12px\">Times are from the interruption until the cluster ran one release "
+         "for good. Each cell is one run and links to its report.</p></section>\n";
 }
 
 constexpr char picture_style[] = R"css(
@@ -193,12 +214,14 @@ std::string_view title(Aftermath aftermath) {
 
 std::string upgrade_steps_html(const UpgradePicture& picture) {
   const std::string heading = "Upgrades, interrupted at each step";
-  std::string html =
-      page_head(heading, picture_style, Scripts::none) + "<header class=\"top not_applicable\"><h1>" + heading +
-      "</h1><p class=\"summary\" style=\"margin-top:8px\">What becomes of a cluster if something comes between an upgrade of Kubernetes and its end.</p></header>\n";
+  std::string html = page_head(heading, picture_style, Scripts::none) + "<header class=\"top not_applicable\"><h1>" + heading +
+                     "</h1><p class=\"summary\" style=\"margin-top:8px\">What becomes of a cluster if something comes between an upgrade "
+                     "of Kubernetes and its end.</p></header>\n";
   for (const Pair& pair : pairs_of(picture)) html += pair_html(picture, pair);
   html += legend_html(picture);
-  if (!picture.repeat_command.empty()) html += "<section><h2>Repeat it</h2><div class=\"repeat\"><pre>" + escape(picture.repeat_command) + "</pre></div></section>\n";
+  if (!picture.repeat_command.empty()) {
+    html += "<section><h2>Repeat it</h2><div class=\"repeat\"><pre>" + escape(picture.repeat_command) + "</pre></div></section>\n";
+  }
   return html + "</main>\n</body>\n</html>\n";
 }
 
@@ -215,7 +238,12 @@ std::string upgrade_steps_markdown(const UpgradePicture& picture) {
       text += "| " + caption_of(picture.steps, step).title + " |";
       for (const Caption* column : columns) {
         const InterruptedRun* run = cell_of(pair, step, column->word);
-        text += " " + (run == nullptr ? std::string("–") : std::string(title(run->upgrade.aftermath)) + (run->upgrade.took ? ", " + check::describe(*run->upgrade.took) : "") + (run->broken.empty() ? "" : ", **broken**")) + " |";
+        text += " " +
+                (run == nullptr
+                     ? std::string("–")
+                     : std::string(title(run->upgrade.aftermath)) + (run->upgrade.took ? ", " + check::describe(*run->upgrade.took) : "") +
+                           (run->broken.empty() ? "" : ", **broken**")) +
+                " |";
       }
       text += "\n";
     }
@@ -231,7 +259,9 @@ std::string upgrade_steps_summary(const UpgradePicture& picture) {
       for (const Caption* column : columns_of(picture, pair)) {
         const InterruptedRun* run = cell_of(pair, step, column->word);
         const std::string concern = run == nullptr ? "" : concern_of(*run);
-        if (!concern.empty()) text += "  " + caption_of(picture.steps, step).title + ", " + column->title + ": " + printable(concern) + "\n";
+        if (!concern.empty()) {
+          text += "  " + caption_of(picture.steps, step).title + ", " + column->title + ": " + printable(concern) + "\n";
+        }
       }
     }
   }

@@ -1,7 +1,7 @@
 /// @file upgrade_steps.hpp
-/// A picture of upgrades that were interrupted at each of their steps: for each pair of releases, what became of every interruption, as a page, a
-/// Markdown text and a summary for the terminal.
-/// Promise: pure text from recorded runs; what was not tried is an empty cell. The page is one file that loads nothing; all recorded text is escaped.
+/// A picture of upgrades that were interrupted at each of their steps: for each pair of releases, what became of every interruption, as a
+/// page, a Markdown text and a summary for the terminal. Promise: pure text from recorded runs; what was not tried is an empty cell. The
+/// page is one file that loads nothing; all recorded text is escaped.
 #pragma once
 
 #include <string>

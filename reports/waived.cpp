@@ -5,9 +5,12 @@
 namespace skidpad::reports {
 
 std::string in_words(const check::Waived& waived) {
-  return check::listed({waived.waivers.begin(), waived.waivers.end()}) + ", for " + check::listed(waived.causes, 3) + ": " + waived.violation.evidence;
+  return check::listed({waived.waivers.begin(), waived.waivers.end()}) + ", for " + check::listed(waived.causes, 3) + ": " +
+         waived.violation.evidence;
 }
 
-std::string judged_share(const check::Guarantee& guarantee) { return guarantee.judged_share ? std::to_string(static_cast<int>(*guarantee.judged_share * 100 + 1e-9)) + " %" : ""; }
+std::string judged_share(const check::Guarantee& guarantee) {
+  return guarantee.judged_share ? std::to_string(static_cast<int>(*guarantee.judged_share * 100 + 1e-9)) + " %" : "";
+}
 
 }  // namespace skidpad::reports

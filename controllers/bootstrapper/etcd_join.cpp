@@ -18,7 +18,8 @@ using runtime::Task;
 
 class EtcdJoiner {
  public:
-  EtcdJoiner(runtime::Runtime& runtime, std::string directory, Json pod) : runtime_(runtime), directory_(std::move(directory)), pod_(std::move(pod)), flags_(etcd_flags(pod_)) {}
+  EtcdJoiner(runtime::Runtime& runtime, std::string directory, Json pod)
+      : runtime_(runtime), directory_(std::move(directory)), pod_(std::move(pod)), flags_(etcd_flags(pod_)) {}
 
   Task<Result<void>> join() {
     CO_TRY(const std::vector<runtime::Endpoint> others, other_members());
@@ -43,7 +44,9 @@ class EtcdJoiner {
       TRY(const client::Url peer, client::parse_url(url));
       if (url != peer_url()) others.push_back({peer.at.address, 2379});
     }
-    if (others.empty() || peer_url().empty() || flags_["name"].empty()) return Error(ErrorCode::invalid, "expected etcd with --name, --initial-advertise-peer-urls, and another member in --initial-cluster");
+    if (others.empty() || peer_url().empty() || flags_["name"].empty()) {
+      return Error(ErrorCode::invalid, "expected etcd with --name, --initial-advertise-peer-urls, and another member in --initial-cluster");
+    }
     return others;
   }
 

@@ -1,7 +1,7 @@
 /// @file etcd_join.hpp
-/// A new machine joins the cluster's etcd as `kubeadm join --control-plane` does: once its kubelet has credentials, it adds a learner, writes the
-/// static pod, and promotes the learner.
-/// Promise: it resumes after a crash, never takes over a member that has run elsewhere, and does not come back once its member has been removed.
+/// A new machine joins the cluster's etcd as `kubeadm join --control-plane` does: once its kubelet has credentials, it adds a learner,
+/// writes the static pod, and promotes the learner. Promise: it resumes after a crash, never takes over a member that has run elsewhere,
+/// and does not come back once its member has been removed.
 #pragma once
 
 #include "harness/runtime/runtime.hpp"

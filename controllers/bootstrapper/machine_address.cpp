@@ -79,7 +79,8 @@ bool replace_address(std::string& text, const std::string& from, const std::stri
   for (std::size_t at = text.find(from); at != std::string::npos; at = text.find(from, at)) {
     const std::size_t end = at + from.size();
     const bool begins = at == 0 || (!is_digit(text[at - 1]) && text[at - 1] != '.');
-    const bool ends = end == text.size() || (!is_digit(text[end]) && (text[end] != '.' || end + 1 == text.size() || !is_digit(text[end + 1])));
+    const bool ends =
+        end == text.size() || (!is_digit(text[end]) && (text[end] != '.' || end + 1 == text.size() || !is_digit(text[end + 1])));
     if (!begins || !ends) {
       at = end;
       continue;
@@ -105,7 +106,8 @@ Result<std::set<std::string>> addresses_to_bridge(runtime::Disk& disk, const std
   return addresses;
 }
 
-Result<std::vector<std::string>> serve_at(runtime::Disk& disk, const std::string& directory, const std::string& address, const MovedAddresses& moved) {
+Result<std::vector<std::string>> serve_at(runtime::Disk& disk, const std::string& directory, const std::string& address,
+                                          const MovedAddresses& moved) {
   std::vector<std::string> changed;
   TRY(Manifests manifests, manifests_in(disk, directory));
   for (auto& [path, text] : manifests) {
@@ -133,7 +135,8 @@ Task<Result<void>> tell_etcd(runtime::Runtime& runtime, std::string directory) {
   options.tls = std::move(tls);
   client::EtcdClient etcd(runtime, std::move(options));
   CO_TRY(const client::MemberList list, co_await etcd.member_list());
-  const auto own = std::find_if(list.members.begin(), list.members.end(), [&](const client::Member& member) { return member.name == flags["name"]; });
+  const auto own =
+      std::find_if(list.members.begin(), list.members.end(), [&](const client::Member& member) { return member.name == flags["name"]; });
   if (own == list.members.end()) {
     Error gone(ErrorCode::not_found, "etcd has no member " + flags["name"] + " any more");
     co_return gone;

@@ -25,7 +25,8 @@ constexpr Duration retry_interval = 5s;          ///< after trouble with the dis
 
 class Upkeep {
  public:
-  Upkeep(runtime::Runtime& runtime, MachineUpkeep options) : runtime_(runtime), options_(std::move(options)), etcd_knows_(options_.certificates.moved.empty()), bridging_(runtime.stop()) {}
+  Upkeep(runtime::Runtime& runtime, MachineUpkeep options)
+      : runtime_(runtime), options_(std::move(options)), etcd_knows_(options_.certificates.moved.empty()), bridging_(runtime.stop()) {}
 
   Task<Result<void>> once() {
     (void)co_await ask_who_moved();

@@ -1,6 +1,6 @@
 /// @file machine_upkeep.hpp
-/// `skidpad-bootstrap renew-certificates`: what a machine of the control plane or of etcd does for itself, as nobody else could after a power cut
-/// that outlasted its certificates, or that gave the machines other addresses. Run from each boot on, or by hand.
+/// `skidpad-bootstrap renew-certificates`: what a machine of the control plane or of etcd does for itself, as nobody else could after a
+/// power cut that outlasted its certificates, or that gave the machines other addresses. Run from each boot on, or by hand.
 #pragma once
 
 #include "controllers/bootstrapper/machine_address.hpp"

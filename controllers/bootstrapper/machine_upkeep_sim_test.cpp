@@ -62,9 +62,12 @@ TEST_F(MachineTest, RenewsEachCertificateByItsOwnAuthority) {
   now += 60h;
   EXPECT_TRUE(renew().empty());
   now += 10h;
-  EXPECT_EQ(renew(), (std::vector<std::string>{"/etc/kubernetes/pki/apiserver-etcd-client.crt", "/etc/kubernetes/pki/apiserver.crt"})) << "a kubelet renews its own";
+  EXPECT_EQ(renew(), (std::vector<std::string>{"/etc/kubernetes/pki/apiserver-etcd-client.crt", "/etc/kubernetes/pki/apiserver.crt"}))
+      << "a kubelet renews its own";
   EXPECT_TRUE(lost.empty()) << "two thirds of its life over is no loss";
-  const auto issuer_of = [this](const std::string& path) { return Json::parse(disk.read(path).value().substr(28, disk.read(path).value().find("\n-----END") - 28))["issuer"]; };
+  const auto issuer_of = [this](const std::string& path) {
+    return Json::parse(disk.read(path).value().substr(28, disk.read(path).value().find("\n-----END") - 28))["issuer"];
+  };
   EXPECT_EQ(issuer_of("/etc/kubernetes/pki/apiserver-etcd-client.crt"), issuer_of("/etc/kubernetes/pki/etcd/ca.crt"));
   const auto serving = facts_of("/etc/kubernetes/pki/apiserver.crt");
   EXPECT_EQ(serving.not_after, now + 100h);
@@ -100,25 +103,30 @@ TEST_F(MachineTest, BridgesToItsOwnEtcdWhenNoManifestNamesTheFormerAddressAnyMor
   const MovedAddresses moved{{"10.240.1.1", "10.240.1.7"}};
   put("/etc/kubernetes/manifests/balancer.yaml", "10.240.1.7");
   EXPECT_TRUE(addresses_to_bridge(disk, "/etc/kubernetes", moved).value().empty());
-  put("/etc/kubernetes/manifests/etcd.yaml", R"({"spec": {"containers": [{"name": "etcd", "command": ["etcd", "--initial-advertise-peer-urls=https://10.240.1.7:2380"]}]}})");
+  put("/etc/kubernetes/manifests/etcd.yaml",
+      R"({"spec": {"containers": [{"name": "etcd", "command": ["etcd", "--initial-advertise-peer-urls=https://10.240.1.7:2380"]}]}})");
   EXPECT_EQ(addresses_to_bridge(disk, "/etc/kubernetes", moved).value(), std::set<std::string>{"10.240.1.1"});
 }
 
 TEST_F(MachineTest, ServesWhereItIsNow) {
   constexpr char manifest[] = "/etc/kubernetes/manifests/etcd.yaml";
   const MovedAddresses moved{{"10.240.1.1", "10.240.1.7"}, {"10.240.1.2", "10.240.1.8"}};
-  put(manifest, "a=https://10.240.1.1:2380,b=https://10.240.1.2:2380,c=https://10.240.1.10:2380 110.240.1.1 10.240.1.1.5 10.240.1.1.", 0600);
+  put(manifest, "a=https://10.240.1.1:2380,b=https://10.240.1.2:2380,c=https://10.240.1.10:2380 110.240.1.1 10.240.1.1.5 10.240.1.1.",
+      0600);
   put("/etc/kubernetes/manifests/other.yaml", "10.240.1.2");
   put_pair("/etc/kubernetes/pki/etcd/ca", etcd);
   put_pair("/etc/kubernetes/pki/etcd/peer", issue(etcd, "10.240.1.1"));
   EXPECT_EQ(serve_at(disk, "/etc/kubernetes", "10.240.1.7", moved).value(), std::vector<std::string>{manifest});
-  EXPECT_EQ(disk.read(manifest).value(), "a=https://10.240.1.7:2380,b=https://10.240.1.2:2380,c=https://10.240.1.10:2380 110.240.1.1 10.240.1.1.5 10.240.1.7.") << "others are found by bridges";
+  EXPECT_EQ(disk.read(manifest).value(),
+            "a=https://10.240.1.7:2380,b=https://10.240.1.2:2380,c=https://10.240.1.10:2380 110.240.1.1 10.240.1.1.5 10.240.1.7.")
+      << "others are found by bridges";
   EXPECT_EQ(disk.status(manifest).value().mode, 0600U);
   EXPECT_TRUE(serve_at(disk, "/etc/kubernetes", "10.240.1.7", moved).value().empty());
   NodeCertificates options;
   options.moved = moved;
   EXPECT_EQ(renew(options), std::vector<std::string>{"/etc/kubernetes/pki/etcd/peer.crt"});
-  EXPECT_EQ(facts_of("/etc/kubernetes/pki/etcd/peer.crt").ip_addresses, (std::vector<std::string>{"10.240.1.1", "127.0.0.1", "10.240.1.7"}));
+  EXPECT_EQ(facts_of("/etc/kubernetes/pki/etcd/peer.crt").ip_addresses,
+            (std::vector<std::string>{"10.240.1.1", "127.0.0.1", "10.240.1.7"}));
   EXPECT_TRUE(renew(options).empty());
 }
 

@@ -25,7 +25,8 @@ struct Kept {
 };
 
 /// @param unread  gets an error of the disk, which keeps nothing else from being found
-void collect(runtime::Disk& disk, runtime::Pki& pki, const std::string& directory, int depth, std::vector<Kept>& found, std::optional<runtime::Error>& unread) {
+void collect(runtime::Disk& disk, runtime::Pki& pki, const std::string& directory, int depth, std::vector<Kept>& found,
+             std::optional<runtime::Error>& unread) {
   const auto noted = [&unread](auto read) {
     if (!read && read.error().code == runtime::ErrorCode::io) unread = read.error();
     return read;
@@ -72,7 +73,9 @@ Plane plane_of(const std::string& path) {
 
 /// Addresses that belong into the certificate since machines have moved.
 std::vector<std::string> missing_addresses(const std::vector<std::string>& all, const std::map<std::string, std::string>& moved) {
-  const auto has = [](const std::vector<std::string>& list, const std::string& address) { return std::find(list.begin(), list.end(), address) != list.end(); };
+  const auto has = [](const std::vector<std::string>& list, const std::string& address) {
+    return std::find(list.begin(), list.end(), address) != list.end();
+  };
   std::vector<std::string> missing;
   for (const auto& [before, now] : moved) {
     if (has(all, before) && !has(all, now) && !has(missing, now)) missing.push_back(now);
@@ -100,9 +103,8 @@ Result<CertificateLook> renew_node_certificates(runtime::Disk& disk, runtime::Pk
     const bool left_to_others = options.only_run_out || kept.key_path.empty();
     const std::vector<std::string> missing = missing_addresses(kept.facts.ip_addresses, options.moved);
     if (!run_out && missing.empty() && (left_to_others || !runtime::is_to_be_replaced(kept.facts, now))) continue;
-    const auto authority = std::find_if(found.begin(), found.end(), [&](const Kept& other) {
-      return other.facts.is_ca && plane_of(other.path) == plane_of(kept.path);
-    });
+    const auto authority = std::find_if(
+        found.begin(), found.end(), [&](const Kept& other) { return other.facts.is_ca && plane_of(other.path) == plane_of(kept.path); });
     if (authority == found.end()) {
       if (run_out) look.lost.push_back(kept.path);
       continue;

@@ -1,10 +1,10 @@
 /// @file node_certificates.hpp
-/// A machine that was off until its certificates ran out can ask nobody for new ones. What lies on its disk with the key of its authority is issued
-/// again there, for the same names. Which authority that is, names tell as kubeadm gives them: etcd/peer and apiserver-etcd-client are etcd's,
-/// front-proxy-client is the front proxy's, the rest the cluster's.
-/// Promise: a file is replaced whole, a key before its certificate. Whose authority's key is not there is left alone, and named once it has run
-/// out. A kubelet's own certificate is left to the kubelet until it has run out.
-/// Limit: programs must read their files again. Those of Kubernetes and etcd do, save for what lies within a kubeconfig.
+/// A machine that was off until its certificates ran out can ask nobody for new ones. What lies on its disk with the key of its authority
+/// is issued again there, for the same names. Which authority that is, names tell as kubeadm gives them: etcd/peer and
+/// apiserver-etcd-client are etcd's, front-proxy-client is the front proxy's, the rest the cluster's. Promise: a file is replaced whole, a
+/// key before its certificate. Whose authority's key is not there is left alone, and named once it has run out. A kubelet's own certificate
+/// is left to the kubelet until it has run out. Limit: programs must read their files again. Those of Kubernetes and etcd do, save for what
+/// lies within a kubeconfig.
 #pragma once
 
 #include <map>
@@ -26,11 +26,12 @@ struct NodeCertificates {
 
 struct CertificateLook {
   std::vector<std::string> renewed;  ///< files
-  std::vector<std::string> lost;     ///< that have run out, without an authority here
+  std::vector<std::string> lost;  ///< that have run out, without an authority here
   std::optional<runtime::Error> unread;  ///< of a file or directory that was passed over
 };
 
 /// Errors: io, a file that cannot be written.
-runtime::Result<CertificateLook> renew_node_certificates(runtime::Disk& disk, runtime::Pki& pki, runtime::WallTime now, const NodeCertificates& options);
+runtime::Result<CertificateLook> renew_node_certificates(runtime::Disk& disk, runtime::Pki& pki, runtime::WallTime now,
+                                                         const NodeCertificates& options);
 
 }  // namespace skidpad::controllers::bootstrapper

@@ -35,12 +35,17 @@ struct Settings {
     host.add_to(flags);
     flags.add("source", source, "a catalog to begin with: a folder, a git repository or a web address; more are Catalog objects");
     flags.add("source-interval", source_interval, "how often to look at it");
-    flags.add("directory", directory, "where copies of catalogs are kept that are elsewhere, and where a source without a leading slash lies");
+    flags.add("directory", directory,
+              "where copies of catalogs are kept that are elsewhere, and where a source without a leading slash lies");
     flags.add("new-releases-from", new_releases_from,
-              "tells the version operator of releases that only the catalog names: those in this folder, as VERSION/kube-apiserver and so on, or `any`, if all images can be pulled; \"\": of none");
-    flags.add("provider", provider, "ADDRESS:PORT of the machine provider's API, in a cluster that was made from a template; without it, an upgrade takes only the release");
+              "tells the version operator of releases that only the catalog names: those in this folder, as VERSION/kube-apiserver and so "
+              "on, or `any`, if all images can be pulled; \"\": of none");
+    flags.add("provider", provider,
+              "ADDRESS:PORT of the machine provider's API, in a cluster that was made from a template; without it, an upgrade takes only "
+              "the release");
     flags.add("provider-token-file", provider_token_file, "file with the token for it");
-    flags.add("progress-deadline", rollout.deadline, "a version is rolled back if a batch is not healthy by then; its interval and its check's initializing timeout are added");
+    flags.add("progress-deadline", rollout.deadline,
+              "a version is rolled back if a batch is not healthy by then; its interval and its check's initializing timeout are added");
     flags.add("poll-interval", poll_interval, "how often to look at the cluster when nothing happens");
   }
 };
@@ -119,7 +124,8 @@ class CatalogController {
   }
 
   void note(const char* what, const Result<void>& result) {
-    const char* const failure = !result && rollout_ && result.error().code == ErrorCode::conflict ? "conflict" : "error";  // a rollout writes objects whose status keeps changing
+    // A rollout writes objects whose status keeps changing.
+    const char* const failure = !result && rollout_ && result.error().code == ErrorCode::conflict ? "conflict" : "error";
     host_.metrics().count(reconcile_total, {{"controller", what}, {"result", result ? "ok" : failure}});
     if (result || result.error().code == ErrorCode::conflict) return;
     Json fields = Json::object();
@@ -149,7 +155,9 @@ class CatalogController {
       CO_TRY(co_await rollout_->look(seen));
     }
     Decision decision = decide(seen);
-    if (!rollout_ && !settings_.source.empty()) decision.status.not_taken = {"all but the release (the cluster was not made from a template)"};
+    if (!rollout_ && !settings_.source.empty()) {
+      decision.status.not_taken = {"all but the release (the cluster was not made from a template)"};
+    }
     if (rollout_) {
       CO_TRY(co_await rollout_->prepare(seen, decision));
     }
@@ -238,7 +246,9 @@ class CatalogController {
       const std::string name = version.release();
       const Json release = new_release(known, name);
       if (release.is_null() || !can_be_had(name)) continue;
-      Json object = {{"metadata", {{"name", "release-" + name}, {"namespace", "kube-system"}, {"labels", {{"skidpad.dev/release", "true"}}}}}, {"data", {{"release.json", release.dump(2)}}}};
+      Json object = {
+          {"metadata", {{"name", "release-" + name}, {"namespace", "kube-system"}, {"labels", {{"skidpad.dev/release", "true"}}}}},
+          {"data", {{"release.json", release.dump(2)}}}};
       auto created = co_await client_.create(client::types::config_maps, std::move(object));
       if (!created && created.error().code != ErrorCode::already_exists) co_return created.error();
       known[name] = release;
@@ -249,12 +259,15 @@ class CatalogController {
 
   bool can_be_had(const std::string& release) const {
     constexpr const char* programs[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler"};
-    return settings_.new_releases_from == "any" || std::all_of(std::begin(programs), std::end(programs), [&](const char* program) { return runtime_.disk().exists(settings_.new_releases_from + "/" + release + "/" + program); });
+    return settings_.new_releases_from == "any" || std::all_of(std::begin(programs), std::end(programs), [&](const char* program) {
+      return runtime_.disk().exists(settings_.new_releases_from + "/" + release + "/" + program);
+    });
   }
 
   void tell(const Json& object, const Decision& decision) {
     for (const Tale& tale : decision.tales) {
-      host_.events().record(object, types::cluster_templates, tale.is_warning ? client::EventType::warning : client::EventType::normal, tale.reason, tale.message);
+      host_.events().record(object, types::cluster_templates, tale.is_warning ? client::EventType::warning : client::EventType::normal,
+                            tale.reason, tale.message);
       host_.metrics().count(tales_total, {{"reason", tale.reason}});
       runtime_.log().info("told", {{"reason", tale.reason}, {"message", tale.message}});
     }
@@ -263,7 +276,8 @@ class CatalogController {
   Task<Result<void>> carry_out(Decision decision, std::string resource_version) {
     if (!decision.spec_patch.is_null()) {
       decision.spec_patch["metadata"]["resourceVersion"] = resource_version;  // or what the owner has written meanwhile would be lost
-      auto patched = co_await client_.patch(types::cluster_templates, "", object_name, client::PatchType::merge, std::move(decision.spec_patch));
+      auto patched =
+          co_await client_.patch(types::cluster_templates, "", object_name, client::PatchType::merge, std::move(decision.spec_patch));
       if (!patched) co_return patched.error();
     }
     if (decision.desired.empty()) co_return success();
@@ -293,20 +307,28 @@ class CatalogController {
 
 Task<int> catalog_main(runtime::Runtime& runtime, std::vector<std::string> arguments) {
   Settings settings;
-  runtime::Flags flags("catalog", "Follows catalogs of cluster templates, and has the cluster upgraded to the version that its owner takes.");
+  runtime::Flags flags("catalog",
+                       "Follows catalogs of cluster templates, and has the cluster upgraded to the version that its owner takes.");
   settings.add_to(flags);
   try {
     if (!flags.parse(arguments)) co_return 0;
   } catch (const UsageError& bad) {
     co_return runtime::command_failed(runtime, bad.what());
   }
-  if (settings.poll_interval <= Duration::zero() || settings.source_interval <= Duration::zero()) co_return runtime::command_failed(runtime, "--poll-interval and --source-interval must be more than 0");
-  if (const auto location = templates::read_location(settings.source); !settings.source.empty() && !location) co_return runtime::command_failed(runtime, "--source: " + location.error().message);
-  if (settings.rollout.deadline < std::chrono::seconds(1)) co_return runtime::command_failed(runtime, "--progress-deadline must be at least 1s");
+  if (settings.poll_interval <= Duration::zero() || settings.source_interval <= Duration::zero()) {
+    co_return runtime::command_failed(runtime, "--poll-interval and --source-interval must be more than 0");
+  }
+  if (const auto location = templates::read_location(settings.source); !settings.source.empty() && !location) {
+    co_return runtime::command_failed(runtime, "--source: " + location.error().message);
+  }
+  if (settings.rollout.deadline < std::chrono::seconds(1)) {
+    co_return runtime::command_failed(runtime, "--progress-deadline must be at least 1s");
+  }
   if (!settings.provider.empty()) {
     auto provider = client::machines::provider_options(runtime, settings.provider, settings.provider_token_file);
     if (!provider) co_return runtime::command_failed(runtime, provider.error().message);
-    settings.rollout = {std::move(provider.value()), settings.directory, settings.rollout.deadline, std::max<Duration>(settings.poll_interval, std::chrono::seconds(2))};
+    settings.rollout = {std::move(provider.value()), settings.directory, settings.rollout.deadline,
+                        std::max<Duration>(settings.poll_interval, std::chrono::seconds(2))};
   }
   auto kubeconfig = client::kubeconfig_of(runtime, settings.host.kubeconfig);
   if (!kubeconfig) co_return runtime::command_failed(runtime, kubeconfig.error().message);

@@ -1,5 +1,5 @@
-// The whole way of a release, in a simulated world: it is published on a web server, offered to two clusters, taken by one of them, found bad,
-// rolled back, and withdrawn before the other one takes it.
+// The whole way of a release, in a simulated world: it is published on a web server, offered to two clusters, taken by one of them, found
+// bad, rolled back, and withdrawn before the other one takes it.
 #include "controllers/catalog/catalog_controller.hpp"
 
 #include <gtest/gtest.h>
@@ -28,7 +28,8 @@ class FileServer {
 
   void publish(const std::string& number, const std::string& version) {
     const std::string folder = "infra-templates/kubernetes/" + number + "/";
-    files[folder + "rancher-compose.yml"] = ".catalog:\n  name: Kubernetes\n  version: " + version + "\nkubernetes:\n  health_check: {port: 6443}\n";
+    files[folder + "rancher-compose.yml"] =
+        ".catalog:\n  name: Kubernetes\n  version: " + version + "\nkubernetes:\n  health_check: {port: 6443}\n";
     files[folder + "docker-compose.yml"] = "kubernetes:\n  image: kube-apiserver\n";
   }
 
@@ -36,7 +37,8 @@ class FileServer {
     runtime::ListenOptions options;
     options.at.port = 80;
     auto listener = runtime.network().listen(std::move(options));
-    runtime::HttpServer server(runtime, [this](const runtime::HttpRequest& request, runtime::HttpResponder& responder) { return answer(request, responder); });
+    runtime::HttpServer server(
+        runtime, [this](const runtime::HttpRequest& request, runtime::HttpResponder& responder) { return answer(request, responder); });
     co_await server.serve(std::move(listener.value()));
     co_return 0;
   }
@@ -73,8 +75,11 @@ class CatalogTest : public ::testing::Test {
     world.register_program("files", [this](runtime::Runtime& runtime, std::vector<std::string>) { return server.serve(runtime); });
     world.register_program("api", [this](runtime::Runtime& runtime, std::vector<std::string>) { return plane.serve_api(runtime); });
     world.register_program("other-api", [this](runtime::Runtime& runtime, std::vector<std::string>) { return other.serve(runtime); });
-    world.register_program("api-server", [this](runtime::Runtime& runtime, std::vector<std::string> arguments) { return plane.serve_version(runtime, std::stoi(arguments.at(0))); });
-    world.register_program("provider", [this](runtime::Runtime& runtime, std::vector<std::string>) { return plane.serve_provider(runtime); });
+    world.register_program("api-server", [this](runtime::Runtime& runtime, std::vector<std::string> arguments) {
+      return plane.serve_version(runtime, std::stoi(arguments.at(0)));
+    });
+    world.register_program("provider",
+                           [this](runtime::Runtime& runtime, std::vector<std::string>) { return plane.serve_provider(runtime); });
     world.register_program("version-operator", version_operator::version_operator_main);
     world.register_program("catalog", catalog_main);
     server.publish("0", "v1.32.13-1");
@@ -82,7 +87,9 @@ class CatalogTest : public ::testing::Test {
     start("api", "10.0.0.1", "api");
     start("other-api", "10.0.0.3", "other-api");
     start("provider", "10.0.0.2", "provider");
-    for (int i = 1; i <= version_operator::testing::node_count; ++i) start(SmallControlPlane::node_name(i), SmallControlPlane::address(i), "api-server", {std::to_string(i)});
+    for (int i = 1; i <= version_operator::testing::node_count; ++i) {
+      start(SmallControlPlane::node_name(i), SmallControlPlane::address(i), "api-server", {std::to_string(i)});
+    }
     // The other cluster only looks on: its operator has nothing to do.
     Json version = Json::object();
     version["metadata"]["name"] = cluster_version_name;
@@ -90,9 +97,13 @@ class CatalogTest : public ::testing::Test {
     version["status"] = {{"version", "v1.32.13"}, {"observedGeneration", 1}};
     other.put(types::cluster_versions, std::move(version));
     for (const auto& [key, map] : plane.api.all(client::types::config_maps)) other.put(client::types::config_maps, map);
-    start("operator", "10.0.0.4", "version-operator", {"--kubeconfig=/kubeconfig", "--provider=10.0.0.2:7070", "--min-ready-period=2s", "--progress-deadline=2m", "--proving-time=0s"});
-    start("catalog", "10.0.0.5", "catalog", {"--kubeconfig=/kubeconfig", "--source=http://10.0.0.9/", "--source-interval=1h", "--poll-interval=5s"});
-    start("other-catalog", "10.0.0.6", "catalog", {"--kubeconfig=/kubeconfig", "--source=http://10.0.0.9/", "--source-interval=1h", "--poll-interval=5s", "--new-releases-from=any"});
+    start("operator", "10.0.0.4", "version-operator",
+          {"--kubeconfig=/kubeconfig", "--provider=10.0.0.2:7070", "--min-ready-period=2s", "--progress-deadline=2m", "--proving-time=0s"});
+    start("catalog", "10.0.0.5", "catalog",
+          {"--kubeconfig=/kubeconfig", "--source=http://10.0.0.9/", "--source-interval=1h", "--poll-interval=5s"});
+    start(
+        "other-catalog", "10.0.0.6", "catalog",
+        {"--kubeconfig=/kubeconfig", "--source=http://10.0.0.9/", "--source-interval=1h", "--poll-interval=5s", "--new-releases-from=any"});
   }
 
   void start(const std::string& machine, const std::string& address, const std::string& program, std::vector<std::string> arguments = {}) {
@@ -100,7 +111,8 @@ class CatalogTest : public ::testing::Test {
     spec.name = machine;
     spec.address = address;
     const std::string api = machine.starts_with("other") ? "10.0.0.3" : "10.0.0.1";
-    EXPECT_TRUE(world.add_machine(spec).disk().write("/kubeconfig", client::write_kubeconfig(client::testing::SmallApi::kubeconfig(api)), 0600));
+    EXPECT_TRUE(
+        world.add_machine(spec).disk().write("/kubeconfig", client::write_kubeconfig(client::testing::SmallApi::kubeconfig(api)), 0600));
     runtime::ProcessSpec process;
     process.executable = "/bin/" + program;
     process.arguments = std::move(arguments);
@@ -140,20 +152,24 @@ class CatalogTest : public ::testing::Test {
 };
 
 TEST_F(CatalogTest, TakesAClusterToWhatWasPublishedAndABadOneBack) {
-  ASSERT_TRUE(run_until([this] { return status_in(plane.api).version == "v1.32.13-1"; }, 60s)) << Json(plane.api.all(types::cluster_templates)).dump(1);
+  ASSERT_TRUE(run_until([this] { return status_in(plane.api).version == "v1.32.13-1"; }, 60s))
+      << Json(plane.api.all(types::cluster_templates)).dump(1);
   EXPECT_TRUE(status_in(plane.api).offers.empty());
 
   server.publish("1", "v1.33.2-1");
-  ASSERT_TRUE(run_until([this] { return offers(plane.api, "v1.33.2-1") && offers(other, "v1.33.2-1"); }, 1h + 30s)) << "behaviour P6: within one interval";
+  ASSERT_TRUE(run_until([this] { return offers(plane.api, "v1.33.2-1") && offers(other, "v1.33.2-1"); }, 1h + 30s))
+      << "behaviour P6: within one interval";
 
   patch({{"version", "v1.33.2-1"}});
-  ASSERT_TRUE(run_until([this] { return status_in(plane.api).state == State::upgraded; }, 10min)) << Json(plane.api.all(types::cluster_templates)).dump(1) << plane.object().dump(1);
+  ASSERT_TRUE(run_until([this] { return status_in(plane.api).state == State::upgraded; }, 10min))
+      << Json(plane.api.all(types::cluster_templates)).dump(1) << plane.object().dump(1);
   EXPECT_EQ(plane.status("version"), "v1.33.2");
   EXPECT_EQ(status_in(plane.api).version, "v1.33.2-1");
 
   // It slipped through, and is bad: its owner goes back, its publisher withdraws it.
   patch({{"action", "rollback"}});
-  ASSERT_TRUE(run_until([this] { return status_in(plane.api).state == State::active; }, 10min)) << Json(plane.api.all(types::cluster_templates)).dump(1) << plane.object().dump(1);
+  ASSERT_TRUE(run_until([this] { return status_in(plane.api).state == State::active; }, 10min))
+      << Json(plane.api.all(types::cluster_templates)).dump(1) << plane.object().dump(1);
   EXPECT_EQ(plane.status("version"), "v1.32.13");
   server.files["infra-templates/kubernetes/1/withdrawn.json"] = R"({"reason": "forgets Services", "date": "2026-01-01T02:03:04Z"})";
   look_again(other, "30m");
@@ -177,7 +193,8 @@ TEST_F(CatalogTest, OffersWhatNobodyKnewWhenTheClusterWasMade) {
 
 TEST_F(CatalogTest, SaysWhichKeyIsNone) {
   const auto why = [this] { return text_at(*other.get(types::catalogs, own_catalog_name), {"status", "why"}); };
-  ASSERT_TRUE(run_until([this] { return other.get(types::catalogs, own_catalog_name) != nullptr && status_in(other).version == "v1.32.13-1"; }, 60s));
+  ASSERT_TRUE(run_until(
+      [this] { return other.get(types::catalogs, own_catalog_name) != nullptr && status_in(other).version == "v1.32.13-1"; }, 60s));
   EXPECT_EQ(why(), "");
   Json object = *other.get(types::catalogs, own_catalog_name);
   object["spec"]["keys"] = {"abc"};

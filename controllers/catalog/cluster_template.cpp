@@ -11,12 +11,15 @@ using runtime::find;
 using runtime::list_at;
 using runtime::text_at;
 
-constexpr std::array<std::pair<State, std::string_view>, 4> states{{{State::active, "Active"}, {State::upgrading, "Upgrading"}, {State::upgraded, "Upgraded"}, {State::rolling_back, "RollingBack"}}};
+constexpr std::array<std::pair<State, std::string_view>, 4> states{
+    {{State::active, "Active"}, {State::upgrading, "Upgrading"}, {State::upgraded, "Upgraded"}, {State::rolling_back, "RollingBack"}}};
 
-constexpr std::array<std::pair<Action, std::string_view>, 4> actions{{{Action::none, ""}, {Action::cancel, "cancel"}, {Action::roll_back, "rollback"}, {Action::finish, "finish"}}};
+constexpr std::array<std::pair<Action, std::string_view>, 4> actions{
+    {{Action::none, ""}, {Action::cancel, "cancel"}, {Action::roll_back, "rollback"}, {Action::finish, "finish"}}};
 
 Action action_in(const Json& json) {
-  const auto known = std::find_if(actions.begin(), actions.end(), [text = text_at(json, {"action"})](const auto& each) { return each.second == text; });
+  const auto known =
+      std::find_if(actions.begin(), actions.end(), [text = text_at(json, {"action"})](const auto& each) { return each.second == text; });
   return known == actions.end() ? Action::none : known->first;
 }
 
@@ -63,7 +66,9 @@ Wish wish_of(const Json& object) {
   wish.template_name = text_at(json, {"template"});
   wish.version = text_at(json, {"version"});
   wish.manager_version = text_at(json, {"managerVersion"});
-  for (const auto& [variable, answer] : find(json, {"answers"}).items()) wish.answers[variable] = answer.is_string() ? answer.get<std::string>() : answer.dump();
+  for (const auto& [variable, answer] : find(json, {"answers"}).items()) {
+    wish.answers[variable] = answer.is_string() ? answer.get<std::string>() : answer.dump();
+  }
   wish.action = action_in(json);
   wish.automatic = bool_at(json, {"automatic"});
   wish.window = window_of(find(json, {"window"}));
@@ -88,9 +93,15 @@ Status status_of(const Json& object) {
   status.ordered = bool_at(json, {"ordered"});
   status.message = text_at(json, {"message"});
   status.failed = texts_at(json, "failed");
-  for (const Json& offer : list_at(json, {"offers"})) status.offers.push_back({text_at(offer, {"version"}), text_at(offer, {"release"}), text_at(offer, {"since"})});
-  for (const Json& refusal : list_at(json, {"refused"})) status.refused.push_back({text_at(refusal, {"version"}), text_at(refusal, {"reason"}), text_at(refusal, {"why"})});
-  if (const Json& rewrite = find(json, {"rewrite"}); rewrite.is_object()) status.rewrite = {text_at(rewrite, {"generation"}), text_at(rewrite, {"from"}), text_at(rewrite, {"to"}), action_in(rewrite)};
+  for (const Json& offer : list_at(json, {"offers"})) {
+    status.offers.push_back({text_at(offer, {"version"}), text_at(offer, {"release"}), text_at(offer, {"since"})});
+  }
+  for (const Json& refusal : list_at(json, {"refused"})) {
+    status.refused.push_back({text_at(refusal, {"version"}), text_at(refusal, {"reason"}), text_at(refusal, {"why"})});
+  }
+  if (const Json& rewrite = find(json, {"rewrite"}); rewrite.is_object()) {
+    status.rewrite = {text_at(rewrite, {"generation"}), text_at(rewrite, {"from"}), text_at(rewrite, {"to"}), action_in(rewrite)};
+  }
   if (json.contains("rollout")) status.rollout = progress_from_json(json.at("rollout"));
   if (json.contains("repair")) status.repair = progress_from_json(json.at("repair"));
   status.not_taken = texts_at(json, "notTaken");
@@ -98,10 +109,18 @@ Status status_of(const Json& object) {
 }
 
 Json to_json(const Status& status) {
-  Json json = {{"state", to_text(status.state)}, {"version", status.version}, {"message", status.message}, {"failed", status.failed}, {"offer", status.offers.empty() ? "" : status.offers.front().version}};
+  Json json = {{"state", to_text(status.state)},
+               {"version", status.version},
+               {"message", status.message},
+               {"failed", status.failed},
+               {"offer", status.offers.empty() ? "" : status.offers.front().version}};
   json["offers"] = json["refused"] = Json::array();
-  for (const ShownOffer& offer : status.offers) json["offers"].push_back({{"version", offer.version}, {"release", offer.release}, {"since", offer.since}});
-  for (const ShownRefusal& refusal : status.refused) json["refused"].push_back({{"version", refusal.version}, {"reason", refusal.reason}, {"why", refusal.why}});
+  for (const ShownOffer& offer : status.offers) {
+    json["offers"].push_back({{"version", offer.version}, {"release", offer.release}, {"since", offer.since}});
+  }
+  for (const ShownRefusal& refusal : status.refused) {
+    json["refused"].push_back({{"version", refusal.version}, {"reason", refusal.reason}, {"why", refusal.why}});
+  }
   if (const auto& rewrite = status.rewrite) {
     const auto action = std::find_if(actions.begin(), actions.end(), [&](const auto& known) { return known.first == rewrite->action; });
     json["rewrite"] = {{"generation", rewrite->generation}, {"from", rewrite->from}, {"to", rewrite->to}, {"action", action->second}};

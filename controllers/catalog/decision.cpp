@@ -16,7 +16,9 @@ bool skips_minor(const std::string& from, const std::string& to) {
   return one && other && (other.value().major != one.value().major || other.value().minor > one.value().minor + 1);
 }
 
-const TemplateVersion* find_version(const Observation& seen, const std::string& version) { return seen.source == nullptr ? nullptr : seen.source->find(version); }
+const TemplateVersion* find_version(const Observation& seen, const std::string& version) {
+  return seen.source == nullptr ? nullptr : seen.source->find(version);
+}
 
 std::string release_of(const Observation& seen, const std::string& version) {
   const TemplateVersion* found = find_version(seen, version);
@@ -27,7 +29,8 @@ std::string release_of(const Observation& seen, const std::string& version) {
 std::string version_for(const Observation& seen, const std::string& release) {
   if (seen.source == nullptr) return release;
   const auto& versions = seen.source->versions;
-  const auto found = std::find_if(versions.rbegin(), versions.rend(), [&](const TemplateVersion& version) { return version.release() == release; });
+  const auto found =
+      std::find_if(versions.rbegin(), versions.rend(), [&](const TemplateVersion& version) { return version.release() == release; });
   return found == versions.rend() ? release : found->version;
 }
 
@@ -45,11 +48,15 @@ void show_offers(const Observation& seen, Status& status) {
     if (!offer.is_offered()) {
       status.refused.push_back({offer.version->version, std::string(to_text(offer.refusal)), offer.why});
     } else if (!seen.releases.contains(release)) {
-      status.refused.push_back({offer.version->version, "NoRelease", release.empty() ? "names no Kubernetes release" : "needs the release " + release + ", which this cluster cannot get"});
+      status.refused.push_back(
+          {offer.version->version, "NoRelease",
+           release.empty() ? "names no Kubernetes release" : "needs the release " + release + ", which this cluster cannot get"});
     } else if (skips_minor(seen.cluster.version, release)) {
-      status.refused.push_back({offer.version->version, "SkipsMinorVersion", "cannot be reached from " + seen.cluster.version + " at once"});
+      status.refused.push_back(
+          {offer.version->version, "SkipsMinorVersion", "cannot be reached from " + seen.cluster.version + " at once"});
     } else {
-      const auto known = std::find_if(before.begin(), before.end(), [&](const ShownOffer& each) { return each.version == offer.version->version; });
+      const auto known =
+          std::find_if(before.begin(), before.end(), [&](const ShownOffer& each) { return each.version == offer.version->version; });
       status.offers.push_back({offer.version->version, release, known == before.end() ? runtime::format_rfc3339(seen.now) : known->since});
     }
   }
@@ -57,7 +64,8 @@ void show_offers(const Observation& seen, Status& status) {
 
 void tell_new_offers(const Observation& seen, Decision& decision) {
   for (const ShownOffer& offer : decision.status.offers) {
-    const bool is_known = std::any_of(seen.status.offers.begin(), seen.status.offers.end(), [&](const ShownOffer& each) { return each.version == offer.version; });
+    const bool is_known = std::any_of(seen.status.offers.begin(), seen.status.offers.end(),
+                                      [&](const ShownOffer& each) { return each.version == offer.version; });
     if (!is_known) decision.tales.push_back({"VersionOffered", offer.version + " can be taken: Kubernetes " + offer.release});
   }
 }
@@ -92,7 +100,9 @@ void settle_wish(const Observation& seen, const std::string& version, Decision& 
 /// The offer to take without asking, now; null if there is none.
 const ShownOffer* automatic_offer(const Observation& seen, const Status& status) {
   if (!seen.wish.automatic || (seen.wish.window && !seen.wish.window->contains(seen.now))) return nullptr;
-  const auto next = std::find_if(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) { return std::find(status.failed.begin(), status.failed.end(), offer.version) == status.failed.end(); });
+  const auto next = std::find_if(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) {
+    return std::find(status.failed.begin(), status.failed.end(), offer.version) == status.failed.end();
+  });
   return next == status.offers.end() ? nullptr : &*next;
 }
 
@@ -123,8 +133,10 @@ constexpr std::string_view nothing_to = "there is nothing to ";
 
 /// An action without an upgrade that it could be about.
 std::string answer_to(Action action) {
-  return std::string(nothing_to) + (action == Action::finish ? "finish" : action == Action::cancel ? "cancel"
-                                                                                                   : "roll back") +
+  return std::string(nothing_to) +
+         (action == Action::finish   ? "finish"
+          : action == Action::cancel ? "cancel"
+                                     : "roll back") +
          ": no upgrade is under way, and none waits to be finished";
 }
 
@@ -133,10 +145,14 @@ void rest(const Observation& seen, Decision& decision) {
   const std::string answered = status.message.starts_with(nothing_to) ? status.message : "";
   status.target.clear();
   status.previous.clear();
-  const bool failed_here = !status.failed.empty() && std::any_of(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) { return offer.version == status.failed.back(); });
+  const bool failed_here = !status.failed.empty() && std::any_of(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) {
+    return offer.version == status.failed.back();
+  });
   const std::string taken_back = failed_here ? taken_back_here(status.failed.back()) : "";
   if (!failed_here || !status.message.starts_with(taken_back)) status.message = taken_back;  // which may go on with the reason
-  if (!failed_here && status.offers.empty() && !status.refused.empty()) status.message = status.refused.front().version + " is not offered: it " + status.refused.front().why;
+  if (!failed_here && status.offers.empty() && !status.refused.empty()) {
+    status.message = status.refused.front().version + " is not offered: it " + status.refused.front().why;
+  }
   if (status.message.empty()) status.message = answered;
   if (seen.wish.action != Action::none) {
     status.message = answer_to(seen.wish.action);
@@ -144,12 +160,17 @@ void rest(const Observation& seen, Decision& decision) {
     const bool withdraws_wish = seen.wish.action != Action::finish && !seen.wish.version.empty();
     return settle_wish(seen, withdraws_wish ? status.version : seen.wish.version, decision);
   }
-  const auto offered = [&](const std::string& version) { return std::find_if(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) { return offer.version == version; }); };
+  const auto offered = [&](const std::string& version) {
+    return std::find_if(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) { return offer.version == version; });
+  };
   if (!seen.wish.version.empty() && seen.wish.version != status.version) {
     if (const auto offer = offered(seen.wish.version); offer != status.offers.end()) return begin(seen, *offer, decision);
-    const auto refusal = std::find_if(status.refused.begin(), status.refused.end(), [&](const ShownRefusal& each) { return each.version == seen.wish.version; });
-    const std::string message = seen.wish.version + " is not offered: it " + (refusal != status.refused.end() ? refusal->why : find_version(seen, seen.wish.version) == nullptr ? "is not in the catalog"
-                                                                                                                                                                                : "is older than what runs");
+    const auto refusal = std::find_if(status.refused.begin(), status.refused.end(),
+                                      [&](const ShownRefusal& each) { return each.version == seen.wish.version; });
+    const std::string message = seen.wish.version + " is not offered: it " +
+                                (refusal != status.refused.end()                    ? refusal->why
+                                 : find_version(seen, seen.wish.version) == nullptr ? "is not in the catalog"
+                                                                                    : "is older than what runs");
     if (message != seen.status.message) decision.tales.push_back({"OfferRefused", message, true});
     status.message = message;
     return;
@@ -178,8 +199,12 @@ void note_progress(const WholeView& whole, bool is_at_rest, Decision& decision) 
   if (!whole.progress) return;
   const RolloutProgress& now = *whole.progress;
   const RolloutProgress before = std::exchange(is_at_rest ? status.repair : status.rollout, now).value_or(RolloutProgress());
-  if (now.batch.number > 0 && (now.batch != before.batch || now.step != before.step)) decision.tales.push_back({"BatchStarted", "to " + now.goal + ": " + whole.waits_for});
-  if (!now.stall.empty() && now.stall != before.stall) decision.tales.push_back({"UpgradeStalled", "on the way to " + now.goal + ": " + now.stall, true});
+  if (now.batch.number > 0 && (now.batch != before.batch || now.step != before.step)) {
+    decision.tales.push_back({"BatchStarted", "to " + now.goal + ": " + whole.waits_for});
+  }
+  if (!now.stall.empty() && now.stall != before.stall) {
+    decision.tales.push_back({"UpgradeStalled", "on the way to " + now.goal + ": " + now.stall, true});
+  }
   if (whole.is_done) status.repair.reset();
 }
 
@@ -187,7 +212,8 @@ void note_progress(const WholeView& whole, bool is_at_rest, Decision& decision) 
 void follow(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
   const std::string release = release_of(seen, status.target);
-  const bool wants_back = seen.wish.action == Action::cancel || seen.wish.action == Action::roll_back || (!seen.wish.version.empty() && seen.wish.version == status.previous);
+  const bool wants_back = seen.wish.action == Action::cancel || seen.wish.action == Action::roll_back ||
+                          (!seen.wish.version.empty() && seen.wish.version == status.previous);
   if (wants_back) return go_back(seen, decision, "its owner cancelled it");
   if (seen.whole && !seen.whole->failure.empty()) return go_back(seen, decision, seen.whole->failure);
   if (seen.whole && !seen.whole->is_done) {
@@ -207,8 +233,12 @@ void follow(const Observation& seen, Decision& decision) {
 
 void follow_back(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
-  if (seen.wish.action != Action::none) return settle_wish(seen, seen.wish.version, decision);  // the way back has been taken, and nothing can be finished
-  if (seen.whole) status.message = status.message.substr(0, status.message.rfind(". Now ")) + (seen.whole->is_done ? "" : ". Now " + seen.whole->waits_for);
+  // The way back has been taken, and nothing can be finished.
+  if (seen.wish.action != Action::none) return settle_wish(seen, seen.wish.version, decision);
+  if (seen.whole) {
+    status.message =
+        status.message.substr(0, status.message.rfind(". Now ")) + (seen.whole->is_done ? "" : ". Now " + seen.whole->waits_for);
+  }
   if (seen.whole ? !seen.whole->is_done : !seen.cluster.is_settled || !status.ordered) return;
   if (seen.whole || seen.cluster.version == release_of(seen, status.previous)) {
     status.version = status.previous;
@@ -222,7 +252,8 @@ void follow_back(const Observation& seen, Decision& decision) {
 
 void follow_finished(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
-  const bool wants_back = seen.wish.action == Action::roll_back || seen.wish.action == Action::cancel || (!seen.wish.version.empty() && seen.wish.version == status.previous);
+  const bool wants_back = seen.wish.action == Action::roll_back || seen.wish.action == Action::cancel ||
+                          (!seen.wish.version.empty() && seen.wish.version == status.previous);
   if (wants_back) return go_back(seen, decision, "its owner wants it");
   const bool wants_another = !seen.wish.version.empty() && seen.wish.version != status.version;
   const bool goes_on = seen.source != nullptr && automatic_offer(seen, status) != nullptr;
@@ -234,7 +265,8 @@ void follow_finished(const Observation& seen, Decision& decision) {
   }
   const TemplateVersion* running = find_version(seen, status.version);
   if (running == nullptr || !running->withdrawn) return;
-  const std::string message = status.version + " was withdrawn: " + *running->withdrawn + "; set action to rollback to go back to " + status.previous;
+  const std::string message =
+      status.version + " was withdrawn: " + *running->withdrawn + "; set action to rollback to go back to " + status.previous;
   if (message != status.message) decision.tales.push_back({"RunningWithdrawn", message, true});
   status.message = message;
 }
@@ -263,7 +295,8 @@ ClusterView cluster_view_of(const Json& cluster_version) {
   const Json& status = runtime::find(cluster_version, {"status"});
   view.version = runtime::text_at(status, {"version"});
   view.desired = runtime::text_at(cluster_version, {"spec", "desired"});
-  view.is_settled = !runtime::find(status, {"upgrade"}).is_object() && runtime::integer_at(status, {"observedGeneration"}) >= runtime::integer_at(cluster_version, {"metadata", "generation"});
+  view.is_settled = !runtime::find(status, {"upgrade"}).is_object() &&
+                    runtime::integer_at(status, {"observedGeneration"}) >= runtime::integer_at(cluster_version, {"metadata", "generation"});
   view.failed = runtime::text_at(status, {"failed", "version"});
   view.failure = runtime::text_at(status, {"failure"});
   view.progress = runtime::text_at(status, {"progress"});
@@ -281,7 +314,8 @@ Decision decide(const Observation& seen) {
     return decision;
   }
   const bool is_at_rest = status.state == State::active || status.state == State::upgraded;
-  const bool is_unknown = status.version.empty() || release_of(seen, status.version) != seen.cluster.version || (status.state == State::active && seen.source != nullptr && find_version(seen, status.version) == nullptr);
+  const bool is_unknown = status.version.empty() || release_of(seen, status.version) != seen.cluster.version ||
+                          (status.state == State::active && seen.source != nullptr && find_version(seen, status.version) == nullptr);
   if (seen.whole) {
     note_progress(*seen.whole, is_at_rest, decision);
   } else if (is_at_rest && seen.cluster.is_settled && is_unknown) {

@@ -1,6 +1,7 @@
 /// @file decision.hpp
-/// What becomes of a cluster's template: which versions it is offered, and how an upgrade goes on, is cancelled, rolled back or finished. Pure.
-/// Promise: only what is offered is begun; one upgrade at a time; and a version that was taken back here is not taken automatically again.
+/// What becomes of a cluster's template: which versions it is offered, and how an upgrade goes on, is cancelled, rolled back or finished.
+/// Pure. Promise: only what is offered is begun; one upgrade at a time; and a version that was taken back here is not taken automatically
+/// again.
 #pragma once
 
 #include <set>

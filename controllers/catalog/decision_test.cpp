@@ -90,7 +90,8 @@ TEST(CatalogDecision, TakesAnOfferAtOneClickAndFinishes) {
 
 TEST(CatalogDecision, RefusesWhatIsNotOffered) {
   Cluster cluster;
-  for (const auto& [version, why] : {std::pair("v1.34.1-a", "v1.34.1-a is not offered: it cannot be reached from v1.32.13 at once"), std::pair("v9", "v9 is not offered: it is not in the catalog")}) {
+  for (const auto& [version, why] : {std::pair("v1.34.1-a", "v1.34.1-a is not offered: it cannot be reached from v1.32.13 at once"),
+                                     std::pair("v9", "v9 is not offered: it is not in the catalog")}) {
     cluster.seen.wish.version = version;
     EXPECT_EQ(cluster.step().desired, "");
     EXPECT_EQ(cluster.seen.status.message, why);
@@ -100,7 +101,8 @@ TEST(CatalogDecision, RefusesWhatIsNotOffered) {
   EXPECT_EQ(cluster.step().desired, "");
   EXPECT_EQ(cluster.seen.status.message, "v1.33.4-a is not offered: it was withdrawn: loses data");
   cluster.seen.wish.version = "";
-  EXPECT_EQ(cluster.step().status.message, "v1.34.1-a is not offered: it cannot be reached from v1.32.13 at once") << "nothing is on offer, and this is why";
+  EXPECT_EQ(cluster.step().status.message, "v1.34.1-a is not offered: it cannot be reached from v1.32.13 at once")
+      << "nothing is on offer, and this is why";
 }
 
 TEST(CatalogDecision, CancelsAndRollsBack) {
@@ -124,13 +126,15 @@ TEST(CatalogDecision, CancelsAndRollsBack) {
 }
 
 TEST(CatalogDecision, SaysSoWhereThereIsNothingToDo) {
-  for (const auto& [action, what] : {std::pair(Action::roll_back, "roll back"), std::pair(Action::finish, "finish"), std::pair(Action::cancel, "cancel")}) {
+  for (const auto& [action, what] :
+       {std::pair(Action::roll_back, "roll back"), std::pair(Action::finish, "finish"), std::pair(Action::cancel, "cancel")}) {
     Cluster cluster;
     cluster.step();
     cluster.seen.wish.action = action;
     cluster.step();
     EXPECT_EQ(cluster.seen.wish.action, Action::none);
-    EXPECT_EQ(cluster.step().status.message, std::string("there is nothing to ") + what + ": no upgrade is under way, and none waits to be finished");
+    EXPECT_EQ(cluster.step().status.message,
+              std::string("there is nothing to ") + what + ": no upgrade is under way, and none waits to be finished");
     EXPECT_EQ(cluster.told, "VersionOffered NothingToDo ");
     cluster.seen.wish.version = "v1.33.4-a";
     EXPECT_EQ(cluster.step().status.message, "to v1.33.4-a");

@@ -17,7 +17,9 @@ std::size_t version_count(const templates::Catalog& catalog) {
 /// With a key that is none, no verdict would ever count, and nobody would know why.
 std::string trouble_with_keys(const std::vector<std::string>& keys) {
   for (std::size_t at = 0; at < keys.size(); ++at) {
-    if (const std::string trouble = templates::trouble_with_key(keys[at]); !trouble.empty()) return "spec.keys[" + std::to_string(at) + "] " + trouble;
+    if (const std::string trouble = templates::trouble_with_key(keys[at]); !trouble.empty()) {
+      return "spec.keys[" + std::to_string(at) + "] " + trouble;
+    }
   }
   return "";
 }
@@ -36,7 +38,8 @@ Json status_of_source(const FollowedCatalog& followed, const std::string& addres
 
 }  // namespace
 
-FollowedCatalogs::FollowedCatalogs(runtime::Runtime& runtime, client::KubernetesClient& client, std::string directory, runtime::Event& changed)
+FollowedCatalogs::FollowedCatalogs(runtime::Runtime& runtime, client::KubernetesClient& client, std::string directory,
+                                   runtime::Event& changed)
     : runtime_(runtime), client_(client), directory_(std::move(directory)), changed_(changed) {}
 
 Task<Result<void>> FollowedCatalogs::look() {
@@ -63,7 +66,9 @@ Task<Result<void>> FollowedCatalogs::look_at(std::string name, Json object) {
   } else if (location) {
     templates::SourceOptions options;
     options.location = location.value();
-    if (options.location.kind == templates::SourceKind::folder && !address.starts_with('/')) options.location.address = directory_ + "/" + address;
+    if (options.location.kind == templates::SourceKind::folder && !address.starts_with('/')) {
+      options.location.address = directory_ + "/" + address;
+    }
     options.cache = directory_ + "/copies/" + name;
     followed.source = std::make_shared<templates::CatalogSource>(runtime_, std::move(options));
   }
@@ -76,15 +81,18 @@ Task<Result<void>> FollowedCatalogs::look_at(std::string name, Json object) {
   changed_.set();
   object["status"] = std::move(status);
   auto saved = co_await client_.update_status(types::catalogs, std::move(object));
-  if (!saved && saved.error().code != runtime::ErrorCode::conflict && saved.error().code != runtime::ErrorCode::not_found) co_return saved.error();
+  if (!saved && saved.error().code != runtime::ErrorCode::conflict && saved.error().code != runtime::ErrorCode::not_found) {
+    co_return saved.error();
+  }
   co_return runtime::success();
 }
 
 const FollowedCatalog* FollowedCatalogs::find(const std::string& name, std::string& why_not) const {
   const auto found = name.empty() && followed_.size() == 1 ? followed_.begin() : followed_.find(name);
   if (found == followed_.end()) {
-    why_not = !name.empty() ? "there is no Catalog " + name : followed_.empty() ? "there is no Catalog yet; create one"
-                                                                                : "there are several Catalogs; say which in spec.catalog";
+    why_not = !name.empty()       ? "there is no Catalog " + name
+              : followed_.empty() ? "there is no Catalog yet; create one"
+                                  : "there are several Catalogs; say which in spec.catalog";
     return nullptr;
   }
   const FollowedCatalog& followed = found->second;

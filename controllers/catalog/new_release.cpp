@@ -9,7 +9,9 @@ namespace skidpad::controllers::catalog {
 Json new_release(const Releases& known, const std::string& version) {
   const auto wanted = runtime::parse_version(version);
   if (!wanted || known.contains(version)) return nullptr;
-  const auto is_of_same_minor = [&wanted](const runtime::Version& other) { return other.major == wanted.value().major && other.minor == wanted.value().minor; };
+  const auto is_of_same_minor = [&wanted](const runtime::Version& other) {
+    return other.major == wanted.value().major && other.minor == wanted.value().minor;
+  };
   const Json* closest = nullptr;
   std::optional<runtime::Version> version_of_closest;
   for (const auto& [text, release] : known) {

@@ -20,7 +20,9 @@ std::string advertised_address(const Json& container) {
   const Json& command = runtime::list_at(container, {"command"});
   if (std::find(command.begin(), command.end(), on_all_addresses) == command.end()) return "";
   for (const Json& word : command) {
-    if (word.is_string() && word.get<std::string>().starts_with(advertise_flag)) return word.get<std::string>().substr(advertise_flag.size());
+    if (word.is_string() && word.get<std::string>().starts_with(advertise_flag)) {
+      return word.get<std::string>().substr(advertise_flag.size());
+    }
   }
   return "";
 }
@@ -57,14 +59,18 @@ std::optional<std::uint16_t> shared_port(const Json& pod) {
 
 std::string address_of_parent(const Json& parent, const std::string& node_address) {
   const Json& containers = runtime::list_at(parent, {"spec", "containers"});
-  return std::any_of(containers.begin(), containers.end(), [](const Json& container) { return !advertised_address(container).empty(); }) ? "127.0.0.1" : node_address;
+  return std::any_of(containers.begin(), containers.end(), [](const Json& container) { return !advertised_address(container).empty(); })
+             ? "127.0.0.1"
+             : node_address;
 }
 
 void keep_off_loopback(Json& copy) {
   if (!shared_port(copy)) return;
   for (Json& container : copy["spec"]["containers"]) {
     const std::string address = advertised_address(container);
-    if (!address.empty()) std::replace(container["command"].begin(), container["command"].end(), Json(on_all_addresses), Json("--bind-address=" + address));
+    if (!address.empty()) {
+      std::replace(container["command"].begin(), container["command"].end(), Json(on_all_addresses), Json("--bind-address=" + address));
+    }
   }
 }
 

@@ -1,9 +1,9 @@
 /// @file shared_port.hpp
-/// Whether a parent serves yet where its copy does, too. An API server with --permit-port-sharing takes the port when it begins and answers 4 to
-/// 10 s later: what the kernel gives to it until then waits, and without the copy everything would.
-/// It also calls itself, and does not come up if its copy gets one of the first calls. So where a parent listens on all addresses, its copy
-/// listens on the advertised one alone: the kernel gives it every client, and the parent all that comes over loopback.
-/// Limit: where both listen on one address, asked is whoever gets the connection, and one look in 256 takes a parent that begins for one that serves.
+/// Whether a parent serves yet where its copy does, too. An API server with --permit-port-sharing takes the port when it begins and answers
+/// 4 to 10 s later: what the kernel gives to it until then waits, and without the copy everything would. It also calls itself, and does not
+/// come up if its copy gets one of the first calls. So where a parent listens on all addresses, its copy listens on the advertised one
+/// alone: the kernel gives it every client, and the parent all that comes over loopback. Limit: where both listen on one address, asked is
+/// whoever gets the connection, and one look in 256 takes a parent that begins for one that serves.
 #pragma once
 
 #include <optional>

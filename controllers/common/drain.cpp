@@ -8,15 +8,12 @@ namespace {
 constexpr const char* cordoned_by_us = "cordoned";
 
 /// Evicting it would change nothing.
-bool stays_with_its_node(const client::ObjectPointer& pod) {
-  return client::comes_back_to_its_node(*pod) || client::is_pod_finished(*pod);
-}
+bool stays_with_its_node(const client::ObjectPointer& pod) { return client::comes_back_to_its_node(*pod) || client::is_pod_finished(*pod); }
 
 }  // namespace
 
 Json cordon_patch(const Json& node, const std::string& mark) {
-  const bool is_foreign =
-      runtime::bool_at(node, {"spec", "unschedulable"}) && client::annotation(node, mark) != cordoned_by_us;
+  const bool is_foreign = runtime::bool_at(node, {"spec", "unschedulable"}) && client::annotation(node, mark) != cordoned_by_us;
   Json patch = Json::object();
   patch["metadata"]["annotations"][mark] = is_foreign ? "cordoned-before" : cordoned_by_us;
   patch["spec"]["unschedulable"] = true;
@@ -63,7 +60,9 @@ runtime::Task<runtime::Result<void>> delete_pods_of(client::KubernetesClient& cl
     at_once.grace_period_seconds = 0;
     at_once.uid = client::uid_of(*pod);
     auto removed = co_await client.remove(client::types::pods, client::namespace_of(*pod), client::name_of(*pod), std::move(at_once));
-    if (!removed && removed.error().code != runtime::ErrorCode::not_found && removed.error().code != runtime::ErrorCode::conflict) co_return removed.error();
+    if (!removed && removed.error().code != runtime::ErrorCode::not_found && removed.error().code != runtime::ErrorCode::conflict) {
+      co_return removed.error();
+    }
   }
   co_return runtime::success();
 }

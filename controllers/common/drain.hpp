@@ -1,7 +1,7 @@
 /// @file drain.hpp
 /// Cordons and drains a node (behaviour N8).
-/// Promise: the pods of a running node leave only through the eviction API, so their disruption budgets hold. Every call may be repeated, by any leader.
-/// Limits: nothing here waits. The caller asks again, keeps the deadline, and reports drain_timed_out when it passes.
+/// Promise: the pods of a running node leave only through the eviction API, so their disruption budgets hold. Every call may be repeated,
+/// by any leader. Limits: nothing here waits. The caller asks again, keeps the deadline, and reports drain_timed_out when it passes.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"

@@ -33,7 +33,9 @@ inline std::string why_no_upgrade(const EtcdVersion& from, const EtcdVersion& to
   if (to < from) return "a downgrade is refused: etcd may not read the newer data";
   if (to.major != from.major || to.minor > from.minor + 1) return "more than one minor version in one step is refused";
   for (const EtcdVersion& oldest : {EtcdVersion{3, 5, 32}, EtcdVersion{3, 6, 11}}) {
-    if (from.is_same_minor(oldest) && from < oldest && to.minor > from.minor) return "3." + std::to_string(to.minor) + " can only follow " + oldest.text() + " or later";
+    if (from.is_same_minor(oldest) && from < oldest && to.minor > from.minor) {
+      return "3." + std::to_string(to.minor) + " can only follow " + oldest.text() + " or later";
+    }
   }
   return "";
 }

@@ -28,15 +28,23 @@ std::string managed_manifest_problem(const Json& manifest, const std::string& na
     return "kind: cannot be managed; expected one of " + kinds;
   }
   if (text_at(manifest, {"apiVersion"}) != type->api_version()) return "apiVersion: does not fit the kind; expected " + type->api_version();
-  if (!client::dns1123_subdomain_problems(client::name_of(manifest)).empty()) return "metadata.name: is not a name; expected lower-case letters, digits, '-' and '.'";
-  if (const std::string& given = client::namespace_of(manifest); !given.empty() && given != namespace_name) return "metadata.namespace: is out of reach; expected " + namespace_name;
+  if (!client::dns1123_subdomain_problems(client::name_of(manifest)).empty()) {
+    return "metadata.name: is not a name; expected lower-case letters, digits, '-' and '.'";
+  }
+  if (const std::string& given = client::namespace_of(manifest); !given.empty() && given != namespace_name) {
+    return "metadata.namespace: is out of reach; expected " + namespace_name;
+  }
   for (const std::string key : {"labels", "annotations"}) {
-    if (const Json& map = runtime::find(manifest, {"metadata", key}); !map.is_null() && !map.is_object()) return "metadata." + key + ": is not a map; expected names with values";
+    if (const Json& map = runtime::find(manifest, {"metadata", key}); !map.is_null() && !map.is_object()) {
+      return "metadata." + key + ": is not a map; expected names with values";
+    }
   }
   return "";
 }
 
-bool is_of_managed_set(const Json& object, const std::string& set) { return text_at(client::labels_of(object), {managed_label}) == set && client::controller_of(object).is_null(); }
+bool is_of_managed_set(const Json& object, const std::string& set) {
+  return text_at(client::labels_of(object), {managed_label}) == set && client::controller_of(object).is_null();
+}
 
 bool has_managed_object_rolled_out(const Json& object) {
   const std::string kind = text_at(object, {"kind"});
@@ -44,7 +52,10 @@ bool has_managed_object_rolled_out(const Json& object) {
   const auto count = [&object](const char* field) { return integer_at(object, {"status", field}); };
   if (count("observedGeneration") < integer_at(object, {"metadata", "generation"})) return false;
   const bool rolls = text_at(object, {"spec", "updateStrategy", "type"}) != "OnDelete";
-  if (kind == "DaemonSet") return count("numberReady") >= count("desiredNumberScheduled") && (!rolls || count("updatedNumberScheduled") >= count("desiredNumberScheduled"));
+  if (kind == "DaemonSet") {
+    return count("numberReady") >= count("desiredNumberScheduled") &&
+           (!rolls || count("updatedNumberScheduled") >= count("desiredNumberScheduled"));
+  }
   const std::int64_t wanted = integer_at(object, {"spec", "replicas"}, 1);
   const std::int64_t kept = integer_at(object, {"spec", "updateStrategy", "rollingUpdate", "partition"});
   return count("replicas") == wanted && count("readyReplicas") == wanted && (!rolls || count("updatedReplicas") >= wanted - kept);
@@ -56,14 +67,17 @@ std::span<const client::ResourceType> managed_types() {
   using namespace client::types;
   static const client::ResourceType checks{"skidpad.dev", "v1", "healthchecks", "HealthCheck", client::Scope::namespaced};
   static const client::ResourceType policies{"skidpad.dev", "v1", "scalepolicies", "ScalePolicy", client::Scope::namespaced};
-  static const std::vector<client::ResourceType> all{checks, policies, deployments, daemon_sets, stateful_sets, pod_disruption_budgets, services, config_maps, service_accounts};
+  static const std::vector<client::ResourceType> all{
+      checks, policies, deployments, daemon_sets, stateful_sets, pod_disruption_budgets, services, config_maps, service_accounts};
   return all;
 }
 
 Json managed_objects_rules() {
   Json rules = Json::array();
   for (const client::ResourceType& type : managed_types()) {
-    rules.push_back({{"apiGroups", Json::array({type.group})}, {"resources", Json::array({type.plural})}, {"verbs", {"list", "create", "patch", "delete"}}});
+    rules.push_back({{"apiGroups", Json::array({type.group})},
+                     {"resources", Json::array({type.plural})},
+                     {"verbs", {"list", "create", "patch", "delete"}}});
   }
   return rules;
 }
@@ -76,7 +90,9 @@ std::string managed_list_problem(const Json& list, const std::string& namespace_
   std::set<std::string> titles;
   for (std::size_t i = 0; i < list.size(); ++i) {
     std::string problem = managed_manifest_problem(list[i], namespace_name);
-    if (problem.empty() && !titles.insert(managed_title(list[i])).second) problem = "metadata.name: repeats " + managed_title(list[i]) + "; expected each object once";
+    if (problem.empty() && !titles.insert(managed_title(list[i])).second) {
+      problem = "metadata.name: repeats " + managed_title(list[i]) + "; expected each object once";
+    }
     if (!problem.empty()) return "[" + std::to_string(i) + "]." + problem;
   }
   return "";
@@ -95,14 +111,17 @@ ManagedDifference managed_difference(const std::string& set, const Json& list, c
     } else if (object == nullptr || client::annotation(*object, managed_digest) != digest) {
       manifest["metadata"]["labels"][managed_label] = set;
       manifest["metadata"]["annotations"][managed_digest] = digest;
-      if (object != nullptr) manifest["metadata"]["resourceVersion"] = client::resource_version_of(*object);  // its label may be removed meanwhile
+      // Its label may be removed meanwhile.
+      if (object != nullptr) manifest["metadata"]["resourceVersion"] = client::resource_version_of(*object);
       difference.outdated.push_back(std::move(manifest));
     } else if (client::is_deleting(*object) || !has_managed_object_rolled_out(*object)) {
       difference.unready.push_back(title);
     }
   }
   for (const Json& object : live) {
-    if (unlisted.contains(managed_title(object)) && is_of_managed_set(object, set) && !client::is_deleting(object)) difference.surplus.push_back(object);
+    if (unlisted.contains(managed_title(object)) && is_of_managed_set(object, set) && !client::is_deleting(object)) {
+      difference.surplus.push_back(object);
+    }
   }
   return difference;
 }
@@ -125,7 +144,8 @@ runtime::Task<runtime::Result<void>> ManagedObjects::apply(std::vector<Json> man
   options.field_manager = "skidpad-" + set_;
   options.force = true;
   for (const Json& manifest : manifests) {
-    auto applied = co_await client_.patch(*managed_type_of(manifest), namespace_, client::name_of(manifest), client::PatchType::apply, manifest, "", options);
+    auto applied = co_await client_.patch(*managed_type_of(manifest), namespace_, client::name_of(manifest), client::PatchType::apply,
+                                          manifest, "", options);
     if (!applied) co_return runtime::wrap(applied.error(), "applying " + managed_title(manifest));
   }
   co_return runtime::success();
@@ -138,7 +158,9 @@ runtime::Task<runtime::Result<void>> ManagedObjects::prune(std::vector<Json> obj
     as_seen.resource_version = client::resource_version_of(object);
     as_seen.propagation = client::Propagation::background;
     auto removed = co_await client_.remove(*managed_type_of(object), namespace_, client::name_of(object), as_seen);
-    if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return runtime::wrap(removed.error(), "pruning " + managed_title(object));
+    if (!removed && removed.error().code != runtime::ErrorCode::not_found) {
+      co_return runtime::wrap(removed.error(), "pruning " + managed_title(object));
+    }
   }
   co_return runtime::success();
 }

@@ -1,7 +1,7 @@
 /// @file managed_objects.hpp
 /// Objects that come with a release or a template: applied from its list, and pruned once a later list lacks them (behaviour U16).
-/// Promise: an object without the label of its set is never changed or deleted, nor is one that a controller owns. Fields that the list does
-/// not name are kept. Every call may be repeated after a crash.
+/// Promise: an object without the label of its set is never changed or deleted, nor is one that a controller owns. Fields that the list
+/// does not name are kept. Every call may be repeated after a crash.
 #pragma once
 
 #include <span>
@@ -36,7 +36,8 @@ ManagedDifference managed_difference(const std::string& set, const Json& list, c
 
 class ManagedObjects {
  public:
-  ManagedObjects(client::KubernetesClient& client, std::string set, std::string namespace_name = "kube-system") : client_(client), set_(std::move(set)), namespace_(std::move(namespace_name)) {}
+  ManagedObjects(client::KubernetesClient& client, std::string set, std::string namespace_name = "kube-system")
+      : client_(client), set_(std::move(set)), namespace_(std::move(namespace_name)) {}
 
   /// From the API itself, with one request for each type. The list must have no problem.
   runtime::Task<runtime::Result<ManagedDifference>> compare(Json list);

@@ -15,7 +15,8 @@ void measure_reconcile(client::Metrics& metrics, const char* controller, runtime
 
 /// Stops the reconcile at the deadline, with the error timeout. Records its duration, and the reason of a failure.
 template <class T>
-runtime::Task<runtime::Result<T>> run_reconcile(runtime::Clock& clock, client::Metrics& metrics, const char* controller, runtime::Task<runtime::Result<T>> reconcile,
+runtime::Task<runtime::Result<T>> run_reconcile(runtime::Clock& clock, client::Metrics& metrics, const char* controller,
+                                                runtime::Task<runtime::Result<T>> reconcile,
                                                 runtime::Duration deadline = reconcile_deadline) {
   const runtime::Instant began = clock.now();
   auto result = co_await runtime::with_timeout(clock, deadline, std::move(reconcile), "reconciling");

@@ -50,8 +50,9 @@ TEST(RunReconcile, StopsAtTheDeadlineAndCountsFailuresByReason) {
   process.executable = "/bin/loop";
   ASSERT_TRUE(world.add_machine(machine).start(process));
   world.run_until(world.now() + 1h);
-  for (const std::string line : {R"(duration_seconds_count{controller="a"} 3)", R"(duration_seconds_sum{controller="a"} 1803)", R"(errors_total{controller="a",reason="conflict"} 1)",
-                                 R"(errors_total{controller="a",reason="timeout"} 1)"}) {
+  for (const std::string line :
+       {R"(duration_seconds_count{controller="a"} 3)", R"(duration_seconds_sum{controller="a"} 1803)",
+        R"(errors_total{controller="a",reason="conflict"} 1)", R"(errors_total{controller="a",reason="timeout"} 1)"}) {
     EXPECT_THAT(metrics.text(), HasSubstr("controller_reconcile_" + line + "\n"));
   }
 }

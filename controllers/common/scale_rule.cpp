@@ -6,7 +6,9 @@ namespace skidpad::controllers {
 
 std::string ScaleRule::problem() const {
   for (const auto& [field, value] : {std::pair("min", min), std::pair("max", max), std::pair("increment", increment)}) {
-    if (value < 1 || value > scale_limit) return std::string(field) + ": is " + std::to_string(value) + "; expected 1 to " + std::to_string(scale_limit);
+    if (value < 1 || value > scale_limit) {
+      return std::string(field) + ": is " + std::to_string(value) + "; expected 1 to " + std::to_string(scale_limit);
+    }
   }
   return max < min ? "max: is " + std::to_string(max) + "; expected at least min, which is " + std::to_string(min) : "";
 }

@@ -1,6 +1,7 @@
 /// @file scale_rule.hpp
 /// The next size of a service under a scale policy (behaviour P4). Pure.
-/// Promise: the result lies between minimum and maximum. Within them it grows by one increment at most, and only while every instance is healthy.
+/// Promise: the result lies between minimum and maximum. Within them it grows by one increment at most, and only while every instance is
+/// healthy.
 #pragma once
 
 #include <cstdint>

@@ -33,7 +33,8 @@ class StateStore {
     object["metadata"]["name"] = name_;
     object["metadata"]["namespace"] = namespace_;
     object["data"][data_key] = to_json(state).dump();
-    auto writing = exists ? client_.update(client::types::config_maps, std::move(object)) : client_.create(client::types::config_maps, std::move(object));
+    auto writing = exists ? client_.update(client::types::config_maps, std::move(object))
+                          : client_.create(client::types::config_maps, std::move(object));
     CO_TRY(object_, co_await std::move(writing));
     co_return runtime::success();
   }

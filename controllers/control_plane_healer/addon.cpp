@@ -46,7 +46,8 @@ std::vector<std::string> command_for(const cluster::AddonSite& site) {
                                       "--max-retry=" + std::to_string(limits.max_retry)};
   if (site.settings.flag("repair_quorum")) {
     const language::TimeSpan every = site.settings.span("snapshot_every").value_or(language::TimeSpan(30 * timers.healer_poll_interval));
-    command.insert(command.end(), {"--repair-quorum=true", "--snapshot-every=" + format_go_duration(every.fixed), "--snapshot-directory=/snapshots"});
+    command.insert(command.end(),
+                   {"--repair-quorum=true", "--snapshot-every=" + format_go_duration(every.fixed), "--snapshot-directory=/snapshots"});
   }
   if (limits.paused) command.emplace_back("--paused=true");
   cluster::add_leader_election(command, timers);
@@ -62,7 +63,8 @@ Json own_object_rule(const char* group, const char* resource, const std::string&
 /// Whichever machine survives has an instance.
 void put_one_on_each_node(Json& deployment) {
   const Json term = {{"topologyKey", "kubernetes.io/hostname"}, {"labelSelector", deployment["spec"]["selector"]}};
-  deployment["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] = Json::array({term});
+  deployment["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] =
+      Json::array({term});
   deployment["spec"]["strategy"] = {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxSurge", 0}, {"maxUnavailable", 1}}}};
 }
 
@@ -79,20 +81,16 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   pods.replicas = site.plan.control_plane_nodes().size();
   pods.metrics_port = addon().metrics_port;
   pods.command = command_for(site);
-  pods.rules = Json::array({access_rule({""}, {"nodes"}, {"get", "patch", "delete"}),
-                            access_rule({""}, {"pods"}, {"list", "delete"}),
-                            access_rule({""}, {"pods/eviction"}, {"create"}),
-                            access_rule({""}, {"events"}, {"create", "patch"})});
+  pods.rules = Json::array({access_rule({""}, {"nodes"}, {"get", "patch", "delete"}), access_rule({""}, {"pods"}, {"list", "delete"}),
+                            access_rule({""}, {"pods/eviction"}, {"create"}), access_rule({""}, {"events"}, {"create", "patch"})});
   if (cluster::planes_can_move(site.spec)) {
     pods.command.emplace_back("--follow-topology=true");
     pods.rules.push_back(access_rule({"skidpad.dev"}, {"clustertopologies"}, {"get"}));
   }
-  pods.own_namespace_rules = Json::array({access_rule({""}, {"configmaps"}, {"create"}),
-                                          access_rule({"coordination.k8s.io"}, {"leases"}, {"create"}),
-                                          own_object_rule("", "configmaps", pods.name + "-state"),
-                                          own_object_rule("coordination.k8s.io", "leases", pods.name)});
-  pods.files = {{"templates.json", templates_for(site).dump()},
-                {"provider-token", site.spec.provider_token}};
+  pods.own_namespace_rules =
+      Json::array({access_rule({""}, {"configmaps"}, {"create"}), access_rule({"coordination.k8s.io"}, {"leases"}, {"create"}),
+                   own_object_rule("", "configmaps", pods.name + "-state"), own_object_rule("coordination.k8s.io", "leases", pods.name)});
+  pods.files = {{"templates.json", templates_for(site).dump()}, {"provider-token", site.spec.provider_token}};
   cluster::give_etcd_access(pods, site.etcd);
   pods.secret_files = true;
   std::vector<Json> objects = controller_objects(site.plan, std::move(pods));
@@ -115,13 +113,21 @@ const cluster::Addon& addon() {
       .about = "replaces control-plane and etcd machines, together with their etcd members; for static pods only",
       .keys = {{"enabled", Need::optional, "whether it runs", language::FlagRule{}, true},
                {"paused", Need::optional, "runs, but must not act", language::FlagRule{}, false},
-               {"unhealthy_after", Need::optional, "a machine is replaced when it has been unhealthy for this long; healer_unhealthy_after when absent", SpanRule{}},
-               {"never_joined_after", Need::optional, "a new machine that is not healthy by then has failed; healer_never_joined_after when absent", SpanRule{}},
-               {"repair_quorum", Need::optional, "restarts etcd from a survivor or a snapshot when the machines of its quorum are destroyed; this can lose writes", language::FlagRule{}, false},
-               {"snapshot_every", Need::optional, "with repair_quorum: the time between snapshots, or 0s for none; 30x healer_poll_interval when absent", SpanRule{.zero_allowed = true}},
+               {"unhealthy_after", Need::optional,
+                "a machine is replaced when it has been unhealthy for this long; healer_unhealthy_after when absent", SpanRule{}},
+               {"never_joined_after", Need::optional,
+                "a new machine that is not healthy by then has failed; healer_never_joined_after when absent", SpanRule{}},
+               {"repair_quorum", Need::optional,
+                "restarts etcd from a survivor or a snapshot when the machines of its quorum are destroyed; this can lose writes",
+                language::FlagRule{}, false},
+               {"snapshot_every", Need::optional,
+                "with repair_quorum: the time between snapshots, or 0s for none; 30x healer_poll_interval when absent",
+                SpanRule{.zero_allowed = true}},
                {"max_retry", Need::optional, "the most retries in a row for one machine", language::CountRule{0, 100}, std::uint32_t{5}},
-               {"retry_period", Need::optional, "the wait before a retry; 6x healer_poll_interval when absent", SpanRule{.zero_allowed = true}},
-               {"min_healthy_period", Need::optional, "replacing a replacement sooner counts as a retry; 360x healer_poll_interval when absent", SpanRule{}}},
+               {"retry_period", Need::optional, "the wait before a retry; 6x healer_poll_interval when absent",
+                SpanRule{.zero_allowed = true}},
+               {"min_healthy_period", Need::optional,
+                "replacing a replacement sooner counts as a retry; 360x healer_poll_interval when absent", SpanRule{}}},
       .steps = {{"RemediationStarted", "the replacement of a control-plane machine has started"},
                 {"LeadershipMoved", "etcd's leadership has left the old machine"},
                 {"MachineCreated", "the old machine and its member are gone, and a new machine was created"},

@@ -26,11 +26,15 @@ Result<std::vector<MachineSpec>> parse_templates(const std::string& text) {
   if (!list.is_array() || list.empty()) return runtime::Error(runtime::ErrorCode::invalid, "expected a list of machines");
   std::vector<MachineSpec> templates;
   for (const Json& item : list) {
-    const auto refuse = [&](const std::string& what) { return runtime::Error(runtime::ErrorCode::invalid, "[" + std::to_string(templates.size()) + "]." + what); };
+    const auto refuse = [&](const std::string& what) {
+      return runtime::Error(runtime::ErrorCode::invalid, "[" + std::to_string(templates.size()) + "]." + what);
+    };
     auto parsed = client::machines::machine_spec_from_json(item);
     if (!parsed) return refuse(parsed.error().message);
     MachineSpec& machine = parsed.value();
-    if (machine.name.empty() || machine.name.size() > seat_name_length_max) return refuse("name: expected 1 to " + std::to_string(seat_name_length_max) + " characters");
+    if (machine.name.empty() || machine.name.size() > seat_name_length_max) {
+      return refuse("name: expected 1 to " + std::to_string(seat_name_length_max) + " characters");
+    }
     if (std::ranges::count(templates, machine.name, &MachineSpec::name) > 0) return refuse("name: expected each machine once");
     if (machine.labels["role"] == "etcd") machine.labels["etcd"] = "true";
     else if (machine.labels["role"] != "control-plane") return refuse("labels.role: expected control-plane or etcd");

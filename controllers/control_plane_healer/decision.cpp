@@ -50,7 +50,9 @@ Symptom health_of(const Survey& seen, const Seat& seat) {
   return seat.is_ready() ? Symptom::none : Symptom::not_ready;
 }
 
-Symptom symptom_of(const Survey& seen, const Seat& seat) { return seat.is_marked(annotations::remediate) ? Symptom::requested : health_of(seen, seat); }
+Symptom symptom_of(const Survey& seen, const Seat& seat) {
+  return seat.is_marked(annotations::remediate) ? Symptom::requested : health_of(seen, seat);
+}
 
 /// Without its kubelet, nothing would restart the member.
 bool is_dependable(const Survey& seen, const Seat& seat) { return has_healthy_voter(seen, seat) && seat.is_ready(); }
@@ -72,7 +74,9 @@ std::vector<const Seat*> due_by_urgency(const Situation& it) {
   for (const Seat& seat : it.seen.seats) {
     if (is_due(it, seat)) due.push_back(&seat);
   }
-  std::ranges::sort(due, {}, [&](const Seat* seat) { return std::tuple(symptom_of(it.seen, *seat), seat->machine ? seat->machine->created : WallTime{}, seat->name); });
+  std::ranges::sort(due, {}, [&](const Seat* seat) {
+    return std::tuple(symptom_of(it.seen, *seat), seat->machine ? seat->machine->created : WallTime{}, seat->name);
+  });
   return due;
 }
 
@@ -103,7 +107,9 @@ Gate no_other_replacement(const Situation& it, const Seat& seat) {
 Gate within_retry_limits(const Situation& it, const Seat& seat) {
   const SeatRecord& record = it.state.seats.at(seat.name);
   const std::int64_t attempts = attempts_before(it.policy, record, it.now);
-  if (attempts > it.policy.retry_count_max) return impossible("the retry limit of " + std::to_string(it.policy.retry_count_max) + " is reached");
+  if (attempts > it.policy.retry_count_max) {
+    return impossible("the retry limit of " + std::to_string(it.policy.retry_count_max) + " is reached");
+  }
   if (attempts > 0 && record.attempt_ended > it.now - it.policy.retry_period) return deferred("the retry period has not passed");
   return std::nullopt;
 }
@@ -115,8 +121,12 @@ Gate has_other_replicas(const Situation& it, const Seat& seat) {
 }
 
 Gate no_machine_in_transit(const Situation& it, const Seat& seat) {
-  if (count_others(it, seat, [](const Seat& other) { return other.is(MachineState::provisioning); }) > 0) return deferred("another machine is being provisioned");
-  if (count_others(it, seat, [](const Seat& other) { return other.is(MachineState::deleting); }) > 0) return deferred("another machine is being deleted");
+  if (count_others(it, seat, [](const Seat& other) { return other.is(MachineState::provisioning); }) > 0) {
+    return deferred("another machine is being provisioned");
+  }
+  if (count_others(it, seat, [](const Seat& other) { return other.is(MachineState::deleting); }) > 0) {
+    return deferred("another machine is being deleted");
+  }
   return std::nullopt;
 }
 
@@ -127,7 +137,9 @@ Gate members_known(const Situation& it, const Seat& seat) {
 
 Gate components_remain(const Situation& it, const Seat& seat) {
   const auto serves = [&](const Seat& other) { return other.runs_api && health_of(it.seen, other) == Symptom::none; };
-  if (seat.runs_api && seat.machine && count_others(it, seat, serves) == 0) return impossible("no other machine has a healthy API server, controller-manager and scheduler");
+  if (seat.runs_api && seat.machine && count_others(it, seat, serves) == 0) {
+    return impossible("no other machine has a healthy API server, controller-manager and scheduler");
+  }
   return std::nullopt;
 }
 
@@ -141,12 +153,14 @@ Gate quorum_remains(const Situation& it, const Seat& seat) {
   if (has_healthy_voter(it.seen, seat)) remaining = std::max(remaining, count_others(it, seat, &Seat::runs_etcd));
   const std::int64_t healthy = count_others(it, seat, [&](const Seat& other) { return is_dependable(it.seen, other); });
   if (healthy >= remaining / 2 + 1) return std::nullopt;
-  return impossible("etcd could lose its quorum: " + std::to_string(healthy) + " of the other " + std::to_string(remaining) + " members would be healthy");
+  return impossible("etcd could lose its quorum: " + std::to_string(healthy) + " of the other " + std::to_string(remaining) +
+                    " members would be healthy");
 }
 
 /// In the order of N4. Its last gate, the leadership, is a step of the replacement.
 Gate first_closed_gate(const Situation& it, const Seat& seat) {
-  for (const auto gate : {not_held, no_other_replacement, within_retry_limits, has_other_replicas, no_machine_in_transit, members_known, components_remain, quorum_remains}) {
+  for (const auto gate : {not_held, no_other_replacement, within_retry_limits, has_other_replicas, no_machine_in_transit, members_known,
+                          components_remain, quorum_remains}) {
     if (Gate closed = gate(it, seat)) return closed;
   }
   return std::nullopt;
@@ -167,7 +181,8 @@ Decision vacate(const Situation& it, const Replacement& open, const Seat& seat) 
   }
   const bool has_tried_enough = it.now - open.handover_began.value_or(it.now) >= it.policy.handover_timeout;
   if (voter != nullptr && voter->leads && !has_tried_enough) {
-    const auto successor = std::ranges::find_if(it.seen.seats, [&](const Seat& other) { return &other != &seat && is_dependable(it.seen, other); });
+    const auto successor =
+        std::ranges::find_if(it.seen.seats, [&](const Seat& other) { return &other != &seat && is_dependable(it.seen, other); });
     if (successor != it.seen.seats.end()) return {Action::move_leader, seat.name, successor->occupant, it.seen.voter_of(*successor)->id};
   }
   return {Action::remove_machine, seat.name};
@@ -189,9 +204,13 @@ Decision await_join(const Situation& it, const Seat& seat, WallTime created) {
   const Symptom symptom = health_of(it.seen, seat);
   if (symptom == Symptom::none) return {Action::close, seat.name};
   if (!seat.machine) return {Action::abandon, seat.name, "it was deleted"};
-  if (seat.is(MachineState::off) && !seat.machine->last_error.empty()) return {Action::abandon, seat.name, "it is off: " + seat.machine->last_error};
+  if (seat.is(MachineState::off) && !seat.machine->last_error.empty()) {
+    return {Action::abandon, seat.name, "it is off: " + seat.machine->last_error};
+  }
   const bool is_late = it.now - created >= it.policy.never_joined_after && it.now - it.watching_since >= it.policy.monitor_grace;
-  if (is_late) return {Action::abandon, seat.name, text_of(symptom) + " after " + runtime::format_go_duration(it.policy.never_joined_after)};
+  if (is_late) {
+    return {Action::abandon, seat.name, text_of(symptom) + " after " + runtime::format_go_duration(it.policy.never_joined_after)};
+  }
   return make_way(it, seat).value_or(Decision());
 }
 

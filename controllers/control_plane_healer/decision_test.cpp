@@ -50,8 +50,12 @@ class Plane {
     seat(name).node.reset();
     std::erase_if(seen.members, [&](const SurveyedMember& one) { return one.name == name; });
   }
-  void add_learner(const std::string& address) { seen.members.push_back({.id = client::MemberId(99), .address = address, .is_learner = true}); }
-  Replacement& open(const std::string& name) { return state.open.emplace(Replacement{.seat = name, .old_machine = name, .new_machine = name + "-r1", .started = now}); }
+  void add_learner(const std::string& address) {
+    seen.members.push_back({.id = client::MemberId(99), .address = address, .is_learner = true});
+  }
+  Replacement& open(const std::string& name) {
+    return state.open.emplace(Replacement{.seat = name, .old_machine = name, .new_machine = name + "-r1", .started = now});
+  }
 
   /// The state goes through its stored form, as it does when the healer restarts.
   Decision after(Duration time = {}) {
@@ -101,7 +105,8 @@ TEST(ReplacementGates, CloseInOrder) {
 }
 
 TEST(ReplacementGates, KeepTheQuorum) {
-  for (const auto& [size, bad, goes] : {std::tuple(1, 1, false), {3, 1, true}, {3, 2, false}, {5, 2, true}, {5, 3, false}, {7, 3, true}, {7, 4, false}}) {
+  for (const auto& [size, bad, goes] :
+       {std::tuple(1, 1, false), {3, 1, true}, {3, 2, false}, {5, 2, true}, {5, 3, false}, {7, 3, true}, {7, 4, false}}) {
     Plane plane(size);
     for (const Seat& seat : std::span(plane.seen.seats).first(bad)) plane.set_node(seat.name, "Unknown");
     EXPECT_EQ(plane.after(5min).action, goes ? Action::begin : Action::wait) << bad << " of " << size;
@@ -156,7 +161,8 @@ TEST(ReplacementChoice, FollowsUrgencyAndThenAge) {
     plane.set_node(name, "Unknown");
     EXPECT_EQ(plane.after(5min).seat, name);
   }
-  for (const auto& [name, pod] : {std::pair("c", "kube-scheduler"), {"d", "kube-controller-manager"}, {"e", "kube-apiserver"}, {"f", "etcd"}}) {
+  for (const auto& [name, pod] :
+       {std::pair("c", "kube-scheduler"), {"d", "kube-controller-manager"}, {"e", "kube-apiserver"}, {"f", "etcd"}}) {
     plane.seat(name).ready_pods.erase(pod);
     EXPECT_EQ(plane.after(5min).seat, name);
   }
@@ -222,7 +228,8 @@ TEST(ReplacementSteps, LeaveASlowLearnerAloneAndRemoveAFailedOne) {
 }
 
 TEST(StoredState, RefusesWhatItDidNotWrite) {
-  for (const char* text : {"[]", R"({"seats":[{}]})", R"({"seats":[{"name":"a","machine":"a","attempts":-1}]})", R"({"seats":[{"name":"a","machine":"a","attemptEnded":"soon"}]})", R"({"replacement":3})"}) {
+  for (const char* text : {"[]", R"({"seats":[{}]})", R"({"seats":[{"name":"a","machine":"a","attempts":-1}]})",
+                           R"({"seats":[{"name":"a","machine":"a","attemptEnded":"soon"}]})", R"({"replacement":3})"}) {
     EXPECT_FALSE(state_from_json(Json::parse(text))) << text;
   }
 }
@@ -230,7 +237,8 @@ TEST(StoredState, RefusesWhatItDidNotWrite) {
 TEST(ReplacementName, BelongsToOneSeat) {
   EXPECT_EQ(client::machines::generation_in("plane-1", "plane-1"), 0);
   EXPECT_EQ(client::machines::generation_in("plane-1", "plane-1-r12"), 12);
-  for (const char* other : {"", "plane-10", "plane-10-r1", "plane-1-r", "plane-1-r0", "plane-1-r01", "plane-1-r1x", "plane-1-r1-r1", "plane-1-r99999999999"}) {
+  for (const char* other :
+       {"", "plane-10", "plane-10-r1", "plane-1-r", "plane-1-r0", "plane-1-r01", "plane-1-r1x", "plane-1-r1-r1", "plane-1-r99999999999"}) {
     EXPECT_FALSE(client::machines::generation_in("plane-1", other)) << other;
   }
 }

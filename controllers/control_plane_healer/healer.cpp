@@ -13,7 +13,8 @@ constexpr int backoff_polls_max = 30;
 
 }  // namespace
 
-Healer::Healer(client::ControllerHost& host, client::machines::MachineProviderClient& provider, runtime::TlsClientOptions etcd_tls, Settings settings, std::vector<MachineSpec> templates)
+Healer::Healer(client::ControllerHost& host, client::machines::MachineProviderClient& provider, runtime::TlsClientOptions etcd_tls,
+               Settings settings, std::vector<MachineSpec> templates)
     : host_(host),
       api_(host.client()),
       runtime_(api_.runtime()),
@@ -44,7 +45,10 @@ Task<void> Healer::lead() {
     }
     runtime_.log().warning("reconcile_failed", {{"error", advanced.error().message}});
     const bool keeps_failing = backoff.failures() >= 2;
-    if (keeps_failing && stored_ && state_.open) (void)co_await report("RemediationStalled", "Replacing it by " + open().new_machine + ": " + advanced.error().message, Severity::warning);
+    if (keeps_failing && stored_ && state_.open) {
+      (void)co_await report("RemediationStalled", "Replacing it by " + open().new_machine + ": " + advanced.error().message,
+                            Severity::warning);
+    }
     stored_.reset();  // a write may or may not have taken effect
     co_await runtime_.sleep_for(backoff.next(runtime_.random()));
     if (keeps_failing) watching_since_ = now();
@@ -85,7 +89,9 @@ Task<Result<bool>> Healer::read_seats() {
   const std::vector<client::TopologySeat> seats = client::topology_seats(topology ? topology.value() : Json());
   if (std::exchange(seats_, seats) == seats) co_return false;
   templates_.clear();
-  for (const client::TopologySeat& seat : seats_) templates_.push_back({.name = seat.name, .labels = {{"role", seat.role}, {"etcd", seat.etcd ? "true" : ""}}});
+  for (const client::TopologySeat& seat : seats_) {
+    templates_.push_back({.name = seat.name, .labels = {{"role", seat.role}, {"etcd", seat.etcd ? "true" : ""}}});
+  }
   co_return true;
 }
 
@@ -97,7 +103,11 @@ Task<Result<void>> Healer::update_status(std::map<std::string, Refusal> refusals
     if (std::exchange(record.refusal, refusal) == refusal) continue;
     record.refused_since = refusal ? std::optional(now()) : std::nullopt;
     if (!refusal) continue;
-    NodeEvent event{.node = record.machine, .occasion = runtime_.random().name_suffix(8), .reason = refusal->reason, .message = "Not replaced: " + refusal->message, .warning = true};
+    NodeEvent event{.node = record.machine,
+                    .occasion = runtime_.random().name_suffix(8),
+                    .reason = refusal->reason,
+                    .message = "Not replaced: " + refusal->message,
+                    .warning = true};
     CO_TRY(co_await report_once(api_, program_name, std::move(event)));
   }
   co_return co_await save();
@@ -112,7 +122,11 @@ Task<Result<void>> Healer::save() {
 
 Task<Result<void>> Healer::report(std::string reason, std::string message, Severity severity) {
   if (reported_.contains(reason)) co_return runtime::success();
-  NodeEvent event{.node = open().old_machine, .occasion = open().new_machine, .reason = reason, .message = std::move(message), .warning = severity == Severity::warning};
+  NodeEvent event{.node = open().old_machine,
+                  .occasion = open().new_machine,
+                  .reason = reason,
+                  .message = std::move(message),
+                  .warning = severity == Severity::warning};
   CO_TRY(co_await report_once(api_, program_name, std::move(event)));
   reported_.insert(std::move(reason));
   co_return runtime::success();

@@ -1,9 +1,9 @@
 /// @file healer.hpp
 /// Surveys the control plane, and carries out what decide() decides.
 ///
-/// A replacement: drain the node, move etcd's leadership, remove the member, delete the machine and its Node, create a machine, and wait for it.
-/// The new machine adds and promotes its own learner, as `kubeadm join --control-plane` does.
-/// Promise: any leader can repeat any step without a second effect, and none begins after the Lease may have ended.
+/// A replacement: drain the node, move etcd's leadership, remove the member, delete the machine and its Node, create a machine, and wait
+/// for it. The new machine adds and promotes its own learner, as `kubeadm join --control-plane` does. Promise: any leader can repeat any
+/// step without a second effect, and none begins after the Lease may have ended.
 #pragma once
 
 #include "controllers/common/state_store.hpp"
@@ -14,7 +14,8 @@ namespace skidpad::controllers::control_plane_healer {
 
 class Healer {
  public:
-  Healer(client::ControllerHost& host, client::machines::MachineProviderClient& provider, runtime::TlsClientOptions etcd_tls, Settings settings, std::vector<MachineSpec> templates);
+  Healer(client::ControllerHost& host, client::machines::MachineProviderClient& provider, runtime::TlsClientOptions etcd_tls,
+         Settings settings, std::vector<MachineSpec> templates);
   /// In place of templates: the seats are those of the ClusterTopology, and their machines come from the kit.
   void follow_topology(client::machines::MachineKit kit) { kit_ = std::move(kit); }
   /// Heals until stopped. May be called again after leadership was lost and won.

@@ -43,7 +43,8 @@ Task<Result<bool>> Healer::act(Decision decision) {
 
 Task<Result<void>> Healer::begin(const Seat& seat, std::string cause) {
   const std::string name = client::machines::replacement_name(seat.name, ++state_.seats.at(seat.name).generation);
-  state_.open = Replacement{.seat = seat.name, .old_machine = seat.occupant, .new_machine = name, .cause = std::move(cause), .started = now()};
+  state_.open =
+      Replacement{.seat = seat.name, .old_machine = seat.occupant, .new_machine = name, .cause = std::move(cause), .started = now()};
   reported_.clear();
   CO_TRY(co_await save());
   count("started");
@@ -58,7 +59,8 @@ Task<Result<void>> Healer::announce() {
 
 Task<Result<void>> Healer::withdraw(const Seat& seat, std::string why) {
   if (seat.is_marked(cordon_mark)) {
-    CO_TRY(unless_gone(co_await api_.patch(client::types::nodes, "", seat.occupant, client::PatchType::merge, uncordon_patch(*seat.node, cordon_mark))));
+    CO_TRY(unless_gone(
+        co_await api_.patch(client::types::nodes, "", seat.occupant, client::PatchType::merge, uncordon_patch(*seat.node, cordon_mark))));
   }
   CO_TRY(co_await report("RemediationWithdrawn", "Not replaced after all: " + why));
   state_.open.reset();
@@ -76,7 +78,8 @@ Task<Result<bool>> Healer::drain(const Seat& seat) {
   CO_TRY(PodList pods, co_await pods_to_drain(api_, seat.occupant));
   if (pods.empty()) co_return true;
   if (now() - open().started >= settings_.policy.drain_timeout) {
-    CO_TRY(co_await report(drain_timed_out, "Its pods did not leave within " + runtime::format_go_duration(settings_.policy.drain_timeout), Severity::warning));
+    CO_TRY(co_await report(drain_timed_out, "Its pods did not leave within " + runtime::format_go_duration(settings_.policy.drain_timeout),
+                           Severity::warning));
     co_return true;
   }
   CO_TRY(co_await evict_pods(api_, std::move(pods)));
@@ -90,7 +93,8 @@ Task<Result<void>> Healer::move_leader(const Seat& seat, Decision decision) {
   client::EtcdClient& leader = surveyor_.etcd_at(seat.address);
   const auto moved = co_await leader.move_leader(leader.options().endpoints.front(), decision.successor);
   if (moved) co_return co_await report("LeadershipMoved", "etcd's leadership moved to " + decision.why);
-  co_return co_await report("LeadershipNotMoved", "Moving etcd's leadership to " + decision.why + ": " + moved.error().message, Severity::warning);
+  co_return co_await report("LeadershipNotMoved", "Moving etcd's leadership to " + decision.why + ": " + moved.error().message,
+                            Severity::warning);
 }
 
 Task<Result<void>> Healer::remove_member(const Seat& seat) {
@@ -98,7 +102,10 @@ Task<Result<void>> Healer::remove_member(const Seat& seat) {
   if (member == nullptr) co_return runtime::success();
   // A member that is asked to remove itself stops before it answers.
   const auto other = std::ranges::find_if(seen_.members, [member](const SurveyedMember& one) { return one.is_healthy && &one != member; });
-  if (other == seen_.members.end()) co_return runtime::Error(runtime::ErrorCode::unavailable, "removing the etcd member of " + seat.occupant + ": no other member is healthy");
+  if (other == seen_.members.end()) {
+    co_return runtime::Error(runtime::ErrorCode::unavailable,
+                             "removing the etcd member of " + seat.occupant + ": no other member is healthy");
+  }
   CO_TRY(require_lease());
   CO_TRY(unless_gone(co_await surveyor_.etcd_at(other->address).member_remove(member->id)));
   runtime_.log().info("member_removed", {{"machine", seat.occupant}, {"member", client::to_text(member->id)}});
@@ -107,8 +114,11 @@ Task<Result<void>> Healer::remove_member(const Seat& seat) {
 
 Task<Result<void>> Healer::remove_machine(const Seat& seat) {
   CO_TRY(co_await remove_member(seat));
-  // A removed member stops by itself and closes its connections. Cut off sooner, it would leave the other API servers waiting for a timeout.
-  if (const SurveyedMember* const voter = seen_.voter_of(seat); voter != nullptr && voter->is_healthy) co_await runtime_.sleep_for(member_stop_time);
+  // A removed member stops by itself and closes its connections. Cut off sooner, it would leave the other API servers waiting for a
+  // timeout.
+  if (const SurveyedMember* const voter = seen_.voter_of(seat); voter != nullptr && voter->is_healthy) {
+    co_await runtime_.sleep_for(member_stop_time);
+  }
   if (seat.machine) {
     CO_TRY(unless_gone(co_await provider_.remove(seat.occupant)));
   }
@@ -129,7 +139,8 @@ Task<Result<void>> Healer::create_machine(const Seat& seat) {
   }
   MachineSpec spec = *std::ranges::find(templates_, seat.name, &MachineSpec::name);
   if (kit_) {
-    CO_TRY(spec, co_await kit_->machine_for(runtime_, provider_, *std::ranges::find(seats_, seat.name, &client::TopologySeat::name), seats_));
+    CO_TRY(spec,
+           co_await kit_->machine_for(runtime_, provider_, *std::ranges::find(seats_, seat.name, &client::TopologySeat::name), seats_));
   }
   spec.name = open().new_machine;
   CO_TRY(co_await provider_.create(std::move(spec)));

@@ -16,7 +16,8 @@ struct VoterAnswer {
 using VoterAnswers = std::map<std::string, VoterAnswer>;
 
 /// The request that begins a repair, or `forbidden` with the reason against one.
-runtime::Result<client::machines::QuorumReport> plan_quorum_repair(const client::machines::QuorumState& known, const std::vector<client::machines::Machine>& machines,
+runtime::Result<client::machines::QuorumReport> plan_quorum_repair(const client::machines::QuorumState& known,
+                                                                   const std::vector<client::machines::Machine>& machines,
                                                                    const VoterAnswers& answers);
 
 }  // namespace skidpad::controllers::control_plane_healer

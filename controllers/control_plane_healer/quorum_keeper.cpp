@@ -35,20 +35,32 @@ std::string machine_of_voter(const client::Member& member, const std::vector<Mac
 }  // namespace
 
 void QuorumSettings::add_to(runtime::Flags& flags) {
-  flags.add("repair-quorum", repair, "restart etcd from a survivor or a snapshot when the machines of its quorum are destroyed; this can lose writes");
+  flags.add("repair-quorum", repair,
+            "restart etcd from a survivor or a snapshot when the machines of its quorum are destroyed; this can lose writes");
   flags.add("snapshot-every", snapshot_every, "with --repair-quorum: time between snapshots of etcd; 0s takes none");
   flags.add("snapshot-directory", snapshot_directory, "holds a snapshot on its way to the machine provider");
-  flags.add("revision-margin", revision_margin, "a repair raises etcd's revision by this much; must exceed the writes of one poll interval");
+  flags.add("revision-margin", revision_margin,
+            "a repair raises etcd's revision by this much; must exceed the writes of one poll interval");
 }
 
 Result<void> QuorumSettings::check() const {
-  if (snapshot_every < runtime::Duration::zero()) return runtime::Error(runtime::ErrorCode::invalid, "--snapshot-every: expected 0s or more");
-  if (revision_margin < 1 || revision_margin > 10'000'000) return runtime::Error(runtime::ErrorCode::invalid, "--revision-margin: expected 1 to 10000000");
+  if (snapshot_every < runtime::Duration::zero()) {
+    return runtime::Error(runtime::ErrorCode::invalid, "--snapshot-every: expected 0s or more");
+  }
+  if (revision_margin < 1 || revision_margin > 10'000'000) {
+    return runtime::Error(runtime::ErrorCode::invalid, "--revision-margin: expected 1 to 10000000");
+  }
   return runtime::success();
 }
 
-QuorumKeeper::QuorumKeeper(client::ControllerHost& host, client::machines::MachineProviderClientOptions provider, runtime::TlsClientOptions etcd_tls, QuorumSettings settings)
-    : host_(host), runtime_(host.client().runtime()), provider_(runtime_, std::move(provider)), quorum_(provider_), etcd_tls_(std::move(etcd_tls)), settings_(std::move(settings)) {}
+QuorumKeeper::QuorumKeeper(client::ControllerHost& host, client::machines::MachineProviderClientOptions provider,
+                           runtime::TlsClientOptions etcd_tls, QuorumSettings settings)
+    : host_(host),
+      runtime_(host.client().runtime()),
+      provider_(runtime_, std::move(provider)),
+      quorum_(provider_),
+      etcd_tls_(std::move(etcd_tls)),
+      settings_(std::move(settings)) {}
 
 Task<void> QuorumKeeper::run() {
   if (!settings_.repair) co_return;
@@ -102,14 +114,17 @@ QuorumKeeper::Done QuorumKeeper::prepare_for_loss(QuorumState state, std::string
   CO_TRY(state, co_await quorum_.report(report));
   if (!host_.may_act()()) co_return runtime::success();
   const auto announced = co_await runtime::with_timeout(runtime_, voter_answer_timeout, announce(state));
-  const bool is_due = state.snapshot_revision == 0 || state.snapshot_revision < state.raised_to || state.snapshot_age >= settings_.snapshot_every;
+  const bool is_due =
+      state.snapshot_revision == 0 || state.snapshot_revision < state.raised_to || state.snapshot_age >= settings_.snapshot_every;
   if (!is_due || settings_.snapshot_every == runtime::Duration::zero()) co_return announced;
   CO_TRY(co_await take_snapshot(leader_address, leader.status));
   co_return announced;
 }
 
 QuorumKeeper::Done QuorumKeeper::take_snapshot(std::string address, client::EtcdStatus status) {
-  if (std::cmp_greater_equal(status.db_size_bytes, snapshot_bytes_max)) co_return runtime::Error(runtime::ErrorCode::unsupported, "no snapshot: etcd's database exceeds 64 MiB");
+  if (std::cmp_greater_equal(status.db_size_bytes, snapshot_bytes_max)) {
+    co_return runtime::Error(runtime::ErrorCode::unsupported, "no snapshot: etcd's database exceeds 64 MiB");
+  }
   const std::string path = settings_.snapshot_directory + "/etcd-snapshot.db";
   client::EtcdClient etcd(runtime_, member_options(address, voter_client_port));
   const auto saved = co_await etcd.save_snapshot(etcd.options().endpoints.front(), path);
@@ -129,7 +144,8 @@ QuorumKeeper::Done QuorumKeeper::announce(QuorumState state) {
                         .uid = "",
                         .occasion = std::to_string(state.raised_to),
                         .reason = "QuorumRepaired",
-                        .message = "etcd lost its quorum and was restarted from " + source + "; any writes after revision " + std::to_string(state.restored_revision) + " are lost",
+                        .message = "etcd lost its quorum and was restarted from " + source + "; any writes after revision " +
+                                   std::to_string(state.restored_revision) + " are lost",
                         .warning = true};
   CO_TRY(co_await report_once(host_.client(), "control-plane-healer", event));
   announced_attempt_ = state.attempt;
@@ -145,8 +161,11 @@ QuorumKeeper::Done QuorumKeeper::begin_repair(QuorumState state, Machines machin
   if (settings_.paused) co_return runtime::Error(runtime::ErrorCode::forbidden, "the quorum is lost, but the healer is paused");
   if (!lost_since_) lost_since_ = runtime_.now();
   const std::vector<std::string>& survivors = plan.value().survivors;
-  const bool is_ranked = survivors.size() == 1 || std::ranges::all_of(survivors, [&answers](const std::string& machine) { return answers.contains(machine); });
-  if (!is_ranked && runtime_.now() - *lost_since_ < settings_.unhealthy_after) co_return runtime::Error(runtime::ErrorCode::unavailable, "a survivor does not answer, and may have the newest data");
+  const bool is_ranked =
+      survivors.size() == 1 || std::ranges::all_of(survivors, [&answers](const std::string& machine) { return answers.contains(machine); });
+  if (!is_ranked && runtime_.now() - *lost_since_ < settings_.unhealthy_after) {
+    co_return runtime::Error(runtime::ErrorCode::unavailable, "a survivor does not answer, and may have the newest data");
+  }
   CO_TRY(state, co_await quorum_.begin(plan.value()));
   runtime_.log().warning("quorum_repair_started", to_json(plan.value()));
   is_repairing_ = true;

@@ -1,8 +1,8 @@
 /// @file quorum_keeper.hpp
 /// Takes snapshots of the cluster's own etcd, and restarts it from one member when its quorum is destroyed. The healer then grows it back.
-/// Promise: a repair needs neither the API nor the Lease. Every replica runs this loop, and the machine provider lets only one repair happen.
-/// API servers see the repaired etcd only after its revision is raised and compacted, so every watch lists again.
-/// Limit: a kubelet cannot start this pod without the API, so one replica has to outlive the loss.
+/// Promise: a repair needs neither the API nor the Lease. Every replica runs this loop, and the machine provider lets only one repair
+/// happen. API servers see the repaired etcd only after its revision is raised and compacted, so every watch lists again. Limit: a kubelet
+/// cannot start this pod without the API, so one replica has to outlive the loss.
 #pragma once
 
 #include "controllers/control_plane_healer/quorum_decision.hpp"
@@ -26,7 +26,8 @@ struct QuorumSettings {
 
 class QuorumKeeper {
  public:
-  QuorumKeeper(client::ControllerHost& host, client::machines::MachineProviderClientOptions provider, runtime::TlsClientOptions etcd_tls, QuorumSettings settings);
+  QuorumKeeper(client::ControllerHost& host, client::machines::MachineProviderClientOptions provider, runtime::TlsClientOptions etcd_tls,
+               QuorumSettings settings);
   runtime::Task<void> run();
 
  private:

@@ -7,14 +7,16 @@ void Settings::add_to(runtime::Flags& flags) {
   flags.add("provider", provider, "ADDRESS:PORT of the machine provider's API");
   flags.add("provider-token-file", provider_token_file, "file with the token for it");
   flags.add("templates", templates_file, "file with a list of machines; each describes the replacements of the machine of its name");
-  flags.add("follow-topology", follows_topology, "the ClusterTopology lists the machines, and --templates is the plane mover's machine kit");
+  flags.add("follow-topology", follows_topology,
+            "the ClusterTopology lists the machines, and --templates is the plane mover's machine kit");
   flags.add("etcd-cafile", etcd_ca_file, "CA of etcd's servers");
   flags.add("etcd-certfile", etcd_certificate_file, "client certificate for etcd");
   flags.add("etcd-keyfile", etcd_key_file, "its key");
   flags.add("poll-interval", poll_interval, "time between health checks");
   flags.add("unhealthy-after", policy.unhealthy_after, "a machine that is unhealthy for this long is replaced");
   flags.add("never-joined-after", policy.never_joined_after, "a new machine that is not healthy by then has failed");
-  flags.add("node-monitor-grace-period", policy.monitor_grace, "as kube-controller-manager's; nodes get this long to report after an outage");
+  flags.add("node-monitor-grace-period", policy.monitor_grace,
+            "as kube-controller-manager's; nodes get this long to report after an outage");
   flags.add("drain-timeout", policy.drain_timeout, "longest wait for pods to leave a node");
   flags.add("handover-timeout", policy.handover_timeout, "longest wait for etcd's leadership to move");
   flags.add("min-healthy-period", policy.healthy_min, "replacing a replacement sooner counts as a retry");

@@ -22,7 +22,8 @@ std::optional<WallTime> read_time(JsonReader& reader, const char* key) {
 }
 
 Json write_seat(const std::string& name, const SeatRecord& seat) {
-  Json json = {{"name", name}, {"machine", seat.machine}, {"address", seat.address}, {"generation", seat.generation}, {"labels", seat.labels}};
+  Json json = {
+      {"name", name}, {"machine", seat.machine}, {"address", seat.address}, {"generation", seat.generation}, {"labels", seat.labels}};
   json.update({{"hadNode", seat.had_node}, {"ready", seat.was_ready}, {"skip", seat.skip}, {"attempts", seat.attempts}});
   write_time(json, "unhealthySince", seat.unhealthy_since);
   write_time(json, "attemptEnded", seat.attempt_ended);
@@ -53,7 +54,11 @@ SeatRecord read_seat(JsonReader& reader) {
 }
 
 Json write_replacement(const Replacement& open) {
-  Json json = {{"seat", open.seat}, {"oldMachine", open.old_machine}, {"newMachine", open.new_machine}, {"cause", open.cause}, {"failure", open.failure}};
+  Json json = {{"seat", open.seat},
+               {"oldMachine", open.old_machine},
+               {"newMachine", open.new_machine},
+               {"cause", open.cause},
+               {"failure", open.failure}};
   write_time(json, "started", open.started);
   write_time(json, "handoverBegan", open.handover_began);
   write_time(json, "created", open.created);

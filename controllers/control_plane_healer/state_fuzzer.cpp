@@ -6,7 +6,8 @@
 namespace skidpad::controllers::control_plane_healer {
 
 /// Administrators can edit the healer's ConfigMap.
-SKIDPAD_FUZZ(state, {R"({"seats":[{"name":"a","machine":"a-r1","attempts":2,"labels":{"x":"y"},"attemptEnded":"2026-01-01T00:00:00Z","condition":{"reason":"Deferred"}}]})",
+SKIDPAD_FUZZ(state, {R"({"seats":[{"name":"a","machine":"a-r1","attempts":2,"labels":{"x":"y"},"attemptEnded":"2026-01-01T00:00:00Z",)"
+                     R"("condition":{"reason":"Deferred"}}]})",
                      R"({"replacement":{"seat":"a","oldMachine":"a","newMachine":"a-r1","started":"2026-01-01T00:00:00.5Z"}})"}) {
   const auto json = runtime::parse_json(input);
   if (!json) return false;

@@ -11,7 +11,10 @@ bool carries(const MachineSpec& machine, const std::string& label, const std::st
 }
 
 Seat seat_for(const MachineSpec& wanted, const std::vector<Machine>& machines, const State& state) {
-  Seat seat{.name = wanted.name, .runs_etcd = carries(wanted, "etcd", "true"), .runs_api = carries(wanted, "role", "control-plane"), .occupant = wanted.name};
+  Seat seat{.name = wanted.name,
+            .runs_etcd = carries(wanted, "etcd", "true"),
+            .runs_api = carries(wanted, "role", "control-plane"),
+            .occupant = wanted.name};
   seat.is_joining = state.open && state.open->seat == seat.name && state.open->created;
   if (const auto known = state.seats.find(seat.name); known != state.seats.end()) {
     seat.occupant = known->second.machine;
@@ -38,10 +41,14 @@ const Seat* Survey::seat(const std::string& name) const {
 }
 
 const SurveyedMember* Survey::member_of(const Seat& seat) const {
-  const bool has_lost_address = !seat.machine && std::ranges::any_of(seats, [&](const Seat& other) { return other.machine && other.address == seat.address; });
+  const bool has_lost_address =
+      !seat.machine && std::ranges::any_of(seats, [&](const Seat& other) { return other.machine && other.address == seat.address; });
   for (const SurveyedMember& member : members) {
     if (client::machines::generation_in(seat.name, member.name)) return &member;
-    if (std::ranges::any_of(seats, [&](const Seat& other) { return client::machines::generation_in(other.name, member.name).has_value(); })) continue;
+    if (std::ranges::any_of(seats,
+                            [&](const Seat& other) { return client::machines::generation_in(other.name, member.name).has_value(); })) {
+      continue;
+    }
     // A member that never started has no name, and would stay behind and block every later join (cluster-api issue 13221).
     if (member.address == seat.address && !has_lost_address) return &member;
     // Some providers learn the address only when the join succeeds. There was no learner when the replacement began.
@@ -75,7 +82,9 @@ Task<Result<void>> Surveyor::add_nodes(Survey& seen) {
     if (node) seat.node = std::move(node.value());
     else if (node.error().code != runtime::ErrorCode::not_found) co_return node.error();
     for (const client::ObjectPointer& pod : pods.items) {
-      if (runtime::text_at(*pod, {"spec", "nodeName"}) == seat.occupant && client::is_pod_ready(*pod)) seat.ready_pods.insert(runtime::text_at(client::labels_of(*pod), {"component"}));
+      if (runtime::text_at(*pod, {"spec", "nodeName"}) == seat.occupant && client::is_pod_ready(*pod)) {
+        seat.ready_pods.insert(runtime::text_at(client::labels_of(*pod), {"component"}));
+      }
     }
   }
   co_return runtime::success();
@@ -85,7 +94,10 @@ Task<void> Surveyor::add_members(Survey& seen) {
   std::vector<std::string> addresses;
   for (const Seat& seat : seen.seats) {
     // While the planes move, a machine can have a member that its seat has not, or no longer.
-    if (seat.machine && (seat.runs_etcd || carries(seat.machine->spec, "etcd", "true")) && !seat.address.empty() && !seat.is(MachineState::off)) addresses.push_back(seat.address);
+    if (seat.machine && (seat.runs_etcd || carries(seat.machine->spec, "etcd", "true")) && !seat.address.empty() &&
+        !seat.is(MachineState::off)) {
+      addresses.push_back(seat.address);
+    }
   }
   seen.members = co_await etcd_.survey(std::move(addresses));
 }

@@ -48,12 +48,11 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   pods.image = addon().image;
   pods.metrics_port = addon().metrics_port;
   pods.command = command_of(site.spec);
-  pods.rules = Json::array({access_rule({"etcd.database.coreos.com"}, {"*"}, {"*"}),
-                            access_rule({""}, {"nodes"}, {"get", "list", "watch"}),
-                            access_rule({""}, {"pods", "configmaps", "secrets"}, all),
-                            access_rule({""}, {"events"}, {"create", "patch", "update"}),
-                            access_rule({"coordination.k8s.io"}, {"leases"}, all),
-                            access_rule({"apiextensions.k8s.io"}, {"customresourcedefinitions"}, {"get", "list", "create"})});
+  pods.rules =
+      Json::array({access_rule({"etcd.database.coreos.com"}, {"*"}, {"*"}), access_rule({""}, {"nodes"}, {"get", "list", "watch"}),
+                   access_rule({""}, {"pods", "configmaps", "secrets"}, all), access_rule({""}, {"events"}, {"create", "patch", "update"}),
+                   access_rule({"coordination.k8s.io"}, {"leases"}, all),
+                   access_rule({"apiextensions.k8s.io"}, {"customresourcedefinitions"}, {"get", "list", "create"})});
   std::vector<Json> objects = controller_objects(site.plan, std::move(pods));
   if (!site.settings.has("backup_every")) return objects;
   for (Json& object : cluster::object_store_objects(site.plan)) objects.push_back(std::move(object));
@@ -73,10 +72,12 @@ const cluster::Addon& addon() {
       .word = "etcd_operator",
       .about = "manages an etcd cluster on the workers",
       .keys = {{"size", Need::required, "number of members: 1, 3, 5 or 7", language::CountRule{1, 7}, 3U},
-               {"auto_recover", Need::optional, "whether a permanently lost quorum is recovered without approval", language::FlagRule{}, false},
+               {"auto_recover", Need::optional, "whether a permanently lost quorum is recovered without approval", language::FlagRule{},
+                false},
                {"grace", Need::optional, "how long to wait before such a recovery; the operator's default when absent", SpanRule{}},
                {"backup_every", Need::optional, "interval of backups to an object store; no backups when absent", SpanRule{}},
-               {"tls", Need::optional, "whether members and clients use mutual TLS, with certificates that the operator issues", language::FlagRule{}, false}},
+               {"tls", Need::optional, "whether members and clients use mutual TLS, with certificates that the operator issues",
+                language::FlagRule{}, false}},
       .steps = {{"ClusterCreated", "a cluster was created"},
                 {"NewMemberAdded", "a member is in the member list; it does not run yet"},
                 {"MemberStarted", "a member's pod was created"},

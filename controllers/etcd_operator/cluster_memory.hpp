@@ -2,9 +2,9 @@
 /// What the operator remembers of one cluster: the status of its EtcdCluster.
 /// Promise: what a step needs to be taken up again is written before the step is made (E2, E10, K8), so any leader can go on with it.
 ///
-/// Without a status, members are learned from their pods, and the ConfigMap NAME-identity says which of them had data. An EtcdRestore whose own
-/// status could not be written finds its restore in status.lastRestore, or among up to 16 in status.overtakenRestores; it runs twice only if
-/// those are lost, too.
+/// Without a status, members are learned from their pods, and the ConfigMap NAME-identity says which of them had data. An EtcdRestore whose
+/// own status could not be written finds its restore in status.lastRestore, or among up to 16 in status.overtakenRestores; it runs twice
+/// only if those are lost, too.
 #pragma once
 
 #include "controllers/etcd_operator/surroundings.hpp"

@@ -15,7 +15,8 @@ using runtime::text_at;
 
 namespace {
 
-Task<Result<std::vector<client::ObjectPointer>>> backups_of(client::KubernetesClient& client, std::string namespace_name, std::string cluster) {
+Task<Result<std::vector<client::ObjectPointer>>> backups_of(client::KubernetesClient& client, std::string namespace_name,
+                                                            std::string cluster) {
   client::ListOptions options;
   options.namespace_name = std::move(namespace_name);
   auto listed = co_await client.list_all(types::backups, options);
@@ -36,7 +37,8 @@ Task<Result<KnownBackups>> known_backups(client::KubernetesClient& client, std::
     known.any_verified |= !list_at(*backup, {"status", "backups"}).empty();
     WallTime time;
     // What a clock that was ahead has dated may be of any age.
-    const bool is_dated = runtime::parse_rfc3339(text_at(*backup, {"status", "lastSuccessDate"}), time) && time <= client.runtime().wall_now();
+    const bool is_dated =
+        runtime::parse_rfc3339(text_at(*backup, {"status", "lastSuccessDate"}), time) && time <= client.runtime().wall_now();
     if (is_dated && (!known.newest || time > *known.newest)) known.newest = time;
   }
   co_return known;
@@ -74,7 +76,9 @@ Task<Result<Json>> best_backup(client::KubernetesClient& client, std::string nam
   auto backups = co_await backups_of(client, std::move(namespace_name), std::move(cluster));
   if (!backups) co_return backups.error();
   // Only what is gone or damaged is passed over: a store that is away for a moment must not cost the newest data.
-  const auto is_lost = [](const Error& error) { return error.code == ErrorCode::not_found || error.code == ErrorCode::corrupt || error.code == ErrorCode::invalid; };
+  const auto is_lost = [](const Error& error) {
+    return error.code == ErrorCode::not_found || error.code == ErrorCode::corrupt || error.code == ErrorCode::invalid;
+  };
   std::vector<std::pair<Json, client::ObjectPointer>> candidates;
   for (const client::ObjectPointer& backup : backups.value()) {
     for (const Json& one : list_at(*backup, {"status", "backups"})) candidates.emplace_back(one, backup);
@@ -83,7 +87,8 @@ Task<Result<Json>> best_backup(client::KubernetesClient& client, std::string nam
     if (!uncounted) continue;
     for (Json& one : uncounted.value()) candidates.emplace_back(std::move(one), backup);
   }
-  std::stable_sort(candidates.begin(), candidates.end(), [](const auto& a, const auto& b) { return integer_at(a.first, {"revision"}) > integer_at(b.first, {"revision"}); });
+  std::stable_sort(candidates.begin(), candidates.end(),
+                   [](const auto& a, const auto& b) { return integer_at(a.first, {"revision"}) > integer_at(b.first, {"revision"}); });
   Error why(ErrorCode::not_found, "there is no verified backup");
   for (const auto& [one, from] : candidates) {
     auto place = co_await open_place(client, *from);

@@ -50,7 +50,9 @@ TEST_F(EtcdOperatorLoop, IsNotDelayedByClustersThatHang) {
   it.partition("op-1", "silent", true);
   for (int number = 0; number < 99; ++number) {
     const std::string name = "hangs-" + std::to_string(number);
-    Json cluster = {{"metadata", {{"name", name}, {"namespace", "default"}}}, {"spec", {{"size", 1}, {"version", "3.4.23"}}}, {"status", {{"clusterID", "1"}}}};
+    Json cluster = {{"metadata", {{"name", name}, {"namespace", "default"}}},
+                    {"spec", {{"size", 1}, {"version", "3.4.23"}}},
+                    {"status", {{"clusterID", "1"}}}};
     cluster["status"]["memberRecords"].push_back({{"name", name + "-0"}, {"host", "silent"}, {"address", "10.0.2.1"}, {"voter", true}});
     it.api.put(types::clusters, std::move(cluster));
   }

@@ -64,7 +64,8 @@ struct Observation {
 /// Voters that know of an alarm about corrupt data, by the revision and the hash of theirs.
 using MembersByData = std::map<std::pair<Revision, std::uint32_t>, std::vector<MemberId>>;
 
-/// Those that differ from the majority; without a majority all that differ from any other. None where all voters agree: then etcd's word counts.
+/// Those that differ from the majority; without a majority all that differ from any other. None where all voters agree: then etcd's word
+/// counts.
 std::optional<std::set<MemberId>> members_with_other_data(const MembersByData& heard, std::size_t voters);
 
 }  // namespace skidpad::controllers::etcd_operator

@@ -91,7 +91,8 @@ void recall_from_pods(Observation& seen) {
 /// What etcd lists and nobody remembers (a status edited by hand) is remembered again.
 void recall_from_list(Observation& seen, const client::MemberList& list, const client::Informer& nodes) {
   for (const client::Member& member : list.members) {
-    const bool known = std::any_of(seen.status.members.begin(), seen.status.members.end(), [&](const MemberRecord& record) { return has_url(member, seen.spec, record); });
+    const bool known = std::any_of(seen.status.members.begin(), seen.status.members.end(),
+                                   [&](const MemberRecord& record) { return has_url(member, seen.spec, record); });
     if (known || member.name.empty()) continue;
     for (const auto& [key, node] : nodes.store().objects()) {
       MemberRecord record;
@@ -103,7 +104,8 @@ void recall_from_list(Observation& seen, const client::MemberList& list, const c
   }
 }
 
-/// Whether the first member of a recovery listens on the port that clients do not know. In the last phase only a restored one is asked there.
+/// Whether the first member of a recovery listens on the port that clients do not know. In the last phase only a restored one is asked
+/// there.
 bool is_hidden_from_clients(const Observation& seen) {
   const auto& recovery = seen.status.recovery;
   if (!recovery || recovery->phase < Recovery::Phase::restore) return false;
@@ -115,11 +117,15 @@ bool is_hidden_from_clients(const Observation& seen) {
 
 std::optional<WallTime> upgrade_asked(const ClusterStatus& status) {
   WallTime since;
-  if (text_at(status.rest, {"targetVersion"}).empty() || !runtime::parse_rfc3339(text_at(status.rest, {"targetSince"}), since)) return std::nullopt;
+  if (text_at(status.rest, {"targetVersion"}).empty() || !runtime::parse_rfc3339(text_at(status.rest, {"targetSince"}), since)) {
+    return std::nullopt;
+  }
   return since;
 }
 
-void Observer::note_refused_member() { no_member_before_ = runtime_.now() + std::min<Duration>(around_.settings.poll_interval, std::chrono::milliseconds(500)); }
+void Observer::note_refused_member() {
+  no_member_before_ = runtime_.now() + std::min<Duration>(around_.settings.poll_interval, std::chrono::milliseconds(500));
+}
 
 Task<Result<Observation>> Observer::look(Json cluster) {
   Observation seen;
@@ -146,7 +152,8 @@ Task<Result<Observation>> Observer::look(Json cluster) {
   note_times(seen);
   find_hosts(seen);
   const std::vector<MemberSight>& members = seen.sight.members;
-  const bool upgrade = std::any_of(members.begin(), members.end(), [&](const MemberSight& member) { return member.listed && member.version != seen.spec.version; });
+  const bool upgrade = std::any_of(members.begin(), members.end(),
+                                   [&](const MemberSight& member) { return member.listed && member.version != seen.spec.version; });
   if (seen.sight.created && (!seen.sight.leader_known || upgrade)) {
     CO_TRY(co_await look_for_backups(seen));
   }
@@ -159,7 +166,8 @@ Task<Result<void>> Observer::look_for_backups(Observation& seen) {
   if (!backups) co_return backups.error();
   const KnownBackups& known = backups.value();
   seen.sight.backup_known = known.any_verified;
-  const auto asked = text_at(seen.status.rest, {"targetVersion"}) == seen.spec.version ? upgrade_asked(seen.status) : std::nullopt;  // a new request is not dated yet
+  // A new request is not dated yet.
+  const auto asked = text_at(seen.status.rest, {"targetVersion"}) == seen.spec.version ? upgrade_asked(seen.status) : std::nullopt;
   seen.sight.backup_awaited = known.any_wanted && (!asked || !known.newest || *known.newest < *asked);
   co_return success();
 }
@@ -197,15 +205,17 @@ Task<void> Observer::ask_members(Observation& seen) {
   co_await group.join();
 }
 
-/// etcd blames whoever differs from the leader, which may itself be wrong. Nobody can write under this alarm, so voters that know of it can be
-/// compared: one that does not is behind, and its data may differ for that alone.
+/// etcd blames whoever differs from the leader, which may itself be wrong. Nobody can write under this alarm, so voters that know of it can
+/// be compared: one that does not is behind, and its data may differ for that alone.
 Task<void> Observer::compare_data(const Observation& seen, Membership& membership) {
   MembersByData by_data;
   std::size_t voters = 0;
   for (const client::Member& member : membership.list->members) {
     if (member.is_learner) continue;
     ++voters;
-    const auto answer = std::find_if(seen.answers.begin(), seen.answers.end(), [&](const auto& entry) { return entry.second.answers && entry.second.status.header.member_id == member.id; });
+    const auto answer = std::find_if(seen.answers.begin(), seen.answers.end(), [&](const auto& entry) {
+      return entry.second.answers && entry.second.status.header.member_id == member.id;
+    });
     if (answer == seen.answers.end() || corrupt_members(answer->second.status).empty()) continue;
     const runtime::Endpoint at{answer->first, seen.client_port};
     auto hash = co_await contacts_.client(at).hash_kv(at);
@@ -255,12 +265,15 @@ void Observer::note_write_rate(ClusterStatus& status) {
   // One look may follow another within a millisecond, in which nobody has written.
   if (revision_seen_at_ && now - *revision_seen_at_ < around_.settings.poll_interval / 4) return;
   const Revision seen_before = std::min(std::exchange(revision_seen_, status.revision_seen), status.revision_seen);
-  if (revision_seen_at_)
-    status.rest["revisionsPerSecond"] = static_cast<std::int64_t>(static_cast<double>(status.revision_seen - seen_before) / runtime::seconds(now - *revision_seen_at_));
+  if (revision_seen_at_) {
+    status.rest["revisionsPerSecond"] =
+        static_cast<std::int64_t>(static_cast<double>(status.revision_seen - seen_before) / runtime::seconds(now - *revision_seen_at_));
+  }
   revision_seen_at_ = now;
 }
 
-/// Whoever promoted a learner may have died before he wrote that down, and without a quorum there is no list that tells. But first he noted that it has data.
+/// Whoever promoted a learner may have died before he wrote that down, and without a quorum there is no list that tells. But first he noted
+/// that it has data.
 Task<Result<void>> Observer::look_for_promotions(Observation& seen) {
   const std::vector<MemberRecord>& members = seen.status.members;
   if (std::all_of(members.begin(), members.end(), [](const MemberRecord& record) { return record.voter; })) co_return runtime::success();
@@ -274,7 +287,8 @@ Task<Result<void>> Observer::look_for_promotions(Observation& seen) {
   co_return runtime::success();
 }
 
-MemberSight Observer::see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry, const std::set<MemberId>& corrupt) {
+MemberSight Observer::see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry,
+                                 const std::set<MemberId>& corrupt) {
   MemberSight member;
   member.name = record.name;
   member.host = record.host;
@@ -326,15 +340,22 @@ void Observer::see_members(Observation& seen, const Membership& membership) {
     recall_from_list(seen, *membership.list, around_.nodes);
     // A member that was decided on and never came to etcd's list is forgotten: the operator died in between.
     if (!status.recovery) {
-      const auto is_forgotten = [&](const MemberRecord& record) { return sight.created && entry_of(record) == nullptr && !seen.pods.contains(record.name); };
+      const auto is_forgotten = [&](const MemberRecord& record) {
+        return sight.created && entry_of(record) == nullptr && !seen.pods.contains(record.name);
+      };
       // It never had a pod, so its name is still unused.
-      if (!status.members.empty() && status.members.back().name == text_at(status.rest, {"adding"}) && is_forgotten(status.members.back())) --status.next_member;
+      if (!status.members.empty() && status.members.back().name == text_at(status.rest, {"adding"}) &&
+          is_forgotten(status.members.back())) {
+        --status.next_member;
+      }
       std::erase_if(status.members, is_forgotten);
     }
     status.rest.erase("adding");
     for (const MemberId id : membership.corrupt) {
       const std::vector<client::Member>& members = membership.list->members;
-      if (std::none_of(members.begin(), members.end(), [&](const client::Member& member) { return member.id == id; })) sight.stale_alarm = id;
+      if (std::none_of(members.begin(), members.end(), [&](const client::Member& member) { return member.id == id; })) {
+        sight.stale_alarm = id;
+      }
     }
   }
   for (MemberRecord& record : status.members) {
@@ -357,7 +378,8 @@ void Observer::note_times(Observation& seen) {
   ClusterSight& sight = seen.sight;
   const Instant now = runtime_.now();
   // Members may have been back between two looks that are far apart: we know no more than a new leader would.
-  const Duration gap_max = std::max(around_.settings.policy.unhealthy_after, 2 * around_.settings.poll_interval + 4 * around_.settings.probe_timeout);
+  const Duration gap_max =
+      std::max(around_.settings.policy.unhealthy_after, 2 * around_.settings.poll_interval + 4 * around_.settings.probe_timeout);
   if (now - std::exchange(looked_, now) > gap_max) {
     unhealthy_since_.clear();
     quorum_lost_since_.reset();
@@ -367,7 +389,8 @@ void Observer::note_times(Observation& seen) {
   // A leader before may have begun a defragmentation that is not over.
   const Json& defragmentation = find(seen.status.rest, {"defragmentation"});
   WallTime silent_until;
-  const bool one_is_silent = runtime::parse_rfc3339(text_at(defragmentation, {"silentUntil"}), silent_until) && runtime_.wall_now() < silent_until;
+  const bool one_is_silent =
+      runtime::parse_rfc3339(text_at(defragmentation, {"silentUntil"}), silent_until) && runtime_.wall_now() < silent_until;
   for (MemberSight& member : sight.members) {
     if (!member.recorded) continue;
     if (member.healthy || (one_is_silent && member.name == text_at(defragmentation, {"member"}))) unhealthy_since_.erase(member.name);
@@ -376,11 +399,15 @@ void Observer::note_times(Observation& seen) {
   }
   std::erase_if(unhealthy_since_, [&](const auto& entry) { return seen.member(entry.first) == nullptr; });
   std::erase_if(unstarted_since_, [&](const auto& entry) { return seen.member(entry.first) == nullptr; });
-  if (WallTime last; runtime::parse_rfc3339(text_at(defragmentation, {"lastAttempt"}), last)) sight.defragmented_for = runtime_.wall_now() - last;
+  if (WallTime last; runtime::parse_rfc3339(text_at(defragmentation, {"lastAttempt"}), last)) {
+    sight.defragmented_for = runtime_.wall_now() - last;
+  }
   // A step of the wall clock must not end the pause, so it lasts from when we learn of the attempt. Dates are in whole seconds.
   const std::string attempt = text_at(defragmentation, {"lastAttempt"});
   if (std::exchange(defragmentation_seen_, attempt) != attempt) defragmented_after_ = now;
-  if (sight.defragmented_for && defragmented_after_) sight.defragmented_for = std::min(*sight.defragmented_for, now - *defragmented_after_ + std::chrono::seconds(1));
+  if (sight.defragmented_for && defragmented_after_) {
+    sight.defragmented_for = std::min(*sight.defragmented_for, now - *defragmented_after_ + std::chrono::seconds(1));
+  }
   // Dated by a clock that was ahead: the pause, and the member's silence, count from now.
   if (sight.defragmented_for && *sight.defragmented_for < Duration::zero()) {
     Json& note = seen.status.rest["defragmentation"];
@@ -419,10 +446,13 @@ void Observer::find_hosts(Observation& seen) {
   }
   for (const auto& [key, node] : around_.nodes.store().objects()) {
     const std::string name = client::name_of(*node);
-    if (taken.contains(name) || client::is_deleting(*node) || !client::is_node_ready(*node) || bool_at(*node, {"spec", "unschedulable"})) continue;
+    if (taken.contains(name) || client::is_deleting(*node) || !client::is_node_ready(*node) || bool_at(*node, {"spec", "unschedulable"})) {
+      continue;
+    }
     const Json& labels = client::labels_of(*node);
-    const bool chosen = std::all_of(spec.node_selector.items().begin(), spec.node_selector.items().end(),
-                                    [&](const auto& wanted) { return wanted.value().is_string() && text_at(labels, {wanted.key()}, "\n") == wanted.value().template get<std::string>(); });
+    const bool chosen = std::all_of(spec.node_selector.items().begin(), spec.node_selector.items().end(), [&](const auto& wanted) {
+      return wanted.value().is_string() && text_at(labels, {wanted.key()}, "\n") == wanted.value().template get<std::string>();
+    });
     if (!chosen) continue;
     const Json& taints = list_at(*node, {"spec", "taints"});
     const bool open = std::all_of(taints.begin(), taints.end(), [&](const Json& taint) {

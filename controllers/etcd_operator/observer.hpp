@@ -12,7 +12,8 @@ namespace skidpad::controllers::etcd_operator {
 
 class Observer {
  public:
-  Observer(Surroundings& surroundings, MemberContacts& contacts) : around_(surroundings), runtime_(surroundings.client.runtime()), contacts_(contacts) {}
+  Observer(Surroundings& surroundings, MemberContacts& contacts)
+      : around_(surroundings), runtime_(surroundings.client.runtime()), contacts_(contacts) {}
 
   /// @param cluster  the EtcdCluster as just read
   Task<Result<Observation>> look(Json cluster);
@@ -27,7 +28,7 @@ class Observer {
   struct Membership {
     Membership() {}
     std::optional<client::MemberList> list;
-    std::set<MemberId> corrupt;   ///< who has other data than a majority, as far as is known
+    std::set<MemberId> corrupt;  ///< who has other data than a majority, as far as is known
   };
 
   Task<Result<void>> read_certificates(Observation& seen);
@@ -38,7 +39,8 @@ class Observer {
   void note_write_rate(ClusterStatus& status);
   Task<Result<void>> look_for_promotions(Observation& seen);
   void see_members(Observation& seen, const Membership& membership);
-  MemberSight see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry, const std::set<MemberId>& corrupt);
+  MemberSight see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry,
+                         const std::set<MemberId>& corrupt);
   void note_times(Observation& seen);
   void find_hosts(Observation& seen);
   Task<Result<void>> look_for_backups(Observation& seen);
@@ -52,12 +54,12 @@ class Observer {
   std::optional<Instant> quorum_lost_since_;
   Instant looked_{};
   std::optional<std::string> defragmentation_seen_;  ///< the date of the last attempt, at the last look
-  std::optional<Instant> defragmented_after_;        ///< the first look that knew of it
+  std::optional<Instant> defragmented_after_;  ///< the first look that knew of it
   std::optional<Instant> revision_seen_at_;
   Revision revision_seen_ = 0;  ///< then
   std::map<std::string, Instant> failed_hosts_;
   std::optional<Instant> no_member_before_;
-  bool data_differs_ = false;   ///< until a member in touch with the quorum says otherwise
+  bool data_differs_ = false;  ///< until a member in touch with the quorum says otherwise
 };
 
 /// Since when a version is wanted that not all members have: a backup comes first (U15).

@@ -22,13 +22,23 @@ Action decide_without_leader(const Policy& policy, const ClusterSight& sight) {
     if (member.answers && (best == nullptr || member.index > best->index)) best = &member;
   }
   if (!sight.quorum_lost_for) return Action::wait("E22", "no leader is known");
-  if (voters > 0 && voters - gone >= quorum_of(voters)) return Action::wait("E12", "quorum is lost, and enough members may come back with their data");
-  if (*sight.quorum_lost_for < policy.recovery_grace)
-    return Action::wait("E13", "quorum is lost for good; grace until " + runtime::format_go_duration(policy.recovery_grace) + " after the loss");
-  if (silent != nullptr) return Action::wait("E14", silent->name + " does not answer and is not known to be gone: it may hold the newest data");
-  if (best == nullptr && !sight.backup_known) return Action(Action::Verb::fail_no_backup, "", "E16", "every member's data is gone and there is no verified backup");
+  if (voters > 0 && voters - gone >= quorum_of(voters)) {
+    return Action::wait("E12", "quorum is lost, and enough members may come back with their data");
+  }
+  if (*sight.quorum_lost_for < policy.recovery_grace) {
+    return Action::wait("E13",
+                        "quorum is lost for good; grace until " + runtime::format_go_duration(policy.recovery_grace) + " after the loss");
+  }
+  if (silent != nullptr) {
+    return Action::wait("E14", silent->name + " does not answer and is not known to be gone: it may hold the newest data");
+  }
+  if (best == nullptr && !sight.backup_known) {
+    return Action(Action::Verb::fail_no_backup, "", "E16", "every member's data is gone and there is no verified backup");
+  }
   if (!sight.recovery_approved) return Action::wait("E13", "recovery needs approval");
-  if (best != nullptr) return Action(Action::Verb::recover_from_member, best->name, "E13", best->name + " holds the newest data that is left");
+  if (best != nullptr) {
+    return Action(Action::Verb::recover_from_member, best->name, "E13", best->name + " holds the newest data that is left");
+  }
   return Action(Action::Verb::recover_from_backup, "", "E16", "every member's data is gone");
 }
 
@@ -70,11 +80,14 @@ RecoveryStep start_again(const Observation& seen) {
   const auto pod = seen.pods.find(name);
   if (pod == seen.pods.end()) return RecoveryStep(Step::start_normally, name);
   if (pod->second.state == PodState::terminating) return RecoveryStep(Step::wait, name);
-  // On a wiped disk the backup is restored once more, without the revision that was raised: the member has to show that before it is opened to clients.
+  // On a wiped disk the backup is restored once more, without the revision that was raised: the member has to show that before it is opened
+  // to clients.
   const Recovery& recovery = *seen.status.recovery;
   if (recovery.from_backup && pod->second.state != PodState::failed) {
     if (!serves(seen, name)) return RecoveryStep(Step::wait, name);
-    if (seen.answer(name)->status.header.revision < runtime::integer_at(recovery.source, {"raiseTo"})) return RecoveryStep(Step::forget_survivor, name);
+    if (seen.answer(name)->status.header.revision < runtime::integer_at(recovery.source, {"raiseTo"})) {
+      return RecoveryStep(Step::forget_survivor, name);
+    }
   }
   if (pod->second.start != "normal" || pod->second.state == PodState::failed) return RecoveryStep(Step::delete_pod, name);
   return RecoveryStep(serves(seen, name) ? Step::finish : Step::wait, name);

@@ -6,9 +6,9 @@
 /// If the first member's host or disk is lost during a recovery, a restore starts over on another host, from the named backup or else the
 /// newest. A recovery from a survivor is given up, and the next one starts from a backup.
 /// A learner whose promotion had begun counts as a voter, unless its own status or metrics deny that. If only a true learner has data, the
-/// operator restores a backup or gives up. A member syncs its promotion only with the next log entry, so the operator adds one; after a power
-/// cut between the two it is a learner again.
-/// Limit: a recovery waits for a backup that this operator is uploading, but cannot know of one that an earlier leader began.
+/// operator restores a backup or gives up. A member syncs its promotion only with the next log entry, so the operator adds one; after a
+/// power cut between the two it is a learner again. Limit: a recovery waits for a backup that this operator is uploading, but cannot know
+/// of one that an earlier leader began.
 #pragma once
 
 #include "controllers/etcd_operator/observation.hpp"

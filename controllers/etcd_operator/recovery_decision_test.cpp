@@ -66,8 +66,15 @@ TEST(EtcdRecovery, TakesOneStepAfterTheOther) {
       {"clients may have gone on", Phase::started, [](Scene&) {}, Step::note_revision},
 
       {"the old cluster runs", Phase::shutdown, [](Scene&) {}, Step::stop_members},
-      {"it is ending", Phase::shutdown, [](Scene& s) { for (const char* name : {"a", "b"}) s.set_pod(name, PodState::terminating); }, Step::wait},
-      {"one cannot end, for its host is gone", Phase::shutdown, [](Scene& s) { for (const char* name : {"a", "b"}) s.set_pod(name, PodState::terminating); s.lose_host("b"); }, Step::stop_members},
+      {"it is ending", Phase::shutdown,
+       [](Scene& s) {
+    for (const char* name : {"a", "b"}) s.set_pod(name, PodState::terminating);
+  }, Step::wait},
+      {"one cannot end, for its host is gone", Phase::shutdown,
+       [](Scene& s) {
+    for (const char* name : {"a", "b"}) s.set_pod(name, PodState::terminating);
+    s.lose_host("b");
+  }, Step::stop_members},
       {"it has ended", Phase::shutdown, [](Scene& s) { s.seen.pods.clear(); }, Step::forget_members},
 
       {"the survivor has no pod", Phase::restore, [](Scene& s) { s.set_pod("a", PodState::none); }, Step::begin_cluster, "a"},
@@ -75,26 +82,71 @@ TEST(EtcdRecovery, TakesOneStepAfterTheOther) {
       {"it is silent", Phase::restore, [](Scene&) {}, Step::wait, "a"},
       {"it answers, but not for a quorum", Phase::restore, [](Scene& s) { s.answer("a", false); }, Step::wait, "a"},
       {"it serves", Phase::restore, [](Scene& s) { s.answer("a", true); }, Step::take_identity, "a"},
-      {"its host is gone, too", Phase::restore, [](Scene& s) { s.lose_host("a"); s.answer("a", true); }, Step::forget_survivor, "a"},
+      {"its host is gone, too", Phase::restore,
+       [](Scene& s) {
+    s.lose_host("a");
+    s.answer("a", true);
+  }, Step::forget_survivor, "a"},
       {"or its disk", Phase::restore, [](Scene& s) { s.member("a").data_lost = true; }, Step::forget_survivor, "a"},
       {"nobody is left to go on", Phase::restore, [](Scene& s) { s.forget("a"); }, Step::give_up},
-      {"but a backup is", Phase::restore, [](Scene& s) { s.forget("a"); s.seen.status.recovery->from_backup = true; }, Step::choose_host},
-      {"and no host for it", Phase::restore, [](Scene& s) { s.forget("a"); s.seen.status.recovery->from_backup = true; s.seen.sight.hosts.clear(); }, Step::wait},
+      {"but a backup is", Phase::restore,
+       [](Scene& s) {
+    s.forget("a");
+    s.seen.status.recovery->from_backup = true;
+  }, Step::choose_host},
+      {"and no host for it", Phase::restore,
+       [](Scene& s) {
+    s.forget("a");
+    s.seen.status.recovery->from_backup = true;
+    s.seen.sight.hosts.clear();
+  }, Step::wait},
 
       {"the revision is raised before clients come", Phase::bump, [](Scene&) {}, Step::raise_revision, "a"},
       {"of nobody", Phase::bump, [](Scene& s) { s.forget("a"); }, Step::fail},
 
-      {"it runs with the flags of the recovery", Phase::restart, [](Scene& s) { s.pod("a").start = "forced"; s.answer("a", true); }, Step::delete_pod, "a"},
-      {"it is ending", Phase::restart, [](Scene& s) { s.pod("a").start = "forced"; s.set_pod("a", PodState::terminating); }, Step::wait, "a"},
+      {"it runs with the flags of the recovery", Phase::restart,
+       [](Scene& s) {
+    s.pod("a").start = "forced";
+    s.answer("a", true);
+  }, Step::delete_pod, "a"},
+      {"it is ending", Phase::restart,
+       [](Scene& s) {
+    s.pod("a").start = "forced";
+    s.set_pod("a", PodState::terminating);
+  }, Step::wait, "a"},
       {"it has ended", Phase::restart, [](Scene& s) { s.set_pod("a", PodState::none); }, Step::start_normally, "a"},
       {"it comes up", Phase::restart, [](Scene& s) { s.pod("a").start = "normal"; }, Step::wait, "a"},
-      {"it serves its clients", Phase::restart, [](Scene& s) { s.pod("a").start = "normal"; s.answer("a", true); }, Step::finish, "a"},
-      {"its pod has failed", Phase::restart, [](Scene& s) { s.pod("a").start = "normal"; s.set_pod("a", PodState::failed); }, Step::delete_pod, "a"},
+      {"it serves its clients", Phase::restart,
+       [](Scene& s) {
+    s.pod("a").start = "normal";
+    s.answer("a", true);
+  }, Step::finish, "a"},
+      {"its pod has failed", Phase::restart,
+       [](Scene& s) {
+    s.pod("a").start = "normal";
+    s.set_pod("a", PodState::failed);
+  }, Step::delete_pod, "a"},
       {"its host is gone", Phase::restart, [](Scene& s) { s.lose_host("a"); }, Step::forget_survivor, "a"},
       {"its disk is gone", Phase::restart, [](Scene& s) { s.member("a").data_lost = true; }, Step::forget_survivor, "a"},
-      {"it serves the backup as it was", Phase::restart, [](Scene& s) { s.pod("a").start = "normal"; s.answer("a", true); s.seen.status.recovery->from_backup = true; s.seen.status.recovery->source["raiseTo"] = 1000; }, Step::forget_survivor, "a"},
-      {"it has restored the backup once more", Phase::restart, [](Scene& s) { s.pod("a").start = "restored"; s.answer("a", true); s.seen.status.recovery->from_backup = true; s.seen.status.recovery->source["raiseTo"] = 1000; }, Step::forget_survivor, "a"},
-      {"it may be restoring the backup once more", Phase::restart, [](Scene& s) { s.pod("a").start = "restored"; s.seen.status.recovery->from_backup = true; }, Step::wait, "a"},
+      {"it serves the backup as it was", Phase::restart,
+       [](Scene& s) {
+    s.pod("a").start = "normal";
+    s.answer("a", true);
+    s.seen.status.recovery->from_backup = true;
+    s.seen.status.recovery->source["raiseTo"] = 1000;
+  }, Step::forget_survivor, "a"},
+      {"it has restored the backup once more", Phase::restart,
+       [](Scene& s) {
+    s.pod("a").start = "restored";
+    s.answer("a", true);
+    s.seen.status.recovery->from_backup = true;
+    s.seen.status.recovery->source["raiseTo"] = 1000;
+  }, Step::forget_survivor, "a"},
+      {"it may be restoring the backup once more", Phase::restart,
+       [](Scene& s) {
+    s.pod("a").start = "restored";
+    s.seen.status.recovery->from_backup = true;
+  }, Step::wait, "a"},
       {"nobody is remembered", Phase::restart, [](Scene& s) { s.forget("a"); }, Step::fail},
   };
   for (const StepCase& each : cases) {

@@ -32,7 +32,9 @@ void note_as_overtaken(ClusterStatus& status) {
   const Json last = last_restore(status);
   Json& overtaken = status.rest["overtakenRestores"];
   if (!overtaken.is_array()) overtaken = Json::array();
-  overtaken.push_back({{"uid", status.finished_restore}, {"object", text_at(last, {"object"})}, {"snapshotRevision", integer_at(last, {"snapshotRevision"})}});
+  overtaken.push_back({{"uid", status.finished_restore},
+                       {"object", text_at(last, {"object"})},
+                       {"snapshotRevision", integer_at(last, {"snapshotRevision"})}});
   if (overtaken.size() > overtaken_max) overtaken.erase(0);
 }
 
@@ -49,8 +51,11 @@ Task<void> write_and_remove(EtcdClient& etcd, std::size_t number, std::size_t& f
   if (!removed) ++failures;
 }
 
-/// Another token, another cluster ID: old members cannot mix in. Recoveries are counted anew after the status was emptied, but members are not.
-std::string token_of(const Json& cluster, const Recovery& recovery, const std::string& member) { return client::uid_of(cluster) + "-" + recovery.id + "-" + member; }
+/// Another token, another cluster ID: old members cannot mix in. Recoveries are counted anew after the status was emptied, but members are
+/// not.
+std::string token_of(const Json& cluster, const Recovery& recovery, const std::string& member) {
+  return client::uid_of(cluster) + "-" + recovery.id + "-" + member;
+}
 
 }  // namespace
 
@@ -124,11 +129,14 @@ Task<Result<void>> RecoverySteps::take(RecoveryStep step) {
       recovery->phase = Phase::restore;
       break;
     case Step::forget_survivor:
-      memory_.tell(EventType::warning, "RecoveryRestarted", "Recovery " + recovery->id + ": the host or the disk of " + step.member + " is gone");
+      memory_.tell(EventType::warning, "RecoveryRestarted",
+                   "Recovery " + recovery->id + ": the host or the disk of " + step.member + " is gone");
       memory_.drop_member(step.member);
       co_await tools_.drop_certificates(step.member);
       // It may have served clients already, and been backed up: the revision is noted anew, and the backup chosen anew.
-      if (recovery->phase == Phase::restart && recovery->from_backup && recovery->requested_by.empty()) recovery->source["mayBeOutdated"] = true;
+      if (recovery->phase == Phase::restart && recovery->from_backup && recovery->requested_by.empty()) {
+        recovery->source["mayBeOutdated"] = true;
+      }
       recovery->phase = Phase::started;
       recovery->member.clear();
       if (recovery->from_backup) recovery->source.erase("raiseTo");
@@ -269,7 +277,9 @@ Task<Result<void>> RecoverySteps::remove_others(EtcdClient& etcd, MemberId survi
   for (const client::Member& member : list.members) {
     if (member.id == survivor) continue;
     auto removed = co_await etcd.member_remove(member.id);
-    if (!removed && removed.error().code != ErrorCode::not_found) co_return runtime::wrap(removed.error(), "removing member " + client::to_text(member.id));
+    if (!removed && removed.error().code != ErrorCode::not_found) {
+      co_return runtime::wrap(removed.error(), "removing member " + client::to_text(member.id));
+    }
   }
   co_return success();
 }
@@ -291,7 +301,8 @@ Task<Result<void>> RecoverySteps::raise_revision(std::string member) {
   if (reached < aim) co_return success();
   auto compacted = co_await etcd.compact(aim, false);
   if (!compacted && compacted.error().code != ErrorCode::gone) co_return runtime::wrap(compacted.error(), "compacting after the recovery");
-  memory_.status.revision_seen = std::max(memory_.status.revision_seen, reached);  // saved with the phase: clients may be served before another look is
+  // Saved with the phase: clients may be served before another look is.
+  memory_.status.revision_seen = std::max(memory_.status.revision_seen, reached);
   memory_.status.recovery->phase = Phase::restart;
   co_return success();
 }
@@ -333,8 +344,9 @@ void RecoverySteps::finish(const MemberAnswer& answer) {
   status.rest["lastRecovery"] = std::move(done);
   status.phase = "Running";
   status.reason.clear();
-  memory_.tell(EventType::normal, "RecoveryFinished",
-               "Recovery " + recovery.id + " goes on with " + recovery.member + " at revision " + std::to_string(answer.status.header.revision));
+  memory_.tell(
+      EventType::normal, "RecoveryFinished",
+      "Recovery " + recovery.id + " goes on with " + recovery.member + " at revision " + std::to_string(answer.status.header.revision));
   status.recovery.reset();
 }
 

@@ -2,10 +2,11 @@
 /// Begins a cluster again from one member's data or from a backup: each step is in the status before it is made, so that whoever leads
 /// next goes on with it, and old data is kept aside (E13, E16, K8, K11). What comes next is decided in recovery_decision.hpp.
 ///
-/// etcd 3.4 cannot raise its revision from outside, so the operator writes until it is high enough. Meanwhile the member serves on metricsPort
-/// + 1, which clients do not know. A member that loses its disk restores the backup again, so the revision is checked once more before clients
-/// are let in. During a requested restore old members may serve on unseen: the last known rate of writes is added for as long as they took to
-/// stop, up to 15 minutes.
+/// etcd 3.4 cannot raise its revision from outside, so the operator writes until it is high enough. Meanwhile the member serves on
+/// metricsPort
+/// + 1, which clients do not know. A member that loses its disk restores the backup again, so the revision is checked once more before
+/// clients are let in. During a requested restore old members may serve on unseen: the last known rate of writes is added for as long as
+/// they took to stop, up to 15 minutes.
 #pragma once
 
 #include "controllers/etcd_operator/recovery_decision.hpp"

@@ -10,7 +10,8 @@ namespace {
 
 class Reporter {
  public:
-  Reporter(const Observation& seen, ClusterStatus status, const Action& action, WallTime now) : seen_(seen), sight_(seen.sight), action_(action), now_(now) {
+  Reporter(const Observation& seen, ClusterStatus status, const Action& action, WallTime now)
+      : seen_(seen), sight_(seen.sight), action_(action), now_(now) {
     report_.status = std::move(status);
   }
 
@@ -79,9 +80,14 @@ class Reporter {
 
   void tell_phase() {
     ClusterStatus& status = report_.status;
-    if (!report_.quorum_lost) status.rest.erase("quorumLostSeconds");
+    if (!report_.quorum_lost) {
+      status.rest.erase("quorumLostSeconds");
+    }
     // For the next leader; in steps, or each look would write.
-    else if (!status.recovery) status.rest["quorumLostSeconds"] = static_cast<std::int64_t>(runtime::seconds(sight_.quorum_lost_for.value_or(Duration::zero()))) / 10 * 10;
+    else if (!status.recovery) {
+      status.rest["quorumLostSeconds"] =
+          static_cast<std::int64_t>(runtime::seconds(sight_.quorum_lost_for.value_or(Duration::zero()))) / 10 * 10;
+    }
     if (status.recovery) {
       status.phase = "Recovering";
       status.reason = std::string(to_text(status.recovery->phase));
@@ -111,20 +117,26 @@ class Reporter {
       if (before == "True") tell(client::EventType::warning, "QuorumLost", "No member answers a linearizable read");
       set("Available", false, "QuorumLost", why);
     } else if (sight_.leader_known) {
-      if (before == "False" && text_at(client::condition_of(seen_.object, "Available"), {"reason"}) == "QuorumLost")
+      if (before == "False" && text_at(client::condition_of(seen_.object, "Available"), {"reason"}) == "QuorumLost") {
         tell(client::EventType::normal, "QuorumRegained", "A linearizable read is answered again");
-      set("Available", true, "QuorumServes", std::to_string(report_.ready_count) + " of " + std::to_string(voter_count(sight_)) + " voters are healthy");
+      }
+      set("Available", true, "QuorumServes",
+          std::to_string(report_.ready_count) + " of " + std::to_string(voter_count(sight_)) + " voters are healthy");
     } else {
       set("Available", false, "Creating", why);
     }
     set("Progressing", !whole_, whole_ ? "AsSpecified" : "Changing", whole_ ? "" : why);
     const bool fails = sight_.defragment_failures >= defragment_failures_max;
-    set("Degraded", seen_.data_differs || fails, seen_.data_differs ? "DataDiffers" : fails ? "DefragmentationFails"
-                                                                                            : "AsExpected",
+    set("Degraded", seen_.data_differs || fails,
+        seen_.data_differs ? "DataDiffers"
+        : fails            ? "DefragmentationFails"
+                           : "AsExpected",
         seen_.data_differs ? why : "");
   }
 
-  void tell(client::EventType type, std::string reason, std::string message) { report_.events.push_back({type, std::move(reason), std::move(message)}); }
+  void tell(client::EventType type, std::string reason, std::string message) {
+    report_.events.push_back({type, std::move(reason), std::move(message)});
+  }
 
   const Observation& seen_;
   const ClusterSight& sight_;

@@ -47,13 +47,33 @@ TEST(EtcdStatusReport, TellsWhatIsSeen) {
       {"all is well", [](auto&) {}, Action(), "Running", "", 3, "QuorumServes"},
       {"one is unhealthy", [](auto& seen) { seen.sight.members[1].healthy = false; }, wait, "Running", "why", 2, "QuorumServes"},
       {"a learner is not ready", [](auto& seen) { seen.sight.members[2].learner = true; }, wait, "Running", "why", 2, "QuorumServes"},
-      {"not begun yet", [&](auto& seen) { lose_quorum(seen); seen.sight.created = false; seen.status.cluster_id = seen.status.phase = ""; }, wait, "Creating", "why", 0, "Creating"},
-      {"the first member serves", [](auto& seen) { seen.sight.members.resize(1); seen.sight.created = false; seen.status.cluster_id = seen.status.phase = ""; }, wait, "Creating", "why", 1, "QuorumServes", "ClusterCreated "},
-      {"the quorum is lost", [&](auto& seen) { lose_quorum(seen); was(seen, "True", "QuorumServes"); }, wait, "QuorumLost", "why", 0, "QuorumLost", "QuorumLost "},
-      {"it is still lost", [&](auto& seen) { lose_quorum(seen); was(seen, "False", "QuorumLost"); }, wait, "QuorumLost", "why", 0, "QuorumLost"},
+      {"not begun yet",
+       [&](auto& seen) {
+    lose_quorum(seen);
+    seen.sight.created = false;
+    seen.status.cluster_id = seen.status.phase = "";
+  }, wait, "Creating", "why", 0, "Creating"},
+      {"the first member serves",
+       [](auto& seen) {
+    seen.sight.members.resize(1);
+    seen.sight.created = false;
+    seen.status.cluster_id = seen.status.phase = "";
+  }, wait, "Creating", "why", 1, "QuorumServes", "ClusterCreated "},
+      {"the quorum is lost",
+       [&](auto& seen) {
+    lose_quorum(seen);
+    was(seen, "True", "QuorumServes");
+  }, wait, "QuorumLost", "why", 0, "QuorumLost", "QuorumLost "},
+      {"it is still lost",
+       [&](auto& seen) {
+    lose_quorum(seen);
+    was(seen, "False", "QuorumLost");
+  }, wait, "QuorumLost", "why", 0, "QuorumLost"},
       {"it is back", [&](auto& seen) { was(seen, "False", "QuorumLost"); }, Action(), "Running", "", 3, "QuorumServes", "QuorumRegained "},
-      {"the old members serve until a recovery ends them", [](auto& seen) { seen.status.recovery = Recovery(); }, wait, "Recovering", "Started", 3, "QuorumServes"},
-      {"then it serves only the operator", [](auto& seen) { seen.status.recovery.emplace(Recovery()).phase = Recovery::Phase::restore; }, wait, "Recovering", "Restore", 3, "QuorumLost"},
+      {"the old members serve until a recovery ends them", [](auto& seen) { seen.status.recovery = Recovery(); }, wait, "Recovering",
+       "Started", 3, "QuorumServes"},
+      {"then it serves only the operator", [](auto& seen) { seen.status.recovery.emplace(Recovery()).phase = Recovery::Phase::restore; },
+       wait, "Recovering", "Restore", 3, "QuorumLost"},
   };
   for (const ReportCase& each : cases) {
     Observation seen = whole_cluster();

@@ -9,7 +9,9 @@ using runtime::ErrorCode;
 namespace {
 
 /// etcd copies everything that is in use, and answers nobody meanwhile. 200 MB took 4 s on a busy disk.
-Duration defragment_time_max(const MemberSight& member) { return std::chrono::minutes(1) + std::chrono::seconds(member.file_bytes / 10'000'000); }
+Duration defragment_time_max(const MemberSight& member) {
+  return std::chrono::minutes(1) + std::chrono::seconds(member.file_bytes / 10'000'000);
+}
 
 /// etcd's strict reconfiguration check: nothing happened, and some seconds later it will.
 bool refused_for_now(const Error& error) { return error.message.find("etcdserver: unhealthy cluster") != std::string::npos; }
@@ -24,11 +26,14 @@ Task<Result<bool>> UpkeepSteps::carry_out(Action action) {
       CO_TRY(co_await memory_.save());
       CO_TRY(co_await start_pod(member));
       // Its addition was cut short, before anybody had told of it.
-      if (const MemberSight* sight = seen_.member(member); sight != nullptr && sight->learner && !sight->started) tell_added(member, sight->host, why);
+      if (const MemberSight* sight = seen_.member(member); sight != nullptr && sight->learner && !sight->started) {
+        tell_added(member, sight->host, why);
+      }
       memory_.tell(EventType::normal, "MemberStarted", "Pod of member " + member + " created" + why);
       break;
     case Action::Verb::delete_pod:
-      if (seen_.sight.leader_known && !seen_.member(member)->listed) co_await tools_.drop_certificates(member);  // its removal was cut short
+      // Its removal was cut short.
+      if (seen_.sight.leader_known && !seen_.member(member)->listed) co_await tools_.drop_certificates(member);
       CO_TRY(co_await tools_.delete_pod(member, !seen_.member(member)->host_exists));
       memory_.tell(EventType::normal, "PodDeleted", "Pod of member " + member + " deleted" + why);
       break;
@@ -73,7 +78,8 @@ void UpkeepSteps::tell_added(const std::string& member, const std::string& host,
 
 Result<client::EtcdClient*> UpkeepSteps::membership_client(const std::string& leaving) {
   if (!tools_.around.may_act()) return Error(ErrorCode::conflict, "the Lease has ended");
-  const auto source = std::find_if(seen_.sources.begin(), seen_.sources.end(), [&](const Source& one) { return one.at.address != leaving; });
+  const auto source =
+      std::find_if(seen_.sources.begin(), seen_.sources.end(), [&](const Source& one) { return one.at.address != leaving; });
   if (source == seen_.sources.end()) return Error(ErrorCode::unavailable, "no member is in touch with a quorum");
   return &tools_.contacts.client(source->at);
 }
@@ -133,7 +139,8 @@ Task<Result<void>> UpkeepSteps::promote(std::string member, std::string why) {
   auto promoted = co_await etcd->member_promote(seen_.member(member)->id);
   if (!promoted && promoted.error().code != ErrorCode::conflict) co_return runtime::wrap(promoted.error(), "promoting " + member);
   if (promoted) memory_.tell(EventType::normal, "MemberPromoted", "Member " + member + " votes from now on" + why);
-  // A member syncs that an entry is committed only with the next entry, and would come back from a power cut as a learner. To list the alarms makes one.
+  // A member syncs that an entry is committed only with the next entry, and would come back from a power cut as a learner. To list the
+  // alarms makes one.
   if (promoted) (void)co_await etcd->alarms(seen_.sources.front().at);
   co_return runtime::success();
 }

@@ -47,7 +47,8 @@ bool AssignmentFollower::is_api_away() const { return failed_reads_ >= failed_re
 Task<bool> AssignmentFollower::read() {
   // Short at first, to notice an outage in time. Then longer, so that a slow API is not away for ever.
   const Duration timeout = is_api_away() ? 5s : 1s;
-  const auto got = co_await runtime::with_timeout(runtime_, timeout, api_.get(client::types::config_maps, "kube-system", health::assignment_name(settings_.node_name)));
+  const auto got = co_await runtime::with_timeout(
+      runtime_, timeout, api_.get(client::types::config_maps, "kube-system", health::assignment_name(settings_.node_name)));
   if (!got && got.error().code != ErrorCode::not_found && got.error().code != ErrorCode::forbidden) {
     if (++failed_reads_ == failed_reads_for_outage) runtime_.log().info("api_away", {{"error", got.error().message}});
     api_.reconnect();
@@ -87,7 +88,8 @@ Task<void> AssignmentFollower::carry_out_orders() {
 
 bool AssignmentFollower::may_be_up(const AssignedCheck& check, const AssignedTarget& target) const {
   // The control plane has just recovered, and its reporters have not had the time to notice.
-  const Duration time_to_rise = check.probe.response_timeout + std::min<std::int64_t>(check.probe.healthy_threshold, 100) * check.probe.interval;
+  const Duration time_to_rise =
+      check.probe.response_timeout + std::min<std::int64_t>(check.probe.healthy_threshold, 100) * check.probe.interval;
   if (check.outage && api_back_at_ && runtime_.now() - *api_back_at_ < time_to_rise) return true;
   // Any healthy report wins, also one that the controller has not read yet. And this host must have seen a failure itself.
   const TargetState& state = *checks_.find({check.key(), target.name});

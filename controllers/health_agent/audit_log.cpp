@@ -12,12 +12,13 @@ struct StepWords {
   const char* verb;
 };
 /// By AuditStep.
-constexpr StepWords step_words[] = {{"Removing", "removing"}, {"Creating", "creating"}, {"Reconciled", "reconciled"}, {"ReplacementFailed", "failed to replace"}};
+constexpr StepWords step_words[] = {
+    {"Removing", "removing"}, {"Creating", "creating"}, {"Reconciled", "reconciled"}, {"ReplacementFailed", "failed to replace"}};
 
 std::string counters_of(const Census& it) {
   using std::to_string;
-  return "Requested: " + to_string(it.requested) + ", Created: " + to_string(it.created) + ", Unhealthy: " + to_string(it.unhealthy) + ", Bad: " + to_string(it.bad) +
-         ", Incomplete: " + to_string(it.incomplete);
+  return "Requested: " + to_string(it.requested) + ", Created: " + to_string(it.created) + ", Unhealthy: " + to_string(it.unhealthy) +
+         ", Bad: " + to_string(it.bad) + ", Incomplete: " + to_string(it.incomplete);
 }
 
 }  // namespace
@@ -28,16 +29,23 @@ AuditLog::AuditLog(client::KubernetesClient& api, const Settings& settings) : ap
   if (const Json& open = runtime::find(saved, {"open"}); open.is_object()) open_ = open;
 }
 
-void AuditLog::add(AuditStep step, const AssignedCheck& check, const std::string& member, const std::string& instance, const Census& census) {
+void AuditLog::add(AuditStep step, const AssignedCheck& check, const std::string& member, const std::string& instance,
+                   const Census& census) {
   Runtime& runtime = api_.runtime();
   const StepWords& words = step_words[static_cast<int>(step)];
   const std::string time = runtime::format_rfc3339(runtime.wall_now());
   const std::string line = std::string(words.verb) + " " + member + " (" + instance + ", while the API was away): " + counters_of(census);
-  const std::string name = std::string(health::agent_name) + "." + std::to_string(runtime.wall_now().time_since_epoch().count()) + "." + runtime.random().name_suffix(5);
+  const std::string name = std::string(health::agent_name) + "." + std::to_string(runtime.wall_now().time_since_epoch().count()) + "." +
+                           runtime.random().name_suffix(5);
   runtime.log().info("audit", {{"check", check.key()}, {"line", line}});
   if (waiting_.size() >= waiting_lines_max) waiting_.erase(waiting_.begin());
   waiting_.push_back({{"metadata", {{"name", name}, {"namespace", check.namespace_name}}},
-                      {"involvedObject", {{"apiVersion", "skidpad.dev/v1"}, {"kind", "HealthCheck"}, {"namespace", check.namespace_name}, {"name", check.name}, {"uid", check.uid}}},
+                      {"involvedObject",
+                       {{"apiVersion", "skidpad.dev/v1"},
+                        {"kind", "HealthCheck"},
+                        {"namespace", check.namespace_name},
+                        {"name", check.name},
+                        {"uid", check.uid}}},
                       {"type", step == AuditStep::failed ? "Warning" : "Normal"},
                       {"reason", words.reason},
                       {"message", line},

@@ -88,7 +88,8 @@ void CheckSet::record(const TargetKey& key, Entry& entry, const Result<void>& ch
   finding.status = entry.hysteresis.status();
   finding.reason = checked ? "" : checked.error().message;
   if (finding.status == ProbeStatus::up) entry.state.was_up = true;
-  runtime_.log().info("target_changed", {{"check", key.first}, {"target", key.second}, {"status", to_text(finding.status)}, {"reason", finding.reason}});
+  runtime_.log().info("target_changed",
+                      {{"check", key.first}, {"target", key.second}, {"status", to_text(finding.status)}, {"reason", finding.reason}});
   changed_();
 }
 

@@ -55,7 +55,8 @@ Task<int> health_agent_main(Runtime& runtime, std::vector<std::string> arguments
   flags.add("node-name", settings.node_name, "the name of this node");
   flags.add("node-address", settings.node_address, "the node's InternalIP, at which reports are served");
   flags.add("state-dir", settings.state_directory, "where the assignment and unsent audit lines are kept");
-  flags.add("container-log-dir", settings.container_log_directory, "the node's /var/log/containers, whose names give the IDs of containers");
+  flags.add("container-log-dir", settings.container_log_directory,
+            "the node's /var/log/containers, whose names give the IDs of containers");
   flags.add("kubelet-dir", settings.kubelet_directory, "the root of skidpad's own kubelet, on a node without a container runtime");
   flags.require("node-name");
   flags.require("node-address");

@@ -44,7 +44,8 @@ class Hosts {
       write(i, "/etc/kubeconfig", client::write_kubeconfig(api.kubeconfig("10.0.0.100")));
       start_member(i);
       start_agent(i);
-      check.targets.push_back({"db-" + name(i), "db", "containerd://" + hosts[i].id, name(i), address(i), {name(i), name((i + 1) % 5), name((i + 2) % 5)}});
+      check.targets.push_back(
+          {"db-" + name(i), "db", "containerd://" + hosts[i].id, name(i), address(i), {name(i), name((i + 1) % 5), name((i + 2) % 5)}});
     }
     assign();
     pass(5s);
@@ -62,7 +63,8 @@ class Hosts {
   void start_agent(int i) {
     if (hosts[i].agent) hosts[i].agent->signal(Signal::kill);
     world.run_until(world.now() + 1ms);
-    hosts[i].agent = start(*hosts[i].machine, "health-agent", {"--kubeconfig=/etc/kubeconfig", "--node-name=" + name(i), "--node-address=" + address(i)});
+    hosts[i].agent = start(*hosts[i].machine, "health-agent",
+                           {"--kubeconfig=/etc/kubeconfig", "--node-name=" + name(i), "--node-address=" + address(i)});
   }
   void hang(int i) { hosts[i].member->signal(Signal::stop); }
   void lose_api() {
@@ -102,7 +104,8 @@ class Hosts {
   std::vector<Instant> ended_at;
 
  private:
-  static std::shared_ptr<SimProcess> start(runtime::sim::Machine& machine, const std::string& program, std::vector<std::string> arguments = {}) {
+  static std::shared_ptr<SimProcess> start(runtime::sim::Machine& machine, const std::string& program,
+                                           std::vector<std::string> arguments = {}) {
     runtime::ProcessSpec spec;
     spec.executable = "/bin/" + program;
     spec.arguments = std::move(arguments);
@@ -120,7 +123,8 @@ class Hosts {
     const std::string pid = std::to_string(host.member->id().pid);
     write(i, "/var/log/containers/db-" + name(i) + "_kube-system_db-" + host.id + ".log", "");
     write(i, "/proc/" + pid + "/cgroup", "0::/../../kubelet-kubepods-burstable.slice/cri-containerd-" + host.id + ".scope\n");
-    write(i, "/proc/" + pid + "/stat", pid + " (a) b) S 7 9 9 0 -1 4194560 1 0 0 0 5 3 0 0 20 0 9 0 " + std::to_string(host.member->id().start_time) + " 1000 20\n");
+    write(i, "/proc/" + pid + "/stat",
+          pid + " (a) b) S 7 9 9 0 -1 4194560 1 0 0 0 5 3 0 0 20 0 9 0 " + std::to_string(host.member->id().start_time) + " 1000 20\n");
   }
   Task<int> serve(Runtime& runtime) {
     Host& host = hosts[std::stoi(runtime.host_name())];
@@ -131,7 +135,8 @@ class Hosts {
       const auto connection = co_await listener->accept();
       const auto request = co_await connection.value()->read_some();
       if (request && host.machine->owns_address(connection.value()->remote().address)) host.requests.push_back(request.value());
-      (void)co_await connection.value()->write("HTTP/1.0 " + std::to_string(host.statuses[host.requests.size() % host.statuses.size()]) + " \r\n\r\n");
+      (void)co_await connection.value()->write("HTTP/1.0 " + std::to_string(host.statuses[host.requests.size() % host.statuses.size()]) +
+                                               " \r\n\r\n");
     }
   }
   Task<int> follow(Runtime& runtime) {
@@ -146,17 +151,22 @@ class Hosts {
 
 TEST(HealthAgent, ReadsOnlyWholeStatusLines) {
   EXPECT_EQ(status_of_answer("HTTP/1.1 204\r\n"), 204);
-  for (const char* bad : {"", "HTTP/1.1 20", "HTTP/1.1 2000 OK", "HTTP/1.1 -20 OK", "SSH-2.0- 200 OK"}) EXPECT_EQ(status_of_answer(bad), std::nullopt) << bad;
+  for (const char* bad : {"", "HTTP/1.1 20", "HTTP/1.1 2000 OK", "HTTP/1.1 -20 OK", "SSH-2.0- 200 OK"}) {
+    EXPECT_EQ(status_of_answer(bad), std::nullopt) << bad;
+  }
 }
 
 TEST(HealthAgent, TakesAsLongAsItsSettingsSay) {
-  for (const health::ProbeSettings& probe : {health::ProbeSettings{80, "HEAD /a HTTP/1.1", 2s, 2s, 2, 3}, {80, "GET /b HTTP/1.0", 5s, 1s, 4, 2}}) {
+  for (const health::ProbeSettings& probe :
+       {health::ProbeSettings{80, "HEAD /a HTTP/1.1", 2s, 2s, 2, 3}, {80, "GET /b HTTP/1.0", 5s, 1s, 4, 2}}) {
     Hosts it;
     it.check.probe = probe;
     it.assign();
     it.pass(21s);
     EXPECT_THAT(it.hosts[0].requests.back(), ::testing::StartsWith(probe.request_line + "\r\n"));
-    const auto expect_time = [&](ProbeStatus status, Duration most) { EXPECT_THAT(it.time_until(status), ::testing::AllOf(::testing::Gt(most - probe.interval), ::testing::Lt(most + 50ms))); };
+    const auto expect_time = [&](ProbeStatus status, Duration most) {
+      EXPECT_THAT(it.time_until(status), ::testing::AllOf(::testing::Gt(most - probe.interval), ::testing::Lt(most + 50ms)));
+    };
     it.hosts[0].statuses = {500};
     expect_time(ProbeStatus::down, probe.interval * probe.unhealthy_threshold);
     it.hosts[0].statuses = {302};
@@ -240,7 +250,8 @@ TEST(HealthAgent, RecreatesOneAtATimeWithoutTheApiAndTellsLater) {
 TEST(HealthAgent, HoldsBackWithoutTheApi) {
   const std::pair<const char*, void (*)(Hosts&)> cases[] = {
       {"below the quorum", [](Hosts& it) { it.hang(1), it.hang(2); }},
-      {"below the quorum of another check", [](Hosts& it) { it.second_check.emplace(it.check).name = "all", it.second_check->outage->quorum = 5; }},
+      {"below the quorum of another check",
+       [](Hosts& it) { it.second_check.emplace(it.check).name = "all", it.second_check->outage->quorum = 5; }},
       {"in recovery", [](Hosts& it) { it.check.targets[0].in_recovery = true; }},
       {"strategy none", [](Hosts& it) { it.check.outage.reset(); }},
       {"in a minority", [](Hosts& it) { it.check.outage->quorum = 0, it.cut("0", "2"), it.cut("0", "3"), it.cut("0", "4"); }},

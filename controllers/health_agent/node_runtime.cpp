@@ -25,7 +25,8 @@ std::string process_file(runtime::Disk& disk, const std::string& pid, const char
 }
 
 /// Those that live, and whose file of that name has the text.
-Result<std::vector<HostProcess>> processes_with(runtime::Disk& disk, const char* file, const std::function<bool(const std::string&)>& is_meant) {
+Result<std::vector<HostProcess>> processes_with(runtime::Disk& disk, const char* file,
+                                                const std::function<bool(const std::string&)>& is_meant) {
   TRY(const auto names, disk.list("/proc"));
   std::vector<HostProcess> found;
   for (const std::string& pid : names) {
@@ -41,7 +42,8 @@ Result<std::vector<HostProcess>> processes_with(runtime::Disk& disk, const char*
   return found;
 }
 
-Result<RunningInstance> find_by_cgroup(runtime::Disk& disk, const Settings& settings, const std::string& namespace_name, const AssignedTarget& target) {
+Result<RunningInstance> find_by_cgroup(runtime::Disk& disk, const Settings& settings, const std::string& namespace_name,
+                                       const AssignedTarget& target) {
   constexpr std::size_t id_size = 64;
   const std::string prefix = target.name + "_" + namespace_name + "_" + target.container + "-";
   TRY(const auto logs, disk.list(settings.container_log_directory));
@@ -51,7 +53,9 @@ Result<RunningInstance> find_by_cgroup(runtime::Disk& disk, const Settings& sett
     is_known = true;
     const std::string id = log.substr(prefix.size(), id_size);
     // CRI-O's monitor has a cgroup with the same ID, and must live to report the exit.
-    const auto is_inside = [&id](const std::string& groups) { return groups.find(id) != std::string::npos && groups.find("conmon-" + id) == std::string::npos; };
+    const auto is_inside = [&id](const std::string& groups) {
+      return groups.find(id) != std::string::npos && groups.find("conmon-" + id) == std::string::npos;
+    };
     TRY(const auto processes, processes_with(disk, "cgroup", is_inside));
     RunningInstance running{target.instance.substr(0, target.instance.rfind('/') + 1) + id, {}};
     for (const HostProcess& process : processes) running.processes.push_back(process.id);
@@ -61,7 +65,8 @@ Result<RunningInstance> find_by_cgroup(runtime::Disk& disk, const Settings& sett
   return RunningInstance();
 }
 
-Result<RunningInstance> find_by_state_file(Runtime& runtime, const Settings& settings, const std::string& namespace_name, const AssignedTarget& target) {
+Result<RunningInstance> find_by_state_file(Runtime& runtime, const Settings& settings, const std::string& namespace_name,
+                                           const AssignedTarget& target) {
   const std::string directory = settings.kubelet_directory + "/pods";
   TRY(const auto uids, runtime.disk().list(directory));
   for (const std::string& uid : uids) {
@@ -102,9 +107,12 @@ Task<Result<void>> wait_for_ends(std::vector<std::unique_ptr<runtime::Process>> 
 
 }  // namespace
 
-Result<RunningInstance> find_running(Runtime& runtime, const Settings& settings, const std::string& namespace_name, const AssignedTarget& target) {
+Result<RunningInstance> find_running(Runtime& runtime, const Settings& settings, const std::string& namespace_name,
+                                     const AssignedTarget& target) {
   if (target.container.empty()) {
-    if (namespace_name != "kube-system" || target.name != settings.node_name) return Error(ErrorCode::invalid, target.name + " names no container, and is not this node");
+    if (namespace_name != "kube-system" || target.name != settings.node_name) {
+      return Error(ErrorCode::invalid, target.name + " names no container, and is not this node");
+    }
     TRY(auto processes, find_kubelet(runtime, settings));
     if (processes.empty()) return Error(ErrorCode::not_found, "the node runs no kubelet");
     return RunningInstance{target.instance, std::move(processes)};
@@ -121,7 +129,8 @@ Task<Result<void>> end_processes(Runtime& runtime, std::vector<ProcessId> proces
     process.value()->signal(runtime::Signal::kill);
     signalled.push_back(std::move(process.value()));
   }
-  co_return co_await runtime::with_timeout(runtime, std::chrono::seconds(2), wait_for_ends(std::move(signalled)), "waiting for its processes to end");
+  co_return co_await runtime::with_timeout(runtime, std::chrono::seconds(2), wait_for_ends(std::move(signalled)),
+                                           "waiting for its processes to end");
 }
 
 }  // namespace skidpad::controllers::health_agent

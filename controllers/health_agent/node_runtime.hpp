@@ -9,12 +9,13 @@
 namespace skidpad::controllers::health_agent {
 
 struct RunningInstance {
-  std::string instance;                       ///< as in a pod's status
+  std::string instance;  ///< as in a pod's status
   std::vector<runtime::ProcessId> processes;  ///< none if nothing runs
 };
 
 /// An error means that nothing is known, which is not the same as that nothing runs.
-Result<RunningInstance> find_running(Runtime& runtime, const Settings& settings, const std::string& namespace_name, const AssignedTarget& target);
+Result<RunningInstance> find_running(Runtime& runtime, const Settings& settings, const std::string& namespace_name,
+                                     const AssignedTarget& target);
 
 /// With SIGKILL, since what hangs handles no other signal. Waits up to two seconds for the end.
 Task<Result<void>> end_processes(Runtime& runtime, std::vector<runtime::ProcessId> processes);

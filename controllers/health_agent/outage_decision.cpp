@@ -17,8 +17,7 @@ std::vector<Vote> votes_on(const AssignedCheck& check, const AssignedTarget& tar
     if (answer == poll.answers.end()) continue;
     const auto found = answer->second.findings.find({check.key(), target.name});
     const ProbeStatus status = found == answer->second.findings.end() || found->second.failing ? ProbeStatus::init : found->second.status;
-    votes.push_back(status == ProbeStatus::up ? Vote::up : status == ProbeStatus::down ? Vote::down
-                                                                                       : Vote::init);
+    votes.push_back(status == ProbeStatus::up ? Vote::up : status == ProbeStatus::down ? Vote::down : Vote::init);
   }
   return votes;
 }

@@ -17,7 +17,8 @@ Duration time_to_recover(const health::ProbeSettings& probe) {
 }
 
 /// Every check that selects the member has its quorum and its turn, as with the controller.
-std::string_view reason_of_any_check(const health::Assignment& assignment, const AssignedCheck& check, const AssignedTarget& target, const Poll& poll) {
+std::string_view reason_of_any_check(const health::Assignment& assignment, const AssignedCheck& check, const AssignedTarget& target,
+                                     const Poll& poll) {
   if (const std::string_view own = reason_to_hold(check, target, poll); !own.empty()) return own;
   for (AssignedCheck other : assignment.checks) {
     if (!other.outage || other.namespace_name != check.namespace_name || other.name == check.name) continue;
@@ -37,7 +38,8 @@ Task<void> ask_agent(Runtime& runtime, std::string host, std::string address, Po
 
 }  // namespace
 
-OutageWatch::OutageWatch(Runtime& runtime, const Settings& settings, const AssignmentFollower& follower, CheckSet& checks, Recreator& recreator, AuditLog& audit)
+OutageWatch::OutageWatch(Runtime& runtime, const Settings& settings, const AssignmentFollower& follower, CheckSet& checks,
+                         Recreator& recreator, AuditLog& audit)
     : runtime_(runtime), settings_(settings), follower_(follower), checks_(checks), recreator_(recreator), audit_(audit) {}
 
 Task<void> OutageWatch::run() {
@@ -92,7 +94,9 @@ Task<void> OutageWatch::try_recreate(const AssignedCheck& check, const AssignedT
   const Instant asked_at = runtime_.now();
   const Poll poll = co_await ask_agents();
   const std::string_view hold = reason_of_any_check(*follower_.assignment(), check, target, poll);
-  if (std::exchange(held_[check.key()], hold) != hold && !hold.empty()) runtime_.log().info("recreation_held", {{"check", check.key()}, {"target", target.name}, {"reason", hold}});
+  if (std::exchange(held_[check.key()], hold) != hold && !hold.empty()) {
+    runtime_.log().info("recreation_held", {{"check", check.key()}, {"target", target.name}, {"reason", hold}});
+  }
   Instant& spared_until = spared_until_[check.key()];
   if (hold == cut_off || hold == below_quorum) spared_until = runtime_.now() + time_to_recover(check.probe);
   const bool is_fresh = runtime_.now() - asked_at < 2s;  // this host may have been paused
@@ -124,7 +128,8 @@ bool OutageWatch::is_candidate(const AssignedCheck& check, const AssignedTarget&
 bool OutageWatch::is_initializing(const AssignedCheck& check, const std::string& member) const {
   const TargetState* state = checks_.find({check.key(), member});
   if (state == nullptr || state->was_up) return false;
-  const Duration first = check.outage->initializing_timeout.value_or(Duration::max()), again = check.outage->reinitializing_timeout.value_or(Duration::max());
+  const Duration first = check.outage->initializing_timeout.value_or(Duration::max()),
+                 again = check.outage->reinitializing_timeout.value_or(Duration::max());
   Duration timeout = state->origin == Origin::restarted ? again : first;
   if (state->origin == Origin::assigned) timeout = std::max(first, again);  // its past is not known here
   return runtime_.now() - state->since < timeout;
@@ -132,7 +137,8 @@ bool OutageWatch::is_initializing(const AssignedCheck& check, const std::string&
 
 bool OutageWatch::is_replacing(const AssignedCheck& check) const {
   return std::ranges::any_of(recreator_.recreations(), [&](const health::Recreation& it) {
-    return it.target.first == check.key() && it.age < check.outage->initializing_timeout.value_or(Duration::max()) && is_initializing(check, it.target.second);
+    return it.target.first == check.key() && it.age < check.outage->initializing_timeout.value_or(Duration::max()) &&
+           is_initializing(check, it.target.second);
   });
 }
 

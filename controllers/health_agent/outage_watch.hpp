@@ -1,8 +1,8 @@
 /// @file outage_watch.hpp
 /// Recreates this host's members of etcd and the control plane while the API is away, and with it the controller.
-/// One at a time needs no lock: an agent first shows a claim in its reports, and then asks the others. Of two that claim at once, at least one
-/// sees the other's claim, withdraws, and tries again after a random pause.
-/// Limit: two hosts that each reach a majority, but not one another, can both recreate a member that is down anyway.
+/// One at a time needs no lock: an agent first shows a claim in its reports, and then asks the others. Of two that claim at once, at least
+/// one sees the other's claim, withdraws, and tries again after a random pause. Limit: two hosts that each reach a majority, but not one
+/// another, can both recreate a member that is down anyway.
 #pragma once
 
 #include "controllers/health_agent/assignment_follower.hpp"
@@ -12,7 +12,8 @@ namespace skidpad::controllers::health_agent {
 
 class OutageWatch {
  public:
-  OutageWatch(Runtime& runtime, const Settings& settings, const AssignmentFollower& follower, CheckSet& checks, Recreator& recreator, AuditLog& audit);
+  OutageWatch(Runtime& runtime, const Settings& settings, const AssignmentFollower& follower, CheckSet& checks, Recreator& recreator,
+              AuditLog& audit);
   Task<void> run();
   /// Call when a finding has changed.
   void wake() { woken_.set(); }

@@ -8,18 +8,23 @@ namespace {
 constexpr std::size_t status_bytes = std::string_view("HTTP/1.1 200 ").size();
 
 /// Go's TLS servers answer plain HTTP with 400. Others send an alert, or close.
-bool may_want_tls(const Error& error) { return error.http_status == 400 || error.code == ErrorCode::corrupt || error.code == ErrorCode::connection_lost; }
+bool may_want_tls(const Error& error) {
+  return error.http_status == 400 || error.code == ErrorCode::corrupt || error.code == ErrorCode::connection_lost;
+}
 
 }  // namespace
 
 std::optional<int> status_of_answer(std::string_view answer) {
-  if (answer.size() < status_bytes || !answer.starts_with("HTTP/1.") || answer[8] != ' ' || answer.find_first_of(" \r\n", 9) != 12) return std::nullopt;
+  if (answer.size() < status_bytes || !answer.starts_with("HTTP/1.") || answer[8] != ' ' || answer.find_first_of(" \r\n", 9) != 12) {
+    return std::nullopt;
+  }
   const std::string digits(answer.substr(9, 3));
   if (!std::ranges::all_of(digits, [](char digit) { return digit >= '0' && digit <= '9'; })) return std::nullopt;
   return std::stoi(digits);
 }
 
-Probe::Probe(Runtime& runtime, std::string address, bool is_in_host_network) : runtime_(runtime), address_(std::move(address)), is_in_host_network_(is_in_host_network) {}
+Probe::Probe(Runtime& runtime, std::string address, bool is_in_host_network)
+    : runtime_(runtime), address_(std::move(address)), is_in_host_network_(is_in_host_network) {}
 
 Task<Result<void>> Probe::check(health::ProbeSettings settings) {
   if (!runtime::is_ipv4(address_)) co_return Error(ErrorCode::invalid, "it has no IPv4 address");
@@ -51,7 +56,8 @@ Task<Result<void>> Probe::ask(const health::ProbeSettings& settings, std::string
   if (tls) options.tls.emplace().insecure = true;
   CO_TRY(const auto connection, co_await runtime_.network().connect(options));
   if (settings.request_line.empty()) co_return runtime::success();
-  CO_TRY(co_await connection->write(settings.request_line + "\r\nHost: " + to_text(options.to) + "\r\nUser-Agent: skidpad-health-agent\r\nConnection: close\r\n\r\n"));
+  CO_TRY(co_await connection->write(settings.request_line + "\r\nHost: " + to_text(options.to) +
+                                    "\r\nUser-Agent: skidpad-health-agent\r\nConnection: close\r\n\r\n"));
   std::string answer;
   while (answer.size() < status_bytes) {
     CO_TRY(const std::string more, co_await connection->read_some(4096));

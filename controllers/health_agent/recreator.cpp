@@ -35,8 +35,10 @@ Task<Result<void>> Recreator::recreate(const AssignedCheck& check, AssignedTarge
   AgentReport saved;
   saved.recreations = recreations();
   save_state(runtime_, path(), health::write_report(saved));
-  runtime_.log().info("recreation", {{"check", key.first}, {"target", key.second}, {"instance", target.instance}, {"ordered", ordered}, {"error", error}});
-  metrics_.count("controller_health_agent_recreations_total", {{"decided_by", ordered ? "controller" : "agents"}, {"result", ended ? "ended" : "failed"}});
+  runtime_.log().info(
+      "recreation", {{"check", key.first}, {"target", key.second}, {"instance", target.instance}, {"ordered", ordered}, {"error", error}});
+  metrics_.count("controller_health_agent_recreations_total",
+                 {{"decided_by", ordered ? "controller" : "agents"}, {"result", ended ? "ended" : "failed"}});
   changed_();
   co_return ended;
 }

@@ -22,16 +22,13 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   pods.name = addon().program;
   pods.image = addon().image;
   pods.metrics_port = addon().metrics_port;
-  pods.command = {"health-checker",
-                  "--kubeconfig=/etc/health-checker/kubeconfig.conf",
-                  "--bind-address=$(POD_IP)",
+  pods.command = {"health-checker", "--kubeconfig=/etc/health-checker/kubeconfig.conf", "--bind-address=$(POD_IP)",
                   "--metrics-port=" + std::to_string(pods.metrics_port),
                   "--ping-interval=" + format_go_duration(site.settings.span("ping_interval").value_or(usual_ping).fixed)};
   cluster::add_leader_election(pods.command, timers);
   pods.rules = Json::array({access_rule({"skidpad.dev"}, {"healthchecks"}, {"get", "list", "watch", "create", "update", "delete"}),
                             access_rule({"skidpad.dev"}, {"healthchecks/status"}, {"update"}),
-                            access_rule({""}, {"pods"}, {"list", "watch", "delete"}),
-                            access_rule({""}, {"nodes"}, {"list", "watch"}),
+                            access_rule({""}, {"pods"}, {"list", "watch", "delete"}), access_rule({""}, {"nodes"}, {"list", "watch"}),
                             access_rule({"apps"}, {"deployments", "statefulsets", "daemonsets"}, {"list", "watch"}),
                             access_rule({"etcd.database.coreos.com"}, {"etcdclusters"}, {"list", "watch"}),
                             access_rule({"skidpad.dev"}, {"scalepolicies"}, {"list", "watch"}),
@@ -41,7 +38,9 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                             access_rule({""}, {"events"}, {"create", "patch"})});
   pods.own_namespace_rules = Json::array({access_rule({"coordination.k8s.io"}, {"leases"}, {"get", "create", "update"}),
                                           access_rule({""}, {"configmaps"}, {"get", "list", "watch", "create", "update", "delete"})});
-  if (const auto interval = site.settings.span("storm_interval")) pods.command.push_back("--storm-interval=" + format_go_duration(interval->fixed));
+  if (const auto interval = site.settings.span("storm_interval")) {
+    pods.command.push_back("--storm-interval=" + format_go_duration(interval->fixed));
+  }
   if (const auto delay = site.settings.span("host_remove_delay")) {
     pods.command.push_back("--host-remove-delay=" + format_go_duration(delay->fixed));
     pods.rules.push_back(access_rule({""}, {"nodes"}, {"delete"}));
@@ -65,9 +64,17 @@ const cluster::Addon& addon() {
       .word = "health_checker",
       .about = "has containers checked from up to three hosts, and recreates the unhealthy ones",
       .keys = {{"ping_interval", Need::optional,
-                "how often each host's agent must answer; a silent host is reconnecting after 6 intervals, and disconnected after 36 more; a tenth of node_monitor_grace_period when absent, but at least 1s", SpanRule{}},
-               {"host_remove_delay", Need::optional, "a worker's Node is deleted when it has been disconnected for this long, and the controller has run for 180 ping intervals; never when absent", SpanRule{.zero_allowed = true}},
-               {"storm_interval", Need::optional, "after five replacements, a health check makes only one in this time, until ten such intervals pass without any; 60s when absent", SpanRule{}}},
+                "how often each host's agent must answer; a silent host is reconnecting after 6 intervals, and disconnected after 36 more; "
+                "a tenth of node_monitor_grace_period when absent, but at least 1s",
+                SpanRule{}},
+               {"host_remove_delay", Need::optional,
+                "a worker's Node is deleted when it has been disconnected for this long, and the controller has run for 180 ping "
+                "intervals; never when absent",
+                SpanRule{.zero_allowed = true}},
+               {"storm_interval", Need::optional,
+                "after five replacements, a health check makes only one in this time, until ten such intervals pass without any; 60s when "
+                "absent",
+                SpanRule{}}},
       .steps = {{"MemberUnhealthy", "all reporters find a container down"},
                 {"MemberHealthy", "an unhealthy container is up again"},
                 {"Removing", "the replacement of a container has started"},

@@ -63,8 +63,12 @@ bool needs_node_for_quorum(const Json& check, const std::string& node) {
   std::int64_t healthy_elsewhere = 0;
   for (const Json& member : runtime::list_at(check, {"status", "members"})) {
     const std::string host = runtime::text_at(member, {"node"});
-    if (host == node) has_member = true;
-    else if (runtime::text_at(member, {"state"}) == to_text(State::healthy) && runtime::find(check, {"status", "hosts", host}).is_null()) ++healthy_elsewhere;
+    if (host == node) {
+      has_member = true;
+    } else if (runtime::text_at(member, {"state"}) == to_text(State::healthy) &&
+               runtime::find(check, {"status", "hosts", host}).is_null()) {
+      ++healthy_elsewhere;
+    }
   }
   return has_member && healthy_elsewhere < runtime::integer_at(check, {"status", "quorum"});
 }
@@ -72,10 +76,17 @@ bool needs_node_for_quorum(const Json& check, const std::string& node) {
 }  // namespace
 
 AgentWatch::Contact::Contact(runtime::Runtime& runtime, ObjectPointer its_node)
-    : node(std::move(its_node)), feed(runtime, client::name_of(*node), runtime::Endpoint{address_of(*node), health::agent_port}), pulling(runtime.stop()) {}
+    : node(std::move(its_node)),
+      feed(runtime, client::name_of(*node), runtime::Endpoint{address_of(*node), health::agent_port}),
+      pulling(runtime.stop()) {}
 
 AgentWatch::AgentWatch(client::ControllerHost& host, Caches& caches, const Settings& settings, Listener listener)
-    : host_(host), runtime_(host.client().runtime()), caches_(caches), settings_(settings), listener_(std::move(listener)), started_(runtime_.now()) {
+    : host_(host),
+      runtime_(host.client().runtime()),
+      caches_(caches),
+      settings_(settings),
+      listener_(std::move(listener)),
+      started_(runtime_.now()) {
   host.metrics().describe(hosts_metric, "Hosts, by whether their agents answer.");
   host.metrics().describe(refused_reports_metric, "Reports of agents that were refused, by reason.");
   host.metrics().add_collector([this](client::Metrics& metrics) {
@@ -159,7 +170,8 @@ void AgentWatch::refuse(Contact& contact, const runtime::Error& error) {
   if (!host_.may_act()()) return;
   host_.metrics().count(refused_reports_metric, {{"reason", error.reason}});
   if (std::exchange(contact.refusal, error.reason) == error.reason) return;
-  host_.events().record(*contact.node, client::types::nodes, client::EventType::warning, "ReportRefused", error.reason + ": " + error.message);
+  host_.events().record(*contact.node, client::types::nodes, client::EventType::warning, "ReportRefused",
+                        error.reason + ": " + error.message);
 }
 
 Duration AgentWatch::report_age_max() const { return settings_.ping_interval + answer_delay_max; }
@@ -170,7 +182,8 @@ HostState AgentWatch::state_of(Contact& contact) const {
     return HostState::active;
   }
   if (!contact.lost_at) contact.lost_at = runtime_.now();
-  return runtime_.now() - *contact.lost_at < pings_until_disconnected * settings_.ping_interval ? HostState::reconnecting : HostState::disconnected;
+  return runtime_.now() - *contact.lost_at < pings_until_disconnected * settings_.ping_interval ? HostState::reconnecting
+                                                                                                : HostState::disconnected;
 }
 
 void AgentWatch::update_hosts() {
@@ -196,9 +209,11 @@ void AgentWatch::report_state(const Json& node, HostState state) {
   if (!host_.may_act()()) return;
   const Remark remarks[] = {{"HostActive", "its health agent answers again"},
                             {"HostReconnecting", "its health agent has missed " + std::to_string(pings_until_reconnecting) + " pings"},
-                            {"HostDisconnected", "its health agent has been reconnecting for " + runtime::format_go_duration(pings_until_disconnected * settings_.ping_interval)}};
+                            {"HostDisconnected", "its health agent has been reconnecting for " +
+                                                     runtime::format_go_duration(pings_until_disconnected * settings_.ping_interval)}};
   const Remark& remark = remarks[static_cast<std::size_t>(state)];
-  host_.events().record(node, client::types::nodes, state == HostState::active ? client::EventType::normal : client::EventType::warning, remark.reason, remark.message);
+  host_.events().record(node, client::types::nodes, state == HostState::active ? client::EventType::normal : client::EventType::warning,
+                        remark.reason, remark.message);
 }
 
 void AgentWatch::add_reports(const std::string& check_key, Service& service) const {
@@ -213,11 +228,18 @@ bool AgentWatch::may_remove(const Contact& contact) const {
   const Json& node = *contact.node;
   const Json& labels = client::labels_of(node);
   if (runtime_.now() - started_ <= pings_before_any_removal * settings_.ping_interval) return false;
-  if (!contact.lost_at || runtime_.now() - *contact.lost_at < pings_until_disconnected * settings_.ping_interval + settings_.host_remove_delay) return false;
-  if (client::is_node_ready(node) || client::is_deleting(node) || labels.contains("node-role.kubernetes.io/control-plane") || labels.contains("node-role.kubernetes.io/etcd")) return false;
+  if (!contact.lost_at ||
+      runtime_.now() - *contact.lost_at < pings_until_disconnected * settings_.ping_interval + settings_.host_remove_delay) {
+    return false;
+  }
+  if (client::is_node_ready(node) || client::is_deleting(node) || labels.contains("node-role.kubernetes.io/control-plane") ||
+      labels.contains("node-role.kubernetes.io/etcd")) {
+    return false;
+  }
   Moment moment(runtime_.wall_now());
   if (!recovery_of_node(node, NamespaceView(), moment).empty()) return false;
-  return std::ranges::none_of(caches_.checks.store().objects(), [&](const auto& each) { return needs_node_for_quorum(*each.second, client::name_of(node)); });
+  return std::ranges::none_of(caches_.checks.store().objects(),
+                              [&](const auto& each) { return needs_node_for_quorum(*each.second, client::name_of(node)); });
 }
 
 Task<void> AgentWatch::remove_lost_hosts() {
@@ -230,8 +252,12 @@ Task<void> AgentWatch::remove_lost_hosts() {
     as_seen.uid = client::uid_of(*node);
     as_seen.resource_version = client::resource_version_of(*node);
     const auto removed = co_await caches_.api.remove(client::types::nodes, "", client::name_of(*node), as_seen);
-    if (removed) host_.events().record(*node, client::types::nodes, client::EventType::warning, "HostRemoved", "it has been disconnected for more than " + runtime::format_go_duration(settings_.host_remove_delay));
-    else host_.events().record(*node, client::types::nodes, client::EventType::warning, "HostNotRemoved", removed.error().message);
+    if (removed) {
+      host_.events().record(*node, client::types::nodes, client::EventType::warning, "HostRemoved",
+                            "it has been disconnected for more than " + runtime::format_go_duration(settings_.host_remove_delay));
+    } else {
+      host_.events().record(*node, client::types::nodes, client::EventType::warning, "HostNotRemoved", removed.error().message);
+    }
   }
 }
 

@@ -18,7 +18,8 @@ health::AssignedTarget target_of(const std::string& name, const Service& service
   target.host = subject.node;
   target.address = subject.address;
   for (const auto& [host, vote] : service.status.members.at(name).reporters) target.reporters.push_back(host);
-  target.recreate = open && open->step == Replacement::Step::removing && open->method == Method::restart && open->member == name && open->instance == subject.instance;
+  target.recreate = open && open->step == Replacement::Step::removing && open->method == Method::restart && open->member == name &&
+                    open->instance == subject.instance;
   target.in_recovery = !subject.recovery.empty();
   return target;
 }
@@ -26,7 +27,11 @@ health::AssignedTarget target_of(const std::string& name, const Service& service
 std::optional<health::OutageRule> outage_rule_of(const Service& service, Duration storm_interval) {
   const health::Spec& spec = service.spec;
   if (!service.is_control_plane || spec.strategy == health::Strategy::none || service.status.refusal) return std::nullopt;
-  return health::OutageRule{.scale = service.scale, .quorum = health::quorum_of(spec, service.scale), .initializing_timeout = spec.initializing_timeout, .reinitializing_timeout = spec.reinitializing_timeout, .storm_interval = storm_interval};
+  return health::OutageRule{.scale = service.scale,
+                            .quorum = health::quorum_of(spec, service.scale),
+                            .initializing_timeout = spec.initializing_timeout,
+                            .reinitializing_timeout = spec.reinitializing_timeout,
+                            .storm_interval = storm_interval};
 }
 
 std::set<std::string> hosts_of(const health::AssignedTarget& target) {
@@ -38,7 +43,12 @@ std::set<std::string> hosts_of(const health::AssignedTarget& target) {
 }  // namespace
 
 Shares shares_of(const Json& check, const Service& service, Duration storm_interval) {
-  const health::AssignedCheck blank{.namespace_name = client::namespace_of(check), .name = service.name, .uid = client::uid_of(check), .probe = probe_of(service.spec), .targets = {}, .outage = outage_rule_of(service, storm_interval)};
+  const health::AssignedCheck blank{.namespace_name = client::namespace_of(check),
+                                    .name = service.name,
+                                    .uid = client::uid_of(check),
+                                    .probe = probe_of(service.spec),
+                                    .targets = {},
+                                    .outage = outage_rule_of(service, storm_interval)};
   Shares shares;
   std::vector<health::AssignedTarget> all;
   for (const auto& [name, subject] : service.subjects) {
@@ -51,8 +61,11 @@ Shares shares_of(const Json& check, const Service& service, Duration storm_inter
   return shares;
 }
 
-Assigner::Assigner(client::ControllerHost& host, Caches& caches) : host_(host), caches_(caches), queue_(caches.api.runtime(), queue_options("assignments")) {
-  caches.nodes.store().add_index(assignment_index, [](const Json& node, std::vector<std::string>& names) { names.push_back(health::assignment_name(client::name_of(node))); });
+Assigner::Assigner(client::ControllerHost& host, Caches& caches)
+    : host_(host), caches_(caches), queue_(caches.api.runtime(), queue_options("assignments")) {
+  caches.nodes.store().add_index(assignment_index, [](const Json& node, std::vector<std::string>& names) {
+    names.push_back(health::assignment_name(client::name_of(node)));
+  });
   const auto enqueue_node = [this](const ObjectPointer& node) { queue_.add(health::assignment_name(client::name_of(*node))); };
   caches.nodes.add_handler({.added = enqueue_node, .updated = nullptr, .deleted = enqueue_node});
   caches.assignments.add_handler(client::on_any_change([this](const ObjectPointer& stored) { queue_.add(client::name_of(*stored)); }));
@@ -63,7 +76,9 @@ Task<void> Assigner::lead() {
   runtime::TaskGroup writers(stop);
   shares_.clear();
   enqueue_all();
-  const auto write_in_time = [this](std::string name) { return runtime::with_timeout(caches_.api.runtime(), reconcile_time_max, write(std::move(name))); };
+  const auto write_in_time = [this](std::string name) {
+    return runtime::with_timeout(caches_.api.runtime(), reconcile_time_max, write(std::move(name)));
+  };
   for (int count = 0; count < assignment_writers; ++count) writers.spawn("assignments", queue_.work(write_in_time));
   co_await writers.join();
 }
@@ -96,7 +111,8 @@ health::Assignment Assigner::assignment_for(const std::string& host, const Objec
     if (shares.contains(host)) assignment.checks.push_back(shares.at(host));
   }
   const auto awaits_reconcile = [this](const std::string& key) { return !shares_.contains(key) && caches_.checks.store().find(key); };
-  const bool inherits = stored && std::ranges::any_of(caches_.checks.store().objects(), [&](const auto& each) { return awaits_reconcile(each.first); });
+  const bool inherits =
+      stored && std::ranges::any_of(caches_.checks.store().objects(), [&](const auto& each) { return awaits_reconcile(each.first); });
   if (const auto earlier = inherits ? health::read_assignment(*stored) : health::Assignment()) {
     std::ranges::copy_if(earlier.value().checks, std::back_inserter(assignment.checks), awaits_reconcile, &health::AssignedCheck::key);
   }
@@ -130,9 +146,12 @@ Task<Result<void>> Assigner::write(std::string name) {
   }
   const bool is_current = stored ? runtime::find(*stored, {"data"}) == wanted["data"] : assignment.checks.empty();
   if (!is_current) {
-    auto writing = stored ? caches_.api.update(client::types::config_maps, std::move(wanted)) : caches_.api.create(client::types::config_maps, std::move(wanted));
+    auto writing = stored ? caches_.api.update(client::types::config_maps, std::move(wanted))
+                          : caches_.api.create(client::types::config_maps, std::move(wanted));
     const auto written = co_await std::move(writing);
-    if (!written && is_lasting_failure(queue_, name)) host_.events().record(*nodes.front(), client::types::nodes, client::EventType::warning, "AssignmentFailed", written.error().message);
+    if (!written && is_lasting_failure(queue_, name)) {
+      host_.events().record(*nodes.front(), client::types::nodes, client::EventType::warning, "AssignmentFailed", written.error().message);
+    }
     if (!written) co_return written.error();
   }
   co_await caches_.api.runtime().sleep_for(pause_after(assignment.checks.size()));

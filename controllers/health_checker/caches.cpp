@@ -10,8 +10,13 @@ Caches::Caches(client::InformerSet& informers)
       deployments(informers.informer(client::types::deployments, promptly())),
       stateful_sets(informers.informer(client::types::stateful_sets, promptly())),
       daemon_sets(informers.informer(client::types::daemon_sets, promptly())),
-      assignments(informers.informer(client::types::config_maps, promptly({.namespace_name = system_namespace, .label_selector = health::assignment_label, .field_selector = ""}))),
-      healer_state(informers.informer(client::types::config_maps, promptly({.namespace_name = system_namespace, .label_selector = "", .field_selector = "metadata.name=control-plane-healer-state"}))),
+      assignments(informers.informer(
+          client::types::config_maps,
+          promptly({.namespace_name = system_namespace, .label_selector = health::assignment_label, .field_selector = ""}))),
+      healer_state(informers.informer(
+          client::types::config_maps,
+          promptly(
+              {.namespace_name = system_namespace, .label_selector = "", .field_selector = "metadata.name=control-plane-healer-state"}))),
       managed_etcds(api, etcd_clusters) {
   pods.add_handler(client::on_any_change([this](const ObjectPointer& pod) {
     if (is_managed_etcd_member(*pod)) has_etcd_member_.set();
@@ -29,7 +34,9 @@ NamespaceView Caches::view_of(const std::string& namespace_name) {
   view.pods = pods.store().in_namespace(namespace_name);
   view.nodes.insert(nodes.store().objects().begin(), nodes.store().objects().end());
   for (const client::Informer* kind : workloads()) {
-    for (const ObjectPointer& workload : kind->store().in_namespace(namespace_name)) view.workloads[kind->type().kind + "/" + client::name_of(*workload)] = workload;
+    for (const ObjectPointer& workload : kind->store().in_namespace(namespace_name)) {
+      view.workloads[kind->type().kind + "/" + client::name_of(*workload)] = workload;
+    }
   }
   for (const auto& [key, config_map] : healer_state.store().objects()) {
     const auto state = runtime::parse_json(runtime::text_at(*config_map, {"data", "state.json"}));

@@ -25,7 +25,11 @@ std::string result_label(const Result<void>& done) {
 }
 
 Json with_status(const Json& check, Json status) {
-  return {{"apiVersion", health::health_checks.api_version()}, {"kind", health::health_checks.kind}, {"metadata", check.at("metadata")}, {"spec", runtime::find(check, {"spec"})}, {"status", std::move(status)}};
+  return {{"apiVersion", health::health_checks.api_version()},
+          {"kind", health::health_checks.kind},
+          {"metadata", check.at("metadata")},
+          {"spec", runtime::find(check, {"spec"})},
+          {"status", std::move(status)}};
 }
 
 }  // namespace
@@ -36,11 +40,15 @@ Checker::Checker(client::ControllerHost& host, client::InformerSet& informers, c
       settings_(settings),
       queue_(runtime_, queue_options("healthchecks")),
       caches_(informers),
-      agents_(host, caches_, settings, {.reports_changed = [this](const std::string& key) { enqueue_with_dependents(key); }, .hosts_changed = [this] { enqueue_all(); }}),
+      agents_(host, caches_, settings,
+              {.reports_changed = [this](const std::string& key) { enqueue_with_dependents(key); },
+               .hosts_changed = [this] { enqueue_all(); }}),
       assigner_(host, caches_),
       annotated_pods_(host, caches_),
       journal_(host, caches_) {
-  host.metrics().describe(check_reconciles_metric, "Reconciles that failed, that a timer or a retry began, or that wrote although only a HealthCheck had changed, by result.");
+  host.metrics().describe(
+      check_reconciles_metric,
+      "Reconciles that failed, that a timer or a retry began, or that wrote although only a HealthCheck had changed, by result.");
   host.metrics().describe(changes_metric, "The other reconciles, which followed a change of an object or a report.");
   host.metrics().describe(back_offs_metric, "Reconciles after which a check had to pause, because it had spent its credits.");
   follow_checks();
@@ -73,7 +81,8 @@ void Checker::follow_members() {
 
   for (client::Informer* kind : {&caches_.deployments, &caches_.stateful_sets, &caches_.daemon_sets}) {
     kind->add_handler(client::on_any_change([this, kind](const ObjectPointer& workload) {
-      enqueue_checks_of(client::namespace_of(*workload), kind->type().kind + "/" + client::name_of(*workload), runtime::find(*workload, {"spec", "template"}));
+      enqueue_checks_of(client::namespace_of(*workload), kind->type().kind + "/" + client::name_of(*workload),
+                        runtime::find(*workload, {"spec", "template"}));
     }));
   }
   caches_.managed_etcds.add_handler(client::on_any_change([this, on_pod](const ObjectPointer& cluster) {
@@ -85,7 +94,9 @@ void Checker::follow_members() {
   client::InformerHandler everything = client::on_any_change([this](const ObjectPointer&) { enqueue_all(); });
   caches_.healer_state.add_handler(everything);
   everything.updated = [this](const ObjectPointer& before, const ObjectPointer& now) {
-    if (client::labels_of(*before) != client::labels_of(*now) || client::annotations_of(*before) != client::annotations_of(*now)) enqueue_all();
+    if (client::labels_of(*before) != client::labels_of(*now) || client::annotations_of(*before) != client::annotations_of(*now)) {
+      enqueue_all();
+    }
   };
   caches_.nodes.add_handler(std::move(everything));
 }
@@ -128,7 +139,9 @@ Task<void> Checker::lead() {
   tasks.spawn("assignments", assigner_.lead());
   tasks.spawn("annotations", annotated_pods_.lead());
   tasks.spawn("lost hosts", agents_.remove_lost_hosts());
-  for (int count = 0; count < check_workers; ++count) tasks.spawn("checks", queue_.work([this](std::string key) { return take_turn(std::move(key)); }));
+  for (int count = 0; count < check_workers; ++count) {
+    tasks.spawn("checks", queue_.work([this](std::string key) { return take_turn(std::move(key)); }));
+  }
   co_await tasks.join();
 }
 
@@ -151,7 +164,9 @@ Task<Result<void>> Checker::take_turn(std::string key) {
   const bool is_own_doing = cause == Cause::timer || (cause == Cause::check && has_written);
   if (done && !is_own_doing) host_.metrics().count(changes_metric);
   else host_.metrics().count(check_reconciles_metric, {{"controller", program}, {"result", result_label(done)}});
-  if (!done && is_lasting_failure(queue_, key)) host_.events().record(*check, health::health_checks, client::EventType::warning, "ReconcileFailed", done.error().message);
+  if (!done && is_lasting_failure(queue_, key)) {
+    host_.events().record(*check, health::health_checks, client::EventType::warning, "ReconcileFailed", done.error().message);
+  }
   co_return done;
 }
 
@@ -187,7 +202,9 @@ Checker::Plan Checker::plan_for(const Json& check, const NamespaceView& view) {
   if (wants_to_replace(service)) {
     for (const ObjectPointer& other : checks_near(check, view)) {
       others.push_back(look_at(*other, view, plan.moment));
-      if (const auto tracked = tracked_.find(client::key_of(*other)); tracked != tracked_.end()) tracked->second.dependents.insert(client::key_of(check));
+      if (const auto tracked = tracked_.find(client::key_of(*other)); tracked != tracked_.end()) {
+        tracked->second.dependents.insert(client::key_of(check));
+      }
     }
   }
   const Surroundings around{agents_.hosts(), others, settings_.storm_interval};
@@ -196,11 +213,13 @@ Checker::Plan Checker::plan_for(const Json& check, const NamespaceView& view) {
   plan.begins = service.status.replacements != begun;
   if (!plan.begins) return plan;
   const std::set<std::string> rivals = rivals_of(service, around);
-  std::ranges::copy_if(view.checks, std::back_inserter(plan.rivals), [&](const ObjectPointer& other) { return rivals.contains(client::name_of(*other)); });
+  std::ranges::copy_if(view.checks, std::back_inserter(plan.rivals),
+                       [&](const ObjectPointer& other) { return rivals.contains(client::name_of(*other)); });
   return plan;
 }
 
-/// Each write goes over the version that was read. Writing to a rival first fails if it has decided meanwhile, and voids any decision of its that is under way.
+/// Each write goes over the version that was read. Writing to a rival first fails if it has decided meanwhile, and voids any decision of
+/// its that is under way.
 Task<Result<void>> Checker::save(ObjectPointer check, const Plan& plan) {
   for (const ObjectPointer& rival : plan.rivals) {
     Json status = runtime::find(*rival, {"status"});
@@ -217,7 +236,10 @@ Task<Result<void>> Checker::save(ObjectPointer check, const Plan& plan) {
 
 Task<Result<void>> Checker::delete_pod(std::string namespace_name, const Service& service) {
   const std::optional<Replacement>& open = service.status.replacement;
-  if (!open || open->method != Method::delete_pod || open->step != Replacement::Step::removing || !service.subjects.contains(open->member)) co_return runtime::success();
+  if (!open || open->method != Method::delete_pod || open->step != Replacement::Step::removing ||
+      !service.subjects.contains(open->member)) {
+    co_return runtime::success();
+  }
   client::DeleteOptions exactly;
   exactly.uid = open->uid;
   const auto removed = co_await caches_.api.remove(client::types::pods, namespace_name, open->member, exactly);

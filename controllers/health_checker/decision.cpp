@@ -39,7 +39,8 @@ Duration blind_time(const health::Spec& own, const health::Spec& affected) {
 
 class Decider {
  public:
-  Decider(Service& service, const Surroundings& around, Moment& moment) : service_(service), status_(service.status), around_(around), moment_(moment) {}
+  Decider(Service& service, const Surroundings& around, Moment& moment)
+      : service_(service), status_(service.status), around_(around), moment_(moment) {}
 
   void decide() {
     status_.hold.reset();
@@ -70,11 +71,19 @@ class Decider {
     status_.hold.reset();
     status_.storm_count = storm_count(status_) + 1;
     status_.last_replacement = moment_.now();
-    status_.replacement = Replacement{.number = ++status_.replacements, .member = name, .uid = subject.uid, .node = subject.node, .instance = subject.instance, .method = method_for(subject), .since = moment_.now()};
+    status_.replacement = Replacement{.number = ++status_.replacements,
+                                      .member = name,
+                                      .uid = subject.uid,
+                                      .node = subject.node,
+                                      .instance = subject.instance,
+                                      .method = method_for(subject),
+                                      .since = moment_.now()};
     audit("Removing", "removing");
   }
 
-  Method method_for(const Subject& subject) const { return subject.restarts && !is_host_lost(around_.hosts, subject.node) ? Method::restart : Method::delete_pod; }
+  Method method_for(const Subject& subject) const {
+    return subject.restarts && !is_host_lost(around_.hosts, subject.node) ? Method::restart : Method::delete_pod;
+  }
 
   /// What speaks against ending this member. It is asked again for as long as the order stands.
   std::optional<Remark> objection(const std::string& name) {
@@ -83,7 +92,10 @@ class Decider {
     for (const Service* affected : services_with(name, service_, around_)) {
       const std::int64_t quorum = health::quorum_of(affected->spec, affected->scale);
       const std::int64_t healthy = healthy_besides(name, *affected);
-      if (healthy < quorum) return Remark{"BelowQuorum", "the quorum of " + affected->name + " is " + std::to_string(quorum) + ", with only " + std::to_string(healthy) + " of the others healthy"};
+      if (healthy < quorum) {
+        return Remark{"BelowQuorum", "the quorum of " + affected->name + " is " + std::to_string(quorum) + ", with only " +
+                                         std::to_string(healthy) + " of the others healthy"};
+      }
     }
     return obstacle(service_.subjects.at(name));
   }
@@ -105,14 +117,20 @@ class Decider {
     }
     const std::string cause = subject.restarts ? "its host is lost" : "its restartPolicy is Never";
     if (!subject.movable) return Remark{"CannotRecreate", cause + ", and Kubernetes would not start it elsewhere"};
-    if (service_.spec.retain_ip && host->second.ready) return Remark{"CannotRetainIP", cause + ", and a new pod would have another address"};
+    if (service_.spec.retain_ip && host->second.ready) {
+      return Remark{"CannotRetainIP", cause + ", and a new pod would have another address"};
+    }
     // A NetworkPolicy may keep all other hosts out.
-    if (subject.restarts && subject.ready && host->second.ready) return Remark{"AgentSilent", "the agent of " + subject.node + " does not report, but the Node and the pod are Ready"};
+    if (subject.restarts && subject.ready && host->second.ready) {
+      return Remark{"AgentSilent", "the agent of " + subject.node + " does not report, but the Node and the pod are Ready"};
+    }
     return std::nullopt;
   }
 
   std::optional<Remark> reason_to_wait(const std::string& name) {
-    if (!is_surely_down(status_.members.at(name), service_.subjects.at(name), service_.spec, moment_)) return Remark{"Confirming", "it waits for the verdict of new reporters"};
+    if (!is_surely_down(status_.members.at(name), service_.subjects.at(name), service_.spec, moment_)) {
+      return Remark{"Confirming", "it waits for the verdict of new reporters"};
+    }
     std::int64_t recent = 0;
     WallTime last{};
     for (const Service* affected : services_with(name, service_, around_)) {
@@ -124,7 +142,8 @@ class Decider {
       last = std::max(last, affected->status.last_replacement);
     }
     if (recent < health::replacements_before_storm || moment_.has_reached(last + around_.storm_interval)) return std::nullopt;
-    return Remark{"BackOff", "after " + std::to_string(recent) + " replacements, there is only one in " + runtime::format_go_duration(around_.storm_interval)};
+    return Remark{"BackOff", "after " + std::to_string(recent) + " replacements, there is only one in " +
+                                 runtime::format_go_duration(around_.storm_interval)};
   }
 
   bool is_being_worked_on(const Service& affected) const {
@@ -154,7 +173,8 @@ class Decider {
       return;
     }
     const Member& member = status_.members.at(open.member);
-    const bool is_needed = member.state == State::unhealthy && is_surely_down(member, subject, service_.spec, moment_) && method_for(subject) == open.method && !objection(open.member);
+    const bool is_needed = member.state == State::unhealthy && is_surely_down(member, subject, service_.spec, moment_) &&
+                           method_for(subject) == open.method && !objection(open.member);
     if (open.step == Step::removing && (!is_needed || moment_.has_reached(open.since + order_time_max))) enter(Step::withdrawn);
     if (open.step != Step::withdrawn || !moment_.has_reached(open.since + withdrawal_time)) return;
     if (is_needed) return fail(subject.order_error.empty() ? "it was not ended in time" : subject.order_error);
@@ -178,7 +198,9 @@ class Decider {
     const Member& successor = found->second;
     if (successor.state == State::healthy) return finish("Reconciled", "reconciled");
     const WallTime due = open.since + service_.spec.initializing_timeout + verdict_time(service_.spec) + order_time_max;
-    if (successor.state == State::unhealthy || (successor.recovery.empty() && moment_.has_reached(due))) fail("it has not become healthy in time");
+    if (successor.state == State::unhealthy || (successor.recovery.empty() && moment_.has_reached(due))) {
+      fail("it has not become healthy in time");
+    }
   }
 
   void enter(Step step) {
@@ -202,8 +224,10 @@ class Decider {
     using std::to_string;
     const Replacement& open = *status_.replacement;
     const Counters& count = status_.counters;
-    const std::string line = verb + " " + open.member + " (replacement " + to_string(open.number) + "): Requested: " + to_string(count.requested) + ", Created: " + to_string(count.created) +
-                             ", Unhealthy: " + to_string(count.unhealthy) + ", Bad: " + to_string(count.bad) + ", Incomplete: " + to_string(count.incomplete) + more;
+    const std::string line = verb + " " + open.member + " (replacement " + to_string(open.number) +
+                             "): Requested: " + to_string(count.requested) + ", Created: " + to_string(count.created) +
+                             ", Unhealthy: " + to_string(count.unhealthy) + ", Bad: " + to_string(count.bad) +
+                             ", Incomplete: " + to_string(count.incomplete) + more;
     status_.audit.push_back({open.number, {reason, line}, moment_.now()});
     if (status_.audit.size() > audit_lines_kept) status_.audit.erase(status_.audit.begin());
   }

@@ -57,7 +57,9 @@ struct Scene {
 
 TEST(HealthReporters, AreUpToThreeEligibleHostsWithTheOwnAmongThem) {
   Scene scene(5, Strategy::none, 5);
-  for (const auto& [name, member] : scene.service.status.members) EXPECT_TRUE(member.reporters.size() == 3 && member.reporters.contains(name));
+  for (const auto& [name, member] : scene.service.status.members) {
+    EXPECT_TRUE(member.reporters.size() == 3 && member.reporters.contains(name));
+  }
   scene.hosts["a"].skipped = scene.hosts["b"].cordoned = true;
   scene.hosts["c"].reports = false;
   scene.step();
@@ -258,7 +260,11 @@ TEST(HealthDecision, NeverActsBelowTheQuorumInTenThousandSeeds) {
 
 TEST(HealthStatus, OfTheMostMembersFitsIntoEtcd) {
   const std::string host = "ip-10-100-100-100.eu-central-1.compute.internal";
-  const Member member{std::string(36, 'u'), host, std::string(77, 'i'), State::reinitializing, WallTime(), {{host + "1", Vote::down}, {host + "2", Vote::down}, {host + "3", Vote::init}}, WallTime(), "", std::string(80, 's')};
+  const Member member{std::string(36, 'u'), host,
+                      std::string(77, 'i'), State::reinitializing,
+                      WallTime(),           {{host + "1", Vote::down}, {host + "2", Vote::down}, {host + "3", Vote::init}},
+                      WallTime(),           "",
+                      std::string(80, 's')};
   Status status;
   for (std::size_t index = 0; index < members_max; ++index) status.members[std::string(59, 'n') + std::to_string(index)] = member;
   EXPECT_LT(to_json(status, Json(), WallTime()).dump().size(), 1'400'000U);

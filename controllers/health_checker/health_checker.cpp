@@ -14,7 +14,8 @@ namespace {
 class Controllers {
  public:
   Controllers(client::ControllerHost& host, const Settings& settings) : host_(host), checker_(host, informers_, settings) {
-    host.add_ready_check("synced", [this] { return std::string(informers_.has_synced() ? "" : "the cluster's objects are not listed yet"); });
+    host.add_ready_check("synced",
+                         [this] { return std::string(informers_.has_synced() ? "" : "the cluster's objects are not listed yet"); });
   }
 
   runtime::Task<void> watch() {
@@ -49,7 +50,8 @@ runtime::Task<int> health_checker_main(runtime::Runtime& runtime, std::vector<st
   runtime::Flags flags(program, "Has containers checked from up to three hosts, and recreates the unhealthy ones.");
   options.add_to(flags);
   flags.add("ping-interval", settings.ping_interval, "how often each host's agent must answer");
-  flags.add("host-remove-delay", settings.host_remove_delay, "delete the Node of a worker that has been disconnected for this long; never if negative");
+  flags.add("host-remove-delay", settings.host_remove_delay,
+            "delete the Node of a worker that has been disconnected for this long; never if negative");
   flags.add("storm-interval", settings.storm_interval, "after five replacements, a health check makes only one in this time");
   try {
     if (!flags.parse(arguments)) co_return 0;

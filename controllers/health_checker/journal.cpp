@@ -23,7 +23,8 @@ std::string audit_event_name(const Json& check, const AuditLine& line) {
   constexpr std::string_view first_steps[] = {"removing", "creating"};
   const auto place = std::ranges::find(first_steps, step_of(line)) - std::begin(first_steps);
   const std::string number = std::to_string(line.replacement);
-  return "healthcheck." + client::uid_of(check) + "." + std::string(6 - std::min<std::size_t>(number.size(), 6), '0') + number + "." + std::to_string(place);
+  return "healthcheck." + client::uid_of(check) + "." + std::string(6 - std::min<std::size_t>(number.size(), 6), '0') + number + "." +
+         std::to_string(place);
 }
 
 Json audit_event(const Json& check, const AuditLine& line) {
@@ -51,30 +52,44 @@ std::string votes_in_words(const Member& member) {
 Journal::Journal(client::ControllerHost& host, const Caches& caches) : host_(host) {
   host.metrics().describe(members_metric, "Checked containers, by the counters of their HealthChecks.");
   host.metrics().describe(replacements_metric, "Steps of replacements.");
-  for (const char* step : {"removing", "creating", "reconciled", "failed", "calledoff"}) host.metrics().count(replacements_metric, {{"step", step}}, 0);
+  for (const char* step : {"removing", "creating", "reconciled", "failed", "calledoff"}) {
+    host.metrics().count(replacements_metric, {{"step", step}}, 0);
+  }
   host.metrics().add_collector([&host, &caches](client::Metrics& metrics) {
     for (const char* state : {"healthy", "unhealthy", "bad", "incomplete"}) {
       double count = 0;
-      for (const auto& [key, check] : caches.checks.store().objects()) count += static_cast<double>(runtime::integer_at(*check, {"status", state}));
+      for (const auto& [key, check] : caches.checks.store().objects()) {
+        count += static_cast<double>(runtime::integer_at(*check, {"status", state}));
+      }
       metrics.set(members_metric, host.may_act()() ? count : 0, {{"state", state}});
     }
   });
 }
 
 void Journal::report_changes(const Json& check, const Status& saved, WallTime now) {
-  const auto warn = [&](const char* reason, const std::string& message) { host_.events().record(check, health::health_checks, client::EventType::warning, reason, message); };
+  const auto warn = [&](const char* reason, const std::string& message) {
+    host_.events().record(check, health::health_checks, client::EventType::warning, reason, message);
+  };
   const auto earlier = [&](const char* type, const char* field) { return runtime::text_at(client::condition_of(check, type), {field}); };
   const Status before = status_of(check, now);
   int events = 0;
   for (const auto& [name, member] : saved.members) {
     const bool was_unhealthy = before.members.contains(name) && before.members.at(name).state == State::unhealthy;
     if (member.state != (was_unhealthy ? State::healthy : State::unhealthy) || ++events > member_events_max) continue;
-    if (was_unhealthy) host_.events().record(check, health::health_checks, client::EventType::normal, "MemberHealthy", name + " is healthy" + votes_in_words(member));
-    else warn("MemberUnhealthy", name + " is unhealthy" + votes_in_words(member));
+    if (was_unhealthy) {
+      host_.events().record(check, health::health_checks, client::EventType::normal, "MemberHealthy",
+                            name + " is healthy" + votes_in_words(member));
+    } else {
+      warn("MemberUnhealthy", name + " is unhealthy" + votes_in_words(member));
+    }
   }
   if (saved.refusal && saved.refusal->message != earlier("Accepted", "message")) warn("HealthCheckRefused", saved.refusal->message);
-  if (saved.hold && saved.hold->reason != "Confirming" && saved.hold->reason != earlier("Healthy", "reason")) warn("ReplacementHeld", saved.hold->message);
-  if (!saved.disagreement.empty() && saved.disagreement != earlier("ReportersAgree", "message")) warn("ReportersDisagree", saved.disagreement);
+  if (saved.hold && saved.hold->reason != "Confirming" && saved.hold->reason != earlier("Healthy", "reason")) {
+    warn("ReplacementHeld", saved.hold->message);
+  }
+  if (!saved.disagreement.empty() && saved.disagreement != earlier("ReportersAgree", "message")) {
+    warn("ReportersDisagree", saved.disagreement);
+  }
 }
 
 Task<Result<void>> Journal::write_audit(ObjectPointer check, std::vector<AuditLine> lines, WallTime now) {

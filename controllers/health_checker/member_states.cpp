@@ -68,7 +68,8 @@ bool stays_unsettled(const Member& member, const health::Spec& spec, Moment& mom
   return member.unsettled_since && moment.has_reached(*member.unsettled_since + verdict_time(spec));
 }
 
-/// A reporter without a verdict is waited for, but not for ever unless its latest check passed. A member that flaps from its start is then down.
+/// A reporter without a verdict is waited for, but not for ever unless its latest check passed. A member that flaps from its start is then
+/// down.
 Vote joint_vote(const Member& member, const Subject& subject, const health::Spec& spec, Moment& moment) {
   const bool is_overdue = stays_unsettled(member, spec, moment);
   std::vector<Vote> votes;
@@ -110,7 +111,8 @@ std::string hosts_voting(const Member& member, Vote wanted) {
 
 void sum_up(Service& service, const Hosts& hosts, Moment& moment) {
   Status& status = service.status;
-  Counters& count = status.counters = {.requested = service.scale, .created = std::ssize(status.members), .quorum = health::quorum_of(service.spec, service.scale)};
+  Counters& count = status.counters = {
+      .requested = service.scale, .created = std::ssize(status.members), .quorum = health::quorum_of(service.spec, service.scale)};
   status.hosts.clear();
   status.disagreement.clear();
   for (const auto& [name, member] : status.members) {
@@ -119,7 +121,8 @@ void sum_up(Service& service, const Hosts& hosts, Moment& moment) {
     if (member.state == State::unhealthy) ++count.unhealthy;
     else if (!bad) ++(is_starting(member) ? count.incomplete : count.healthy);
     if (is_host_lost(hosts, member.node)) status.hosts[member.node] = to_text(hosts.at(member.node).state);
-    if (status.disagreement.empty() && stays_unsettled(member, service.spec, moment) && has_vote(member, Vote::up) && has_vote(member, Vote::down)) {
+    if (status.disagreement.empty() && stays_unsettled(member, service.spec, moment) && has_vote(member, Vote::up) &&
+        has_vote(member, Vote::down)) {
       status.disagreement = name + " is up for " + hosts_voting(member, Vote::up) + ", but down for " + hosts_voting(member, Vote::down);
     }
   }
@@ -149,7 +152,9 @@ bool is_surely_healthy(const Member& member, const Subject& subject) {
   return member.state == State::healthy && subject.running && std::ranges::any_of(member.reporters, confirms);
 }
 
-bool is_surely_down(const Member& member, const Subject& subject, const health::Spec& spec, Moment& moment) { return joint_vote(member, subject, spec, moment) == Vote::down; }
+bool is_surely_down(const Member& member, const Subject& subject, const health::Spec& spec, Moment& moment) {
+  return joint_vote(member, subject, spec, moment) == Vote::down;
+}
 
 bool is_host_lost(const Hosts& hosts, const std::string& node) {
   const auto host = hosts.find(node);

@@ -10,7 +10,10 @@ namespace skidpad::controllers::health_checker {
 /// Work that hangs is given up after this time, and tried again.
 inline constexpr Duration reconcile_time_max = std::chrono::seconds(10);
 
-inline client::WorkQueueOptions queue_options(std::string name) { return {.name = std::move(name), .backoff_first = std::chrono::milliseconds(50), .backoff_max = std::chrono::seconds(5), .has_jitter = true}; }
+inline client::WorkQueueOptions queue_options(std::string name) {
+  return {
+      .name = std::move(name), .backoff_first = std::chrono::milliseconds(50), .backoff_max = std::chrono::seconds(5), .has_jitter = true};
+}
 
 /// True for the failure that deserves an Event: the first ones pass, and later ones are no news.
 inline bool is_lasting_failure(const client::WorkQueue& queue, const std::string& key) { return queue.requeue_count(key) % 64 == 6; }

@@ -25,7 +25,9 @@ Enum from_word(std::span<const std::string_view> words, const std::string& word)
   return static_cast<Enum>(found == words.end() ? 0 : found - words.begin());
 }
 
-WallTime past_time(const Json& json, std::string_view key, WallTime now) { return std::clamp(client::time_at(json, {key}).value_or(now), WallTime(), now); }
+WallTime past_time(const Json& json, std::string_view key, WallTime now) {
+  return std::clamp(client::time_at(json, {key}).value_or(now), WallTime(), now);
+}
 
 Member read_member(const Json& json, WallTime now) {
   Member member;
@@ -34,7 +36,9 @@ Member read_member(const Json& json, WallTime now) {
   member.instance = text_at(json, {"instance"});
   member.state = from_word<State>(state_words, text_at(json, {"state"}));
   member.since = past_time(json, "since", now);
-  for (const auto& each : runtime::list_at(json, {"reporters"}).items()) member.reporters[each.key()] = from_word<Vote>(vote_words, text_at(each.value(), {}));
+  for (const auto& each : runtime::list_at(json, {"reporters"}).items()) {
+    member.reporters[each.key()] = from_word<Vote>(vote_words, text_at(each.value(), {}));
+  }
   if (json.contains("unsettledSince")) member.unsettled_since = past_time(json, "unsettledSince", now);
   member.recovery = text_at(json, {"recovery"});
   return member;
@@ -102,7 +106,8 @@ std::string_view overall_state(const Status& status) {
 
 Remark overall_remark(const Status& status) {
   const std::string_view state = overall_state(status);
-  const std::string share = std::to_string(status.counters.healthy) + " of " + std::to_string(status.counters.requested) + " members are healthy";
+  const std::string share =
+      std::to_string(status.counters.healthy) + " of " + std::to_string(status.counters.requested) + " members are healthy";
   if (status.refusal) return *status.refusal;
   if (state == "healthy") return {"AllHealthy", share};
   if (status.replacement) return {"Replacing", "replacing " + status.replacement->member};
@@ -119,7 +124,8 @@ Json conditions_for(const Status& status, const Json& check, WallTime now) {
   };
   set("Accepted", !status.refusal, status.refusal.value_or(Remark{"Valid", ""}));
   set("Healthy", overall_state(status) == "healthy", overall_remark(status));
-  set("ReportersAgree", status.disagreement.empty(), {status.disagreement.empty() ? "AsExpected" : "ReportersDisagree", status.disagreement});
+  set("ReportersAgree", status.disagreement.empty(),
+      {status.disagreement.empty() ? "AsExpected" : "ReportersDisagree", status.disagreement});
   return conditions;
 }
 
@@ -137,7 +143,8 @@ Status status_of(const Json& check, WallTime now) {
   status.storm_count = integer_at(json, {"storm", "count"});
   if (status.storm_count > 0) status.last_replacement = past_time(runtime::find(json, {"storm"}), "last", now);
   for (const Json& line : runtime::list_at(json, {"audit"})) {
-    status.audit.push_back({integer_at(line, {"replacement"}), {text_at(line, {"reason"}), text_at(line, {"message"})}, past_time(line, "time", now)});
+    status.audit.push_back(
+        {integer_at(line, {"replacement"}), {text_at(line, {"reason"}), text_at(line, {"message"})}, past_time(line, "time", now)});
   }
   return status;
 }
@@ -165,7 +172,10 @@ Json to_json(const Status& status, const Json& check, WallTime now) {
   if (const std::int64_t fence = integer_at(check, {"status", "fence"}); fence != 0) json["fence"] = fence;
   for (const auto& [host, state] : status.hosts) json["hosts"][host] = state;
   for (const AuditLine& line : status.audit) {
-    json["audit"].push_back({{"replacement", line.replacement}, {"reason", line.remark.reason}, {"message", line.remark.message}, {"time", format_rfc3339_micro(line.time)}});
+    json["audit"].push_back({{"replacement", line.replacement},
+                             {"reason", line.remark.reason},
+                             {"message", line.remark.message},
+                             {"time", format_rfc3339_micro(line.time)}});
   }
   return json;
 }

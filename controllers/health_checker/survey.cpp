@@ -79,7 +79,11 @@ Subject subject_of_pod(const Json& pod, const health::Spec& spec) {
 class Surveyor {
  public:
   Surveyor(Service& service, const NamespaceView& view, Moment& moment)
-      : service_(service), spec_(service.spec), view_(view), moment_(moment), selector_(client::Selector::from_label_selector(spec_.selector).value()) {}
+      : service_(service),
+        spec_(service.spec),
+        view_(view),
+        moment_(moment),
+        selector_(client::Selector::from_label_selector(spec_.selector).value()) {}
 
   /// The API shows no instance of a host's service. It is named after the check and the boot, and AgentWatch renames it after each restart.
   void take_nodes(const std::string& check_uid) {
@@ -91,7 +95,9 @@ class Surveyor {
       subject.address = address_of(*node);
       subject.instance = check_uid + "/" + text_at(*node, {"status", "nodeInfo", "bootID"}) + "/";
       const auto known = service_.status.members.find(name);
-      if (known != service_.status.members.end() && known->second.instance.starts_with(subject.instance)) subject.instance = known->second.instance;
+      if (known != service_.status.members.end() && known->second.instance.starts_with(subject.instance)) {
+        subject.instance = known->second.instance;
+      }
       subject.running = subject.host_network = true;
       subject.recovery = recovery_of_node(*node, view_, moment_);
       ++service_.scale;
@@ -104,14 +110,16 @@ class Surveyor {
     for (const auto& [name, workload] : view_.workloads) {
       if (!is_selected_whole(name, *workload)) continue;
       counted.insert(name);
-      service_.scale += integer_at(*workload, {"spec", "replicas"}, integer_at(*workload, {"spec", "size"}, integer_at(*workload, {"status", "desiredNumberScheduled"})));
+      service_.scale += integer_at(*workload, {"spec", "replicas"},
+                                   integer_at(*workload, {"spec", "size"}, integer_at(*workload, {"status", "desiredNumberScheduled"})));
     }
     for (const ObjectPointer& pod : view_.pods) {
       if (!is_selected(*pod) || !client::is_pod_active(*pod)) continue;
       Subject& subject = service_.subjects[client::name_of(*pod)] = subject_of_pod(*pod, spec_);
       subject.recovery = recovery_of_pod(*pod, view_, moment_);
       if (!counted.contains(workload_of(*pod))) ++service_.scale;
-      const bool is_component = is_mirror(*pod) || is_managed_etcd_member(*pod) || text_at(client::labels_of(*pod), {"tier"}) == "control-plane";
+      const bool is_component =
+          is_mirror(*pod) || is_managed_etcd_member(*pod) || text_at(client::labels_of(*pod), {"tier"}) == "control-plane";
       if (is_component && client::namespace_of(*pod) == system_namespace) service_.is_control_plane = true;
     }
   }
@@ -148,7 +156,8 @@ class Surveyor {
 /// Errs towards yes, and is much cheaper than a survey.
 std::function<bool(const ObjectPointer& pod)> rough_selection(const Json& check) {
   const auto parsed = client::Selector::from_label_selector(runtime::find(check, {"spec", "selector"}));
-  return [selector = parsed ? parsed.value() : client::Selector::nothing(), workload = text_at(check, {"spec", "workload"})](const ObjectPointer& pod) {
+  return [selector = parsed ? parsed.value() : client::Selector::nothing(),
+          workload = text_at(check, {"spec", "workload"})](const ObjectPointer& pod) {
     return workload.empty() ? selector.matches(client::labels_of(*pod)) : workload_of(*pod) == workload;
   };
 }
@@ -170,12 +179,21 @@ std::map<std::string, ObjectPointer> overlapping_checks(const Json& check, const
 /// What the API server's schema cannot see.
 std::optional<Remark> refusal_of(const Service& service, const std::string& namespace_name) {
   const health::Spec& spec = service.spec;
-  if (namespace_name != system_namespace && !spec.host_service.empty()) return Remark{"InvalidSpec", "hostService: is allowed only in kube-system"};
+  if (namespace_name != system_namespace && !spec.host_service.empty()) {
+    return Remark{"InvalidSpec", "hostService: is allowed only in kube-system"};
+  }
   if (namespace_name != system_namespace && spec.loopback) return Remark{"InvalidSpec", "loopback: is allowed only in kube-system"};
-  if (service.subjects.size() > members_max) return Remark{"TooManyMembers", "selector: selects more than " + std::to_string(members_max) + " members; split the check"};
+  if (service.subjects.size() > members_max) {
+    return Remark{"TooManyMembers", "selector: selects more than " + std::to_string(members_max) + " members; split the check"};
+  }
   const bool has_container = std::ranges::any_of(service.subjects, [](const auto& each) { return !each.second.container.empty(); });
-  if (!spec.container.empty() && !service.subjects.empty() && !has_container) return Remark{"InvalidSpec", "container: no selected pod has one named " + spec.container};
-  if (service.scale > 0 && spec.quorum > service.scale) return Remark{"QuorumAboveScale", "quorum: " + std::to_string(*spec.quorum) + " is above the scale of " + std::to_string(service.scale)};
+  if (!spec.container.empty() && !service.subjects.empty() && !has_container) {
+    return Remark{"InvalidSpec", "container: no selected pod has one named " + spec.container};
+  }
+  if (service.scale > 0 && spec.quorum > service.scale) {
+    return Remark{"QuorumAboveScale",
+                  "quorum: " + std::to_string(*spec.quorum) + " is above the scale of " + std::to_string(service.scale)};
+  }
   return std::nullopt;
 }
 
@@ -197,7 +215,9 @@ bool is_managed_etcd_member(const Json& pod) {
 }
 
 std::string workload_of(const Json& pod) {
-  const auto without = [](const std::string& name, const std::string& end) { return name.ends_with("-" + end) ? name.substr(0, name.size() - end.size() - 1) : name; };
+  const auto without = [](const std::string& name, const std::string& end) {
+    return name.ends_with("-" + end) ? name.substr(0, name.size() - end.size() - 1) : name;
+  };
   if (is_mirror(pod)) return "StaticPod/" + without(client::name_of(pod), text_at(pod, {"spec", "nodeName"}));
   const Json& owner = client::controller_of(pod);
   if (owner.is_null()) return "Pod/" + client::name_of(pod);

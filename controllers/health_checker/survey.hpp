@@ -11,7 +11,8 @@ namespace skidpad::controllers::health_checker {
 using client::ObjectPointer;
 
 inline constexpr char system_namespace[] = "kube-system";
-inline const client::ResourceType etcd_clusters{"etcd.database.coreos.com", "v1beta2", "etcdclusters", "EtcdCluster", client::Scope::namespaced};
+inline const client::ResourceType etcd_clusters{"etcd.database.coreos.com", "v1beta2", "etcdclusters", "EtcdCluster",
+                                                client::Scope::namespaced};
 
 /// The objects that matter to the checks of one namespace.
 struct NamespaceView {

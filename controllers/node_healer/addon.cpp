@@ -41,8 +41,7 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   if (site.settings.flag("paused")) pods.command.push_back("--paused=true");
   cluster::add_leader_election(pods.command, timers);
   pods.rules = Json::array({access_rule({""}, {"nodes"}, {"get", "list", "watch", "patch", "delete"}),
-                            access_rule({""}, {"pods"}, {"list", "delete"}),
-                            access_rule({""}, {"pods/eviction"}, {"create"}),
+                            access_rule({""}, {"pods"}, {"list", "delete"}), access_rule({""}, {"pods/eviction"}, {"create"}),
                             access_rule({""}, {"events"}, {"get", "create", "patch"})});
   pods.own_namespace_rules = Json::array({access_rule({""}, {"configmaps"}, keep), access_rule({"coordination.k8s.io"}, {"leases"}, keep)});
   pods.files = {{"worker-template.json", site.worker_template.dump()}, {"provider-token", site.spec.provider_token}};
@@ -64,10 +63,14 @@ const cluster::Addon& addon() {
       .about = "replaces lost nodes by new machines",
       .keys = {{"enabled", Need::optional, "whether it runs", language::FlagRule{}, true},
                {"paused", Need::optional, "runs, but must not act", language::FlagRule{}, false},
-               {"unhealthy_after", Need::optional, "a node counts as unhealthy when it has been NotReady for this long; the timer profile's value when absent", SpanRule{}},
-               {"never_joined_after", Need::optional, "a machine that has not joined by then counts as unhealthy; the timer profile's value when absent", SpanRule{}},
-               {"max_unhealthy", Need::optional, "if more nodes than this are unhealthy, none is replaced (the fuse); percentages round down, to at least one node",
-                language::AmountRule{.all_allowed = false, .share_allowed = true, .count = {0, 500}}, language::Amount(runtime::Ratio{2, 5})}},
+               {"unhealthy_after", Need::optional,
+                "a node counts as unhealthy when it has been NotReady for this long; the timer profile's value when absent", SpanRule{}},
+               {"never_joined_after", Need::optional,
+                "a machine that has not joined by then counts as unhealthy; the timer profile's value when absent", SpanRule{}},
+               {"max_unhealthy", Need::optional,
+                "if more nodes than this are unhealthy, none is replaced (the fuse); percentages round down, to at least one node",
+                language::AmountRule{.all_allowed = false, .share_allowed = true, .count = {0, 500}},
+                language::Amount(runtime::Ratio{2, 5})}},
       .steps = {{"RemediationStarted", "the replacement of a node has started"},
                 {"MachineCreated", "a replacement machine was created; it has not joined yet"},
                 {"RemediationFinished", "the new machine has joined and is Ready"},

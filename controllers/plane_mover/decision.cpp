@@ -34,7 +34,8 @@ std::string free_address(const Situation& it) {
   constexpr std::size_t count = client::machines::machines_per_network, turn = 40;
   const std::string& first = it.status.seats.front().address;
   for (std::size_t tried = 0; tried < count; ++tried) {
-    const std::string address = first.substr(0, first.rfind('.') + 1) + std::to_string(count - (static_cast<std::size_t>(it.status.steps_begun) % turn + tried) % count);
+    const std::string address = first.substr(0, first.rfind('.') + 1) +
+                                std::to_string(count - (static_cast<std::size_t>(it.status.steps_begun) % turn + tried) % count);
     if (!it.seen.addresses.contains(address)) return address;
   }
   return "";  // the provider will say that its quota is reached
@@ -46,7 +47,9 @@ Step new_machine(const Situation& it, const std::string& role) {
     if (host.seat.role == role) number = std::max(number, number_in(host.seat.name));
   }
   const bool is_worker = role == "worker";
-  return {Action::add_machine, {.name = role + "-" + std::to_string(number + 1), .address = is_worker ? "" : free_address(it), .role = role, .workload = is_worker}};
+  return {
+      Action::add_machine,
+      {.name = role + "-" + std::to_string(number + 1), .address = is_worker ? "" : free_address(it), .role = role, .workload = is_worker}};
 }
 
 NextStep add_machines(const Situation& it) {
@@ -103,13 +106,16 @@ NextStep spread_controllers(const Situation& it) {
 }
 
 NextStep remove_machines(const Situation& it) {
-  const std::pair<const char*, std::int64_t> wanted[] = {{"etcd", it.goal.dedicated_etcd()}, {"control-plane", it.goal.control_plane}, {"worker", it.goal.workers_given(it.seen.workers())}};
+  const std::pair<const char*, std::int64_t> wanted[] = {
+      {"etcd", it.goal.dedicated_etcd()}, {"control-plane", it.goal.control_plane}, {"worker", it.goal.workers_given(it.seen.workers())}};
   for (const auto& [role, count] : wanted) {
     std::vector<Seat> seats;
     for (const Host& host : it.seen.hosts) {
       if (host.seat.role == role) seats.push_back(host.seat);
     }
-    if (std::ssize(seats) > count) return Step{Action::remove_machine, *std::ranges::max_element(seats, {}, [](const Seat& seat) { return number_in(seat.name); })};
+    if (std::ssize(seats) > count) {
+      return Step{Action::remove_machine, *std::ranges::max_element(seats, {}, [](const Seat& seat) { return number_in(seat.name); })};
+    }
   }
   return std::nullopt;
 }
@@ -139,7 +145,8 @@ bool is_still_wanted(const Goal& goal, Status status, Sight seen) {
   const Step open = std::exchange(status.step, std::nullopt).value();
   if (open.action == Action::add_machine) std::erase_if(seen.hosts, [&open](const Host& host) { return host.seat.name == open.seat.name; });
   const NextStep next = next_step(goal, status, seen);
-  return next && next->action == open.action && (open.action == Action::add_machine ? next->seat.role == open.seat.role : next->seat == open.seat);
+  return next && next->action == open.action &&
+         (open.action == Action::add_machine ? next->seat.role == open.seat.role : next->seat == open.seat);
 }
 
 std::vector<Seat> with_lasting_members(const Goal& goal, std::vector<Seat> seats) {
@@ -155,7 +162,9 @@ std::string trouble_of(const Sight& seen, const Host& host) {
   if (!host.is_ready()) return "node " + name + " is not Ready";
   const SurveyedMember* const member = seen.member_of(host);
   if (host.seat.etcd && (member == nullptr || !member->is_healthy)) return name + " has no healthy etcd member";
-  if (host.seat.runs_api() && (!host.api_answers || !host.pods.contains("kube-apiserver"))) return "the API server of " + name + " is not ready";
+  if (host.seat.runs_api() && (!host.api_answers || !host.pods.contains("kube-apiserver"))) {
+    return "the API server of " + name + " is not ready";
+  }
   for (const auto& [component, pod] : host.pods) {
     if (!client::is_pod_ready(*pod)) return "pod " + client::name_of(*pod) + " is not Ready";
   }
@@ -174,7 +183,9 @@ std::string trouble_beside(const Sight& seen, const std::string& seat) {
   }
   for (const SurveyedMember& member : seen.members) {
     const auto holds_it = [&](const Host& host) { return seen.member_of(host) == &member && (host.seat.etcd || host.seat.name == seat); };
-    if (std::ranges::none_of(seen.hosts, holds_it)) return "etcd lists the unexpected member " + client::to_text(member.id) + " at " + member.address;
+    if (std::ranges::none_of(seen.hosts, holds_it)) {
+      return "etcd lists the unexpected member " + client::to_text(member.id) + " at " + member.address;
+    }
   }
   // An open step goes on: an upgrade waits for its end.
   const std::string component = seat.empty() ? mixed_component(seen) : "";
@@ -189,7 +200,9 @@ Json spec_for(const std::vector<Seat>& seats, bool is_standalone, const Json& et
   const Goal usual = client::topology_goal(spec).value();
   if (!etcd_scale_policy.is_null()) spec["etcdScalePolicy"] = etcd_scale_policy;
   // An even number is that of an unfinished move.
-  if (etcd_scale_policy.is_null() ? members != usual.etcd : overlaps && members > servers) spec["etcd"] = std::min(members | 1, client::plane_size_max);
+  if (etcd_scale_policy.is_null() ? members != usual.etcd : overlaps && members > servers) {
+    spec["etcd"] = std::min(members | 1, client::plane_size_max);
+  }
   if (servers != usual.control_plane || members > usual.etcd) spec["controlPlane"] = servers;
   return spec;
 }

@@ -1,6 +1,7 @@
 /// @file decision.hpp
 /// Which step comes next, and whether the cluster is healthy enough for it (behaviour P3). Pure.
-/// Promise: everything new is in service before anything old goes. The newest machines go first, so the oldest control-plane machine always stays.
+/// Promise: everything new is in service before anything old goes. The newest machines go first, so the oldest control-plane machine always
+/// stays.
 #pragma once
 
 #include "controllers/plane_mover/sight.hpp"

@@ -61,8 +61,12 @@ struct Model {
 };
 
 TEST(PlaneDecision, ReachesEveryGoalFromEveryOtherAndFromHalfWay) {
-  const char* const specs[] = {"{type: standalone, workers: 0}", "{type: overlapping-planes}", "{type: overlapping-planes, controlPlane: 1, workers: 2}", "{type: overlapping-planes, etcd: 1}",
-                               "{type: separated-planes}", "{type: separated-planes, controlPlane: 1, etcdScalePolicy: {max: 5, increment: 3}}"};
+  const char* const specs[] = {"{type: standalone, workers: 0}",
+                               "{type: overlapping-planes}",
+                               "{type: overlapping-planes, controlPlane: 1, workers: 2}",
+                               "{type: overlapping-planes, etcd: 1}",
+                               "{type: separated-planes}",
+                               "{type: separated-planes, controlPlane: 1, etcdScalePolicy: {max: 5, increment: 3}}"};
   for (const std::string first : specs) {
     for (const std::string second : specs) {
       for (const int steps : {3, 5, 8, 60}) {
@@ -73,7 +77,8 @@ TEST(PlaneDecision, ReachesEveryGoalFromEveryOtherAndFromHalfWay) {
         cluster.move(goal);
         EXPECT_EQ(cluster.move(goal), "");
         const Goal reached = client::topology_goal(spec_for(cluster.status.seats, goal.type == "standalone", nullptr)).value();
-        EXPECT_EQ(std::tuple(reached.type, cluster.status.members(), reached.control_plane, cluster.status.count("etcd")), std::tuple(goal.type, goal.etcd, goal.control_plane, goal.dedicated_etcd()));
+        EXPECT_EQ(std::tuple(reached.type, cluster.status.members(), reached.control_plane, cluster.status.count("etcd")),
+                  std::tuple(goal.type, goal.etcd, goal.control_plane, goal.dedicated_etcd()));
       }
     }
   }
@@ -81,7 +86,8 @@ TEST(PlaneDecision, ReachesEveryGoalFromEveryOtherAndFromHalfWay) {
 
 TEST(PlaneDecision, GrowsEtcdFromItsMinimumByIncrements) {
   EXPECT_EQ(Model().move(goal_of("{type: separated-planes, controlPlane: 1, etcdScalePolicy: {min: 1, max: 3, increment: 2}}"), 7),
-            "AddingMachine worker-1, AddingMachine etcd-1, AddingMember etcd-1, AddingMachine etcd-2, AddingMachine etcd-3, AddingMember etcd-2, AddingMember etcd-3, ");
+            "AddingMachine worker-1, AddingMachine etcd-1, AddingMember etcd-1, AddingMachine etcd-2, AddingMachine etcd-3, AddingMember "
+            "etcd-2, AddingMember etcd-3, ");
 }
 
 TEST(PlaneStatus, KeepsTheOpenStep) {

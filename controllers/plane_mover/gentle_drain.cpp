@@ -5,15 +5,20 @@ namespace {
 
 /// Counts the pods themselves: the owner's status lags behind an eviction.
 runtime::Task<runtime::Result<bool>> can_be_spared(client::KubernetesClient& api, client::ObjectPointer pod) {
-  const std::string kind = runtime::text_at(client::controller_of(*pod), {"kind"}), name = runtime::text_at(client::controller_of(*pod), {"name"});
+  const std::string kind = runtime::text_at(client::controller_of(*pod), {"kind"}),
+                    name = runtime::text_at(client::controller_of(*pod), {"name"});
   if (!client::is_pod_ready(*pod) || (kind != "ReplicaSet" && kind != "StatefulSet")) co_return true;
   const client::ResourceType& type = kind == "ReplicaSet" ? client::types::replica_sets : client::types::stateful_sets;
   CO_TRY(const Json owner, co_await api.get(type, client::namespace_of(*pod), name));
   client::ListOptions beside;
   beside.namespace_name = client::namespace_of(*pod);
-  for (const auto& [label, value] : runtime::find(owner, {"spec", "selector", "matchLabels"}).items()) beside.label_selector += (beside.label_selector.empty() ? "" : ",") + label + "=" + runtime::text_at(value, {});
+  for (const auto& [label, value] : runtime::find(owner, {"spec", "selector", "matchLabels"}).items()) {
+    beside.label_selector += (beside.label_selector.empty() ? "" : ",") + label + "=" + runtime::text_at(value, {});
+  }
   CO_TRY(const client::ObjectList pods, co_await api.list(client::types::pods, std::move(beside)));
-  const auto serves = [&owner](const client::ObjectPointer& one) { return client::is_controlled_by(*one, owner) && client::is_pod_ready(*one) && !client::is_deleting(*one); };
+  const auto serves = [&owner](const client::ObjectPointer& one) {
+    return client::is_controlled_by(*one, owner) && client::is_pod_ready(*one) && !client::is_deleting(*one);
+  };
   co_return std::ranges::count_if(pods.items, serves) >= runtime::integer_at(owner, {"spec", "replicas"}, 1);
 }
 

@@ -1,7 +1,7 @@
 /// @file gentle_drain.hpp
 /// Moves pods off a node that is in no hurry.
-/// Promise: disruption budgets hold, and without one a ReplicaSet or StatefulSet gives up a Ready pod only while all its replicas are Ready.
-/// A pod without a controller, which would not come back, is never evicted.
+/// Promise: disruption budgets hold, and without one a ReplicaSet or StatefulSet gives up a Ready pod only while all its replicas are
+/// Ready. A pod without a controller, which would not come back, is never evicted.
 #pragma once
 
 #include "controllers/common/drain.hpp"

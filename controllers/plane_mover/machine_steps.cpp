@@ -21,7 +21,9 @@ Json roles_patch(const Json& node, const Seat& seat) {
   labels[role_key(seat.role)] = "";
   if (seat.role == "worker") labels["skidpad.dev/pool"] = "first";
   Json taints = runtime::list_at(node, {"spec", "taints"});
-  const bool was_tainted = std::erase_if(taints.get_ref<Json::array_t&>(), [&seat](const Json& taint) { return runtime::text_at(taint, {"key"}) == role_key(seat.role); }) > 0;
+  const bool was_tainted = std::erase_if(taints.get_ref<Json::array_t&>(), [&seat](const Json& taint) {
+    return runtime::text_at(taint, {"key"}) == role_key(seat.role);
+  }) > 0;
   if (was_tainted != seat.workload) return patch;
   if (!seat.workload) taints.push_back(taint_of(seat));
   patch["spec"]["taints"] = std::move(taints);
@@ -39,20 +41,28 @@ Json spread_patch(const Json& deployment, std::int64_t replicas, std::int64_t ma
 }
 
 bool is_rolled_out(const Json& deployment) {
-  const auto is_full = [&deployment](const char* count) { return runtime::integer_at(deployment, {"status", count}) == runtime::integer_at(deployment, {"spec", "replicas"}); };
-  return runtime::integer_at(deployment, {"status", "observedGeneration"}) == runtime::integer_at(deployment, {"metadata", "generation"}) && is_full("replicas") && is_full("updatedReplicas") && is_full("readyReplicas");
+  const auto is_full = [&deployment](const char* count) {
+    return runtime::integer_at(deployment, {"status", count}) == runtime::integer_at(deployment, {"spec", "replicas"});
+  };
+  return runtime::integer_at(deployment, {"status", "observedGeneration"}) == runtime::integer_at(deployment, {"metadata", "generation"}) &&
+         is_full("replicas") && is_full("updatedReplicas") && is_full("readyReplicas");
 }
 
 }  // namespace
 
-Task<Result<void>> Mover::give_roles(const Host& host, Seat seat) { return patch_node(host, host.node ? roles_patch(*host.node, seat) : Json()); }
+Task<Result<void>> Mover::give_roles(const Host& host, Seat seat) {
+  return patch_node(host, host.node ? roles_patch(*host.node, seat) : Json());
+}
 
 Mover::Wait Mover::add_machine(const Host& host) {
   if (is_unwanted()) co_return co_await turn_back(Action::remove_machine, "the spec has changed");
   if (!host.machine) {
-    if (host.node || seen_.addresses.contains(host.address())) co_return co_await turn_back(Action::remove_machine, "its name or address is taken");
+    if (host.node || seen_.addresses.contains(host.address())) {
+      co_return co_await turn_back(Action::remove_machine, "its name or address is taken");
+    }
     if (std::string trouble = trouble_beside(seen_, host.seat.name); !trouble.empty()) co_return trouble;
-    CO_TRY(client::machines::MachineSpec machine, co_await kit_.machine_for(runtime_, provider_, host.seat, with_lasting_members(goal_, status_.seats)));
+    CO_TRY(client::machines::MachineSpec machine,
+           co_await kit_.machine_for(runtime_, provider_, host.seat, with_lasting_members(goal_, status_.seats)));
     machine.labels[machine_label::added] = "true";
     if (host.seat.runs_api()) machine.labels[machine_label::standby] = "true";
     waiting_since_ = runtime_.now();
@@ -82,7 +92,9 @@ Mover::Wait Mover::move_workload() {
     CO_TRY(co_await give_roles(host, seat));
     if (is_open) continue;
     CO_TRY(const PodList present, co_await pods_to_drain(api_, host.name()));
-    const auto must_go = [&seat](const client::ObjectPointer& pod) { return !client::controller_of(*pod).is_null() && !client::tolerates(runtime::list_at(*pod, {"spec", "tolerations"}), taint_of(seat)); };
+    const auto must_go = [&seat](const client::ObjectPointer& pod) {
+      return !client::controller_of(*pod).is_null() && !client::tolerates(runtime::list_at(*pod, {"spec", "tolerations"}), taint_of(seat));
+    };
     std::ranges::copy_if(present, std::back_inserter(pods), must_go);
   }
   co_return co_await drain_gently(api_, std::move(pods));
@@ -97,7 +109,8 @@ Mover::Wait Mover::spread_controllers() {
     if (!read && read.error().code == runtime::ErrorCode::not_found) continue;
     CO_TRY(Json deployment, std::move(read));
     if (!runtime::find(deployment, {"spec", "template", "spec", "nodeSelector"}).contains(role_key("control-plane"))) continue;
-    const Json patch = spread_patch(deployment, name == settings_.controller_on_each ? machines : runtime::integer_at(deployment, {"spec", "replicas"}), machines);
+    const Json patch = spread_patch(
+        deployment, name == settings_.controller_on_each ? machines : runtime::integer_at(deployment, {"spec", "replicas"}), machines);
     Json patched = deployment;
     patched.merge_patch(patch);
     if (patched != deployment) {
@@ -121,7 +134,9 @@ Mover::Wait Mover::remove_machine(const Host& host) {
       CO_TRY(co_await configuration_.change(host.name(), change));
       co_return "its static pods are stopping";
     }
-    if (host.machine && host.seat.runs_api() && runtime_.now() < waiting_since_ + api_server_ends_within) co_return "its API server is closing its watches";
+    if (host.machine && host.seat.runs_api() && runtime_.now() < waiting_since_ + api_server_ends_within) {
+      co_return "its API server is closing its watches";
+    }
   }
   if (host.machine) {
     CO_TRY(co_await provider_.remove(host.name()));
@@ -136,10 +151,12 @@ Mover::Wait Mover::remove_machine(const Host& host) {
 /// Until this is done, the machine can go back into service.
 Mover::Wait Mover::empty_machine(const Host& host) {
   if (host.node) {
-    const bool has_served = host.seat.role == "worker" ? host.is_ready() : std::ranges::count(status_.seats, host.seat.name, &Seat::name) > 0;
+    const bool has_served =
+        host.seat.role == "worker" ? host.is_ready() : std::ranges::count(status_.seats, host.seat.name, &Seat::name) > 0;
     const bool stays = has_served && is_unwanted();
     Json patch = stays ? uncordon_patch(*host.node, cordon_mark) : cordon_patch(*host.node, cordon_mark);
-    const bool is_owners_mark = client::annotations_of(*host.node).contains(annotations::skip_remediation) && client::annotation(*host.node, annotations::skip_remediation) != program_name;
+    const bool is_owners_mark = client::annotations_of(*host.node).contains(annotations::skip_remediation) &&
+                                client::annotation(*host.node, annotations::skip_remediation) != program_name;
     if (!is_owners_mark) patch["metadata"]["annotations"][annotations::skip_remediation] = stays ? Json() : Json(program_name);
     CO_TRY(co_await patch_node(host, std::move(patch)));
     if (stays) co_return co_await withdraw("the spec has changed");
@@ -151,7 +168,9 @@ Mover::Wait Mover::empty_machine(const Host& host) {
     if (!remaining.empty()) co_return co_await drain_gently(api_, std::move(remaining));
   } else if (host.is_running()) {  // a silent kubelet's pods may still serve, and may be what has blocked the drain
     CO_TRY(const PodList stranded, co_await pods_to_drain(api_, host.name()));
-    if (std::ranges::any_of(stranded, [](const client::ObjectPointer& pod) { return client::is_pod_active(*pod); })) co_return "node " + host.name() + " is not Ready, and still has pods";
+    if (std::ranges::any_of(stranded, [](const client::ObjectPointer& pod) { return client::is_pod_active(*pod); })) {
+      co_return "node " + host.name() + " is not Ready, and still has pods";
+    }
   }
   const client::machines::Reconfiguration change{.labels = {{machine_label::leaving, "true"}, {machine_label::standby, "true"}}};
   CO_TRY(co_await configuration_.change(host.name(), change));

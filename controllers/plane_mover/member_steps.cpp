@@ -29,7 +29,9 @@ Mover::Wait Mover::add_member(const Host& host) {
   // A learner that stayed would also keep the control-plane healer from its work.
   if (is_late()) co_return co_await turn_back(Action::remove_member, "its member did not get a vote in time");
   if (is_unwanted()) co_return co_await turn_back(Action::remove_member, "the spec has changed");
-  if (member == nullptr && host.is_marked(machine_label::etcd)) co_return co_await turn_back(Action::remove_member, "its learner was removed");
+  if (member == nullptr && host.is_marked(machine_label::etcd)) {
+    co_return co_await turn_back(Action::remove_member, "its learner was removed");
+  }
   if (std::string trouble = trouble_beside(seen_, host.seat.name); !trouble.empty()) co_return trouble;
   if (!host.is_ready()) co_return trouble_of(seen_, host);
   if (!host.is_marked(machine_label::etcd)) co_return co_await start_learner(host);
@@ -52,7 +54,9 @@ Mover::Wait Mover::start_learner(const Host& host) {
   CO_TRY(co_await report("LearnerAdded", "etcd lists a learner at " + host.address()));
   CO_TRY(co_await give_roles(host, step().seat));
   std::vector<std::string> peers;
-  for (const SurveyedMember& member : seen_.members) peers.push_back((&member == own ? host.name() : member.name) + "=" + peer_url_at(member.address));
+  for (const SurveyedMember& member : seen_.members) {
+    peers.push_back((&member == own ? host.name() : member.name) + "=" + peer_url_at(member.address));
+  }
   Reconfiguration change{.labels = {{machine_label::etcd, "true"}}};
   CO_TRY(change.start_etcd, co_await kit_.member_for(runtime_, provider_, host.seat, runtime::joined(peers)));
   CO_TRY(co_await configuration_.change(host.name(), std::move(change)));

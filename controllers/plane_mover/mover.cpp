@@ -16,8 +16,17 @@ Json recovery_patch(Json until) { return {{"metadata", {{"annotations", {{recove
 
 }  // namespace
 
-Mover::Mover(client::ControllerHost& host, client::machines::MachineProviderClient& provider, MemberSurveyor& etcd, Observer& observer, client::machines::MachineKit kit, Settings settings)
-    : host_(host), api_(host.client()), runtime_(api_.runtime()), provider_(provider), configuration_(provider), etcd_(etcd), observer_(observer), kit_(std::move(kit)), settings_(std::move(settings)) {
+Mover::Mover(client::ControllerHost& host, client::machines::MachineProviderClient& provider, MemberSurveyor& etcd, Observer& observer,
+             client::machines::MachineKit kit, Settings settings)
+    : host_(host),
+      api_(host.client()),
+      runtime_(api_.runtime()),
+      provider_(provider),
+      configuration_(provider),
+      etcd_(etcd),
+      observer_(observer),
+      kit_(std::move(kit)),
+      settings_(std::move(settings)) {
   host_.metrics().describe(steps_metric, "Steps that were completed, by the reason of their Event.");
   host_.metrics().describe(moving_metric, "1 while the cluster is not what its ClusterTopology asks for.");
   host_.metrics().describe(reconciles_metric, "Reconciles, by result.");
@@ -28,7 +37,8 @@ Task<void> Mover::lead() {
   waiting_since_ = runtime_.now();
   const Duration poll = settings_.poll_interval;
   for (ErrorBackoff backoff(poll / 4, backoff_polls_max * poll);;) {
-    const Result<void> done = co_await run_reconcile(runtime_, host_.metrics(), program_name, reconcile(), reconcile_deadline + poll + 2 * settings_.balancer_delay);
+    const Result<void> done = co_await run_reconcile(runtime_, host_.metrics(), program_name, reconcile(),
+                                                     reconcile_deadline + poll + 2 * settings_.balancer_delay);
     host_.metrics().count(reconciles_metric, {{"controller", program_name}, {"result", done ? "success" : "error"}});
     host_.metrics().set(moving_metric, status_.is_settled ? 0 : 1);
     if (done) {
@@ -79,17 +89,22 @@ Task<Result<void>> Mover::load() {
 /// Describes the cluster as it is, so creating or deleting the object moves nothing.
 Task<Result<void>> Mover::adopt_cluster() {
   CO_TRY(std::vector<Machine> machines, co_await provider_.list());
-  const bool is_half_moved = std::ranges::any_of(machines, [](const Machine& machine) { return is_marked(machine, machine_label::standby); });
-  const bool has_workers = std::ranges::any_of(machines, [](const Machine& machine) { return label_of(machine, machine_label::role) == "worker"; });
+  const bool is_half_moved =
+      std::ranges::any_of(machines, [](const Machine& machine) { return is_marked(machine, machine_label::standby); });
+  const bool has_workers =
+      std::ranges::any_of(machines, [](const Machine& machine) { return label_of(machine, machine_label::role) == "worker"; });
   status_.seats = seats_among(std::move(machines));
   status_.controllers_spread_for = status_.count("control-plane");
-  if (status_.controllers_spread_for == 0) co_return runtime::Error(runtime::ErrorCode::unavailable, "the machine provider lists no control-plane machine");
+  if (status_.controllers_spread_for == 0) {
+    co_return runtime::Error(runtime::ErrorCode::unavailable, "the machine provider lists no control-plane machine");
+  }
   status_.accepted = spec_for(status_.seats, settings_.is_standalone, nullptr);
   CO_TRY(goal_, client::topology_goal(status_.accepted));
   status_.is_settled = !is_half_moved && status_.members() % 2 == 1;
   for (Seat& seat : status_.seats) seat.workload = seat.runs_api() && goal_.control_plane_takes_workload(has_workers ? 1 : 0);
   if (!object_.is_null()) co_return runtime::success();
-  Json object = {{"metadata", {{"name", client::cluster_topology_name}}}, {"spec", spec_for(status_.seats, settings_.is_standalone, settings_.etcd_scale_policy)}};
+  Json object = {{"metadata", {{"name", client::cluster_topology_name}}},
+                 {"spec", spec_for(status_.seats, settings_.is_standalone, settings_.etcd_scale_policy)}};
   CO_TRY(object_, co_await api_.create(client::cluster_topologies, std::move(object)));
   co_return runtime::success();
 }
@@ -134,7 +149,8 @@ Mover::Wait Mover::continue_step() {
   const std::string message = "Step " + std::to_string(status_.steps_begun) + " towards " + goal_.type;
   CO_TRY(co_await report(words_of(action).begun, message));
   const bool restarts_pods = action != Action::move_workload && action != Action::spread_controllers;
-  if (restarts_pods && host.node && client::annotation(*host.node, recovery_mark).empty()) {  // health checks leave them alone meanwhile (H11)
+  // Health checks leave them alone meanwhile (H11).
+  if (restarts_pods && host.node && client::annotation(*host.node, recovery_mark).empty()) {
     CO_TRY(co_await patch_node(host, recovery_patch(runtime::format_rfc3339(runtime_.wall_now() + settings_.join_timeout))));
     co_return over;
   }
@@ -199,7 +215,9 @@ Task<Result<void>> Mover::patch_node(const Host& host, Json patch) {
 
 Task<Result<void>> Mover::report(std::string reason, std::string message) {
   const bool is_of_step = status_.step && reason != "MoveRefused";
-  const std::string occasion = is_of_step || reason == "MoveStalled" ? "step-" + std::to_string(status_.steps_begun) : "spec-" + std::to_string(runtime::integer_at(object_, {"metadata", "generation"}));
+  const std::string occasion = is_of_step || reason == "MoveStalled"
+                                   ? "step-" + std::to_string(status_.steps_begun)
+                                   : "spec-" + std::to_string(runtime::integer_at(object_, {"metadata", "generation"}));
   const NodeEvent event{.node = is_of_step ? step().seat.name : status_.seats.front().name,
                         .occasion = occasion,
                         .reason = reason,

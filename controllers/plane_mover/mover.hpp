@@ -1,7 +1,7 @@
 /// @file mover.hpp
 /// Takes the cluster to what its ClusterTopology asks for, by the steps that decision.hpp chooses.
-/// Promise: a step is saved before it has any effect, and each pass finds out by looking how far it has come, so any leader can continue it.
-/// Once the goal is reached, the mover does nothing until the spec changes: lost machines are for the healers.
+/// Promise: a step is saved before it has any effect, and each pass finds out by looking how far it has come, so any leader can continue
+/// it. Once the goal is reached, the mover does nothing until the spec changes: lost machines are for the healers.
 #pragma once
 
 #include "controllers/plane_mover/decision.hpp"
@@ -25,7 +25,8 @@ struct Settings {
 
 class Mover {
  public:
-  Mover(client::ControllerHost& host, client::machines::MachineProviderClient& provider, MemberSurveyor& etcd, Observer& observer, client::machines::MachineKit kit, Settings settings);
+  Mover(client::ControllerHost& host, client::machines::MachineProviderClient& provider, MemberSurveyor& etcd, Observer& observer,
+        client::machines::MachineKit kit, Settings settings);
   /// Until stopped. May be called again after leadership was lost and won.
   Task<void> lead();
 

@@ -39,8 +39,12 @@ class Inputs {
   }
 
   Result<void> read(runtime::Runtime& runtime) {
-    if (std::min({settings.poll_interval, settings.join_timeout, settings.balancer_delay}) <= Duration::zero()) return runtime::Error(runtime::ErrorCode::invalid, "--poll-interval, --join-timeout and --balancer-delay must be more than 0");
-    if (host.metrics_port < 0 || host.metrics_port > 65535) return runtime::Error(runtime::ErrorCode::invalid, "--metrics-port must be from 0 to 65535");
+    if (std::min({settings.poll_interval, settings.join_timeout, settings.balancer_delay}) <= Duration::zero()) {
+      return runtime::Error(runtime::ErrorCode::invalid, "--poll-interval, --join-timeout and --balancer-delay must be more than 0");
+    }
+    if (host.metrics_port < 0 || host.metrics_port > 65535) {
+      return runtime::Error(runtime::ErrorCode::invalid, "--metrics-port must be from 0 to 65535");
+    }
     const auto policy = runtime::parse_json(policy_);
     if (!policy) return runtime::wrap(policy.error(), "--etcd-scale-policy");
     settings.etcd_scale_policy = policy.value();

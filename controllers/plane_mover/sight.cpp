@@ -52,7 +52,9 @@ const Host& Sight::host(const std::string& seat) const {
 }
 
 const SurveyedMember* Sight::member_of(const Host& host) const {
-  const auto found = std::ranges::find_if(members, [&host](const SurveyedMember& member) { return member.address == host.address() || generation_in(host.seat.name, member.name); });
+  const auto found = std::ranges::find_if(members, [&host](const SurveyedMember& member) {
+    return member.address == host.address() || generation_in(host.seat.name, member.name);
+  });
   return found == members.end() ? nullptr : &*found;
 }
 
@@ -70,7 +72,9 @@ std::vector<Seat> seats_among(std::vector<Machine> machines) {
   std::vector<Seat> seats;
   for (const Machine& machine : machines) {
     const std::string role = label_of(machine, machine_label::role);
-    if (role == "control-plane" || role == "etcd") seats.push_back({seat_name_of(machine.spec.name), machine.spec.address, role, is_marked(machine, machine_label::etcd)});
+    if (role == "control-plane" || role == "etcd") {
+      seats.push_back({seat_name_of(machine.spec.name), machine.spec.address, role, is_marked(machine, machine_label::etcd)});
+    }
   }
   return seats;
 }

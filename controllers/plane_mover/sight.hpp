@@ -1,6 +1,7 @@
 /// @file sight.hpp
 /// One look at the cluster: machines, Nodes, static pods, API servers, etcd's members, and what the healers are doing.
-/// Promise: nothing comes from a cache. Members and API servers are asked themselves, because their pods stay Ready for a while after a power loss.
+/// Promise: nothing comes from a cache. Members and API servers are asked themselves, because their pods stay Ready for a while after a
+/// power loss.
 #pragma once
 
 #include "controllers/common/member_survey.hpp"
@@ -51,7 +52,8 @@ std::vector<Seat> seats_among(std::vector<Machine> machines);
 
 class Observer {
  public:
-  Observer(client::KubernetesClient& api, client::Kubeconfig kubeconfig, client::machines::MachineProviderClient& provider, MemberSurveyor& etcd)
+  Observer(client::KubernetesClient& api, client::Kubeconfig kubeconfig, client::machines::MachineProviderClient& provider,
+           MemberSurveyor& etcd)
       : api_(api), kubeconfig_(std::move(kubeconfig)), provider_(provider), etcd_(etcd) {}
 
   Task<Result<Sight>> look(Status status);

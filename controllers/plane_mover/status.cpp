@@ -17,7 +17,9 @@ constexpr std::array<ActionWords, 7> action_words{{{"AddingMachine", "MachineAdd
 std::pair<std::string, std::string> phase_and_message(const Json& spec, const Status& status, const std::string& waits_for) {
   if (const auto goal = client::topology_goal(spec); !goal) return {"Refused", goal.error().message};
   if (status.is_settled) return {"Settled", ""};
-  if (status.step) return {"Moving", words_of(status.step->action).begun + (" " + status.step->seat.name) + (waits_for.empty() ? "" : ": " + waits_for)};
+  if (status.step) {
+    return {"Moving", words_of(status.step->action).begun + (" " + status.step->seat.name) + (waits_for.empty() ? "" : ": " + waits_for)};
+  }
   if (runtime::bool_at(spec, {"paused"})) return {"Paused", "spec.paused is true"};
   return {waits_for.empty() ? "Moving" : "Waiting", waits_for};
 }
@@ -43,7 +45,8 @@ Result<Status> status_of(const Json& object) {
   if (step.is_null()) return status;
   const auto words = std::ranges::find(action_words, runtime::text_at(step, {"action"}), &ActionWords::begun);
   if (words == action_words.end()) return runtime::Error(runtime::ErrorCode::corrupt, "status.step.action is unknown");
-  status.step = Step{static_cast<Action>(words - action_words.begin()), client::topology_seat_from(runtime::find(step, {"seat"})), runtime::text_at(step, {"etcdServers"})};
+  status.step = Step{static_cast<Action>(words - action_words.begin()), client::topology_seat_from(runtime::find(step, {"seat"})),
+                     runtime::text_at(step, {"etcdServers"})};
   return status;
 }
 
@@ -60,16 +63,24 @@ Json status_json(const Json& object, const Status& status, const std::string& wa
                {"lastNumber", status.last_number},
                {"controllersSpreadFor", status.controllers_spread_for}};
   for (const Seat& seat : status.seats) json["seats"].push_back(to_json(seat));
-  if (status.step) json["step"] = {{"action", words_of(status.step->action).begun}, {"seat", to_json(status.step->seat)}, {"etcdServers", status.step->etcd_servers}};
+  if (status.step) {
+    json["step"] = {
+        {"action", words_of(status.step->action).begun}, {"seat", to_json(status.step->seat)}, {"etcdServers", status.step->etcd_servers}};
+  }
   Json& conditions = json["conditions"] = Json::array();
   for (const Json& known : runtime::list_at(object, {"status", "conditions"})) {
     if (known.is_object()) conditions.push_back(known);
   }
   client::set_condition(conditions, "Settled", phase == "Settled" ? "True" : "False", phase, message, now);
   const auto goal = client::topology_goal(status.accepted);
-  if (goal && goal.value().lacks_etcd_hosts) client::set_condition(conditions, "ScaleLocked", "True", reason_text(ScaleReason::no_eligible_host), "etcd grows further when it has more hosts", now);
-  else client::set_condition(conditions, "ScaleLocked", "False", "EnoughHosts", "", now);
-  for (Json& condition : conditions) condition["observedGeneration"] = json["observedGeneration"];  // `kubectl wait` ignores an outdated one
+  if (goal && goal.value().lacks_etcd_hosts) {
+    client::set_condition(conditions, "ScaleLocked", "True", reason_text(ScaleReason::no_eligible_host),
+                          "etcd grows further when it has more hosts", now);
+  } else {
+    client::set_condition(conditions, "ScaleLocked", "False", "EnoughHosts", "", now);
+  }
+  // `kubectl wait` ignores an outdated one.
+  for (Json& condition : conditions) condition["observedGeneration"] = json["observedGeneration"];
   return json;
 }
 

@@ -6,8 +6,11 @@
 namespace skidpad::controllers::plane_mover {
 
 /// Administrators can edit the whole ClusterTopology.
-SKIDPAD_FUZZ(status, {R"({"spec":{"type":"separated-planes","etcd":5,"controlPlane":2,"workers":1,"etcdScalePolicy":{"min":1,"max":3,"increment":2}}})",
-                      R"({"status":{"seats":[{"name":"a","role":"etcd","etcd":true}],"step":{"action":"AddingMember","seat":{"name":"a"}},"lastNumber":{"etcd":2},"conditions":[{"type":"Settled"}]}})"}) {
+SKIDPAD_FUZZ(
+    status,
+    {R"({"spec":{"type":"separated-planes","etcd":5,"controlPlane":2,"workers":1,"etcdScalePolicy":{"min":1,"max":3,"increment":2}}})",
+     R"({"status":{"seats":[{"name":"a","role":"etcd","etcd":true}],"step":{"action":"AddingMember","seat":{"name":"a"}},)"
+     R"("lastNumber":{"etcd":2},"conditions":[{"type":"Settled"}]}})"}) {
   const auto object = runtime::parse_json(input, 50);
   if (!object) return false;
   const auto status = status_of(object.value());

@@ -24,8 +24,7 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                   "--retry-period=" + runtime::format_go_duration(history::spread_retry(timers))};
   cluster::add_leader_election(pods.command, timers);
   pods.rules = Json::array({access_rule({""}, {"nodes", "pods"}, {"get", "list", "watch"}),
-                            access_rule({""}, {"pods/eviction"}, {"create"}),
-                            access_rule({""}, {"events"}, {"create", "patch", "update"}),
+                            access_rule({""}, {"pods/eviction"}, {"create"}), access_rule({""}, {"events"}, {"create", "patch", "update"}),
                             access_rule({"coordination.k8s.io"}, {"leases"}, {"get", "list", "watch", "create", "update", "patch"})});
   return controller_objects(site.plan, std::move(pods));
 }

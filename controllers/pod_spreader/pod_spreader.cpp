@@ -45,7 +45,8 @@ std::vector<Move> find_moves(const std::vector<ObjectPointer>& nodes, const std:
   }
   std::vector<Move> moves;
   for (auto& [owner, owned] : by_owner) {
-    const bool all_ready = std::all_of(owned.begin(), owned.end(), [](const Json* pod) { return client::is_pod_ready(*pod) && !client::is_deleting(*pod); });
+    const bool all_ready =
+        std::all_of(owned.begin(), owned.end(), [](const Json* pod) { return client::is_pod_ready(*pod) && !client::is_deleting(*pod); });
     if (!all_ready) continue;
     std::map<std::string, std::vector<const Json*>> by_node;
     for (const ObjectPointer& node : nodes) {
@@ -56,9 +57,11 @@ std::vector<Move> find_moves(const std::vector<ObjectPointer>& nodes, const std:
     }
     if (by_node.size() < 2) continue;
     const auto fewer = [](const auto& a, const auto& b) { return a.second.size() < b.second.size(); };
-    const auto most = std::max_element(by_node.begin(), by_node.end(), fewer), least = std::min_element(by_node.begin(), by_node.end(), fewer);
+    const auto most = std::max_element(by_node.begin(), by_node.end(), fewer),
+               least = std::min_element(by_node.begin(), by_node.end(), fewer);
     if (most->second.size() < least->second.size() + 2) continue;
-    const Json* last = *std::max_element(most->second.begin(), most->second.end(), [](const Json* a, const Json* b) { return client::name_of(*a) < client::name_of(*b); });
+    const Json* last = *std::max_element(most->second.begin(), most->second.end(),
+                                         [](const Json* a, const Json* b) { return client::name_of(*a) < client::name_of(*b); });
     moves.push_back(Move{owner, *last, most->first, most->second.size(), least->second.size(), owned.size()});
   }
   return moves;
@@ -168,14 +171,14 @@ class Spreader {
     exactly.uid = client::uid_of(move.pod);
     auto evicted = co_await host_.client().evict(client::namespace_of(move.pod), client::name_of(move.pod), exactly);
     const bool forbidden = !evicted && evicted.error().http_status == 429;
-    host_.metrics().count("controller_pod_spreader_moves_total", {{"result", evicted ? "evicted" : forbidden ? "budget"
-                                                                                                             : "error"}});
+    host_.metrics().count("controller_pod_spreader_moves_total", {{"result", evicted ? "evicted" : forbidden ? "budget" : "error"}});
     if (!evicted && !forbidden) unanswered_[client::uid_of(move.pod)] = {move.owner, Last{difference, move.owned, runtime_.now()}};
     if (!evicted && !forbidden) outcome = evicted.error();
     if (!evicted) co_return;  // asked again at the next look
     last_[move.owner] = Last{difference, move.owned, runtime_.now()};
-    host_.events().record(move.pod, client::types::pods, client::EventType::normal, "PodSpread",
-                          move.from + " has " + std::to_string(move.most) + " pods of " + move.owner + ", another node " + std::to_string(move.least));
+    host_.events().record(
+        move.pod, client::types::pods, client::EventType::normal, "PodSpread",
+        move.from + " has " + std::to_string(move.most) + " pods of " + move.owner + ", another node " + std::to_string(move.least));
   }
 
   Runtime& runtime_;
@@ -204,7 +207,8 @@ Task<int> pod_spreader_main(Runtime& runtime, std::vector<std::string> arguments
   if (!kubeconfig) co_return runtime::command_failed(runtime, kubeconfig.error().message);
   client::ControllerHost host(runtime, "pod-spreader", std::move(kubeconfig.value()), settings.host);
   Spreader spreader(runtime, host, settings);
-  host.add_ready_check("synced", [&spreader] { return spreader.has_synced() ? std::string() : std::string("nodes and pods are not listed yet"); });
+  host.add_ready_check("synced",
+                       [&spreader] { return spreader.has_synced() ? std::string() : std::string("nodes and pods are not listed yet"); });
   std::function<Task<void>()> watch = [&spreader] { return spreader.watch(); };
   std::function<Task<void>()> lead = [&spreader] { return spreader.lead(); };
   co_return co_await host.run(std::move(watch), std::move(lead));

@@ -6,7 +6,8 @@ namespace skidpad::controllers::pod_spreader {
 namespace {
 
 client::ObjectPointer node(const std::string& name, const std::string& trouble = "") {
-  Json object = {{"metadata", {{"name", name}}}, {"status", {{"conditions", {{{"type", "Ready"}, {"status", trouble == "silent" ? "Unknown" : "True"}}}}}}};
+  Json object = {{"metadata", {{"name", name}}},
+                 {"status", {{"conditions", {{{"type", "Ready"}, {"status", trouble == "silent" ? "Unknown" : "True"}}}}}}};
   if (trouble == "cordoned") object["spec"]["unschedulable"] = true;
   if (trouble == "tainted") object["spec"]["taints"] = {{{"key", "a"}, {"effect", "NoSchedule"}}};
   return std::make_shared<const Json>(std::move(object));

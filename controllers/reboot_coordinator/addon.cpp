@@ -18,21 +18,20 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   pods.name = addon().program;
   pods.image = addon().image;
   pods.metrics_port = addon().metrics_port;
-  pods.command = {"reboot-coordinator",
-                  "--kubeconfig=/etc/reboot-coordinator/kubeconfig.conf",
-                  "--provider=" + runtime::to_text(site.spec.provider),
-                  "--provider-token-file=/etc/reboot-coordinator/provider-token",
-                  "--bind-address=$(POD_IP)",
-                  "--metrics-port=" + std::to_string(pods.metrics_port),
-                  "--poll-interval=" + format_go_duration(timers.healer_poll_interval),
-                  "--drain-timeout=" + format_go_duration(history::reboot_drain_timeout(timers)),
-                  "--reboot-timeout=" + format_go_duration(history::reboot_timeout(timers)),
-                  "--settle-time=" + format_go_duration(std::min(timers.node_monitor_grace_period * 3 / 2, history::reboot_timeout(timers) / 2))};
+  pods.command = {
+      "reboot-coordinator",
+      "--kubeconfig=/etc/reboot-coordinator/kubeconfig.conf",
+      "--provider=" + runtime::to_text(site.spec.provider),
+      "--provider-token-file=/etc/reboot-coordinator/provider-token",
+      "--bind-address=$(POD_IP)",
+      "--metrics-port=" + std::to_string(pods.metrics_port),
+      "--poll-interval=" + format_go_duration(timers.healer_poll_interval),
+      "--drain-timeout=" + format_go_duration(history::reboot_drain_timeout(timers)),
+      "--reboot-timeout=" + format_go_duration(history::reboot_timeout(timers)),
+      "--settle-time=" + format_go_duration(std::min(timers.node_monitor_grace_period * 3 / 2, history::reboot_timeout(timers) / 2))};
   cluster::add_leader_election(pods.command, timers);
-  pods.rules = Json::array({access_rule({""}, {"nodes"}, {"list", "patch"}),
-                            access_rule({""}, {"pods"}, {"list"}),
-                            access_rule({""}, {"pods/eviction"}, {"create"}),
-                            access_rule({""}, {"events"}, {"create", "patch"}),
+  pods.rules = Json::array({access_rule({""}, {"nodes"}, {"list", "patch"}), access_rule({""}, {"pods"}, {"list"}),
+                            access_rule({""}, {"pods/eviction"}, {"create"}), access_rule({""}, {"events"}, {"create", "patch"}),
                             access_rule({"coordination.k8s.io"}, {"leases"}, {"get"})});
   pods.own_namespace_rules = Json::array({access_rule({"coordination.k8s.io"}, {"leases"}, {"create", "update"})});
   pods.files = {{"provider-token", site.spec.provider_token}};
@@ -40,7 +39,9 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   pods.secret_files = true;
   std::vector<Json> objects = controller_objects(site.plan, std::move(pods));
   for (Json& object : objects) {
-    if (runtime::text_at(object, {"kind"}) == "Secret") object["metadata"]["annotations"]["skidpad.dev/renew-etcd-certificates"] = "etcd-client";
+    if (runtime::text_at(object, {"kind"}) == "Secret") {
+      object["metadata"]["annotations"]["skidpad.dev/renew-etcd-certificates"] = "etcd-client";
+    }
   }
   return objects;
 }

@@ -73,7 +73,8 @@ Task<Result<bool>> ControlPlaneGuard::has_other_api_server(std::string node) {
   servers.namespace_name = "kube-system";
   servers.label_selector = "component=kube-apiserver";
   CO_TRY(const auto pods, co_await client_.list(client::types::pods, std::move(servers)));
-  co_return std::ranges::any_of(pods.items, [&](const auto& pod) { return client::is_pod_ready(*pod) && runtime::text_at(*pod, {"spec", "nodeName"}) != node; });
+  co_return std::ranges::any_of(
+      pods.items, [&](const auto& pod) { return client::is_pod_ready(*pod) && runtime::text_at(*pod, {"spec", "nodeName"}) != node; });
 }
 
 }  // namespace skidpad::controllers::reboot_coordinator

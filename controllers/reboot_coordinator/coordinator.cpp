@@ -101,7 +101,9 @@ Task<Result<void>> Coordinator::prepare(ObjectPointer node) {
   if (!why.empty()) co_return co_await call_off(node, Step::none, called_off, why);
   if (step_of(*node) == Step::draining) co_return co_await drain(node);
   if (const std::string check = failing_check(*node, annotations::before_checks); !check.empty()) {
-    if (time_in_step(*node) >= settings_.drain_timeout) co_return co_await call_off(node, Step::postponed, called_off, check + " did not become true");
+    if (time_in_step(*node) >= settings_.drain_timeout) {
+      co_return co_await call_off(node, Step::postponed, called_off, check + " did not become true");
+    }
     report_waiting(*node, check + " is not true");
     co_return success();
   }
@@ -113,7 +115,9 @@ Task<Result<void>> Coordinator::drain(ObjectPointer node) {
   CO_TRY(const PodList pods, co_await pods_to_drain(client_, name_of(*node)));
   if (!pods.empty()) {
     if (time_in_step(*node) < settings_.drain_timeout) co_return co_await evict_pods(client_, pods);
-    co_return co_await call_off(node, Step::postponed, drain_timed_out, "pod " + client::key_of(*pods.front()) + " did not leave within " + format_go_duration(settings_.drain_timeout));
+    co_return co_await call_off(
+        node, Step::postponed, drain_timed_out,
+        "pod " + client::key_of(*pods.front()) + " did not leave within " + format_go_duration(settings_.drain_timeout));
   }
   const Machine machine = *machine_of(*node);
   (void)co_await guard_.move_leadership_from(machine, machines_);  // otherwise the others hold an election
@@ -169,7 +173,9 @@ Task<Result<void>> Coordinator::call_off(ObjectPointer node, Step next, std::str
 }
 
 Task<Result<void>> Coordinator::release_slot(ObjectPointer node) {
-  CO_TRY(co_await report(node, "RebootTimedOut", "Not back within " + format_go_duration(settings_.reboot_timeout) + "; other nodes may reboot now", client::EventType::warning));
+  CO_TRY(co_await report(node, "RebootTimedOut",
+                         "Not back within " + format_go_duration(settings_.reboot_timeout) + "; other nodes may reboot now",
+                         client::EventType::warning));
   co_return co_await enter(node, Step::overdue, reset_checks_patch(*node, annotations::after_checks));
 }
 
@@ -181,7 +187,9 @@ Task<Result<std::string>> Coordinator::obstacle(ObjectPointer node) {
     if (const std::string check = failing_check(*node, annotations::before_checks); !check.empty()) co_return check + " is no longer true";
   }
   const Machine* const machine = machine_of(*node);
-  if (machine == nullptr || machine->state != MachineState::running) co_return std::string("the provider has no running machine of that name");
+  if (machine == nullptr || machine->state != MachineState::running) {
+    co_return std::string("the provider has no running machine of that name");
+  }
   co_return co_await guard_.why_needed(*machine, machines_);
 }
 
@@ -208,7 +216,9 @@ Task<Result<void>> Coordinator::enter(ObjectPointer node, Step step, Json patch)
   // Kubelets write to Nodes too. After a conflict, the next reconcile decides again.
   if (!written && written.error().code != runtime::ErrorCode::conflict) co_return written.error();
   has_advanced_ = written.has_value();
-  if (written && step != Step::none) host_.metrics().count("controller_reboot_coordinator_steps_total", {{"step", std::string(word_of(step))}});
+  if (written && step != Step::none) {
+    host_.metrics().count("controller_reboot_coordinator_steps_total", {{"step", std::string(word_of(step))}});
+  }
   waits_for_.erase(name_of(*node));
   co_return success();
 }
@@ -225,7 +235,9 @@ Task<Result<void>> Coordinator::report(ObjectPointer node, std::string reason, s
 }
 
 void Coordinator::report_waiting(const Json& node, const std::string& why) {
-  if (std::exchange(waits_for_[name_of(node)], why) != why) host_.events().record(node, client::types::nodes, client::EventType::normal, "RebootWaiting", why);
+  if (std::exchange(waits_for_[name_of(node)], why) != why) {
+    host_.events().record(node, client::types::nodes, client::EventType::normal, "RebootWaiting", why);
+  }
 }
 
 }  // namespace skidpad::controllers::reboot_coordinator

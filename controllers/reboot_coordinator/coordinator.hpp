@@ -53,7 +53,8 @@ class Coordinator {
 
   /// Writes the step together with a merge patch.
   Task<Result<void>> enter(ObjectPointer node, Step step, Json patch);
-  Task<Result<void>> report(ObjectPointer node, std::string reason, std::string message, client::EventType type = client::EventType::normal);
+  Task<Result<void>> report(ObjectPointer node, std::string reason, std::string message,
+                            client::EventType type = client::EventType::normal);
   void report_waiting(const Json& node, const std::string& why);
 
   client::ControllerHost& host_;

@@ -22,7 +22,8 @@ struct CommandLine {
     flags.add("poll-interval", settings.poll_interval, "how often to read the nodes");
     flags.add("window", window, "when reboots may begin each day, in UTC, such as 22:30/4h");
     flags.add("paused", settings.paused, "begin no reboot");
-    flags.add("drain-timeout", settings.drain_timeout, "a node that is not drained by then returns to service, and is tried again after the same time");
+    flags.add("drain-timeout", settings.drain_timeout,
+              "a node that is not drained by then returns to service, and is tried again after the same time");
     flags.add("reboot-timeout", settings.reboot_timeout, "a node that is not back by then no longer holds up the others");
     flags.add("settle-time", settings.settle_time, "the least time between a node's boot and its return to service");
     flags.add("etcd-cafile", settings.etcd.authority, "of the cluster's own etcd; without it, only workers are rebooted");
@@ -40,7 +41,8 @@ struct CommandLine {
     require(settings.drain_timeout > Duration::zero(), "--drain-timeout must be more than 0");
     require(settings.settle_time >= Duration::zero(), "--settle-time must not be negative");
     require(settings.reboot_timeout > settings.settle_time, "--reboot-timeout must be more than --settle-time");
-    require(settings.etcd.authority.empty() || (!settings.etcd.certificate.empty() && !settings.etcd.key.empty()), "--etcd-cafile needs --etcd-certfile and --etcd-keyfile");
+    require(settings.etcd.authority.empty() || (!settings.etcd.certificate.empty() && !settings.etcd.key.empty()),
+            "--etcd-cafile needs --etcd-certfile and --etcd-keyfile");
     settings.window = *parsed;
     return true;
   }

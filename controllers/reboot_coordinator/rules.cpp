@@ -7,7 +7,9 @@ namespace {
 
 constexpr std::array<std::string_view, 7> step_words{"", "postponed", "overdue", "checking", "draining", "rebooting", "verifying"};
 
-bool is_set(const Json& node, const char* name) { return client::annotations_of(node).contains(name) && client::annotation(node, name) != "false"; }
+bool is_set(const Json& node, const char* name) {
+  return client::annotations_of(node).contains(name) && client::annotation(node, name) != "false";
+}
 
 }  // namespace
 
@@ -24,7 +26,10 @@ std::optional<Window> parse_window(std::string_view text) {
   runtime::WallTime start;
   runtime::Duration length{};
   if (!runtime::parse_rfc3339("1970-01-01T" + std::string(text.substr(0, slash)) + (slash == 5 ? ":00Z" : "Z"), start)) return std::nullopt;
-  if (!runtime::parse_go_duration(text.substr(slash + 1), length) || length <= runtime::Duration::zero() || length > std::chrono::hours(24)) return std::nullopt;
+  if (!runtime::parse_go_duration(text.substr(slash + 1), length) || length <= runtime::Duration::zero() ||
+      length > std::chrono::hours(24)) {
+    return std::nullopt;
+  }
   return Window{start.time_since_epoch(), length};
 }
 

@@ -30,11 +30,16 @@ TEST(RebootWindow, IsOpenFromItsStartForItsLengthOnAnyDay) {
 }
 
 TEST(RebootWindow, RefusesOtherTexts) {
-  for (const char* text : {"", "22:30", "22:30/", "2:30/1h", "24:00/1h", "22:60/1h", "-1:30/1h", "22:30/0s", "22:30/-1h", "22:30/25h", "22:30/4"}) EXPECT_FALSE(parse_window(text)) << text;
+  for (const char* text :
+       {"", "22:30", "22:30/", "2:30/1h", "24:00/1h", "22:60/1h", "-1:30/1h", "22:30/0s", "22:30/-1h", "22:30/25h", "22:30/4"}) {
+    EXPECT_FALSE(parse_window(text)) << text;
+  }
 }
 
 TEST(RebootRules, HoldANodeUnlessAllAllowIt) {
-  const auto why = [](const char* annotation, const char* value, runtime::Duration now) { return why_held(requesting_node(annotation, value), {2h, 1h}, runtime::WallTime(now)); };
+  const auto why = [](const char* annotation, const char* value, runtime::Duration now) {
+    return why_held(requesting_node(annotation, value), {2h, 1h}, runtime::WallTime(now));
+  };
   EXPECT_EQ(why(annotations::paused, "false", 2h), "");
   EXPECT_EQ(why(annotations::paused, "false", 3h), "the window is closed");
   EXPECT_EQ(why(annotations::paused, "yes", 2h), "the node is paused");

@@ -22,7 +22,8 @@ using runtime::Duration;
 using runtime::format_go_duration;
 
 void mount_backups(Json& pod_spec) {
-  pod_spec["volumes"].push_back({{"name", "etcd-backups"}, {"hostPath", {{"path", cluster::upgrade_backup_directory}, {"type", "DirectoryOrCreate"}}}});
+  pod_spec["volumes"].push_back(
+      {{"name", "etcd-backups"}, {"hostPath", {{"path", cluster::upgrade_backup_directory}, {"type", "DirectoryOrCreate"}}}});
   pod_spec["containers"][0]["volumeMounts"].push_back({{"name", "etcd-backups"}, {"mountPath", cluster::upgrade_backup_directory}});
 }
 
@@ -33,26 +34,25 @@ void allow_etcd_backups(cluster::ControllerPods& pods, const cluster::EtcdCreden
 
 void grant_rights(cluster::ControllerPods& pods, bool self_hosted) {
   const Json keep = {"get", "list", "watch", "create", "update", "patch"};
-  pods.rules = Json::array({access_rule({"skidpad.dev"}, {"clusterversions", "clusterversions/status"}, keep),
-                            access_rule({"apiextensions.k8s.io"}, {"customresourcedefinitions"}, {"create"}),
-                            access_rule({""}, {"pods"}, {"list"}),
-                            access_rule({""}, {"pods/eviction"}, {"create"}),
-                            access_rule({""}, {"nodes"}, {"get", "list", "patch"}),
+  pods.rules =
+      Json::array({access_rule({"skidpad.dev"}, {"clusterversions", "clusterversions/status"}, keep),
+                   access_rule({"apiextensions.k8s.io"}, {"customresourcedefinitions"}, {"create"}), access_rule({""}, {"pods"}, {"list"}),
+                   access_rule({""}, {"pods/eviction"}, {"create"}), access_rule({""}, {"nodes"}, {"get", "list", "patch"}),
                             // Of these, Kubernetes has removed versions; who still uses one is told before an upgrade.
-                            access_rule({"flowcontrol.apiserver.k8s.io"}, {"flowschemas", "prioritylevelconfigurations"}, {"list"}),
-                            access_rule({""}, {"events"}, {"create", "patch", "update"})});
+                   access_rule({"flowcontrol.apiserver.k8s.io"}, {"flowschemas", "prioritylevelconfigurations"}, {"list"}),
+                   access_rule({""}, {"events"}, {"create", "patch", "update"})});
   Json workloads = access_rule({"apps"}, {"daemonsets", "deployments"}, {"get", "update"});
   workloads["resourceNames"] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", pods.name};
-  pods.own_namespace_rules = Json::array({std::move(workloads),
-                                          access_rule({""}, {"pods"}, {"watch", self_hosted ? "delete" : "patch"}),
-                                          access_rule({""}, {"configmaps"}, {"list"}),
-                                          access_rule({"coordination.k8s.io"}, {"leases"}, keep)});
+  pods.own_namespace_rules =
+      Json::array({std::move(workloads), access_rule({""}, {"pods"}, {"watch", self_hosted ? "delete" : "patch"}),
+                   access_rule({""}, {"configmaps"}, {"list"}), access_rule({"coordination.k8s.io"}, {"leases"}, keep)});
 }
 
 /// Whoever may start pods in kube-system may do nearly anything, so the operator may only where its releases need it.
 void allow_release_extras(cluster::ControllerPods& pods, const cluster::AddonSite& site) {
   const auto any_has = [&site](std::string cluster::KubernetesRelease::* part) {
-    return (site.settings.has("manages_objects") && site.settings.flag("manages_objects")) || !std::ranges::all_of(site.spec.releases, std::ranges::empty, part);
+    return (site.settings.has("manages_objects") && site.settings.flag("manages_objects")) ||
+           !std::ranges::all_of(site.spec.releases, std::ranges::empty, part);
   };
   if (any_has(&cluster::KubernetesRelease::objects)) {
     for (const Json& rule : managed_objects_rules()) pods.own_namespace_rules.push_back(rule);
@@ -68,23 +68,22 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   const history::Timers& timers = site.spec.timers;
   // The releases of real nodes bring no etcd, so there the operator gets neither its keys nor a folder of the host.
   const bool is_real = site.spec.components.contains("kubelet") && site.spec.components.at("kubelet").owner == "cluster";
-  const Duration poll_interval = std::max<Duration>(timers.healer_poll_interval, is_real ? 5s : 0s);  // a real API server has better uses for its time
+  // A real API server has better uses for its time.
+  const Duration poll_interval = std::max<Duration>(timers.healer_poll_interval, is_real ? 5s : 0s);
   const auto deadline = site.settings.span("progress_deadline"), proving_time = site.settings.span("proving_time");
   cluster::ControllerPods pods;
   pods.name = addon().program;
   pods.image = cluster::image_of(site.spec, pods.name);
   pods.metrics_port = addon().metrics_port;
-  pods.command = {"version-operator",
-                  "--kubeconfig=/etc/version-operator/kubeconfig.conf",
-                  "--provider=" + runtime::to_text(site.spec.provider),
-                  "--provider-token-file=/etc/version-operator/provider-token",
-                  "--bind-address=$(POD_IP)",
-                  "--metrics-port=" + std::to_string(pods.metrics_port),
-                  "--poll-interval=" + format_go_duration(poll_interval),
-                  "--min-ready-period=" + format_go_duration(std::max<Duration>(timers.healer_poll_interval, 1s)),
+  pods.command = {
+      "version-operator", "--kubeconfig=/etc/version-operator/kubeconfig.conf", "--provider=" + runtime::to_text(site.spec.provider),
+      "--provider-token-file=/etc/version-operator/provider-token", "--bind-address=$(POD_IP)",
+      "--metrics-port=" + std::to_string(pods.metrics_port), "--poll-interval=" + format_go_duration(poll_interval),
+      "--min-ready-period=" + format_go_duration(std::max<Duration>(timers.healer_poll_interval, 1s)),
                   // Starting a program takes its time whatever the profile says.
-                  "--progress-deadline=" + format_go_duration(deadline ? deadline->fixed : std::max<Duration>(60 * timers.healer_poll_interval, is_real ? 150s : 60s)),
-                  "--proving-time=" + format_go_duration(proving_time ? proving_time->fixed : history::proving_time(timers))};
+      "--progress-deadline=" +
+          format_go_duration(deadline ? deadline->fixed : std::max<Duration>(60 * timers.healer_poll_interval, is_real ? 150s : 60s)),
+      "--proving-time=" + format_go_duration(proving_time ? proving_time->fixed : history::proving_time(timers))};
   pods.files = {{"provider-token", site.spec.provider_token}};
   if (is_real) pods.command.emplace_back("--settle-period=20s");
   else allow_etcd_backups(pods, site.etcd);
@@ -93,7 +92,9 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   grant_rights(pods, site.spec.self_hosted);
   allow_release_extras(pods, site);
   for (const std::string name : {"controller-manager", "scheduler"}) {
-    if (site.spec.blueprint) pods.command.push_back("--" + name + "-scale=" + std::to_string(site.spec.blueprint->scale_of("kube-" + name, 0)));
+    if (site.spec.blueprint) {
+      pods.command.push_back("--" + name + "-scale=" + std::to_string(site.spec.blueprint->scale_of("kube-" + name, 0)));
+    }
   }
   if (cluster::upgrades_whole_template(site.spec)) {
     pods.command.emplace_back("--proxies-one-by-one=true");
@@ -105,7 +106,9 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   if (is_real) return objects;
   for (Json& object : objects) {
     // A control plane that hosts itself renews it.
-    if (runtime::text_at(object, {"kind"}) == "Secret") object["metadata"]["annotations"]["skidpad.dev/renew-etcd-certificates"] = "etcd-client";
+    if (runtime::text_at(object, {"kind"}) == "Secret") {
+      object["metadata"]["annotations"]["skidpad.dev/renew-etcd-certificates"] = "etcd-client";
+    }
     if (runtime::text_at(object, {"kind"}) == "Deployment") mount_backups(object["spec"]["template"]["spec"]);
   }
   return objects;
@@ -123,9 +126,15 @@ const cluster::Addon& addon() {
       .duty = cluster::Duty::upgrades_cluster,
       .word = "version_operator",
       .about = "upgrades the cluster to another Kubernetes release, and rolls it back",
-      .keys = {{"progress_deadline", Need::optional, "a release is rolled back if no further instance becomes ready within this time; the timer profile's value when absent", SpanRule{}},
-               {"manages_objects", Need::optional, "true: it gets the permissions for migrations and managed objects, even if none of `releases` has any", language::FlagRule{}},
-               {"proving_time", Need::optional, "how long a new minor version emulates the previous one, or `0s`; the timer profile's value when absent", SpanRule{.zero_allowed = true}}},
+      .keys = {{"progress_deadline", Need::optional,
+                "a release is rolled back if no further instance becomes ready within this time; the timer profile's value when absent",
+                SpanRule{}},
+               {"manages_objects", Need::optional,
+                "true: it gets the permissions for migrations and managed objects, even if none of `releases` has any",
+                language::FlagRule{}},
+               {"proving_time", Need::optional,
+                "how long a new minor version emulates the previous one, or `0s`; the timer profile's value when absent",
+                SpanRule{.zero_allowed = true}}},
       .steps = {{"UpgradeStarted", "an upgrade has begun"},
                 {"UpgradeRefused", "a requested upgrade was refused"},
                 {"UpgradePaused", "the upgrade has paused before the next component, on request"},

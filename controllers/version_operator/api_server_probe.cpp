@@ -33,7 +33,9 @@ runtime::Task<std::optional<ApiServerAnswer>> ApiServerProbe::ask(std::string ad
   ApiServerAnswer said(*version);
   const std::string minor = runtime::text_at(json.value(), {"emulationMinor"});
   if (!minor.empty()) said.emulated = runtime::text_at(json.value(), {"emulationMajor"}) + "." + minor;
-  if (oldest_kubelet && *oldest_kubelet < *version) said.fails_kubelets = co_await fails_kubelet(std::move(config), std::move(*oldest_kubelet));
+  if (oldest_kubelet && *oldest_kubelet < *version) {
+    said.fails_kubelets = co_await fails_kubelet(std::move(config), std::move(*oldest_kubelet));
+  }
   co_return said;
 }
 

@@ -1,6 +1,7 @@
 /// @file api_server_probe.hpp
 /// Asks API servers which release they are, each at its own address, past every balancer and every copy of a pod's status, and whether they
-/// serve kubelets of the release before. Kubelets turn to another API server if one fails them, and so would be lost only with the last old one.
+/// serve kubelets of the release before. Kubelets turn to another API server if one fails them, and so would be lost only with the last old
+/// one.
 #pragma once
 
 #include "controllers/version_operator/version.hpp"

@@ -12,7 +12,8 @@ using runtime::text_at;
 
 namespace {
 
-constexpr std::array states{ComponentState::not_started, ComponentState::running, ComponentState::completed, ComponentState::failed, ComponentState::back_off};
+constexpr std::array states{ComponentState::not_started, ComponentState::running, ComponentState::completed, ComponentState::failed,
+                            ComponentState::back_off};
 
 Duration duration_at(const Json& object, std::initializer_list<std::string_view> path, Duration otherwise) {
   Duration duration{};
@@ -28,7 +29,9 @@ std::optional<Window> window_of(const Json& json) {
   return window;
 }
 
-WallTime wall_time_at(const Json& object, std::initializer_list<std::string_view> path) { return client::time_at(object, path).value_or(WallTime()); }
+WallTime wall_time_at(const Json& object, std::initializer_list<std::string_view> path) {
+  return client::time_at(object, path).value_or(WallTime());
+}
 
 ComponentStatus component_of(const Json& json) {
   ComponentStatus component;
@@ -46,7 +49,9 @@ ComponentStatus component_of(const Json& json) {
 }
 
 Json to_json(const ComponentStatus& component) {
-  return {{"name", component.name}, {"kind", component.kind}, {"state", to_text(component.state)}, {"from", component.from}, {"to", component.to}, {"done", component.done}, {"of", component.of}, {"message", component.message}};
+  return {{"name", component.name}, {"kind", component.kind},      {"state", to_text(component.state)},
+          {"from", component.from}, {"to", component.to},          {"done", component.done},
+          {"of", component.of},     {"message", component.message}};
 }
 
 std::optional<Upgrade> upgrade_of(const Json& json) {
@@ -109,7 +114,8 @@ Json to_json(const EtcdStatus& etcd) {
   Json json = {{"version", etcd.version}, {"message", etcd.message}};
   if (!etcd.failed.empty()) json["failed"] = etcd.failed;
   if (etcd.to.empty()) return json;
-  json.update(Json{{"from", etcd.from}, {"to", etcd.to}, {"back", etcd.back}, {"halted", etcd.halted}, {"done", etcd.done}, {"of", etcd.of}});
+  json.update(
+      Json{{"from", etcd.from}, {"to", etcd.to}, {"back", etcd.back}, {"halted", etcd.halted}, {"done", etcd.done}, {"of", etcd.of}});
   json["started"] = runtime::format_rfc3339_micro(etcd.started);
   json["progressed"] = runtime::format_rfc3339_micro(etcd.progressed);
   return json;
@@ -127,7 +133,11 @@ HistoryEntry history_entry_of(const Json& json) {
 }
 
 Json to_json(const HistoryEntry& entry) {
-  Json json = {{"version", entry.version}, {"state", entry.state}, {"started", runtime::format_rfc3339(entry.started)}, {"requestedBy", entry.requested_by}, {"forced", entry.forced}};
+  Json json = {{"version", entry.version},
+               {"state", entry.state},
+               {"started", runtime::format_rfc3339(entry.started)},
+               {"requestedBy", entry.requested_by},
+               {"forced", entry.forced}};
   if (entry.completed) json["completed"] = runtime::format_rfc3339(*entry.completed);
   return json;
 }
@@ -185,7 +195,10 @@ Status status_of(const Json& object) {
 }
 
 Json to_json(const Status& status) {
-  Json json = {{"observedGeneration", status.observed_generation}, {"progress", status.progress}, {"failure", status.failure}, {"conditions", status.conditions}};
+  Json json = {{"observedGeneration", status.observed_generation},
+               {"progress", status.progress},
+               {"failure", status.failure},
+               {"conditions", status.conditions}};
   if (!status.step.empty()) json["step"] = status.step;
   if (!status.way_back.empty()) json["wayBack"] = status.way_back;
   if (status.version) json["version"] = status.version->text();

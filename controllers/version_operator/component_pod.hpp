@@ -13,7 +13,8 @@ inline constexpr char system_namespace[] = "kube-system";
 const Json& container_of(const Json& pod_spec, const std::string& component);
 
 struct PodQuestion {
-  PodQuestion(std::string component, Duration ready_min, ApiServerProbe* probe) : component(std::move(component)), ready_min(ready_min), probe(probe) {}
+  PodQuestion(std::string component, Duration ready_min, ApiServerProbe* probe)
+      : component(std::move(component)), ready_min(ready_min), probe(probe) {}
   std::string component;
   Duration ready_min{};          ///< it serves once it has been Ready for so long
   ApiServerProbe* probe;         ///< of an API server: it is asked for its version. null: its image tells

@@ -28,7 +28,8 @@ HistoryEntry entry_for(const Observation& seen, const Version& version) {
 }
 
 void remember(Status& status, HistoryEntry entry) {
-  if (!status.history.empty() && !status.history.front().completed) status.history.front().completed = entry.started;  // overtaken: it stays Partial
+  // Overtaken: it stays Partial.
+  if (!status.history.empty() && !status.history.front().completed) status.history.front().completed = entry.started;
   status.history.insert(status.history.begin(), std::move(entry));
   if (status.history.size() > history_max) status.history.resize(history_max);
 }
@@ -49,7 +50,8 @@ std::string first_behaviour(const Policy& policy, const Observation& seen, const
     if (component.owner_emulates) return "";  // he takes his own steps
     for (const Instance& instance : component.instances) {
       // Who has been itself already may have stored what the old one cannot read.
-      const bool behaves_so = instance.emulated == before || (instance.emulated.empty() && instance.version && instance.version->minor_text() == before);
+      const bool behaves_so =
+          instance.emulated == before || (instance.emulated.empty() && instance.version && instance.version->minor_text() == before);
       if (!behaves_so) return "";
     }
   }
@@ -69,7 +71,8 @@ void begin(const Policy& policy, const Observation& seen, const Version& target,
   status.failure.clear();
   status.failed.reset();
   remember(status, entry_for(seen, target));
-  decision.tales.emplace_back("UpgradeStarted", "from " + upgrade.from.text() + " to " + target.text() + ": " + plan_text(seen.components, target));
+  decision.tales.emplace_back("UpgradeStarted",
+                              "from " + upgrade.from.text() + " to " + target.text() + ": " + plan_text(seen.components, target));
 }
 
 /// What API servers write, and so every later one has to read: those that behave as the version before write as that one does.
@@ -77,7 +80,8 @@ void note_stored(const Observation& seen, Upgrade& upgrade) {
   for (const Component& component : seen.components) {
     if (component.name != "kube-apiserver") continue;
     for (const Instance& instance : component.instances) {
-      const auto release = instance.version && instance.emulated.empty() && instance.serves ? seen.releases.find(*instance.version) : seen.releases.end();
+      const auto release =
+          instance.version && instance.emulated.empty() && instance.serves ? seen.releases.find(*instance.version) : seen.releases.end();
       if (release != seen.releases.end()) upgrade.stored = std::max(upgrade.stored, release->second.storage_version);
     }
   }
@@ -176,18 +180,23 @@ void finish(const Observation& seen, Decision& decision) {
   if (!upgrade.back) {
     status.failure.clear();
     status.pruning = objects_of(seen.releases, upgrade.to) != nullptr;
-    for (const std::string& title : seen.extras.objects.foreign) decision.tales.emplace_back("ObjectNotManaged", title + " stays as it is, since it lacks the label of managed objects", true);
+    for (const std::string& title : seen.extras.objects.foreign) {
+      decision.tales.emplace_back("ObjectNotManaged", title + " stays as it is, since it lacks the label of managed objects", true);
+    }
     decision.tales.emplace_back("UpgradeCompleted", "everything runs " + upgrade.to.text());
     return;
   }
-  if (status.failure.starts_with("A person has to decide")) status.failure = upgrade.regretted ? "" : upgrade.to.text() + " was taken back: " + upgrade.why;
+  if (status.failure.starts_with("A person has to decide")) {
+    status.failure = upgrade.regretted ? "" : upgrade.to.text() + " was taken back: " + upgrade.why;
+  }
   if (!upgrade.regretted) note_failed(seen, upgrade.to, status);
   decision.tales.emplace_back("RollbackCompleted", "everything runs " + upgrade.from.text() + " again");
 }
 
 /// Null if the step is for none.
 const Component* component_of(const Observation& seen, const Step& step) {
-  const auto found = std::find_if(seen.components.begin(), seen.components.end(), [&](const Component& each) { return each.name == step.component; });
+  const auto found =
+      std::find_if(seen.components.begin(), seen.components.end(), [&](const Component& each) { return each.name == step.component; });
   return found == seen.components.end() ? nullptr : &*found;
 }
 
@@ -197,12 +206,15 @@ bool waits_for_lost_nodes(const Component& component, const Target& target, cons
   if (std::any_of(all.begin(), all.end(), [](const Instance& instance) { return instance.locks_kubelet_out; })) return false;
   const bool is_tried = std::any_of(all.begin(), all.end(), [&](const Instance& instance) { return instance.is(target); });
   // A pod that was given to a node which had just fallen silent has never run, and tells nothing about its release.
-  const auto is_untouched = [&](const Instance& instance) { return instance.is(target) ? instance.lost && !instance.runs && instance.restarts == 0 : instance.lost || instance.serves; };
+  const auto is_untouched = [&](const Instance& instance) {
+    return instance.is(target) ? instance.lost && !instance.runs && instance.restarts == 0 : instance.lost || instance.serves;
+  };
   if (is_tried && component.kind == "Deployment" && std::all_of(all.begin(), all.end(), is_untouched)) return true;
   if (is_tried && count_serving(component, target) == 0) return false;
   if (!std::all_of(all.begin(), all.end(), [](const Instance& instance) { return instance.lost || instance.serves; })) return false;
   const auto lost = static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const Instance& instance) { return instance.lost; }));
-  const bool only_they_differ = is_tried && std::all_of(all.begin(), all.end(), [&](const Instance& instance) { return instance.lost || instance.is(target); });
+  const bool only_they_differ =
+      is_tried && std::all_of(all.begin(), all.end(), [&](const Instance& instance) { return instance.lost || instance.is(target); });
   if (step.verb == Verb::replace && step.instance.lost && 2 * lost < all.size()) return true;
   return only_they_differ || (step.verb == Verb::wait && lost > 0 && 2 * lost < all.size());
 }
@@ -212,7 +224,8 @@ bool is_held_up(const Component* component, const Step& step, const Upgrade& upg
   const auto target = component == nullptr ? std::nullopt : target_of(*component, upgrade);
   if (!target) return false;
   const auto& all = component->instances;
-  return waits_for_lost_nodes(*component, *target, step) || std::any_of(all.begin(), all.end(), [](const Instance& instance) { return instance.held; });
+  return waits_for_lost_nodes(*component, *target, step) ||
+         std::any_of(all.begin(), all.end(), [](const Instance& instance) { return instance.held; });
 }
 
 /// The component that the deadline applies to: the step's own or, if that is held up, one whose new instances all fail to serve.
@@ -223,14 +236,19 @@ const Component* on_trial(const Observation& seen, const Step& step, const Upgra
   const auto failing = std::ranges::find_if(seen.components, [&](const Component& component) {
     const auto target = target_of(component, upgrade);
     // An API server that locks its kubelet out is why that node is lost.
-    if (target && std::ranges::any_of(component.instances, [&](const Instance& instance) { return instance.is(*target) && instance.locks_kubelet_out; })) return true;
-    return target && component.kind != "Node" && count_serving(component, *target) == 0 && std::ranges::any_of(component.instances, [&](const Instance& instance) { return instance.is(*target) && !instance.lost; });
+    if (target && std::ranges::any_of(component.instances,
+                                      [&](const Instance& instance) { return instance.is(*target) && instance.locks_kubelet_out; })) {
+      return true;
+    }
+    return target && component.kind != "Node" && count_serving(component, *target) == 0 &&
+           std::ranges::any_of(component.instances, [&](const Instance& instance) { return instance.is(*target) && !instance.lost; });
   });
   return failing == seen.components.end() ? of_step : &*failing;
 }
 
 /// Why the release is given up; "" while it may be hoped for.
-std::string failure_of(const Policy& policy, const Observation& seen, const Component* component, const Step& step, const Upgrade& upgrade) {
+std::string failure_of(const Policy& policy, const Observation& seen, const Component* component, const Step& step,
+                       const Upgrade& upgrade) {
   const auto target = component == nullptr ? std::nullopt : target_of(*component, upgrade);
   if (!target) return "";
   std::string unwell;
@@ -238,10 +256,13 @@ std::string failure_of(const Policy& policy, const Observation& seen, const Comp
     if (!instance.is(*target) || instance.serves) continue;
     unwell = instance.name + (instance.trouble.empty() ? " does not serve" : ": " + instance.trouble);
     // Restarts add up over a pod's life: they count only while it does not run.
-    if (instance.restarts > policy.restarts_max && !instance.runs) return component->name + " " + unwell + " after " + std::to_string(instance.restarts) + " restarts";
+    if (instance.restarts > policy.restarts_max && !instance.runs) {
+      return component->name + " " + unwell + " after " + std::to_string(instance.restarts) + " restarts";
+    }
   }
   if (seen.unchanged_for < policy.progress_deadline) return "";
-  return component->name + ": no progress for " + runtime::format_go_duration(policy.progress_deadline) + ", " + (unwell.empty() ? step.why : unwell);
+  return component->name + ": no progress for " + runtime::format_go_duration(policy.progress_deadline) + ", " +
+         (unwell.empty() ? step.why : unwell);
 }
 
 /// Before what it begins next, an upgrade rests while somebody wants it to.
@@ -264,8 +285,11 @@ bool is_proven(const Policy& policy, const Observation& seen, Decision& decision
   const bool is_time = seen.on_trial_for >= policy.proving_time_of(seen.spec);
   set_resting(seen, is_time && seen.spec.paused, release + " behaves as itself", decision);
   if (is_time && !seen.spec.paused) return true;
-  if (2 * seen.unchanged_for > policy.progress_deadline) upgrade.progressed = seen.now;  // so that what fails now has half its time to come back
-  decision.step = Step(Verb::wait, "", upgrade.paused ? "paused before " + release + " behaves as itself" : release + " proves itself, behaving as " + before);
+  // So that what fails now has half its time to come back.
+  if (2 * seen.unchanged_for > policy.progress_deadline) upgrade.progressed = seen.now;
+  decision.step =
+      Step(Verb::wait, "",
+           upgrade.paused ? "paused before " + release + " behaves as itself" : release + " proves itself, behaving as " + before);
   return false;
 }
 
@@ -320,14 +344,20 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
     decision.step = Step(Verb::wait, "", "release " + goal.text() + " is not offered any more");
     return;
   }
-  if (is_busy_with("the migration", migration_step(seen.extras, seen.releases, upgrade, policy.progress_deadline), policy, seen, decision)) return;
+  if (is_busy_with("the migration", migration_step(seen.extras, seen.releases, upgrade, policy.progress_deadline), policy, seen,
+                   decision)) {
+    return;
+  }
   Step step = next_step(seen.components, upgrade, seen.releases);
   if (step.verb == Verb::nothing && upgrade.is_first_step()) {
     if (!is_proven(policy, seen, decision)) return;
     begin_second_step(seen, decision);
     step = next_step(seen.components, upgrade, seen.releases);
   }
-  if (step.verb == Verb::nothing && is_busy_with("the managed objects", objects_step(seen.extras, seen.releases, upgrade), policy, seen, decision)) return;
+  if (step.verb == Verb::nothing &&
+      is_busy_with("the managed objects", objects_step(seen.extras, seen.releases, upgrade), policy, seen, decision)) {
+    return;
+  }
   if (step.verb == Verb::nothing) return finish(seen, decision);
   // What has begun is finished first: a component half in one version and half in another is no place to rest.
   const bool rests = seen.spec.paused && step.begins;
@@ -336,7 +366,8 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
     decision.step = Step(Verb::wait, step.component, "paused before " + step.component);
     return;
   }
-  const bool begins_batch = (step.verb == Verb::offer && !upgrade.back) || (step.verb == Verb::replace && (step.instance.serves || step.instance.is_ready));
+  const bool begins_batch =
+      (step.verb == Verb::offer && !upgrade.back) || (step.verb == Verb::replace && (step.instance.serves || step.instance.is_ready));
   if (begins_batch && !seen.closed_gate.empty()) step = Step(Verb::wait, step.component, seen.closed_gate);
   const Component* const current = on_trial(seen, step, upgrade);
   // After a rest, for whatever reason, the time without progress counts from now on.
@@ -349,7 +380,8 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
     upgrade.exchanged = exchanged;
     upgrade.progressed = seen.now;
   } else if (is_held_up(current, step, upgrade)) {
-    if (2 * seen.unchanged_for > policy.progress_deadline) upgrade.progressed = seen.now;  // so that what follows the wait still has half its time
+    // So that what follows the wait still has half its time.
+    if (2 * seen.unchanged_for > policy.progress_deadline) upgrade.progressed = seen.now;
   } else if (std::string failure = begins_anew ? "" : failure_of(policy, seen, current, step, upgrade); !failure.empty()) {
     if (!upgrade.back) {
       decision.tales.emplace_back("UpgradeFailed", failure, true);

@@ -40,11 +40,15 @@ Observation cluster() {
   seen.requested_by = "kubectl-patch";
   seen.spec.desired = v("v1.33.2");
   seen.status.version = v("v1.32.13");
-  for (const char* name : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) seen.components.push_back(component(name, "v1.32.13"));
+  for (const char* name : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) {
+    seen.components.push_back(component(name, "v1.32.13"));
+  }
   for (const char* version : {"v1.32.9", "v1.32.12", "v1.32.13", "v1.32.14", "v1.33.2", "v1.34.1"}) {
     Release release;
     release.version = v(version);
-    for (const char* name : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) release.images[name] = "registry.k8s.io/" + std::string(name) + ":" + version;
+    for (const char* name : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) {
+      release.images[name] = "registry.k8s.io/" + std::string(name) + ":" + version;
+    }
     seen.releases.emplace(release.version, release);
   }
   return seen;
@@ -70,19 +74,59 @@ TEST(UpgradePlan, ExchangesOneAtATimeAndOnlyWhatDiffers) {
   } cases[] = {
       {"offers the API servers first", [](auto&, auto&) {}, Verb::offer, "kube-apiserver", ""},
       {"then exchanges one", [](auto& c, auto&) { c[0].offered = v("v1.33.2"); }, Verb::replace, "kube-apiserver", "kube-apiserver-1"},
-      {"but no Ready one that would come back as it is", [](auto& c, auto&) { c[0].offered = v("v1.33.2"); c[0].is_offer_unheard = c[0].instances[0].is_ready = true; }, Verb::wait, "kube-apiserver", ""},
-      {"waits while it goes", [](auto& c, auto&) { c[0].offered = v("v1.33.2"); c[0].instances[0].going = true; }, Verb::wait, "kube-apiserver", ""},
-      {"and while it is missing", [](auto& c, auto&) { c[0].offered = v("v1.33.2"); c[0].instances.erase(c[0].instances.begin()); }, Verb::wait, "kube-apiserver", ""},
-      {"and until it serves", [](auto& c, auto&) { c[0].offered = c[0].instances[0].version = v("v1.33.2"); c[0].instances[0].serves = false; }, Verb::wait, "kube-apiserver", ""},
-      {"then the next", [](auto& c, auto&) { c[0].offered = c[0].instances[0].version = v("v1.33.2"); }, Verb::replace, "kube-apiserver", "kube-apiserver-2"},
-      {"one that is down already is first", [](auto& c, auto&) { c[0].offered = v("v1.33.2"); c[0].instances[2].serves = false; }, Verb::replace, "kube-apiserver", "kube-apiserver-3"},
-      {"puts back what it borrowed", [](auto& c, auto&) { c[0] = component("kube-apiserver", "v1.33.2"); c[0].prepared = true; }, Verb::put_back, "kube-apiserver", ""},
-      {"what runs it is left alone", [](auto& c, auto&) { c[0] = component("kube-apiserver", "v1.33.2"); c[1] = component("kube-controller-manager", "v1.33.2"); }, Verb::offer, "kube-scheduler", ""},
-      {"waits for whoever rolls a Deployment", [](auto& c, auto&) { c[0] = component("kube-apiserver", "v1.33.2"); c[1].offered = v("v1.33.2"); }, Verb::wait, "kube-controller-manager", ""},
+      {"but no Ready one that would come back as it is",
+       [](auto& c, auto&) {
+    c[0].offered = v("v1.33.2");
+    c[0].is_offer_unheard = c[0].instances[0].is_ready = true;
+  }, Verb::wait, "kube-apiserver", ""},
+      {"waits while it goes",
+       [](auto& c, auto&) {
+    c[0].offered = v("v1.33.2");
+    c[0].instances[0].going = true;
+  }, Verb::wait, "kube-apiserver", ""},
+      {"and while it is missing",
+       [](auto& c, auto&) {
+    c[0].offered = v("v1.33.2");
+    c[0].instances.erase(c[0].instances.begin());
+  }, Verb::wait, "kube-apiserver", ""},
+      {"and until it serves",
+       [](auto& c, auto&) {
+    c[0].offered = c[0].instances[0].version = v("v1.33.2");
+    c[0].instances[0].serves = false;
+  }, Verb::wait, "kube-apiserver", ""},
+      {"then the next", [](auto& c, auto&) { c[0].offered = c[0].instances[0].version = v("v1.33.2"); }, Verb::replace, "kube-apiserver",
+       "kube-apiserver-2"},
+      {"one that is down already is first",
+       [](auto& c, auto&) {
+    c[0].offered = v("v1.33.2");
+    c[0].instances[2].serves = false;
+  }, Verb::replace, "kube-apiserver", "kube-apiserver-3"},
+      {"puts back what it borrowed",
+       [](auto& c, auto&) {
+    c[0] = component("kube-apiserver", "v1.33.2");
+    c[0].prepared = true;
+  }, Verb::put_back, "kube-apiserver", ""},
+      {"what runs it is left alone",
+       [](auto& c, auto&) {
+    c[0] = component("kube-apiserver", "v1.33.2");
+    c[1] = component("kube-controller-manager", "v1.33.2");
+  }, Verb::offer, "kube-scheduler", ""},
+      {"waits for whoever rolls a Deployment",
+       [](auto& c, auto&) {
+    c[0] = component("kube-apiserver", "v1.33.2");
+    c[1].offered = v("v1.33.2");
+  }, Verb::wait, "kube-controller-manager", ""},
       {"down a minor version, API servers come last",
-       [](auto& c, auto& u) { for (auto& each : c) each = component(each.name, "v1.33.2"); u.back = true; }, Verb::offer, "kube-scheduler", ""},
+       [](auto& c, auto& u) {
+    for (auto& each : c) each = component(each.name, "v1.33.2");
+    u.back = true;
+  }, Verb::offer, "kube-scheduler", ""},
       {"a bad one that is down is taken back though another is down, too",
-       [](auto& c, auto& u) { u.back = true; c[0].instances[0].version = v("v1.33.2"); c[0].instances[0].serves = c[0].instances[1].serves = false; }, Verb::replace, "kube-apiserver", "kube-apiserver-1"},
+       [](auto& c, auto& u) {
+    u.back = true;
+    c[0].instances[0].version = v("v1.33.2");
+    c[0].instances[0].serves = c[0].instances[1].serves = false;
+  }, Verb::replace, "kube-apiserver", "kube-apiserver-1"},
   };
   for (const auto& each : cases) {
     Observation seen = cluster();
@@ -145,19 +189,49 @@ TEST(UpgradePreflight, RefusesWithTheReason) {
       {"v1.34.1", [](auto&) {}, "MinorVersionSkipped"},
       {"v1.33.2", [](auto& s) { s.releases.at(v("v1.33.2")).images.erase("kube-scheduler"); }, "IncompleteRelease"},
       {"v1.33.2", [](auto& s) { s.components[1].instances[0].version.reset(); }, "NotOfARelease"},
-      {"v1.33.2", [](auto& s) { s.components.push_back(component("kubelet", "v1.29.4")); s.releases.at(v("v1.33.2")).images["kubelet"] = "kubelet:v1.33.2"; }, "VersionSkew"},
+      {"v1.33.2",
+       [](auto& s) {
+    s.components.push_back(component("kubelet", "v1.29.4"));
+    s.releases.at(v("v1.33.2")).images["kubelet"] = "kubelet:v1.33.2";
+  }, "VersionSkew"},
       {"v1.33.2", [](auto& s) { s.nodes_unwell = {"worker-1 (NotReady)"}; }, "NodesUnwell"},
-      {"v1.33.2", [](auto& s) { s.nodes_unwell = {"worker-1 (NotReady)"}; s.spec.force = true; }, ""},
+      {"v1.33.2",
+       [](auto& s) {
+    s.nodes_unwell = {"worker-1 (NotReady)"};
+    s.spec.force = true;
+  }, ""},
       {"v1.33.2", [](auto& s) { s.components[0].instances[1].serves = false; }, "ComponentNotReady"},
-      {"v1.33.2", [](auto& s) { s.components[1].instances[1].serves = false; s.components[1].instances[1].held = true; }, ""},
-      {"v1.33.2", [](auto& s) { s.etcd_members = 3; s.etcd_ready = 2; }, "EtcdWithoutMargin"},
+      {"v1.33.2",
+       [](auto& s) {
+    s.components[1].instances[1].serves = false;
+    s.components[1].instances[1].held = true;
+  }, ""},
+      {"v1.33.2",
+       [](auto& s) {
+    s.etcd_members = 3;
+    s.etcd_ready = 2;
+  }, "EtcdWithoutMargin"},
       {"v1.33.2", [](auto& s) { s.etcd_members = s.etcd_ready = 1; }, ""},
       {"v1.33.2", [](auto& s) { s.spec.backup_age_max = 1h; }, "NoFreshBackup"},
-      {"v1.33.2", [](auto& s) { s.spec.backup_age_max = 1h; s.backup_taken = s.now - 2h; }, "NoFreshBackup"},
-      {"v1.33.2", [](auto& s) { s.spec.backup_age_max = 1h; s.backup_taken = s.now - 1min; }, ""},
+      {"v1.33.2",
+       [](auto& s) {
+    s.spec.backup_age_max = 1h;
+    s.backup_taken = s.now - 2h;
+  }, "NoFreshBackup"},
+      {"v1.33.2",
+       [](auto& s) {
+    s.spec.backup_age_max = 1h;
+    s.backup_taken = s.now - 1min;
+  }, ""},
       {"v1.32.12", [](auto&) {}, ""},
       {"v1.32.9", [](auto&) {}, "DowngradeTooFar"},
-      {"v1.32.9", [](auto& s) { HistoryEntry ran; ran.version = "v1.32.9"; ran.state = "Completed"; s.status.history = {ran}; }, ""},
+      {"v1.32.9",
+       [](auto& s) {
+    HistoryEntry ran;
+    ran.version = "v1.32.9";
+    ran.state = "Completed";
+    s.status.history = {ran};
+  }, ""},
       {"v1.32.12", [](auto& s) { s.releases.at(v("v1.32.13")).storage_version = 2; }, "StoredDataTooNew"},
   };
   for (const auto& each : cases) {
@@ -202,16 +276,43 @@ TEST(UpgradeDecision, TurnsBackWhereItCan) {
     bool halted;
   } cases[] = {
       {"goes on", [](auto&) {}, false, false},
-      {"no progress", [](auto& s) { s.unchanged_for = 10min; s.components[0].instances[0].serves = false; }, true, false},
-      {"restarts again and again", [](auto& s) { s.components[0].instances[0].serves = false; s.components[0].instances[0].restarts = 5; }, true, false},
+      {"no progress",
+       [](auto& s) {
+    s.unchanged_for = 10min;
+    s.components[0].instances[0].serves = false;
+  }, true, false},
+      {"restarts again and again",
+       [](auto& s) {
+    s.components[0].instances[0].serves = false;
+    s.components[0].instances[0].restarts = 5;
+  }, true, false},
       {"cancelled", [](auto& s) { s.spec.cancel = true; }, true, false},
       {"the old version is wanted again", [](auto& s) { s.spec.desired = v("v1.32.13"); }, true, false},
       {"what is stored cannot be read any more",
-       [](auto& s) { s.spec.cancel = true; s.status.upgrade->exchanged = 1; s.releases.at(v("v1.33.2")).storage_version = 2; }, false, true},
-      {"nothing of it was stored yet", [](auto& s) { s.spec.cancel = true; s.components[0].instances[0].serves = false; s.releases.at(v("v1.33.2")).storage_version = 2; }, true, false},
+       [](auto& s) {
+    s.spec.cancel = true;
+    s.status.upgrade->exchanged = 1;
+    s.releases.at(v("v1.33.2")).storage_version = 2;
+  }, false, true},
+      {"nothing of it was stored yet",
+       [](auto& s) {
+    s.spec.cancel = true;
+    s.components[0].instances[0].serves = false;
+    s.releases.at(v("v1.33.2")).storage_version = 2;
+  }, true, false},
       {"it was forced, but not to go back",
-       [](auto& s) { s.spec.force = true; s.status.upgrade->stored = 2; s.unchanged_for = 10min; s.components[0].instances[0].serves = false; }, false, true},
-      {"a person decides", [](auto& s) { s.spec.cancel = s.spec.force = true; s.status.upgrade->exchanged = 1; s.releases.at(v("v1.33.2")).storage_version = 2; }, true, false},
+       [](auto& s) {
+    s.spec.force = true;
+    s.status.upgrade->stored = 2;
+    s.unchanged_for = 10min;
+    s.components[0].instances[0].serves = false;
+  }, false, true},
+      {"a person decides",
+       [](auto& s) {
+    s.spec.cancel = s.spec.force = true;
+    s.status.upgrade->exchanged = 1;
+    s.releases.at(v("v1.33.2")).storage_version = 2;
+  }, true, false},
   };
   for (const auto& each : cases) {
     Observation seen = under_way(1);
@@ -383,11 +484,31 @@ TEST(UpgradeDecision, WaitsForAControlPlaneNodeThatIsAway) {
     std::function<void(std::vector<Instance>&)> change;
     bool back;
   } cases[] = {
-      {"with an API server that was exchanged", 2, [](auto& i) { i[0].lost = true; i[0].serves = false; }, false},
-      {"with one that goes, before anybody runs the release", 0, [](auto& i) { i[0].lost = i[0].going = true; i[0].serves = false; }, false},
-      {"with the only one that runs the release", 1, [](auto& i) { i[0].lost = true; i[0].serves = false; }, true},
-      {"and the release fails elsewhere", 2, [](auto& i) { i[0].lost = true; i[0].serves = i[1].serves = false; }, true},
-      {"and another one with it", 3, [](auto& i) { i[0].lost = i[1].lost = true; i[0].serves = i[1].serves = i[2].serves = false; }, true},
+      {"with an API server that was exchanged", 2,
+       [](auto& i) {
+    i[0].lost = true;
+    i[0].serves = false;
+  }, false},
+      {"with one that goes, before anybody runs the release", 0,
+       [](auto& i) {
+    i[0].lost = i[0].going = true;
+    i[0].serves = false;
+  }, false},
+      {"with the only one that runs the release", 1,
+       [](auto& i) {
+    i[0].lost = true;
+    i[0].serves = false;
+  }, true},
+      {"and the release fails elsewhere", 2,
+       [](auto& i) {
+    i[0].lost = true;
+    i[0].serves = i[1].serves = false;
+  }, true},
+      {"and another one with it", 3,
+       [](auto& i) {
+    i[0].lost = i[1].lost = true;
+    i[0].serves = i[1].serves = i[2].serves = false;
+  }, true},
       {"nobody is away, and one does not serve", 2, [](auto& i) { i[0].serves = false; }, true},
   };
   for (const auto& each : cases) {
@@ -446,10 +567,20 @@ TEST(AutomaticUpgrade, TakesTheNewestThatMayBe) {
       {"not unless asked for", [](auto& s) { s.spec.automatic = false; }, ""},
       {"the newest that skips nothing", [](auto&) {}, "v1.33.2"},
       {"not before its time", [](auto& s) { s.releases.at(v("v1.33.2")).appeared = s.now - 1h; }, "v1.32.14"},
-      {"only of its channel", [](auto& s) { s.spec.channel = "stable"; s.releases.at(v("v1.32.14")).channel = "stable"; }, "v1.32.14"},
+      {"only of its channel",
+       [](auto& s) {
+    s.spec.channel = "stable";
+    s.releases.at(v("v1.32.14")).channel = "stable";
+  }, "v1.32.14"},
       {"outside its window", [](auto& s) { s.spec.window = Window{2h, 4h}; }, ""},
       {"within it, over midnight", [](auto& s) { s.spec.window = Window{23h, 4h}; }, "v1.33.2"},
-      {"none that failed here", [](auto& s) { HistoryEntry bad; bad.version = "v1.33.2"; bad.state = "RolledBack"; s.status.history = {bad}; }, "v1.32.14"},
+      {"none that failed here",
+       [](auto& s) {
+    HistoryEntry bad;
+    bad.version = "v1.33.2";
+    bad.state = "RolledBack";
+    s.status.history = {bad};
+  }, "v1.32.14"},
       {"paused", [](auto& s) { s.spec.paused = true; }, ""},
   };
   for (const auto& each : cases) {

@@ -34,8 +34,8 @@ Json custom_resource_definition() {
   const client::ResourceType& type = types::cluster_versions;
   Json schema = {{"type", "object"}, {"required", Json::array({"spec"})}};
   schema["properties"] = {{"spec", spec_schema()}, {"status", {{"type", "object"}, {"x-kubernetes-preserve-unknown-fields", true}}}};
-  const Json columns = Json::array({column("Version", ".status.version"), column("Desired", ".spec.desired"), column("Progress", ".status.progress"),
-                                    column("Failure", ".status.failure")});
+  const Json columns = Json::array({column("Version", ".status.version"), column("Desired", ".spec.desired"),
+                                    column("Progress", ".status.progress"), column("Failure", ".status.failure")});
   const Json version = {{"name", type.version},
                         {"served", true},
                         {"storage", true},
@@ -48,7 +48,12 @@ Json custom_resource_definition() {
           {"spec",
            {{"group", type.group},
             {"scope", "Cluster"},
-            {"names", {{"kind", type.kind}, {"listKind", type.kind + "List"}, {"plural", type.plural}, {"singular", "clusterversion"}, {"shortNames", Json::array({"cv"})}}},
+            {"names",
+             {{"kind", type.kind},
+              {"listKind", type.kind + "List"},
+              {"plural", type.plural},
+              {"singular", "clusterversion"},
+              {"shortNames", Json::array({"cv"})}}},
             {"versions", Json::array({version})}}}};
 }
 

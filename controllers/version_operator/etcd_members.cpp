@@ -37,7 +37,9 @@ Result<client::EtcdClientOptions> EtcdMembers::options() const {
 }
 
 Task<std::optional<EtcdSight>> EtcdMembers::look(std::vector<ObjectPointer> pods) {
-  const bool ours = !access_.ca_file.empty() && !pods.empty() && std::all_of(pods.begin(), pods.end(), [](const ObjectPointer& pod) { return client::annotations_of(*pod).contains(mirror_annotation); });
+  const bool ours = !access_.ca_file.empty() && !pods.empty() && std::all_of(pods.begin(), pods.end(), [](const ObjectPointer& pod) {
+    return client::annotations_of(*pod).contains(mirror_annotation);
+  });
   if (!ours) co_return std::nullopt;
   EtcdSight sight;
   for (const ObjectPointer& pod : pods) {

@@ -25,7 +25,8 @@ struct EtcdAccess {
 
 class EtcdMembers {
  public:
-  EtcdMembers(client::KubernetesClient& client, client::machines::MachineProviderClient& provider, EtcdAccess access, Duration answer_time_max)
+  EtcdMembers(client::KubernetesClient& client, client::machines::MachineProviderClient& provider, EtcdAccess access,
+              Duration answer_time_max)
       : client_(client), provider_(provider), access_(std::move(access)), answer_time_max_(answer_time_max) {}
 
   /// @param pods  the members', as just listed. none: they are not ours to upgrade

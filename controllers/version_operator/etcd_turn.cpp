@@ -6,11 +6,16 @@ namespace skidpad::controllers::version_operator {
 namespace {
 
 /// The registry's images count their own builds: "3.5.21-0".
-std::string image_of(const EtcdMember& member, const EtcdVersion& version) { return repository_of(member.image) + ":" + version.text() + "-0"; }
+std::string image_of(const EtcdMember& member, const EtcdVersion& version) {
+  return repository_of(member.image) + ":" + version.text() + "-0";
+}
 
 class Turn {
  public:
-  Turn(const EtcdStatus& before, const EtcdSight& sight, Duration progress_deadline, Duration ready_min) : sight_(sight), progress_deadline_(progress_deadline), ready_min_(ready_min) { decision_.status = before; }
+  Turn(const EtcdStatus& before, const EtcdSight& sight, Duration progress_deadline, Duration ready_min)
+      : sight_(sight), progress_deadline_(progress_deadline), ready_min_(ready_min) {
+    decision_.status = before;
+  }
 
   EtcdDecision decide() {
     const auto oldest = oldest_given();
@@ -79,13 +84,16 @@ class Turn {
       if (member.runs != member.given) return "member " + member.name + " does not run what it was given yet";
       if (member.revision * 10 < newest * 9) return "member " + member.name + " is behind the others";
     }
-    if (sight_.listed != sight_.members.size()) return std::to_string(sight_.listed) + " members are listed, and " + std::to_string(sight_.members.size()) + " have pods";
+    if (sight_.listed != sight_.members.size()) {
+      return std::to_string(sight_.listed) + " members are listed, and " + std::to_string(sight_.members.size()) + " have pods";
+    }
     return "";
   }
 
   /// Without a quorum the sound ones look unwell, too.
   bool is_only_trouble(const EtcdMember& member) const {
-    return std::all_of(sight_.members.begin(), sight_.members.end(), [&](const EtcdMember& other) { return &other == &member || other.healthy; });
+    return std::all_of(sight_.members.begin(), sight_.members.end(),
+                       [&](const EtcdMember& other) { return &other == &member || other.healthy; });
   }
 
   EtcdDecision go_on(const EtcdVersion& stop) {
@@ -115,7 +123,8 @@ class Turn {
     if (const std::string trouble = trouble_now(); !trouble.empty()) return mend(goal, trouble);
     status.halted = false;
     if (done > 0 && since_progress() < ready_min_) return wait("waits whether the member that was exchanged last stays well");
-    const bool is_misdated = sight_.backup_taken && *sight_.backup_taken > sight_.now + std::chrono::minutes(1);  // by a clock that was ahead
+    // By a clock that was ahead.
+    const bool is_misdated = sight_.backup_taken && *sight_.backup_taken > sight_.now + std::chrono::minutes(1);
     if (!status.back && done == 0 && (is_misdated || !sight_.backup_taken || *sight_.backup_taken < status.started)) {
       decision_.step = EtcdStep(EtcdStep::Deed::back_up, "a backup comes first");
       decision_.step.member = next != nullptr ? *next : *leader;
@@ -136,7 +145,8 @@ class Turn {
     decision_.step = EtcdStep(EtcdStep::Deed::replace, "exchanges " + member.name);
     decision_.step.member = member;
     decision_.step.image = image_of(member, goal);
-    decision_.status.message = decision_.step.why + (is_overdue() ? ", with no progress for " + runtime::format_go_duration(progress_deadline_) : "");
+    decision_.status.message =
+        decision_.step.why + (is_overdue() ? ", with no progress for " + runtime::format_go_duration(progress_deadline_) : "");
     return decision_;
   }
 
@@ -145,13 +155,17 @@ class Turn {
     EtcdStatus& status = decision_.status;
     // The way back is written down before its first step is taken, which may have failed.
     const auto is_left_broken = [&](const EtcdMember& member) { return status.back && member.given != goal && !member.healthy; };
-    if (const auto broken = std::find_if(sight_.members.begin(), sight_.members.end(), is_left_broken); broken != sight_.members.end() && is_only_trouble(*broken)) return replace(*broken, goal);
+    if (const auto broken = std::find_if(sight_.members.begin(), sight_.members.end(), is_left_broken);
+        broken != sight_.members.end() && is_only_trouble(*broken)) {
+      return replace(*broken, goal);
+    }
     if (!is_overdue()) return wait("waits, since " + trouble);
     const auto from = EtcdVersion::parse(status.from);
     for (const EtcdMember& member : sight_.members) {
       const bool is_stuck = member.given == goal && (!member.healthy || member.runs != goal);
       if (!is_stuck || !from) continue;
-      const bool others_wait = std::any_of(sight_.members.begin(), sight_.members.end(), [&](const EtcdMember& other) { return other.given == from; });
+      const bool others_wait =
+          std::any_of(sight_.members.begin(), sight_.members.end(), [&](const EtcdMember& other) { return other.given == from; });
       if (status.back || !(others_wait || from->is_same_minor(goal))) continue;
       tell("EtcdUpgradeFailed", goal.text() + " does not come up: " + trouble);
       status.back = true;
@@ -180,7 +194,9 @@ class Turn {
 
 }  // namespace
 
-bool EtcdSight::is_blind() const { return members.size() > 1 && 2 * static_cast<std::size_t>(std::ranges::count_if(members, &EtcdMember::healthy)) <= members.size(); }
+bool EtcdSight::is_blind() const {
+  return members.size() > 1 && 2 * static_cast<std::size_t>(std::ranges::count_if(members, &EtcdMember::healthy)) <= members.size();
+}
 
 std::string_view to_text(EtcdStep::Deed deed) {
   switch (deed) {
@@ -193,6 +209,8 @@ std::string_view to_text(EtcdStep::Deed deed) {
   return "?";
 }
 
-EtcdDecision decide_etcd(const EtcdStatus& before, const EtcdSight& sight, Duration progress_deadline, Duration ready_min) { return Turn(before, sight, progress_deadline, ready_min).decide(); }
+EtcdDecision decide_etcd(const EtcdStatus& before, const EtcdSight& sight, Duration progress_deadline, Duration ready_min) {
+  return Turn(before, sight, progress_deadline, ready_min).decide();
+}
 
 }  // namespace skidpad::controllers::version_operator

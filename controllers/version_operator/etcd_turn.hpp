@@ -1,8 +1,8 @@
 /// @file etcd_turn.hpp
 /// The cluster's own etcd on its path to the release that the Kubernetes release brings: what is done next. Pure.
-/// Promise (behaviour U15): patches or one minor version up at a time, by stops that etcd's guide allows; a backup first; one member at a time,
-/// the leader last, and none while another is unwell, behind, or has no vote yet; never down, but for a member that does not come up while others
-/// still run the version before.
+/// Promise (behaviour U15): patches or one minor version up at a time, by stops that etcd's guide allows; a backup first; one member at a
+/// time, the leader last, and none while another is unwell, behind, or has no vote yet; never down, but for a member that does not come up
+/// while others still run the version before.
 #pragma once
 
 #include <optional>

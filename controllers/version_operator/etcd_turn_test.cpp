@@ -40,7 +40,8 @@ std::vector<std::string> walk(EtcdSight& sight, EtcdStatus& status) {
     const EtcdStep& step = decision.step;
     if (step.deed == EtcdStep::Deed::nothing && status.to.empty()) return deeds;
     if (step.deed == EtcdStep::Deed::nothing || step.deed == EtcdStep::Deed::wait) continue;
-    deeds.push_back(std::string(to_text(step.deed)) + " " + step.member.name + (step.image.empty() ? "" : " " + step.image.substr(step.image.find(':') + 1)));
+    deeds.push_back(std::string(to_text(step.deed)) + " " + step.member.name +
+                    (step.image.empty() ? "" : " " + step.image.substr(step.image.find(':') + 1)));
     if (step.deed == EtcdStep::Deed::back_up) sight.backup_taken = sight.now;
     for (EtcdMember& member : sight.members) {
       if (step.deed == EtcdStep::Deed::move_leader) member.leader = member.name == step.other.name;
@@ -56,9 +57,10 @@ std::vector<std::string> walk(EtcdSight& sight, EtcdStatus& status) {
 TEST(EtcdTurn, GoesByEachStopOneMemberAtATimeWithTheLeaderLast) {
   EtcdSight sight = members_of("3.5.4");
   EtcdStatus status;
-  EXPECT_EQ(walk(sight, status), (std::vector<std::string>{
-                                     "back_up etcd-a", "replace etcd-a 3.5.33-0", "replace etcd-c 3.5.33-0", "move_leader etcd-b", "replace etcd-b 3.5.33-0",
-                                     "back_up etcd-a", "replace etcd-a 3.6.6-0", "replace etcd-b 3.6.6-0", "move_leader etcd-c", "replace etcd-c 3.6.6-0"}));
+  EXPECT_EQ(walk(sight, status),
+            (std::vector<std::string>{"back_up etcd-a", "replace etcd-a 3.5.33-0", "replace etcd-c 3.5.33-0", "move_leader etcd-b",
+                                      "replace etcd-b 3.5.33-0", "back_up etcd-a", "replace etcd-a 3.6.6-0", "replace etcd-b 3.6.6-0",
+                                      "move_leader etcd-c", "replace etcd-c 3.6.6-0"}));
   EXPECT_EQ(status.version, "3.6.6");
 }
 
@@ -68,8 +70,10 @@ TEST(EtcdTurn, StaysWithTheReason) {
     std::function<void(EtcdSight&)> change;
     const char* message;
   } cases[] = {
-      {"no way there", [](auto& s) { s.offered = {e("3.6.6")}; }, "etcd 3.5.4 cannot go to 3.6.6 by what is offered: 3.6 can only follow 3.5.32 or later"},
-      {"a learner", [](auto& s) { s.members[2].learner = true; }, "etcd stays at 3.5.4: member etcd-c is a learner, and has to be promoted first"},
+      {"no way there", [](auto& s) { s.offered = {e("3.6.6")}; },
+       "etcd 3.5.4 cannot go to 3.6.6 by what is offered: 3.6 can only follow 3.5.32 or later"},
+      {"a learner", [](auto& s) { s.members[2].learner = true; },
+       "etcd stays at 3.5.4: member etcd-c is a learner, and has to be promoted first"},
       {"one that is down", [](auto& s) { s.members[0].healthy = false; }, "etcd stays at 3.5.4: member etcd-a is unwell"},
       {"one that is behind", [](auto& s) { s.members[0].revision = 50; }, "etcd stays at 3.5.4: member etcd-a is behind the others"},
       {"a member that nobody knows", [](auto& s) { s.listed = 4; }, "etcd stays at 3.5.4: 4 members are listed, and 3 have pods"},

@@ -12,7 +12,9 @@ namespace {
 std::optional<Version> release_to_compare(const Observation& seen) {
   const std::optional<Upgrade>& upgrade = seen.status.upgrade;
   if (!upgrade) return seen.status.pruning ? seen.status.version : std::nullopt;
-  if (!seen.releases.contains(upgrade->goal()) || !concerns_objects(seen.releases, *upgrade) || upgrade->is_first_step()) return std::nullopt;
+  if (!seen.releases.contains(upgrade->goal()) || !concerns_objects(seen.releases, *upgrade) || upgrade->is_first_step()) {
+    return std::nullopt;
+  }
   return next_step(seen.components, *upgrade, seen.releases).verb == Step::Verb::nothing ? std::optional(upgrade->goal()) : std::nullopt;
 }
 
@@ -51,7 +53,9 @@ Task<Result<void>> ExtrasKeeper::look_at_migrations(Observation& seen) {
   auto markers = co_await client_.list(client::types::config_maps, ours);
   if (!markers) co_return markers.error();
   for (const client::ObjectPointer& job : jobs.value().items) seen.extras.jobs.push_back(*job);
-  for (const client::ObjectPointer& marker : markers.value().items) seen.extras.migrated.insert(runtime::text_at(client::labels_of(*marker), {migration_label}));
+  for (const client::ObjectPointer& marker : markers.value().items) {
+    seen.extras.migrated.insert(runtime::text_at(client::labels_of(*marker), {migration_label}));
+  }
   seen.extras.knows_migrations = true;
   co_return runtime::success();
 }
@@ -70,8 +74,11 @@ Task<Result<void>> ExtrasKeeper::look_at_objects(Observation& seen) {
 
 Task<Result<void>> ExtrasKeeper::carry_out(ExtrasStep step, Json cluster_version) {
   auto written = co_await write(step);
-  if (!written) trouble_ = written.error().message;
-  else if (const char* const reason = extras_event_reason(step.verb)) events_.record(cluster_version, types::cluster_versions, client::EventType::normal, reason, step.why);
+  if (!written) {
+    trouble_ = written.error().message;
+  } else if (const char* const reason = extras_event_reason(step.verb)) {
+    events_.record(cluster_version, types::cluster_versions, client::EventType::normal, reason, step.why);
+  }
   co_return written;
 }
 
@@ -85,7 +92,8 @@ Task<Result<void>> ExtrasKeeper::write(ExtrasStep step) {
   as_seen.resource_version = client::resource_version_of(object);  // it may just have succeeded
   as_seen.propagation = client::Propagation::foreground;           // so that two runs of it never overlap
   const client::ResourceType& type = step.verb == mark ? client::types::config_maps : client::types::jobs;
-  auto request = step.verb == remove_job ? client_.remove(type, "kube-system", client::name_of(object), as_seen) : client_.create(type, object);
+  auto request =
+      step.verb == remove_job ? client_.remove(type, "kube-system", client::name_of(object), as_seen) : client_.create(type, object);
   auto written = co_await std::move(request);
   if (!written) co_return written.error();
   co_return runtime::success();

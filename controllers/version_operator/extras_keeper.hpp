@@ -10,7 +10,8 @@ namespace skidpad::controllers::version_operator {
 
 class ExtrasKeeper {
  public:
-  ExtrasKeeper(client::KubernetesClient& client, client::EventRecorder& events) : client_(client), events_(events), objects_(client, "release") {}
+  ExtrasKeeper(client::KubernetesClient& client, client::EventRecorder& events)
+      : client_(client), events_(events), objects_(client, "release") {}
 
   /// Fills in `seen.extras`. A missing permission is no error but trouble, so that the status can name it.
   runtime::Task<Result<void>> look(Observation& seen);

@@ -15,7 +15,8 @@ namespace {
 
 /// On the node in work: "cordoned" by us, or "cordoned-before" by somebody else.
 constexpr char work_annotation[] = "skidpad.dev/upgrading-kubelet";
-/// The version that its machine is given, noted beforehand: a Node tells of the old kubelet, and stays Ready for a while, until the new one starts.
+/// The version that its machine is given, noted beforehand: a Node tells of the old kubelet, and stays Ready for a while, until the new one
+/// starts.
 constexpr char coming_annotation[] = "skidpad.dev/coming-kubelet";
 
 /// Containers outlive their kubelet. What the cluster itself rests on stays: with one node for the control plane it could go nowhere.
@@ -23,7 +24,8 @@ bool is_critical(const ObjectPointer& pod) { return text_at(*pod, {"spec", "prio
 
 bool takes_pods(const Json& node) {
   const Json& taints = runtime::list_at(node, {"spec", "taints"});
-  const bool repels = std::any_of(taints.begin(), taints.end(), [](const Json& taint) { return text_at(taint, {"effect"}) != "PreferNoSchedule"; });
+  const bool repels =
+      std::any_of(taints.begin(), taints.end(), [](const Json& taint) { return text_at(taint, {"effect"}) != "PreferNoSchedule"; });
   return client::is_node_ready(node) && !runtime::bool_at(node, {"spec", "unschedulable"}) && !repels;
 }
 
@@ -32,7 +34,8 @@ std::string boot_of(const Json& node) { return client::uid_of(node) + "/" + text
 
 }  // namespace
 
-NodeExchange::NodeExchange(client::KubernetesClient& client, client::EventRecorder& events, client::machines::MachineProviderClient& provider, StaticPodSettling settling)
+NodeExchange::NodeExchange(client::KubernetesClient& client, client::EventRecorder& events,
+                           client::machines::MachineProviderClient& provider, StaticPodSettling settling)
     : client_(client), events_(events), provider_(provider), settling_(std::move(settling)) {}
 
 Task<Result<Component>> NodeExchange::look(Nodes nodes) {
@@ -52,7 +55,9 @@ Task<Result<Component>> NodeExchange::look(Nodes nodes) {
     instance.name = instance.node = client::name_of(*node);
     instance.uid = client::uid_of(*node);
     instance.version = Version::parse(text_at(*node, {"status", "nodeInfo", "kubeletVersion"}));
-    if (const auto coming = Version::parse(client::annotation(*node, coming_annotation)); coming != instance.version) instance.coming = coming;
+    if (const auto coming = Version::parse(client::annotation(*node, coming_annotation)); coming != instance.version) {
+      instance.coming = coming;
+    }
     instance.begun = client::annotations_of(*node).contains(work_annotation);
     const bool ready = client::is_node_ready(*node);
     instance.serves = ready && !instance.begun;
@@ -84,11 +89,15 @@ Task<Result<void>> NodeExchange::learn_machines(std::vector<ObjectPointer> nodes
   if (std::all_of(nodes.begin(), nodes.end(), known)) co_return success();
   auto machines = co_await provider_.list();
   if (!machines) co_return machines.error();
-  if (machines.value().empty()) co_return runtime::Error(ErrorCode::unavailable, "the machine provider lists no machine at all, yet there are nodes");
+  if (machines.value().empty()) {
+    co_return runtime::Error(ErrorCode::unavailable, "the machine provider lists no machine at all, yet there are nodes");
+  }
   std::set<std::string> with_kubelet;
   for (const client::machines::Machine& machine : machines.value()) {
     const auto& units = machine.spec.units;
-    if (std::any_of(units.begin(), units.end(), [this](const auto& unit) { return unit.name == name_; })) with_kubelet.insert(machine.spec.name);
+    if (std::any_of(units.begin(), units.end(), [this](const auto& unit) { return unit.name == name_; })) {
+      with_kubelet.insert(machine.spec.name);
+    }
   }
   has_kubelet_.clear();
   for (const ObjectPointer& node : nodes) has_kubelet_[boot_of(*node)] = with_kubelet.contains(client::name_of(*node));
@@ -114,7 +123,8 @@ Task<Result<void>> NodeExchange::replace(Instance instance, PodProgram program) 
     CO_TRY(const bool has_settled, co_await settling_.has_settled(node));
     if (!has_settled) co_return success();
     CO_TRY(co_await uncordon(node));
-    events_.record(*node, client::types::nodes, client::EventType::normal, "NodeUpgraded", "its kubelet is " + text_at(*node, {"status", "nodeInfo", "kubeletVersion"}));
+    events_.record(*node, client::types::nodes, client::EventType::normal, "NodeUpgraded",
+                   "its kubelet is " + text_at(*node, {"status", "nodeInfo", "kubeletVersion"}));
     co_return success();
   }
   if (!instance.begun && client::is_node_ready(*node)) {

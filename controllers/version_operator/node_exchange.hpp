@@ -1,14 +1,14 @@
 /// @file node_exchange.hpp
 /// The kubelets: one node at a time is cordoned, emptied within the disruption budgets, given another kubelet by the machine provider, and
 /// uncordoned when it is Ready with it.
-/// Promise: a node that somebody else cordoned stays so; no budget is ever broken, however long that takes. Which node is in work is written
-/// on the node, so any leader goes on with it.
-/// Where no other node is open for pods, nothing is evicted: containers outlive their kubelet.
-/// Limits: nodes whose machine has no unit `kubelet` at the provider, such as hollow ones, are left alone,
-/// and so are nodes whose machine is gone.
+/// Promise: a node that somebody else cordoned stays so; no budget is ever broken, however long that takes. Which node is in work is
+/// written on the node, so any leader goes on with it. Where no other node is open for pods, nothing is evicted: containers outlive their
+/// kubelet. Limits: nodes whose machine has no unit `kubelet` at the provider, such as hollow ones, are left alone, and so are nodes whose
+/// machine is gone.
 ///
-/// The annotation skidpad.dev/coming-kubelet names the new version beforehand, so that a rollback begins with a kubelet that has yet to start.
-/// If the goal changes and another component comes first again, the node in work is uncordoned: new pods may have nowhere else to go.
+/// The annotation skidpad.dev/coming-kubelet names the new version beforehand, so that a rollback begins with a kubelet that has yet to
+/// start. If the goal changes and another component comes first again, the node in work is uncordoned: new pods may have nowhere else to
+/// go.
 #pragma once
 
 #include "controllers/version_operator/exchange.hpp"
@@ -20,7 +20,8 @@ namespace skidpad::controllers::version_operator {
 
 class NodeExchange : public Exchange {
  public:
-  NodeExchange(client::KubernetesClient& client, client::EventRecorder& events, client::machines::MachineProviderClient& provider, StaticPodSettling settling);
+  NodeExchange(client::KubernetesClient& client, client::EventRecorder& events, client::machines::MachineProviderClient& provider,
+               StaticPodSettling settling);
   const std::string& name() const override { return name_; }
   Task<Result<Component>> look(Nodes nodes) override;
   /// Never asked for: each node has its own.

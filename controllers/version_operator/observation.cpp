@@ -10,14 +10,16 @@ std::size_t count_serving(const Component& component, const Target& target) {
 }
 
 bool runs(const Component& component, const Target& target) {
-  const bool offers_another = !component.image.empty() && (component.offered != target.version || component.offered_emulated != target.emulated);
+  const bool offers_another =
+      !component.image.empty() && (component.offered != target.version || component.offered_emulated != target.emulated);
   return !offers_another && component.instances.size() == component.wanted && count_serving(component, target) == component.wanted;
 }
 
 std::optional<Version> common_version(const std::vector<Component>& components) {
   if (components.empty() || components.front().instances.empty()) return std::nullopt;
   const std::optional<Version> version = components.front().instances.front().version;
-  const bool all = version && std::all_of(components.begin(), components.end(), [&](const Component& component) { return runs(component, *version); });
+  const bool all =
+      version && std::all_of(components.begin(), components.end(), [&](const Component& component) { return runs(component, *version); });
   return all ? version : std::nullopt;
 }
 

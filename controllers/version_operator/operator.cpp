@@ -18,7 +18,8 @@ constexpr char upgrade_phase_metric[] = "controller_version_operator_phase";
 constexpr char reconcile_total[] = "controller_reconcile_total";
 
 bool comes_with_releases(const Component& own, const Releases& releases) {
-  return own.offered && std::all_of(releases.begin(), releases.end(), [](const auto& release) { return !release.second.image_of(own_program).empty(); });
+  return own.offered &&
+         std::all_of(releases.begin(), releases.end(), [](const auto& release) { return !release.second.image_of(own_program).empty(); });
 }
 
 client::InformerOptions waking(Duration poll_interval, const char* namespace_name) {
@@ -36,10 +37,12 @@ std::string trouble_of(const Json& node) {
   return trouble.empty() ? "" : client::name_of(node) + " (" + trouble + ")";
 }
 
-/// Before a step is tried again that has failed so often in a row: nothing at first, then ever longer, but never a large part of the deadline.
+/// Before a step is tried again that has failed so often in a row: nothing at first, then ever longer, but never a large part of the
+/// deadline.
 Duration wait_after(int failures, const Settings& settings) {
   constexpr int doublings_max = 6;
-  const Duration wait = std::max<Duration>(settings.poll_interval / 10, std::chrono::milliseconds(250)) * ((1 << std::min(failures - 1, doublings_max)) - 1);
+  const Duration wait =
+      std::max<Duration>(settings.poll_interval / 10, std::chrono::milliseconds(250)) * ((1 << std::min(failures - 1, doublings_max)) - 1);
   return std::min(wait, settings.policy.progress_deadline / 6);
 }
 
@@ -52,14 +55,20 @@ std::string_view upgrade_phase_of(const Status& status) {
 }
 
 void show_upgrade_phase(client::Metrics& metrics, std::string_view current) {
-  for (const char* const phase : {"idle", "upgrading", "paused", "rolling_back", "halted"}) metrics.set(upgrade_phase_metric, phase == current ? 1 : 0, {{"phase", phase}});
+  for (const char* const phase : {"idle", "upgrading", "paused", "rolling_back", "halted"}) {
+    metrics.set(upgrade_phase_metric, phase == current ? 1 : 0, {{"phase", phase}});
+  }
 }
 
 /// Nodes themselves know better, as their exchange may be what silenced them.
 void mark_lost(Component& pods, const Nodes& nodes) {
-  const auto is_silent_host = [](const client::ObjectPointer& node) { return client::labels_of(*node).contains("node-role.kubernetes.io/control-plane") && !client::is_node_ready(*node); };
+  const auto is_silent_host = [](const client::ObjectPointer& node) {
+    return client::labels_of(*node).contains("node-role.kubernetes.io/control-plane") && !client::is_node_ready(*node);
+  };
   for (Instance& instance : pods.instances) {
-    instance.lost = std::any_of(nodes.begin(), nodes.end(), [&](const client::ObjectPointer& node) { return client::name_of(*node) == instance.node && !client::is_node_ready(*node); });
+    instance.lost = std::any_of(nodes.begin(), nodes.end(), [&](const client::ObjectPointer& node) {
+      return client::name_of(*node) == instance.node && !client::is_node_ready(*node);
+    });
     // One that has no node yet may need the place of a pod that cannot end.
     if (instance.node.empty() && std::any_of(nodes.begin(), nodes.end(), is_silent_host)) instance.lost = true;
   }
@@ -67,7 +76,8 @@ void mark_lost(Component& pods, const Nodes& nodes) {
 
 }  // namespace
 
-VersionOperator::VersionOperator(runtime::Runtime& runtime, client::ControllerHost& host, Settings settings, std::vector<std::unique_ptr<Exchange>> exchanges, EtcdMembers& etcd)
+VersionOperator::VersionOperator(runtime::Runtime& runtime, client::ControllerHost& host, Settings settings,
+                                 std::vector<std::unique_ptr<Exchange>> exchanges, EtcdMembers& etcd)
     : runtime_(runtime),
       client_(host.client()),
       events_(host.events()),
@@ -126,7 +136,9 @@ Task<Result<void>> VersionOperator::pass() {
   if (!read && read.error().code == ErrorCode::not_found) co_return co_await set_up();
   if (!read) co_return read.error();
   const Json object = std::move(read.value());
-  if (const auto unsure = std::exchange(unanswered_, std::nullopt); unsure && unsure->status == runtime::find(object, {"status"})) tell(object, unsure->tales);
+  if (const auto unsure = std::exchange(unanswered_, std::nullopt); unsure && unsure->status == runtime::find(object, {"status"})) {
+    tell(object, unsure->tales);
+  }
   auto seen = co_await look(object);
   if (!seen) co_return seen.error();
   const Decision decision = decide(settings_.policy, seen.value());
@@ -149,7 +161,11 @@ Task<Result<void>> VersionOperator::pass() {
   }
   const bool is_etcds_turn = decision.etcd_step.deed > EtcdStep::Deed::wait;
   if (is_etcds_turn || decision.step.verb > Step::Verb::wait) stirred_at_ = runtime_.now();
-  if (is_etcds_turn) runtime_.log().info("etcd_step", Json{{"step", to_text(decision.etcd_step.deed)}, {"member", decision.etcd_step.member.name}, {"image", decision.etcd_step.image}});
+  if (is_etcds_turn) {
+    runtime_.log().info(
+        "etcd_step",
+        Json{{"step", to_text(decision.etcd_step.deed)}, {"member", decision.etcd_step.member.name}, {"image", decision.etcd_step.image}});
+  }
   auto step = is_etcds_turn ? etcd_.carry_out(decision.etcd_step) : carry_out(decision.step);
   auto done = co_await std::move(step);
   if (done && !decision.extras_step.objects.empty()) {
@@ -285,7 +301,9 @@ void VersionOperator::read_stopwatches(Observation& seen) {
   const std::optional<Upgrade>& upgrade = seen.status.upgrade;
   seen.unchanged_for = read(progress_, upgrade ? std::optional(upgrade->progressed) : std::nullopt);
   seen.on_trial_for = read(trial_, upgrade ? upgrade->proving_since : std::nullopt);
-  if (seen.etcd && !seen.etcd->is_blind()) seen.etcd->unchanged_for = read(etcd_progress_, seen.spec.paused ? std::nullopt : std::optional(seen.status.etcd.progressed));
+  if (seen.etcd && !seen.etcd->is_blind()) {
+    seen.etcd->unchanged_for = read(etcd_progress_, seen.spec.paused ? std::nullopt : std::optional(seen.status.etcd.progressed));
+  }
 }
 
 Task<Result<void>> VersionOperator::save(Json object, Json status) {
@@ -297,7 +315,8 @@ Task<Result<void>> VersionOperator::save(Json object, Json status) {
 
 void VersionOperator::tell(const Json& object, const std::vector<Tale>& tales) {
   for (const Tale& tale : tales) {
-    events_.record(object, types::cluster_versions, tale.warning ? client::EventType::warning : client::EventType::normal, tale.reason, tale.message);
+    events_.record(object, types::cluster_versions, tale.warning ? client::EventType::warning : client::EventType::normal, tale.reason,
+                   tale.message);
     metrics_.count(tales_total, {{"reason", tale.reason}});
     runtime_.log().info("told", {{"reason", tale.reason}, {"message", tale.message}});
   }

@@ -1,7 +1,7 @@
 /// @file operator.hpp
 /// Looks at the cluster, writes down what decide() decides, tells of it, and carries out one step; again and again.
-/// Promise: what a step rests on is in the ClusterVersion's status before it is taken, and that write fails if anybody else wrote meanwhile;
-/// so any leader goes on from there, and of two that both believe to lead only one can act.
+/// Promise: what a step rests on is in the ClusterVersion's status before it is taken, and that write fails if anybody else wrote
+/// meanwhile; so any leader goes on from there, and of two that both believe to lead only one can act.
 ///
 /// A step that fails is repeated after a wait that doubles each time, up to a sixth of the progress deadline.
 #pragma once
@@ -20,7 +20,8 @@ namespace skidpad::controllers::version_operator {
 class VersionOperator {
  public:
   /// @param exchanges  in the order in which their components are upgraded
-  VersionOperator(runtime::Runtime& runtime, client::ControllerHost& host, Settings settings, std::vector<std::unique_ptr<Exchange>> exchanges, EtcdMembers& etcd);
+  VersionOperator(runtime::Runtime& runtime, client::ControllerHost& host, Settings settings,
+                  std::vector<std::unique_ptr<Exchange>> exchanges, EtcdMembers& etcd);
 
   /// Watches what should wake it.
   Task<void> watch();

@@ -24,20 +24,25 @@ std::string image_for(const Component& component, const std::string& image_now, 
   return merged_image(before, image_now, releases.at(goal).image_of(component.name));
 }
 
-/// The nodes, if one is cordoned for its kubelet although the goal has changed and `component` comes first again: its new pods may have nowhere else to go.
+/// The nodes, if one is cordoned for its kubelet although the goal has changed and `component` comes first again: its new pods may have
+/// nowhere else to go.
 const Component* nodes_in_the_way(const std::vector<Component>& components, const Component& component, const Target& target) {
   const auto is_old = [&](const Instance& instance) { return !instance.is(target); };
   if (component.kind == "Node" || std::none_of(component.instances.begin(), component.instances.end(), is_old)) return nullptr;
   for (const Component& nodes : components) {
-    if (nodes.kind == "Node" && std::any_of(nodes.instances.begin(), nodes.instances.end(), [](const Instance& node) { return node.held; })) return &nodes;
+    if (nodes.kind == "Node" &&
+        std::any_of(nodes.instances.begin(), nodes.instances.end(), [](const Instance& node) { return node.held; })) {
+      return &nodes;
+    }
   }
   return nullptr;
 }
 
-/// Until an API server that locks its kubelet out is taken back, nothing on its node is Ready, and all that comes before it would wait for ever.
-/// A new kubelet that has yet to start would do so beside older API servers.
+/// Until an API server that locks its kubelet out is taken back, nothing on its node is Ready, and all that comes before it would wait for
+/// ever. A new kubelet that has yet to start would do so beside older API servers.
 bool goes_back_first(const Instance& instance, const Target& target) {
-  return (instance.locks_kubelet_out && !instance.is(target)) || (instance.coming && instance.coming != target.version && instance.is(target) && !instance.lost);
+  return (instance.locks_kubelet_out && !instance.is(target)) ||
+         (instance.coming && instance.coming != target.version && instance.is(target) && !instance.lost);
 }
 
 /// The next one to exchange, or whom it waits for.
@@ -61,8 +66,7 @@ Step next_instance(const Component& component, const Target& target, const Upgra
     else if (done && !instance.serves) unready = instance.name + (instance.trouble.empty() ? "" : " (" + instance.trouble + ")");
   }
   // To exchange what is down already costs nobody anything, and on the way back it is what mends it.
-  const Instance* next = begun != nullptr ? begun : down != nullptr ? down
-                                                                    : old;
+  const Instance* next = begun != nullptr ? begun : down != nullptr ? down : old;
   const bool may_go_on = upgrade.back && down != nullptr && !down->is_ready;
   if (begun == nullptr && !may_go_on && !unready.empty()) return wait("waits until " + unready + " serves");
   if (begun == nullptr && !may_go_on && component.instances.size() < component.wanted) {
@@ -93,7 +97,9 @@ std::string_view to_text(Verb verb) {
   return "?";
 }
 
-bool can_emulate(std::string_view component) { return std::find(std::begin(emulating_components), std::end(emulating_components), component) != std::end(emulating_components); }
+bool can_emulate(std::string_view component) {
+  return std::find(std::begin(emulating_components), std::end(emulating_components), component) != std::end(emulating_components);
+}
 
 std::optional<Target> target_of(const Component& component, const Upgrade& upgrade) {
   if (!upgrade.is_first_step() || component.name == own_program) return Target(upgrade.goal());
@@ -104,7 +110,8 @@ std::optional<Target> target_of(const Component& component, const Upgrade& upgra
 std::vector<const Component*> in_order(const std::vector<Component>& components, const Version& goal) {
   std::vector<const Component*> order;
   for (const Component& component : components) order.push_back(&component);
-  const bool down = std::any_of(components.begin(), components.end(), [&](const Component& component) { return runs_newer_minor(component, goal); });
+  const bool down =
+      std::any_of(components.begin(), components.end(), [&](const Component& component) { return runs_newer_minor(component, goal); });
   if (down) std::reverse(order.begin(), order.end());
   return order;
 }
@@ -114,7 +121,9 @@ Step next_step(const std::vector<Component>& components, const Upgrade& upgrade,
   for (const Component& component : components) {
     const std::optional<Target> target = upgrade.back ? target_of(component, upgrade) : std::nullopt;
     const auto is_in_the_way = [&target](const Instance& instance) { return target && goes_back_first(instance, *target); };
-    if (target && std::any_of(component.instances.begin(), component.instances.end(), is_in_the_way)) return next_instance(component, *target, upgrade, releases);
+    if (target && std::any_of(component.instances.begin(), component.instances.end(), is_in_the_way)) {
+      return next_instance(component, *target, upgrade, releases);
+    }
   }
   for (const Component* component : in_order(components, goal)) {
     const std::optional<Target> target = target_of(*component, upgrade);
@@ -123,7 +132,9 @@ Step next_step(const std::vector<Component>& components, const Upgrade& upgrade,
       if (component->prepared) return Step(Verb::put_back, component->name, "all run " + goal.text());
       continue;
     }
-    if (const Component* nodes = nodes_in_the_way(components, *component, *target)) return Step(Verb::put_back, nodes->name, "opens the node in work, since " + component->name + " comes first");
+    if (const Component* nodes = nodes_in_the_way(components, *component, *target)) {
+      return Step(Verb::put_back, nodes->name, "opens the node in work, since " + component->name + " comes first");
+    }
     if (!component->image.empty() && (component->offered != target->version || component->offered_emulated != target->emulated)) {
       Step step(Verb::offer, component->name, "begins with " + component->name);
       step.image = image_for(*component, component->image, goal, releases);
@@ -140,7 +151,8 @@ Step next_step(const std::vector<Component>& components, const Upgrade& upgrade,
 std::string plan_text(const std::vector<Component>& components, const Version& goal) {
   std::string text;
   for (const Component* component : in_order(components, goal)) {
-    const auto differs = std::count_if(component->instances.begin(), component->instances.end(), [&](const Instance& instance) { return instance.version != goal || instance.begun; });
+    const auto differs = std::count_if(component->instances.begin(), component->instances.end(),
+                                       [&](const Instance& instance) { return instance.version != goal || instance.begun; });
     if (differs > 0) text += (text.empty() ? "" : ", ") + component->name + " (" + std::to_string(differs) + ")";
   }
   return text;

@@ -1,8 +1,8 @@
 /// @file plan.hpp
 /// What is exchanged next on the way to a version: pure, from what runs.
 /// Promise (behaviours U1, U3, U5): only what differs is touched; one instance at a time, and none while another of its component does not
-/// serve; API servers are never older than what asks them, on the way up and on the way down. Nodes wait for the second of two steps: an API
-/// server that behaves as the version before is, to a kubelet, of that version.
+/// serve; API servers are never older than what asks them, on the way up and on the way down. Nodes wait for the second of two steps: an
+/// API server that behaves as the version before is, to a kubelet, of that version.
 #pragma once
 
 #include "controllers/version_operator/observation.hpp"

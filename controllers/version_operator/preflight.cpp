@@ -19,7 +19,9 @@ Answer unknown_release(const Observation& seen, const Version& target) {
     return Refusal("UnknownRelease", "the cluster is offered no release " + target.text() + "; " + others);
   }
   for (const Component& component : seen.components) {
-    if (release->second.image_of(component.name).empty()) return Refusal("IncompleteRelease", "release " + target.text() + " has no image of " + component.name);
+    if (release->second.image_of(component.name).empty()) {
+      return Refusal("IncompleteRelease", "release " + target.text() + " has no image of " + component.name);
+    }
   }
   return std::nullopt;
 }
@@ -29,7 +31,8 @@ Answer foreign_program(const Observation& seen) {
   for (const Component& component : seen.components) {
     for (const Instance& instance : component.instances) {
       if (instance.version) continue;
-      return Refusal("NotOfARelease", component.name + " " + instance.name + " runs " + (component.image.empty() ? "no release" : component.image) + ": its version is not known");
+      return Refusal("NotOfARelease", component.name + " " + instance.name + " runs " +
+                                          (component.image.empty() ? "no release" : component.image) + ": its version is not known");
     }
   }
   return std::nullopt;
@@ -40,16 +43,20 @@ Answer too_far(const Observation& seen, const Version& target) {
     if (component.name != "kube-apiserver") continue;
     for (const Instance& instance : component.instances) {
       const Version& now = *instance.version;
-      if (now.major != target.major) return Refusal("MajorVersion", "from " + now.text() + " to " + target.text() + " is another major version");
+      if (now.major != target.major) {
+        return Refusal("MajorVersion", "from " + now.text() + " to " + target.text() + " is another major version");
+      }
       if (target.minor > now.minor + 1) {
-        return Refusal("MinorVersionSkipped", "from " + now.text() + " to " + target.text() + " skips v" + std::to_string(now.major) + "." + std::to_string(now.minor + 1));
+        return Refusal("MinorVersionSkipped", "from " + now.text() + " to " + target.text() + " skips v" + std::to_string(now.major) + "." +
+                                                  std::to_string(now.minor + 1));
       }
     }
   }
   return std::nullopt;
 }
 
-/// Down goes only to the release that ran before, or the next lower one of the same minor version, and not past a change of the stored data.
+/// Down goes only to the release that ran before, or the next lower one of the same minor version, and not past a change of the stored
+/// data.
 Answer down_too_far(const Observation& seen, const Version& target) {
   if (seen.status.upgrade && seen.status.upgrade->stored > seen.releases.at(target).storage_version) {
     return Refusal("StoredDataTooNew", "objects are stored in a format that " + target.text() + " cannot read");
@@ -57,7 +64,10 @@ Answer down_too_far(const Observation& seen, const Version& target) {
   for (const Component& component : seen.components) {
     for (const Instance& instance : component.instances) {
       const auto writer = seen.releases.find(*instance.version);
-      if (component.name != "kube-apiserver" || !instance.emulated.empty() || writer == seen.releases.end() || writer->second.storage_version <= seen.releases.at(target).storage_version) continue;
+      if (component.name != "kube-apiserver" || !instance.emulated.empty() || writer == seen.releases.end() ||
+          writer->second.storage_version <= seen.releases.at(target).storage_version) {
+        continue;
+      }
       return Refusal("StoredDataTooNew", instance.version->text() + " stores objects in a format that " + target.text() + " cannot read");
     }
   }
@@ -92,17 +102,22 @@ Answer not_well(const Observation& seen) {
   if (!seen.nodes_unwell.empty()) return Refusal("NodesUnwell", "not all nodes are well: " + runtime::joined(seen.nodes_unwell, ", "));
   const std::size_t quorum = seen.etcd_members / 2 + 1;
   if (seen.etcd_members > 1 && seen.etcd_ready <= quorum) {
-    return Refusal("EtcdWithoutMargin", "etcd: " + std::to_string(seen.etcd_ready) + " of " + std::to_string(seen.etcd_members) + " members are Ready, and none of them may fail");
+    return Refusal("EtcdWithoutMargin", "etcd: " + std::to_string(seen.etcd_ready) + " of " + std::to_string(seen.etcd_members) +
+                                            " members are Ready, and none of them may fail");
   }
   if (seen.spec.backup_age_max) {
     if (!seen.backup_taken) return Refusal("NoFreshBackup", "no backup of etcd is noted, and spec.backupMaxAge asks for one");
     const Duration age = seen.now - *seen.backup_taken;
-    if (age > *seen.spec.backup_age_max) return Refusal("NoFreshBackup", "the last backup of etcd is older than " + runtime::format_go_duration(*seen.spec.backup_age_max));
+    if (age > *seen.spec.backup_age_max) {
+      return Refusal("NoFreshBackup", "the last backup of etcd is older than " + runtime::format_go_duration(*seen.spec.backup_age_max));
+    }
   }
   for (const Component& component : seen.components) {
-    const auto serving = std::count_if(component.instances.begin(), component.instances.end(), [](const Instance& instance) { return instance.serves || instance.held; });
+    const auto serving = std::count_if(component.instances.begin(), component.instances.end(),
+                                       [](const Instance& instance) { return instance.serves || instance.held; });
     if (std::size_t(serving) >= component.wanted) continue;
-    return Refusal("ComponentNotReady", component.name + ": " + std::to_string(serving) + " of " + std::to_string(component.wanted) + " serve");
+    return Refusal("ComponentNotReady",
+                   component.name + ": " + std::to_string(serving) + " of " + std::to_string(component.wanted) + " serve");
   }
   return std::nullopt;
 }
@@ -122,7 +137,9 @@ Answer refuse_any(const Observation& seen) {
 
 Answer refuse_target(const Observation& seen, const Version& target) {
   if (auto refusal = unknown_release(seen, target)) return refusal;
-  if (const std::string& problem = seen.releases.at(target).problem; !problem.empty()) return Refusal("InvalidRelease", "release " + target.text() + ": " + problem);
+  if (const std::string& problem = seen.releases.at(target).problem; !problem.empty()) {
+    return Refusal("InvalidRelease", "release " + target.text() + ": " + problem);
+  }
   if (auto refusal = foreign_program(seen)) return refusal;
   if (auto refusal = too_far(seen, target)) return refusal;
   if (auto refusal = down_too_far(seen, target)) return refusal;

@@ -31,7 +31,9 @@ Result<Release> release_of(const Json& config_map) {
   release.storage_version = runtime::integer_at(json, {"storage_version"}, 1);
   release.etcd = EtcdVersion::parse(text_at(json, {"etcd"}));
   for (const Json& stop : runtime::list_at(json, {"etcd_stops"})) {
-    if (const auto version = EtcdVersion::parse(stop.is_string() ? stop.get_ref<const std::string&>() : "")) release.etcd_stops.push_back(*version);
+    if (const auto version = EtcdVersion::parse(stop.is_string() ? stop.get_ref<const std::string&>() : "")) {
+      release.etcd_stops.push_back(*version);
+    }
   }
   release.emulates = runtime::bool_at(json, {"emulates"});
   for (const Json& removed : runtime::list_at(json, {"removed_apis"})) {

@@ -18,10 +18,13 @@ Json migration_metadata(const std::string& version) {
 }
 
 Json migration_job(const Release& release, const Upgrade& upgrade, Duration progress_deadline) {
-  Json job = {{"apiVersion", "batch/v1"}, {"kind", "Job"}, {"metadata", migration_metadata(release.version.text())}, {"spec", release.migration}};
+  Json job = {
+      {"apiVersion", "batch/v1"}, {"kind", "Job"}, {"metadata", migration_metadata(release.version.text())}, {"spec", release.migration}};
   job["metadata"]["annotations"][migration_attempt] = runtime::format_rfc3339_micro(upgrade.started);
   job["spec"].erase("ttlSecondsAfterFinished");  // it must stay until it is marked
-  if (!job["spec"].contains("activeDeadlineSeconds")) job["spec"]["activeDeadlineSeconds"] = std::chrono::ceil<std::chrono::seconds>(progress_deadline).count();
+  if (!job["spec"].contains("activeDeadlineSeconds")) {
+    job["spec"]["activeDeadlineSeconds"] = std::chrono::ceil<std::chrono::seconds>(progress_deadline).count();
+  }
   if (Json& pod = job["spec"]["template"]["spec"]; !pod.contains("restartPolicy")) pod["restartPolicy"] = "Never";
   return job;
 }
@@ -31,7 +34,10 @@ ExtrasStep migration_job_step(const Json& job, const ExtrasSight& sight, const s
   using enum ExtrasStep::Verb;
   const std::string version = text_at(client::labels_of(job), {migration_label}), title = "Job " + client::name_of(job);
   if (client::condition_status(job, "Complete") == "True" && !sight.migrated.contains(version)) {
-    const Json marker = {{"apiVersion", "v1"}, {"kind", "ConfigMap"}, {"metadata", migration_metadata(version)}, {"data", {{"completed", text_at(job, {"status", "completionTime"})}}}};
+    const Json marker = {{"apiVersion", "v1"},
+                         {"kind", "ConfigMap"},
+                         {"metadata", migration_metadata(version)},
+                         {"data", {{"completed", text_at(job, {"status", "completionTime"})}}}};
     return {mark, title + " has succeeded", std::vector(1, marker)};
   }
   if (client::is_deleting(job)) return {wait, "waits until " + title + " is deleted"};
@@ -56,7 +62,9 @@ std::string titles_of_managed(const std::vector<Json>& objects) {
 std::vector<Json> added_by_upgrade(std::vector<Json> surplus, const Json& list, const Upgrade& upgrade) {
   std::set<std::string> listed;
   for (const Json& manifest : list) listed.insert(managed_title(manifest));
-  std::erase_if(surplus, [&](const Json& object) { return !listed.contains(managed_title(object)) || client::created_at(object).value_or(WallTime()) < upgrade.started; });
+  std::erase_if(surplus, [&](const Json& object) {
+    return !listed.contains(managed_title(object)) || client::created_at(object).value_or(WallTime()) < upgrade.started;
+  });
   return surplus;
 }
 
@@ -67,7 +75,9 @@ std::string extras_problem(const Json& release) {
     if (const std::string problem = managed_list_problem(list); !problem.empty()) return "objects" + problem;
   }
   const Json& migration = runtime::find(release, {"migration"});
-  if (!migration.is_null() && runtime::list_at(migration, {"template", "spec", "containers"}).empty()) return "migration: is not the spec of a Job; expected template.spec.containers";
+  if (!migration.is_null() && runtime::list_at(migration, {"template", "spec", "containers"}).empty()) {
+    return "migration: is not the spec of a Job; expected template.spec.containers";
+  }
   return "";
 }
 
@@ -89,7 +99,9 @@ ExtrasStep migration_step(const ExtrasSight& sight, const Releases& releases, co
   return {start_job, "starts the migration to " + due, std::vector(1, migration_job(release, upgrade, progress_deadline))};
 }
 
-bool concerns_objects(const Releases& releases, const Upgrade& upgrade) { return objects_of(releases, upgrade.goal()) != nullptr || objects_of(releases, upgrade.to) != nullptr; }
+bool concerns_objects(const Releases& releases, const Upgrade& upgrade) {
+  return objects_of(releases, upgrade.goal()) != nullptr || objects_of(releases, upgrade.to) != nullptr;
+}
 
 ExtrasStep objects_step(const ExtrasSight& sight, const Releases& releases, const Upgrade& upgrade) {
   using enum ExtrasStep::Verb;

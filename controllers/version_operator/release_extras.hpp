@@ -1,7 +1,7 @@
 /// @file release_extras.hpp
 /// What a release brings beside its images: a migration Job before the first component, and managed objects after the last. Pure.
-/// Promise (behaviours U16, U17): a migration that has succeeded is marked before its Job is deleted, and then never runs again. Objects that were
-/// there before an upgrade are pruned only after its success is in the status.
+/// Promise (behaviours U16, U17): a migration that has succeeded is marked before its Job is deleted, and then never runs again. Objects
+/// that were there before an upgrade are pruned only after its success is in the status.
 #pragma once
 
 #include <set>

@@ -25,7 +25,8 @@ Decision pass(Observation& seen) {
 
 Observation migrating() {
   Observation seen = asked();
-  seen.releases[new_version].migration = Json::parse(R"({"activeDeadlineSeconds": 7200, "ttlSecondsAfterFinished": 0, "template": {"spec": {"containers": [{}]}}})");
+  seen.releases[new_version].migration =
+      Json::parse(R"({"activeDeadlineSeconds": 7200, "ttlSecondsAfterFinished": 0, "template": {"spec": {"containers": [{}]}}})");
   seen.extras.knows_migrations = true;
   seen.extras.jobs = pass(seen).extras_step.objects;
   return seen;
@@ -64,7 +65,8 @@ TEST(ReleaseObjects, ThatNeverGetReadyFailTheUpgradeAndNothingIsPruned) {
 }
 
 TEST(ReleaseObjects, OfAnotherSetOrOfAControllerAreNotSurplus) {
-  const std::vector<Json> live = Json::parse(R"([{"metadata": {"name": "ours", "labels": {"skidpad.dev/managed": "release"}}}, {"metadata": {"name": "plain"}},
+  const std::vector<Json> live =
+      Json::parse(R"([{"metadata": {"name": "ours", "labels": {"skidpad.dev/managed": "release"}}}, {"metadata": {"name": "plain"}},
       {"metadata": {"name": "other", "labels": {"skidpad.dev/managed": "template"}}},
       {"metadata": {"name": "owned", "labels": {"skidpad.dev/managed": "release"}, "ownerReferences": [{"controller": true}]}}])");
   EXPECT_EQ(managed_difference("release", Json::array(), live).surplus, std::vector(1, live[0]));

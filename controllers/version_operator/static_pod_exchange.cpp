@@ -25,7 +25,8 @@ Task<Result<Component>> StaticPodExchange::look(Nodes nodes) {
   Component component;
   component.name = name();
   component.kind = "StaticPod";
-  component.wanted = std::size_t(std::count_if(nodes.begin(), nodes.end(), [](const ObjectPointer& node) { return client::labels_of(*node).contains(control_plane_label); }));
+  component.wanted = std::size_t(std::count_if(
+      nodes.begin(), nodes.end(), [](const ObjectPointer& node) { return client::labels_of(*node).contains(control_plane_label); }));
   question_.oldest_kubelet = oldest_kubelet(nodes);
   kubeadm_api_servers_.clear();
   for (const ObjectPointer& pod : pods.value().items) {
@@ -47,7 +48,8 @@ Task<Result<void>> StaticPodExchange::put_back() { co_return success(); }
 
 Task<Result<void>> StaticPodExchange::replace(Instance instance, PodProgram program) {
   const ObjectPointer mirror = kubeadm_api_servers_.contains(instance.name) ? kubeadm_api_servers_.at(instance.name) : nullptr;
-  // A note is made before the file changes, and corrected only afterwards: a leader that dies in between never hides a bad release from the next one.
+  // A note is made before the file changes, and corrected only afterwards: a leader that dies in between never hides a bad release from the
+  // next one.
   const bool is_noted = mirror && client::annotations_of(*mirror).contains(coming_image_annotation);
   if (mirror && !is_noted) {
     CO_TRY(co_await note(mirror, program));
@@ -75,12 +77,14 @@ Task<Instance> StaticPodExchange::as_noted(ObjectPointer mirror, Instance instan
 
 Task<Result<void>> StaticPodExchange::note(ObjectPointer mirror, PodProgram program) {
   const std::string image = runtime::text_at(container_of(runtime::find(*mirror, {"spec"}), name()), {"image"});
-  const bool is_shown = image == program.image && client::annotation(*mirror, client::emulated_version_annotation) == program.emulated_version;
+  const bool is_shown =
+      image == program.image && client::annotation(*mirror, client::emulated_version_annotation) == program.emulated_version;
   Json patch = Json::object();
   patch["metadata"]["uid"] = client::uid_of(*mirror);  // not its successor
   patch["metadata"]["annotations"][coming_image_annotation] = is_shown ? Json() : Json(program.image);
   patch["metadata"]["annotations"][coming_emulation_annotation] = is_shown ? Json() : Json(program.emulated_version);
-  auto patched = co_await client_.patch(client::types::pods, system_namespace, client::name_of(*mirror), client::PatchType::merge, std::move(patch));
+  auto patched =
+      co_await client_.patch(client::types::pods, system_namespace, client::name_of(*mirror), client::PatchType::merge, std::move(patch));
   if (!patched) co_return patched.error();
   co_return success();
 }

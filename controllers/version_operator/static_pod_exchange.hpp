@@ -1,8 +1,8 @@
 /// @file static_pod_exchange.hpp
 /// A component of a control plane as kubeadm makes it: a static pod on each control-plane node, whose file the machine provider changes.
 /// Promise: of the file only the component's image is changed.
-/// kubeadm points the kubelet of a control-plane node at the API server on that node. If a new API server does not start, its mirror pod goes on
-/// showing the old one. So the operator notes on that mirror pod what it has put into the file; the note goes away with the pod.
+/// kubeadm points the kubelet of a control-plane node at the API server on that node. If a new API server does not start, its mirror pod
+/// goes on showing the old one. So the operator notes on that mirror pod what it has put into the file; the note goes away with the pod.
 #pragma once
 
 #include "controllers/version_operator/component_pod.hpp"

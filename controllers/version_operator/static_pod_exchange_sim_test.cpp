@@ -1,4 +1,5 @@
-// An API server of kubeadm's whose kubelet reports nothing more once it is exchanged. Each step is taken by a new leader that remembers nothing.
+// An API server of kubeadm's whose kubelet reports nothing more once it is exchanged. Each step is taken by a new leader that remembers
+// nothing.
 #include "controllers/version_operator/static_pod_exchange.hpp"
 
 #include <gtest/gtest.h>
@@ -12,9 +13,12 @@ namespace {
 class UnreportedApiServerTest : public ::testing::Test {
  protected:
   UnreportedApiServerTest() {
-    world_.register_program("api", [this](runtime::Runtime& runtime, const std::vector<std::string>&) { return plane_.serve_api(runtime); });
-    world_.register_program("provider", [this](runtime::Runtime& runtime, const std::vector<std::string>&) { return plane_.serve_provider(runtime); });
-    world_.register_program("leader", [this](runtime::Runtime& runtime, const std::vector<std::string>& arguments) { return lead(runtime, arguments.at(0)); });
+    world_.register_program("api",
+                            [this](runtime::Runtime& runtime, const std::vector<std::string>&) { return plane_.serve_api(runtime); });
+    world_.register_program("provider",
+                            [this](runtime::Runtime& runtime, const std::vector<std::string>&) { return plane_.serve_provider(runtime); });
+    world_.register_program(
+        "leader", [this](runtime::Runtime& runtime, const std::vector<std::string>& arguments) { return lead(runtime, arguments.at(0)); });
     runtime::sim::MachineSpec machine;
     machine.name = "all";
     machine.address = "10.0.0.1";

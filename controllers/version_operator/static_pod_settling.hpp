@@ -1,6 +1,6 @@
 /// @file static_pod_settling.hpp
-/// A real kubelet of another release may hash the manifests differently, and then restarts every static pod, etcd included. It does so some seconds
-/// after it has reported its node Ready. Whoever goes on to the next control-plane node by then loses the quorum.
+/// A real kubelet of another release may hash the manifests differently, and then restarts every static pod, etcd included. It does so some
+/// seconds after it has reported its node Ready. Whoever goes on to the next control-plane node by then loses the quorum.
 #pragma once
 
 #include "controllers/version_operator/component_pod.hpp"
@@ -10,7 +10,8 @@ namespace skidpad::controllers::version_operator {
 class StaticPodSettling {
  public:
   /// @param period  0: nothing is waited for
-  StaticPodSettling(client::KubernetesClient& client, ApiServerProbe* probe, Duration period) : client_(client), probe_(probe), period_(period) {}
+  StaticPodSettling(client::KubernetesClient& client, ApiServerProbe* probe, Duration period)
+      : client_(client), probe_(probe), period_(period) {}
 
   /// Whether the node's control plane has had the same pods for the period, while its etcd and API server served. Ask again until it has.
   /// True at once for a worker.

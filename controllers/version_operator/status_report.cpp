@@ -8,13 +8,15 @@ namespace skidpad::controllers::version_operator {
 namespace {
 
 const ComponentStatus* find_status(const Status& status, const std::string& name) {
-  const auto found = std::find_if(status.components.begin(), status.components.end(), [&](const ComponentStatus& each) { return each.name == name; });
+  const auto found =
+      std::find_if(status.components.begin(), status.components.end(), [&](const ComponentStatus& each) { return each.name == name; });
   return found == status.components.end() ? nullptr : &*found;
 }
 
 /// Whether the instance in work fails again and again.
 bool backs_off(const Component& component) {
-  return std::any_of(component.instances.begin(), component.instances.end(), [](const Instance& instance) { return !instance.serves && instance.trouble.ends_with("BackOff"); });
+  return std::any_of(component.instances.begin(), component.instances.end(),
+                     [](const Instance& instance) { return !instance.serves && instance.trouble.ends_with("BackOff"); });
 }
 
 ComponentStatus at_rest(const Component& component, const Version& version) {
@@ -47,13 +49,13 @@ ComponentStatus under_way(const Component& component, const Upgrade& upgrade, co
   // One that was exchanged stays so, though it may restart.
   if (same_way) status.done = std::min(status.of, std::max(status.done, before->done));
   // An exchange for the other way may have been under way when the upgrade turned back.
-  const bool has_strayed = std::any_of(component.instances.begin(), component.instances.end(), [&](const Instance& instance) { return instance.version != goal; });
+  const bool has_strayed = std::any_of(component.instances.begin(), component.instances.end(),
+                                       [&](const Instance& instance) { return instance.version != goal; });
   if ((is_last_round && runs(component, *target)) || (same_way && before->state == ComponentState::completed && !has_strayed)) {
     status.state = ComponentState::completed;
     status.done = status.of;
   } else if (step.component == component.name || status.done > 0) {
-    status.state = upgrade.halted ? ComponentState::failed : backs_off(component) ? ComponentState::back_off
-                                                                                  : ComponentState::running;
+    status.state = upgrade.halted ? ComponentState::failed : backs_off(component) ? ComponentState::back_off : ComponentState::running;
     status.message = step.component == component.name ? step.why : "";
   }
   return status;
@@ -75,7 +77,9 @@ void tell_progress(const Observation& seen, Decision& decision) {
     const std::size_t done_before = same_way ? before->done : 0;
     const std::string count = count_text(now, decision.status.upgrade);
     const bool was_begun = same_way && before->state != ComponentState::not_started;
-    if (!was_begun && now.state == ComponentState::running) decision.tales.emplace_back("ComponentStarted", now.name + " goes to " + now.to);
+    if (!was_begun && now.state == ComponentState::running) {
+      decision.tales.emplace_back("ComponentStarted", now.name + " goes to " + now.to);
+    }
     if (now.name == "kube-apiserver" && was_begun && now.done > done_before) decision.tales.emplace_back("ApiServerReplaced", count);
     if (was_begun && before->state != ComponentState::completed && now.state == ComponentState::completed) {
       decision.tales.emplace_back("ComponentCompleted", now.name + ": " + count);
@@ -97,7 +101,10 @@ void tell_step(const Policy& policy, const Observation& seen, Status& status) {
   if (upgrade.is_first_step()) {
     status.step = "1 of 2: " + release + " behaves as " + before;
     status.way_back = "safe at any time before step 2";
-    if (upgrade.proving_since) status.way_back = "safe until " + runtime::format_rfc3339(*upgrade.proving_since + policy.proving_time_of(seen.spec)) + ", when step 2 begins";
+    if (upgrade.proving_since) {
+      status.way_back =
+          "safe until " + runtime::format_rfc3339(*upgrade.proving_since + policy.proving_time_of(seen.spec)) + ", when step 2 begins";
+    }
     return;
   }
   status.step = upgrade.steps == 2 ? "2 of 2: " + release + " behaves as itself" : "1 of 1: " + release;
@@ -116,10 +123,11 @@ void set_conditions(const Observation& seen, const Step& step, Status& status) {
   set(seen, status, "Available", serves, serves ? "Serving" : "ComponentDown", "");
   const bool etcd_moves = !status.upgrade && !status.etcd.to.empty() && !status.etcd.halted;
   const bool moves = etcd_moves || (status.upgrade && !status.upgrade->halted);
-  const char* const phase = !moves ? "AtRest" : etcd_moves                  ? "UpgradingEtcd"
-                                            : status.upgrade->back          ? "RollingBack"
-                                            : status.upgrade->proving_since ? "Proving"
-                                                                            : "Upgrading";
+  const char* const phase = !moves                          ? "AtRest"
+                            : etcd_moves                    ? "UpgradingEtcd"
+                            : status.upgrade->back          ? "RollingBack"
+                            : status.upgrade->proving_since ? "Proving"
+                                                            : "Upgrading";
   set(seen, status, "Progressing", moves, phase, etcd_moves ? status.etcd.message : step.why);
   set(seen, status, "Failing", !status.failure.empty(), status.failure.empty() ? "AsExpected" : "SeeMessage", status.failure);
   const auto refusal = status.upgrade ? Refusal("UnderWay", "an upgrade is under way") : refuse_any(seen);
@@ -146,7 +154,9 @@ void report(const Policy& policy, const Observation& seen, Decision& decision) {
   status.progress = status.components.empty() ? "" : std::to_string(done) + " of " + std::to_string(of) + " done";
   if (status.upgrade && status.upgrade->paused) status.progress += ", paused";
   else if (status.upgrade && status.upgrade->proving_since) status.progress += ", on trial";
-  if (!status.upgrade && !status.etcd.to.empty()) status.progress += ", etcd " + std::to_string(status.etcd.done) + " of " + std::to_string(status.etcd.of);
+  if (!status.upgrade && !status.etcd.to.empty()) {
+    status.progress += ", etcd " + std::to_string(status.etcd.done) + " of " + std::to_string(status.etcd.of);
+  }
   tell_step(policy, seen, status);
   tell_progress(seen, decision);
   set_conditions(seen, decision.step, status);

@@ -1,5 +1,6 @@
 /// @file stopwatch.hpp
-/// How long ago something was that the status dates. Only what a leader before us saw is told by the calendar, which may jump; from then on our own clock counts.
+/// How long ago something was that the status dates. Only what a leader before us saw is told by the calendar, which may jump; from then on
+/// our own clock counts.
 #pragma once
 
 #include <optional>

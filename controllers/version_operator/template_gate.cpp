@@ -14,7 +14,9 @@ Task<Result<void>> TemplateGate::look(Json cluster_version, Nodes nodes, Observa
   nodes_.clear();
   for (const client::ObjectPointer& node : nodes) nodes_[client::name_of(*node)] = node;
   for (Component& component : seen.components) {
-    if (component.kind == "StaticPod" && order_.scales.contains(component.name)) component.wanted = std::min(component.wanted, order_.scales.at(component.name));
+    if (component.kind == "StaticPod" && order_.scales.contains(component.name)) {
+      component.wanted = std::min(component.wanted, order_.scales.at(component.name));
+    }
   }
   if (!seen.status.upgrade || order_.gates.empty()) {
     healthy_since_.clear();
@@ -44,11 +46,14 @@ std::string TemplateGate::why_closed(const Observation& seen, std::map<std::stri
     for (const Instance& instance : component.instances) {
       const ComponentGate* const gate = find_gate(upgrade.goal(), component.name, instance.node);
       if (gate == nullptr || instance.version != upgrade.goal() || instance.lost || instance.begun) continue;
-      const std::string why = gate->check.empty() ? "" : why_not_healthy(checks[gate->check], instance.name, component.kind == "Node" ? "" : instance.uid);
+      const std::string why =
+          gate->check.empty() ? "" : why_not_healthy(checks[gate->check], instance.name, component.kind == "Node" ? "" : instance.uid);
       if (!why.empty() && unhealthy.empty()) unhealthy = "waits for " + instance.name + ", which " + why;
       if (!why.empty() || !instance.serves) continue;
       const runtime::Instant since = healthy_since_[instance.uid] = before.contains(instance.uid) ? before.at(instance.uid) : now;
-      if (now - since < gate->interval) resting = "waits " + runtime::format_go_duration(gate->interval) + " after a batch of " + component.name;
+      if (now - since < gate->interval) {
+        resting = "waits " + runtime::format_go_duration(gate->interval) + " after a batch of " + component.name;
+      }
     }
   }
   return unhealthy.empty() ? resting : unhealthy;

@@ -1,7 +1,7 @@
 /// @file template_gate.hpp
 /// What changes in an upgrade when the cluster runs a template (behaviours U12, H15).
-/// Promise: an instance gets the flags of a release together with its image, so no program meets the flags that were meant for another. Nothing
-/// that serves is replaced until all new instances are healthy by their HealthChecks, and have been so for the template's interval.
+/// Promise: an instance gets the flags of a release together with its image, so no program meets the flags that were meant for another.
+/// Nothing that serves is replaced until all new instances are healthy by their HealthChecks, and have been so for the template's interval.
 #pragma once
 
 #include "controllers/common/batch_gate.hpp"
@@ -13,7 +13,8 @@ namespace skidpad::controllers::version_operator {
 class TemplateGate {
  public:
   /// @param scales  of the first version
-  TemplateGate(client::KubernetesClient& client, std::map<std::string, std::int64_t> scales) : client_(client), scales_(std::move(scales)) {}
+  TemplateGate(client::KubernetesClient& client, std::map<std::string, std::int64_t> scales)
+      : client_(client), scales_(std::move(scales)) {}
 
   /// Sets Observation::closed_gate, and allows for the template's scales and times. Makes no request in a cluster without a template.
   Task<Result<void>> look(Json cluster_version, Nodes nodes, Observation& seen);

@@ -24,7 +24,8 @@ std::vector<std::unique_ptr<Exchange>> self_hosted(client::KubernetesClient& cli
 }
 
 /// As kubeadm makes a control plane.
-std::vector<std::unique_ptr<Exchange>> static_pods(client::KubernetesClient& client, client::machines::MachineProviderClient& provider, ApiServerProbe& probe, const Settings& settings) {
+std::vector<std::unique_ptr<Exchange>> static_pods(client::KubernetesClient& client, client::machines::MachineProviderClient& provider,
+                                                   ApiServerProbe& probe, const Settings& settings) {
   std::vector<std::unique_ptr<Exchange>> exchanges;
   for (const char* name : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) {
     const bool serves_api = exchanges.empty();
@@ -34,7 +35,8 @@ std::vector<std::unique_ptr<Exchange>> static_pods(client::KubernetesClient& cli
   return exchanges;
 }
 
-void add_nodes(client::ControllerHost& host, client::machines::MachineProviderClient& provider, StaticPodSettling settling, Rollout of_proxies, std::vector<std::unique_ptr<Exchange>>& exchanges) {
+void add_nodes(client::ControllerHost& host, client::machines::MachineProviderClient& provider, StaticPodSettling settling,
+               Rollout of_proxies, std::vector<std::unique_ptr<Exchange>>& exchanges) {
   exchanges.push_back(std::make_unique<NodeExchange>(host.client(), host.events(), provider, std::move(settling)));
   Workload proxies{client::types::daemon_sets, "kube-proxy", of_proxies, Duration::zero()};
   exchanges.push_back(std::make_unique<WorkloadExchange>(host.client(), std::move(proxies), nullptr));
@@ -67,8 +69,12 @@ Task<int> version_operator_main(runtime::Runtime& runtime, std::vector<std::stri
   client::machines::MachineProviderClient provider(runtime, provider_options);
   provider.set_write_deadline(host.acts_until());
   Workload own{client::types::deployments, own_program, Rollout::by_its_controller, Duration::zero()};
-  std::vector<std::unique_ptr<Exchange>> exchanges = settings.static_pods ? static_pods(host.client(), provider, probe, settings) : self_hosted(host.client(), probe, settings);
-  if (!settings.provider.empty()) add_nodes(host, provider, StaticPodSettling(host.client(), &probe, settings.settle_period), settings.proxies_one_by_one ? Rollout::one_by_one : Rollout::by_its_controller, exchanges);
+  std::vector<std::unique_ptr<Exchange>> exchanges =
+      settings.static_pods ? static_pods(host.client(), provider, probe, settings) : self_hosted(host.client(), probe, settings);
+  if (!settings.provider.empty()) {
+    add_nodes(host, provider, StaticPodSettling(host.client(), &probe, settings.settle_period),
+              settings.proxies_one_by_one ? Rollout::one_by_one : Rollout::by_its_controller, exchanges);
+  }
   exchanges.insert(exchanges.begin(), std::make_unique<WorkloadExchange>(host.client(), std::move(own), nullptr));
   EtcdMembers etcd(host.client(), provider, settings.etcd, settings.answer_time_max);
   VersionOperator version_operator(runtime, host, settings, std::move(exchanges), etcd);

@@ -19,8 +19,11 @@ class VersionOperatorTest : public ::testing::Test {
  protected:
   VersionOperatorTest() {
     world.register_program("api", [this](runtime::Runtime& runtime, std::vector<std::string>) { return plane.serve_api(runtime); });
-    world.register_program("api-server", [this](runtime::Runtime& runtime, std::vector<std::string> arguments) { return plane.serve_version(runtime, std::stoi(arguments.at(0))); });
-    world.register_program("provider", [this](runtime::Runtime& runtime, std::vector<std::string>) { return plane.serve_provider(runtime); });
+    world.register_program("api-server", [this](runtime::Runtime& runtime, std::vector<std::string> arguments) {
+      return plane.serve_version(runtime, std::stoi(arguments.at(0)));
+    });
+    world.register_program("provider",
+                           [this](runtime::Runtime& runtime, std::vector<std::string>) { return plane.serve_provider(runtime); });
     world.register_program("version-operator", version_operator_main);
     add_machine("api", "10.0.0.1");
     for (const char* name : {"o1", "o2"}) add_machine(name, std::string("10.0.0.1") + name[1]);
@@ -50,7 +53,11 @@ class VersionOperatorTest : public ::testing::Test {
   }
   void start_operators() {
     for (const char* name : {"o1", "o2"}) {
-      if (world.machine(name)->processes().empty()) start(name, "version-operator", {"--kubeconfig=/kubeconfig", "--provider=10.0.0.2:7070", "--min-ready-period=2s", "--progress-deadline=2m", "--settle-period=20s"});
+      if (world.machine(name)->processes().empty()) {
+        start(name, "version-operator",
+              {"--kubeconfig=/kubeconfig", "--provider=10.0.0.2:7070", "--min-ready-period=2s", "--progress-deadline=2m",
+               "--settle-period=20s"});
+      }
     }
   }
   void kill_leader() {
@@ -85,8 +92,11 @@ TEST_F(VersionOperatorTest, UpgradesApiServersOneByOneThenTheOthersAndSaysSoLast
   for (const char* component : testing::workload_names) expected.insert(expected.end(), 3, std::string(component) + " v1.33.2");
   EXPECT_EQ(plane.pods_made, expected);
   EXPECT_EQ(plane.status("progress"), "15 of 15 done");
-  EXPECT_EQ(plane.kubelets_exchanged, (std::vector<std::string>{"control-plane-1 v1.33.2", "control-plane-2 v1.33.2", "control-plane-3 v1.33.2"}));
-  for (const auto& [name, node] : plane.api.all(client::types::nodes)) EXPECT_FALSE(runtime::bool_at(node, {"spec", "unschedulable"})) << name;
+  EXPECT_EQ(plane.kubelets_exchanged,
+            (std::vector<std::string>{"control-plane-1 v1.33.2", "control-plane-2 v1.33.2", "control-plane-3 v1.33.2"}));
+  for (const auto& [name, node] : plane.api.all(client::types::nodes)) {
+    EXPECT_FALSE(runtime::bool_at(node, {"spec", "unschedulable"})) << name;
+  }
   EXPECT_EQ(plane.told("UpgradeStarted"), 1U);
   EXPECT_EQ(plane.told("ApiServerReplaced"), 3U);
   EXPECT_EQ(plane.told("UpgradeCompleted"), 1U);
@@ -98,7 +108,8 @@ TEST_F(VersionOperatorTest, UpgradesApiServersOneByOneThenTheOthersAndSaysSoLast
 TEST_F(VersionOperatorTest, LeavesTheNextKubeletAloneWhileANewOneRestartsEtcd) {
   plane.api.all(client::types::nodes).at("control-plane-1")["metadata"]["labels"]["node-role.kubernetes.io/control-plane"] = "";
   const auto set_etcd = [this](const char* ready) {
-    Json pod = Json::parse(R"({"metadata": {"name": "etcd", "namespace": "kube-system", "labels": {"tier": "control-plane", "component": "etcd"}},
+    Json pod =
+        Json::parse(R"({"metadata": {"name": "etcd", "namespace": "kube-system", "labels": {"tier": "control-plane", "component": "etcd"}},
                                "spec": {"nodeName": "control-plane-1", "priorityClassName": "system-node-critical", "containers": [{"name": "etcd", "image": "etcd:v3.5.0"}]}})");
     client::set_condition(pod["status"]["conditions"], "Ready", ready, "", "", {});
     plane.api.put(client::types::pods, std::move(pod));
@@ -121,7 +132,9 @@ TEST_F(VersionOperatorTest, LetsAMinorVersionBehaveAsTheOneBeforeFirst) {
   ASSERT_TRUE(run_until([this] { return plane.told("ProvingStarted") == 1; }, 300s)) << plane.object().dump(1);
   world.run_until(world.now() + 9min);
   std::vector<std::string> expected;
-  for (const char* component : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) expected.insert(expected.end(), 3, std::string(component) + " v1.33.2 as v1.32");
+  for (const char* component : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) {
+    expected.insert(expected.end(), 3, std::string(component) + " v1.33.2 as v1.32");
+  }
   EXPECT_EQ(plane.pods_made, expected);
   EXPECT_TRUE(plane.kubelets_exchanged.empty()) << "to them the API is of the version before";
   EXPECT_EQ(plane.status("version"), "v1.32.13");
@@ -155,7 +168,8 @@ TEST_F(VersionOperatorTest, GoesFirstItself) {
   expect_clean();
   ASSERT_EQ(plane.pods_made.size(), 15U);
   EXPECT_EQ(std::vector<std::string>(plane.pods_made.begin(), plane.pods_made.begin() + 4),
-            (std::vector<std::string>{"version-operator v1.33.2", "version-operator v1.33.2", "version-operator v1.33.2", "kube-apiserver v1.33.2"}));
+            (std::vector<std::string>{"version-operator v1.33.2", "version-operator v1.33.2", "version-operator v1.33.2",
+                                      "kube-apiserver v1.33.2"}));
 }
 
 TEST_F(VersionOperatorTest, GoesBackToWhatTheClusterWasMadeWith) {
@@ -183,7 +197,8 @@ TEST_F(VersionOperatorTest, NamesWhoStillUsesWhatTheReleaseRemoved) {
   const client::ResourceType flows{"flowcontrol.apiserver.k8s.io", "v1", "flowschemas", "FlowSchema", client::Scope::cluster};
   Json mine = Json::object();
   mine["metadata"]["name"] = "mine";
-  mine["metadata"]["managedFields"] = Json::array({{{"manager", "old-tool"}, {"apiVersion", "flowcontrol.apiserver.k8s.io/v1beta3"}}, {{"manager", "new-tool"}, {"apiVersion", "flowcontrol.apiserver.k8s.io/v1"}}});
+  mine["metadata"]["managedFields"] = Json::array({{{"manager", "old-tool"}, {"apiVersion", "flowcontrol.apiserver.k8s.io/v1beta3"}},
+                                                   {{"manager", "new-tool"}, {"apiVersion", "flowcontrol.apiserver.k8s.io/v1"}}});
   plane.api.put(flows, std::move(mine));
   Json& release = plane.api.all(client::types::config_maps).at("kube-system/release-v1.33.2")["data"]["release.json"];
   Json text = runtime::parse_json(release.get<std::string>()).value();
@@ -192,7 +207,8 @@ TEST_F(VersionOperatorTest, NamesWhoStillUsesWhatTheReleaseRemoved) {
 
   plane.ask({{"desired", "v1.33.2"}});
   ASSERT_TRUE(run_until([this] { return !plane.status("failure").empty(); }, 60s));
-  EXPECT_EQ(plane.status("failure"), "v1.33.2 no longer serves what clients use: old-tool writes flowschemas/mine as flowcontrol.apiserver.k8s.io/v1beta3");
+  EXPECT_EQ(plane.status("failure"),
+            "v1.33.2 no longer serves what clients use: old-tool writes flowschemas/mine as flowcontrol.apiserver.k8s.io/v1beta3");
   world.run_until(world.now() + 60s);
   EXPECT_TRUE(plane.deeds().empty());
   plane.ask({{"desired", "v1.33.2"}, {"force", true}});

@@ -11,7 +11,8 @@ TEST(ReleaseVersion, IsReadAsReleasesAreNamed) {
     EXPECT_EQ(Version::parse(good)->text(), good);
   }
   EXPECT_EQ(Version::parse("v1.33.12+f3b2")->text(), "v1.33.12");
-  for (const char* bad : {"", "v", "1.33.12", "v1.33", "v1.33.x", "v1.33.12-", "v1.33.12 ", "v1.033.1", "v1.-3.1", "latest", "v99999999999.1.1"}) {
+  for (const char* bad :
+       {"", "v", "1.33.12", "v1.33", "v1.33.x", "v1.33.12-", "v1.33.12 ", "v1.033.1", "v1.-3.1", "latest", "v99999999999.1.1"}) {
     EXPECT_FALSE(Version::parse(bad)) << bad;
   }
 }
@@ -40,7 +41,9 @@ TEST(ReleaseImage, KeepsTheRepositoryThatAUserChose) {
 TEST(ReleaseImage, TellsItsVersionByItsTag) {
   EXPECT_EQ(version_of_image("host:5000/kube-apiserver:v1.33.12")->text(), "v1.33.12");
   EXPECT_EQ(version_of_image("kube-apiserver:v1.33.12@sha256:ab")->text(), "v1.33.12");
-  for (const char* none : {"host:5000/kube-apiserver", "kube-apiserver@sha256:ab", "kube-apiserver:latest", ""}) EXPECT_FALSE(version_of_image(none)) << none;
+  for (const char* none : {"host:5000/kube-apiserver", "kube-apiserver@sha256:ab", "kube-apiserver:latest", ""}) {
+    EXPECT_FALSE(version_of_image(none)) << none;
+  }
 }
 
 }  // namespace

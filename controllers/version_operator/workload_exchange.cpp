@@ -18,7 +18,8 @@ constexpr char strategy_annotation[] = "skidpad.dev/update-strategy-before";
 
 bool belongs_to(const Json& pod, const Json& workload, const client::ResourceType& type) {
   // A Deployment's pods are its ReplicaSets'; those of two Deployments differ by their selectors.
-  return type == client::types::daemon_sets ? client::is_controlled_by(pod, workload) : text_at(client::controller_of(pod), {"kind"}) == "ReplicaSet";
+  return type == client::types::daemon_sets ? client::is_controlled_by(pod, workload)
+                                            : text_at(client::controller_of(pod), {"kind"}) == "ReplicaSet";
 }
 
 }  // namespace
@@ -42,7 +43,8 @@ Task<Result<Component>> WorkloadExchange::look(Nodes nodes) {
   component.offered = version_of_image(component.image);
   component.offered_emulated = client::annotation(pod_template, client::emulated_version_annotation);
   component.owner_emulates = client::emulates_for_its_owner(pod_template, text_at(container, {"name"}));
-  component.wanted = std::size_t(daemons ? integer_at(object, {"status", "desiredNumberScheduled"}) : integer_at(object, {"spec", "replicas"}, 1));
+  component.wanted =
+      std::size_t(daemons ? integer_at(object, {"status", "desiredNumberScheduled"}) : integer_at(object, {"spec", "replicas"}, 1));
   component.prepared = client::annotations_of(object).contains(strategy_annotation);
   const std::int64_t generation = integer_at(object, {"metadata", "generation"});
   component.is_offer_unheard = daemons && integer_at(object, {"status", "observedGeneration"}, generation) < generation;

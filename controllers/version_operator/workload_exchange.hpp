@@ -11,9 +11,9 @@ namespace skidpad::controllers::version_operator {
 
 struct Workload {
   client::ResourceType type;
-  std::string name;       ///< of the object, its container and the component; it is in kube-system
+  std::string name;  ///< of the object, its container and the component; it is in kube-system
   Rollout rollout;
-  Duration ready_min{};   ///< a pod serves once it has been Ready for so long
+  Duration ready_min{};  ///< a pod serves once it has been Ready for so long
 };
 
 class WorkloadExchange : public Exchange {

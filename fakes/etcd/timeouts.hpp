@@ -1,6 +1,7 @@
 /// @file timeouts.hpp
-/// For trials of those who look after a cluster: a member can be told to let their changes time out, as a real one does when its disk or its leader is slow.
-/// Promise: it forgets this by itself, some seconds after it was told last. Reads and writes of keys are never affected.
+/// For trials of those who look after a cluster: a member can be told to let their changes time out, as a real one does when its disk or
+/// its leader is slow. Promise: it forgets this by itself, some seconds after it was told last. Reads and writes of keys are never
+/// affected.
 #pragma once
 
 #include "harness/runtime/call_dice.hpp"
@@ -11,7 +12,8 @@ namespace skidpad::fakes::etcd {
 
 class Timeouts {
  public:
-  /// PUT with {"numerator": 1, "denominator": 4, "seed": 7} tells the chance of a timeout; with "each_once": true every different call times out once instead.
+  /// PUT with {"numerator": 1, "denominator": 4, "seed": 7} tells the chance of a timeout; with "each_once": true every different call
+  /// times out once instead.
   static constexpr std::string_view path = "/debug/timeouts";
 
   enum class Fate {

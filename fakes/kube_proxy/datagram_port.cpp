@@ -19,7 +19,8 @@ Task<void> return_answers(DatagramSocket& from, DatagramSocket& port, Endpoint c
 
 }  // namespace
 
-DatagramPort::DatagramPort(runtime::Runtime& runtime, Endpoint at) : runtime_(runtime), at_(std::move(at)), random_(runtime.random().split("udp " + to_text(at_))) {}
+DatagramPort::DatagramPort(runtime::Runtime& runtime, Endpoint at)
+    : runtime_(runtime), at_(std::move(at)), random_(runtime.random().split("udp " + to_text(at_))) {}
 
 void DatagramPort::set_endpoints(std::vector<Endpoint> endpoints) {
   endpoints_ = std::move(endpoints);

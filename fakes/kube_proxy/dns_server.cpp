@@ -25,7 +25,9 @@ std::optional<std::string> take_dns_message(std::string& received) {
   return message;
 }
 
-std::string with_dns_length(const std::string& message) { return std::string{static_cast<char>(message.size() >> 8), static_cast<char>(message.size() & 255)} + message; }
+std::string with_dns_length(const std::string& message) {
+  return std::string{static_cast<char>(message.size() >> 8), static_cast<char>(message.size() & 255)} + message;
+}
 
 }  // namespace
 
@@ -40,14 +42,18 @@ std::string DnsServer::answer(std::string_view message, std::optional<std::uint1
   found.code = DnsCode::server_failure;
   if (services_.has_synced() && slices_.has_synced()) found = zone_.answer(*question);
   // In turn, so that clients which take the first address spread.
-  if (found.records.size() > 1) std::ranges::rotate(found.records, found.records.begin() + static_cast<std::ptrdiff_t>(question_count_ % found.records.size()));
+  if (found.records.size() > 1) {
+    std::ranges::rotate(found.records, found.records.begin() + static_cast<std::ptrdiff_t>(question_count_ % found.records.size()));
+  }
   return write_answer(*question, found, zone_.zone(), dns_ttl_seconds);
 }
 
 Task<void> DnsServer::serve_udp(Endpoint at) {
   while (true) {
     const auto socket = co_await open_datagram_port(runtime_, at);
-    while (const auto datagram = co_await socket->receive()) (void)socket->send_to(datagram.value().from, answer(datagram.value().bytes, std::nullopt));
+    while (const auto datagram = co_await socket->receive()) {
+      (void)socket->send_to(datagram.value().from, answer(datagram.value().bytes, std::nullopt));
+    }
     co_await runtime_.sleep_for(1s);
   }
 }

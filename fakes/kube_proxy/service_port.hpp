@@ -1,8 +1,8 @@
 /// @file service_port.hpp
 /// One address and port of a Service on this node, with the behaviour of kube-proxy's iptables rules.
-/// Promise: each new connection goes to one endpoint, drawn at random, and to no other: it hangs if that endpoint is silent, and ends if it refuses.
-/// Without endpoints, connections are refused. Open connections stay when their endpoint leaves the Service.
-/// Limits: the client's TCP handshake is with this process and succeeds before the endpoint's does.
+/// Promise: each new connection goes to one endpoint, drawn at random, and to no other: it hangs if that endpoint is silent, and ends if it
+/// refuses. Without endpoints, connections are refused. Open connections stay when their endpoint leaves the Service. Limits: the client's
+/// TCP handshake is with this process and succeeds before the endpoint's does.
 #pragma once
 
 #include "fakes/kube_proxy/connections.hpp"

@@ -23,9 +23,11 @@ class ServiceSim : public testing::Test {
     world_.register_program("server", [this](Runtime& runtime, const std::vector<std::string>&) { return serve(runtime); });
     world_.register_program("client", [this](Runtime& runtime, const std::vector<std::string>&) { return call(runtime); });
     for (const char* name : {"n1", "n2", "n3"}) world_.add_machine({.name = name, .address = std::string("10.0.0.") + name[1]});
-    api_.put(client::types::services, Json::parse(R"({"metadata":{"name":"web","namespace":"ns"},"spec":{"clusterIP":"10.96.0.7","ports":[{"port":80}]}})"));
+    api_.put(client::types::services,
+             Json::parse(R"({"metadata":{"name":"web","namespace":"ns"},"spec":{"clusterIP":"10.96.0.7","ports":[{"port":80}]}})"));
     set_endpoints({"10.0.0.2", "10.0.0.3"});
-    EXPECT_TRUE(world_.machine("n1")->disk().write_atomically("/kubeconfig", client::write_kubeconfig(client::testing::SmallApi::kubeconfig("10.0.0.1")), 0644));
+    EXPECT_TRUE(world_.machine("n1")->disk().write_atomically(
+        "/kubeconfig", client::write_kubeconfig(client::testing::SmallApi::kubeconfig("10.0.0.1")), 0644));
     start("n1", "api");
     start("n1", "kube-proxy", {"--kubeconfig=/kubeconfig"});
     start("n2", "server");
@@ -34,7 +36,9 @@ class ServiceSim : public testing::Test {
   }
 
   void set_endpoints(const std::vector<std::string>& addresses) {
-    Json slice = Json::parse(R"({"metadata":{"name":"web-1","namespace":"ns","labels":{"kubernetes.io/service-name":"web"}},"ports":[{"port":8080}],"endpoints":[]})");
+    Json slice = Json::parse(
+        R"({"metadata":{"name":"web-1","namespace":"ns","labels":{"kubernetes.io/service-name":"web"}},"ports":[{"port":8080}],)"
+        R"("endpoints":[]})");
     for (const std::string& address : addresses) slice["endpoints"].push_back({{"addresses", Json::array({address})}});
     api_.put(client::types::endpoint_slices, std::move(slice));
     pass(50ms);

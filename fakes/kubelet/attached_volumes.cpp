@@ -62,7 +62,8 @@ Task<bool> AttachedVolumes::are_attached(std::string pod_uid) {
   const std::set<std::string> handles = handles_.at(pod_uid);
   if (!co_await report()) co_return false;
   for (const std::string& handle : handles) {
-    const auto attachment = co_await client_->get(client::types::volume_attachments, "", client::volume_attachment_name(handle, node_name_));
+    const auto attachment =
+        co_await client_->get(client::types::volume_attachments, "", client::volume_attachment_name(handle, node_name_));
     if (!attachment || !runtime::bool_at(attachment.value(), {"status", "attached"})) co_return false;
   }
   co_return true;

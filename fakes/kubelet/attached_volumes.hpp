@@ -12,7 +12,8 @@ namespace skidpad::fakes::kubelet {
 class AttachedVolumes {
  public:
   /// @param directory  where all nodes see the volumes; "" if the cluster has none
-  AttachedVolumes(client::KubernetesClient* client, std::string node_name, std::string directory) : client_(client), node_name_(std::move(node_name)), directory_(std::move(directory)) {}
+  AttachedVolumes(client::KubernetesClient* client, std::string node_name, std::string directory)
+      : client_(client), node_name_(std::move(node_name)), directory_(std::move(directory)) {}
   /// Keeps the Node's status up to date, until stopped.
   runtime::Task<void> run();
   void node_seen(const Json& node);

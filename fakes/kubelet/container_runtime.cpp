@@ -3,7 +3,10 @@
 namespace skidpad::fakes::kubelet {
 
 ContainerRuntime::ContainerRuntime(runtime::Runtime& runtime, const KubeletOptions& options)
-    : runtime_(runtime), file_(options.root_directory + "/" + runtime_stopped_file), status_period_(options.node_status_update_frequency), last_up_(runtime.now()) {
+    : runtime_(runtime),
+      file_(options.root_directory + "/" + runtime_stopped_file),
+      status_period_(options.node_status_update_frequency),
+      last_up_(runtime.now()) {
   if (!runtime_.disk().exists(file_)) up_.set();
 }
 

@@ -1,7 +1,8 @@
 /// @file container_runtime.hpp
-/// This kubelet runs containers by itself. While a file of a certain name lies in its root directory, it behaves like a kubelet whose container runtime has stopped.
-/// Promise: meanwhile containers keep running and none is started or ended, no pod's status is reported, and the Lease is renewed. After three periods of the
-/// node's status, 30 s by default, the node says Ready=False. What was put off is then done in its order.
+/// This kubelet runs containers by itself. While a file of a certain name lies in its root directory, it behaves like a kubelet whose
+/// container runtime has stopped. Promise: meanwhile containers keep running and none is started or ended, no pod's status is reported, and
+/// the Lease is renewed. After three periods of the node's status, 30 s by default, the node says Ready=False. What was put off is then
+/// done in its order.
 #pragma once
 
 #include <deque>

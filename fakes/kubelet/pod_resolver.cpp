@@ -9,7 +9,8 @@ using runtime::text_at;
 
 std::string pod_resolver_configuration(const Json& pod, const ClusterDns& cluster) {
   const std::string policy = text_at(pod, {"spec", "dnsPolicy"}, "ClusterFirst");
-  const bool asks_cluster = policy == "ClusterFirstWithHostNet" || (policy == "ClusterFirst" && !runtime::bool_at(pod, {"spec", "hostNetwork"}));
+  const bool asks_cluster =
+      policy == "ClusterFirstWithHostNet" || (policy == "ClusterFirst" && !runtime::bool_at(pod, {"spec", "hostNetwork"}));
   std::string servers;
   std::string searches;
   std::map<std::string, std::string> options;

@@ -15,7 +15,8 @@ Json end_of(const Termination& end) {
 
 }  // namespace
 
-Json status_file_of(const Json& pod, bool is_static, const std::vector<ContainerState>& containers, const std::vector<std::string>& log_paths) {
+Json status_file_of(const Json& pod, bool is_static, const std::vector<ContainerState>& containers,
+                    const std::vector<std::string>& log_paths) {
   ASSERT(containers.size() == log_paths.size());
   Json file = Json::object();
   file["version"] = status_file_version;

@@ -21,6 +21,7 @@ inline constexpr char status_file_name[] = "/status.json";
 inline constexpr int status_file_version = 1;
 
 /// @param log_paths  one per container: where its newest instance writes
-Json status_file_of(const Json& pod, bool is_static, const std::vector<ContainerState>& containers, const std::vector<std::string>& log_paths);
+Json status_file_of(const Json& pod, bool is_static, const std::vector<ContainerState>& containers,
+                    const std::vector<std::string>& log_paths);
 
 }  // namespace skidpad::fakes::kubelet

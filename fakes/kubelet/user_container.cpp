@@ -27,7 +27,9 @@ void append_words(std::vector<std::string>& to, const std::vector<std::string>& 
 /// Such as `sh -ec SCRIPT`.
 bool is_inline_script(const std::vector<std::string>& line) {
   const std::string shell = runtime::file_name(line.front());
-  const auto has_script = [](const std::string& word) { return word.starts_with('-') && !word.starts_with("--") && word.find('c') != std::string::npos; };
+  const auto has_script = [](const std::string& word) {
+    return word.starts_with('-') && !word.starts_with("--") && word.find('c') != std::string::npos;
+  };
   return (shell == "sh" || shell == "bash" || shell == "dash") && std::ranges::any_of(line, has_script);
 }
 
@@ -45,13 +47,16 @@ void choose_command(const Json& container, const Image& image, ContainerLaunch& 
   }
   for (const std::string& word : image.substitute->arguments) arguments.push_back(expand(word, launch.environment));
   if (line.empty()) {
-    line = image.kind == ImageKind::program && !image.executable.empty() ? std::vector{image.executable} : image.substitute->config.entrypoint;
+    line =
+        image.kind == ImageKind::program && !image.executable.empty() ? std::vector{image.executable} : image.substitute->config.entrypoint;
     const std::size_t added = image.substitute->replaces_arguments ? 0 : image.substitute->arguments.size();
     if (arguments.size() == added) append_words(line, image.substitute->config.command);
   }
   append_words(line, arguments);
   launch.programs = image.substitute->folder;
-  if (image.kind == ImageKind::program && launch.programs.empty() && !is_inline_script(line)) launch.replaced_word = std::exchange(line.front(), image.executable);
+  if (image.kind == ImageKind::program && launch.programs.empty() && !is_inline_script(line)) {
+    launch.replaced_word = std::exchange(line.front(), image.executable);
+  }
 }
 
 /// The container's setting, or else the pod's.
@@ -75,9 +80,12 @@ runtime::Result<void> choose_user(const ContainerSite& site, const Image& image,
   launch.fs_group = runtime::integer_at(site.pod, {"spec", "securityContext", "fsGroup"}, -1);
   if (launch.fs_group >= 0) launch.further_groups.push_back(static_cast<std::uint32_t>(launch.fs_group));
   if (!is_non_root) return runtime::success();
-  if (launch.user.empty() || launch.user == "0") return runtime::Error(runtime::ErrorCode::invalid, "container has runAsNonRoot and image will run as root");
+  if (launch.user.empty() || launch.user == "0") {
+    return runtime::Error(runtime::ErrorCode::invalid, "container has runAsNonRoot and image will run as root");
+  }
   if (launch.user.find_first_not_of("0123456789") != std::string::npos) {
-    return runtime::Error(runtime::ErrorCode::invalid, "container has runAsNonRoot and image has non-numeric user (" + launch.user + "), cannot verify user is non-root");
+    return runtime::Error(runtime::ErrorCode::invalid, "container has runAsNonRoot and image has non-numeric user (" + launch.user +
+                                                           "), cannot verify user is non-root");
   }
   return runtime::success();
 }
@@ -88,14 +96,18 @@ runtime::Result<void> add_volume_mounts(const ContainerSite& site, ContainerLaun
   for (const Json& volume : list_at(site.pod, {"spec", "volumes"})) {
     const auto path = site.volumes.find(text_at(volume, {"name"}));
     if (path == site.volumes.end()) continue;
-    const bool is_from_api = volume.contains("secret") || volume.contains("configMap") || volume.contains("projected") || volume.contains("downwardAPI");
+    const bool is_from_api =
+        volume.contains("secret") || volume.contains("configMap") || volume.contains("projected") || volume.contains("downwardAPI");
     for (const Json& mount : list_at(site.container, {"volumeMounts"})) {
       if (text_at(mount, {"name"}) != path->first) continue;
       const std::string inner = text_at(mount, {"subPath"}) + expand(text_at(mount, {"subPathExpr"}), launch.environment);
-      if (("/" + inner + "/").find("/../") != std::string::npos) return runtime::Error(runtime::ErrorCode::invalid, "unable to provision SubPath `" + inner + "`: must not contain '..'");
+      if (("/" + inner + "/").find("/../") != std::string::npos) {
+        return runtime::Error(runtime::ErrorCode::invalid, "unable to provision SubPath `" + inner + "`: must not contain '..'");
+      }
       launch.mounts.push_back({.source = inner.empty() ? path->second : path->second + "/" + inner,
                                .destination = mount_destination(text_at(mount, {"mountPath"})),
-                               .is_read_only = is_from_api || runtime::bool_at(mount, {"readOnly"}) || runtime::bool_at(volume, {"persistentVolumeClaim", "readOnly"}),
+                               .is_read_only = is_from_api || runtime::bool_at(mount, {"readOnly"}) ||
+                                               runtime::bool_at(volume, {"persistentVolumeClaim", "readOnly"}),
                                .takes_fs_group = !volume.contains("hostPath")});
     }
   }
@@ -111,7 +123,9 @@ void show_program(const ContainerSite& site, const std::string& program, Contain
     if (!is_covered(path)) launch.mounts.push_back({.source = path, .destination = path});
   }
   if (!launch.programs.empty()) {
-    if (is_covered(launch.programs)) launch.mounts.push_back({.source = std::exchange(launch.programs, "/.programs"), .destination = "/.programs"});
+    if (is_covered(launch.programs)) {
+      launch.mounts.push_back({.source = std::exchange(launch.programs, "/.programs"), .destination = "/.programs"});
+    }
     launch.environment["PATH"].insert(0, launch.programs + ":");
   }
   if (program.empty() || !is_covered(program)) return;
@@ -127,14 +141,16 @@ ImageKind kind_in_pod(ImageStore& images, const Json& pod, ContainerKind kind, c
   const auto kind_of = [&images](const std::string& name) { return images.find(name).value_or(Image()).kind; };
   const auto stands_in = [&](const Json& container) { return kind_of(runtime::text_at(container, {"image"})) == ImageKind::stand_in; };
   const ImageKind own = kind_of(image);
-  const bool is_skipped = own == ImageKind::program && kind == ContainerKind::init && images.patterns()->skips_preparation && std::ranges::all_of(runtime::list_at(pod, {"spec", "containers"}), stands_in);
+  const bool is_skipped = own == ImageKind::program && kind == ContainerKind::init && images.patterns()->skips_preparation &&
+                          std::ranges::all_of(runtime::list_at(pod, {"spec", "containers"}), stands_in);
   return is_skipped ? ImageKind::stand_in : own;
 }
 
 runtime::ProcessSpec stand_in_process(const Json& pod, ContainerKind kind, const Environment& environment) {
   bool is_task = !text_at(pod, {"metadata", "annotations", "helm.sh/hook"}).empty();
   for (const Json& owner : list_at(pod, {"metadata", "ownerReferences"})) is_task = is_task || text_at(owner, {"kind"}) == "Job";
-  const bool completes = kind == ContainerKind::init || (kind == ContainerKind::main && is_task && text_at(pod, {"spec", "restartPolicy"}) != "Always");
+  const bool completes =
+      kind == ContainerKind::init || (kind == ContainerKind::main && is_task && text_at(pod, {"spec", "restartPolicy"}) != "Always");
   runtime::ProcessSpec spec;
   spec.executable = "/bin/sleep";
   spec.arguments = {completes ? "0" : "infinity"};
@@ -157,8 +173,11 @@ runtime::Result<ContainerLaunch> plan_launch(const ContainerSite& site, const Im
   choose_command(site.container, image, launch);
   if (launch.command.empty()) return runtime::Error(runtime::ErrorCode::invalid, "no command specified");
   TRY(choose_user(site, image, launch));
-  for (const std::string file : {"/hosts", "/resolv.conf"}) launch.mounts.push_back({.source = site.directory + file, .destination = "/etc" + file});
-  launch.mounts.push_back({.source = site.directory + "/termination-log", .destination = mount_destination(text_at(site.container, {"terminationMessagePath"}, "/dev/termination-log"))});
+  for (const std::string file : {"/hosts", "/resolv.conf"}) {
+    launch.mounts.push_back({.source = site.directory + file, .destination = "/etc" + file});
+  }
+  launch.mounts.push_back({.source = site.directory + "/termination-log",
+                           .destination = mount_destination(text_at(site.container, {"terminationMessagePath"}, "/dev/termination-log"))});
   TRY(add_volume_mounts(site, launch));
   if (image.kind == ImageKind::archive) {
     launch.image_root = image.substitute->path;
@@ -177,7 +196,9 @@ bool breaks_non_root_policy(const Json& pod, const Json& container) {
 
 std::string hosts_file_of(const Json& pod, const std::string& address, const std::string& hostname) {
   std::string text = "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n" + address + "\t";
-  if (const std::string subdomain = text_at(pod, {"spec", "subdomain"}); !subdomain.empty()) text += hostname + "." + subdomain + "." + client::namespace_of(pod) + ".svc.cluster.local\t";
+  if (const std::string subdomain = text_at(pod, {"spec", "subdomain"}); !subdomain.empty()) {
+    text += hostname + "." + subdomain + "." + client::namespace_of(pod) + ".svc.cluster.local\t";
+  }
   text += hostname + "\n";
   for (const Json& alias : list_at(pod, {"spec", "hostAliases"})) {
     text += text_at(alias, {"ip"});
@@ -190,7 +211,8 @@ std::string hosts_file_of(const Json& pod, const std::string& address, const std
 runtime::ProcessSpec launcher_process(const std::string& launcher, const std::string& directory, const std::vector<std::string>& command) {
   runtime::ProcessSpec spec;
   spec.executable = launcher;
-  spec.arguments = {client::machines::container_init_verb, directory + "/"};  // with the slash, no fault takes the container's name for that of a program
+  // With the slash, no fault takes the container's name for that of a program.
+  spec.arguments = {client::machines::container_init_verb, directory + "/"};
   append_words(spec.arguments, command);
   runtime::let_mount(spec);
   return spec;

@@ -10,7 +10,8 @@
 
 namespace skidpad::fakes::kubelet {
 
-/// An idle process that faults can kill. It completes at once where others wait for that: as an init container, in a Job, and in a hook of Helm.
+/// An idle process that faults can kill. It completes at once where others wait for that: as an init container, in a Job, and in a hook of
+/// Helm.
 runtime::ProcessSpec stand_in_process(const Json& pod, ContainerKind kind, const Environment& environment);
 
 /// What runs for a container of that pod. The store must have patterns.
@@ -35,6 +36,7 @@ runtime::Result<client::machines::ContainerLaunch> plan_launch(const ContainerSi
 std::string hosts_file_of(const Json& pod, const std::string& address, const std::string& hostname);
 
 /// @param command  to run in the container; none starts the container itself
-runtime::ProcessSpec launcher_process(const std::string& launcher, const std::string& directory, const std::vector<std::string>& command = {});
+runtime::ProcessSpec launcher_process(const std::string& launcher, const std::string& directory,
+                                      const std::vector<std::string>& command = {});
 
 }  // namespace skidpad::fakes::kubelet

@@ -55,7 +55,14 @@ Json new_attachment(const std::string& name, const std::string& volume, const st
 }  // namespace
 
 Attacher::Attacher(client::InformerSet& informers, client::EventRecorder& events, runtime::Duration unmount_wait)
-    : client_(informers.client()), events_(events), unmount_wait_(unmount_wait), pods_(informers.informer(types::pods)), claims_(informers.informer(types::persistent_volume_claims)), volumes_(informers.informer(types::persistent_volumes)), attachments_(informers.informer(types::volume_attachments)), queue_(client_.runtime(), {.name = "attacher", .backoff_max = unmount_wait / 3}) {
+    : client_(informers.client()),
+      events_(events),
+      unmount_wait_(unmount_wait),
+      pods_(informers.informer(types::pods)),
+      claims_(informers.informer(types::persistent_volume_claims)),
+      volumes_(informers.informer(types::persistent_volumes)),
+      attachments_(informers.informer(types::volume_attachments)),
+      queue_(client_.runtime(), {.name = "attacher", .backoff_max = unmount_wait / 3}) {
   pods_.store().add_index(by_claim, add_claim_keys);
   attachments_.store().add_index(by_volume, [](const Json& attachment, std::vector<std::string>& values) {
     if (text_at(attachment, {"spec", "attacher"}) == client::volume_driver) values.push_back(attached_volume(attachment));
@@ -78,7 +85,8 @@ void Attacher::enqueue_volumes_of(const ObjectPointer& pod) {
 
 Attacher::Users Attacher::users_of(const Json& volume) const {
   Users users;
-  const ObjectPointer claim = claims_.store().find(text_at(volume, {"spec", "claimRef", "namespace"}), text_at(volume, {"spec", "claimRef", "name"}));
+  const ObjectPointer claim =
+      claims_.store().find(text_at(volume, {"spec", "claimRef", "namespace"}), text_at(volume, {"spec", "claimRef", "name"}));
   if (!claim || text_at(*claim, {"spec", "volumeName"}) != client::name_of(volume)) return users;
   for (const ObjectPointer& pod : pods_.store().by_index(by_claim, client::key_of(*claim))) {
     const std::string node = text_at(*pod, {"spec", "nodeName"});
@@ -92,7 +100,9 @@ Task<Result<void>> Attacher::reconcile(std::string volume_name) {
   const std::string handle = volume ? client::volume_handle(find(*volume, {"spec"})) : "";
   const Users users = handle.empty() ? Users() : users_of(*volume);
   auto& holders = holders_[volume_name];
-  for (const ObjectPointer& attachment : attachments_.store().by_index(by_volume, volume_name)) holders[text_at(*attachment, {"spec", "nodeName"})].attachment = client::name_of(*attachment);
+  for (const ObjectPointer& attachment : attachments_.store().by_index(by_volume, volume_name)) {
+    holders[text_at(*attachment, {"spec", "nodeName"})].attachment = client::name_of(*attachment);
+  }
   std::vector<std::string> unneeded;
   for (auto& [node, holder] : holders) {
     if (users.contains(node)) holder.unneeded_since.reset();
@@ -114,7 +124,8 @@ Task<Result<void>> Attacher::attach(ObjectPointer volume, std::string node, Obje
   if (!holders.empty() && !holders.contains(node) && !is_for_many_nodes(*volume)) {
     if (holders.begin()->second.kept_waiting.insert(client::uid_of(*pod)).second) {
       events_.record(*pod, types::pods, EventType::warning, "FailedAttachVolume",
-                     "Multi-Attach error for volume \"" + volume_name + "\" Volume is already exclusively attached to one node and can't be attached to another");
+                     "Multi-Attach error for volume \"" + volume_name +
+                         "\" Volume is already exclusively attached to one node and can't be attached to another");
     }
     co_return success();
   }
@@ -128,7 +139,8 @@ Task<Result<void>> Attacher::attach(ObjectPointer volume, std::string node, Obje
     Json attached = *known;
     attached["status"]["attached"] = true;
     CO_TRY(co_await client_.update_status(types::volume_attachments, attached));
-    events_.record(*pod, types::pods, EventType::normal, "SuccessfulAttachVolume", "AttachVolume.Attach succeeded for volume \"" + volume_name + "\"");
+    events_.record(*pod, types::pods, EventType::normal, "SuccessfulAttachVolume",
+                   "AttachVolume.Attach succeeded for volume \"" + volume_name + "\"");
   }
   co_return success();
 }
@@ -140,7 +152,8 @@ Task<Result<void>> Attacher::try_detach(std::string volume_name, std::string han
   // Not from a cache: a kubelet reports a volume just before it mounts it.
   const auto object = co_await client_.get(types::nodes, "", node);
   if (!object && object.error().code != ErrorCode::not_found) co_return object.error();
-  if (object && may_still_use(object.value(), handle) && (client::is_node_ready(object.value()) || now - *holder.unneeded_since < unmount_wait_)) {
+  if (object && may_still_use(object.value(), handle) &&
+      (client::is_node_ready(object.value()) || now - *holder.unneeded_since < unmount_wait_)) {
     queue_.add_after(volume_name, unmount_wait_ / looks_per_unmount_wait);
     co_return success();
   }

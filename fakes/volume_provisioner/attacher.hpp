@@ -1,8 +1,8 @@
 /// @file attacher.hpp
 /// Attaches volumes to the nodes of their pods, by VolumeAttachments.
-/// Promise: a ReadWriteOnce volume is attached to one node at a time. It is detached when no pod of that node needs it and the node no longer
-/// reports it in use, has the out-of-service taint, is deleted, or is still not Ready after the wait for an unmount.
-/// Limits: a forced detach does not take the files from a process that still runs.
+/// Promise: a ReadWriteOnce volume is attached to one node at a time. It is detached when no pod of that node needs it and the node no
+/// longer reports it in use, has the out-of-service taint, is deleted, or is still not Ready after the wait for an unmount. Limits: a
+/// forced detach does not take the files from a process that still runs.
 #pragma once
 
 #include "harness/client/kubernetes/event_recorder.hpp"

@@ -43,13 +43,19 @@ Json new_volume(const std::string& name, const Json& claim, const Json& storage_
 }
 
 bool is_to_be_deleted(const Json& volume) {
-  return text_at(volume, {"status", "phase"}) == "Released" && text_at(volume, {"spec", "persistentVolumeReclaimPolicy"}) == "Delete" && !client::volume_handle(find(volume, {"spec"})).empty();
+  return text_at(volume, {"status", "phase"}) == "Released" && text_at(volume, {"spec", "persistentVolumeReclaimPolicy"}) == "Delete" &&
+         !client::volume_handle(find(volume, {"spec"})).empty();
 }
 
 }  // namespace
 
 Provisioner::Provisioner(client::InformerSet& informers, client::EventRecorder& events, std::string directory)
-    : client_(informers.client()), events_(events), directory_(std::move(directory)), claims_(informers.informer(types::persistent_volume_claims)), volumes_(informers.informer(types::persistent_volumes)), queue_(client_.runtime()) {
+    : client_(informers.client()),
+      events_(events),
+      directory_(std::move(directory)),
+      claims_(informers.informer(types::persistent_volume_claims)),
+      volumes_(informers.informer(types::persistent_volumes)),
+      queue_(client_.runtime()) {
   const auto enqueue = [this](const ObjectPointer& object) { queue_.add(client::key_of(*object)); };
   claims_.add_handler(client::on_any_change(enqueue));
   volumes_.add_handler(client::on_any_change(enqueue));
@@ -72,7 +78,8 @@ Task<Result<void>> Provisioner::provision(Json claim) {
   const std::string name = "pvc-" + client::uid_of(claim);
   if (volumes_.store().find(name)) co_return success();
   if (const std::string part = unsupported_part(claim); !part.empty()) {
-    events_.record(claim, types::persistent_volume_claims, EventType::warning, "ProvisioningFailed", std::string(client::volume_driver) + " does not support " + part);
+    events_.record(claim, types::persistent_volume_claims, EventType::warning, "ProvisioningFailed",
+                   std::string(client::volume_driver) + " does not support " + part);
     co_return success();
   }
   const std::string class_name = text_at(claim, {"spec", "storageClassName"});
@@ -80,7 +87,8 @@ Task<Result<void>> Provisioner::provision(Json claim) {
   CO_TRY(co_await make_storage(name, requested_size(claim)));
   const auto created = co_await client_.create(types::persistent_volumes, new_volume(name, claim, storage_class));
   if (!created && created.error().code != ErrorCode::already_exists) co_return created.error();
-  events_.record(claim, types::persistent_volume_claims, EventType::normal, "ProvisioningSucceeded", "Successfully provisioned volume " + name);
+  events_.record(claim, types::persistent_volume_claims, EventType::normal, "ProvisioningSucceeded",
+                 "Successfully provisioned volume " + name);
   co_return success();
 }
 

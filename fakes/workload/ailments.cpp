@@ -12,7 +12,8 @@ bool is_spared(const Json& ailment, const runtime::HttpRequest& request) {
   if (except.empty() || client == "skidpad-witness") return false;
   if (client == "skidpad-observer") return true;  // it asks whether any host is served
   const Json& others = runtime::list_at(ailment, {"other_hosts"});
-  return std::ranges::any_of(others, [&request](const Json& address) { return address == request.remote.address; }) == (except == "other_hosts");
+  return std::ranges::any_of(others, [&request](const Json& address) { return address == request.remote.address; }) ==
+         (except == "other_hosts");
 }
 
 }  // namespace
@@ -22,7 +23,9 @@ bool Ailments::add(const std::string& name, const Json& wanted, runtime::Instant
   constexpr std::int64_t milliseconds_max = std::int64_t{1000} * 3'600'000;
   const std::string symptom = text_at(wanted, {"symptom"});
   if ((symptom != "hang" && symptom != "refuse" && symptom != "error") || all_.size() >= count_max) return false;
-  const auto time_at = [&](std::string_view key) { return std::chrono::milliseconds(std::clamp<std::int64_t>(runtime::integer_at(wanted, {key}), 0, milliseconds_max)); };
+  const auto time_at = [&](std::string_view key) {
+    return std::chrono::milliseconds(std::clamp<std::int64_t>(runtime::integer_at(wanted, {key}), 0, milliseconds_max));
+  };
   all_.try_emplace(name, Ailment{wanted, now, time_at("down_ms"), time_at("up_ms")});
   return true;
 }
@@ -35,7 +38,8 @@ std::string Ailments::symptom_for(const runtime::HttpRequest& request, runtime::
 }
 
 std::string Ailments::still_served(runtime::Instant now) const {
-  const auto found = std::ranges::find_if(all_, [now](const auto& each) { return each.second.shows(now) && !text_at(each.second.wanted, {"except"}).empty(); });
+  const auto found = std::ranges::find_if(
+      all_, [now](const auto& each) { return each.second.shows(now) && !text_at(each.second.wanted, {"except"}).empty(); });
   return found == all_.end() ? "" : text_at(found->second.wanted, {"except"});
 }
 

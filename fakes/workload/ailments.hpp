@@ -12,7 +12,8 @@ namespace skidpad::fakes::workload {
 
 class Ailments {
  public:
-  /// @param wanted  {"symptom": "hang|refuse|error", "except": "kubelet|own_host|other_hosts", "other_hosts": [ADDRESS], "down_ms", "up_ms", "survives_restart"}
+  /// @param wanted  {"symptom": "hang|refuse|error", "except": "kubelet|own_host|other_hosts", "other_hosts": [ADDRESS], "down_ms",
+  /// "up_ms", "survives_restart"}
   /// @return        false if that is not what it is, or there are too many
   bool add(const std::string& name, const Json& wanted, runtime::Instant now);
   void remove(const std::string& name) { all_.erase(name); }

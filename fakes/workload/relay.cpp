@@ -20,12 +20,15 @@ runtime::HttpResponse relayed(int status, std::string body) {
 
 }  // namespace
 
-runtime::Task<runtime::HttpResponse> relay(runtime::Runtime& runtime, const std::vector<std::string>& services, const runtime::HttpRequest& request) {
+runtime::Task<runtime::HttpResponse> relay(runtime::Runtime& runtime, const std::vector<std::string>& services,
+                                           const runtime::HttpRequest& request) {
   if (request.method != "GET") co_return relayed(405, "expected GET\n");
   const std::string rest = request.target.substr(relay_prefix.size());
   const std::size_t slash = rest.find('/');
   const std::string service = rest.substr(0, slash);
-  if (std::find(services.begin(), services.end(), service) == services.end()) co_return relayed(404, "no such Service; expected one of --relay\n");
+  if (std::find(services.begin(), services.end(), service) == services.end()) {
+    co_return relayed(404, "no such Service; expected one of --relay\n");
+  }
   runtime::HttpClientOptions options;
   options.servers = {{service, service_port}};
   options.idle_connections_max = 0;
@@ -37,7 +40,8 @@ runtime::Task<runtime::HttpResponse> relay(runtime::Runtime& runtime, const std:
   co_return relayed(answer.value().status, std::move(answer.value().body));
 }
 
-runtime::Task<runtime::HttpResponse> resolve(runtime::Runtime& runtime, const std::vector<std::string>& names, const runtime::HttpRequest& request) {
+runtime::Task<runtime::HttpResponse> resolve(runtime::Runtime& runtime, const std::vector<std::string>& names,
+                                             const runtime::HttpRequest& request) {
   const std::string name = request.target.substr(resolve_prefix.size());
   if (std::ranges::count(names, name) == 0) co_return relayed(404, "no such name; expected one of --resolve");
   auto addresses = co_await runtime.network().resolve(name);
@@ -51,7 +55,9 @@ runtime::Task<void> serve_tunnels(runtime::Runtime& runtime, std::vector<std::st
   options.at = std::move(at);
   auto listener = runtime.network().listen(std::move(options));
   if (!listener) co_return runtime.log().error("cannot_listen", {{"error", listener.error().message}});
-  const auto is_allowed = [&services](const std::string& host) { return host.ends_with(".svc") && std::ranges::count(services, host.substr(0, host.find('.'))) > 0; };
+  const auto is_allowed = [&services](const std::string& host) {
+    return host.ends_with(".svc") && std::ranges::count(services, host.substr(0, host.find('.'))) > 0;
+  };
   runtime::HttpServer server(runtime, std::bind_front(client::serve_tunnel, std::ref(runtime), is_allowed));
   co_await server.serve(std::move(listener.value()));
 }

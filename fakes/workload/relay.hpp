@@ -11,12 +11,14 @@ namespace skidpad::fakes::workload {
 inline constexpr std::string_view relay_prefix = "/via/";
 
 /// GET /via/SERVICE/PATH: status and body of that Service's answer to GET /PATH; 502 with the reason if there is none.
-runtime::Task<runtime::HttpResponse> relay(runtime::Runtime& runtime, const std::vector<std::string>& services, const runtime::HttpRequest& request);
+runtime::Task<runtime::HttpResponse> relay(runtime::Runtime& runtime, const std::vector<std::string>& services,
+                                           const runtime::HttpRequest& request);
 
 inline constexpr std::string_view resolve_prefix = "/resolve/";
 
 /// GET /resolve/NAME: its addresses, sorted and with spaces between them; 502 with the reason if it has none.
-runtime::Task<runtime::HttpResponse> resolve(runtime::Runtime& runtime, const std::vector<std::string>& names, const runtime::HttpRequest& request);
+runtime::Task<runtime::HttpResponse> resolve(runtime::Runtime& runtime, const std::vector<std::string>& names,
+                                             const runtime::HttpRequest& request);
 
 /// Serves CONNECT to SERVICE.NAMESPACE.svc, until stopped.
 runtime::Task<void> serve_tunnels(runtime::Runtime& runtime, std::vector<std::string> services, runtime::Endpoint at);

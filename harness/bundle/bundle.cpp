@@ -39,7 +39,10 @@ Files files_below(const fs::path& directory) {
     }
     if (!at->is_regular_file()) continue;
     size += at->file_size();
-    if (size > unpacked_bytes_max / 2) throw UsageError(directory.string() + ": holds more than " + std::to_string(unpacked_bytes_max >> 21) + " MiB; expected less: logs/ is not needed to repeat a run, and may be removed");
+    if (size > unpacked_bytes_max / 2) {
+      throw UsageError(directory.string() + ": holds more than " + std::to_string(unpacked_bytes_max >> 21) +
+                       " MiB; expected less: logs/ is not needed to repeat a run, and may be removed");
+    }
     files[name] = bytes_of(at->path());
   }
   return files;
@@ -55,9 +58,9 @@ std::string verdict_in(const Files& run) {
 }
 
 std::string readme_of(const Bundle& bundle) {
-  return "A run of skidpad: " + bundle.header.scenario + " on driver " + bundle.header.driver + ", seed " + std::to_string(bundle.header.seed) + ", verdict " + (bundle.verdict.empty() ? "none" : bundle.verdict) +
-         ".\n\nrun/report.html   what happened\nrun/              everything that was recorded\n" +
-         scenario_name(bundle.header) +
+  return "A run of skidpad: " + bundle.header.scenario + " on driver " + bundle.header.driver + ", seed " +
+         std::to_string(bundle.header.seed) + ", verdict " + (bundle.verdict.empty() ? "none" : bundle.verdict) +
+         ".\n\nrun/report.html   what happened\nrun/              everything that was recorded\n" + scenario_name(bundle.header) +
          "  the scenario as it ran\nbundle.json       versions, digests, the machine\n\n"
          "Repeat it:        skidpad replay FILE     (the archive this came from)\nJudge it again:   skidpad check run\n";
 }
@@ -99,7 +102,9 @@ std::string folder_of(const Files& files, const std::string& file) {
 std::string take(Files& files, const std::string& path, const std::string& sha256, const std::string& file) {
   const auto found = files.find(path);
   if (found == files.end()) throw UsageError(file + ": " + path + " is missing");
-  if (runtime::to_hex(runtime::sha256(found->second)) != sha256) throw UsageError(file + ": " + path + " was altered: it is not what bundle.json says");
+  if (runtime::to_hex(runtime::sha256(found->second)) != sha256) {
+    throw UsageError(file + ": " + path + " was altered: it is not what bundle.json says");
+  }
   return std::move(found->second);
 }
 
@@ -120,7 +125,10 @@ Bundle make_bundle(const std::string& directory, Place place) {
     bundle.scenario = kept->second;
   } else {
     const std::string& file = bundle.header.scenario_file;
-    if (!fs::is_regular_file(file, error)) throw UsageError(directory + ": the run kept no scenario.yaml, and its scenario " + file + " is gone; put the file there to pack the run");
+    if (!fs::is_regular_file(file, error)) {
+      throw UsageError(directory + ": the run kept no scenario.yaml, and its scenario " + file +
+                       " is gone; put the file there to pack the run");
+    }
     bundle.scenario = bytes_of(file);
     bundle.scenario_is_later = true;
   }
@@ -145,7 +153,9 @@ Bundle read_bundle(const std::string& file) {
   if (!fs::is_regular_file(file, error)) throw UsageError(file + ": is not a file; expected one that `skidpad bundle` wrote");
   if (fs::file_size(file, error) > unpacked_bytes_max) throw UsageError(file + ": is larger than any bundle");
   const std::string bytes = bytes_of(file);
-  if (!bytes.starts_with("\x1f\x8b")) throw UsageError(file + ": is not a gzip-compressed archive; expected a file that `skidpad bundle` wrote");
+  if (!bytes.starts_with("\x1f\x8b")) {
+    throw UsageError(file + ": is not a gzip-compressed archive; expected a file that `skidpad bundle` wrote");
+  }
   auto unpacked = runtime::read_archive(bytes, {.bytes_max = unpacked_bytes_max});
   if (!unpacked) throw UsageError(file + ": " + unpacked.error().message);
   Files files = std::move(unpacked.value());
@@ -154,7 +164,9 @@ Bundle read_bundle(const std::string& file) {
   if (!json) throw UsageError(where + ": " + json.error().message);
   Fields fields(json.value(), where);
   if (fields.text("format") != "skidpad-bundle") fields.refuse("format", "expected skidpad-bundle");
-  if (fields.integer("format_version", 1, 1'000'000) > format_version) fields.refuse("format_version", "comes from a newer skidpad; expected at most " + std::to_string(format_version));
+  if (fields.integer("format_version", 1, 1'000'000) > format_version) {
+    fields.refuse("format_version", "comes from a newer skidpad; expected at most " + std::to_string(format_version));
+  }
   Bundle bundle;
   bundle.verdict = fields.text_or("verdict", "");
   bundle.place = {fields.text_or("skidpad_version", ""), fields.text_or("skidpad_sha256", ""), fields.text_or("machine", "")};
@@ -168,7 +180,9 @@ Bundle read_bundle(const std::string& file) {
   const auto header = bundle.run.find(history::file_name::header);
   if (header == bundle.run.end() || bundle.scenario.empty()) throw UsageError(where + ": files: names no run/run.json or no scenario");
   bundle.header = history::decode_header(header->second, file + ": run/run.json");
-  if (name_of(bundle.header).find_first_of(std::string_view("/\0", 2)) != std::string::npos) throw UsageError(file + ": run/run.json: scenario, driver: are no names");
+  if (name_of(bundle.header).find_first_of(std::string_view("/\0", 2)) != std::string::npos) {
+    throw UsageError(file + ": run/run.json: scenario, driver: are no names");
+  }
   return bundle;
 }
 

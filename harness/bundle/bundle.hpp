@@ -22,13 +22,13 @@ struct Place {
 };
 
 struct Bundle {
-  history::Header header;    ///< of the run
-  std::string verdict;       ///< "" if the run was never judged
-  std::string scenario;      ///< the text of its file
+  history::Header header;  ///< of the run
+  std::string verdict;  ///< "" if the run was never judged
+  std::string scenario;  ///< the text of its file
   bool scenario_is_later = false;  ///< the run kept no copy: it is the file as it was when the run was packed
-  bool skidpad_is_later = false;   ///< this skidpad was built after the run
+  bool skidpad_is_later = false;  ///< this skidpad was built after the run
   Place place;
-  Files run;                 ///< the run directory
+  Files run;  ///< the run directory
 };
 
 /// Reads a run directory. What the cluster needed while it lived is left out.

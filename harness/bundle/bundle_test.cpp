@@ -87,7 +87,9 @@ TEST(Bundle, IsRefusedWhenItWasDamagedOrIsNone) {
   const Bundle made = make_bundle(sample_run(folder), {});
   const std::string good = encode(made);
   const auto refusal = [&](const std::string& bytes) { return error_of([&] { read_bundle(folder.write("b", bytes)); }); };
-  for (std::size_t length = 0; length < good.size(); length += 1 + good.size() / 40) EXPECT_NE(refusal(good.substr(0, length)), "no error") << length;
+  for (std::size_t length = 0; length < good.size(); length += 1 + good.size() / 40) {
+    EXPECT_NE(refusal(good.substr(0, length)), "no error") << length;
+  }
   for (std::size_t at = 10; at < good.size(); at += 1 + good.size() / 40) {
     std::string bad = good;
     bad[at] = static_cast<char>(~bad[at]);
@@ -99,8 +101,11 @@ TEST(Bundle, IsRefusedWhenItWasDamagedOrIsNone) {
   files.erase("small-sim-7/run/trace.jsonl");
   EXPECT_NE(refusal(runtime::pack_archive(files)).find("run/trace.jsonl is missing"), std::string::npos);
   EXPECT_NE(refusal(runtime::pack_archive({{"x/y", "z"}})).find("holds no bundle.json"), std::string::npos);
-  EXPECT_NE(refusal(runtime::pack_archive({{"x/bundle.json", R"({"format": "other"})"}})).find("expected skidpad-bundle"), std::string::npos);
-  EXPECT_NE(refusal(runtime::pack_archive({{"x/bundle.json", R"({"format": "skidpad-bundle", "format_version": 2})"}})).find("newer skidpad"), std::string::npos);
+  EXPECT_NE(refusal(runtime::pack_archive({{"x/bundle.json", R"({"format": "other"})"}})).find("expected skidpad-bundle"),
+            std::string::npos);
+  EXPECT_NE(
+      refusal(runtime::pack_archive({{"x/bundle.json", R"({"format": "skidpad-bundle", "format_version": 2})"}})).find("newer skidpad"),
+      std::string::npos);
 }
 
 TEST(Bundle, OfARunWhoseNameLeadsElsewhereIsRefused) {

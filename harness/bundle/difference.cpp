@@ -30,18 +30,23 @@ void compare_binaries(const history::Header& then, const history::Header& now, s
   for (const auto& [component, before] : then.binaries) {
     const auto after = now.binaries.find(component);
     if (after == now.binaries.end() || after->second.sha256 == before.sha256) continue;
-    const auto text = [](const history::Binary& binary) { return binary.version + " of " + binary.owner + ", sha256 " + binary.sha256.substr(0, 12); };
+    const auto text = [](const history::Binary& binary) {
+      return binary.version + " of " + binary.owner + ", sha256 " + binary.sha256.substr(0, 12);
+    };
     differences.push_back({"binary " + component, text(before), text(after->second)});
   }
 }
 
-std::string line_at(const std::string& text, std::size_t begin) { return begin >= text.size() ? "" : text.substr(begin, text.find('\n', begin) - begin); }
+std::string line_at(const std::string& text, std::size_t begin) {
+  return begin >= text.size() ? "" : text.substr(begin, text.find('\n', begin) - begin);
+}
 
 }  // namespace
 
 std::vector<Difference> differences(const history::Header& then, const history::Header& now) {
   std::vector<Difference> found;
-  compare_texts("", {{"driver", then.driver}, {"seed", std::to_string(then.seed)}}, {{"driver", now.driver}, {"seed", std::to_string(now.seed)}}, found);
+  compare_texts("", {{"driver", then.driver}, {"seed", std::to_string(then.seed)}},
+                {{"driver", now.driver}, {"seed", std::to_string(now.seed)}}, found);
   compare_texts("topology ", then.topology, now.topology, found);
   compare_texts("release of ", then.versions, now.versions, found);
   compare_binaries(then, now, found);
@@ -58,7 +63,8 @@ Comparison compare(const std::string& file, const std::string& then, const std::
   if (result.same) return result;
   const std::size_t equal = static_cast<std::size_t>(std::mismatch(then.begin(), then.end(), now.begin(), now.end()).first - then.begin());
   result.line = 1 + static_cast<std::size_t>(std::count(then.begin(), then.begin() + static_cast<std::ptrdiff_t>(equal), '\n'));
-  const std::size_t newline = equal == 0 ? std::string::npos : then.rfind('\n', equal - 1), begin = newline == std::string::npos ? 0 : newline + 1;
+  const std::size_t newline = equal == 0 ? std::string::npos : then.rfind('\n', equal - 1),
+                    begin = newline == std::string::npos ? 0 : newline + 1;
   result.then = line_at(then, begin);
   result.now = line_at(now, begin);
   return result;

@@ -6,7 +6,14 @@ namespace skidpad::calls::calls_test {
 
 using RulePointer = Interceptor::RulePointer;
 
-const Call scaling{.line = "PUT /apis/apps/v1/namespaces/shop/deployments/web/scale", .verb = "update", .group = "apps", .resource = "deployments", .subresource = "scale", .namespace_name = "shop", .name = "web", .changed_fields = {"spec.replicas"}};
+const Call scaling{.line = "PUT /apis/apps/v1/namespaces/shop/deployments/web/scale",
+                   .verb = "update",
+                   .group = "apps",
+                   .resource = "deployments",
+                   .subresource = "scale",
+                   .namespace_name = "shop",
+                   .name = "web",
+                   .changed_fields = {"spec.replicas"}};
 
 TEST(Pattern, HasThreeSpellings) {
   const std::pair<Pattern, bool> cases[] = {
@@ -45,7 +52,8 @@ RulePointer rule_for(Effect effect, std::int64_t skip, std::string sets = "") {
 }
 
 TEST(Interceptor, RefusesOnlyACallThatCountsAndLeavesItUncountedForTheOthers) {
-  const Interceptor::Rules rules{rule_for(Effect::conflict, 0), rule_for(Effect::failing, 1, "spec"), rule_for(Effect::hold_after, 1), rule_for(Effect::hold_after, 0, "status")};
+  const Interceptor::Rules rules{rule_for(Effect::conflict, 0), rule_for(Effect::failing, 1, "spec"), rule_for(Effect::hold_after, 1),
+                                 rule_for(Effect::hold_after, 0, "status")};
   EXPECT_FALSE(Interceptor::may_refuse(rules, false));
   EXPECT_THAT(Interceptor::succeeded(rules, scaling), testing::IsEmpty());
   EXPECT_EQ(Interceptor::refusing(rules, scaling, false), rules[1]);
@@ -55,7 +63,9 @@ TEST(Interceptor, RefusesOnlyACallThatCountsAndLeavesItUncountedForTheOthers) {
 }
 
 TEST(Interceptor, GivesEachEffectItsAnswerAndThenCountsNoMore) {
-  const std::pair<Effect, int> statuses[] = {{Effect::none, 0}, {Effect::conflict, 0}, {Effect::hold_after, 0}, {Effect::throttled, 429}, {Effect::failing, 500}, {Effect::timed_out, 504}, {Effect::timed_out_after, 504}};
+  const std::pair<Effect, int> statuses[] = {
+      {Effect::none, 0},      {Effect::conflict, 0},    {Effect::hold_after, 0},       {Effect::throttled, 429},
+      {Effect::failing, 500}, {Effect::timed_out, 504}, {Effect::timed_out_after, 504}};
   for (const auto& [effect, status] : statuses) {
     const RulePointer rule = rule_for(effect, 0);
     const auto answer = Interceptor::hit(*rule, scaling);

@@ -5,7 +5,9 @@
 namespace skidpad::calls {
 
 Json failure_status(int code, std::string reason, std::string message, int retry_after_seconds) {
-  Json status = {{"kind", "Status"}, {"apiVersion", "v1"}, {"metadata", Json::object()}, {"status", "Failure"}, {"message", std::move(message)}, {"code", code}};
+  Json status = {
+      {"kind", "Status"}, {"apiVersion", "v1"}, {"metadata", Json::object()}, {"status", "Failure"}, {"message", std::move(message)},
+      {"code", code}};
   if (!reason.empty()) status["reason"] = std::move(reason);
   if (retry_after_seconds > 0) status["details"]["retryAfterSeconds"] = retry_after_seconds;
   return status;
@@ -23,9 +25,13 @@ runtime::HttpResponse refusal_of(Effect effect, const Call& call) {
   ASSERT(refuses(effect));
   if (effect == Effect::throttled) return failure(429, "TooManyRequests", "Too many requests, please try again later.", 1);
   if (effect == Effect::failing) return failure(500, "InternalError", "etcdserver: leader changed");
-  if (effect == Effect::timed_out) return failure(504, "Timeout", "Timeout: request did not complete within requested timeout - context deadline exceeded");
+  if (effect == Effect::timed_out) {
+    return failure(504, "Timeout", "Timeout: request did not complete within requested timeout - context deadline exceeded");
+  }
   const std::string object = call.resource_in_group() + " \"" + call.name + "\"";
-  return failure(409, "Conflict", "Operation cannot be fulfilled on " + object + ": the object has been modified; please apply your changes to the latest version and try again");
+  return failure(409, "Conflict",
+                 "Operation cannot be fulfilled on " + object +
+                     ": the object has been modified; please apply your changes to the latest version and try again");
 }
 
 }  // namespace skidpad::calls

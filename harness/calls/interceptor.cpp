@@ -36,9 +36,8 @@ Interceptor::RulePointer Interceptor::choose(const Call& call) {
 }
 
 Interceptor::RulePointer Interceptor::lasting(std::initializer_list<Effect> effects, const std::function<bool(const Rule&)>& fits) const {
-  const auto found = std::ranges::find_if(rules_, [&](const RulePointer& rule) {
-    return std::ranges::count(effects, rule->effect) > 0 && is_in_force(*rule) && fits(*rule);
-  });
+  const auto found = std::ranges::find_if(
+      rules_, [&](const RulePointer& rule) { return std::ranges::count(effects, rule->effect) > 0 && is_in_force(*rule) && fits(*rule); });
   return found == rules_.end() ? nullptr : *found;
 }
 
@@ -67,7 +66,8 @@ bool Interceptor::may_refuse(const Rules& rules, bool can_conflict) {
 }
 
 Interceptor::RulePointer Interceptor::refusing(const Rules& rules, const Call& tried, bool can_conflict) {
-  const auto due = std::ranges::find_if(rules, [&](const RulePointer& rule) { return refuses_next(*rule, can_conflict) && counts_success(*rule, tried); });
+  const auto due = std::ranges::find_if(
+      rules, [&](const RulePointer& rule) { return refuses_next(*rule, can_conflict) && counts_success(*rule, tried); });
   if (due == rules.end()) return nullptr;
   for (const RulePointer& rule : rules) {
     if (refuses(rule->effect) && counts_success(*rule, tried)) (void)rule->choice.count(tried);
@@ -88,7 +88,9 @@ std::optional<runtime::HttpResponse> Interceptor::hit(Rule& rule, const Call& ca
   if (rule.effect == Effect::hold_after) rule.held = {call.address};
   // The caller logs these words, so that its author can tell them from a real error.
   if (rule.effect == Effect::failing) return failure(500, "InternalError", "Internal error occurred: injected by skidpad");
-  if (rule.effect == Effect::timed_out_after) return failure(504, "Timeout", "Timeout: request did not complete within requested timeout - injected by skidpad");
+  if (rule.effect == Effect::timed_out_after) {
+    return failure(504, "Timeout", "Timeout: request did not complete within requested timeout - injected by skidpad");
+  }
   return refuses(rule.effect) && rule.effect != Effect::conflict ? std::optional(refusal_of(rule.effect, call)) : std::nullopt;
 }
 

@@ -29,7 +29,8 @@ class Interceptor {
   /// Gives an HTTP request the effect of a rule, which may be null.
   /// @param pass_on  answers what gets through
   /// @param made_up  is told the status of an answer that the interceptor gives itself
-  Task<void> serve(const Call& call, RulePointer rule, runtime::HttpResponder& responder, const runtime::HttpHandler& pass_on, int& made_up);
+  Task<void> serve(const Call& call, RulePointer rule, runtime::HttpResponder& responder, const runtime::HttpHandler& pass_on,
+                   int& made_up);
   /// The first rule in force with one of these effects that fits; null if there is none.
   RulePointer lasting(std::initializer_list<Effect> effects, const std::function<bool(const Rule&)>& fits) const;
   /// Whether a rule holds back a call from that address, or is about to.
@@ -39,15 +40,16 @@ class Interceptor {
   Rules awaiting(const Call& call) const;
   /// The first of them that has hit a call, and goes on hitting; null if there is none.
   RulePointer repeating(const Rules& rules) const;
-  /// For a call that was tried without effect, and would succeed. Null if none refuses it; otherwise it is counted by all that refuse calls.
+  /// For a call that was tried without effect, and would succeed. Null if none refuses it; otherwise it is counted by all that refuse
+  /// calls.
   /// @param can_conflict  it names a resource version
   static RulePointer refusing(const Rules& rules, const Call& tried, bool can_conflict);
   /// Whether refusing() could find a rule, so that trying the call is worth it.
   static bool may_refuse(const Rules& rules, bool can_conflict);
   /// Counts a call that was served and has succeeded. @return  the rules that hit it, which are none that refuse calls
   static Rules succeeded(const Rules& rules, const Call& served);
-  /// Gives a call the effect of such a rule, which then counts no more. @return  the answer that the caller gets in place of the server's, if any.
-  /// A conflict has none: the host brings about a real one.
+  /// Gives a call the effect of such a rule, which then counts no more. @return  the answer that the caller gets in place of the server's,
+  /// if any. A conflict has none: the host brings about a real one.
   static std::optional<runtime::HttpResponse> hit(Rule& rule, const Call& call);
 
  private:

@@ -30,7 +30,9 @@ constexpr Trouble troubles[] = {
     {"failing", Effect::failing, is_any_call},
     {"timed_out", Effect::timed_out, is_any_call},
     {"answer_lost", Effect::answer_lost, [](const Call& call) { return call.is_write(); }},
-    {"lists_late", Effect::lists_late, [](const Call& call) { return call.verb == "list" && !has_in_query(call, "continue=") && !has_in_query(call, "resourceVersion="); }, false},
+    {"lists_late", Effect::lists_late,
+     [](const Call& call) { return call.verb == "list" && !has_in_query(call, "continue=") && !has_in_query(call, "resourceVersion="); },
+     false},
     {"pages_expire", Effect::pages_expire, [](const Call& call) { return call.verb == "list" && has_in_query(call, "limit="); }, false},
     {"events_late", Effect::events_late, nullptr, false},
     {"events_stop", Effect::events_stop, nullptr, false},
@@ -67,12 +69,17 @@ struct Orders::Order {
   bool is_tallied = false;
   Rule rule;
 
-  bool is_witness(const HttpRequest& request) const { return request.remote.address == ordered_from && request.headers.get("User-Agent") == witness_agent; }
+  bool is_witness(const HttpRequest& request) const {
+    return request.remote.address == ordered_from && request.headers.get("User-Agent") == witness_agent;
+  }
 };
 
 bool Orders::means(const Order& order, const HttpRequest& request) const {
-  const auto is_there = [&](const std::string& address) { return address == request.remote.address || (host_.is_also_at && host_.is_also_at(request, address)); };
-  return (order.is_witness(request) || std::ranges::any_of(order.addresses, is_there)) && (program_of(request) == order.program || host_.is_of_program(request, order.program));
+  const auto is_there = [&](const std::string& address) {
+    return address == request.remote.address || (host_.is_also_at && host_.is_also_at(request, address));
+  };
+  return (order.is_witness(request) || std::ranges::any_of(order.addresses, is_there)) &&
+         (program_of(request) == order.program || host_.is_of_program(request, order.program));
 }
 
 /// To remove one pod is the same step as to remove the next, and a Secret gets a new key at each try.
@@ -87,7 +94,9 @@ std::string Orders::content_of(const Call& call) const {
 }
 
 bool Orders::concerns(const HttpRequest& request) const {
-  if (is_test_order(request, order_path) || (request.method == "GET" && request.query().find("watch=") != std::string_view::npos)) return true;
+  if (is_test_order(request, order_path) || (request.method == "GET" && request.query().find("watch=") != std::string_view::npos)) {
+    return true;
+  }
   return std::ranges::any_of(orders_, [&](const auto& order) { return means(*order.second, request); });
 }
 
@@ -97,7 +106,9 @@ std::string_view Orders::trouble_of_lists(const HttpRequest& request) const {
   return rule == nullptr ? "" : orders_.at(rule->id)->trouble->word;
 }
 
-bool Orders::overtakes_held_write(const HttpRequest& request) const { return interceptor_.holds(request.remote.address) && host_.describe(request).is_work(); }
+bool Orders::overtakes_held_write(const HttpRequest& request) const {
+  return interceptor_.holds(request.remote.address) && host_.describe(request).is_work();
+}
 
 Task<void> Orders::handle(const HttpRequest& request, runtime::HttpResponder& responder, const runtime::HttpHandler& pass_on, Met* met) {
   if (is_test_order(request, order_path)) {
@@ -138,9 +149,14 @@ std::shared_ptr<Orders::Order> Orders::read_order(const std::string& id, const H
   order->is_tallied = trouble->is_chosen && !holds_one_write;
   if (!order->is_tallied) return order;
 
-  Choice::Options options{.share = told.value("share", 1.0), .seed = static_cast<std::uint32_t>(integer_at(told, {"seed"})), .skip = integer_at(told, {"skip"}), .times = integer_at(told, {"times"})};
+  Choice::Options options{.share = told.value("share", 1.0),
+                          .seed = static_cast<std::uint32_t>(integer_at(told, {"seed"})),
+                          .skip = integer_at(told, {"skip"}),
+                          .times = integer_at(told, {"times"})};
   const bool takes_effect = rule.effect == Effect::hold_after || rule.effect == Effect::answer_lost;
-  if (is_each_once) options.each_once = Choice::EachOnce{std::bind_front(&Orders::content_of, this), takes_effect, runtime::bool_at(told, {"reads_again"})};
+  if (is_each_once) {
+    options.each_once = Choice::EachOnce{std::bind_front(&Orders::content_of, this), takes_effect, runtime::bool_at(told, {"reads_again"})};
+  }
   rule.choice = Choice(std::move(options));
   std::ranges::transform(texts_in(told, "calls"), std::back_inserter(rule.patterns), Pattern::of_action);
   return order;

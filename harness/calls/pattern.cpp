@@ -44,7 +44,8 @@ Pattern Pattern::of_object(std::string_view text) {
 
 bool Pattern::matches(const Call& call) const {
   if (!line_.empty()) return ::fnmatch(line_.c_str(), call.line.c_str(), 0) == 0;
-  return call.verb == verb_ && call.resource == resource_ && call.subresource == subresource_ && (!group_ || call.group == group_) && matches_object(call);
+  return call.verb == verb_ && call.resource == resource_ && call.subresource == subresource_ && (!group_ || call.group == group_) &&
+         matches_object(call);
 }
 
 bool Pattern::matches_object(const Call& call) const {
@@ -56,7 +57,8 @@ bool Pattern::matches_object(const Call& call) const {
 
 std::string text_of(const Call& call) {
   const bool is_named = !call.name.empty() && call.generate_name.empty();
-  const std::string object = (call.namespace_name.empty() ? "" : call.namespace_name + "/") + (is_named ? call.name : call.generate_name + "*");
+  const std::string object =
+      (call.namespace_name.empty() ? "" : call.namespace_name + "/") + (is_named ? call.name : call.generate_name + "*");
   return call.verb + " " + call.resource_in_group() + (call.subresource.empty() ? "" : "/" + call.subresource) + " " + object;
 }
 

@@ -14,8 +14,8 @@ class Pattern {
   static Pattern of_line(std::string line);
   /// As the `calls` of a fault do: "VERB RESOURCE[.GROUP][/SUBRESOURCE]". Without a group, it is about that resource in every group.
   static Pattern of_action(std::string_view action);
-  /// As `trial.disturb` does: "VERB RESOURCE[.GROUP][/SUBRESOURCE] [NAMESPACE/]NAME", with `*` for any text in the last part, which is optional.
-  /// Without a group, it is about the core group.
+  /// As `trial.disturb` does: "VERB RESOURCE[.GROUP][/SUBRESOURCE] [NAMESPACE/]NAME", with `*` for any text in the last part, which is
+  /// optional. Without a group, it is about the core group.
   static Pattern of_object(std::string_view text);
 
   bool matches(const Call& call) const;

@@ -29,9 +29,11 @@ std::optional<runtime::HttpResponse> answer_in_place_of(const Call& call, Effect
 /// Events on their way to one watch.
 class Interceptor::EventGate final : public ForwardingResponder {
  public:
-  EventGate(const Interceptor& interceptor, const Call& call, runtime::HttpResponder& caller) : ForwardingResponder(caller), interceptor_(interceptor), call_(call) {}
+  EventGate(const Interceptor& interceptor, const Call& call, runtime::HttpResponder& caller)
+      : ForwardingResponder(caller), interceptor_(interceptor), call_(call) {}
   Sent write_chunk(std::string bytes) override {
-    RulePointer rule = interceptor_.lasting({Effect::events_late, Effect::events_stop}, [this](const Rule& one) { return one.is_about(call_); });
+    RulePointer rule =
+        interceptor_.lasting({Effect::events_late, Effect::events_stop}, [this](const Rule& one) { return one.is_about(call_); });
     return rule == nullptr ? caller_.write_chunk(std::move(bytes)) : hold_back(std::move(bytes), std::move(rule));
   }
 
@@ -63,7 +65,8 @@ Task<void> Interceptor::hold(RulePointer rule, std::string address, runtime::Eve
   if (rule->releases[address] == releases) rule->held.erase(rule->held.find(address));
 }
 
-Task<void> Interceptor::serve(const Call& call, RulePointer rule, runtime::HttpResponder& responder, const runtime::HttpHandler& pass_on, int& made_up) {
+Task<void> Interceptor::serve(const Call& call, RulePointer rule, runtime::HttpResponder& responder, const runtime::HttpHandler& pass_on,
+                              int& made_up) {
   const HttpRequest& request = *call.request;
   const Effect effect = rule == nullptr ? Effect::none : rule->effect;
   ASSERT(effect != Effect::timed_out_after);  // choose() takes no rule that counts successes

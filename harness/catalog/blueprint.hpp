@@ -1,7 +1,7 @@
 /// @file blueprint.hpp
 /// The cluster that one version of a template describes with given answers. Pure.
-/// Promise: every field of the rendered files is either applied or listed in `untested`. No secret answer is in a Blueprint: the template is
-/// rendered with a placeholder instead.
+/// Promise: every field of the rendered files is either applied or listed in `untested`. No secret answer is in a Blueprint: the template
+/// is rendered with a placeholder instead.
 #pragma once
 
 #include <functional>
@@ -40,7 +40,8 @@ struct UpgradeStrategy {
 
 struct PlannedService {
   std::string name;
-  std::string component;  ///< etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kubelet or kube-proxy; empty for any other service
+  /// etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kubelet or kube-proxy; empty for any other service.
+  std::string component;
   std::string image;
   Plane plane = Plane::any;
   bool is_global = false;  ///< one on each host of its plane, whatever `scale` says
@@ -60,7 +61,8 @@ struct PlannedService {
   std::vector<std::string> entrypoint, command;
   std::map<std::string, std::string> environment;
 
-  std::map<std::string, SourceLine> lines;  ///< by field: "scale", "health_check.port", "command.--v", and "" for the service. Not kept in JSON.
+  /// By field: "scale", "health_check.port", "command.--v", and "" for the service. Not kept in JSON.
+  std::map<std::string, SourceLine> lines;
 
   /// At the line of that field, or else of the nearest one around it. Its field is "SERVICE.FIELD".
   Problem problem(const std::string& field, std::string what) const;
@@ -90,7 +92,8 @@ struct Blueprint {
   bool has_one_host = false;
   std::map<std::string, std::set<std::string>> help_flags;  ///< as in BlueprintOptions, for the next version. Not kept in JSON.
   bool separates_planes = false;
-  std::map<Plane, std::map<std::string, std::string>> host_labels;  ///< that the affinities require of etcd, orchestration and compute hosts
+  /// That the affinities require of etcd, orchestration and compute hosts.
+  std::map<Plane, std::map<std::string, std::string>> host_labels;
   std::vector<PlannedService> services;
   std::vector<Untested> untested;
   std::vector<Flaw> flaws;

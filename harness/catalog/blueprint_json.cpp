@@ -12,27 +12,40 @@ constexpr std::array<std::string_view, 5> names_of(Plane) { return {"any", "etcd
 constexpr std::array<std::string_view, 3> names_of(UnhealthyStrategy) { return {"none", "recreate", "recreateOnQuorum"}; }
 
 void members(HealthCheck& it, auto&& f) {
-  f("port", it.port), f("request_line", it.request_line), f("interval", it.interval), f("response_timeout", it.response_timeout), f("name", it.name);
-  f("healthy_threshold", it.healthy_threshold), f("unhealthy_threshold", it.unhealthy_threshold), f("strategy", it.strategy), f("quorum", it.quorum);
+  f("port", it.port), f("request_line", it.request_line), f("interval", it.interval), f("response_timeout", it.response_timeout),
+      f("name", it.name);
+  f("healthy_threshold", it.healthy_threshold), f("unhealthy_threshold", it.unhealthy_threshold), f("strategy", it.strategy),
+      f("quorum", it.quorum);
   f("initializing_timeout", it.initializing_timeout), f("reinitializing_timeout", it.reinitializing_timeout);
 }
 void members(ScalePolicy& it, auto&& f) { f("min", it.least), f("max", it.most), f("increment", it.increment); }
-void members(UpgradeStrategy& it, auto&& f) { f("batch_size", it.batch_size), f("interval_millis", it.interval_millis), f("start_first", it.start_first); }
+void members(UpgradeStrategy& it, auto&& f) {
+  f("batch_size", it.batch_size), f("interval_millis", it.interval_millis), f("start_first", it.start_first);
+}
 void members(Untested& it, auto&& f) { f("service", it.service), f("field", it.field), f("reason", it.reason); }
-void members(Flaw& it, auto&& f) { f("rule", it.rule), f("service", it.service), f("file", it.problem.file), f("line", it.problem.line), f("field", it.problem.field), f("what", it.problem.what); }
+void members(Flaw& it, auto&& f) {
+  f("rule", it.rule), f("service", it.service), f("file", it.problem.file), f("line", it.problem.line), f("field", it.problem.field),
+      f("what", it.problem.what);
+}
 void members(PlannedService& it, auto&& f) {
-  f("name", it.name), f("component", it.component), f("image", it.image), f("plane", it.plane), f("global", it.is_global), f("scale", it.scale), f("scale_policy", it.scale_policy);
-  f("health_check", it.health_check), f("running_check", it.running_check), f("retain_ip", it.retains_ip), f("upgrade_strategy", it.upgrade_strategy), f("flags", it.flags);
+  f("name", it.name), f("component", it.component), f("image", it.image), f("plane", it.plane), f("global", it.is_global),
+      f("scale", it.scale), f("scale_policy", it.scale_policy);
+  f("health_check", it.health_check), f("running_check", it.running_check), f("retain_ip", it.retains_ip),
+      f("upgrade_strategy", it.upgrade_strategy), f("flags", it.flags);
   f("stand_in", it.is_stand_in), f("entrypoint", it.entrypoint), f("command", it.command), f("environment", it.environment);
 }
 void members(Blueprint& it, auto&& f) {
-  f("version", it.version), f("digest", it.digest), f("release", it.release), f("answers", it.answers), f("given", it.given), f("not_run", it.not_run);
-  f("one_host", it.has_one_host), f("separates_planes", it.separates_planes), f("services", it.services), f("untested", it.untested), f("flaws", it.flaws);
-  f("etcd_labels", it.host_labels[Plane::etcd]), f("orchestration_labels", it.host_labels[Plane::orchestration]), f("compute_labels", it.host_labels[Plane::compute]);
+  f("version", it.version), f("digest", it.digest), f("release", it.release), f("answers", it.answers), f("given", it.given),
+      f("not_run", it.not_run);
+  f("one_host", it.has_one_host), f("separates_planes", it.separates_planes), f("services", it.services), f("untested", it.untested),
+      f("flaws", it.flaws);
+  f("etcd_labels", it.host_labels[Plane::etcd]), f("orchestration_labels", it.host_labels[Plane::orchestration]),
+      f("compute_labels", it.host_labels[Plane::compute]);
 }
 
 template <class T>
-constexpr bool is_plain = std::is_arithmetic_v<T> || std::is_same_v<T, std::string> || std::is_same_v<T, Answers> || std::is_same_v<T, std::set<std::string>>;
+constexpr bool is_plain =
+    std::is_arithmetic_v<T> || std::is_same_v<T, std::string> || std::is_same_v<T, Answers> || std::is_same_v<T, std::set<std::string>>;
 
 template <class T>
 Json write(T& value) {
@@ -76,7 +89,8 @@ void read(const Json& json, T& value) {
 }
 
 bool has_possible_scale(const PlannedService& service) {
-  return service.component.empty() ? service.scale >= 0 && service.scale <= service_scale_max : service.scale >= 1 && service.scale <= component_scale_max;
+  return service.component.empty() ? service.scale >= 0 && service.scale <= service_scale_max
+                                   : service.scale >= 1 && service.scale <= component_scale_max;
 }
 
 }  // namespace blueprint_json
@@ -97,7 +111,9 @@ runtime::Result<Blueprint> blueprint_from_json(const Json& json) {
   } catch (const std::exception& error) {
     return runtime::Error(runtime::ErrorCode::invalid, std::string("not a template as skidpad records it: ") + error.what());
   }
-  if (!std::ranges::all_of(blueprint.services, blueprint_json::has_possible_scale)) return runtime::Error(runtime::ErrorCode::invalid, "a service's scale is out of range");
+  if (!std::ranges::all_of(blueprint.services, blueprint_json::has_possible_scale)) {
+    return runtime::Error(runtime::ErrorCode::invalid, "a service's scale is out of range");
+  }
   return blueprint;
 }
 

@@ -9,7 +9,10 @@ namespace {
 
 Json object_of_service(const char* api_version, const char* kind, const PlannedService& service, Json spec) {
   const Json labels = {{service_label, object_name(service)}, {"skidpad.dev/managed", "template"}};
-  return {{"apiVersion", api_version}, {"kind", kind}, {"metadata", {{"name", object_name(service)}, {"namespace", services_namespace}, {"labels", labels}}}, {"spec", std::move(spec)}};
+  return {{"apiVersion", api_version},
+          {"kind", kind},
+          {"metadata", {{"name", object_name(service)}, {"namespace", services_namespace}, {"labels", labels}}},
+          {"spec", std::move(spec)}};
 }
 
 /// As a label selector, which is a node selector term too.
@@ -20,21 +23,32 @@ Json nodes_of_plane(Plane plane) {
 }
 
 Json pod_spec_of_service(const PlannedService& service) {
-  Json container = {{"name", "main"}, {"image", (service.is_stand_in ? stand_in_prefix : "") + service.image}, {"imagePullPolicy", "IfNotPresent"}};
+  Json container = {
+      {"name", "main"}, {"image", (service.is_stand_in ? stand_in_prefix : "") + service.image}, {"imagePullPolicy", "IfNotPresent"}};
   if (!service.entrypoint.empty()) container["command"] = service.entrypoint;
   if (!service.command.empty()) container["args"] = service.command;
-  if (!service.environment.contains("POD_IP")) container["env"].push_back({{"name", "POD_IP"}, {"valueFrom", {{"fieldRef", {{"fieldPath", "status.podIP"}}}}}});
+  if (!service.environment.contains("POD_IP")) {
+    container["env"].push_back({{"name", "POD_IP"}, {"valueFrom", {{"fieldRef", {{"fieldPath", "status.podIP"}}}}}});
+  }
   for (const auto& [name, value] : service.environment) container["env"].push_back({{"name", name}, {"value", value}});
   Json pod = {{"containers", Json::array({container})}, {"automountServiceAccountToken", false}};
-  for (const Plane plane : {Plane::etcd, Plane::orchestration}) pod["tolerations"].push_back({{"key", role_label_of(plane)}, {"operator", "Exists"}, {"effect", "NoSchedule"}});
-  if (service.plane != Plane::any) pod["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"] = Json::array({nodes_of_plane(service.plane)});
+  for (const Plane plane : {Plane::etcd, Plane::orchestration}) {
+    pod["tolerations"].push_back({{"key", role_label_of(plane)}, {"operator", "Exists"}, {"effect", "NoSchedule"}});
+  }
+  if (service.plane != Plane::any) {
+    pod["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"] =
+        Json::array({nodes_of_plane(service.plane)});
+  }
   return pod;
 }
 
-bool has_scale_policy_object(const PlannedService& service) { return service.component.empty() && service.scale_policy && !service.is_global && service.scale > 0; }
+bool has_scale_policy_object(const PlannedService& service) {
+  return service.component.empty() && service.scale_policy && !service.is_global && service.scale > 0;
+}
 
 Json workload_of_service(const PlannedService& service) {
-  Json spec = {{"selector", {{"matchLabels", pod_labels_of(service)}}}, {"template", {{"metadata", {{"labels", pod_labels_of(service)}}}, {"spec", pod_spec_of_service(service)}}}};
+  Json spec = {{"selector", {{"matchLabels", pod_labels_of(service)}}},
+               {"template", {{"metadata", {{"labels", pod_labels_of(service)}}}, {"spec", pod_spec_of_service(service)}}}};
   const std::string digest = runtime::to_hex(runtime::sha256(spec["template"].dump(-1, ' ', false, Json::error_handler_t::replace)));
   spec["template"]["metadata"]["annotations"][service_digest_annotation] = digest.substr(0, 16);
   if (!service.is_global && !has_scale_policy_object(service)) spec["replicas"] = service.scale;
@@ -42,8 +56,12 @@ Json workload_of_service(const PlannedService& service) {
 }
 
 Json scale_policy_of_service(const PlannedService& service) {
-  const auto within_scale = [&service](std::optional<std::int64_t> count) { return std::clamp<std::int64_t>(count.value_or(1), 1, service.scale); };
-  Json spec = {{"min", within_scale(service.scale_policy->least)}, {"max", service.scale}, {"increment", within_scale(service.scale_policy->increment)}};
+  const auto within_scale = [&service](std::optional<std::int64_t> count) {
+    return std::clamp<std::int64_t>(count.value_or(1), 1, service.scale);
+  };
+  Json spec = {{"min", within_scale(service.scale_policy->least)},
+               {"max", service.scale},
+               {"increment", within_scale(service.scale_policy->increment)}};
   spec["target"] = {{"kind", "Deployment"}, {"name", object_name(service)}};
   return object_of_service("skidpad.dev/v1", "ScalePolicy", service, std::move(spec));
 }
@@ -59,10 +77,15 @@ Json health_check_of_service(const PlannedService& service) {
   put("initializingTimeout", check.initializing_timeout), put("reinitializingTimeout", check.reinitializing_timeout);
   if (!check.request_line.empty()) spec["requestLine"] = check.request_line;
   if (check.strategy) spec["strategy"] = to_yaml(check).find_value("strategy")->text;
-  if (service.component == "kubelet") spec.update({{"hostService", "kubelet"}, {"loopback", true}, {"selector", nodes_of_plane(service.plane)}});
-  else spec["selector"]["matchLabels"] = pod_labels_of(service);
+  if (service.component == "kubelet") {
+    spec.update({{"hostService", "kubelet"}, {"loopback", true}, {"selector", nodes_of_plane(service.plane)}});
+  } else {
+    spec["selector"]["matchLabels"] = pod_labels_of(service);
+  }
   Json object = object_of_service("skidpad.dev/v1", "HealthCheck", service, std::move(spec));
-  if (service.health_check) object["metadata"]["annotations"]["skidpad.dev/template-port"] = std::to_string(service.health_check->port.value_or(0));
+  if (service.health_check) {
+    object["metadata"]["annotations"]["skidpad.dev/template-port"] = std::to_string(service.health_check->port.value_or(0));
+  }
   return object;
 }
 
@@ -73,7 +96,9 @@ std::string object_name(const PlannedService& service) {
   std::string name = service.name.substr(0, length_max);
   for (char& sign : name) sign = std::isalnum(static_cast<unsigned char>(sign)) != 0 ? static_cast<char>(std::tolower(sign)) : '-';
   name.erase(0, name.find_first_not_of('-'));
-  if (name != service.name || name.empty() || name.ends_with('-')) name += (name.empty() ? "" : "-") + runtime::to_hex(runtime::sha256(service.name)).substr(0, 6);
+  if (name != service.name || name.empty() || name.ends_with('-')) {
+    name += (name.empty() ? "" : "-") + runtime::to_hex(runtime::sha256(service.name)).substr(0, 6);
+  }
   return service.component.empty() ? "template-" + name : name;
 }
 

@@ -119,12 +119,17 @@ TEST(Blueprint, TakesNoHelperForEtcd) {
 }
 
 TEST(Blueprint, KnowsSecretsByTheirForm) {
-  for (const char* answer : {"me:pin@proxy:80", "--v=2 --storage-driver-password=pin", "--master=https://me:pin@api"}) EXPECT_TRUE(is_secret_answer({.variable = "A"}, answer)) << answer;
-  for (const char* answer : {"pause:3@sha256:0123abcd", "--token-auth-file=/a"}) EXPECT_FALSE(is_secret_answer({.variable = "A"}, answer)) << answer;
+  for (const char* answer : {"me:pin@proxy:80", "--v=2 --storage-driver-password=pin", "--master=https://me:pin@api"}) {
+    EXPECT_TRUE(is_secret_answer({.variable = "A"}, answer)) << answer;
+  }
+  for (const char* answer : {"pause:3@sha256:0123abcd", "--token-auth-file=/a"}) {
+    EXPECT_FALSE(is_secret_answer({.variable = "A"}, answer)) << answer;
+  }
 }
 
 TEST(Blueprint, NamesTheLineOfTheSource) {
-  const Blueprint blueprint = blueprint_of_compose("{{- if false }}\nb:\n  command: --odd\n{{- end }}\na:\n  image: kubelet\n  command: --odd\n");
+  const Blueprint blueprint =
+      blueprint_of_compose("{{- if false }}\nb:\n  command: --odd\n{{- end }}\na:\n  image: kubelet\n  command: --odd\n");
   EXPECT_EQ(blueprint.flaws.at(0).problem.line, 7U);
 }
 
@@ -134,10 +139,13 @@ TEST(Blueprint, IgnoresUnknownVariablesOfEtcd) {
 }
 
 TEST(Blueprint, HoldsNoSecret) {
-  TemplateVersion version = version_with_compose("a: {image: x, command: 'kube-apiserver --event-ttl=${PIN}'}\nb: {image: x, environment: {A: '${CLIENT_SECRET} ${PROXY}'}}");
-  version.questions = {{.variable = "PIN", .type = QuestionType::password, .length_most = 8}, {.variable = "CLIENT_SECRET"}, {.variable = "PROXY"}};
+  TemplateVersion version = version_with_compose(
+      "a: {image: x, command: 'kube-apiserver --event-ttl=${PIN}'}\nb: {image: x, environment: {A: '${CLIENT_SECRET} ${PROXY}'}}");
+  version.questions = {
+      {.variable = "PIN", .type = QuestionType::password, .length_most = 8}, {.variable = "CLIENT_SECRET"}, {.variable = "PROXY"}};
   Problems problems;
-  const Blueprint blueprint = make_blueprint(version, {{"PIN", "4711s"}, {"CLIENT_SECRET", "4711s"}, {"PROXY", "http://me:4711s@proxy"}}, {}, problems);
+  const Blueprint blueprint =
+      make_blueprint(version, {{"PIN", "4711s"}, {"CLIENT_SECRET", "4711s"}, {"PROXY", "http://me:4711s@proxy"}}, {}, problems);
   EXPECT_THAT(to_json(blueprint).dump(), Not(HasSubstr("4711s")));
   EXPECT_THAT(untested_of(blueprint, "a"), Contains("command.--event-ttl"));
   EXPECT_EQ(to_json(make_blueprint(version, blueprint.answers, {}, problems)), to_json(blueprint));

@@ -11,7 +11,8 @@ inline TemplateVersion version_with_compose(const std::string& compose, const st
 }
 
 /// Throws if the text has mistakes.
-inline Blueprint blueprint_of_compose(const std::string& compose, const std::string& release = "v1.12.7", const BlueprintOptions& options = {}) {
+inline Blueprint blueprint_of_compose(const std::string& compose, const std::string& release = "v1.12.7",
+                                      const BlueprintOptions& options = {}) {
   Problems problems;
   Blueprint blueprint = make_blueprint(version_with_compose(compose, release), {}, options, problems);
   if (has_errors(problems)) throw std::invalid_argument(to_text(problems.front()));

@@ -39,12 +39,14 @@ bool is_version_folder(std::string_view name) {
 /// Project templates and charts for Helm lie in the same kind of folders, and are none of ours.
 bool has_compose_file(runtime::Disk& disk, const std::string& path) {
   const auto listed = disk.list(path);
-  return listed && std::any_of(listed.value().begin(), listed.value().end(), [](const std::string& name) { return name.find("compose.y") != name.npos; });
+  return listed && std::any_of(listed.value().begin(), listed.value().end(),
+                               [](const std::string& name) { return name.find("compose.y") != name.npos; });
 }
 
 bool is_template_folder(runtime::Disk& disk, const std::string& path) {
   const std::vector<std::string> names = directories_in(disk, path);
-  return std::any_of(names.begin(), names.end(), [&](const std::string& name) { return is_version_folder(name) && has_compose_file(disk, path + "/" + name); });
+  return std::any_of(names.begin(), names.end(),
+                     [&](const std::string& name) { return is_version_folder(name) && has_compose_file(disk, path + "/" + name); });
 }
 
 /// Where every folder is meant to be a template for us, one without any compose file is a mistake that its author wants to hear of.
@@ -55,7 +57,8 @@ bool is_meant_as_template(runtime::Disk& disk, const std::string& group, const s
 }
 
 void read_configuration(runtime::Disk& disk, const std::string& root, Template& read) {
-  const bool is_newer_name = !disk.exists(root + "/" + read.folder + "/config.yml") && disk.exists(root + "/" + read.folder + "/template.yml");
+  const bool is_newer_name =
+      !disk.exists(root + "/" + read.folder + "/config.yml") && disk.exists(root + "/" + read.folder + "/template.yml");
   const std::string file = read.folder + (is_newer_name ? "/template.yml" : "/config.yml");
   const auto text = disk.read(root + "/" + file, file_bytes_max);
   if (!text) return read.problems.push_back({file, 0, "", "is missing; expected name, category and version", true});
@@ -66,16 +69,22 @@ void read_configuration(runtime::Disk& disk, const std::string& root, Template& 
   read.category = fields.text("category");
   read.description = fields.text("description");
   read.default_version = fields.text({"version", "defaultVersion", "default_version"});
-  for (const char* key : {"categories", "labels", "projectURL", "project_url", "license", "maintainer", "minimum_rancher_version", "maximum_rancher_version", "uuid", "isSystem", "path"}) (void)fields.value(key);
+  for (const char* key : {"categories", "labels", "projectURL", "project_url", "license", "maintainer", "minimum_rancher_version",
+                          "maximum_rancher_version", "uuid", "isSystem", "path"}) {
+    (void)fields.value(key);
+  }
   fields.check_keys();
-  if (!read.default_version.empty() && read.find(read.default_version) == nullptr) fields.complain("version", read.default_version + " is none of its versions; new users get the newest", true);
+  if (!read.default_version.empty() && read.find(read.default_version) == nullptr) {
+    fields.complain("version", read.default_version + " is none of its versions; new users get the newest", true);
+  }
 }
 
 void check_versions(Template& read) {
   for (std::size_t at = 1; at < read.versions.size(); ++at) {
     TemplateVersion &one = read.versions[at - 1], &other = read.versions[at];
     if (one.version.empty() || one.version != other.version) continue;
-    other.problems.push_back({other.folder, 0, ".catalog.version", "is " + other.version + ", as in " + one.folder + "; people cannot tell them apart", true});
+    other.problems.push_back(
+        {other.folder, 0, ".catalog.version", "is " + other.version + ", as in " + one.folder + "; people cannot tell them apart", true});
   }
 }
 
@@ -91,7 +100,9 @@ Template read_one_template(runtime::Disk& disk, const std::string& root, const s
     if (has_compose_file(disk, root + "/" + version)) read.versions.push_back(read_template_version(disk, root, version));
     else read.problems.push_back({version, 0, "", no_compose_file});
   }
-  const auto is_older = [](const TemplateVersion& one, const TemplateVersion& other) { return is_newer(other.version, one.version) || (one.version == other.version && is_newer(other.number, one.number)); };
+  const auto is_older = [](const TemplateVersion& one, const TemplateVersion& other) {
+    return is_newer(other.version, one.version) || (one.version == other.version && is_newer(other.number, one.number));
+  };
   std::stable_sort(read.versions.begin(), read.versions.end(), is_older);
   check_versions(read);
   read_configuration(disk, root, read);
@@ -111,7 +122,9 @@ std::vector<std::string> find_folders(runtime::Disk& disk, std::string& root) {
     if (!group.ends_with("templates")) continue;
     for (const std::string& name : directories_in(disk, root + "/" + group)) {
       const std::string path = std::string(root).append("/").append(group).append("/").append(name);
-      if (is_template_folder(disk, path) || is_meant_as_template(disk, group, path)) folders.push_back(std::string(group).append("/").append(name));
+      if (is_template_folder(disk, path) || is_meant_as_template(disk, group, path)) {
+        folders.push_back(std::string(group).append("/").append(name));
+      }
     }
   }
   return folders;
@@ -143,8 +156,13 @@ runtime::Result<Catalog> read_catalog(runtime::Disk& disk, const std::string& ro
   catalog.root = root;
   while (catalog.root.size() > 1 && catalog.root.ends_with('/')) catalog.root.pop_back();
   if (!is_directory(disk, catalog.root)) return Error(ErrorCode::not_found, root + " is no folder; expected one with a catalog");
-  for (const std::string& folder : find_folders(disk, catalog.root)) catalog.templates.push_back(read_one_template(disk, catalog.root, folder));
-  if (catalog.templates.empty()) return Error(ErrorCode::not_found, root + " holds no templates; expected infra-templates/NAME/config.yml and numbered folders beside it");
+  for (const std::string& folder : find_folders(disk, catalog.root)) {
+    catalog.templates.push_back(read_one_template(disk, catalog.root, folder));
+  }
+  if (catalog.templates.empty()) {
+    return Error(ErrorCode::not_found,
+                 root + " holds no templates; expected infra-templates/NAME/config.yml and numbered folders beside it");
+  }
   return catalog;
 }
 
@@ -158,7 +176,8 @@ runtime::Result<const Template*> find_template(const Catalog& catalog, std::stri
   if (name.empty() && catalog.templates.size() == 1) return &catalog.templates.front();
   std::vector<std::string> names;
   for (const Template& each : catalog.templates) names.push_back(each.id);
-  for (const std::string_view wanted : name.empty() ? std::vector<std::string_view>{"infra*k8s", "k8s", "kubernetes", "Kubernetes"} : std::vector<std::string_view>{name}) {
+  for (const std::string_view wanted :
+       name.empty() ? std::vector<std::string_view>{"infra*k8s", "k8s", "kubernetes", "Kubernetes"} : std::vector<std::string_view>{name}) {
     for (const Template& each : catalog.templates) {
       if (each.id == wanted || each.folder == wanted || each.base + "*" + each.id == wanted) return &each;
     }
@@ -168,8 +187,11 @@ runtime::Result<const Template*> find_template(const Catalog& catalog, std::stri
   }
   const std::vector<std::string_view> known(names.begin(), names.end());
   const std::string_view meant = language::nearest(name, known);
-  if (!meant.empty()) return Error(ErrorCode::not_found, "there is no template " + std::string(name) + "; is " + std::string(meant) + " meant?");
-  return Error(ErrorCode::not_found, (name.empty() ? "the catalog has several templates" : "there is no template " + std::string(name)) + "; expected one of " + runtime::joined(names, ", "));
+  if (!meant.empty()) {
+    return Error(ErrorCode::not_found, "there is no template " + std::string(name) + "; is " + std::string(meant) + " meant?");
+  }
+  return Error(ErrorCode::not_found, (name.empty() ? "the catalog has several templates" : "there is no template " + std::string(name)) +
+                                         "; expected one of " + runtime::joined(names, ", "));
 }
 
 }  // namespace skidpad::catalog

@@ -26,7 +26,8 @@ Catalog read(const std::string& root = sample) {
 /// A copy of the sample that a test can change.
 class ChangedCatalog {
  public:
-  explicit ChangedCatalog(const std::string& name) : root_(fs::path(::testing::TempDir()) / ("skidpad-catalog-" + name + "-" + std::to_string(::getpid()))) {
+  explicit ChangedCatalog(const std::string& name)
+      : root_(fs::path(::testing::TempDir()) / ("skidpad-catalog-" + name + "-" + std::to_string(::getpid()))) {
     fs::copy(sample, root_, fs::copy_options::recursive);
   }
   ~ChangedCatalog() { fs::remove_all(root_); }
@@ -86,7 +87,8 @@ TEST(Catalog, HealthAndScaleComeBackAsTheyWere) {
           const YamlValue* written = service.value.find_value(field);
           if (written == nullptr) continue;
           const bool is_check = field == std::string("health_check");
-          const YamlValue again = is_check ? to_yaml(read_health_check(*written, file, "", problems)) : to_yaml(read_scale_policy(*written, file, "", problems));
+          const YamlValue again = is_check ? to_yaml(read_health_check(*written, file, "", problems))
+                                           : to_yaml(read_scale_policy(*written, file, "", problems));
           std::map<std::string, std::string> before, after;
           for (const YamlEntry& entry : written->entries) before[entry.key] = write_yaml(entry.value);
           for (const YamlEntry& entry : again.entries) after[entry.key] = write_yaml(entry.value);
@@ -104,7 +106,13 @@ TEST(Catalog, AnswersFillInTemplates) {
   const Catalog catalog = read();
   const TemplateVersion& version = *catalog.templates.front().find("1");
   Problems problems;
-  const Answers answers = complete_answers(version.questions, {{"JOIN_TOKEN", "true: #12"}, {"CONSTRAINT_TYPE", "required"}, {"AUDIT_LOGS", "Yes"}, {"KUBELET_FLAGS", "--v=2 --x='a b'"}, {"CLOUD_CONFIG", "[a]\nb: $c"}}, problems);
+  const Answers answers = complete_answers(version.questions,
+                                           {{"JOIN_TOKEN", "true: #12"},
+                                            {"CONSTRAINT_TYPE", "required"},
+                                            {"AUDIT_LOGS", "Yes"},
+                                            {"KUBELET_FLAGS", "--v=2 --x='a b'"},
+                                            {"CLOUD_CONFIG", "[a]\nb: $c"}},
+                                           problems);
   const Rendered rendered = render(version, answers, Surroundings(), problems);
   ASSERT_EQ(all_of(problems), "");
   ASSERT_EQ(rendered.files.size(), 2U);
@@ -114,7 +122,8 @@ TEST(Catalog, AnswersFillInTemplates) {
   EXPECT_EQ(kubelet.find_value("environment")->find_value("CLOUD_CONFIG")->text, "[a]\nb: $c\n");
   EXPECT_EQ(kubelet.find_value("command")->entries.back().value.text, "--x='a b'");
   EXPECT_EQ(again.find_value("kubernetes")->find_value("command")->entries.back().value.text, "--audit-log-path=-");
-  const auto etcd = std::find_if(rendered.services.begin(), rendered.services.end(), [](const Service& service) { return service.name == "etcd"; });
+  const auto etcd =
+      std::find_if(rendered.services.begin(), rendered.services.end(), [](const Service& service) { return service.name == "etcd"; });
   EXPECT_EQ(etcd->scale_policy->most, 3);
   EXPECT_EQ(etcd->sidekicks, std::vector<std::string>{"data"});
   EXPECT_EQ(etcd->affinities, (std::vector<Affinity>{{"host_label", true, false, "etcd=true"}}));
@@ -130,11 +139,13 @@ TEST(Catalog, RefusesAnswersByTheirNames) {
   for (const Case& one : {
            Case{{}, "answers: JOIN_TOKEN: is required and has no answer (Token that hosts join with)"},
            Case{{{"JOIN_TOKEN", "short"}}, "answers: JOIN_TOKEN: does not fit its question"},
-           Case{{{"JOIN_TOKEN", "long enough"}, {"CLOUD_PROVIDER", "gce"}}, "answers: CLOUD_PROVIDER: \"gce\" is none of its options: rancher, aws, azure"},
+           Case{{{"JOIN_TOKEN", "long enough"}, {"CLOUD_PROVIDER", "gce"}},
+                "answers: CLOUD_PROVIDER: \"gce\" is none of its options: rancher, aws, azure"},
            Case{{{"JOIN_TOKEN", "long enough"}, {"AUDIT_LOGS", "maybe"}}, "answers: AUDIT_LOGS: \"maybe\" is neither true nor false"},
            Case{{{"JOIN_TOKEN", "long enough"}, {"ETCD_MEMBERS", "three"}}, "answers: ETCD_MEMBERS: \"three\" is no whole number"},
            Case{{{"JOIN_TOKEN", "long enough"}, {"ETCD_MEMBERS", "8"}}, "answers: ETCD_MEMBERS: 8 is more than 7"},
-           Case{{{"JOIN_TOKEN", "long enough"}, {"AUDIT_LOG", "true"}}, "answers: AUDIT_LOG: is no question of this template; is AUDIT_LOGS meant?"},
+           Case{{{"JOIN_TOKEN", "long enough"}, {"AUDIT_LOG", "true"}},
+                "answers: AUDIT_LOG: is no question of this template; is AUDIT_LOGS meant?"},
        }) {
     Problems problems;
     (void)complete_answers(catalog.templates.front().find("1")->questions, one.answers, problems);
@@ -148,20 +159,35 @@ TEST(Catalog, NamesFileLineAndFieldOfEachMistake) {
     const char *file, *old, *fresh, *complaint;
   };
   for (const Case& one : {
-           Case{"1/rancher-compose.yml", "minimum_rancher_version", "minimun_rancher_version", "error: infra-templates/kubernetes/1/rancher-compose.yml:5: .catalog.minimun_rancher_version: is no key that is known here; is minimum_rancher_version meant?\n"},
-           Case{"1/rancher-compose.yml", "label: Cloud provider", "lable: Cloud provider", "error: infra-templates/kubernetes/1/rancher-compose.yml:9: .catalog.questions[0].lable: is no key that is known here; is label meant?\n"},
-           Case{"1/rancher-compose.yml", "type: boolean", "type: truth", "error: infra-templates/kubernetes/1/rancher-compose.yml:23: .catalog.questions[2].type: \"truth\" is no type of question; expected one of string, boolean, int, enum, multiline, password, secret, service, certificate\n"},
-           Case{"1/rancher-compose.yml", "'>=1.32.0 <1.33.4'", "'~1.32'", "error: infra-templates/kubernetes/1/rancher-compose.yml:6: .catalog.upgrade_from: \"~1.32\" has no version with three numbers, such as 1.2.3 or 1.2.x\n"},
-           Case{"1/rancher-compose.yml", "strategy: recreateOnQuorum", "strategy: rebuild", "error: infra-templates/kubernetes/1/rancher-compose.yml:68: etcd.health_check.strategy: \"rebuild\" is no strategy; expected one of none, recreate, recreateOnQuorum\n"},
-           Case{"1/docker-compose.yml.tpl", "{{- end }}\n  command", "\n  command", "error: infra-templates/kubernetes/1/docker-compose.yml.tpl:6: has a {{if}} without its {{end}}\n"},
-           Case{"0/docker-compose.yml", "sidekicks: data", "sidekicks: date", "error: infra-templates/kubernetes/0: etcd.labels: io.rancher.sidekicks names \"date\", which is no service of this template\n"},
+           Case{"1/rancher-compose.yml", "minimum_rancher_version", "minimun_rancher_version",
+                "error: infra-templates/kubernetes/1/rancher-compose.yml:5: .catalog.minimun_rancher_version: is no key that is known "
+                "here; is minimum_rancher_version meant?\n"},
+           Case{"1/rancher-compose.yml", "label: Cloud provider", "lable: Cloud provider",
+                "error: infra-templates/kubernetes/1/rancher-compose.yml:9: .catalog.questions[0].lable: is no key that is known here; is "
+                "label meant?\n"},
+           Case{"1/rancher-compose.yml", "type: boolean", "type: truth",
+                "error: infra-templates/kubernetes/1/rancher-compose.yml:23: .catalog.questions[2].type: \"truth\" is no type of question; "
+                "expected one of string, boolean, int, enum, multiline, password, secret, service, certificate\n"},
+           Case{"1/rancher-compose.yml", "'>=1.32.0 <1.33.4'", "'~1.32'",
+                "error: infra-templates/kubernetes/1/rancher-compose.yml:6: .catalog.upgrade_from: \"~1.32\" has no version with three "
+                "numbers, such as 1.2.3 or 1.2.x\n"},
+           Case{"1/rancher-compose.yml", "strategy: recreateOnQuorum", "strategy: rebuild",
+                "error: infra-templates/kubernetes/1/rancher-compose.yml:68: etcd.health_check.strategy: \"rebuild\" is no strategy; "
+                "expected one of none, recreate, recreateOnQuorum\n"},
+           Case{"1/docker-compose.yml.tpl", "{{- end }}\n  command", "\n  command",
+                "error: infra-templates/kubernetes/1/docker-compose.yml.tpl:6: has a {{if}} without its {{end}}\n"},
+           Case{"0/docker-compose.yml", "sidekicks: data", "sidekicks: date",
+                "error: infra-templates/kubernetes/0: etcd.labels: io.rancher.sidekicks names \"date\", which is no service of this "
+                "template\n"},
            Case{"0/rancher-compose.yml", "kubernetes:\n", "kubernetes: [\n", "error: infra-templates/kubernetes/0/rancher-compose.yml:"},
        }) {
     const ChangedCatalog changed("mistakes");
     changed.write(one.file, replaced(changed.text(one.file), one.old, one.fresh));
     std::string complaints;
     const Catalog catalog = read(changed.root());
-    for (const TemplateVersion& version : catalog.templates.front().versions) complaints += all_of(version.problems) + all_of(try_answers(version));
+    for (const TemplateVersion& version : catalog.templates.front().versions) {
+      complaints += all_of(version.problems) + all_of(try_answers(version));
+    }
     EXPECT_NE(complaints.find(one.complaint), complaints.npos) << "expected " << one.complaint << "got " << complaints;
   }
 }
@@ -184,13 +210,18 @@ TEST(Catalog, ReadsEachSpellingThatRancherTakes) {
     const char *name, *file, *text;
   };
   for (const Case& one : {
-           Case{"camel", "rancher-compose.yml", ".catalog:\n  version: v1.34.9-a\n  minimumRancherVersion: v1.6.1\n  upgradeFrom: '>=1.0.0'\n"},
-           Case{"whole", "compose.yml", "version: '2'\ncatalog:\n  version: v1.34.9-a\n  minimum_rancher_version: v1.6.1\n  upgrade_from: '>=1.0.0'\nservices:\n  etcd:\n    image: etcd\n"},
+           Case{"camel", "rancher-compose.yml",
+                ".catalog:\n  version: v1.34.9-a\n  minimumRancherVersion: v1.6.1\n  upgradeFrom: '>=1.0.0'\n"},
+           Case{"whole", "compose.yml",
+                "version: '2'\ncatalog:\n  version: v1.34.9-a\n  minimum_rancher_version: v1.6.1\n  upgrade_from: '>=1.0.0'\nservices:\n  "
+                "etcd:\n    image: etcd\n"},
            Case{"own", "template-version.yml", "version: v1.34.9-a\nminimum_rancher_version: v1.6.1\nupgrade_from: '>=1.0.0'\n"},
        }) {
     const ChangedCatalog changed(one.name);
     changed.write(std::string("9/") + one.file, one.text);
-    if (std::string_view(one.file) != "compose.yml") changed.write("9/docker-compose.yml", "version: '2'\nservices:\n  etcd:\n    image: etcd\n");
+    if (std::string_view(one.file) != "compose.yml") {
+      changed.write("9/docker-compose.yml", "version: '2'\nservices:\n  etcd:\n    image: etcd\n");
+    }
     const Catalog catalog = read(changed.root());
     const TemplateVersion* version = catalog.templates.front().find("9");
     ASSERT_NE(version, nullptr) << one.name;
@@ -212,13 +243,16 @@ TEST(Catalog, ReadsEachSpellingThatRancherTakes) {
 TEST(Catalog, MissesNoVersionWithoutAWord) {
   const ChangedCatalog changed("empty");
   changed.write("9/README.md", "soon");
-  EXPECT_NE(all_of(read(changed.root()).templates.front().problems).find("infra-templates/kubernetes/9: has no compose file"), std::string::npos);
+  EXPECT_NE(all_of(read(changed.root()).templates.front().problems).find("infra-templates/kubernetes/9: has no compose file"),
+            std::string::npos);
 }
 
 std::string offers_of(const std::string& root, const OfferPolicy& policy) {
   const Catalog catalog = read(root);
   std::string text;
-  for (const Offer& offer : find_offers(catalog.templates.front(), policy)) text += offer.version->number + " " + std::string(to_text(offer.refusal)) + "\n";
+  for (const Offer& offer : find_offers(catalog.templates.front(), policy)) {
+    text += offer.version->number + " " + std::string(to_text(offer.refusal)) + "\n";
+  }
   return text;
 }
 

@@ -50,7 +50,9 @@ const CommandWord* script_among(std::span<const CommandWord> words) {
 }
 
 bool runs_its_arguments(const std::string& word) {
-  return client::cel::is_full_match(word, R"(\w+=.*|.*sh|(.*/)?(exec|then|else|do|env|nice|ionice|nohup|setsid|sudo|gosu|su-exec|chroot|nsenter|tini|dumb-init|go-runner))");
+  return client::cel::is_full_match(
+      word,
+      R"(\w+=.*|.*sh|(.*/)?(exec|then|else|do|env|nice|ionice|nohup|setsid|sudo|gosu|su-exec|chroot|nsenter|tini|dumb-init|go-runner))");
 }
 
 void read_written_flags(std::span<const CommandWord> words, ComponentCommand& command) {
@@ -76,7 +78,9 @@ void read_written_flags(std::span<const CommandWord> words, ComponentCommand& co
 /// Reads nothing unless one of the words is a component's program.
 void read_named_program(std::span<const CommandWord> words, bool holds_all, ComponentCommand& command) {
   const auto is_component = [](const CommandWord& word) { return !component_called(last_path_part(word.text), false).empty(); };
-  if (std::ranges::none_of(words, [](const CommandWord& word) { return !component_called(last_path_part(word.text), true).empty(); })) return;
+  if (std::ranges::none_of(words, [](const CommandWord& word) { return !component_called(last_path_part(word.text), true).empty(); })) {
+    return;
+  }
   const bool is_wrapped = runs_its_arguments(words[0].text);
   const auto dashes = std::ranges::find(words, "--", &CommandWord::text);
   const std::size_t first = dashes == words.end() || is_component(words[0]) ? 0 : static_cast<std::size_t>(dashes - words.begin()) + 1;
@@ -136,12 +140,15 @@ std::string ComponentCommand::value_of(std::string_view name, std::string_view o
   return std::string(otherwise);
 }
 
-std::string component_of_image(const std::string& image) { return component_in_image(last_path_part(client::machines::image_repository(image))); }
+std::string component_of_image(const std::string& image) {
+  return component_in_image(last_path_part(client::machines::image_repository(image)));
+}
 
 std::string release_in_image(const ComponentCommand& command) { return release_in_tag(command.image, command.component); }
 
 ComponentCommand read_component_command(const Service& service, const ServiceFields& fields) {
-  ComponentCommand command{.image = service.image, .has_host_network = fields.text("net") == "host" || fields.text("network_mode") == "host"};
+  ComponentCommand command{.image = service.image,
+                           .has_host_network = fields.text("net") == "host" || fields.text("network_mode") == "host"};
   std::vector<CommandWord> words = fields.entrypoint;
   words.insert(words.end(), fields.command.begin(), fields.command.end());
   const std::string base = last_path_part(client::machines::image_repository(service.image));
@@ -152,7 +159,10 @@ ComponentCommand read_component_command(const Service& service, const ServiceFie
   if (command.component.empty()) {
     const std::string of_image = component_in_image(base);
     if (words.empty() || is_flag_word(words[0])) command.component = of_image;
-    if (command.component.empty()) command.component = component_called(service.name == "kubernetes" ? "kube-apiserver" : service.name, holds_all || of_image == "kube-" + service.name);
+    if (command.component.empty()) {
+      command.component =
+          component_called(service.name == "kubernetes" ? "kube-apiserver" : service.name, holds_all || of_image == "kube-" + service.name);
+    }
     if (command.component.empty()) return command;
     if (script == nullptr) read_unnamed_program(words, command);
   }

@@ -6,7 +6,8 @@
 
 namespace skidpad::catalog {
 
-inline constexpr const char* component_names[] = {"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"};
+inline constexpr const char* component_names[] = {"etcd",           "kube-apiserver", "kube-controller-manager",
+                                                  "kube-scheduler", "kubelet",        "kube-proxy"};
 
 struct WrittenFlag {
   std::string name;  ///< without the dashes in front

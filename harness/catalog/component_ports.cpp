@@ -1,4 +1,5 @@
-// Sources: the changelogs and command-line references of Kubernetes, etcd's configuration guide, and the health checks of Rancher's catalog.
+// Sources: the changelogs and command-line references of Kubernetes, etcd's configuration guide, and the health checks of Rancher's
+// catalog.
 #include "harness/catalog/component_ports.hpp"
 
 #include <algorithm>
@@ -41,13 +42,15 @@ class PortTable {
  private:
   ServedPort& add(ServedPort served, const std::string& port, std::string_view address = "") {
     served.port = port_named_in(port);
-    const bool is_loopback = address.starts_with("127.") || address.starts_with("localhost") || address == "::1" || address.starts_with("[::1]");
+    const bool is_loopback =
+        address.starts_with("127.") || address.starts_with("localhost") || address == "::1" || address.starts_with("[::1]");
     served.is_reachable = command_.has_host_network || !is_loopback;
     return ports_.emplace_back(std::move(served));
   }
 
   void add_urls(const ServedPort& served, const std::string& urls) {
-    const bool checks_clients = command_.value_of("client-cert-auth") == "true" || !command_.value_of("trusted-ca-file", command_.value_of("ca-file")).empty();
+    const bool checks_clients =
+        command_.value_of("client-cert-auth") == "true" || !command_.value_of("trusted-ca-file", command_.value_of("ca-file")).empty();
     std::istringstream list(urls);
     for (std::string url; std::getline(list, url, ',');) {
       const std::size_t scheme = url.find("://");
@@ -57,7 +60,8 @@ class PortTable {
 
   void add_etcd() {
     ServedPort served{.port_here = 2381, .paths = {"/health"}};
-    const bool has_health_proxy = client::machines::image_repository(command_.image).ends_with("rancher/etcd") && compare(release_, {2, 3, 0}) >= 0;
+    const bool has_health_proxy =
+        client::machines::image_repository(command_.image).ends_with("rancher/etcd") && compare(release_, {2, 3, 0}) >= 0;
     if (has_health_proxy) add(served, "2378");
     served.other_paths = {"/metrics"};
     if (compare(release_, {3, 5, 11}) >= 0) served.other_paths = {"/metrics", "/livez", "/readyz"};
@@ -84,17 +88,23 @@ class PortTable {
     if (release_.minor >= 16) served.paths = {"/healthz", "/livez", "/readyz", "/version"};
     // With RBAC, a client without credentials may ask only for the sum of the checks.
     if (command_.value_of("authorization-mode").find("RBAC") == std::string::npos) served.other_paths = single_checks(served.paths);
-    add(served, command_.value_of("secure-port", "6443"), command_.value_of("bind-address")).needs_credentials = refuses_anonymous() || release_.minor < 6;
+    add(served, command_.value_of("secure-port", "6443"), command_.value_of("bind-address")).needs_credentials =
+        refuses_anonymous() || release_.minor < 6;
     served.other_paths = single_checks(served.paths);
     served.other_paths.insert(served.other_paths.begin(), {"/", "/api", "/apis", "/metrics"});
-    if (release_.minor < 20) add(served, command_.value_of("insecure-port", command_.value_of("port", "8080")), command_.value_of("insecure-bind-address", command_.value_of("address", "127.0.0.1")));
+    if (release_.minor < 20) {
+      add(served, command_.value_of("insecure-port", command_.value_of("port", "8080")),
+          command_.value_of("insecure-bind-address", command_.value_of("address", "127.0.0.1")));
+    }
   }
 
   /// Scheduler and controller-manager gained a port with TLS, and later lost the one without.
   void add_elected(const char* plain_port, int plain_until, std::int64_t secure_port, int secure_since) {
     ServedPort served{.port_here = secure_port, .paths = {"/healthz"}};
     if (command_.component == "kube-scheduler" && release_.minor >= 31) served.paths = {"/healthz", "/livez", "/readyz"};
-    if (release_.minor >= secure_since) add(served, command_.value_of("secure-port", std::to_string(secure_port)), command_.value_of("bind-address"));
+    if (release_.minor >= secure_since) {
+      add(served, command_.value_of("secure-port", std::to_string(secure_port)), command_.value_of("bind-address"));
+    }
     served.other_paths = {"/metrics", "/healthz/ping"};
     if (release_.minor < plain_until) add(served, command_.value_of("port", plain_port), command_.value_of("address"));
   }
@@ -139,19 +149,30 @@ std::vector<ServedPort> served_ports(const ComponentCommand& command) { return P
 
 CheckRuling rule_on_check(const ComponentCommand& command, const HealthCheck& check) {
   const std::vector<ServedPort> ports = served_ports(command);
-  const std::string who = command.component + (command.release.empty() ? "" : " " + command.release), port = "port " + std::to_string(*check.port);
+  const std::string who = command.component + (command.release.empty() ? "" : " " + command.release),
+                    port = "port " + std::to_string(*check.port);
   const auto served = std::ranges::find(ports, *check.port, &ServedPort::port);
   if (served == ports.end()) return {check, "port", who + " does not listen on " + port + "; expected " + reachable_ports_in_words(ports)};
-  if (!served->is_reachable) return {check, "port", who + " opens " + port + " only on its container's loopback address; expected another bind address, or net: host"};
+  if (!served->is_reachable) {
+    return {check, "port",
+            who + " opens " + port + " only on its container's loopback address; expected another bind address, or net: host"};
+  }
   CheckRuling ruling{check};
   ruling.running.port = served->port_here;
   if (check.request_line.empty()) return ruling;
-  if (served->needs_credentials) return {check, "request_line", who + " refuses requests without credentials on " + port + "; expected no request line, or another port"};
+  if (served->needs_credentials) {
+    return {check, "request_line",
+            who + " refuses requests without credentials on " + port + "; expected no request line, or another port"};
+  }
   const std::string target = split_command(check.request_line).at(1), path = target.substr(0, target.find('?'));
-  if (command.component == "etcd" && path != "/metrics" && !check.request_line.starts_with("GET ") && *check.port != 2378) return {check, "request_line", who + " refuses that method; expected GET"};
+  if (command.component == "etcd" && path != "/metrics" && !check.request_line.starts_with("GET ") && *check.port != 2378) {
+    return {check, "request_line", who + " refuses that method; expected GET"};
+  }
   if (std::ranges::count(served->paths, path) > 0) return ruling;
   if (std::ranges::count(served->other_paths, path) == 0) {
-    return {check, "request_line", who + " does not serve " + path + " on " + port + "; expected " + runtime::joined(served->paths.empty() ? served->other_paths : served->paths, " or ")};
+    return {check, "request_line",
+            who + " does not serve " + path + " on " + port + "; expected " +
+                runtime::joined(served->paths.empty() ? served->other_paths : served->paths, " or ")};
   }
   ruling.has_other_request = true;
   ruling.running.request_line = served->paths.empty() ? "" : "GET " + served->paths.front() + " HTTP/1.0";

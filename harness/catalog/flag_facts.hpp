@@ -1,6 +1,7 @@
 /// @file flag_facts.hpp
 /// The flags of Kubernetes 1.2 to 1.37 and etcd 2.0 to 3.7: in which minor releases each exists, and which values it takes.
-/// Limits: where the first or last release is not known exactly, the span is too wide, never too narrow. Names of feature gates are not known.
+/// Limits: where the first or last release is not known exactly, the span is too wide, never too narrow. Names of feature gates are not
+/// known.
 #pragma once
 
 #include <map>

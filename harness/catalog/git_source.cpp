@@ -37,7 +37,9 @@ class GitFetch {
     const std::size_t host = location.address.find("://");
     if (location.password.empty() || host == std::string::npos) return runtime::success();
     const std::string rest = location.address.substr(host + 3);
-    const std::string line = location.address.substr(0, host + 3) + runtime::percent_encode(location.user.empty() ? "token" : location.user) + ":" + runtime::percent_encode(location.password) + "@" + rest.substr(0, rest.find('/')) + "\n";
+    const std::string line = location.address.substr(0, host + 3) +
+                             runtime::percent_encode(location.user.empty() ? "token" : location.user) + ":" +
+                             runtime::percent_encode(location.password) + "@" + rest.substr(0, rest.find('/')) + "\n";
     (void)runtime_.disk().remove(credential_file());
     return runtime_.disk().create_exclusively(credential_file(), line, 0600);
   }
@@ -49,22 +51,41 @@ class GitFetch {
       CO_TRY(co_await git("init", std::move(init)));
     }
     const std::string branch = options_.location.branch.empty() ? "HEAD" : options_.location.branch;
-    const Words newest{"-C", repository, "fetch", "--quiet", "--depth=1", "--no-tags", "--no-recurse-submodules", "--end-of-options", options_.location.address, branch};
+    const Words newest{"-C",
+                       repository,
+                       "fetch",
+                       "--quiet",
+                       "--depth=1",
+                       "--no-tags",
+                       "--no-recurse-submodules",
+                       "--end-of-options",
+                       options_.location.address,
+                       branch};
     Words all = newest;
     std::erase(all, "--depth=1");
     auto fetched = co_await git("fetch", newest);
     // A web server that knows nothing of git gives whole files alone.
-    if (!fetched && fetched.error().message.find("does not support shallow") != std::string::npos) fetched = co_await git("fetch", std::move(all));
+    if (!fetched && fetched.error().message.find("does not support shallow") != std::string::npos) {
+      fetched = co_await git("fetch", std::move(all));
+    }
     if (!fetched) co_return fetched.error();
     // A link in a repository could name any file of this machine.
-    Words checkout{"-C", repository, "-c", "core.symlinks=false", "-c", "advice.detachedHead=false", "checkout", "--quiet", "--force", "--detach", "FETCH_HEAD"};
+    Words checkout{"-C",      repository, "-c",       "core.symlinks=false", "-c", "advice.detachedHead=false", "checkout",
+                   "--quiet", "--force",  "--detach", "FETCH_HEAD"};
     CO_TRY(co_await git("checkout", std::move(checkout)));
     co_return runtime::success();
   }
 
   std::map<std::string, std::string> environment() const {
-    std::map<std::string, std::string> variables{{"PATH", "/usr/local/bin:/usr/bin:/bin"}, {"HOME", options_.cache}, {"LC_ALL", "C"}, {"GIT_TERMINAL_PROMPT", "0"}, {"GIT_CONFIG_NOSYSTEM", "1"}, {"GIT_ALLOW_PROTOCOL", "https:http:ssh:git:file"}, {"GIT_SSH_COMMAND", "ssh -o BatchMode=yes"}};
-    for (const char* name : {"PATH", "SSH_AUTH_SOCK", "http_proxy", "https_proxy", "HTTPS_PROXY", "no_proxy", "NO_PROXY", "SSL_CERT_FILE", "SSL_CERT_DIR"}) {
+    std::map<std::string, std::string> variables{{"PATH", "/usr/local/bin:/usr/bin:/bin"},
+                                                 {"HOME", options_.cache},
+                                                 {"LC_ALL", "C"},
+                                                 {"GIT_TERMINAL_PROMPT", "0"},
+                                                 {"GIT_CONFIG_NOSYSTEM", "1"},
+                                                 {"GIT_ALLOW_PROTOCOL", "https:http:ssh:git:file"},
+                                                 {"GIT_SSH_COMMAND", "ssh -o BatchMode=yes"}};
+    for (const char* name :
+         {"PATH", "SSH_AUTH_SOCK", "http_proxy", "https_proxy", "HTTPS_PROXY", "no_proxy", "NO_PROXY", "SSL_CERT_FILE", "SSL_CERT_DIR"}) {
       if (std::string value = runtime_.environment(name); !value.empty()) variables[name] = std::move(value);
     }
     // The owner of a repository on this machine may be somebody else than who reads it here.
@@ -76,7 +97,9 @@ class GitFetch {
     runtime::ProcessSpec spec;
     spec.executable = "/usr/bin/env";
     spec.arguments = {"git", "-c", "credential.helper=", "-c", "core.hooksPath=/dev/null"};
-    if (!options_.location.password.empty()) spec.arguments.insert(spec.arguments.end(), {"-c", "credential.helper=store --file='" + credential_file() + "'"});
+    if (!options_.location.password.empty()) {
+      spec.arguments.insert(spec.arguments.end(), {"-c", "credential.helper=store --file='" + credential_file() + "'"});
+    }
     spec.arguments.insert(spec.arguments.end(), arguments.begin(), arguments.end());
     spec.environment = environment();
     auto ended = co_await runtime_.processes().run(std::move(spec));

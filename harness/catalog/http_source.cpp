@@ -55,7 +55,9 @@ class HttpFetch {
     }
     // An error page, or a server that shows no listings, must not take the place of the last good copy.
     if (std::none_of(files.begin(), files.end(), [](const auto& file) { return file.first.find("compose.y") != std::string::npos; })) {
-      const Error nothing(ErrorCode::not_found, options_.location.address + " holds no templates; expected infra-templates/NAME/config.yml and numbered folders beside it");
+      const Error nothing(
+          ErrorCode::not_found,
+          options_.location.address + " holds no templates; expected infra-templates/NAME/config.yml and numbered folders beside it");
       co_return nothing;
     }
     co_return store(files);
@@ -66,7 +68,8 @@ class HttpFetch {
   static void drop_common_folder(std::map<std::string, std::string>& files) {
     if (files.empty()) return;
     const std::string first = files.begin()->first.substr(0, files.begin()->first.find('/') + 1);
-    const bool is_common = !first.empty() && !first.ends_with("templates/") && std::all_of(files.begin(), files.end(), [&](const auto& file) { return file.first.starts_with(first); });
+    const bool is_common = !first.empty() && !first.ends_with("templates/") &&
+                           std::all_of(files.begin(), files.end(), [&](const auto& file) { return file.first.starts_with(first); });
     if (!is_common) return;
     std::map<std::string, std::string> inner;
     for (auto& [name, bytes] : files) inner[name.substr(first.size())] = std::move(bytes);
@@ -101,19 +104,25 @@ class HttpFetch {
       request.headers.set("Host", url.host);
       request.headers.set("User-Agent", "skidpad");
       // Not for where a server sends us on to.
-      if (!options_.location.password.empty() && host_of(address) == first_host) request.headers.set("Authorization", "Basic " + runtime::base64_encode(options_.location.user + ":" + options_.location.password));
+      if (!options_.location.password.empty() && host_of(address) == first_host) {
+        request.headers.set("Authorization", "Basic " + runtime::base64_encode(options_.location.user + ":" + options_.location.password));
+      }
       auto answer = co_await http.request(std::move(request), options_.time_max);
       if (!answer) co_return wrap(answer.error(), "GET " + address);
       const int status = answer.value().status;
       if (status == 200 && answer.value().body.size() <= archive_bytes_max) co_return std::move(answer.value().body);
       const std::string next(answer.value().headers.get("Location"));
       if (status < 300 || status >= 400 || next.empty()) {
-        const Error refused(ErrorCode::unavailable, "GET " + address + ": " + (status == 200 ? "more than " + std::to_string(archive_bytes_max) + " bytes" : std::to_string(status) + " " + std::string(runtime::status_text(status))));
+        const Error refused(ErrorCode::unavailable,
+                            "GET " + address + ": " +
+                                (status == 200 ? "more than " + std::to_string(archive_bytes_max) + " bytes"
+                                               : std::to_string(status) + " " + std::string(runtime::status_text(status))));
         co_return refused;
       }
       address = next.starts_with('/') ? (url.tls ? "https://" : "http://") + url.host + next : next;
     }
-    const Error lost(ErrorCode::unavailable, "GET " + options_.location.address + ": sent on more than " + std::to_string(redirects_max) + " times");
+    const Error lost(ErrorCode::unavailable,
+                     "GET " + options_.location.address + ": sent on more than " + std::to_string(redirects_max) + " times");
     co_return lost;
   }
 

@@ -24,7 +24,8 @@ struct Location {
   std::string branch;    ///< of a git repository; "": its own choice
 };
 
-/// "/srv/catalog", "https://git.example.com/team/catalog.git", "git@host:team/catalog", "https://example.com/catalog.tar.gz", "https://example.com/catalog/"
+/// "/srv/catalog", "https://git.example.com/team/catalog.git", "git@host:team/catalog", "https://example.com/catalog.tar.gz",
+/// "https://example.com/catalog/"
 /// @param branch  with one, it is a git repository
 /// invalid, with what was expected.
 runtime::Result<Location> read_location(std::string_view text, std::string_view branch = "");

@@ -32,7 +32,9 @@ TEST(Location, IsReadAsPeopleWriteIt) {
   const auto secret = read_location("https://me:p%40ss@example.com/catalog.git");
   EXPECT_EQ(secret.value().address, "https://example.com/catalog.git");
   EXPECT_EQ(secret.value().password, "p@ss");
-  for (const char* text : {"", "--upload-pack=x", "ftp://example.com/", "https://a b/", "https://example.com/catalog.zip"}) EXPECT_FALSE(read_location(text)) << text;
+  for (const char* text : {"", "--upload-pack=x", "ftp://example.com/", "https://a b/", "https://example.com/catalog.zip"}) {
+    EXPECT_FALSE(read_location(text)) << text;
+  }
   EXPECT_FALSE(read_location("https://example.com/x", "--output=y"));
 }
 

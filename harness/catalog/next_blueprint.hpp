@@ -11,9 +11,11 @@ Answers given_answers(const Blueprint& blueprint);
 /// Those for which the version has a question.
 Answers answers_for(const TemplateVersion& version, Answers answers);
 
-/// A version without services changes only the release. One that cannot be rendered with the answers changes nothing, and has the flaw `invalid`.
+/// A version without services changes only the release. One that cannot be rendered with the answers changes nothing, and has the flaw
+/// `invalid`.
 /// @param images  patterns of the user's images that the cluster can run
-Blueprint next_blueprint(const Blueprint& running, const TemplateVersion& version, const Answers& answers, const std::vector<std::string>& images);
+Blueprint next_blueprint(const Blueprint& running, const TemplateVersion& version, const Answers& answers,
+                         const std::vector<std::string>& images);
 
 /// Whether both ask for the same machines for etcd and the control plane.
 bool has_same_planes(const Blueprint& one, const Blueprint& other);

@@ -23,13 +23,18 @@ std::string limits_of(const TemplateVersion& version) {
 }
 
 Offer judge(const TemplateVersion& version, const OfferPolicy& policy) {
-  if (version.version == policy.running) return refuse(version, Refusal::running, "is what runs" + (version.withdrawn ? ", and was withdrawn: " + *version.withdrawn : ""));
+  if (version.version == policy.running) {
+    return refuse(version, Refusal::running, "is what runs" + (version.withdrawn ? ", and was withdrawn: " + *version.withdrawn : ""));
+  }
   if (version.withdrawn) return refuse(version, Refusal::withdrawn, "was withdrawn: " + *version.withdrawn);
-  const auto mistake = std::find_if(version.problems.begin(), version.problems.end(), [](const Problem& problem) { return !problem.is_warning; });
+  const auto mistake =
+      std::find_if(version.problems.begin(), version.problems.end(), [](const Problem& problem) { return !problem.is_warning; });
   const bool is_known = !version.version.empty() || mistake == version.problems.end();
   if (is_known && !is_newer(version.version, policy.running)) return refuse(version, Refusal::older, "is older than what runs");
   if (mistake != version.problems.end()) return refuse(version, Refusal::mistakes, "has a mistake: " + to_text(*mistake));
-  if (!is_between(version.manager_least, policy.manager, version.manager_most)) return refuse(version, Refusal::manager, "needs manager " + limits_of(version) + "; there is " + policy.manager);
+  if (!is_between(version.manager_least, policy.manager, version.manager_most)) {
+    return refuse(version, Refusal::manager, "needs manager " + limits_of(version) + "; there is " + policy.manager);
+  }
   if (!version.upgrade_from.empty()) {
     const auto fits = is_within(policy.running, version.upgrade_from);
     if (!fits || !fits.value()) return refuse(version, Refusal::upgrade_from, "can be reached only from " + version.upgrade_from);

@@ -20,11 +20,14 @@ bool has_errors(const Problems& problems) {
   return std::any_of(problems.begin(), problems.end(), [](const Problem& problem) { return !problem.is_warning; });
 }
 
-FieldReader::FieldReader(const YamlValue& map, std::string file, std::string path, Problems& problems) : map_(map), file_(std::move(file)), path_(std::move(path)), problems_(problems) {
+FieldReader::FieldReader(const YamlValue& map, std::string file, std::string path, Problems& problems)
+    : map_(map), file_(std::move(file)), path_(std::move(path)), problems_(problems) {
   if (map.kind == YamlValue::Kind::scalar || map.is_list()) complain("", "is no mapping; expected keys with values");
 }
 
-std::string FieldReader::path_of(std::string_view key) const { return path_ + (path_.empty() || key.empty() ? "" : ".") + std::string(key); }
+std::string FieldReader::path_of(std::string_view key) const {
+  return path_ + (path_.empty() || key.empty() ? "" : ".") + std::string(key);
+}
 
 void FieldReader::complain(std::string_view key, std::string what, bool is_warning) {
   std::size_t line = map_.position.line;

@@ -13,7 +13,15 @@ using language::in_quotes;
 
 constexpr std::int64_t number_max = 9'007'199'254'740'992;  // of what JavaScript, and so Rancher's page, can count
 
-constexpr std::array<std::pair<std::string_view, QuestionType>, 9> types{{{"string", QuestionType::string}, {"boolean", QuestionType::boolean}, {"int", QuestionType::integer}, {"enum", QuestionType::enumeration}, {"multiline", QuestionType::multiline}, {"password", QuestionType::password}, {"secret", QuestionType::secret}, {"service", QuestionType::service}, {"certificate", QuestionType::certificate}}};
+constexpr std::array<std::pair<std::string_view, QuestionType>, 9> types{{{"string", QuestionType::string},
+                                                                          {"boolean", QuestionType::boolean},
+                                                                          {"int", QuestionType::integer},
+                                                                          {"enum", QuestionType::enumeration},
+                                                                          {"multiline", QuestionType::multiline},
+                                                                          {"password", QuestionType::password},
+                                                                          {"secret", QuestionType::secret},
+                                                                          {"service", QuestionType::service},
+                                                                          {"certificate", QuestionType::certificate}}};
 
 std::string listed(const std::vector<std::string>& texts) {
   std::string list;
@@ -34,9 +42,13 @@ QuestionType read_type(FieldReader& fields) {
 
 void check_question(const Question& question, FieldReader& fields) {
   if (question.variable.empty()) fields.complain("variable", "is missing; expected the name of the answer");
-  if (question.type == QuestionType::enumeration && question.options.empty()) fields.complain("options", "is missing; expected the values that this enum can have");
+  if (question.type == QuestionType::enumeration && question.options.empty()) {
+    fields.complain("options", "is missing; expected the values that this enum can have");
+  }
   if (question.least && question.most && *question.least > *question.most) fields.complain("min", "is more than max");
-  if (question.length_least && question.length_most && *question.length_least > *question.length_most) fields.complain("min_length", "is more than max_length");
+  if (question.length_least && question.length_most && *question.length_least > *question.length_most) {
+    fields.complain("min_length", "is more than max_length");
+  }
   std::string initial = question.initial;
   if (initial.empty()) return;
   // People get to see it, and can choose another one.
@@ -44,7 +56,8 @@ void check_question(const Question& question, FieldReader& fields) {
 }
 
 std::size_t length_of(std::string_view text) {
-  return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
+  return static_cast<std::size_t>(
+      std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
 }
 
 /// "a-z0-9_-": ranges and single characters.
@@ -76,11 +89,19 @@ std::string trouble_with_number(const Question& question, std::string& answer) {
 
 std::string trouble_with_text(const Question& question, std::string_view answer) {
   const auto length = static_cast<std::int64_t>(length_of(answer));
-  if (question.length_least && length < *question.length_least) return "has " + std::to_string(length) + " characters; expected at least " + std::to_string(*question.length_least);
-  if (question.length_most && length > *question.length_most) return "has " + std::to_string(length) + " characters; expected at most " + std::to_string(*question.length_most);
+  if (question.length_least && length < *question.length_least) {
+    return "has " + std::to_string(length) + " characters; expected at least " + std::to_string(*question.length_least);
+  }
+  if (question.length_most && length > *question.length_most) {
+    return "has " + std::to_string(length) + " characters; expected at most " + std::to_string(*question.length_most);
+  }
   for (const char c : answer) {
-    const bool is_wrong = (!question.valid_characters.empty() && !is_among(c, question.valid_characters)) || is_among(c, question.invalid_characters);
-    if (is_wrong) return "has the character " + in_quotes(std::string_view(&c, 1)) + "; expected " + (question.valid_characters.empty() ? "none of " + question.invalid_characters : "only " + question.valid_characters);
+    const bool is_wrong =
+        (!question.valid_characters.empty() && !is_among(c, question.valid_characters)) || is_among(c, question.invalid_characters);
+    if (is_wrong) {
+      return "has the character " + in_quotes(std::string_view(&c, 1)) + "; expected " +
+             (question.valid_characters.empty() ? "none of " + question.invalid_characters : "only " + question.valid_characters);
+    }
   }
   return "";
 }
@@ -93,7 +114,9 @@ std::string_view to_text(QuestionType type) {
 
 std::vector<Question> read_questions(const YamlValue& list, const std::string& file, const std::string& path, Problems& problems) {
   std::vector<Question> questions;
-  if (list.kind != YamlValue::Kind::null && !list.is_list()) problems.push_back({file, list.position.line, path, "is no list; expected \"- variable: NAME\" and so on"});
+  if (list.kind != YamlValue::Kind::null && !list.is_list()) {
+    problems.push_back({file, list.position.line, path, "is no list; expected \"- variable: NAME\" and so on"});
+  }
   for (std::size_t at = 0; list.is_list() && at < list.entries.size(); ++at) {
     FieldReader fields(list.entries[at].value, file, path + "[" + std::to_string(at) + "]", problems);
     Question question;
@@ -113,7 +136,8 @@ std::vector<Question> read_questions(const YamlValue& list, const std::string& f
     question.invalid_characters = fields.text("invalid_chars");
     fields.check_keys();
     check_question(question, fields);
-    const bool is_known = std::any_of(questions.begin(), questions.end(), [&](const Question& each) { return each.variable == question.variable; });
+    const bool is_known =
+        std::any_of(questions.begin(), questions.end(), [&](const Question& each) { return each.variable == question.variable; });
     if (is_known) fields.complain("variable", question.variable + " is asked for twice; the last question counts", true);
     questions.push_back(std::move(question));
   }
@@ -130,10 +154,13 @@ std::string accept_answer(const Question& question, std::string& answer) {
     }
     case QuestionType::integer: return trouble_with_number(question, answer);
     case QuestionType::enumeration: {
-      const auto is_option = [&](const std::string& text) { return std::find(question.options.begin(), question.options.end(), text) != question.options.end(); };
+      const auto is_option = [&](const std::string& text) {
+        return std::find(question.options.begin(), question.options.end(), text) != question.options.end();
+      };
       if (is_option(answer)) return "";
       const auto truth = truth_of(answer);  // its options may say yes and no
-      const auto meant = std::find_if(question.options.begin(), question.options.end(), [&](const std::string& option) { return truth && truth_of(option) == truth; });
+      const auto meant = std::find_if(question.options.begin(), question.options.end(),
+                                      [&](const std::string& option) { return truth && truth_of(option) == truth; });
       if (meant == question.options.end()) return in_quotes(answer) + " is none of its options: " + listed(question.options);
       answer = *meant;
       return "";
@@ -145,13 +172,17 @@ std::string accept_answer(const Question& question, std::string& answer) {
 Answers complete_answers(const std::vector<Question>& questions, Answers given, Problems& problems) {
   Answers answers;
   std::vector<std::string_view> variables;
-  const auto complain = [&](const std::string& variable, std::string what) { problems.push_back({"answers", 0, variable, std::move(what)}); };
+  const auto complain = [&](const std::string& variable, std::string what) {
+    problems.push_back({"answers", 0, variable, std::move(what)});
+  };
   for (const Question& question : questions) {
     variables.push_back(question.variable);
     const auto found = given.find(question.variable);
     std::string answer = found == given.end() ? question.initial : found->second;
     if (answer.empty()) {
-      if (question.required) complain(question.variable, "is required and has no answer" + (question.label.empty() ? "" : " (" + question.label + ")"));
+      if (question.required) {
+        complain(question.variable, "is required and has no answer" + (question.label.empty() ? "" : " (" + question.label + ")"));
+      }
     } else if (const std::string trouble = accept_answer(question, answer); !trouble.empty() && found != given.end()) {
       complain(question.variable, question.is_secret() ? "does not fit its question" : trouble);
     }

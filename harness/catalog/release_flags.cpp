@@ -36,10 +36,15 @@ std::vector<std::string_view> flag_value_words(std::string_view value) {
 }
 
 /// The end of a sentence about a flag or word that the release surely lacks; none if it may have it.
-std::optional<std::string> why_release_lacks(const std::string& component, MinorRelease release, const FlagFacts& facts, std::string_view name) {
+std::optional<std::string> why_release_lacks(const std::string& component, MinorRelease release, const FlagFacts& facts,
+                                             std::string_view name) {
   if (const auto fact = facts.find(name); fact != facts.end()) {
-    if (fact->second.last != 0 && release > fact->second.last) return ": " + std::string(name) + " was removed after " + minor_release_text(fact->second.last);
-    if (release < fact->second.first && has_flag_facts(component, release)) return ": " + std::string(name) + " does not exist before " + minor_release_text(fact->second.first);
+    if (fact->second.last != 0 && release > fact->second.last) {
+      return ": " + std::string(name) + " was removed after " + minor_release_text(fact->second.last);
+    }
+    if (release < fact->second.first && has_flag_facts(component, release)) {
+      return ": " + std::string(name) + " does not exist before " + minor_release_text(fact->second.first);
+    }
     return std::nullopt;
   }
   if (release != 0 && !has_flag_facts(component, release)) return std::nullopt;
@@ -74,9 +79,13 @@ std::string expected_of_form(const std::string& name, const std::string& value) 
   static const RE2 gates(R"(( *([\w-]*:)? *\w+ *= *(?i:1|t|true|0|f|false) *(,|$)|,)*)");
   static const RE2 ranges(R"(( *(\d{1,3}(\.\d{1,3}){3}/([12]?\d|3[012])|[[:xdigit:]]*:[[:xdigit:]:.]*/\d{1,3}) *(,|$))*)");
   static const RE2 ports(R"((\d{1,5}([-+]\d{1,5})?)?)");
-  static const RE2 ciphers(R"(( *TLS_((RSA|ECDHE_(RSA|ECDSA))_WITH_)?(RC4_128|3DES_EDE_CBC|AES_(128|256)_(CBC|GCM)|CHACHA20_POLY1305)(_SHA(256|384)?)? *(,|$))*)");
+  static const RE2 ciphers(
+      R"(( *TLS_((RSA|ECDHE_(RSA|ECDSA))_WITH_)?(RC4_128|3DES_EDE_CBC|AES_(128|256)_(CBC|GCM)|CHACHA20_POLY1305)(_SHA(256|)"
+      R"(384)?)? *(,|$))*)");
   static const RE2 tls_version("(VersionTLS1[0-3]|TLS1\\.[23])?");
-  if (name.ends_with("cipher-suites") && !RE2::FullMatch(value, ciphers)) return "names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, between commas";
+  if (name.ends_with("cipher-suites") && !RE2::FullMatch(value, ciphers)) {
+    return "names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, between commas";
+  }
   if (name == "tls-min-version" && !RE2::FullMatch(value, tls_version)) return "a version such as VersionTLS12, or TLS1.2 for etcd";
   if (name == "feature-gates" && !RE2::FullMatch(value, gates)) return "NAME=true or NAME=false, between commas";
   if (name == "service-cluster-ip-range" && !RE2::FullMatch(value, ranges)) return "a range such as 10.43.0.0/16";
@@ -93,7 +102,9 @@ std::string why_value_is_refused(const FlagQuestion& flag, const std::string& na
   const FlagFacts& words = flag_words(flag.component, name);
   if (words.empty()) return "";
   for (const std::string_view word : flag_value_words(value)) {
-    if (const auto why = why_release_lacks(flag.component, minor_release_of(flag.release), words, word)) return start + (why->empty() ? ": it has a word that the release does not know" : *why);
+    if (const auto why = why_release_lacks(flag.component, minor_release_of(flag.release), words, word)) {
+      return start + (why->empty() ? ": it has a word that the release does not know" : *why);
+    }
   }
   return "";
 }
@@ -101,12 +112,18 @@ std::string why_value_is_refused(const FlagQuestion& flag, const std::string& na
 /// Empty for a flag that leaves the cluster's wiring alone.
 std::string why_flag_is_wiring(const FlagQuestion& flag, const std::string& name) {
   static const RE2 cloud(".*cloud.*|azure-.*|google-.*|provider-id");
-  static const RE2 files(".*(file|-dir|-path|kubeconfig|-certificate|-key|-directory)|config|.*-(provider|authentication|registry|migration)-config|auth.*-config|write-config-to");
+  static const RE2 files(
+      ".*(file|-dir|-path|kubeconfig|-certificate|-key|-directory)|config|.*-(provider|authentication|registry|migration)-config|auth.*-"
+      "config|write-config-to");
   static const RE2 network(
-      "(.*-)?(address|addr|port|urls|servers|cidr|ip|ip-range|endpoint|hostname)|master|name|hostname-override|cluster-(dns|domain|name)|.*-cidrs|node-cidr-.*|"
-      "etcd-servers-overrides|kubelet-preferred-address-types|network-plugin.*|proxy|proxy-mode|initial-cluster.*|discovery.*|force-new-cluster|"
+      "(.*-)?(address|addr|port|urls|servers|cidr|ip|ip-range|endpoint|hostname)|master|name|hostname-override|cluster-(dns|domain|name)|.*"
+      "-cidrs|node-cidr-.*|"
+      "etcd-servers-overrides|kubelet-preferred-address-types|network-plugin.*|proxy|proxy-mode|initial-cluster.*|discovery.*|force-new-"
+      "cluster|"
       "register-(schedulable|with-taints)|node-labels|leader-elect-resource-name.*|container-runtime|pod-infra-container-image");
-  static const RE2 access("anonymous-auth|.*client-cert-auth|.*auto-tls|requestheader-.*|service-account-(issuer|jwks-uri)|api-audiences|enable-bootstrap-token-auth|authentication-.*");
+  static const RE2 access(
+      "anonymous-auth|.*client-cert-auth|.*auto-tls|requestheader-.*|service-account-(issuer|jwks-uri)|api-audiences|enable-bootstrap-"
+      "token-auth|authentication-.*");
   static const RE2 storage("storage-(backend|media-type|versions?)|etcd-prefix|kube-api-content-type");
   if (RE2::FullMatch(name, cloud)) return "the cluster has no cloud provider";
   if (RE2::FullMatch(name, files)) return "the cluster has files and certificates of its own";
@@ -114,27 +131,40 @@ std::string why_flag_is_wiring(const FlagQuestion& flag, const std::string& name
   if (RE2::FullMatch(name, storage)) return "the cluster stores its objects in its own way";
   // The cluster's kubelets need Node and its controllers RBAC; other authorizers need files.
   static const RE2 complete_modes("Node,RBAC|RBAC,Node|AlwaysAllow|AlwaysDeny");
-  const bool cuts_access = name == "authorization-mode" && (flag.component == "kubelet" || !RE2::FullMatch(flag.value.value_or(""), complete_modes));
+  const bool cuts_access =
+      name == "authorization-mode" && (flag.component == "kubelet" || !RE2::FullMatch(flag.value.value_or(""), complete_modes));
   return cuts_access || RE2::FullMatch(name, access) ? "the cluster's components and probes authenticate in their own way" : "";
 }
 
 /// Whether skidpad's own component behaves differently for it.
 bool own_component_acts_on(const FlagQuestion& flag, const std::string& name) {
-  static const RE2 etcd("heartbeat-interval|election-timeout|snapshot-count|quota-backend-bytes|auto-compaction-(mode|retention)|pre-vote|strict-reconfig-check");
+  static const RE2 etcd(
+      "heartbeat-interval|election-timeout|snapshot-count|quota-backend-bytes|auto-compaction-(mode|retention)|pre-vote|strict-reconfig-"
+      "check");
   static const RE2 apiserver(
-      "authorization-mode|service-node-port-range|default-(not-ready|unreachable)-toleration-seconds|min-request-timeout|event-ttl|etcd-compaction-interval|"
+      "authorization-mode|service-node-port-range|default-(not-ready|unreachable)-toleration-seconds|min-request-timeout|event-ttl|etcd-"
+      "compaction-interval|"
       "service-account-extend-token-expiration");
   static const RE2 election("leader-elect(-lease-duration|-renew-deadline|-retry-period)?");
   static const RE2 manager(
-      "controllers|use-service-account-credentials|kube-api-qps|node-(monitor|monitor-grace|startup-grace)-period|(secondary-)?node-eviction-rate|"
+      "controllers|use-service-account-credentials|kube-api-qps|node-(monitor|monitor-grace|startup-grace)-period|(secondary-)?node-"
+      "eviction-rate|"
       "(unhealthy-zone|large-cluster-size|terminated-pod-gc)-threshold|(namespace|resource-quota)-sync-period|cluster-signing-duration|"
       "horizontal-pod-autoscaler-(sync-period|cpu-initialization-period|initial-readiness-delay|downscale-stabilization|tolerance)|"
-      "concurrent-(deployment|replicaset|statefulset|daemonset|job|cron-job|endpoint|service-endpoint|gc|namespace|serviceaccount-token|resource-quota|"
+      "concurrent-(deployment|replicaset|statefulset|daemonset|job|cron-job|endpoint|service-endpoint|gc|namespace|serviceaccount-token|"
+      "resource-quota|"
       "ttl-after-finished|horizontal-pod-autoscaler)-syncs");
-  static const RE2 kubelet("event-(qps|burst)|register-node|(sync|file-check|node-status-update)-frequency|max-pods|rotate-certificates|eviction-(hard|pressure-transition-period)");
-  static const RE2 switched_plugins("((NodeRestriction|DefaultIngressClass|DefaultStorageClass|DefaultTolerationSeconds|PodSecurity|ServiceAccount|LimitRanger|ResourceQuota|ValidatingAdmissionPolicy),?)+");
+  static const RE2 kubelet(
+      "event-(qps|burst)|register-node|(sync|file-check|node-status-update)-frequency|max-pods|rotate-certificates|eviction-(hard|pressure-"
+      "transition-period)");
+  static const RE2 switched_plugins(
+      "((NodeRestriction|DefaultIngressClass|DefaultStorageClass|DefaultTolerationSeconds|PodSecurity|ServiceAccount|LimitRanger|"
+      "ResourceQuota|ValidatingAdmissionPolicy),?)+");
   if (flag.component == "etcd") return RE2::FullMatch(name, etcd);
-  if (flag.component == "kube-apiserver") return RE2::FullMatch(name, apiserver) || (name.ends_with("able-admission-plugins") && RE2::FullMatch(flag.value.value_or(""), switched_plugins));
+  if (flag.component == "kube-apiserver") {
+    return RE2::FullMatch(name, apiserver) ||
+           (name.ends_with("able-admission-plugins") && RE2::FullMatch(flag.value.value_or(""), switched_plugins));
+  }
   if (flag.component == "kube-controller-manager") return RE2::FullMatch(name, manager) || RE2::FullMatch(name, election);
   if (flag.component == "kube-scheduler") return RE2::FullMatch(name, election);
   if (flag.component == "kubelet") return RE2::FullMatch(name, kubelet);
@@ -157,12 +187,16 @@ FlagRuling rule_on_flag(const FlagQuestion& flag) {
     if (fact == facts.end()) return {FlagFate::left_out, name, "skidpad does not know whether " + program + " has it"};
   }
   if (fact != facts.end()) {
-    if (const std::string why = why_value_is_refused(flag, name, fact->second.type); !why.empty()) return {FlagFate::refused, name, program + why};
+    if (const std::string why = why_value_is_refused(flag, name, fact->second.type); !why.empty()) {
+      return {FlagFate::refused, name, program + why};
+    }
   }
   if (std::string why = why_flag_is_wiring(flag, name); !why.empty()) return {FlagFate::left_out, name, std::move(why)};
   // --help hides most deprecated flags, which the binary still takes.
   if (is_real && !is_listed) return {FlagFate::left_out, name, "the --help of " + program + " does not list it"};
-  if (!is_real && !own_component_acts_on(flag, name)) return {FlagFate::left_out, name, "skidpad's own " + flag.component + " does not act on it"};
+  if (!is_real && !own_component_acts_on(flag, name)) {
+    return {FlagFate::left_out, name, "skidpad's own " + flag.component + " does not act on it"};
+  }
   return {FlagFate::applied, name, ""};
 }
 

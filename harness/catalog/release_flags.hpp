@@ -1,6 +1,6 @@
 /// @file release_flags.hpp
-/// Decides what becomes of a flag that a template gives to a component: the cluster takes it, leaves it out, or the release refuses it. Pure.
-/// Promise: a flag is refused only if the release is known to refuse it, and applied only if the program that runs acts on it.
+/// Decides what becomes of a flag that a template gives to a component: the cluster takes it, leaves it out, or the release refuses it.
+/// Pure. Promise: a flag is refused only if the release is known to refuse it, and applied only if the program that runs acts on it.
 #pragma once
 
 #include <optional>

@@ -11,7 +11,10 @@ namespace {
 constexpr std::int64_t count_max = 1'000'000, milliseconds_max = 1'000'000'000;
 constexpr std::string_view affinity_label = "io.rancher.scheduler.affinity:";
 
-constexpr std::array<std::pair<std::string_view, UnhealthyStrategy>, 3> strategies{{{"none", UnhealthyStrategy::none}, {"recreate", UnhealthyStrategy::recreate}, {"recreateOnQuorum", UnhealthyStrategy::recreate_on_quorum}}};
+constexpr std::array<std::pair<std::string_view, UnhealthyStrategy>, 3> strategies{
+    {{"none", UnhealthyStrategy::none},
+     {"recreate", UnhealthyStrategy::recreate},
+     {"recreateOnQuorum", UnhealthyStrategy::recreate_on_quorum}}};
 
 std::string_view word_of(UnhealthyStrategy strategy) {
   return std::find_if(strategies.begin(), strategies.end(), [strategy](const auto& known) { return known.second == strategy; })->first;
@@ -85,7 +88,9 @@ void read_labels_into(Service& service, const YamlValue& value) {
   for (auto& [label, text] : read_labels(value)) service.labels[label] = text;
   service.affinities.clear();
   for (const auto& [label, text] : service.labels) {
-    if (label.starts_with(affinity_label)) service.affinities.push_back(read_affinity(std::string_view(label).substr(affinity_label.size()), text));
+    if (label.starts_with(affinity_label)) {
+      service.affinities.push_back(read_affinity(std::string_view(label).substr(affinity_label.size()), text));
+    }
     if (label == "io.rancher.sidekicks") service.sidekicks = words_of(text);
     if (label == "io.rancher.scheduler.global") service.is_global = truth_of(text).value_or(false);
     if (label == "io.rancher.container.start_once") service.starts_once = truth_of(text).value_or(false);
@@ -100,8 +105,12 @@ void read_service(const YamlValue& map, const std::string& file, const std::stri
   if (const auto retains = fields.truth("retain_ip")) service.retains_ip = *retains;
   if (const YamlValue* labels = fields.value("labels")) read_labels_into(service, *labels);
   const auto is_given = [](const YamlValue* value) { return value != nullptr && value->kind != YamlValue::Kind::null; };
-  if (const YamlValue* policy = fields.value("scale_policy"); is_given(policy)) service.scale_policy = read_scale_policy(*policy, file, fields.path_of("scale_policy"), problems);
-  if (const YamlValue* check = fields.value("health_check"); is_given(check)) service.health_check = read_health_check(*check, file, fields.path_of("health_check"), problems);
+  if (const YamlValue* policy = fields.value("scale_policy"); is_given(policy)) {
+    service.scale_policy = read_scale_policy(*policy, file, fields.path_of("scale_policy"), problems);
+  }
+  if (const YamlValue* check = fields.value("health_check"); is_given(check)) {
+    service.health_check = read_health_check(*check, file, fields.path_of("health_check"), problems);
+  }
 }
 
 std::string seconds(std::int64_t milliseconds) {
@@ -116,7 +125,8 @@ std::string seconds(std::int64_t milliseconds) {
 HealthCheck read_health_check(const YamlValue& map, const std::string& file, const std::string& path, Problems& problems) {
   FieldReader fields(map, file, path, problems);
   HealthCheck check;
-  for_each_number(check, [&](std::string_view key, std::optional<std::int64_t>& number, std::int64_t most) { number = fields.integer(key, 0, most); });
+  for_each_number(
+      check, [&](std::string_view key, std::optional<std::int64_t>& number, std::int64_t most) { number = fields.integer(key, 0, most); });
   check.name = fields.text("name");
   check.request_line = fields.text("request_line");
   if (const std::string word = fields.text("strategy"); !word.empty()) {
@@ -132,7 +142,9 @@ HealthCheck read_health_check(const YamlValue& map, const std::string& file, con
     check.quorum = quorum.integer("quorum", 1, count_max);
     quorum.check_keys();
   }
-  if (check.strategy == UnhealthyStrategy::recreate_on_quorum && !check.quorum) fields.complain("strategy", "recreateOnQuorum needs recreate_on_quorum_strategy_config with a quorum");
+  if (check.strategy == UnhealthyStrategy::recreate_on_quorum && !check.quorum) {
+    fields.complain("strategy", "recreateOnQuorum needs recreate_on_quorum_strategy_config with a quorum");
+  }
   if (!check.port) fields.complain("port", "is missing; expected the port that is asked");
   fields.check_keys();
   return check;
@@ -152,7 +164,8 @@ ScalePolicy read_scale_policy(const YamlValue& map, const std::string& file, con
 YamlValue to_yaml(const HealthCheck& check) {
   YamlValue map;
   map.kind = YamlValue::Kind::map;
-  for_each_number(check, [&](std::string_view key, const std::optional<std::int64_t>& number, std::int64_t) { put_number(map, key, number); });
+  for_each_number(check,
+                  [&](std::string_view key, const std::optional<std::int64_t>& number, std::int64_t) { put_number(map, key, number); });
   if (!check.name.empty()) map.entries.push_back({"name", {}, scalar(check.name)});
   if (!check.request_line.empty()) map.entries.push_back({"request_line", {}, scalar(check.request_line)});
   if (check.strategy) map.entries.push_back({"strategy", {}, scalar(std::string(word_of(*check.strategy)))});
@@ -194,7 +207,10 @@ void check_services(const std::vector<Service>& services, const std::string& fil
   for (const Service& service : services) {
     for (const std::string& sidekick : service.sidekicks) {
       const bool is_there = std::any_of(services.begin(), services.end(), [&](const Service& each) { return each.name == sidekick; });
-      if (!is_there) problems.push_back({file, 0, service.name + ".labels", "io.rancher.sidekicks names " + language::in_quotes(sidekick) + ", which is no service of this template"});
+      if (!is_there) {
+        problems.push_back({file, 0, service.name + ".labels",
+                            "io.rancher.sidekicks names " + language::in_quotes(sidekick) + ", which is no service of this template"});
+      }
     }
   }
 }
@@ -206,7 +222,9 @@ std::string describe(const HealthCheck& check) {
   if (check.unhealthy_threshold) text += ", unhealthy after " + std::to_string(*check.unhealthy_threshold);
   if (check.strategy == UnhealthyStrategy::none) text += ", then left alone";
   if (check.strategy == UnhealthyStrategy::recreate) text += ", then recreated";
-  if (check.strategy == UnhealthyStrategy::recreate_on_quorum) text += ", then recreated while " + std::to_string(check.quorum.value_or(0)) + " are healthy";
+  if (check.strategy == UnhealthyStrategy::recreate_on_quorum) {
+    text += ", then recreated while " + std::to_string(check.quorum.value_or(0)) + " are healthy";
+  }
   return text;
 }
 
@@ -215,7 +233,8 @@ std::string describe_scale(const Service& service) {
   if (!service.scale_policy) return std::to_string(service.scale.value_or(1));
   const ScalePolicy& policy = *service.scale_policy;
   const std::string least = std::to_string(policy.least.value_or(1));
-  return least + (policy.most ? " to " + std::to_string(*policy.most) : " or more") + ", " + std::to_string(policy.increment.value_or(1)) + " at a time";
+  return least + (policy.most ? " to " + std::to_string(*policy.most) : " or more") + ", " + std::to_string(policy.increment.value_or(1)) +
+         " at a time";
 }
 
 }  // namespace skidpad::catalog

@@ -18,7 +18,8 @@ enum class UnhealthyStrategy {
 
 /// All times in milliseconds, as templates give them.
 struct HealthCheck {
-  std::optional<std::int64_t> port, interval, response_timeout, healthy_threshold, unhealthy_threshold, initializing_timeout, reinitializing_timeout;
+  std::optional<std::int64_t> port, interval, response_timeout, healthy_threshold, unhealthy_threshold, initializing_timeout,
+      reinitializing_timeout;
   std::string name;
   std::string request_line;  ///< "GET /healthz HTTP/1.0"; "": it is enough that the port answers
   std::optional<UnhealthyStrategy> strategy;

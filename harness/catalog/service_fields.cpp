@@ -42,9 +42,13 @@ void ServiceFields::read(const YamlValue& service, const std::string& file) {
     lines[entry.key] = {file, entry.key_position.line};
     if (entry.key == "command") command = command_words_of(entry.value, file);
     if (entry.key == "entrypoint") entrypoint = command_words_of(entry.value, file);
-    if (entry.key == "labels" || entry.key == "environment") read_pairs(entry, file);
-    else if (entry.key == "health_check" || entry.key == "scale_policy" || entry.key == "upgrade_strategy") read_nested(entry.key, entry, file);
-    else add(entry.key, lines[entry.key], entry.value.text);
+    if (entry.key == "labels" || entry.key == "environment") {
+      read_pairs(entry, file);
+    } else if (entry.key == "health_check" || entry.key == "scale_policy" || entry.key == "upgrade_strategy") {
+      read_nested(entry.key, entry, file);
+    } else {
+      add(entry.key, lines[entry.key], entry.value.text);
+    }
   }
 }
 

@@ -13,8 +13,8 @@ void add_misfit(Blueprint& blueprint, const ServiceDraft& draft, const char* rul
 
 /// Docker has many more keys, so only those close to one that skidpad reads are refused.
 void find_misspelled_keys(const ServiceDraft& draft, Blueprint& blueprint) {
-  constexpr std::string_view known[] = {"image", "command", "entrypoint", "environment", "labels",
-                                        "health_check", "scale", "scale_policy", "upgrade_strategy", "retain_ip"};
+  constexpr std::string_view known[] = {"image",        "command", "entrypoint",   "environment",      "labels",
+                                        "health_check", "scale",   "scale_policy", "upgrade_strategy", "retain_ip"};
   for (const auto& [field, line] : draft.fields.lines) {
     if (field.find('.') != std::string::npos) continue;
     const std::string_view meant = language::nearest(field, known);
@@ -35,8 +35,8 @@ std::string why_release_misfits(const ComponentCommand& command, int api_minor) 
   }
   const int oldest = api_minor - (command.component == "kubelet" || command.component == "kube-proxy" ? 3 : 1);
   if (own.value().minor <= api_minor && own.value().minor >= oldest) return "";
-  return command.component + " " + own.value().text + " is not supported with " + api + "; expected v1." + std::to_string(oldest) + " to v1." +
-         std::to_string(api_minor);
+  return command.component + " " + own.value().text + " is not supported with " + api + "; expected v1." + std::to_string(oldest) +
+         " to v1." + std::to_string(api_minor);
 }
 
 void find_wrong_image(const ServiceDraft& draft, const ServiceDraft* api, const std::string& release, Blueprint& blueprint) {
@@ -71,7 +71,9 @@ void find_disordered_timers(ServiceDraft& draft, Blueprint& blueprint) {
     const std::string longer = command.value_of(order.longer, order.longer_default);
     const std::string shorter = command.value_of(order.shorter, order.shorter_default);
     runtime::Duration long_time{}, short_time{};
-    if (!runtime::parse_go_duration(longer + order.unit, long_time) || !runtime::parse_go_duration(shorter + order.unit, short_time)) continue;
+    if (!runtime::parse_go_duration(longer + order.unit, long_time) || !runtime::parse_go_duration(shorter + order.unit, short_time)) {
+      continue;
+    }
     if (short_time > runtime::Duration::zero() && runtime::seconds(long_time) > order.factor * runtime::seconds(short_time)) continue;
     const auto is_one = [&order](const std::string& name) { return name == order.longer || name == order.shorter; };
     const auto written = std::ranges::find_if(command.flags, is_one, &WrittenFlag::name);

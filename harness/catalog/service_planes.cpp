@@ -48,12 +48,21 @@ Plane plane_of_draft(const ServiceDraft& draft, const Blueprint& blueprint) {
 void account_for_affinities(ServiceDraft& draft, const Blueprint& blueprint) {
   const std::string field = affinity_field;
   const auto hosts = blueprint.host_labels.find(draft.planned.plane);
-  if (hosts != blueprint.host_labels.end() && std::ranges::includes(hosts->second, host_labels_of(&draft))) draft.fields.apply(field + "host_label");
-  else draft.fields.leave_out(field + "host_label", "the hosts on which it runs do not have this label");
+  if (hosts != blueprint.host_labels.end() && std::ranges::includes(hosts->second, host_labels_of(&draft))) {
+    draft.fields.apply(field + "host_label");
+  } else {
+    draft.fields.leave_out(field + "host_label", "the hosts on which it runs do not have this label");
+  }
   if (draft.planned.plane == Plane::not_compute && host_labels_of(&draft).empty()) draft.fields.apply(field + "host_label_ne");
-  for (const char* soft : {"host_label_soft", "host_label_soft_ne"}) draft.fields.leave_out(field + soft, "a soft affinity does not separate planes");
-  const auto avoids_itself = [](const Affinity& affinity) { return affinity.kind == "container_label" && affinity.is_negated && !affinity.is_soft && affinity.value.ends_with("/${service_name}"); };
-  if (!draft.command.component.empty() && std::ranges::any_of(draft.written.affinities, avoids_itself)) draft.fields.apply(field + "container_label_ne");
+  for (const char* soft : {"host_label_soft", "host_label_soft_ne"}) {
+    draft.fields.leave_out(field + soft, "a soft affinity does not separate planes");
+  }
+  const auto avoids_itself = [](const Affinity& affinity) {
+    return affinity.kind == "container_label" && affinity.is_negated && !affinity.is_soft && affinity.value.ends_with("/${service_name}");
+  };
+  if (!draft.command.component.empty() && std::ranges::any_of(draft.written.affinities, avoids_itself)) {
+    draft.fields.apply(field + "container_label_ne");
+  }
 }
 
 void refuse_contradiction(const ServiceDraft& draft, Blueprint& blueprint) {
@@ -85,7 +94,9 @@ void plan_planes(std::vector<ServiceDraft>& drafts, Blueprint& blueprint) {
   const HostLabels& orchestration = blueprint.host_labels[Plane::orchestration] = host_labels_of(find_draft(drafts, "kube-apiserver"));
   HostLabels& compute = blueprint.host_labels[Plane::compute];
   for (const ServiceDraft& draft : drafts) {
-    if (compute.empty() && draft.command.component == "kubelet" && draft.command.value_of("register-schedulable") != "false") compute = host_labels_of(&draft);
+    if (compute.empty() && draft.command.component == "kubelet" && draft.command.value_of("register-schedulable") != "false") {
+      compute = host_labels_of(&draft);
+    }
   }
   const bool avoids_etcd = !etcd.empty() && host_labels_of(find_draft(drafts, "kube-apiserver"), true) == etcd;
   blueprint.separates_planes = avoids_etcd || (!etcd.empty() && !orchestration.empty() && etcd != orchestration);

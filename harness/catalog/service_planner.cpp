@@ -14,7 +14,13 @@ namespace {
 class ServicePlanner {
  public:
   ServicePlanner(ServiceDraft& draft, const BlueprintOptions& options, Blueprint& blueprint)
-      : written_(draft.written), command_(draft.command), fields_(draft.fields), planned_(draft.planned), options_(options), blueprint_(blueprint), template_release_(draft.template_release) {}
+      : written_(draft.written),
+        command_(draft.command),
+        fields_(draft.fields),
+        planned_(draft.planned),
+        options_(options),
+        blueprint_(blueprint),
+        template_release_(draft.template_release) {}
 
   void plan() {
     planned_.name = written_.name;
@@ -51,10 +57,14 @@ class ServicePlanner {
       fields_.apply("entrypoint");
     }
     for (const WrittenFlag& flag : command_.flags) plan_flag(flag);
-    if (command_.is_misspelled) add_flaw("refused_flag", "command", "names no program; expected " + command_.component + " as a word of its own");
+    if (command_.is_misspelled) {
+      add_flaw("refused_flag", "command", "names no program; expected " + command_.component + " as a word of its own");
+    }
   }
 
-  static bool is_lacked(const FlagRuling& ruling) { return ruling.fate == FlagFate::refused && ruling.reason.find(" has no flag ") != std::string::npos; }
+  static bool is_lacked(const FlagRuling& ruling) {
+    return ruling.fate == FlagFate::refused && ruling.reason.find(" has no flag ") != std::string::npos;
+  }
 
   /// Earlier releases ignore arguments that are no flags.
   bool refuses_stray_words() const {
@@ -66,8 +76,12 @@ class ServicePlanner {
   std::string why_form_is_refused(const WrittenFlag& flag) const {
     const std::string& who = command_.component;
     if (flag.has_one_dash && flag.name.size() > 1 && who != "etcd") return who + " refuses -" + flag.name + "; expected two dashes";
-    if (flag.has_stray_word && refuses_stray_words()) return who + " refuses the word after --" + flag.name + "; expected --" + flag.name + "=VALUE, and then another flag";
-    if ((flag.name == "help" || flag.name == "version") && flag.value.value_or("true") == "true") return who + " exits at once with --" + flag.name;
+    if (flag.has_stray_word && refuses_stray_words()) {
+      return who + " refuses the word after --" + flag.name + "; expected --" + flag.name + "=VALUE, and then another flag";
+    }
+    if ((flag.name == "help" || flag.name == "version") && flag.value.value_or("true") == "true") {
+      return who + " exits at once with --" + flag.name;
+    }
     return "";
   }
 
@@ -80,7 +94,9 @@ class ServicePlanner {
       if (FlagRuling as_written = rule_on_flag(question); as_written.fate == FlagFate::refused) return as_written;
       question.release = blueprint_.release;
     }
-    if (const auto help = options_.help_flags.find(command_.component); help != options_.help_flags.end()) question.help_flags = help->second;
+    if (const auto help = options_.help_flags.find(command_.component); help != options_.help_flags.end()) {
+      question.help_flags = help->second;
+    }
     FlagRuling ruling = rule_on_flag(question);
     if (ruling.fate == FlagFate::refused && is_other_release && blueprint_.release != template_release_) ruling.fate = FlagFate::left_out;
     return ruling;
@@ -130,10 +146,14 @@ class ServicePlanner {
     planned_.scale = std::clamp<std::int64_t>(written_scale(), is_component() ? 1 : 0, most);
     fields_.apply(field);
     if (is_component()) {
-      for (const char* step : {"scale_policy.min", "scale_policy.increment"}) fields_.leave_out(step, "the cluster is created with the maximum");
+      for (const char* step : {"scale_policy.min", "scale_policy.increment"}) {
+        fields_.leave_out(step, "the cluster is created with the maximum");
+      }
     }
     if (planned_.scale < written_scale()) fields_.leave_out(field, "the cluster runs at most " + std::to_string(most));
-    if (planned_.scale > written_scale()) add_flaw("scale", field, "a cluster does not work without " + command_.component + "; expected at least 1");
+    if (planned_.scale > written_scale()) {
+      add_flaw("scale", field, "a cluster does not work without " + command_.component + "; expected at least 1");
+    }
   }
 
   void plan_upgrade_strategy() {
@@ -143,7 +163,8 @@ class ServicePlanner {
       const bool is_whole = std::from_chars(text.data(), text.data() + text.size(), number).ptr == text.data() + text.size();
       return is_whole && number >= 0 ? std::optional(number) : std::nullopt;
     };
-    planned_.upgrade_strategy = {number_at("batch_size"), number_at("interval_millis"), truth_of(fields_.text("upgrade_strategy.start_first")).value_or(false)};
+    planned_.upgrade_strategy = {number_at("batch_size"), number_at("interval_millis"),
+                                 truth_of(fields_.text("upgrade_strategy.start_first")).value_or(false)};
     fields_.leave_out("upgrade_strategy", "only an upgrade to this version uses it");
   }
 
@@ -151,12 +172,16 @@ class ServicePlanner {
     const std::size_t flaws_before = blueprint_.flaws.size();
     if (check.port.value_or(0) == 0) add_flaw("health_check", "health_check.port", "nothing listens on port 0; expected 1 to 65535");
     if (!client::cel::is_full_match(check.request_line, R"(([A-Z]+ +"?[/*][!#-~]*"?( +"?HTTP/1\.[01]"?)?)?)")) {
-      add_flaw("health_check", "health_check.request_line", "is no request line; expected one such as GET /healthz HTTP/1.0, without control characters");
+      add_flaw("health_check", "health_check.request_line",
+               "is no request line; expected one such as GET /healthz HTTP/1.0, without control characters");
     }
     if (check.strategy == UnhealthyStrategy::recreate_on_quorum && !planned_.is_global && check.quorum > written_scale()) {
-      add_flaw("health_check", quorum_field, "a quorum of " + std::to_string(*check.quorum) + " is above the scale; expected at most " + std::to_string(written_scale()));
+      add_flaw("health_check", quorum_field,
+               "a quorum of " + std::to_string(*check.quorum) + " is above the scale; expected at most " + std::to_string(written_scale()));
     }
-    if (fields_.text("net") == "none" || fields_.text("network_mode") == "none") add_flaw("health_check", "health_check.port", "no agent can reach it, because the service's network is none");
+    if (fields_.text("net") == "none" || fields_.text("network_mode") == "none") {
+      add_flaw("health_check", "health_check.port", "no agent can reach it, because the service's network is none");
+    }
     require_time_to_pass(check, "health_check.initializing_timeout", check.initializing_timeout.value_or(0));
     require_time_to_pass(check, "health_check.reinitializing_timeout", check.reinitializing_timeout.value_or(0));
     return blueprint_.flaws.size() == flaws_before;
@@ -165,7 +190,9 @@ class ServicePlanner {
   void require_time_to_pass(const HealthCheck& check, const char* field, std::int64_t timeout) {
     const std::int64_t pauses = check.healthy_threshold.value_or(2) - 1, interval = check.interval.value_or(2000);
     if (check.strategy == UnhealthyStrategy::none || timeout == 0 || pauses <= 0 || timeout / pauses >= interval) return;
-    add_flaw("health_check", field, "ends after " + std::to_string(timeout) + " ms, before " + std::to_string(pauses + 1) + " checks at an interval of " + std::to_string(interval) + " ms can succeed; expected more milliseconds");
+    add_flaw("health_check", field,
+             "ends after " + std::to_string(timeout) + " ms, before " + std::to_string(pauses + 1) + " checks at an interval of " +
+                 std::to_string(interval) + " ms can succeed; expected more milliseconds");
   }
 
   /// Rancher takes a wider range of numbers than a HealthCheck.
@@ -194,8 +221,12 @@ class ServicePlanner {
     if (is_component()) {
       const CheckRuling ruling = rule_on_check(command_, running);
       running = ruling.running;
-      if (ruling.has_other_request) fields_.leave_out("health_check.request_line", "the check asks for the component's health instead of this page");
-      if (!ruling.flaw.empty()) blueprint_.flaws.push_back({"health_check", planned_.name, planned_.problem("health_check." + ruling.flawed_field, ruling.flaw)});
+      if (ruling.has_other_request) {
+        fields_.leave_out("health_check.request_line", "the check asks for the component's health instead of this page");
+      }
+      if (!ruling.flaw.empty()) {
+        blueprint_.flaws.push_back({"health_check", planned_.name, planned_.problem("health_check." + ruling.flawed_field, ruling.flaw)});
+      }
     }
     fit_to_agents(running);
     if (running.strategy != UnhealthyStrategy::recreate_on_quorum) {
@@ -215,10 +246,13 @@ class ServicePlanner {
 
 }  // namespace
 
-void plan_service(ServiceDraft& draft, const BlueprintOptions& options, Blueprint& blueprint) { ServicePlanner(draft, options, blueprint).plan(); }
+void plan_service(ServiceDraft& draft, const BlueprintOptions& options, Blueprint& blueprint) {
+  ServicePlanner(draft, options, blueprint).plan();
+}
 
 ServiceDraft* find_draft(std::vector<ServiceDraft>& drafts, std::string_view component) {
-  const auto found = std::ranges::find(drafts, component, [](const ServiceDraft& draft) { return std::string_view(draft.command.component); });
+  const auto found =
+      std::ranges::find(drafts, component, [](const ServiceDraft& draft) { return std::string_view(draft.command.component); });
   return found == drafts.end() ? nullptr : &*found;
 }
 

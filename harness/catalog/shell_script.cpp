@@ -9,7 +9,9 @@ namespace skidpad::catalog {
 std::vector<std::vector<std::string>> commands_of_script(std::string_view script) {
   static const RE2 substitution(R"(\$\((?:[^()]|\([^()]*\))*\)|`[^`]*`)", RE2::Latin1);
   // Blanks, a comment or a redirection; else a word; else what ends a command.
-  static const RE2 token(R"((?s)[ \t\r]+|\\\n|#[^\n]*|[\d&]?[<>]+&? *[^\s;&|()]*|((?:\\.|'[^']*'|"(?:\\.|[^"\\])*"|[^\s;&|()<>'"\\])+)|(['"].*|.))", RE2::Latin1);
+  static const RE2 token(
+      R"((?s)[ \t\r]+|\\\n|#[^\n]*|[\d&]?[<>]+&? *[^\s;&|()]*|((?:\\.|'[^']*'|"(?:\\.|[^"\\])*"|[^\s;&|()<>'"\\])+)|(['"].*|.))",
+      RE2::Latin1);
   std::string text(script);
   RE2::GlobalReplace(&text, substitution, "$_");
   std::vector<std::vector<std::string>> commands(1);

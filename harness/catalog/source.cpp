@@ -18,7 +18,8 @@ Task<Result<std::string>> CatalogSource::fetch() {
 }
 
 Task<void> CatalogSource::look() {
-  auto folder = co_await runtime::with_timeout<std::string>(runtime_, options_.time_max, fetch(), "looking at " + options_.location.address);
+  auto folder =
+      co_await runtime::with_timeout<std::string>(runtime_, options_.time_max, fetch(), "looking at " + options_.location.address);
   Result<Catalog> read = folder ? read_catalog(runtime_.disk(), folder.value()) : Result<Catalog>(folder.error());
   if (read) {
     catalog_ = std::make_shared<const Catalog>(std::move(read.value()));

@@ -1,6 +1,7 @@
 /// @file source.hpp
 /// Follows a catalog where it is kept. What was read last stays good while its source is away.
-/// Promise: a catalog is replaced as a whole or not at all; names and passwords appear in no message, no argument and no environment of a process.
+/// Promise: a catalog is replaced as a whole or not at all; names and passwords appear in no message, no argument and no environment of a
+/// process.
 #pragma once
 
 #include <memory>

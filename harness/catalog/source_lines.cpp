@@ -21,7 +21,8 @@ void trace_entries(YamlValue& value, const std::vector<std::string_view>& render
   for (YamlEntry& entry : value.entries) {
     const std::size_t index = (value.is_map() ? entry.key_position : entry.value.position).line - 1;
     const auto found = index < rendered.size() ? source.lower_bound({rendered[index], value.position.line}) : source.end();
-    entry.key_position.line = entry.value.position.line = found != source.end() && found->first == rendered[index] ? found->second : value.position.line;
+    entry.key_position.line = entry.value.position.line =
+        found != source.end() && found->first == rendered[index] ? found->second : value.position.line;
     trace_entries(entry.value, rendered, source);
   }
 }

@@ -25,7 +25,9 @@ class GitSourceTest : public ::testing::Test {
   }
   ~GitSourceTest() override { fs::remove_all(folder_); }
 
-  void run(const std::string& command) const { ASSERT_EQ(std::system(("cd '" + (folder_ / "work").string() + "' && " + command).c_str()), 0) << command; }
+  void run(const std::string& command) const {
+    ASSERT_EQ(std::system(("cd '" + (folder_ / "work").string() + "' && " + command).c_str()), 0) << command;
+  }
   void commit() const { run("git add . && git -c user.name=test -c user.email=test@example.com commit --quiet --message=change"); }
   CatalogSource source(const std::string& address, const std::string& branch = "") {
     SourceOptions options;
@@ -66,7 +68,8 @@ TEST_F(GitSourceTest, ReadsARepositoryThatAnyWebServerGives) {
   run("git clone --quiet --bare . ../served.git && git -C ../served.git update-server-info");
   const int port = 20'000 + static_cast<int>(::getpid() % 20'000);
   runtime::RealRuntime runtime;
-  const std::string serve = "cd '" + folder_.string() + "' && exec python3 -m http.server " + std::to_string(port) + " --bind 127.0.0.1 > server.log 2>&1 & echo $! > '" + (folder_ / "server.pid").string() + "'";
+  const std::string serve = "cd '" + folder_.string() + "' && exec python3 -m http.server " + std::to_string(port) +
+                            " --bind 127.0.0.1 > server.log 2>&1 & echo $! > '" + (folder_ / "server.pid").string() + "'";
   if (std::system("command -v python3 > /dev/null") != 0) GTEST_SKIP() << "needs python3";
   ASSERT_EQ(std::system(serve.c_str()), 0);
   CatalogSource followed = source("http://127.0.0.1:" + std::to_string(port) + "/served.git");
@@ -79,11 +82,13 @@ TEST_F(GitSourceTest, ReadsARepositoryThatAnyWebServerGives) {
   EXPECT_EQ(followed.catalog()->templates.front().versions.size(), 3U);
 }
 
-/// Goal: nobody sees a password. Method: in the place of git stands a program that writes down how it was called, and complains with the password.
+/// Goal: nobody sees a password. Method: in the place of git stands a program that writes down how it was called, and complains with the
+/// password.
 TEST_F(GitSourceTest, TellsItsPasswordToNobody) {
   const fs::path programs = folder_ / "programs", calls = folder_ / "calls";
   fs::create_directories(programs);
-  std::ofstream(programs / "git") << "#!/bin/sh\n{ echo \"$@\"; env; } >> '" << calls.string() << "'\ncase \"$*\" in *init*) exit 0;; esac\necho \"fatal: no access with s3cret\" >&2\nexit 128\n";
+  std::ofstream(programs / "git") << "#!/bin/sh\n{ echo \"$@\"; env; } >> '" << calls.string()
+                                  << "'\ncase \"$*\" in *init*) exit 0;; esac\necho \"fatal: no access with s3cret\" >&2\nexit 128\n";
   fs::permissions(programs / "git", fs::perms::owner_all);
   const std::string path = std::getenv("PATH");
   ::setenv("PATH", (programs.string() + ":" + path).c_str(), 1);

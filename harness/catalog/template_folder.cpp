@@ -22,7 +22,8 @@ constexpr std::string_view version_file = "template-version.yml";
 bool is_whole_compose_file(std::string_view name) { return name == "compose.yml" || name == "compose.yml.tpl"; }
 
 bool is_compose_file(std::string_view name, std::string_view kind) {
-  return name == std::string(kind) + "-compose.yml" || name == std::string(kind) + "-compose.yml.tpl" || name == std::string(kind) + "-compose.yaml";
+  return name == std::string(kind) + "-compose.yml" || name == std::string(kind) + "-compose.yml.tpl" ||
+         name == std::string(kind) + "-compose.yaml";
 }
 
 /// Only the block `.catalog` of a file whose other parts are a template, and so no YAML yet. Lines keep their numbers.
@@ -32,7 +33,9 @@ std::string catalog_block_of(std::string_view text) {
   while (!text.empty()) {
     const std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(line.size() + 1, text.size()));
-    if (!line.empty() && line[0] != ' ' && line[0] != '#' && line[0] != '\r') is_inside = line.starts_with(".catalog:") || line.starts_with("catalog:");
+    if (!line.empty() && line[0] != ' ' && line[0] != '#' && line[0] != '\r') {
+      is_inside = line.starts_with(".catalog:") || line.starts_with("catalog:");
+    }
     block.append(is_inside ? line : "").append("\n");
   }
   return block;
@@ -50,7 +53,10 @@ const YamlValue* find_catalog_block(const YamlValue& document, std::string& path
 
 std::size_t line_in(const std::string& message) {
   std::size_t line = 0;
-  for (std::size_t at = message.starts_with("line ") ? 5 : message.size(); at < message.size() && message[at] >= '0' && message[at] <= '9'; ++at) line = line * 10 + static_cast<std::size_t>(message[at] - '0');
+  for (std::size_t at = message.starts_with("line ") ? 5 : message.size(); at < message.size() && message[at] >= '0' && message[at] <= '9';
+       ++at) {
+    line = line * 10 + static_cast<std::size_t>(message[at] - '0');
+  }
   return line;
 }
 
@@ -78,12 +84,18 @@ void read_catalog_block(TemplateVersion& version, const TemplateFile& file, cons
   if (const YamlValue* labels = fields.value("labels")) {
     for (const YamlEntry& entry : labels->entries) version.labels[entry.key] = text_of(entry.value).value_or("");
   }
-  if (const YamlValue* questions = fields.value("questions")) version.questions = read_questions(*questions, path, fields.path_of("questions"), version.problems);
+  if (const YamlValue* questions = fields.value("questions")) {
+    version.questions = read_questions(*questions, path, fields.path_of("questions"), version.problems);
+  }
   for (const char* key : {"uuid", "maintainer", "license", "projectURL", "category", "categories", "readme"}) (void)fields.value(key);
   fields.check_keys();
   if (version.version.empty()) fields.complain("version", "is missing; without one nobody is offered this version");
-  if (is_newer(version.manager_least, version.manager_most) && !version.manager_most.empty()) fields.complain("minimum_rancher_version", "is newer than maximum_rancher_version, so that no manager fits");
-  if (const std::string trouble = version.upgrade_from.empty() ? "" : trouble_with_range(version.upgrade_from); !trouble.empty()) fields.complain("upgrade_from", trouble);
+  if (is_newer(version.manager_least, version.manager_most) && !version.manager_most.empty()) {
+    fields.complain("minimum_rancher_version", "is newer than maximum_rancher_version, so that no manager fits");
+  }
+  if (const std::string trouble = version.upgrade_from.empty() ? "" : trouble_with_range(version.upgrade_from); !trouble.empty()) {
+    fields.complain("upgrade_from", trouble);
+  }
 }
 
 void read_withdrawal(TemplateVersion& version, const std::string& text, const std::string& path) {
@@ -94,16 +106,21 @@ void read_withdrawal(TemplateVersion& version, const std::string& text, const st
   if (!json) version.problems.push_back({path, 0, "", "is no JSON: " + json.error().message, true});
 }
 
-void read_file(runtime::Disk& disk, const std::string& directory, const std::string& name, TemplateVersion& version, std::map<std::string, std::string>& digests) {
+void read_file(runtime::Disk& disk, const std::string& directory, const std::string& name, TemplateVersion& version,
+               std::map<std::string, std::string>& digests) {
   const std::string path = version.folder + "/" + name;
   auto read = disk.read(directory + "/" + name, file_bytes_max + 1);
   if (!read) return version.problems.push_back({path, 0, "", read.error().message});
   std::string text = std::move(read.value());
-  if (text.size() > file_bytes_max) return version.problems.push_back({path, 0, "", "has more than " + std::to_string(file_bytes_max) + " bytes"});
+  if (text.size() > file_bytes_max) {
+    return version.problems.push_back({path, 0, "", "has more than " + std::to_string(file_bytes_max) + " bytes"});
+  }
   if (name == verdict_file) return void(version.verdict = std::move(text));
   if (name == withdrawal_file) return read_withdrawal(version, text, path);
   digests[name] = text;
-  if (!is_compose_file(name, "docker") && !is_compose_file(name, "rancher") && !is_whole_compose_file(name)) return version.other_files.push_back(name);
+  if (!is_compose_file(name, "docker") && !is_compose_file(name, "rancher") && !is_whole_compose_file(name)) {
+    return version.other_files.push_back(name);
+  }
   auto bad = runtime::make_plain_text(text);
   if (!bad) bad = runtime::find_bad_utf8(text);
   if (bad) return version.problems.push_back({path, bad->line, "", bad->what});
@@ -112,7 +129,9 @@ void read_file(runtime::Disk& disk, const std::string& directory, const std::str
 
 /// The file that has the block .catalog; one without a name if there is none.
 TemplateFile find_description(const TemplateVersion& version, const std::map<std::string, std::string>& contents) {
-  const auto find = [&version](const std::function<bool(std::string_view)>& fits) { return std::find_if(version.files.begin(), version.files.end(), [&](const TemplateFile& file) { return fits(file.name); }); };
+  const auto find = [&version](const std::function<bool(std::string_view)>& fits) {
+    return std::find_if(version.files.begin(), version.files.end(), [&](const TemplateFile& file) { return fits(file.name); });
+  };
   auto found = find([](std::string_view name) { return is_compose_file(name, "rancher"); });
   if (found == version.files.end()) found = find(is_whole_compose_file);
   if (found != version.files.end()) return *found;
@@ -124,7 +143,8 @@ TemplateFile find_description(const TemplateVersion& version, const std::map<std
 }
 
 /// Every file below the folder, by its path from there.
-void list_files(runtime::Disk& disk, const std::string& directory, const std::string& prefix, std::vector<std::string>& names, bool& is_too_deep, int depth = 0) {
+void list_files(runtime::Disk& disk, const std::string& directory, const std::string& prefix, std::vector<std::string>& names,
+                bool& is_too_deep, int depth = 0) {
   const auto listed = disk.list(prefix.empty() ? directory : directory + "/" + prefix.substr(0, prefix.size() - 1));
   is_too_deep = is_too_deep || depth > depth_max;
   if (!listed || depth > depth_max) return;
@@ -141,7 +161,8 @@ void list_files(runtime::Disk& disk, const std::string& directory, const std::st
 
 class Interpolation {
  public:
-  Interpolation(const Answers& answers, const std::string& file, Problems& problems) : answers_(answers), file_(file), problems_(problems) {}
+  Interpolation(const Answers& answers, const std::string& file, Problems& problems)
+      : answers_(answers), file_(file), problems_(problems) {}
 
   void apply(YamlValue& value, const std::string& path) {
     for (YamlEntry& entry : value.entries) apply(entry.value, value.is_map() ? path + (path.empty() ? "" : ".") + entry.key : path);
@@ -209,7 +230,9 @@ TemplateVersion read_version_files(runtime::Disk& disk, const std::string& direc
   std::vector<std::string> names;
   bool is_too_deep = false;
   list_files(disk, directory, "", names, is_too_deep);
-  if (is_too_deep) version.problems.push_back({folder, 0, "", "has folders more than " + std::to_string(depth_max) + " levels deep, which are not read"});
+  if (is_too_deep) {
+    version.problems.push_back({folder, 0, "", "has folders more than " + std::to_string(depth_max) + " levels deep, which are not read"});
+  }
   if (names.size() >= files_max) version.problems.push_back({folder, 0, "", "has more than " + std::to_string(files_max) + " files"});
   std::map<std::string, std::string> contents;
   for (const std::string& name : names) read_file(disk, directory, name, version, contents);
@@ -236,8 +259,10 @@ runtime::Result<std::string> interpolate(std::string_view text, const Answers& a
     if (sign == text.size()) break;
     const std::string_view rest = text.substr(sign + 1);
     const bool has_braces = rest.starts_with('{');
-    const std::string_view name = rest.substr(has_braces ? 1 : 0, std::min(rest.find_first_not_of(letters, has_braces ? 1 : 0), rest.size()) - (has_braces ? 1 : 0));
-    const bool is_whole = has_braces ? !name.empty() && rest.substr(name.size() + 1).starts_with('}') : !name.empty() && (name[0] < '0' || name[0] > '9');
+    const std::string_view name =
+        rest.substr(has_braces ? 1 : 0, std::min(rest.find_first_not_of(letters, has_braces ? 1 : 0), rest.size()) - (has_braces ? 1 : 0));
+    const bool is_whole =
+        has_braces ? !name.empty() && rest.substr(name.size() + 1).starts_with('}') : !name.empty() && (name[0] < '0' || name[0] > '9');
     if (rest.starts_with('$')) {
       result += '$';
       at = sign + 2;
@@ -245,7 +270,8 @@ runtime::Result<std::string> interpolate(std::string_view text, const Answers& a
       result += answer_to(name);
       at = sign + 1 + name.size() + (has_braces ? 2 : 0);
     } else {
-      return runtime::Error(runtime::ErrorCode::invalid, "has a $ without a name; expected ${NAME}, or $$ for a $ itself: " + language::in_quotes(text));
+      return runtime::Error(runtime::ErrorCode::invalid,
+                            "has a $ without a name; expected ${NAME}, or $$ for a $ itself: " + language::in_quotes(text));
     }
   }
   return result;

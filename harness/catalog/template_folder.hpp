@@ -1,7 +1,7 @@
 /// @file template_folder.hpp
-/// One version of a template: a numbered folder with docker-compose.yml and rancher-compose.yml, either of which may end in .tpl. Both may be
-/// one compose.yml, and the block .catalog may be a file of its own, template-version.yml.
-/// Promise: any files give a version and every problem with them; nothing is written, and nothing is read but what a template consists of.
+/// One version of a template: a numbered folder with docker-compose.yml and rancher-compose.yml, either of which may end in .tpl. Both may
+/// be one compose.yml, and the block .catalog may be a file of its own, template-version.yml. Promise: any files give a version and every
+/// problem with them; nothing is written, and nothing is read but what a template consists of.
 #pragma once
 
 #include "harness/catalog/question.hpp"

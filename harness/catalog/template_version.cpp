@@ -116,9 +116,14 @@ Result<Condition> read_condition(std::string_view word) {
   if (condition.comparison == "=" || condition.comparison == "==") condition.comparison = "";
   if (condition.comparison == "!=") condition.comparison = "!";
   condition.version = without_v(word.substr(begin));
-  const bool is_known = condition.comparison.empty() || condition.comparison == "!" || condition.comparison == "<" || condition.comparison == "<=" || condition.comparison == ">" || condition.comparison == ">=";
-  if (!is_known) return Error(ErrorCode::invalid, "\"" + std::string(word) + "\" begins with no comparison; expected one of = != < <= > >=");
-  if (!read_wildcard(condition) && !has_three_numbers(condition.version)) return Error(ErrorCode::invalid, "\"" + std::string(word) + "\" has no version with three numbers, such as 1.2.3 or 1.2.x");
+  const bool is_known = condition.comparison.empty() || condition.comparison == "!" || condition.comparison == "<" ||
+                        condition.comparison == "<=" || condition.comparison == ">" || condition.comparison == ">=";
+  if (!is_known) {
+    return Error(ErrorCode::invalid, "\"" + std::string(word) + "\" begins with no comparison; expected one of = != < <= > >=");
+  }
+  if (!read_wildcard(condition) && !has_three_numbers(condition.version)) {
+    return Error(ErrorCode::invalid, "\"" + std::string(word) + "\" has no version with three numbers, such as 1.2.3 or 1.2.x");
+  }
   return condition;
 }
 
@@ -160,7 +165,9 @@ bool is_between(std::string_view least, std::string_view version, std::string_vi
 Result<bool> is_within(std::string_view version, std::string_view range) {
   TRY(const Range conditions, read_range(range));
   if (!has_three_numbers(without_v(version))) return Error(ErrorCode::invalid, "\"" + std::string(version) + "\" has no three numbers");
-  return std::any_of(conditions.begin(), conditions.end(), [&](const std::vector<Condition>& all) { return std::all_of(all.begin(), all.end(), [&](const Condition& condition) { return condition.holds_for(version); }); });
+  return std::any_of(conditions.begin(), conditions.end(), [&](const std::vector<Condition>& all) {
+    return std::all_of(all.begin(), all.end(), [&](const Condition& condition) { return condition.holds_for(version); });
+  });
 }
 
 std::string trouble_with_range(std::string_view range) {

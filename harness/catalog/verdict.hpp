@@ -18,6 +18,7 @@ struct VerdictTrouble {
 };
 /// Why the verdict of a version does not count; none if it does.
 /// @param keys  in PEM; without any, everything but the signature is checked
-std::optional<VerdictTrouble> trouble_with_verdict(const TemplateVersion& version, const std::vector<std::string>& keys, runtime::WallTime now);
+std::optional<VerdictTrouble> trouble_with_verdict(const TemplateVersion& version, const std::vector<std::string>& keys,
+                                                   runtime::WallTime now);
 
 }  // namespace skidpad::catalog

@@ -13,7 +13,10 @@ using runtime::ErrorCode;
 using Kind = YamlValue::Kind;
 
 runtime::Result<void> merge(YamlValue& map, const YamlValue& source) {
-  if (!source.is_map() && !source.is_list()) return Error(ErrorCode::invalid, "line " + std::to_string(source.position.line) + ": << is followed by no map; expected one, or an alias of one");
+  if (!source.is_map() && !source.is_list()) {
+    return Error(ErrorCode::invalid,
+                 "line " + std::to_string(source.position.line) + ": << is followed by no map; expected one, or an alias of one");
+  }
   for (const YamlEntry& entry : source.entries) {
     if (source.is_list()) {
       TRY(merge(map, entry.value));
@@ -27,7 +30,9 @@ runtime::Result<void> merge(YamlValue& map, const YamlValue& source) {
 /// Follows merge keys, and keeps the last of repeated keys.
 runtime::Result<YamlValue> as_go_reads(YamlValue value) {
   const std::string& text = value.text;
-  if (value.is_scalar() && !value.is_quoted && (text.empty() || text == "~" || text == "null" || text == "Null" || text == "NULL")) return YamlValue{.position = value.position};
+  if (value.is_scalar() && !value.is_quoted && (text.empty() || text == "~" || text == "null" || text == "Null" || text == "NULL")) {
+    return YamlValue{.position = value.position};
+  }
   YamlValue sources{.kind = Kind::list};
   for (YamlEntry& entry : std::exchange(value.entries, {})) {
     TRY(entry.value, as_go_reads(std::move(entry.value)));
@@ -52,7 +57,10 @@ bool is_plain_text(std::string_view text) {
   return !truth_of(text) && text != "<<" && text != "null" && text != "Null" && text != "NULL";
 }
 
-bool is_number_like(std::string_view text) { return !text.empty() && (text.front() == '.' || text.front() == '+' || text.front() == '-' || (text.front() >= '0' && text.front() <= '9')); }
+bool is_number_like(std::string_view text) {
+  return !text.empty() &&
+         (text.front() == '.' || text.front() == '+' || text.front() == '-' || (text.front() >= '0' && text.front() <= '9'));
+}
 
 std::string in_double_quotes(std::string_view text) {
   // JSON's escapes are YAML's.
@@ -120,7 +128,8 @@ class Writer {
       case Kind::scalar: break;
     }
     const std::string& text = value.text;
-    if (!value.is_quoted && (truth_of(text) || is_number_like(text)) && text.find_first_of(" :#") == text.npos && !has_controls(text) && text.find_first_not_of("-") != text.npos) {
+    if (!value.is_quoted && (truth_of(text) || is_number_like(text)) && text.find_first_of(" :#") == text.npos && !has_controls(text) &&
+        text.find_first_not_of("-") != text.npos) {
       text_ += text;
     } else if (text.find('\n') != text.npos && can_be_block(text)) {
       write_block(text, depth);
@@ -130,8 +139,10 @@ class Writer {
   }
 
   static bool can_be_block(const std::string& text) {
-    const bool has_other_controls = std::any_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 && c != '\n'; });
-    return !has_other_controls && text.front() != ' ' && text.front() != '\n' && !text.ends_with("\n\n") && text.find(" \n") == text.npos && text.back() != ' ';
+    const bool has_other_controls =
+        std::any_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 && c != '\n'; });
+    return !has_other_controls && text.front() != ' ' && text.front() != '\n' && !text.ends_with("\n\n") && text.find(" \n") == text.npos &&
+           text.back() != ' ';
   }
 
   void write_block(const std::string& text, std::size_t depth) {

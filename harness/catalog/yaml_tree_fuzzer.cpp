@@ -1,4 +1,5 @@
-// Instrumented: harness/runtime/yaml_tree.cpp harness/catalog/yaml_tree.cpp harness/catalog/problem.cpp harness/catalog/service.cpp harness/catalog/question.cpp
+// Instrumented: harness/runtime/yaml_tree.cpp harness/catalog/yaml_tree.cpp harness/catalog/problem.cpp harness/catalog/service.cpp
+// harness/catalog/question.cpp
 #include "harness/catalog/question.hpp"
 #include "harness/catalog/service.hpp"
 #include "harness/runtime/fuzz_testing.hpp"
@@ -16,8 +17,13 @@ bool are_equal(const YamlValue& one, const YamlValue& other) {
 
 }  // namespace
 
-SKIDPAD_FUZZ(yaml_tree, {"etcd:\n  image: \"a:1\"\n  command: [x, --y=1, 'true']\n  labels:\n    io.rancher.sidekicks: data, b\n  environment:\n    TEXT: |\n      one\n\n      two\n  health_check: {port: 2378, strategy: recreateOnQuorum, recreate_on_quorum_strategy_config: {quorum: 2}}\n",
-                         "questions:\n- variable: A\n  type: enum\n  options: [yes, no, 0x1F]\n  default: ~\n- variable: B\n  type: int\n  min: 1\n  default: 030\n", "{}", " \uFEFF", "\"<<\": \"a\\x01\"", "a: &x {b: 1}\nc:\n  <<: *x\n  d: []\n"}) {
+SKIDPAD_FUZZ(
+    yaml_tree,
+    {"etcd:\n  image: \"a:1\"\n  command: [x, --y=1, 'true']\n  labels:\n    io.rancher.sidekicks: data, b\n  environment:\n    TEXT: |\n  "
+     "    one\n\n      two\n  health_check: {port: 2378, strategy: recreateOnQuorum, recreate_on_quorum_strategy_config: {quorum: 2}}\n",
+     "questions:\n- variable: A\n  type: enum\n  options: [yes, no, 0x1F]\n  default: ~\n- variable: B\n  type: int\n  min: 1\n  default: "
+     "030\n",
+     "{}", " \uFEFF", "\"<<\": \"a\\x01\"", "a: &x {b: 1}\nc:\n  <<: *x\n  d: []\n"}) {
   const auto read = parse_yaml_tree(input);
   if (!read) {
     fuzzing::expect(!read.error().message.empty(), "an error without words");

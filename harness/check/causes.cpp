@@ -15,7 +15,9 @@ void add_unhealthy_members(const Observed& run, std::string_view layer, const st
   if (last == nullptr) return;
   std::map<std::string, Lines> by_reason;
   for (const auto& [node, why] : last->unhealthy) by_reason[why].push_back(node);
-  for (const auto& [why, nodes] : by_reason) lines.push_back(what + " on " + listed(nodes, 3) + ", since " + describe(last->time) + ": " + why);
+  for (const auto& [why, nodes] : by_reason) {
+    lines.push_back(what + " on " + listed(nodes, 3) + ", since " + describe(last->time) + ": " + why);
+  }
 }
 
 void add_unready_objects(const Observed& run, const std::set<std::string>& diagnosed, Lines& lines) {
@@ -38,15 +40,22 @@ void add_unready_objects(const Observed& run, const std::set<std::string>& diagn
   }
 }
 
-/// What controllers last complained of, such as a webhook that refuses: within the last ten minutes, and only of a cluster that has not recovered.
+/// What controllers last complained of, such as a webhook that refuses: within the last ten minutes, and only of a cluster that has not
+/// recovered.
 void add_other_warnings(const JudgedRun& run, const std::set<std::string>& diagnosed, Lines& lines) {
   constexpr std::size_t warnings_max = 2;
   std::set<std::string> subjects;
-  for (auto event = run.events.rbegin(); event != run.events.rend() && subjects.size() < warnings_max && run.end - event->time < std::chrono::minutes(10); ++event) {
+  for (auto event = run.events.rbegin();
+       event != run.events.rend() && subjects.size() < warnings_max && run.end - event->time < std::chrono::minutes(10); ++event) {
     const auto* const told = event->as<KubernetesEvent>();
-    if (told == nullptr || !told->warning || told->subject.starts_with("Pod/") || told->subject.starts_with("Node/") || run.recovery.steady_again) continue;
+    if (told == nullptr || !told->warning || told->subject.starts_with("Pod/") || told->subject.starts_with("Node/") ||
+        run.recovery.steady_again) {
+      continue;
+    }
     const auto is_it = [told](const std::string& other) { return other.ends_with(told->subject.substr(told->subject.find('/'))); };
-    if (std::ranges::none_of(diagnosed, is_it) && subjects.insert(told->subject).second) lines.push_back(told->subject + ", at " + describe(told->time) + ": " + told->reason + ": " + told->message);
+    if (std::ranges::none_of(diagnosed, is_it) && subjects.insert(told->subject).second) {
+      lines.push_back(told->subject + ", at " + describe(told->time) + ": " + told->reason + ": " + told->message);
+    }
   }
 }
 
@@ -75,7 +84,9 @@ std::vector<std::string> causes_of(const JudgedRun& run) {
     stuck_pods.insert(stuck_pods.end(), stuck->pods.begin(), stuck->pods.end());
   }
   for (const auto* const diagnosis : run.all<history::Diagnosis>()) {
-    const auto names_pod = [&](const std::string& line) { return diagnosis->subject.starts_with("Pod/") && line.find("pod " + diagnosis->subject.substr(4) + " (") != std::string::npos; };
+    const auto names_pod = [&](const std::string& line) {
+      return diagnosis->subject.starts_with("Pod/") && line.find("pod " + diagnosis->subject.substr(4) + " (") != std::string::npos;
+    };
     if (std::ranges::none_of(stuck_pods, names_pod)) lines.push_back(diagnosis->subject + ": " + diagnosis->why);
     diagnosed.insert(diagnosis->subject);
   }

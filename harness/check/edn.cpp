@@ -12,16 +12,16 @@ namespace {
 
 bool is_blank(char c) { return c == ' ' || c == '\n' || c == '\t' || c == '\r' || c == '\f' || c == ','; }
 bool ends_word(char c) { return is_blank(c) || std::string_view("()[]{}\";").find(c) != std::string_view::npos; }
-char closing_of(char open) { return open == '(' ? ')' : open == '[' ? ']'
-                                                                    : '}'; }
+char closing_of(char open) { return open == '(' ? ')' : open == '[' ? ']' : '}'; }
 
 }  // namespace
 
 const EdnValue& EdnValue::at(std::string_view key) const {
   static const EdnValue nil;
   if (kind != Kind::map) return nil;
-  for (std::size_t i = 0; i + 1 < items.size(); i += 2)
+  for (std::size_t i = 0; i + 1 < items.size(); i += 2) {
     if (items[i].kind == Kind::word && items[i].text == key) return items[i + 1];
+  }
   return nil;
 }
 
@@ -33,7 +33,9 @@ std::string to_text(const EdnValue& value) {
   return text + (value.kind == EdnValue::Kind::map ? "}" : "]");
 }
 
-void EdnReader::refuse(std::size_t line, const std::string& what) const { throw UsageError(file_ + ":" + std::to_string(line) + ": document: " + what); }
+void EdnReader::refuse(std::size_t line, const std::string& what) const {
+  throw UsageError(file_ + ":" + std::to_string(line) + ": document: " + what);
+}
 
 /// Blanks and comments.
 void EdnReader::skip_blanks() {
@@ -64,7 +66,9 @@ bool EdnReader::next_inside_lists(EdnValue& value) {
     }
     const char c = text_[at_];
     if (c == '[' || c == '(') {
-      if (closing_.size() >= edn_depth_max) refuse(line_, "is nested too deep; expected at most " + std::to_string(edn_depth_max) + " levels");
+      if (closing_.size() >= edn_depth_max) {
+        refuse(line_, "is nested too deep; expected at most " + std::to_string(edn_depth_max) + " levels");
+      }
       closing_ += closing_of(c);
     } else if (!closing_.empty() && c == closing_.back()) {
       closing_.pop_back();

@@ -1,8 +1,7 @@
 /// @file edn.hpp
-/// Reads EDN, in which Jepsen and Porcupine write their histories, and JSON: it is the same but for a colon behind each key, and `//` before
-/// comments where people add some.
-/// Promise: any text gives values or one UsageError "FILE:LINE: document: what is wrong"; time in proportion to the text.
-/// Not kept: the difference between `:ok`, `ok` and "ok", tags (`#inst`), and what makes a list a vector or a set.
+/// Reads EDN, in which Jepsen and Porcupine write their histories, and JSON: it is the same but for a colon behind each key, and `//`
+/// before comments where people add some. Promise: any text gives values or one UsageError "FILE:LINE: document: what is wrong"; time in
+/// proportion to the text. Not kept: the difference between `:ok`, `ok` and "ok", tags (`#inst`), and what makes a list a vector or a set.
 #pragma once
 
 #include <cstddef>

@@ -13,9 +13,13 @@ std::vector<std::string> facts_of_end(const history::RunRecord& record) {
 }
 
 Guarantee check_same_end(const history::RunRecord& with_crash, const history::RunRecord& without) {
-  if (with_crash.header.seed != without.header.seed || with_crash.header.topology != without.header.topology) return {.reason = "the runs are of different seeds or topologies"};
+  if (with_crash.header.seed != without.header.seed || with_crash.header.topology != without.header.topology) {
+    return {.reason = "the runs are of different seeds or topologies"};
+  }
   const JudgedRun crashed_run(with_crash), calm_run(without);
-  if (!crashed_run.is_whole() || !calm_run.is_whole()) return {.reason = std::string("the run ") + (crashed_run.is_whole() ? "without" : "with") + " the crash did not finish"};
+  if (!crashed_run.is_whole() || !calm_run.is_whole()) {
+    return {.reason = std::string("the run ") + (crashed_run.is_whole() ? "without" : "with") + " the crash did not finish"};
+  }
   const EndFacts crashed = end_facts(crashed_run), calm = end_facts(calm_run);
   std::vector<std::string> evidence;
   for (const auto& [what, value] : crashed) {

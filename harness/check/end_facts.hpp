@@ -16,7 +16,8 @@ EndFacts end_facts(const JudgedRun& run);
 /// For a scenario to expect: "worker machines: 5". Without the inventory, which has a guarantee of its own.
 std::vector<std::string> facts_of_end(const history::RunRecord& record);
 
-/// What differs between the ends of two runs of one seed, one with a controller's crash and one without. Unknown if one did not come to its end.
+/// What differs between the ends of two runs of one seed, one with a controller's crash and one without. Unknown if one did not come to its
+/// end.
 Guarantee check_same_end(const history::RunRecord& with_crash, const history::RunRecord& without);
 
 /// The name of a fact that only a scenario can expect: it may differ from run to run without anybody's mistake.

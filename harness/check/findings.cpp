@@ -24,15 +24,28 @@ void Findings::began(Charge charge, Interval time, const std::string& evidence) 
 }
 
 void Findings::lasted(Charge charge, Interval time, Duration allowed, const std::string& evidence) {
-  if (time.length() > allowed) violations.push_back({.charge = std::move(charge), .measure = Measure::longest, .times = {time}, .allowed = allowed, .evidence = from_to(time) + evidence});
+  if (time.length() > allowed) {
+    violations.push_back({.charge = std::move(charge),
+                          .measure = Measure::longest,
+                          .times = {time},
+                          .allowed = allowed,
+                          .evidence = from_to(time) + evidence});
+  }
 }
 
 void Findings::added_up(Charge charge, std::vector<Interval> parts, Duration allowed, std::string evidence) {
-  if (total_of(parts) > allowed) violations.push_back({.charge = std::move(charge), .measure = Measure::total, .times = std::move(parts), .allowed = allowed, .evidence = std::move(evidence)});
+  if (total_of(parts) > allowed) {
+    violations.push_back({.charge = std::move(charge),
+                          .measure = Measure::total,
+                          .times = std::move(parts),
+                          .allowed = allowed,
+                          .evidence = std::move(evidence)});
+  }
 }
 
 void Findings::missed(Charge charge, Interval time, std::string evidence) {
-  violations.push_back({.charge = std::move(charge), .measure = Measure::moment, .times = {time}, .evidence = std::move(evidence), .by_absence = true});
+  violations.push_back(
+      {.charge = std::move(charge), .measure = Measure::moment, .times = {time}, .evidence = std::move(evidence), .by_absence = true});
 }
 
 Findings Findings::conclude(Verdict conclusion, std::string why) {

@@ -31,7 +31,9 @@ class Findings {
 
   Findings held(std::string reason) { return conclude(Verdict::pass, std::move(reason)); }
   /// Unknown if the record ends before the run did.
-  Findings held_if(bool has_ended, std::string reason) { return has_ended ? held(std::move(reason)) : cannot_tell("the record ends before the run did"); }
+  Findings held_if(bool has_ended, std::string reason) {
+    return has_ended ? held(std::move(reason)) : cannot_tell("the record ends before the run did");
+  }
   Findings cannot_tell(std::string reason) { return conclude(Verdict::unknown, std::move(reason)); }
   /// The run had nothing that the guarantee is about. Unknown if the scenario asks for it.
   Findings nothing_to_judge(std::string reason) { return conclude(Verdict::not_applicable, std::move(reason)); }

@@ -26,7 +26,9 @@ TEST(GuaranteeTypes, AreJudgedWhenAskedForAndNeverHeldByARunThatRecordedNothing)
     EXPECT_FALSE(guarantee.reason.empty()) << guarantee.name;
   }
   for (const GuaranteeType* type : guarantee_types()) record.header.expectations.guarantees.emplace_back(type->name);
-  for (const Guarantee& guarantee : judge(record).guarantees) EXPECT_EQ(guarantee.verdict, Verdict::unknown) << guarantee.name << ": " << guarantee.reason;
+  for (const Guarantee& guarantee : judge(record).guarantees) {
+    EXPECT_EQ(guarantee.verdict, Verdict::unknown) << guarantee.name << ": " << guarantee.reason;
+  }
 }
 
 }  // namespace

@@ -38,11 +38,14 @@ TEST(HistoryFile, TakesEventsAsJepsenWritesThem) {
  {:process 5, :type :invoke, :f :read, :value nil} #jepsen.history.Op{:process 5, :type :ok, :f :read, :value 2}])";
   EXPECT_EQ(verdict_of(one_list), "fail: no order explains process 5 get saw \"2\" (ok, line 3 to line 3)");
 
-  const std::string json = R"([{"process":4,"type":"invoke","f":"write","value":2}, {"process": "4", "type" : "ok", "f": "write", "value": 2},
+  const std::string json =
+      R"([{"process":4,"type":"invoke","f":"write","value":2}, {"process": "4", "type" : "ok", "f": "write", "value": 2},
     {"process": 5, "type": "invoke", "f": "read", "value": null}, {"process": 5, "type": "ok", "f": "read", "value": 2}])";
   EXPECT_TRUE(verdict_of(json).starts_with("pass: ")) << verdict_of(json);
 
-  const std::string by_hand = "// exported\n{\"process\": 1, \"type\": \" INVOKE \", \"f\": \"Write\", \"value\": 2}\n{\"process\": 1, \"type\": \"Ok\", \"f\": \"write\", \"value\": 2}";
+  const std::string by_hand =
+      "// exported\n{\"process\": 1, \"type\": \" INVOKE \", \"f\": \"Write\", \"value\": 2}\n{\"process\": 1, \"type\": \"Ok\", \"f\": "
+      "\"write\", \"value\": 2}";
   EXPECT_TRUE(verdict_of(by_hand).starts_with("pass: 1 operations")) << verdict_of(by_hand);
 
   const std::string whole_log = R"(2024-05-01 10:00:00,123{GMT}	INFO	[jepsen test runner] jepsen.core: Running test
@@ -64,13 +67,16 @@ TEST(HistoryFile, KeepsRegistersOfIndependentKeysApart) {
 )";
   EXPECT_TRUE(verdict_of(history + "{:type :ok, :f :read, :value [12 3], :process 2}").starts_with("pass: ")) << verdict_of(history);
   EXPECT_TRUE(verdict_of(history + "{:type :ok, :f :read, :value [12 5], :process 2}").starts_with("fail: key \"12\""));
-  EXPECT_EQ(error_of(history + "{:type :ok, :f :read, :value [13 5], :process 2}"), "h:8: value: '[13 5]' is not of the key 12 that was asked for");
+  EXPECT_EQ(error_of(history + "{:type :ok, :f :read, :value [13 5], :process 2}"),
+            "h:8: value: '[13 5]' is not of the key 12 that was asked for");
   EXPECT_EQ(error_of(history + "{:type :invoke, :f :read, :value nil, :process 3}"),
             "h:8: value: 'nil' has no key, unlike those before it; expected [key value] everywhere or nowhere");
 }
 
 TEST(HistoryFile, TakesAFailedCasForOneWithoutEffectAndSaysSoWhereItMatters) {
-  const std::string text = "- 3\t:invoke\t:write\t7\n- 3\t:ok\t:write\t7\n- 1\t:invoke\t:cas\t[7 9]\n- 1\t:fail\t:cas\t[7 9]\n- 2\t:invoke\t:read\tnil\n- 2\t:ok\t:read\t7\n";
+  const std::string text =
+      "- 3\t:invoke\t:write\t7\n- 3\t:ok\t:write\t7\n- 1\t:invoke\t:cas\t[7 9]\n- 1\t:fail\t:cas\t[7 9]\n- 2\t:invoke\t:read\tnil\n- "
+      "2\t:ok\t:read\t7\n";
   const HistoryFile history = read_history_file(text, "h");
   const LinearizabilityResult careful = check_history(history);
   EXPECT_EQ(careful.verdict, Verdict::pass);
@@ -103,8 +109,10 @@ TEST(HistoryFile, NamesWhatIsWrongAndWhere) {
       {"{:f :cas :process 1 :type :invoke :value 3}", "h:1: value: '3' is none of a cas; expected [old new]"},
       {"{:f :txn :process 1 :type :invoke :value [[:r 1 nil]]}", "h:1: operation: 'txn' is unknown; expected read, write or cas"},
       {"{:f :read :process 1 :type :invoke}\n7", "h:2: document: '7' is not an event; expected a map with :process, :type, :f and :value"},
-      {"{:f :read :process 1 :type :invoke}\n\"a\nb\"", "h:2: document: 'a?b' is not an event; expected a map with :process, :type, :f and :value"},
-      {R"({"call":1,"client":"a","workload":"w","op":"data_get","outcome":"ok","return":2})", "h:1: op: data_get is judged with the rest of its run; expected the run's directory"},
+      {"{:f :read :process 1 :type :invoke}\n\"a\nb\"",
+       "h:2: document: 'a?b' is not an event; expected a map with :process, :type, :f and :value"},
+      {R"({"call":1,"client":"a","workload":"w","op":"data_get","outcome":"ok","return":2})",
+       "h:1: op: data_get is judged with the rest of its run; expected the run's directory"},
       {"{:a #_ 1}", "h:1: document: discards a value with #_; expected a history without it"},
       {"{:a " + std::string(1'000'000, '['), "h:1: document: is nested too deep; expected at most 100 levels"},
       {std::string(1'000'000, '[') + "{", "h:1: document: is nested too deep; expected at most 100 levels"},
@@ -124,10 +132,12 @@ TEST(HistoryFile, ReadsAlikeInEveryForm) {
       std::string type = "invoke";
       if (open[process].empty()) open[process] = random.below(2) == 0 ? "read" : "write";
       else type = std::vector<std::string>{"ok", "fail", "info"}[random.below(3)];
-      const std::string name = open[process], value = name == "read" && type != "ok" ? "nil" : std::to_string(random.below(5)), number = std::to_string(process);
+      const std::string name = open[process], value = name == "read" && type != "ok" ? "nil" : std::to_string(random.below(5)),
+                        number = std::to_string(process);
       log += "INFO  jepsen.util - " + number + "\t:" + type + "\t:" + name + "\t" + value + "\n";
       maps += "{:process " + number + ", :type :" + type + ", :f :" + name + ", :value " + value + "}\n";
-      json += std::string(json.empty() ? "" : ",\n") + R"({"process":)" + number + R"(,"type":")" + type + R"(","f":")" + name + R"(","value":)" + (value == "nil" ? "null" : value) + "}";
+      json += std::string(json.empty() ? "" : ",\n") + R"({"process":)" + number + R"(,"type":")" + type + R"(","f":")" + name +
+              R"(","value":)" + (value == "nil" ? "null" : value) + "}";
       if (type != "invoke") open[process].clear();
     }
     std::string utf16 = "\xFF\xFE";
@@ -139,7 +149,9 @@ TEST(HistoryFile, ReadsAlikeInEveryForm) {
       ASSERT_EQ(history.operations.size(), expected.operations.size()) << text;
       for (std::size_t i = 0; i < history.operations.size(); ++i) {
         const auto &one = history.operations[i], &other = expected.operations[i];
-        EXPECT_EQ(std::tie(one.client, one.operation, one.value, one.observed, one.outcome), std::tie(other.client, other.operation, other.value, other.observed, other.outcome)) << text;
+        EXPECT_EQ(std::tie(one.client, one.operation, one.value, one.observed, one.outcome),
+                  std::tie(other.client, other.operation, other.value, other.observed, other.outcome))
+            << text;
       }
       EXPECT_EQ(check_history(history).verdict, check_history(expected).verdict);
       std::string damaged = text;

@@ -22,7 +22,8 @@ Impairments seen_as(std::string_view cause, const std::vector<Interval>& times);
 std::string program_of(std::string_view process);
 /// Whether it stems from a fault with this effect.
 bool is_caused_by(const JudgedRun& run, const Impairment& impairment, Effect effect);
-/// Whether a fault only slows what it hits, or makes it unreliable: a member or a server goes on, and loses at most an election or some requests.
+/// Whether a fault only slows what it hits, or makes it unreliable: a member or a server goes on, and loses at most an election or some
+/// requests.
 bool is_mild(const FaultInterval& fault);
 /// Whether it hits a machine of the control plane, or a process without which the API cannot answer.
 bool hits_api(const JudgedRun& run, const FaultInterval& fault);
@@ -34,14 +35,16 @@ Impairments at_once(const Impairments& hits, std::int64_t count);
 Impairments applied_to(Impairments impairments, const std::vector<std::string>& subjects);
 Impairments operator+(Impairments some, const Impairments& others);
 
-/// Faults that end or freeze a process, delete its pods, fail its calls or move its clock; each until an instance has taken over, if one did soon.
+/// Faults that end or freeze a process, delete its pods, fail its calls or move its clock; each until an instance has taken over, if one
+/// did soon.
 /// @param process  as a scenario names it: "kube_scheduler"
 Impairments process_hits(const JudgedRun& run, std::string_view process, const FaultFilter& counts = nullptr);
 /// A controller cannot count on anything while it, or the control plane, is hit.
 Impairments hindrances_of(const JudgedRun& run, std::string_view process);
 
 namespace impairment {
-extern const ImpairmentKind api_hit, api_stopped, api_outage, api_impaired, control_plane_impaired, node_unreachable, node_lost, packets_spoiled, time_skipped, real_api_server_starting;
+extern const ImpairmentKind api_hit, api_stopped, api_outage, api_impaired, control_plane_impaired, node_unreachable, node_lost,
+    packets_spoiled, time_skipped, real_api_server_starting;
 }
 
 }  // namespace skidpad::check

@@ -2,7 +2,8 @@
 
 namespace skidpad::check {
 
-JudgedRun::JudgedRun(const history::RunRecord& record) : FaultsOfRun{history::fault_intervals(record.events)}, Observed(record, faults), record(record), workers_(workers()) {
+JudgedRun::JudgedRun(const history::RunRecord& record)
+    : FaultsOfRun{history::fault_intervals(record.events)}, Observed(record, faults), record(record), workers_(workers()) {
   all<history::FaultInjected>(), all<history::FaultWitnessed>();  // for what they throw
   probes = summarise_probes(*this);
   subjects = subjects_of(*this);
@@ -15,7 +16,8 @@ JudgedRun::JudgedRun(const history::RunRecord& record) : FaultsOfRun{history::fa
 
 const FaultInterval* JudgedRun::fault_at(const Seen& event) const {
   if (event.premise_ == nullptr) return nullptr;
-  const auto found = std::ranges::find_if(faults, [&event](const FaultInterval& fault) { return fault.id == event.premise_->id && fault.injected == event.time; });
+  const auto found = std::ranges::find_if(
+      faults, [&event](const FaultInterval& fault) { return fault.id == event.premise_->id && fault.injected == event.time; });
   return &*found;
 }
 

@@ -52,7 +52,8 @@ class JudgedRun : public FaultsOfRun, public Observed {
   /// Null if the record has none. Also of those that come after the cleanup has begun.
   template <class T>
   std::optional<T> closing() const {
-    const auto found = std::find_if(record.events.rbegin(), record.events.rend(), [](const history::Event& event) { return event.kind == T::kind; });
+    const auto found =
+        std::find_if(record.events.rbegin(), record.events.rend(), [](const history::Event& event) { return event.kind == T::kind; });
     return found == record.events.rend() ? std::nullopt : std::optional(history::typed<T>(*found));
   }
   /// Whether the run came to its own end, and no file is cut off.

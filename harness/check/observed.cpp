@@ -17,7 +17,9 @@ std::optional<std::vector<history::MetricSample>> without_users_metrics(const hi
   std::map<std::string, bool> is_users;  ///< by target
   std::vector<history::MetricSample> kept;
   for (const history::MetricSample& sample : record.metrics) {
-    if (sample.metric == "up" && sample.labels.contains("job")) is_users[sample.target] = sample.labels.contains("pod") && jobs.contains(sample.labels.at("job"));
+    if (sample.metric == "up" && sample.labels.contains("job")) {
+      is_users[sample.target] = sample.labels.contains("pod") && jobs.contains(sample.labels.at("job"));
+    }
     if (!is_users[sample.target]) kept.push_back(sample);
   }
   return kept;
@@ -27,14 +29,27 @@ std::optional<std::vector<history::MetricSample>> without_users_metrics(const hi
 
 const Effects premise_effects{
     // What became of machines and their data.
-    Effect::power_lost, Effect::machine_gone, Effect::disk_lost, Effect::node_deleted, Effect::member_damaged, Effect::member_accused, Effect::backup_damaged, Effect::backups_troubled, Effect::machines_locked, Effect::machines_sold_out,
+    Effect::power_lost, Effect::machine_gone, Effect::disk_lost, Effect::node_deleted, Effect::member_damaged, Effect::member_accused,
+    Effect::backup_damaged, Effect::backups_troubled, Effect::machines_locked, Effect::machines_sold_out,
     // What an administrator asked for.
-    Effect::restore_asked, Effect::etcd_changed, Effect::object_asked, Effect::node_drained, Effect::pool_changed, Effect::worker_added, Effect::scheduler_unwanted};
+    Effect::restore_asked, Effect::etcd_changed, Effect::object_asked, Effect::node_drained, Effect::pool_changed, Effect::worker_added,
+    Effect::scheduler_unwanted};
 
 Observed::Observed(const history::RunRecord& record, const std::vector<history::FaultInterval>& faults)
-    : filtered_metrics_(without_users_metrics(record)), header(record.header), timers(header.timers), expected(header.expectations), operations(record.operations), metrics(filtered_metrics_ ? *filtered_metrics_ : record.metrics), all_metrics(record.metrics), look(time_to_look(timers)) {
+    : filtered_metrics_(without_users_metrics(record)),
+      header(record.header),
+      timers(header.timers),
+      expected(header.expectations),
+      operations(record.operations),
+      metrics(filtered_metrics_ ? *filtered_metrics_ : record.metrics),
+      all_metrics(record.metrics),
+      look(time_to_look(timers)) {
   for (const history::FaultInterval& fault : faults) {
-    premises_.push_back({fault.id, fault.effects.only(premise_effects), fault.targets, {fault.injected, fault.healed.value_or(Duration::max())}, std::ranges::any_of(fault.witnesses, &history::Witness::confirmed)});
+    premises_.push_back({fault.id,
+                         fault.effects.only(premise_effects),
+                         fault.targets,
+                         {fault.injected, fault.healed.value_or(Duration::max())},
+                         std::ranges::any_of(fault.witnesses, &history::Witness::confirmed)});
     if (fault.effects.has(Effect::time_skipped)) leaps_.push_back({fault.injected, fault.over()});
   }
   events.reserve(record.events.size());
@@ -92,7 +107,10 @@ std::vector<Interval> Observed::outages(std::string_view layer) const {
 std::optional<std::int64_t> Observed::topology(const std::string& key) const {
   const auto found = header.topology.find(key);
   std::int64_t number = 0;
-  if (found == header.topology.end() || std::from_chars(found->second.data(), found->second.data() + found->second.size(), number).ec != std::errc()) return std::nullopt;
+  if (found == header.topology.end() ||
+      std::from_chars(found->second.data(), found->second.data() + found->second.size(), number).ec != std::errc()) {
+    return std::nullopt;
+  }
   return number;
 }
 

@@ -20,8 +20,8 @@ using history::Level;
 using history::ObjectSeen;
 using history::RemediationStep;
 
-/// What an administrator asked for, or what became of a machine. Some rules are about just that: "a member whose disk was lost never votes again".
-/// A judge reads a premise to accuse, never to excuse.
+/// What an administrator asked for, or what became of a machine. Some rules are about just that: "a member whose disk was lost never votes
+/// again". A judge reads a premise to accuse, never to excuse.
 struct Premise {
   std::string id;
   Effects effects;  ///< of premise_effects only

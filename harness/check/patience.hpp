@@ -20,12 +20,17 @@ inline Duration time_to_look(const history::Timers& timers) { return 2 * timers.
 /// The longest backoff of a controller whose calls keep failing.
 inline Duration rest_after_errors_max(const history::Timers& timers) { return 45 * timers.healer_poll_interval; }
 /// A backoff that doubles is about as long as the failures have lasted.
-inline Duration rest_after_errors(Duration failed_for, const history::Timers& timers) { return std::min(failed_for * 3 / 2, rest_after_errors_max(timers)); }
+inline Duration rest_after_errors(Duration failed_for, const history::Timers& timers) {
+  return std::min(failed_for * 3 / 2, rest_after_errors_max(timers));
+}
 
 /// A cluster must be idle for so long to show that its controllers are at rest: whatever they do periodically, they have done by then.
-inline Duration idle_time_min(const history::Timers& timers) { return std::max<Duration>(3 * timers.healer_poll_interval, std::chrono::seconds(5)); }
+inline Duration idle_time_min(const history::Timers& timers) {
+  return std::max<Duration>(3 * timers.healer_poll_interval, std::chrono::seconds(5));
+}
 
-/// From the start of a real API server to its first answer: 4 to 10 s, and up to 25 s where three start at once on two cores. Ours answer at once.
+/// From the start of a real API server to its first answer: 4 to 10 s, and up to 25 s where three start at once on two cores. Ours answer
+/// at once.
 inline constexpr Duration real_api_server_start_max = std::chrono::seconds(30);
 
 }  // namespace skidpad::check

@@ -32,8 +32,12 @@ std::map<std::string, std::string> PlacedWorkload::uneven() const {
   for (auto& [deployment, by_node] : counts) {
     for (const auto& [worker, since] : workers) by_node.try_emplace(worker);
     const auto fewer = [](const auto& a, const auto& b) { return a.second < b.second; };
-    const auto most = std::max_element(by_node.begin(), by_node.end(), fewer), least = std::min_element(by_node.begin(), by_node.end(), fewer);
-    if (most->second >= least->second + 2) found[deployment] = deployment + " has " + counted(most->second, "pod") + " on " + most->first + " and " + std::to_string(least->second) + " on " + least->first;
+    const auto most = std::max_element(by_node.begin(), by_node.end(), fewer),
+               least = std::min_element(by_node.begin(), by_node.end(), fewer);
+    if (most->second >= least->second + 2) {
+      found[deployment] = deployment + " has " + counted(most->second, "pod") + " on " + most->first + " and " +
+                          std::to_string(least->second) + " on " + least->first;
+    }
   }
   return found;
 }

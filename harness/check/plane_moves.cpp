@@ -4,7 +4,9 @@ namespace skidpad::check {
 
 bool was_step_of_move(const Observed& run, std::string_view step, const std::string& machine, Interval time) {
   Periods open;
-  for (const auto* const wish : run.all<history::TopologyWish>()) open.set(wish->time, wish->step == step && (machine == wish->seat || machine.starts_with(wish->seat + "-r")));
+  for (const auto* const wish : run.all<history::TopologyWish>()) {
+    open.set(wish->time, wish->step == step && (machine == wish->seat || machine.starts_with(wish->seat + "-r")));
+  }
   return touches_any(open.until(run.end), {time.begin, time.end + heard_late_max});
 }
 
@@ -33,7 +35,9 @@ bool may_share_planes(const Observed& run, const std::vector<std::string>& plane
   const auto first = run.header.topology.find("type");
   if (first == run.header.topology.end() || planes.size() <= 1) return true;
   bool has_workers = run.topology("workers") != 0;
-  const auto allows = [&](const std::string& type) { return type != "separated-planes" && (type != "overlapping-planes" || !has_workers || std::ranges::count(planes, "worker") == 0); };
+  const auto allows = [&](const std::string& type) {
+    return type != "separated-planes" && (type != "overlapping-planes" || !has_workers || std::ranges::count(planes, "worker") == 0);
+  };
   bool is_allowed = allows(first->second);
   for (const Seen& event : run.events) {
     if (event.time > time) break;

@@ -9,10 +9,13 @@ namespace {
 using history::Operation;
 
 /// Traffic on the store that was restored; others count revisions of their own.
-bool is_of(const std::string& store, const Operation& operation) { return operation.workload.empty() || operation.workload.starts_with(store); }
+bool is_of(const std::string& store, const Operation& operation) {
+  return operation.workload.empty() || operation.workload.starts_with(store);
+}
 
 bool is_acknowledged_write(const Operation& operation) {
-  return operation.revision && operation.returned && operation.outcome == history::Outcome::ok && (operation.operation == "put" || operation.operation == "delete");
+  return operation.revision && operation.returned && operation.outcome == history::Outcome::ok &&
+         (operation.operation == "put" || operation.operation == "delete");
 }
 
 void audit_writes(const std::vector<Operation>& operations, const std::string& store, Duration told, RestoreAudit& audit) {
@@ -36,11 +39,15 @@ void audit_writes(const std::vector<Operation>& operations, const std::string& s
   for (const Operation* write : gone) audit.lost.push_back("revision " + std::to_string(*write->revision) + ": " + describe(*write));
   if (last_lost) audit.recovery_point = *last_lost - std::min(*last_lost, last_kept.value_or(Duration::zero()));
   for (const Operation& read : operations) {
-    if (read.operation != "get" || !is_of(store, read) || read.outcome != history::Outcome::ok || !read.observed || read.call < told) continue;
+    if (read.operation != "get" || !is_of(store, read) || read.outcome != history::Outcome::ok || !read.observed || read.call < told) {
+      continue;
+    }
     const auto before = kept.find(read.key);
     const bool back = lost.contains(read.key) && before != kept.end() && before->second->value == read.observed;
     const std::string told_of = read.key + " = " + *read.observed;
-    if (back && std::find(audit.back_from_the_dead.begin(), audit.back_from_the_dead.end(), told_of) == audit.back_from_the_dead.end()) audit.back_from_the_dead.push_back(told_of);
+    if (back && std::find(audit.back_from_the_dead.begin(), audit.back_from_the_dead.end(), told_of) == audit.back_from_the_dead.end()) {
+      audit.back_from_the_dead.push_back(told_of);
+    }
   }
 }
 
@@ -62,7 +69,10 @@ std::vector<RestoreAudit> audit_restores(const Observed& run) {
       silent_since.reset();
       if (!audits.empty() && !audits.back().recovery_time) audits.back().recovery_time = outage;
     } else if (const auto* const recovery = event.as<history::EtcdRecovery>()) {
-      RestoreAudit audit{.recovery = recovery->id, .from_backup = recovery->from_backup, .restored_revision = recovery->restored_revision, .raised_to = recovery->raised_to};
+      RestoreAudit audit{.recovery = recovery->id,
+                         .from_backup = recovery->from_backup,
+                         .restored_revision = recovery->restored_revision,
+                         .raised_to = recovery->raised_to};
       // The members are asked more often than the status is written: mostly they served before it said so.
       if (!silent_since) audit.recovery_time = outage;
       audit_writes(run.operations, recovery->store.empty() ? "etcd" : recovery->store, event.time, audit);

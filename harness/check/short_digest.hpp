@@ -6,6 +6,8 @@
 
 namespace skidpad::check {
 
-inline std::string short_digest_of(std::string_view bytes) { return "digest:" + runtime::to_hex(runtime::hmac_sha256("skidpad trial", bytes)).substr(0, 6); }
+inline std::string short_digest_of(std::string_view bytes) {
+  return "digest:" + runtime::to_hex(runtime::hmac_sha256("skidpad trial", bytes)).substr(0, 6);
+}
 
 }  // namespace skidpad::check

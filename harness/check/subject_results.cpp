@@ -19,8 +19,9 @@ std::vector<Restarts> restarts_of(const Observed& run, const Subject& subject) {
     for (const auto* const told : run.all<KubernetesEvent>()) {
       if (told->reason == "Killing" && told->subject == "Pod/" + last.pod && told->time <= last.time + heard_late_max) why = told->message;
     }
-    const std::string text = "container " + container + " exited " + counted(exits.size(), "time") + " although no fault hit it, last in pod " +
-                             last.pod + " at " + describe(last.time) + " with exit code " + std::to_string(last.exit_code);
+    const std::string text = "container " + container + " exited " + counted(exits.size(), "time") +
+                             " although no fault hit it, last in pod " + last.pod + " at " + describe(last.time) + " with exit code " +
+                             std::to_string(last.exit_code);
     all.push_back({why.empty() ? text : text + " (" + why + ")", last.log});
   }
   return all;
@@ -108,7 +109,9 @@ std::vector<SubjectResult> subject_results(const JudgedRun& run, const std::vect
     for (const Violation& violation : guarantee.violations) accused.insert({violation.charge.subject, violation.charge.about});
   }
   for (const auto* const controller : run.all<history::CallsBegan>()) {
-    const auto is_it = [controller](const std::string& name) { return name == "controller " + controller->subject || name.starts_with(controller->deployment + "-"); };
+    const auto is_it = [controller](const std::string& name) {
+      return name == "controller " + controller->subject || name.starts_with(controller->deployment + "-");
+    };
     if (std::ranges::any_of(accused, is_it)) accused.insert("Deployment/" + controller->namespace_name + "/" + controller->deployment);
   }
   std::vector<SubjectResult> results;

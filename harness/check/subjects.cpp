@@ -47,19 +47,25 @@ bool is_workload_id(std::string_view id) {
   return std::ranges::any_of(kinds, [id](std::string_view kind) { return id.starts_with(kind); });
 }
 
-bool Subject::is_called(const std::string& name) const { return name == id || name == id.substr(0, id.find('/') + 1) + id.substr(id.rfind('/') + 1); }
+bool Subject::is_called(const std::string& name) const {
+  return name == id || name == id.substr(0, id.find('/') + 1) + id.substr(id.rfind('/') + 1);
+}
 
 bool Subject::has_limit(const history::Expectations& expected) const {
   const auto means_it = [this](const auto& limit) { return is_called(limit.first) || probes.contains(limit.first); };
   return std::ranges::any_of(expected.downtime_max, means_it) || std::ranges::any_of(expected.gap_max, means_it);
 }
 
-std::vector<Interval> merged_within(Interval whole, std::vector<Interval> times) { return without(whole, without(whole, std::move(times))); }
+std::vector<Interval> merged_within(Interval whole, std::vector<Interval> times) {
+  return without(whole, without(whole, std::move(times)));
+}
 
 Subjects subjects_of(const Observed& run) {
   Subjects subjects;
   const auto states = run.all<history::SubjectSeen>();
-  for (const auto* const state : states) subjects.try_emplace(state->subject, Subject{state->subject}).first->second.states.push_back(state);
+  for (const auto* const state : states) {
+    subjects.try_emplace(state->subject, Subject{state->subject}).first->second.states.push_back(state);
+  }
   for (const auto* const state : states) {
     subjects.at(state->subject).probes.insert(state->probes.begin(), state->probes.end());
     for (const std::string& id : state->workloads) {

@@ -27,7 +27,9 @@ struct Subject {
   const history::SubjectSeen& at(Duration time) const;
   bool is_service() const { return id.starts_with("Service/"); }
   /// Whether it is a Service whose workloads asked for no pod when the run began.
-  bool began_without_replicas() const { return states.front()->wanted == 0 && states.front()->ready == 0 && !states.front()->workloads.empty(); }
+  bool began_without_replicas() const {
+    return states.front()->wanted == 0 && states.front()->ready == 0 && !states.front()->workloads.empty();
+  }
   bool is_workload() const { return is_workload_id(id); }
   /// Whether a key of `downtime_max` or `gap_max` means it: Kind/name or Kind/namespace/name.
   bool is_called(const std::string& name) const;

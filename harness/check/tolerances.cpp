@@ -11,9 +11,11 @@ Duration checkpoint_seen_late(const Observed& run) {
 std::vector<Tolerance> tolerances() {
   return {
       {"slow_answer", "1 s, or the probe's limit, down to 250 ms", "A faster answer is not downtime."},
-      {"usual_latency", "the slowest answer before the faults, and at most twice the median", "Added to `slow_answer` for your probes, whose normal speed skidpad does not know."},
+      {"usual_latency", "the slowest answer before the faults, and at most twice the median",
+       "Added to `slow_answer` for your probes, whose normal speed skidpad does not know."},
       {"time_to_look", "`2x healer_poll_interval + 5s`", "A controller reconciles once in each poll interval, and may wait for an answer."},
-      {"checkpoint_seen_late", "half a checkpointer's poll; at least 500 ms, or 1.5 s with real API servers", "A busy machine delays each poll."},
+      {"checkpoint_seen_late", "half a checkpointer's poll; at least 500 ms, or 1.5 s with real API servers",
+       "A busy machine delays each poll."},
       {"outage_noticed_after", describe(outage_noticed_after), "A shorter outage needs no explanation. It still counts against a limit."},
       {"heard_late_max", describe(heard_late_max), "skidpad may learn of one change so much later than of another."},
       {"real_api_server_start_max", describe(real_api_server_start_max), "From the start of a real API server to its first answer."},
@@ -30,7 +32,8 @@ std::vector<Tolerance> tolerances() {
       {"defragmentation_poll", describe(defragmentation_poll), "skidpad polls the members, and the etcd operator records whole seconds."},
       {"leader_exit_time", describe(leader_exit_time), "A process needs this to exit, while its other threads still write."},
       {"watch_jitter", describe(watch_jitter), "Two changes of a health status may reach skidpad so much closer together than they were."},
-      {"data_pace_jitter", describe(data_pace_jitter), "Writes to your data store may pause so much longer than usual without a gap, unless `data.gap_max` is shorter."},
+      {"data_pace_jitter", describe(data_pace_jitter),
+       "Writes to your data store may pause so much longer than usual without a gap, unless `data.gap_max` is shorter."},
       {"data_write_near", describe(data_write_near), "A write that was acknowledged so close to a fault has put it to the test."},
   };
 }

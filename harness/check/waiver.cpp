@@ -21,7 +21,9 @@ constexpr Term terms[] = {
 };
 
 bool is_in_scope(const Waiver& waiver, const Impairment& impairment, const Charge& charge) {
-  return waiver.scope == Scope::cluster || std::ranges::any_of(impairment.nodes, [&charge](const std::string& one) { return one == charge.subject || one == charge.node || (!one.empty() && one == charge.symptom); });
+  return waiver.scope == Scope::cluster || std::ranges::any_of(impairment.nodes, [&charge](const std::string& one) {
+    return one == charge.subject || one == charge.node || (!one.empty() && one == charge.symptom);
+  });
 }
 
 /// The part of a violation that one impairment explains.
@@ -79,26 +81,36 @@ std::string Span::text() const {
 
 bool Waiver::applies_to(const GuaranteeType& guarantee, const Violation& violation) const {
   if (covers.empty()) return violation.measure == Measure::longest;
-  return std::ranges::any_of(covers, [&](const Covered& one) { return one.guarantee == &guarantee && (one.rule.empty() || one.rule == violation.charge.rule); });
+  return std::ranges::any_of(
+      covers, [&](const Covered& one) { return one.guarantee == &guarantee && (one.rule.empty() || one.rule == violation.charge.rule); });
 }
 
-Interval Waiver::window(const Impairment& one, const history::Timers& timers) const { return {one.time.begin - before.under(timers), one.time.end + after.under(timers, one.fails_calls ? one.time.length() : Duration::zero())}; }
+Interval Waiver::window(const Impairment& one, const history::Timers& timers) const {
+  return {one.time.begin - before.under(timers),
+          one.time.end + after.under(timers, one.fails_calls ? one.time.length() : Duration::zero())};
+}
 
-std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& guarantee, const JudgedRun& run, std::span<const Waiver> table) {
+std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& guarantee, const JudgedRun& run,
+                             std::span<const Waiver> table) {
   std::vector<Share> shares;
   for (const Waiver& waiver : table) {
     if (!waiver.applies_to(guarantee, violation)) continue;
     const auto longest = waiver.longest ? std::optional(waiver.longest->under(run.timers)) : std::nullopt;
     for (const Impairment& impairment : run.impairments(*waiver.impairment)) {
       if (!is_in_scope(waiver, impairment, violation.charge)) continue;
-      for (const Interval part : excused_parts(violation, waiver.window(impairment, run.timers), longest)) shares.push_back({&waiver, &impairment, part});
+      for (const Interval part : excused_parts(violation, waiver.window(impairment, run.timers), longest)) {
+        shares.push_back({&waiver, &impairment, part});
+      }
     }
   }
   if (!is_covered(violation, shares)) return std::nullopt;
 
   // After its last look at the steady state the run takes back what is still in force.
-  const auto lasts_to_the_end = [last_look = run.phase("steady_state_after").value_or(run.end)](const Share& share) { return share.impairment->time.end >= last_look; };
-  // Only what it takes is named: waivers that leave doubt are given up first, then those whose impairment has ended, then those that stand later in the table.
+  const auto lasts_to_the_end = [last_look = run.phase("steady_state_after").value_or(run.end)](const Share& share) {
+    return share.impairment->time.end >= last_look;
+  };
+  // Only what it takes is named: waivers that leave doubt are given up first, then those whose impairment has ended, then those that stand
+  // later in the table.
   std::ranges::stable_partition(shares, lasts_to_the_end);
   std::ranges::stable_partition(shares, [](const Share& share) { return !share.waiver->leaves_doubt; });
   for (std::size_t index = shares.size(); index-- > 0;) {
@@ -119,7 +131,10 @@ std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& gu
 std::vector<Interval> waived_times(const GuaranteeType& guarantee, const JudgedRun& run, std::span<const Waiver> table) {
   std::vector<Interval> times = run.leaps();
   for (const Waiver& waiver : table) {
-    if (waiver.longest || waiver.scope == Scope::subject || std::ranges::count(waiver.covers, &guarantee, &Waiver::Covered::guarantee) == 0) continue;
+    if (waiver.longest || waiver.scope == Scope::subject ||
+        std::ranges::count(waiver.covers, &guarantee, &Waiver::Covered::guarantee) == 0) {
+      continue;
+    }
     for (const Impairment& impairment : run.impairments(*waiver.impairment)) times.push_back(waiver.window(impairment, run.timers));
   }
   return times;

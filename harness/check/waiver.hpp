@@ -59,7 +59,8 @@ struct Excuse {
 };
 
 /// None if the waivers together do not excuse it.
-std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& guarantee, const JudgedRun& run, std::span<const Waiver> table);
+std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& guarantee, const JudgedRun& run,
+                             std::span<const Waiver> table);
 
 /// When a violation of the guarantee might have been excused whatever its subject, and however long it lasted.
 std::vector<Interval> waived_times(const GuaranteeType& guarantee, const JudgedRun& run, std::span<const Waiver> table);

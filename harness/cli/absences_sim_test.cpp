@@ -20,7 +20,9 @@ TEST(Absences, NeedStepsToComeAt) { EXPECT_FALSE(with_absences(scenario::load_sc
 
 TEST(Absences, ComeAtStepsFromTheFirstToTheLast) {
   std::vector<std::string> steps;
-  for (const char* step : {"upgrade_started", "api_server_replaced", "node_drained", "etcd_member_replaced"}) steps.insert(steps.end(), 3, std::string("version_operator:") + step);
+  for (const char* step : {"upgrade_started", "api_server_replaced", "node_drained", "etcd_member_replaced"}) {
+    steps.insert(steps.end(), 3, std::string("version_operator:") + step);
+  }
   const Scenario scenario = with_absences(scenario::load_scenario(conformance("upgrade-with-etcd")), steps).value().scenario;
   ASSERT_EQ(scenario.faults.size(), 5);
   for (std::size_t index = 1; index < 5; ++index) EXPECT_EQ(scenario.faults[index].when, steps[3 * index - 1]);

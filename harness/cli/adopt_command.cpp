@@ -39,7 +39,9 @@ Task<int> clean_namespaces(client::KubernetesClient& api) {
     }
     std::vector<std::string> undone;
     auto removed = co_await driver::adopted::remove_run_namespace(api, one.name, undone);
-    for (const std::string& change : undone) std::cout << "namespace " << one.name << ": reverted the " << runtime::printable(change) << std::endl;
+    for (const std::string& change : undone) {
+      std::cout << "namespace " << one.name << ": reverted the " << runtime::printable(change) << std::endl;
+    }
     std::cout << "namespace " << one.name << ": " << runtime::printable(removed ? "removed" : removed.error().message) << std::endl;
     if (!removed) code = 1;
   }
@@ -79,7 +81,11 @@ Json context_named_by(const AdoptOptions& options) {
 
 Inventory inventory_named_by(const AdoptOptions& options) {
   if (!options.inventory.empty()) return read_inventory(options.inventory);
-  if (!options.names_kubeconfig()) throw UsageError("--inventory: is missing; expected a file that `skidpad discover` wrote and you have reviewed, or --kubeconfig to use only the API");
+  if (!options.names_kubeconfig()) {
+    throw UsageError(
+        "--inventory: is missing; expected a file that `skidpad discover` wrote and you have reviewed, or --kubeconfig to use only the "
+        "API");
+  }
   auto found = driver::adopted::discover({.kubeconfig = options.kubeconfig, .context = options.context, .is_api_only = true});
   if (!found) throw UsageError("the cluster is left alone: " + found.error().message);
   return std::move(found.value().inventory);
@@ -100,7 +106,9 @@ std::string default_kubeconfig() {
 
 AdoptOptions with_fixed_context(AdoptOptions options) {
   if (!options.names_kubeconfig()) return options;
-  if (!options.inventory.empty()) throw UsageError("--kubeconfig, --context: the inventory names its own; expected either these or --inventory");
+  if (!options.inventory.empty()) {
+    throw UsageError("--kubeconfig, --context: the inventory names its own; expected either these or --inventory");
+  }
   options.kubeconfig = driver::adopted::absolute_kubeconfig(options.kubeconfig.empty() ? default_kubeconfig() : options.kubeconfig);
   options.context = runtime::text_at(context_named_by(options), {"name"});
   return options;
@@ -112,7 +120,9 @@ ClusterToAdopt cluster_to_adopt(const AdoptOptions& options) {
   wanted.allowed = options.allowed_clusters;
   if (options.names_kubeconfig()) {  // before a plugin runs or a request is sent
     const std::string cluster = runtime::text_at(context_named_by(options), {"context", "cluster"});
-    if (const std::string why = driver::adopted::refuse_context(options.context, cluster, wanted.allowed); !why.empty()) throw UsageError("the cluster is left alone: " + why);
+    if (const std::string why = driver::adopted::refuse_context(options.context, cluster, wanted.allowed); !why.empty()) {
+      throw UsageError("the cluster is left alone: " + why);
+    }
     wanted.allowed.push_back(cluster);
   }
   wanted.inventory = options.created ? options.created() : inventory_named_by(options);
@@ -131,7 +141,11 @@ std::unique_ptr<driver::adopted::AdoptedDriver> adopt_cluster(const Installation
   adoption.seed = wanted.seed;
   adoption.dry_run = wanted.dry_run;
   adoption.skidpad = installation.executable;
-  if (wanted.dry_run) adoption.show = [](const std::string& node, const std::string& command) { runtime::print_line(std::cout, "    " + node + ": " + command); };
+  if (wanted.dry_run) {
+    adoption.show = [](const std::string& node, const std::string& command) {
+      runtime::print_line(std::cout, "    " + node + ": " + command);
+    };
+  }
   auto adopted = driver::adopted::adopt(std::move(adoption));
   if (!adopted) throw UsageError("the cluster is left alone: " + adopted.error().message);
   return std::move(adopted.value());
@@ -149,7 +163,9 @@ int restore_supervised_machines(const std::string& state_directory) {
   int code = 0;
   std::string error;
   // While this is the only thread. A failure is reported by join().
-  if (const auto supervisor = driver::process::read_supervisor_state(state_directory)) (void)driver::process::gain_cluster_privileges(supervisor.value());
+  if (const auto supervisor = driver::process::read_supervisor_state(state_directory)) {
+    (void)driver::process::gain_cluster_privileges(supervisor.value());
+  }
   std::thread inside([&] {
     auto joined = driver::process::ProcessDriver::join(state_directory);
     if (!joined) {
@@ -211,7 +227,8 @@ int clean(const Installation& installation, const AdoptOptions& cluster) {
     if (fs::exists(former + "/nodes")) clean_by(former);
     clean_by(undo_directory(installation, inventory.uid));
     if (!inventory.nodes.empty() || !runs.empty()) code = tell_cleaned(runs);
-    if (std::any_of(runs.begin(), runs.end(), [](const machines::CleanedRun& run) { return run.alive; })) return code;  // its namespace is in use
+    // Its namespace is in use.
+    if (std::any_of(runs.begin(), runs.end(), [](const machines::CleanedRun& run) { return run.alive; })) return code;
   }
   auto access = driver::adopted::load_user_access(runtime, inventory.kubeconfig, inventory.context);
   if (!access) throw UsageError((cluster.inventory.empty() ? "" : cluster.inventory + ": ") + access.error().message);

@@ -17,7 +17,9 @@ struct AdoptOptions {
   std::string context;                       ///< of that kubeconfig; "" = the current one
   std::function<machines::Inventory()> created{};  ///< in place of either: that of a cluster which a night has created, and will delete
   bool names_kubeconfig() const { return !kubeconfig.empty() || !context.empty(); }
-  bool any() const { return names_kubeconfig() || !inventory.empty() || !allowed_clusters.empty() || !workload_image.empty() || !kind_cluster.empty(); }
+  bool any() const {
+    return names_kubeconfig() || !inventory.empty() || !allowed_clusters.empty() || !workload_image.empty() || !kind_cluster.empty();
+  }
 };
 
 struct ClusterToAdopt {
@@ -29,14 +31,16 @@ struct ClusterToAdopt {
   bool dry_run = false;              ///< prints each command, and changes nothing
 };
 
-/// With the kubeconfig's files and context spelled out, so that a later `kubectl config use-context` cannot redirect the runs. Throws UsageError.
+/// With the kubeconfig's files and context spelled out, so that a later `kubectl config use-context` cannot redirect the runs. Throws
+/// UsageError.
 AdoptOptions with_fixed_context(AdoptOptions options);
 /// The cluster of `--inventory` or `--kubeconfig`, with what the other flags say of it.
 ClusterToAdopt cluster_to_adopt(const AdoptOptions& options);
 /// Throws UsageError with the reason where the cluster is refused; nothing was touched then.
 std::unique_ptr<driver::adopted::AdoptedDriver> adopt_cluster(const Installation& installation, ClusterToAdopt wanted);
 
-/// Where the undos of runs are written down, whichever folder they were started in. One for each cluster: what cleans one knows nothing of the others.
+/// Where the undos of runs are written down, whichever folder they were started in. One for each cluster: what cleans one knows nothing of
+/// the others.
 std::string undo_directory(const Installation& installation, const std::string& cluster_uid);
 
 /// As kubectl finds it: a file, or a list of them.

@@ -31,12 +31,24 @@ TEST(Adoption, RefusesBadInputWithOneErrorAndCode64) {
       {"no inventory", "", {}, "--inventory: is missing"},
       {"an empty one", "# later\n", {}, "lab.yaml:1:1: document: is empty; expected a file that `skidpad discover` wrote"},
       {"an unknown field", inventory_head + "colour: red\n" + inventory_nodes, {}, "lab.yaml:5:9: colour: expected one of the fields"},
-      {"a port that is none", inventory_head + "nodes:\n  - name: a\n    address: 127.0.0.1\n    roles: [worker]\n    ssh: {host: a, port: 0}\n", {}, "lab.yaml:9:26: nodes[0].ssh.port: expected a whole number"},
+      {"a port that is none",
+       inventory_head + "nodes:\n  - name: a\n    address: 127.0.0.1\n    roles: [worker]\n    ssh: {host: a, port: 0}\n",
+       {},
+       "lab.yaml:9:26: nodes[0].ssh.port: expected a whole number"},
       {"a cluster that is not allowed", inventory_head + inventory_nodes, {}, "--allow-cluster=lab"},
       {"another one that is", inventory_head + inventory_nodes, {"--allow-cluster=lab2"}, "not lab2"},
-      {"credentials that have expired", "\xEF\xBB\xBF" + inventory_head + inventory_nodes, {"--allow-cluster=lab"}, "login ended with code 3: the session has expired"},
-      {"a context that is not there", "cluster: lab\nuid: u-1\nkubeconfig: kubeconfig\ncontext: gone\n" + inventory_nodes, {"--allow-cluster=lab"}, "\"gone\" does not exist; expected admin@lab"},
-      {"a context that looks like production", "cluster: lab\nuid: u-1\nkubeconfig: kubeconfig\ncontext: eks-prod\n" + inventory_nodes, {"--allow-cluster=lab"}, "looks like production"},
+      {"credentials that have expired",
+       "\xEF\xBB\xBF" + inventory_head + inventory_nodes,
+       {"--allow-cluster=lab"},
+       "login ended with code 3: the session has expired"},
+      {"a context that is not there",
+       "cluster: lab\nuid: u-1\nkubeconfig: kubeconfig\ncontext: gone\n" + inventory_nodes,
+       {"--allow-cluster=lab"},
+       "\"gone\" does not exist; expected admin@lab"},
+      {"a context that looks like production",
+       "cluster: lab\nuid: u-1\nkubeconfig: kubeconfig\ncontext: eks-prod\n" + inventory_nodes,
+       {"--allow-cluster=lab"},
+       "looks like production"},
       {"timers of our own", inventory_head + inventory_nodes, {"--allow-cluster=lab", "--profile=fast"}, "--profile"},
   };
   for (const BadInput& one : cases) {
@@ -77,7 +89,9 @@ TEST(Adoption, SaysWhatDoesNotApplyBeforeKindMakesACluster) {
   fs::create_directory(scratch.path("bin"));
   put_tool("kind", "case $1 in create) echo no room; exit 1;; esac\n");
   put_tool("docker", "exit 1\n");
-  const auto run = [&](const std::string& scenario) { return run_skidpad(scratch, {"run", scenario, "--driver=kind", "--out=" + scratch.path("run")}, tools); };
+  const auto run = [&](const std::string& scenario) {
+    return run_skidpad(scratch, {"run", scenario, "--driver=kind", "--out=" + scratch.path("run")}, tools);
+  };
   const Outcome loss = run("worker-clock-jump");
   EXPECT_EQ(loss.code, 3) << loss.error;
   EXPECT_NE(loss.out.find("clock_jump cannot be made by driver kind"), std::string::npos) << loss.out << loss.error;
@@ -108,8 +122,13 @@ TEST(Adoption, ChecksTheEngineBeforeKindCreatesAnythingAndKeepsTheLogsOfAFailure
   CommandOptions tools;
   tools.environment["PATH"] = scratch.path("bin") + ":/usr/bin:/bin";
   fs::create_directory(scratch.path("bin"));
-  const auto put_docker = [&](const std::string& cases) { fs::permissions(scratch.write("bin/docker", "#!/bin/sh\ncase $1 in -v) echo Docker version;; " + cases + " esac\n"), fs::perms::owner_all); };
-  fs::permissions(scratch.write("bin/kind", "#!/bin/sh\necho \"$@\" >>" + calls + "\ncase $1 in create) exit 1;; export) mkdir -p $3 && echo why >$3/kubelet.log;; esac\n"), fs::perms::owner_all);
+  const auto put_docker = [&](const std::string& cases) {
+    fs::permissions(scratch.write("bin/docker", "#!/bin/sh\ncase $1 in -v) echo Docker version;; " + cases + " esac\n"),
+                    fs::perms::owner_all);
+  };
+  fs::permissions(scratch.write("bin/kind", "#!/bin/sh\necho \"$@\" >>" + calls +
+                                                "\ncase $1 in create) exit 1;; export) mkdir -p $3 && echo why >$3/kubelet.log;; esac\n"),
+                  fs::perms::owner_all);
   const auto run = [&] { return run_skidpad(scratch, {"run", "node-loss", "--driver=kind", "--out=" + scratch.path("run")}, tools); };
 
   put_docker("ps) echo permission denied on the socket; exit 1;;");
@@ -136,12 +155,21 @@ TEST(Adoption, PutsAnImageOfPodmanOnTheNodesAsAnArchive) {
   CommandOptions tools;
   tools.environment["PATH"] = scratch.path("bin") + ":/usr/bin:/bin";
   fs::create_directory(scratch.path("bin"));
-  fs::permissions(scratch.write("bin/docker", "#!/bin/sh\necho podman version 4.3.1\n"), fs::perms::owner_all);  // as the package podman-docker has it
-  fs::permissions(scratch.write("bin/podman", "#!/bin/sh\n[ $1 != ps ] || { case $* in *role=worker*) echo node; esac; exit; }\necho podman \"$1\" \"$5\" >>" + calls + "\n[ $1 != image ] || echo localhost/skidpad:0.1.0\n[ $1 != save ] || touch \"$3\"\n"), fs::perms::owner_all);
-  fs::permissions(scratch.write("bin/kind", "#!/bin/sh\n[ $1 != get ] || echo mine\necho kind \"$1 $2\" >>" + calls + "\n"), fs::perms::owner_all);
-  const Outcome run = run_skidpad(scratch, {"run", "--driver=kind", "--cluster=mine", "--workload-image=skidpad:0.1.0", "--out=" + scratch.path("run")}, tools);
+  // As the package podman-docker has it.
+  fs::permissions(scratch.write("bin/docker", "#!/bin/sh\necho podman version 4.3.1\n"), fs::perms::owner_all);
+  fs::permissions(
+      scratch.write("bin/podman",
+                    "#!/bin/sh\n[ $1 != ps ] || { case $* in *role=worker*) echo node; esac; exit; }\necho podman \"$1\" \"$5\" >>" +
+                        calls + "\n[ $1 != image ] || echo localhost/skidpad:0.1.0\n[ $1 != save ] || touch \"$3\"\n"),
+      fs::perms::owner_all);
+  fs::permissions(scratch.write("bin/kind", "#!/bin/sh\n[ $1 != get ] || echo mine\necho kind \"$1 $2\" >>" + calls + "\n"),
+                  fs::perms::owner_all);
+  const Outcome run = run_skidpad(
+      scratch, {"run", "--driver=kind", "--cluster=mine", "--workload-image=skidpad:0.1.0", "--out=" + scratch.path("run")}, tools);
   EXPECT_EQ(run.code, 2) << "there is no kubeconfig: " << run.error;
-  EXPECT_THAT(read_text(calls), ::testing::MatchesRegex("kind get clusters\npodman image skidpad:0.1.0\npodman save \n(podman exec [^\n]*snapshotter[^\n]*\npodman exec --namespace=k8s.io\n){2}kind export kubeconfig\n"));
+  EXPECT_THAT(read_text(calls),
+              ::testing::MatchesRegex("kind get clusters\npodman image skidpad:0.1.0\npodman save \n(podman exec "
+                                      "[^\n]*snapshotter[^\n]*\npodman exec --namespace=k8s.io\n){2}kind export kubeconfig\n"));
 }
 
 TEST(Adoption, RemovesTheClusterThatKindIsJustMakingWhenItIsStoppedOrKilled) {
@@ -152,8 +180,11 @@ TEST(Adoption, RemovesTheClusterThatKindIsJustMakingWhenItIsStoppedOrKilled) {
     tools.environment["PATH"] = scratch.path("bin") + ":/usr/bin:/bin";
     fs::create_directory(scratch.path("bin"));
     fs::permissions(scratch.write("bin/sleep", "#!/bin/sh\n"), fs::perms::owner_all);
-    fs::permissions(scratch.write("bin/docker", "#!/bin/sh\ncase $1 in -v) echo Docker version;; network) echo network $2 >>" + calls + ";; esac\n"), fs::perms::owner_all);
-    fs::permissions(scratch.write("bin/kind", "#!/bin/sh\necho kind $1 >>" + calls + "\n[ $1 != create ] || exec /bin/sleep 60\n"), fs::perms::owner_all);
+    fs::permissions(
+        scratch.write("bin/docker", "#!/bin/sh\ncase $1 in -v) echo Docker version;; network) echo network $2 >>" + calls + ";; esac\n"),
+        fs::perms::owner_all);
+    fs::permissions(scratch.write("bin/kind", "#!/bin/sh\necho kind $1 >>" + calls + "\n[ $1 != create ] || exec /bin/sleep 60\n"),
+                    fs::perms::owner_all);
     const auto comes = [&calls](const std::string& text) {
       const auto due = std::chrono::steady_clock::now() + 20s;
       while (!read_text(calls).ends_with(text) && std::chrono::steady_clock::now() < due) std::this_thread::sleep_for(20ms);
@@ -198,13 +229,20 @@ TEST(Adoption, JudgesTheLossOfAWorkerThatNobodyReplacesAndGivesItsPowerBack) {
   EXPECT_EQ(run_skidpad(scratch, {"discover", "--kubeconfig=" + kubeconfig, "--name=mine", "--out=" + inventory}).out, "");
   EXPECT_EQ(run_skidpad(scratch, {"validate", inventory}).error, "");
   std::string scenario = read_text(SKIDPAD_SOURCE_DIR "/scenarios/conformance/node-loss.yaml");
-  scenario.insert(scenario.find("  - name: api\n"), "  - {name: inside, kind: http, service: web, from: pod, interval: 250ms, timeout: 1s}\n");
+  scenario.insert(scenario.find("  - name: api\n"),
+                  "  - {name: inside, kind: http, service: web, from: pod, interval: 250ms, timeout: 1s}\n");
   const std::string nodes = names_of(scratch, kubeconfig, "nodes");
-  const Outcome lost = run_skidpad(scratch, {"run", scratch.write("node-loss.yaml", scenario), "--driver=remote", "--inventory=" + inventory, "--allow-cluster=mine", "--out=" + scratch.path("run")}, {}, 200s);
+  const Outcome lost = run_skidpad(scratch,
+                                   {"run", scratch.write("node-loss.yaml", scenario), "--driver=remote", "--inventory=" + inventory,
+                                    "--allow-cluster=mine", "--out=" + scratch.path("run")},
+                                   {}, 200s);
   EXPECT_EQ(lost.code, 0) << lost.error << lost.out;
   EXPECT_NE(lost.error.find("left out: no machine is destroyed"), std::string::npos) << lost.error;
   EXPECT_NE(lost.error.find("nodes 4/5  pods 11/11"), std::string::npos) << lost.error;
-  EXPECT_EQ(Command(scratch, {"kubectl", "--kubeconfig=" + kubeconfig, "wait", "--for=condition=Ready", "nodes", "--all", "--timeout=60s"}).wait(70s).code, 0);
+  EXPECT_EQ(Command(scratch, {"kubectl", "--kubeconfig=" + kubeconfig, "wait", "--for=condition=Ready", "nodes", "--all", "--timeout=60s"})
+                .wait(70s)
+                .code,
+            0);
   EXPECT_EQ(names_of(scratch, kubeconfig, "nodes"), nodes);
   run_skidpad(scratch, {"down"});
 }
@@ -220,7 +258,8 @@ TEST(Adoption, BreaksAClusterThatIsThereAndLeavesItAsItWas) {
   ASSERT_EQ(found.code, 0) << found.error;
   const std::string inventory = scratch.write("mine.yaml", found.out);
   const std::string before = names_of(scratch, kubeconfig, "namespaces,deployments,configmaps");
-  const std::vector<std::string> run{"run", "kubelet-crash", "--driver=remote", "--inventory=" + inventory, "--allow-cluster=mine", "--out=" + scratch.path("run")};
+  const std::vector<std::string> run{
+      "run", "kubelet-crash", "--driver=remote", "--inventory=" + inventory, "--allow-cluster=mine", "--out=" + scratch.path("run")};
 
   // Who may look at nodes and pods but not at Leases learns so at once, in a dry run, too.
   const std::string looker = scratch.write("looker.conf", read_text(kubeconfig));
@@ -232,11 +271,14 @@ TEST(Adoption, BreaksAClusterThatIsThereAndLeavesItAsItWas) {
   kubectl({"create", "clusterrole", "looker", "--verb=get,list,watch", "--resource=namespaces,nodes,pods,events"});
   kubectl({"create", "clusterrolebinding", "looker", "--clusterrole=looker", "--serviceaccount=default:looker"});
   const std::string token = kubectl({"create", "token", "looker"});
-  Command(scratch, {"kubectl", "--kubeconfig=" + looker, "config", "set-credentials", "looker", "--token=" + token.substr(0, token.find('\n'))}).wait(30s);
+  Command(scratch,
+          {"kubectl", "--kubeconfig=" + looker, "config", "set-credentials", "looker", "--token=" + token.substr(0, token.find('\n'))})
+      .wait(30s);
   Command(scratch, {"kubectl", "--kubeconfig=" + looker, "config", "set-context", "--current", "--user=looker"}).wait(30s);
   std::string of_looker = found.out;
   of_looker.replace(of_looker.find(kubeconfig), kubeconfig.size(), looker);
-  const Outcome blind = run_skidpad(scratch, {"run", "--driver=remote", "--inventory=" + scratch.write("looker.yaml", of_looker), "--allow-cluster=mine", "--dry-run"});
+  const Outcome blind = run_skidpad(
+      scratch, {"run", "--driver=remote", "--inventory=" + scratch.write("looker.yaml", of_looker), "--allow-cluster=mine", "--dry-run"});
   EXPECT_EQ(blind.code, 64) << blind.error << blind.out;
   EXPECT_NE(blind.error.find("cannot list resource \"leases\""), std::string::npos) << blind.error;
 
@@ -244,13 +286,18 @@ TEST(Adoption, BreaksAClusterThatIsThereAndLeavesItAsItWas) {
   const auto leave = [&](const std::string& process) {
     char host[256] = {};
     ::gethostname(host, sizeof host - 1);
-    const std::string left = "apiVersion: v1\nkind: Namespace\nmetadata: {name: skidpad-left, labels: {skidpad.dev/run: \"true\"}, annotations: {skidpad.dev/owner: \"" + std::string(host) + "/" + process + "\"}}\n";
-    EXPECT_EQ(Command(scratch, {"kubectl", "--kubeconfig=" + kubeconfig, "apply", "-f", scratch.write("left.yaml", left)}).wait(30s).code, 0);
+    const std::string left =
+        "apiVersion: v1\nkind: Namespace\nmetadata: {name: skidpad-left, labels: {skidpad.dev/run: \"true\"}, annotations: "
+        "{skidpad.dev/owner: \"" +
+        std::string(host) + "/" + process + "\"}}\n";
+    EXPECT_EQ(Command(scratch, {"kubectl", "--kubeconfig=" + kubeconfig, "apply", "-f", scratch.write("left.yaml", left)}).wait(30s).code,
+              0);
   };
   leave(std::to_string(::getpid()));
   const Outcome second = run_skidpad(scratch, run);
   EXPECT_EQ(second.code, 64) << second.error;
-  EXPECT_NE(second.error.find("another run is in progress there (process " + std::to_string(::getpid())), std::string::npos) << second.error;
+  EXPECT_NE(second.error.find("another run is in progress there (process " + std::to_string(::getpid())), std::string::npos)
+      << second.error;
   leave("4194305");
   const Outcome ran = run_skidpad(scratch, run, {}, 400s);
   EXPECT_NE(ran.error.find("a killed run had left the namespace skidpad-left"), std::string::npos) << ran.error;
@@ -259,11 +306,17 @@ TEST(Adoption, BreaksAClusterThatIsThereAndLeavesItAsItWas) {
   EXPECT_EQ(names_of(scratch, kubeconfig, "namespaces,deployments,configmaps"), before);
   EXPECT_EQ(run_skidpad(scratch, {"status"}).code, 0);
 
-  // Where two scenarios in a row cannot begin, as so many pods are not Ready in no time, the third is not tried, and the same command tries all three again.
-  std::vector<std::string> hasty{"run", "--driver=remote", "--inventory=" + inventory, "--allow-cluster=mine", "--out=" + scratch.path("hasty")};
+  // Where two scenarios in a row cannot begin, as so many pods are not Ready in no time, the third is not tried, and the same command tries
+  // all three again.
+  std::vector<std::string> hasty{"run", "--driver=remote", "--inventory=" + inventory, "--allow-cluster=mine",
+                                 "--out=" + scratch.path("hasty")};
   for (const std::string name : {"third", "first", "second"}) {  // in this order, but the third takes longest
     std::string text = read_text(SKIDPAD_SOURCE_DIR "/scenarios/conformance/kubelet-crash.yaml");
-    const std::pair<std::string, std::string> changes[] = {{"name: kubelet-crash", "name: " + name}, {"hold: \"5s\"", "hold: \"1ms\""}, {"within: \"2m\"", "within: \"2ms\""}, {"replicas: 6", "replicas: 60"}, {"at: \"2s\"", name == "third" ? "at: \"20s\"" : "at: \"2s\""}};
+    const std::pair<std::string, std::string> changes[] = {{"name: kubelet-crash", "name: " + name},
+                                                           {"hold: \"5s\"", "hold: \"1ms\""},
+                                                           {"within: \"2m\"", "within: \"2ms\""},
+                                                           {"replicas: 6", "replicas: 60"},
+                                                           {"at: \"2s\"", name == "third" ? "at: \"20s\"" : "at: \"2s\""}};
     for (const auto& [old, other] : changes) text.replace(text.find(old), old.size(), other);
     hasty.push_back(scratch.write(name + ".yaml", text));
   }
@@ -273,12 +326,16 @@ TEST(Adoption, BreaksAClusterThatIsThereAndLeavesItAsItWas) {
     EXPECT_EQ(in_vain.code, 2) << in_vain.error;
     EXPECT_NE(in_vain.error.find("second and the scenario before it could not begin"), std::string::npos) << in_vain.error;
     EXPECT_EQ(in_vain.error.find("third: driver"), std::string::npos) << in_vain.error;
-    EXPECT_NE(in_vain.error.find("scenarios to run: 3\n"), std::string::npos) << "and who does not apply is known before: " << in_vain.error;
+    EXPECT_NE(in_vain.error.find("scenarios to run: 3\n"), std::string::npos)
+        << "and who does not apply is known before: " << in_vain.error;
   }
 
   // Its owner upgrades it in a way of his own.
   const std::string with_upgrade = scratch.write("upgrade.yaml", found.out + "upgrade: [" + skidpad + ", upgrade, --to, v1.33.13]\n");
-  const Outcome upgraded = run_skidpad(scratch, {"run", "upgraded-by-its-owner", "--verbose", "--driver=remote", "--inventory=" + with_upgrade, "--allow-cluster=mine", "--out=" + scratch.path("upgraded")}, {}, 400s);
+  const Outcome upgraded = run_skidpad(scratch,
+                                       {"run", "upgraded-by-its-owner", "--verbose", "--driver=remote", "--inventory=" + with_upgrade,
+                                        "--allow-cluster=mine", "--out=" + scratch.path("upgraded")},
+                                       {}, 400s);
   EXPECT_EQ(upgraded.code, 0) << upgraded.error << upgraded.out;
   EXPECT_NE(upgraded.out.find("PASS     releases_in_order"), std::string::npos) << upgraded.out;
 

@@ -19,7 +19,9 @@ bool holds(const std::string& text, const std::string& part) { return text.find(
 const std::string& recorded_run() {
   static const Scratch scratch;
   static const std::string directory = [] {
-    EXPECT_EQ(run_skidpad(scratch, {"run", small_scenario, "--driver=sim", "--seed=5", "--quiet", "--out=" + scratch.path("runs/small")}).code, 0);
+    EXPECT_EQ(
+        run_skidpad(scratch, {"run", small_scenario, "--driver=sim", "--seed=5", "--quiet", "--out=" + scratch.path("runs/small")}).code,
+        0);
     return scratch.path("runs/small");
   }();
   return directory;
@@ -33,7 +35,9 @@ TEST(Replay, RepeatsASimulatedRunByteForByteInAnotherPlace) {
   elsewhere.directory = scratch.path();
   const Outcome again = run_skidpad(scratch, {"replay", "b.tar.gz", "--quiet"}, elsewhere);
   EXPECT_EQ(again.code, 0) << again.error;
-  for (const char* file : {"trace", "history", "metrics"}) EXPECT_TRUE(holds(again.out, std::string("same     ") + file + ".jsonl")) << again.out;
+  for (const char* file : {"trace", "history", "metrics"}) {
+    EXPECT_TRUE(holds(again.out, std::string("same     ") + file + ".jsonl")) << again.out;
+  }
   EXPECT_FALSE(holds(again.out, "differs")) << again.out;
   EXPECT_EQ(read_text(scratch.path("replay/small-sim-5/repeated/trace.jsonl")), read_text(recorded_run() + "/trace.jsonl"));
 }
@@ -70,7 +74,9 @@ TEST(Replay, TakesNoProgramAndNoClusterFromABundle) {
 TEST(Trend, SaysWhichNightsCountInPartAndWhichAreDatedWrong) {
   const Scratch scratch;
   fs::create_directories(scratch.path("night"));
-  scratch.write("night/night.json", R"({"format": "skidpad-night", "format_version": 1, "started_at": "2199-01-01T01:00:00Z", "skidpad_version": "0.1.0", "matrix": {}})");
+  scratch.write("night/night.json",
+                R"({"format": "skidpad-night", "format_version": 1, "started_at": "2199-01-01T01:00:00Z", "skidpad_version": "0.1.0", )"
+                R"("matrix": {}})");
   scratch.write("night/results.jsonl", R"({"scenario": "small", "driver": "sim", "seed": 1, "verdict": "pass"})");
   const NightLock lock(scratch.path("night"));
   const Outcome told = run_skidpad(scratch, {"trend", scratch.path("night")});
@@ -155,7 +161,8 @@ TEST(Serve, GivesOnlyWhatLiesBelowTheFolderAndOnlyAsText) {
   const runtime::HttpResponse page = browser.get("/files/r/page.html");
   EXPECT_EQ(page.body, "<script>1</script>");
   EXPECT_EQ(page.headers.get("Content-Type"), "text/plain; charset=utf-8");
-  for (const char* path : {"/files/../secret", "/files/%2e%2e/secret", "/files/..%2fsecret", "/files/r/link", "/files//etc/passwd", "/runs/../secret", "/runs/r/", "/other"}) {
+  for (const char* path : {"/files/../secret", "/files/%2e%2e/secret", "/files/..%2fsecret", "/files/r/link", "/files//etc/passwd",
+                           "/runs/../secret", "/runs/r/", "/other"}) {
     const runtime::HttpResponse response = browser.get(path);
     EXPECT_EQ(response.status, 404) << path << response.body;
   }

@@ -17,8 +17,7 @@ users: [{name: me, user: {exec: {command: "false"}}}]
 
 ::testing::AssertionResult ends_saying(const Outcome& outcome, int code, const std::string& text) {
   if (outcome.code == code && (outcome.out + outcome.error).find(text) != std::string::npos) return ::testing::AssertionSuccess();
-  return ::testing::AssertionFailure() << "exit code " << outcome.code << "\n"
-                                       << outcome.error << outcome.out;
+  return ::testing::AssertionFailure() << "exit code " << outcome.code << "\n" << outcome.error << outcome.out;
 }
 
 TEST(ApiOnly, RefusesAClusterThatWasNotNamedBeforeLoggingIn) {
@@ -49,7 +48,9 @@ void expect_workload_admitted(const std::string& kubeconfig) {
   for (const std::string level : {"baseline", "restricted"}) {
     const Json space = {{"metadata", {{"name", level}, {"labels", {{"pod-security.kubernetes.io/enforce", level}}}}}};
     EXPECT_TRUE(real.run_until_complete(api.create(client::types::namespaces, space)));
-    const Json plain = scenario::workload_objects({.deployments = {{.name = "web"}}}, history::kubernetes(), level, scenario::own_workload_image, 0).front();
+    const Json plain =
+        scenario::workload_objects({.deployments = {{.name = "web"}}}, history::kubernetes(), level, scenario::own_workload_image, 0)
+            .front();
     const Json fitted = real.run_until_complete(scenario::admissible_deployment(api, plain));
     EXPECT_EQ(fitted == plain, level == "baseline");
     Json pod = fitted["spec"]["template"];
@@ -66,10 +67,17 @@ steady_state: {hold: 1s, within: 1m, nodes_ready: all}
 faults: [{at: 1ms, kind: drain_node, target: one_worker, duration: 1s}]
 blast_radius: {nodes: 1, roles: [worker], objects: [Pod]}
 )");
-  EXPECT_TRUE(ends_saying(run_skidpad(scratch, {"run", "spread.yaml", "--driver=remote", "--inventory=installs.yaml", "--allow-cluster=mine", "--out=spread"}, shell, 200s), 0, "PASS"));
+  EXPECT_TRUE(ends_saying(
+      run_skidpad(scratch, {"run", "spread.yaml", "--driver=remote", "--inventory=installs.yaml", "--allow-cluster=mine", "--out=spread"},
+                  shell, 200s),
+      0, "PASS"));
   EXPECT_NE(read_text(scratch.path("spread/trace.jsonl")).find("Pod/kube-system/pod-spreader"), std::string::npos);
   const std::string kinds = "deployments,pods,leases,serviceaccounts,roles,rolebindings,clusterroles,clusterrolebindings";
-  const Outcome left = Command(scratch, {"/usr/bin/env", "kubectl", "--kubeconfig=state/default/kubeconfig", "get", kinds, "--all-namespaces", "--output=name"}, shell).wait();
+  const Outcome left =
+      Command(scratch,
+              {"/usr/bin/env", "kubectl", "--kubeconfig=state/default/kubeconfig", "get", kinds, "--all-namespaces", "--output=name"},
+              shell)
+          .wait();
   EXPECT_TRUE(ends_saying(left, 0, "kube-scheduler"));
   EXPECT_EQ(left.out.find("pod-spreader"), std::string::npos) << left.out;
 }
@@ -81,21 +89,29 @@ TEST(ApiOnly, DrainsAWorkerAndGivesTheUpgradeCommandOneContext) {
   ASSERT_EQ(run_skidpad(scratch, {"up", "--workers=2", "--no-healer"}, {}, 120s).code, 0);
   const std::string mine = scratch.path("state/default/kubeconfig");
   const std::string context = Json::parse(read_text(mine))["current-context"];
-  const CommandOptions shell{.directory = scratch.path(), .environment = {{"KUBECONFIG", scratch.write("others", other_clusters) + ":missing:" + mine}}};
-  const auto run = [&](const std::string& name, const std::string& flag) { return run_skidpad(scratch, {"run", name, "--driver=remote", "--context=" + context, "--allow-cluster=" + context, flag}, shell, 200s); };
+  const CommandOptions shell{.directory = scratch.path(),
+                             .environment = {{"KUBECONFIG", scratch.write("others", other_clusters) + ":missing:" + mine}}};
+  const auto run = [&](const std::string& name, const std::string& flag) {
+    return run_skidpad(scratch, {"run", name, "--driver=remote", "--context=" + context, "--allow-cluster=" + context, flag}, shell, 200s);
+  };
   EXPECT_TRUE(ends_saying(run("worker-drained", "--dry-run"), 0, "drain_node on worker-"));
   EXPECT_TRUE(ends_saying(run("kubelet-crash", "--verbose"), 3, "reaches only the API"));
   EXPECT_TRUE(ends_saying(run("worker-drained", "--verbose"), 0, "PASS     disruption_budget_kept"));
 
   const std::string found = run_skidpad(scratch, {"discover", "--api-only", "--name=mine", "--context=" + context}, shell).out;
   expect_controller_installed_and_removed(scratch, found, shell);
-  scratch.write("mine.yaml", found + "upgrade: [sh, -c, 'kubectl get nodes && kubectl config get-contexts -o name >contexts; echo -n $KUBECONFIG >path; while [ -e $KUBECONFIG ]; do sleep 0.1; done']\n");
-  scratch.write("upgrade.yaml", "steady_state: {hold: 1ms, within: 1m, nodes_ready: all}\nfaults: [{at: 1ms, kind: owner_upgrade, target: one_worker}]\nblast_radius: {nodes: 1, roles: [worker]}\n");
+  scratch.write("mine.yaml", found +
+                                 "upgrade: [sh, -c, 'kubectl get nodes && kubectl config get-contexts -o name >contexts; echo -n "
+                                 "$KUBECONFIG >path; while [ -e $KUBECONFIG ]; do sleep 0.1; done']\n");
+  scratch.write("upgrade.yaml",
+                "steady_state: {hold: 1ms, within: 1m, nodes_ready: all}\nfaults: [{at: 1ms, kind: owner_upgrade, target: "
+                "one_worker}]\nblast_radius: {nodes: 1, roles: [worker]}\n");
   Command upgrade(scratch, {skidpad, "run", "upgrade.yaml", "--driver=remote", "--inventory=mine.yaml", "--allow-cluster=mine"}, shell);
   while (upgrade.running() && read_text(scratch.path("path")).empty()) std::this_thread::sleep_for(20ms);
   if (upgrade.running()) upgrade.signal(SIGKILL);
   EXPECT_EQ(upgrade.wait().code, 128 + SIGKILL) << upgrade.error();
-  const std::vector<std::string> wait_for_guard = {"/bin/sh", "-c", "while kubectl --kubeconfig=" + mine + " get namespaces | grep -q skidpad-; do sleep 0.1; done"};
+  const std::vector<std::string> wait_for_guard = {
+      "/bin/sh", "-c", "while kubectl --kubeconfig=" + mine + " get namespaces | grep -q skidpad-; do sleep 0.1; done"};
   EXPECT_EQ(Command(scratch, wait_for_guard).wait().code, 0);
   EXPECT_TRUE(ends_saying(run_skidpad(scratch, {"clean", "--context=" + context}, shell), 0, "no namespace of a run"));
   EXPECT_EQ(read_text(scratch.path("contexts")), context + "\n");

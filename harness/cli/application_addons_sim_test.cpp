@@ -15,7 +15,8 @@ namespace types = client::types;
 
 /// Appends its pod's name to a file and syncs it; then a "+", which it does not sync.
 Task<int> sign_ledger(runtime::Runtime& runtime, std::vector<std::string> arguments) {
-  EXPECT_TRUE(runtime.disk().append(arguments[0], runtime.environment("POD_NAME")) && runtime.disk().sync(arguments[0]) && runtime.disk().append(arguments[0], "+"));
+  EXPECT_TRUE(runtime.disk().append(arguments[0], runtime.environment("POD_NAME")) && runtime.disk().sync(arguments[0]) &&
+              runtime.disk().append(arguments[0], "+"));
   co_await runtime.sleep_for(24h);
   co_return 0;
 }
@@ -23,7 +24,8 @@ Task<int> sign_ledger(runtime::Runtime& runtime, std::vector<std::string> argume
 class ApplicationAddons : public testing::Test {
  protected:
   void begin(std::size_t dns_replicas = 0) {
-    cluster::ClusterSpec spec = scenario::plan_run(scenario_with("  - {kind: power_off, target: one_worker}"), scenario::DriverName::sim, {}).cluster;
+    cluster::ClusterSpec spec =
+        scenario::plan_run(scenario_with("  - {kind: power_off, target: one_worker}"), scenario::DriverName::sim, {}).cluster;
     spec.controllers.clear();
     spec.for_applications = true;
     spec.dns_replicas = dns_replicas;
@@ -37,11 +39,13 @@ class ApplicationAddons : public testing::Test {
   template <class T>
   T outcome(Task<T> task) {
     std::optional<T> result;
-    driver_.run([](Task<T> work, std::optional<T>& into) -> Task<void> { into.emplace(co_await std::move(work)); }(std::move(task), result));
+    driver_.run(
+        [](Task<T> work, std::optional<T>& into) -> Task<void> { into.emplace(co_await std::move(work)); }(std::move(task), result));
     return std::move(*result);
   }
   void wait(runtime::Duration time) {
-    driver_.run([](runtime::Runtime& clock, runtime::Duration span) -> Task<void> { co_await clock.sleep_for(span); }(driver_.runtime(), time));
+    driver_.run(
+        [](runtime::Runtime& clock, runtime::Duration span) -> Task<void> { co_await clock.sleep_for(span); }(driver_.runtime(), time));
   }
   /// Then lets the cluster act on it.
   template <class T>
@@ -51,22 +55,28 @@ class ApplicationAddons : public testing::Test {
     wait(15s);
   }
   void patch(const client::ResourceType& type, const std::string& key, const std::string& change) {
-    must(admin_->patch(type, client::split_key(key).namespace_name, client::split_key(key).name, client::PatchType::merge, runtime::parse_yaml(change).value()));
+    must(admin_->patch(type, client::split_key(key).namespace_name, client::split_key(key).name, client::PatchType::merge,
+                       runtime::parse_yaml(change).value()));
   }
 
   void create_claim(const std::string& mode = "ReadWriteOnce") {
-    must(admin_->create(types::persistent_volume_claims, runtime::parse_yaml("{metadata: {name: data, namespace: default}, spec: {accessModes: [" + mode + "], resources: {requests: {storage: 1Gi}}}}").value()));
+    must(admin_->create(types::persistent_volume_claims,
+                        runtime::parse_yaml("{metadata: {name: data, namespace: default}, spec: {accessModes: [" + mode +
+                                            "], resources: {requests: {storage: 1Gi}}}}")
+                            .value()));
     volume_ = text_at(claim(), {"spec", "volumeName"});
   }
   Json claim() { return outcome(admin_->get(types::persistent_volume_claims, "default", "data")).value(); }
   void start_pod(const std::string& name, const std::string& node) {
-    must(admin_->create(types::pods, runtime::parse_yaml("{metadata: {name: " + name + ", namespace: default}, spec: {nodeName: " + node + R"(,
+    must(admin_->create(types::pods,
+                        runtime::parse_yaml("{metadata: {name: " + name + ", namespace: default}, spec: {nodeName: " + node + R"(,
       volumes: [{name: data, persistentVolumeClaim: {claimName: data}}],
       containers: [{name: main, image: "skidpad/workload:1", args: [/data/ledger], volumeMounts: [{name: data, mountPath: /data}]}]}})")
-                                         .value()));
+                            .value()));
   }
   std::string ledger() {
-    const auto text = driver_.world().machine("provider")->disk().read(driver::sim::SimBackend::volume_directory + ("/" + volume_) + "/ledger", 100);
+    const auto text =
+        driver_.world().machine("provider")->disk().read(driver::sim::SimBackend::volume_directory + ("/" + volume_) + "/ledger", 100);
     return text ? text.value() : "none";
   }
   /// Pod a was deleted by force from a machine that is gone, and pod b waits for its volume.
@@ -87,14 +97,17 @@ class ApplicationAddons : public testing::Test {
   void power_off_a_name_server() {
     client::ListOptions servers;
     servers.label_selector = "k8s-app=kube-dns";
-    must(driver_.machines().set_power(text_at(*outcome(admin_->list(types::pods, servers)).value().items.at(0), {"spec", "nodeName"}), false));
+    must(driver_.machines().set_power(text_at(*outcome(admin_->list(types::pods, servers)).value().items.at(0), {"spec", "nodeName"}),
+                                      false));
   }
   int answers_of_twenty() {
     runtime::DnsConfiguration resolver;
     resolver.nameservers = {assets_.plan.nodes.front().address};
     resolver.timeout = 100ms;
     int answers = 0;
-    for (int i = 0; i < 20; ++i) answers += outcome(runtime::resolve_by_dns(driver_.runtime(), resolver, "kubernetes.default.svc.cluster.local")) ? 1 : 0;
+    for (int i = 0; i < 20; ++i) {
+      answers += outcome(runtime::resolve_by_dns(driver_.runtime(), resolver, "kubernetes.default.svc.cluster.local")) ? 1 : 0;
+    }
     return answers;
   }
 
@@ -120,7 +133,9 @@ TEST_F(ApplicationAddons, AVolumeKeepsWhatWasSyncedMovesGrowsAndGoesWithItsClaim
   EXPECT_EQ(ledger(), "aa+b+");
   must(admin_->remove(types::pods, "default", "b"));
   EXPECT_EQ(ledger(), "none");
-  for (const auto& type : {types::persistent_volumes, types::volume_attachments}) EXPECT_TRUE(outcome(admin_->list(type)).value().items.empty()) << type.kind;
+  for (const auto& type : {types::persistent_volumes, types::volume_attachments}) {
+    EXPECT_TRUE(outcome(admin_->list(type)).value().items.empty()) << type.kind;
+  }
 }
 
 TEST_F(ApplicationAddons, AVolumeCanBeSharedAndRetained) {

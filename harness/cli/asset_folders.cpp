@@ -19,7 +19,8 @@ std::string without_host_platform(const std::string& name) {
 }
 
 bool names_a_platform(const std::string& name) {
-  return std::ranges::any_of(std::array{"-linux-", "-darwin-", "-windows-"}, [&](const char* system) { return name.find(system) != std::string::npos; });
+  return std::ranges::any_of(std::array{"-linux-", "-darwin-", "-windows-"},
+                             [&](const char* system) { return name.find(system) != std::string::npos; });
 }
 
 bool is_conda_environment(const fs::path& folder) {
@@ -32,7 +33,9 @@ std::string version_of_binaries(const AssetFolder& folder) {
   for (const char* name : {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"}) {
     if (!folder.has(name)) continue;
     const std::string path = folder.path / name;
-    if (const std::string trouble = trouble_with_checksum(path, sha256_of_file(path)); !trouble.empty()) throw UsageError("--assets: " + trouble);
+    if (const std::string trouble = trouble_with_checksum(path, sha256_of_file(path)); !trouble.empty()) {
+      throw UsageError("--assets: " + trouble);
+    }
     return ask_version("--assets", name, path, version_wait_max).text;
   }
   return "";
@@ -55,7 +58,8 @@ std::vector<AssetFolder> asset_folders_below(const fs::path& parent) {
   std::vector<AssetFolder> folders;
   std::error_code error;
   for (const auto& entry : fs::directory_iterator(parent, error)) {
-    const bool may_be_release = entry.is_directory(error) && (runtime::parse_version(entry.path().filename().string()) || is_conda_environment(entry));
+    const bool may_be_release =
+        entry.is_directory(error) && (runtime::parse_version(entry.path().filename().string()) || is_conda_environment(entry));
     if (auto folder = may_be_release ? as_asset_folder(entry) : std::nullopt) folders.push_back(std::move(*folder));
   }
   std::ranges::sort(folders, [](const AssetFolder& one, const AssetFolder& other) {
@@ -88,13 +92,16 @@ std::vector<AssetFolder> asset_folders(const std::string& directory) {
   for (const char* store : {"k8s", "envs"}) {
     if (auto folders = asset_folders_below(root / store); !folders.empty()) return folders;
   }
-  throw UsageError("--assets: " + directory + " holds no version for linux-" + host_architecture + (is_conda_environment(root) ? "; fix: install the package kubernetes-server there" : expected));
+  throw UsageError("--assets: " + directory + " holds no version for linux-" + host_architecture +
+                   (is_conda_environment(root) ? "; fix: install the package kubernetes-server there" : expected));
 }
 
 AssetFolder asset_folder(const std::string& option, const std::string& directory, const std::string& release) {
   const std::vector<AssetFolder> folders = asset_folders(directory);
   const auto found = std::ranges::find_if(folders, [&](const AssetFolder& folder) { return folder.is_release(release); });
-  if (found == folders.end()) throw UsageError(option + ": " + release + " is not in " + directory + "; " + directory + " holds " + listed_versions(folders));
+  if (found == folders.end()) {
+    throw UsageError(option + ": " + release + " is not in " + directory + "; " + directory + " holds " + listed_versions(folders));
+  }
   return *found;
 }
 

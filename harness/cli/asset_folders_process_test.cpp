@@ -45,7 +45,8 @@ TEST_F(AssetLayouts, OfSetupEnvtestAreTakenAtEveryLevel) {
 
 TEST_F(AssetLayouts, WithOnlyAnApiServerCostAGroupOnlyItsUpgrades) {
   put("envtest/kube-apiserver", "Kubernetes v1.34.1");
-  const Outcome plan = run_skidpad(scratch_, {"run", "conformance", "--driver=process", "--dry-run", "--assets=" + scratch_.path("envtest")});
+  const Outcome plan =
+      run_skidpad(scratch_, {"run", "conformance", "--driver=process", "--dry-run", "--assets=" + scratch_.path("envtest")});
   EXPECT_EQ(plan.code, 0) << plan.error;
   EXPECT_NE(plan.out.find("not run   --assets: kube-controller-manager"), std::string::npos) << plan.out;
 }
@@ -57,7 +58,8 @@ TEST_F(AssetLayouts, OfCondaAreTakenAloneOrTogether) {
   for (const char* directory : {"conda/envs/new", "conda/envs/new/bin"}) EXPECT_EQ(found_in(directory).release, "v1.34.3");
   for (const char* directory : {"conda", "conda/envs"}) {
     EXPECT_EQ(listed_versions(asset_folders(scratch_.path(directory))), "v1.33.4, v1.34.3");
-    EXPECT_EQ(read_release("--to", scratch_.path(directory), "1.34.3").components.at("kube-scheduler").executable, scratch_.path("conda/envs/new/bin/kube-scheduler"));
+    EXPECT_EQ(read_release("--to", scratch_.path(directory), "1.34.3").components.at("kube-scheduler").executable,
+              scratch_.path("conda/envs/new/bin/kube-scheduler"));
   }
   EXPECT_THROW(found_in("conda/envs/python"), UsageError);
 }

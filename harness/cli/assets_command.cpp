@@ -28,7 +28,9 @@ constexpr char downloadable_version[] = R"((v\d{1,4}\.\d{1,4}\.\d{1,4}(?:[-+][-+
 constexpr char receipt_heading[] = "# skidpad assets get, with etcd ";
 
 std::string version_to_download(const std::string& option, const std::string& text, const std::string& example) {
-  if (!RE2::FullMatch(with_v(text), downloadable_version)) throw UsageError(option + ": \"" + text + "\" is not a version; expected one such as " + example);
+  if (!RE2::FullMatch(with_v(text), downloadable_version)) {
+    throw UsageError(option + ": \"" + text + "\" is not a version; expected one such as " + example);
+  }
   return with_v(text);
 }
 
@@ -77,7 +79,10 @@ runtime::FileDescriptor lock_assets_directory(const fs::path& directory) {
   std::error_code error;
   fs::create_directories(directory, error);
   runtime::FileDescriptor lock(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!lock || ::access(directory.c_str(), W_OK) != 0) throw UsageError("--out: " + directory.string() + ": " + runtime::error_text(error ? error.value() : errno) + "; expected a directory that can be written");
+  if (!lock || ::access(directory.c_str(), W_OK) != 0) {
+    throw UsageError("--out: " + directory.string() + ": " + runtime::error_text(error ? error.value() : errno) +
+                     "; expected a directory that can be written");
+  }
   if (::flock(lock.number(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
     runtime::print_line(std::cerr, "waiting for another download into " + directory.string());
     ::flock(lock.number(), LOCK_EX);
@@ -89,7 +94,10 @@ runtime::FileDescriptor lock_assets_directory(const fs::path& directory) {
 class ReleaseInstaller {
  public:
   ReleaseInstaller(const fs::path& directory, const std::string& release, std::string asked_etcd)
-      : release_(release), asked_etcd_(std::move(asked_etcd)), folder_(directory / release), partial_(directory / ("." + release + ".partial")) {}
+      : release_(release),
+        asked_etcd_(std::move(asked_etcd)),
+        folder_(directory / release),
+        partial_(directory / ("." + release + ".partial")) {}
 
   /// False if there was nothing to do.
   bool install(const ReleaseDownloads& downloads) {
@@ -130,7 +138,9 @@ class ReleaseInstaller {
 
   void stage(const std::string& program, const RemoteFile& source) {
     if (program != "etcd") return fs::rename(download_of(program), staged_ / program);
-    for (const auto& [name, bytes] : etcd_programs_in(source, gate::read_bytes(download_of(program)))) history::write_whole_file(staged_ / name, bytes);
+    for (const auto& [name, bytes] : etcd_programs_in(source, gate::read_bytes(download_of(program)))) {
+      history::write_whole_file(staged_ / name, bytes);
+    }
   }
 
   void publish() {
@@ -159,12 +169,14 @@ int get_assets(const Installation& installation, const GetAssetsCommand& command
   ReleaseInstaller installer(directory, release, command.etcd.empty() ? "" : version_to_download("--etcd", command.etcd, "v3.6.5"));
   try {
     const bool is_new = installer.install(ReleaseDownloads(command.mirror));
-    runtime::print_line(std::cout, "Kubernetes " + release + " and etcd " + installer.etcd() + (is_new ? " are now in " : " are already in ") + (directory / release).string() + ". To use them:");
+    runtime::print_line(std::cout, "Kubernetes " + release + " and etcd " + installer.etcd() +
+                                       (is_new ? " are now in " : " are already in ") + (directory / release).string() + ". To use them:");
   } catch (const DownloadFailed& failure) {
     runtime::print_line(std::cerr, std::string("error: ") + failure.what());
     return 1;
   }
-  runtime::print_line(std::cout, "  " + runtime::shell_quoted(installation.command) + " run node-loss --assets " + runtime::shell_quoted(directory.string()) + " --release " + release);
+  runtime::print_line(std::cout, "  " + runtime::shell_quoted(installation.command) + " run node-loss --assets " +
+                                     runtime::shell_quoted(directory.string()) + " --release " + release);
   return 0;
 }
 

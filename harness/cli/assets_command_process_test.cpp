@@ -20,16 +20,23 @@ class GetAssets : public ::testing::Test {
       files_[binaries_ + name] = program_;
       files_[binaries_ + name + ".sha256"] = sum_of(program_);
     }
-    publish_etcd("v3.6.5", runtime::pack_archive({{"e/etcd", "#!/bin/sh\necho etcd Version: 3.6.5\n"}, {"e/etcdctl", "ctl"}, {"e/etcdutl", "utl"}, {"e/README.md", "text"}, {"../../escaped", "text"}}));
+    publish_etcd("v3.6.5", runtime::pack_archive({{"e/etcd", "#!/bin/sh\necho etcd Version: 3.6.5\n"},
+                                                  {"e/etcdctl", "ctl"},
+                                                  {"e/etcdutl", "utl"},
+                                                  {"e/README.md", "text"},
+                                                  {"../../escaped", "text"}}));
   }
 
   static std::string sum_of(const std::string& bytes) { return runtime::to_hex(runtime::sha256(bytes)); }
   void publish_etcd(const std::string& release, const std::string& archive) {
-    const std::string folder = "/etcd-io/etcd/releases/download/" + release + "/", name = "etcd-" + release + "-linux-" + host_architecture + ".tar.gz";
+    const std::string folder = "/etcd-io/etcd/releases/download/" + release + "/",
+                      name = "etcd-" + release + "-linux-" + host_architecture + ".tar.gz";
     files_[folder + name] = archive;
     files_[folder + "SHA256SUMS"] = sum_of("other") + "  etcd-darwin.zip\r\n" + sum_of(archive) + "  " + name + "\r\n";
   }
-  Mirror::Reply serve(const std::string& path, std::size_t offset) const { return files_.contains(path) ? Mirror::part_of(files_.at(path), offset) : Mirror::reply(404); }
+  Mirror::Reply serve(const std::string& path, std::size_t offset) const {
+    return files_.contains(path) ? Mirror::part_of(files_.at(path), offset) : Mirror::reply(404);
+  }
   static Mirror::Reply first_piece(const Mirror::Reply& reply) { return {reply.bytes.substr(0, reply.bytes.find("\r\n\r\n") + 4 + piece)}; }
 
   Command start(const Scratch& output, std::vector<std::string> arguments = {"v1.34.3"}) {
@@ -49,13 +56,17 @@ class GetAssets : public ::testing::Test {
   }
 
   Scratch scratch_;
-  const std::string directory_ = scratch_.path("my cache/skidpad/assets"), folder_ = directory_ + "/v1.34.3", partial_ = directory_ + "/.v1.34.3.partial/kube-scheduler.part";
+  const std::string directory_ = scratch_.path("my cache/skidpad/assets"), folder_ = directory_ + "/v1.34.3",
+                    partial_ = directory_ + "/.v1.34.3.partial/kube-scheduler.part";
   const std::string binaries_ = std::string("/release/v1.34.3/bin/linux/") + host_architecture + "/";
   const std::string program_ = "#!/bin/sh\necho Kubernetes v1.34.3\n" + std::string(100'000, '#');
   std::map<std::string, std::string> files_;
   Mirror::Handler scheduler_;  ///< if set, answers the requests for that binary
-  Mirror mirror_{[this](const Mirror::Request& request) { return scheduler_ && request.target.ends_with("scheduler") ? scheduler_(request) : serve(request.target, request.offset); }};
-  CommandOptions user_{.environment = {{"SKIDPAD_ASSETS_MIRROR", mirror_.url()}, {"XDG_CACHE_HOME", scratch_.path("my cache")}, {"no_proxy", "*"}}};
+  Mirror mirror_{[this](const Mirror::Request& request) {
+    return scheduler_ && request.target.ends_with("scheduler") ? scheduler_(request) : serve(request.target, request.offset);
+  }};
+  CommandOptions user_{
+      .environment = {{"SKIDPAD_ASSETS_MIRROR", mirror_.url()}, {"XDG_CACHE_HOME", scratch_.path("my cache")}, {"no_proxy", "*"}}};
 };
 
 TEST_F(GetAssets, InstallsOnlyTheProgramsAndPrintsACommandThatUsesThem) {
@@ -88,7 +99,9 @@ TEST_F(GetAssets, ReplacesOnlyWhatIsDamagedOrAskedFor) {
 }
 
 TEST_F(GetAssets, ResumesWhenConnectionsBreak) {
-  scheduler_ = [this](const Mirror::Request& request) { return mirror_.offsets("scheduler").size() == 2 ? Mirror::reply(503, "busy") : first_piece(Mirror::part_of(program_, request.offset)); };
+  scheduler_ = [this](const Mirror::Request& request) {
+    return mirror_.offsets("scheduler").size() == 2 ? Mirror::reply(503, "busy") : first_piece(Mirror::part_of(program_, request.offset));
+  };
   expect_installed(get());
   EXPECT_EQ(mirror_.offsets("scheduler"), (Offsets{0, piece, piece, 2 * piece}));
 }
@@ -111,7 +124,8 @@ TEST_F(GetAssets, DiscardsAPartOfAnotherFile) {
 
 TEST_F(GetAssets, KilledLeavesNoReleaseAndTheNextCallResumes) {
   const Mirror hanging([this](const Mirror::Request& request) {
-    return request.target.ends_with("scheduler") ? Mirror::Reply{first_piece(serve(request.target, 0)).bytes, true} : serve(request.target, 0);
+    return request.target.ends_with("scheduler") ? Mirror::Reply{first_piece(serve(request.target, 0)).bytes, true}
+                                                 : serve(request.target, 0);
   });
   const Scratch first_output, second_output;
   Command first = start(first_output, {"v1.34.3", "--mirror=" + hanging.url()});
@@ -127,7 +141,9 @@ TEST_F(GetAssets, KilledLeavesNoReleaseAndTheNextCallResumes) {
 
 TEST_F(GetAssets, FollowsRedirectsAndKeepsThePasswordToItself) {
   const Mirror front([this](const Mirror::Request& request) {
-    return request.head.find("Authorization: Basic") == std::string::npos ? Mirror::reply(401) : Mirror::reply(302, "moved", "Location: " + mirror_.url() + request.target + "\r\n");
+    return request.head.find("Authorization: Basic") == std::string::npos
+               ? Mirror::reply(401)
+               : Mirror::reply(302, "moved", "Location: " + mirror_.url() + request.target + "\r\n");
   });
   const std::string flag = "--mirror=http://me:s3cret@" + front.host() + "/";
   expect_failure(get({"v1.34.99", flag}), 64, "error: " + front.url() + "/release/v1.34.99/");
@@ -158,7 +174,9 @@ TEST_F(GetAssets, InstallsNothingFromABadMirror) {
 
 TEST_F(GetAssets, RefusesBadInputAndChangesNothing) {
   for (const char* release : {"latest", "v1.34", "v1.34.3-/../x"}) expect_failure(get({release}), 64, "is not a version");
-  for (const std::string& mirror : {mirror_.host(), mirror_.url() + "/a\nb"}) expect_failure(get({"v1.34.3", "--mirror", mirror}), 64, "expected a URL");
+  for (const std::string& mirror : {mirror_.host(), mirror_.url() + "/a\nb"}) {
+    expect_failure(get({"v1.34.3", "--mirror", mirror}), 64, "expected a URL");
+  }
   expect_failure(get({"v1.34.3", "--etcd=3.6.99"}), 64, "v3.6.99/SHA256SUMS does not exist");
   expect_failure(get({"v1.34.3", "--out=" + scratch_.write("file", "")}), 64, "expected a directory");
   fs::create_directories(scratch_.path("own/v1.34.3"));

@@ -14,12 +14,16 @@ namespace {
 
 TEST(Blows, AreAimedAtTheFirstOfEachStepAfterTheLastFault) {
   check::testing::Story story;
-  const auto tell = [&story](const char* reason) { story.event(history::event_kind::kubernetes_event, "EtcdCluster/data", {{"source", "etcd-operator"}, {"reason", reason}}); };
+  const auto tell = [&story](const char* reason) {
+    story.event(history::event_kind::kubernetes_event, "EtcdCluster/data", {{"source", "etcd-operator"}, {"reason", reason}});
+  };
   tell("ClusterCreated");
   story.event(history::event_kind::fault_injected, "loss", {{"fault_kind", "power_off"}});
   for (const char* reason : {"NewMemberAdded", "BackupSucceeded", "MemberPromoted", "NewMemberAdded"}) tell(reason);
   std::vector<std::string> steps;
-  for (const explore::TimedStep& step : explore::timed_steps_of(story.record)) steps.push_back(step.trigger + " for " + language::to_text(step.lasts));
+  for (const explore::TimedStep& step : explore::timed_steps_of(story.record)) {
+    steps.push_back(step.trigger + " for " + language::to_text(step.lasts));
+  }
   EXPECT_EQ(steps, (std::vector<std::string>{"etcd_operator:new_member_added for 2s", "etcd_operator:member_promoted for 1s"}));
 }
 
@@ -29,7 +33,9 @@ TEST(Blows, GoToAnotherSettingBeforeAScenarioThatIsAlike) {
   alike.name = "alike";
   five.controllers.settings.at("etcd_operator").set("size", std::uint32_t{5});
   explore::BlowGuide guide(1);
-  const auto survey = [](explore::Work work) { return explore::Survey{.steps = {{.trigger = "etcd_operator:new_member_added"}}, .work = work, .seconds = 300}; };
+  const auto survey = [](explore::Work work) {
+    return explore::Survey{.steps = {{.trigger = "etcd_operator:new_member_added"}}, .work = work, .seconds = 300};
+  };
   guide.learn(three, survey(1'000'000));
   guide.learn(alike, survey(3'000'000));
   guide.learn(five, survey(9'000'000));
@@ -81,7 +87,9 @@ std::size_t expect_branches_as_from_the_start(const scenario::Scenario& base, st
   trial.branches = std::move(blown);
   std::optional<explore::TrialResult> result;
   const auto next = [&] { return result ? std::nullopt : std::optional(trial); };
-  EXPECT_EQ(explore::try_on_warm_cluster(base, {}, next, [&](const explore::Trial&, explore::TrialResult ended) { result = std::move(ended); }), "");
+  EXPECT_EQ(
+      explore::try_on_warm_cluster(base, {}, next, [&](const explore::Trial&, explore::TrialResult ended) { result = std::move(ended); }),
+      "");
   EXPECT_EQ(result.value().digest, explore::try_from_start({trial.scenario}, {}).digest);
   for (const explore::TrialResult& branch : result.value().branches) {
     const scenario::Scenario& scenario = trial.branches.at(branch.place);
@@ -91,7 +99,8 @@ std::size_t expect_branches_as_from_the_start(const scenario::Scenario& base, st
 }
 
 TEST(Blows, GoOffAtTheirStepsAsIfTheyHadComeThereAlone) {
-  const std::vector<const char*> names = {"managed-etcd-restore-from-slow-store", "node-deleted", "checkpoint-parent-back-and-dead", "upgrade-locks-kubelets-out"};
+  const std::vector<const char*> names = {"managed-etcd-restore-from-slow-store", "node-deleted", "checkpoint-parent-back-and-dead",
+                                          "upgrade-locks-kubelets-out"};
   for (const char* name : std::span(names).first(runtime::run_count(1U, 4U))) {
     const scenario::Scenario scenario = scenario::load_scenario(conformance(name));
     const explore::Varier varier(scenario, explore::plan_trial(scenario, {}).timer_value);

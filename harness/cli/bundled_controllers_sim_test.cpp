@@ -1,4 +1,5 @@
-// Each bundled controller that runs as a Deployment has a small scenario, trials-NAME. It must pass the trials that a user's operator gets, and count what it does.
+// Each bundled controller that runs as a Deployment has a small scenario, trials-NAME. It must pass the trials that a user's operator gets,
+// and count what it does.
 #include "harness/check/metrics.hpp"
 #include "harness/cli/command_testing.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
@@ -16,7 +17,8 @@ std::vector<std::string> deployed_controllers() {
 void expect_trials_to_pass(const std::string& controller, const std::vector<std::string>& flags) {
   if (SKIDPAD_SANITIZED) GTEST_SKIP() << "run by the ordinary build";
   const testing::Scratch scratch;
-  std::vector<std::string> arguments = {"explore", conformance("trials-" + fault::program_of(controller)), "--trials", "--driver=sim", "--no-extras", "--for=10m"};
+  std::vector<std::string> arguments = {
+      "explore", conformance("trials-" + fault::program_of(controller)), "--trials", "--driver=sim", "--no-extras", "--for=10m"};
   arguments.push_back("--out=" + scratch.path("trials"));
   arguments.insert(arguments.end(), flags.begin(), flags.end());
   const testing::Outcome explored = testing::run_skidpad(scratch, arguments, {}, std::chrono::minutes(12));
@@ -54,7 +56,8 @@ void expect_actions_counted(bool long_ones) {
   for (const CountedAction& action : actions) {
     if (action.takes_long != long_ones) continue;
     SCOPED_TRACE(action.controller);
-    const history::RunRecord record = history::decode_run(run(scenario::load_scenario(conformance("trials-" + action.controller)), 1).texts, action.controller);
+    const history::RunRecord record =
+        history::decode_run(run(scenario::load_scenario(conformance("trials-" + action.controller)), 1).texts, action.controller);
     const auto events = std::ranges::count(record.events, action.event_reason, [](const history::Event& event) {
       return event.kind == history::event_kind::kubernetes_event ? runtime::text_at(event.fields, {"reason"}) : "";
     });

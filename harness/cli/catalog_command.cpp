@@ -57,7 +57,9 @@ const catalog::TemplateVersion& find_version(const catalog::Catalog& catalog, co
   const std::string wanted = subject.substr(std::min(colon + 1, subject.size()));
   const catalog::TemplateVersion* version = wanted.empty() ? source.usual() : source.find(wanted);
   if (version != nullptr) return *version;
-  throw UsageError("catalog: " + source.id + " has no version " + wanted + "; expected a folder's number or a version, as `skidpad catalog list " + catalog.root + " " + source.id + "` shows them");
+  throw UsageError("catalog: " + source.id + " has no version " + wanted +
+                   "; expected a folder's number or a version, as `skidpad catalog list " + catalog.root + " " + source.id +
+                   "` shows them");
 }
 
 void add_answer(catalog::Answers& answers, const std::string& where, const std::string& text) {
@@ -81,7 +83,10 @@ void read_answers_file(const std::string& path, catalog::Answers& answers) {
   if (document && document.value().is_map()) {
     for (const catalog::YamlEntry& entry : document.value().entries) {
       const auto text = catalog::text_of(entry.value);
-      if (!text) throw UsageError(path + ":" + std::to_string(entry.key_position.line) + ": " + entry.key + ": is a list or mapping; expected one value");
+      if (!text) {
+        throw UsageError(path + ":" + std::to_string(entry.key_position.line) + ": " + entry.key +
+                         ": is a list or mapping; expected one value");
+      }
       answers[entry.key] = *text;
     }
     return;
@@ -172,7 +177,9 @@ int show_offers(const TemplateCommand& command) {
   policy.now = std::chrono::time_point_cast<runtime::Duration>(std::chrono::system_clock::now());
   for (const std::string& path : command.keys) {
     policy.keys.push_back(read_bytes("--key", path));
-    if (const std::string trouble = catalog::trouble_with_key(policy.keys.back()); !trouble.empty()) throw UsageError("--key: " + path + " " + trouble);
+    if (const std::string trouble = catalog::trouble_with_key(policy.keys.back()); !trouble.empty()) {
+      throw UsageError("--key: " + path + " " + trouble);
+    }
   }
   return print_offers(catalog::find_offers(source, policy), std::cout);
 }

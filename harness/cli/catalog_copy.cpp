@@ -26,15 +26,21 @@ using namespace std::chrono_literals;
 
 constexpr char copy_suffix[] = ".catalog";  ///< no cluster may have such a name
 constexpr auto renewal_interval = 30s;
-constexpr char catalog_source_file[] = "/source.json", catalog_state_file[] = "/state.json", catalog_log_file[] = "/follower.log", fetched_folder[] = "/fetched";
+constexpr char catalog_source_file[] = "/source.json", catalog_state_file[] = "/state.json", catalog_log_file[] = "/follower.log",
+               fetched_folder[] = "/fetched";
 
 Json json_of(const catalog::Location& location) {
-  return {{"kind", static_cast<int>(location.kind)}, {"address", location.address}, {"user", location.user}, {"password", location.password}, {"branch", location.branch}};
+  return {{"kind", static_cast<int>(location.kind)},
+          {"address", location.address},
+          {"user", location.user},
+          {"password", location.password},
+          {"branch", location.branch}};
 }
 
 catalog::Location location_from(const Json& json) {
   const auto text = [&json](std::string_view key) { return runtime::text_at(json, {key}); };
-  return {static_cast<catalog::SourceKind>(runtime::integer_at(json, {"kind"})), text("address"), text("user"), text("password"), text("branch")};
+  return {static_cast<catalog::SourceKind>(runtime::integer_at(json, {"kind"})), text("address"), text("user"), text("password"),
+          text("branch")};
 }
 
 bool is_snapshot(const std::string& name) { return !name.empty() && name.find_first_not_of("0123456789") == std::string::npos; }
@@ -49,7 +55,9 @@ void exchange_copy(const std::string& directory, const std::string& fetched) {
   const fs::path root = directory, next = root / std::to_string(numbers.empty() ? 1 : numbers.back() + 1);
   fs::create_directory(next);
   for (const fs::directory_entry& entry : fs::directory_iterator(fetched)) {
-    if (entry.path().filename() != ".git") fs::copy(entry.path(), next / entry.path().filename(), fs::copy_options::recursive | fs::copy_options::skip_symlinks);
+    if (entry.path().filename() != ".git") {
+      fs::copy(entry.path(), next / entry.path().filename(), fs::copy_options::recursive | fs::copy_options::skip_symlinks);
+    }
   }
   fs::remove(root / "next");
   fs::create_directory_symlink(next.filename(), root / "next");
@@ -60,14 +68,18 @@ void exchange_copy(const std::string& directory, const std::string& fetched) {
 class CopiedSource {
  public:
   CopiedSource(const catalog::Location& location, std::string directory)
-      : directory_(std::move(directory)), runtime_(options()), source_(runtime_, {.location = location, .cache = directory_ + fetched_folder, .ca_pem = "", .time_max = 5min}), address_(location.address) {}
+      : directory_(std::move(directory)),
+        runtime_(options()),
+        source_(runtime_, {.location = location, .cache = directory_ + fetched_folder, .ca_pem = "", .time_max = 5min}),
+        address_(location.address) {}
 
   /// Returns why it failed; "" if it did not.
   std::string look() {
     runtime_.run_until_complete(source_.look());
     const catalog::SourceState& state = source_.state();
     if (!state.away_since) exchange_copy(directory_, source_.folder());
-    const Json told = {{"address", address_}, {"why", state.why}, {"away_since", state.away_since ? runtime::format_rfc3339(*state.away_since) : ""}};
+    const Json told = {
+        {"address", address_}, {"why", state.why}, {"away_since", state.away_since ? runtime::format_rfc3339(*state.away_since) : ""}};
     (void)runtime_.disk().write_atomically(directory_ + catalog_state_file, told.dump() + "\n", 0644);
     return state.away_since ? state.why : "";
   }
@@ -173,7 +185,8 @@ std::string CatalogCopy::state() const {
   const auto json = runtime::parse_json(text ? text.value() : "");
   if (!json) return "";
   const std::string since = runtime::text_at(json.value(), {"away_since"});
-  return runtime::text_at(json.value(), {"address"}) + (since.empty() ? "" : ", out of reach since " + since + ": " + runtime::text_at(json.value(), {"why"}));
+  return runtime::text_at(json.value(), {"address"}) +
+         (since.empty() ? "" : ", out of reach since " + since + ": " + runtime::text_at(json.value(), {"why"}));
 }
 
 }  // namespace skidpad::cli

@@ -1,7 +1,7 @@
 /// @file catalog_copy.hpp
-/// For `skidpad up --catalog`: catalogs from elsewhere as folders of this machine, because the cluster's machines have a network of their own.
-/// Promise: whoever reads the copy finds one state of the catalog, never parts of two folders; a process of this machine keeps it up to date
-/// and ends with the cluster. Names and passwords stay in a file that only its owner reads.
+/// For `skidpad up --catalog`: catalogs from elsewhere as folders of this machine, because the cluster's machines have a network of their
+/// own. Promise: whoever reads the copy finds one state of the catalog, never parts of two folders; a process of this machine keeps it up
+/// to date and ends with the cluster. Names and passwords stay in a file that only its owner reads.
 #pragma once
 
 #include <string>

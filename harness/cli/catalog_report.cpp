@@ -19,7 +19,8 @@ using catalog::TemplateVersion;
 using Row = std::vector<std::string>;
 
 std::size_t width_of(std::string_view text) {
-  return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
+  return static_cast<std::size_t>(
+      std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
 }
 
 /// Columns as wide as what stands in them; the last one has no end.
@@ -34,7 +35,9 @@ void print_rows(std::vector<Row> rows, std::ostream& out, std::size_t indent = 0
   }
   for (const Row& row : rows) {
     out << std::string(indent, ' ');
-    for (std::size_t at = 0; at < row.size(); ++at) out << row[at] << (at + 1 < row.size() ? std::string(widths[at] - width_of(row[at]) + 2, ' ') : "");
+    for (std::size_t at = 0; at < row.size(); ++at) {
+      out << row[at] << (at + 1 < row.size() ? std::string(widths[at] - width_of(row[at]) + 2, ' ') : "");
+    }
     out << "\n";
   }
 }
@@ -52,7 +55,10 @@ std::optional<catalog::VerdictTrouble> doubt_about_verdict(const TemplateVersion
 catalog::Problems problems_with_verdict(const TemplateVersion& version) {
   const auto doubt = doubt_about_verdict(version);
   if (!doubt) return {};
-  const std::string what = doubt->is_edited ? "was edited after its verdict, which is about other files; expected the files that were published, or a new verdict" : doubt->what;
+  const std::string what =
+      doubt->is_edited
+          ? "was edited after its verdict, which is about other files; expected the files that were published, or a new verdict"
+          : doubt->what;
   return {{version.folder, 0, "", what, doubt->is_expired}};
 }
 
@@ -60,7 +66,8 @@ std::string state_of(const TemplateVersion& version) {
   std::vector<std::string> states;
   const auto doubt = doubt_about_verdict(version);
   if (doubt) states.push_back(doubt->is_edited ? "edited after its verdict" : doubt->what);
-  const auto mistakes = std::count_if(version.problems.begin(), version.problems.end(), [](const catalog::Problem& problem) { return !problem.is_warning; });
+  const auto mistakes =
+      std::count_if(version.problems.begin(), version.problems.end(), [](const catalog::Problem& problem) { return !problem.is_warning; });
   if (version.withdrawn) states.push_back("withdrawn: " + *version.withdrawn);
   else if (mistakes > 0) states.push_back(std::to_string(mistakes) + (mistakes == 1 ? " mistake" : " mistakes"));
   if (states.empty() && !version.verdict.empty()) return "has a verdict";
@@ -70,15 +77,19 @@ std::string state_of(const TemplateVersion& version) {
 std::string answer_of(const Question& question) {
   std::string text(catalog::to_text(question.type));
   if (!question.options.empty()) text += " (" + runtime::joined(question.options, ", ") + ")";
-  if (question.least || question.most) text += " from " + (question.least ? std::to_string(*question.least) : "any") + " to " + (question.most ? std::to_string(*question.most) : "any");
+  if (question.least || question.most) {
+    text += " from " + (question.least ? std::to_string(*question.least) : "any") + " to " +
+            (question.most ? std::to_string(*question.most) : "any");
+  }
   return text;
 }
 
 void print_questions(const std::vector<Question>& questions, std::ostream& out) {
   std::vector<Row> rows{{"QUESTION", "ANSWER", "DEFAULT", "ABOUT"}};
   for (const Question& question : questions) {
-    const std::string initial = question.initial.empty() ? (question.required ? "(required)" : "") : question.is_secret() ? "(secret)"
-                                                                                                                          : question.initial;
+    const std::string initial = question.initial.empty() ? (question.required ? "(required)" : "")
+                                : question.is_secret()   ? "(secret)"
+                                                         : question.initial;
     rows.push_back({question.variable, answer_of(question), initial.size() > 40 ? initial.substr(0, 37) + "..." : initial, question.label});
   }
   out << "\n";
@@ -91,14 +102,19 @@ void print_questions(const std::vector<Question>& questions, std::ostream& out) 
 
 void print_services(const std::vector<Service>& services, std::ostream& out) {
   std::vector<Row> rows{{"SERVICE", "SCALE", "IMAGE", "HEALTH CHECK"}};
-  for (const Service& service : services) rows.push_back({service.name, catalog::describe_scale(service), service.image, service.health_check ? catalog::describe(*service.health_check) : ""});
+  for (const Service& service : services) {
+    rows.push_back({service.name, catalog::describe_scale(service), service.image,
+                    service.health_check ? catalog::describe(*service.health_check) : ""});
+  }
   out << "\n";
   print_rows(std::move(rows), out);
   std::vector<Row> places;
   for (const Service& service : services) {
     if (!service.sidekicks.empty()) places.push_back({service.name, "runs together with " + runtime::joined(service.sidekicks, ", ")});
     for (const catalog::Affinity& affinity : service.affinities) {
-      places.push_back({service.name, std::string(affinity.is_soft ? "should" : "must") + (affinity.is_negated ? " not" : "") + " run " + (affinity.kind.starts_with("host") ? "on hosts with " : "beside containers with ") + affinity.value});
+      places.push_back({service.name, std::string(affinity.is_soft ? "should" : "must") + (affinity.is_negated ? " not" : "") + " run " +
+                                          (affinity.kind.starts_with("host") ? "on hosts with " : "beside containers with ") +
+                                          affinity.value});
     }
   }
   if (!places.empty()) out << "\n";
@@ -111,7 +127,8 @@ int print_templates(const catalog::Catalog& catalog, std::ostream& out) {
   std::vector<Row> rows{{"NAME", "VERSIONS", "USUAL VERSION", "CATEGORY", "TITLE"}};
   for (const catalog::Template& each : catalog.templates) {
     const TemplateVersion* usual = each.usual();
-    rows.push_back({each.base.empty() ? each.id : each.base + "*" + each.id, std::to_string(each.versions.size()), usual == nullptr ? "" : usual->version, each.category, each.name});
+    rows.push_back({each.base.empty() ? each.id : each.base + "*" + each.id, std::to_string(each.versions.size()),
+                    usual == nullptr ? "" : usual->version, each.category, each.name});
   }
   print_rows(std::move(rows), out);
   for (const catalog::Template& each : catalog.templates) {
@@ -128,7 +145,8 @@ int print_templates(const catalog::Catalog& catalog, std::ostream& out) {
 int print_versions(const catalog::Template& source, std::ostream& out) {
   std::vector<Row> rows{{"NUMBER", "VERSION", "MANAGER", "UPGRADE FROM", "STATE"}};
   for (auto version = source.versions.rbegin(); version != source.versions.rend(); ++version) {
-    rows.push_back({version->number, version->version, managers_of(*version), version->upgrade_from.empty() ? "any older" : version->upgrade_from, state_of(*version)});
+    rows.push_back({version->number, version->version, managers_of(*version),
+                    version->upgrade_from.empty() ? "any older" : version->upgrade_from, state_of(*version)});
   }
   print_rows(std::move(rows), out);
   out.flush();
@@ -136,14 +154,22 @@ int print_versions(const catalog::Template& source, std::ostream& out) {
 }
 
 int print_version(const TemplateVersion& version, std::ostream& out) {
-  print_rows({{"Template", version.name + " " + version.version}, {"Folder", version.folder}, {"Manager", managers_of(version)}, {"Upgrade from", version.upgrade_from.empty() ? "any older version" : version.upgrade_from}, {"Kubernetes", version.release()}, {"About", version.description}}, out);
+  print_rows({{"Template", version.name + " " + version.version},
+              {"Folder", version.folder},
+              {"Manager", managers_of(version)},
+              {"Upgrade from", version.upgrade_from.empty() ? "any older version" : version.upgrade_from},
+              {"Kubernetes", version.release()},
+              {"About", version.description}},
+             out);
   if (version.withdrawn) out << "Withdrawn: " << runtime::printable(*version.withdrawn) << "\n";
   print_questions(version.questions, out);
   catalog::Problems problems = version.problems;
   const catalog::Rendered usual = catalog::render_with_defaults(version, problems);
   print_services(usual.services, out);
   for (catalog::Problem& problem : problems_with_verdict(version)) problems.push_back(std::move(problem));
-  for (const catalog::Problem& problem : problems) out << (problem.is_warning ? "\nwarning: " : "\nerror: ") << runtime::printable(catalog::to_text(problem));
+  for (const catalog::Problem& problem : problems) {
+    out << (problem.is_warning ? "\nwarning: " : "\nerror: ") << runtime::printable(catalog::to_text(problem));
+  }
   if (!problems.empty()) out << "\n";
   out.flush();
   return catalog::has_errors(problems) ? 1 : 0;
@@ -169,8 +195,11 @@ int print_problems(const catalog::Catalog& catalog, std::ostream& out) {
       print(problems_with_verdict(version));
     }
   }
-  const auto count = [](std::size_t number, const std::string& word) { return std::to_string(number) + " " + word + (number == 1 ? "" : "s"); };
-  out << count(catalog.templates.size(), "template") << ", " << count(versions, "version") << ": " << count(errors, "error") << ", " << count(warnings, "warning") << "\n";
+  const auto count = [](std::size_t number, const std::string& word) {
+    return std::to_string(number) + " " + word + (number == 1 ? "" : "s");
+  };
+  out << count(catalog.templates.size(), "template") << ", " << count(versions, "version") << ": " << count(errors, "error") << ", "
+      << count(warnings, "warning") << "\n";
   out.flush();
   return errors > 0 ? 1 : 0;
 }

@@ -16,17 +16,18 @@ class ChartGate : public ::testing::Test {
   /// `shop` is the example, and `published` has its predecessor.
   void SetUp() override {
     if (find_on_path("helm").empty()) GTEST_SKIP() << "needs helm";
-    const Outcome made = shell(R"(cp -r "$SOURCE/examples/charts/shop" .; helm package shop --version 1.3.0 --app-version 1.3 --destination published)");
+    const Outcome made =
+        shell(R"(cp -r "$SOURCE/examples/charts/shop" .; helm package shop --version 1.3.0 --app-version 1.3 --destination published)");
     ASSERT_EQ(made.code, 0) << made.out;
   }
   Outcome shell(const std::string& line) const {
-    const std::map<std::string, std::string> variables{{"SOURCE", SKIDPAD_SOURCE_DIR}, {"PATH", SKIDPAD_BINARY_DIR ":" + std::string(std::getenv("PATH"))}};
+    const std::map<std::string, std::string> variables{{"SOURCE", SKIDPAD_SOURCE_DIR},
+                                                       {"PATH", SKIDPAD_BINARY_DIR ":" + std::string(std::getenv("PATH"))}};
     return Command(scratch_, {"bash", "-ec", "exec 2>&1; " + line}, {scratch_.path(), variables}).wait(1200s);
   }
   void expect(const std::string& line, int code, const ::testing::Matcher<std::string>& said) const {
     const Outcome outcome = shell(line);
-    EXPECT_EQ(outcome.code, code) << line << "\n"
-                                  << outcome.out;
+    EXPECT_EQ(outcome.code, code) << line << "\n" << outcome.out;
     EXPECT_THAT(outcome.out, said) << line;
   }
   /// Runs only the one drafted scenario that is meant to find it.
@@ -40,26 +41,33 @@ class ChartGate : public ::testing::Test {
 };
 
 TEST_F(ChartGate, PassesTheExampleAndSignsItsPackage) {
-  const auto tells_what_was_tested = AllOf(HasSubstr("back+node"), HasSubstr("warning  redundancy: StatefulSet shop/shop-database, with 1 replica"),
-                                           HasSubstr("stand-ins ran in their place"), HasSubstr("rests on the upgrade from shop 1.3.0"));
-  expect("skidpad gate-key ci; skidpad gate --chart shop --repo published --run --sign-with ci.key --out verdict.json", 0, tells_what_was_tested);
+  const auto tells_what_was_tested =
+      AllOf(HasSubstr("back+node"), HasSubstr("warning  redundancy: StatefulSet shop/shop-database, with 1 replica"),
+            HasSubstr("stand-ins ran in their place"), HasSubstr("rests on the upgrade from shop 1.3.0"));
+  expect("skidpad gate-key ci; skidpad gate --chart shop --repo published --run --sign-with ci.key --out verdict.json", 0,
+         tells_what_was_tested);
   const std::string verify = "skidpad verify --statement verdict.json --key ci.pub --chart ";
   expect(verify + "shop-1.4.0.tgz", 0, AllOf(HasSubstr("ok       package"), tells_what_was_tested));
   expect(verify + "shop --results run/gate/shop-1.4.0", 0, HasSubstr("judged again from the recorded files"));
   expect(verify + "published/shop-1.3.0.tgz", 1, HasSubstr("refused  other_template"));
 
-  const std::string stricter = "cd run/gate/shop-1.4.0/default-policy; sed 's/redundancy: false/redundancy: true/' policy.yaml >strict.yaml; cd -; ";
-  expect(stricter + "skidpad gate --chart shop --policy run/gate/shop-1.4.0/default-policy/strict.yaml", 1, HasSubstr("failed   redundancy"));
-  expect("helm package shop --version 1.3.1 --destination published; skidpad gate --chart shop --repo published", 2, HasSubstr("4 are missing"));
+  const std::string stricter =
+      "cd run/gate/shop-1.4.0/default-policy; sed 's/redundancy: false/redundancy: true/' policy.yaml >strict.yaml; cd -; ";
+  expect(stricter + "skidpad gate --chart shop --policy run/gate/shop-1.4.0/default-policy/strict.yaml", 1,
+         HasSubstr("failed   redundancy"));
+  expect("helm package shop --version 1.3.1 --destination published; skidpad gate --chart shop --repo published", 2,
+         HasSubstr("4 are missing"));
   expect("echo '# changed' >>shop/values.yaml; skidpad gate --chart shop --repo published", 2, HasSubstr("refused  other_template"));
 }
 
 TEST_F(ChartGate, StopsABudgetThatBlocksEveryDrain) {
-  expect_refusal("sed -i 's/maxUnavailable: 1/minAvailable: 2/' budget.yaml", "drain-shop-web", "drains_allowed", "(templates/budget.yaml) blocks every drain");
+  expect_refusal("sed -i 's/maxUnavailable: 1/minAvailable: 2/' budget.yaml", "drain-shop-web", "drains_allowed",
+                 "(templates/budget.yaml) blocks every drain");
 }
 
 TEST_F(ChartGate, StopsSuchABudgetAlsoIfItIsAHook) {
-  const std::string edit = "sed -i 's|maxUnavailable: 1|minAvailable: 2|; s|^metadata:|&\\n  annotations: {helm.sh/hook: post-install}|' budget.yaml";
+  const std::string edit =
+      "sed -i 's|maxUnavailable: 1|minAvailable: 2|; s|^metadata:|&\\n  annotations: {helm.sh/hook: post-install}|' budget.yaml";
   expect_refusal(edit, "drain-shop-web", "drains_allowed", "(templates/budget.yaml) blocks every drain");
 }
 
@@ -67,11 +75,13 @@ TEST_F(ChartGate, StopsReplicasThatShareANode) {
   const std::string together =
       "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: "
       "[{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: shop-database}}}]}}";
-  expect_refusal("sed -i '/^    spec:/a\\      " + together + "' web.yaml", "node-shop-web", "replicas_spread", "(templates/web.yaml) share a node");
+  expect_refusal("sed -i '/^    spec:/a\\      " + together + "' web.yaml", "node-shop-web", "replicas_spread",
+                 "(templates/web.yaml) share a node");
 }
 
 TEST_F(ChartGate, StopsAChangeOfAnImmutableField) {
-  expect_refusal("sed -i 's/1Gi/2Gi/' ../values.yaml", "upgrade", "immutable_fields_kept", "StatefulSet shop/shop-database (templates/database.yaml)");
+  expect_refusal("sed -i 's/1Gi/2Gi/' ../values.yaml", "upgrade", "immutable_fields_kept",
+                 "StatefulSet shop/shop-database (templates/database.yaml)");
 }
 
 TEST_F(ChartGate, StopsAPasswordThatEachUpgradeGeneratesAndRecordsNone) {
@@ -81,11 +91,14 @@ TEST_F(ChartGate, StopsAPasswordThatEachUpgradeGeneratesAndRecordsNone) {
 }
 
 TEST_F(ChartGate, StopsAPasswordThatIsGeneratedUnderANewKey) {
-  expect_refusal("sed -i 's/PASSWORD/DB_PASSWORD/g' secret.yaml", "upgrade", "passwords_kept", "PASSWORD of Secret shop/shop (templates/secret.yaml) is deleted");
+  expect_refusal("sed -i 's/PASSWORD/DB_PASSWORD/g' secret.yaml", "upgrade", "passwords_kept",
+                 "PASSWORD of Secret shop/shop (templates/secret.yaml) is deleted");
 }
 
 TEST_F(ChartGate, StopsARollbackHookThatCannotRunTwice) {
-  const std::string edit = "sed 's|hook: .*|hook: pre-rollback|; s|delete-policy: .*|delete-policy: hook-failed|; s|^  name: .*|  name: undo|' migration.yaml >undo.yaml";
+  const std::string edit =
+      "sed 's|hook: .*|hook: pre-rollback|; s|delete-policy: .*|delete-policy: hook-failed|; s|^  name: .*|  name: undo|' migration.yaml "
+      ">undo.yaml";
   expect_refusal(edit, "uninstall", "hooks_repeatable", "(templates/undo.yaml)");
 }
 
@@ -95,24 +108,30 @@ TEST_F(ChartGate, NamesValuesThatAnOlderPolicyLeavesOut) {
 }
 
 TEST_F(ChartGate, PassesAShortLivedJobAndListsNewCertificatesAndOldPodsAsUntested) {
-  const std::string job = "sed '/annotations/,/policy/d; s/-migration/-once/; s/^spec:/&\\n  ttlSecondsAfterFinished: 0/' migration.yaml >once.yaml";
+  const std::string job =
+      "sed '/annotations/,/policy/d; s/-migration/-once/; s/^spec:/&\\n  ttlSecondsAfterFinished: 0/' migration.yaml >once.yaml";
   const std::string strategy = "sed -i 's/^  serviceName.*/&\\n  updateStrategy: {type: OnDelete}/' database.yaml";
   scratch_.write("shop/templates/tls.yaml",
                  "apiVersion: v1\nkind: Secret\nmetadata: {name: tls}\ndata:\n  ca: {{ (genCA \"ca\" 1).Cert | b64enc }}\n");
   scratch_.write("one.yaml", "scenarios: [./shop-gate/upgrade.yaml]\ndrivers: [process]\n");
-  const std::string publish = "helm package shop --version 1.3.0 --app-version 1.3 -d published; skidpad init --chart shop --repo published";
+  const std::string publish =
+      "helm package shop --version 1.3.0 --app-version 1.3 -d published; skidpad init --chart shop --repo published";
   ASSERT_EQ(shell("(cd shop/templates; " + job + "; " + strategy + "); " + publish).code, 0);
-  const auto lists_both = AllOf(HasSubstr("each upgrade generates a new certificate"), HasSubstr("shop-database: its update strategy keeps"));
+  const auto lists_both =
+      AllOf(HasSubstr("each upgrade generates a new certificate"), HasSubstr("shop-database: its update strategy keeps"));
   expect("skidpad gate --chart shop --policy one.yaml --run", 0, lists_both);
 }
 
 TEST_F(ChartGate, StopsAnUpgradeThatLeavesItsClaimBehind) {
-  expect_refusal("sed -i 's/-database/-db/' database.yaml", "upgrade", "claims_kept", "data-shop-database-0 (templates/database.yaml) is no longer mounted");
+  expect_refusal("sed -i 's/-database/-db/' database.yaml", "upgrade", "claims_kept",
+                 "data-shop-database-0 (templates/database.yaml) is no longer mounted");
 }
 
 TEST_F(ChartGate, LosesANodeInAnUpgradeThatStopsAllPodsFirst) {
-  const std::string edit = "rm shop/templates/database.yaml; sed -i 's/^spec:/&\\n  strategy: {type: Recreate}/;T;:rest;n;brest' shop/templates/web.yaml; ";
-  ASSERT_EQ(shell(edit + "helm package shop --version 1.3.0 --app-version 1.3 -d published; skidpad init --chart shop --repo published").code, 0);
+  const std::string edit =
+      "rm shop/templates/database.yaml; sed -i 's/^spec:/&\\n  strategy: {type: Recreate}/;T;:rest;n;brest' shop/templates/web.yaml; ";
+  ASSERT_EQ(
+      shell(edit + "helm package shop --version 1.3.0 --app-version 1.3 -d published; skidpad init --chart shop --repo published").code, 0);
   expect("skidpad run shop-gate/upgrade-node-lost.yaml --driver process", 0, HasSubstr("power_off on worker-"));
 }
 
@@ -129,7 +148,8 @@ TEST_F(ChartGate, PassesTheVersionThatMendsAPublishedReference) {
 kind: Ingress
 metadata: {name: shop}
 spec: {defaultBackend: {service: {name: shop-wbe, port: {number: 80}}}})");
-  const std::string publish = "helm package shop --version 1.3.0 --app-version 1.3 -d published; skidpad init --chart shop --repo published; ";
+  const std::string publish =
+      "helm package shop --version 1.3.0 --app-version 1.3 -d published; skidpad init --chart shop --repo published; ";
   expect(publish + "skidpad run shop-gate/rollback.yaml --driver process", 1, HasSubstr("references_resolved"));
   expect("sed -i s/wbe/web/ shop/templates/ingress.yaml; skidpad run shop-gate/rollback.yaml --driver process", 0, HasSubstr("waived"));
 }
@@ -145,8 +165,11 @@ spec: {group: example.com, scope: Namespaced, names: {kind: Db, plural: dbs}, ve
   ASSERT_EQ(shell("helm package shop --version 1.3.0 --app-version 1.3 -d published").code, 0);
   const std::string edit = "sed -i s/size/backup/ db.yaml ../crds/dbs.yaml";
   // Helm 4 applies on the server, which refuses the field instead of dropping it.
-  if (shell("helm version --short").out.starts_with("v3.")) expect_refusal(edit, "upgrade", "references_resolved", "which has no field spec.backup");
-  else expect_refusal(edit, "upgrade", "helm_succeeds", ".spec.backup: field not declared in schema");
+  if (shell("helm version --short").out.starts_with("v3.")) {
+    expect_refusal(edit, "upgrade", "references_resolved", "which has no field spec.backup");
+  } else {
+    expect_refusal(edit, "upgrade", "helm_succeeds", ".spec.backup: field not declared in schema");
+  }
 }
 
 TEST_F(ChartGate, ListsWhatAShortPolicyLeavesOutAndWhatItCannotJudge) {
@@ -172,7 +195,8 @@ metadata: {name: once}
 }
 
 TEST_F(ChartGate, StopsAHookThatCannotRunTwice) {
-  expect_refusal("sed -i 's/before-hook-creation,hook-succeeded/hook-failed/' migration.yaml", "reapply", "hooks_repeatable", "(templates/migration.yaml)");
+  expect_refusal("sed -i 's/before-hook-creation,hook-succeeded/hook-failed/' migration.yaml", "reapply", "hooks_repeatable",
+                 "(templates/migration.yaml)");
 }
 
 TEST_F(ChartGate, StopsObjectsThatStayAfterUninstalling) {

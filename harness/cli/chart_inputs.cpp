@@ -27,7 +27,11 @@ void save_with_folders(const std::filesystem::path& file, const std::string& tex
 
 gate::Template files_of_package(const scenario::ChartPackage& package, const std::string& chart) {
   const scenario::ChartIdentity& identity = package.identity;
-  gate::Template files{.directory = chart, .name = identity.title(), .title = identity.name, .version = identity.version, .digest = package.digest_of_files()};
+  gate::Template files{.directory = chart,
+                       .name = identity.title(),
+                       .title = identity.name,
+                       .version = identity.version,
+                       .digest = package.digest_of_files()};
   for (const auto& [name, text] : package.files) files.files[name];
   return files;
 }
@@ -40,7 +44,8 @@ void require_outside_chart(const std::string& flag, const std::string& path, con
   throw UsageError(flag + ": " + path + " would become part of the chart; expected " + flag + " with a path outside " + chart);
 }
 
-std::filesystem::path published_folder(const ChartInputs& inputs, const scenario::ChartIdentity& chart, const std::filesystem::path& folder) {
+std::filesystem::path published_folder(const ChartInputs& inputs, const scenario::ChartIdentity& chart,
+                                       const std::filesystem::path& folder) {
   const std::string& url = inputs.repository;
   if (url.find("://") == std::string::npos) return url;
   const runtime::ScratchFolder scratch;
@@ -52,7 +57,9 @@ std::filesystem::path published_folder(const ChartInputs& inputs, const scenario
   if (!pulled && !RE2::PartialMatch(pulled.error().message, has_none)) throw UsageError("--repo: " + pulled.error().message);
   const std::filesystem::path published = folder / "published";
   save_with_folders(published / ".from", url.substr(url.rfind('@') + 1) + "\n");
-  for (const auto& file : std::filesystem::directory_iterator(scratch.path())) save_with_folders(published / file.path().filename(), gate::read_bytes(file));
+  for (const auto& file : std::filesystem::directory_iterator(scratch.path())) {
+    save_with_folders(published / file.path().filename(), gate::read_bytes(file));
+  }
   return published;
 }
 
@@ -68,7 +75,8 @@ gate::PolicyScope scope_for_chart(const Installation& installation, gate::Policy
 
 std::string save_chart_trials(const ChartInputs& inputs, const scenario::ChartPackage& package, const std::filesystem::path& folder,
                               ExistingFiles existing) {
-  const auto drafts = scenario::draft_chart_trials({inputs.chart, published_folder(inputs, package.identity, folder), inputs.images, folder}, package);
+  const auto drafts =
+      scenario::draft_chart_trials({inputs.chart, published_folder(inputs, package.identity, folder), inputs.images, folder}, package);
   for (const auto& [name, text] : drafts) {
     std::error_code ignored;
     if (existing == ExistingFiles::replaced || !std::filesystem::exists(folder / name, ignored)) continue;
@@ -84,7 +92,8 @@ int init_chart(const ChartInputs& inputs, const std::string& folder) {
   require_outside_chart("--out", out, inputs.chart);
   const std::string policy = save_chart_trials(inputs, package, out, ExistingFiles::refused);
   runtime::print_line(std::cout, "wrote " + policy + " and its scenarios. Edit them, and then run:");
-  runtime::print_line(std::cout, "  skidpad gate --chart " + runtime::shell_quoted(inputs.chart) + " --policy " + runtime::shell_quoted(policy) + " --run");
+  runtime::print_line(
+      std::cout, "  skidpad gate --chart " + runtime::shell_quoted(inputs.chart) + " --policy " + runtime::shell_quoted(policy) + " --run");
   return 0;
 }
 
@@ -92,7 +101,8 @@ void require_chart_in(const scenario::Scenario& scenario, const gate::Template& 
   for (const auto& [field, loaded] : scenario.loaded.files->charts) {
     if (loaded.identity.title() == files.name && scenario::read_package(loaded.chart.chart).digest_of_files() == files.digest) return;
   }
-  throw UsageError("--chart: the scenario " + scenario.name + " does not install the files of " + files.directory + "; expected that chart in its `install`");
+  throw UsageError("--chart: the scenario " + scenario.name + " does not install the files of " + files.directory +
+                   "; expected that chart in its `install`");
 }
 
 }  // namespace skidpad::cli

@@ -19,8 +19,10 @@ struct ChartInputs {
 gate::Template files_of_package(const scenario::ChartPackage& package, const std::string& chart);
 /// Refuses a path that would become part of the chart.
 void require_outside_chart(const std::string& flag, const std::string& path, const std::string& chart);
-/// The folder with the published versions: --repo itself, or `folder`/published with what helm has pulled from that URL. Empty without --repo.
-std::filesystem::path published_folder(const ChartInputs& inputs, const scenario::ChartIdentity& chart, const std::filesystem::path& folder);
+/// The folder with the published versions: --repo itself, or `folder`/published with what helm has pulled from that URL. Empty without
+/// --repo.
+std::filesystem::path published_folder(const ChartInputs& inputs, const scenario::ChartIdentity& chart,
+                                       const std::filesystem::path& folder);
 gate::PolicyScope scope_for_chart(const Installation& installation, gate::Policy policy, const gate::Template& files);
 
 enum class ExistingFiles {
@@ -28,7 +30,8 @@ enum class ExistingFiles {
   replaced
 };
 /// @return the path of the policy
-std::string save_chart_trials(const ChartInputs& inputs, const scenario::ChartPackage& package, const std::filesystem::path& folder, ExistingFiles existing);
+std::string save_chart_trials(const ChartInputs& inputs, const scenario::ChartPackage& package, const std::filesystem::path& folder,
+                              ExistingFiles existing);
 
 /// `skidpad init --chart`
 int init_chart(const ChartInputs& inputs, const std::string& folder);

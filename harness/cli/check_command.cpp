@@ -30,10 +30,12 @@ reports::Colour colour_of_output() {
 int check_history_file(const std::string& path, check::FailedCas failed_cas) {
   const check::HistoryFile history = check::read_history_file(history::read_file(path), path);
   const check::LinearizabilityResult result = check::check_history(history, failed_cas);
-  std::cout << runtime::printable(path) << ": " << (result.verdict == check::Verdict::pass ? "linearizable" : result.verdict == check::Verdict::fail ? "not linearizable"
-                                                                                                                                                     : "unknown")
-            << " ("
-            << history.operations.size() << " operations)" << runtime::printable(result.reason.empty() ? "" : ": " + result.reason) << "\n";
+  std::cout << runtime::printable(path) << ": "
+            << (result.verdict == check::Verdict::pass   ? "linearizable"
+                : result.verdict == check::Verdict::fail ? "not linearizable"
+                                                         : "unknown")
+            << " (" << history.operations.size() << " operations)" << runtime::printable(result.reason.empty() ? "" : ": " + result.reason)
+            << "\n";
   for (const std::string& line : result.evidence) std::cout << "    " << runtime::printable(line) << "\n";
   return check::exit_code(result.verdict);
 }
@@ -41,9 +43,7 @@ int check_history_file(const std::string& path, check::FailedCas failed_cas) {
 }  // namespace
 
 int worse_exit_code(int a, int b) {
-  const auto rank = [](int code) { return code == 1 ? 3 : code == 2 ? 2
-                                                      : code == 0   ? 1
-                                                                    : 0; };
+  const auto rank = [](int code) { return code == 1 ? 3 : code == 2 ? 2 : code == 0 ? 1 : 0; };
   return rank(a) >= rank(b) ? a : b;
 }
 
@@ -67,9 +67,14 @@ int judge_and_report(const std::string& directory, std::optional<runtime::Durati
     presentation.directory.clear();
   }
   const bool is_one_terminal = ::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO);
-  if (judgement.verdict != check::Verdict::pass && !is_one_terminal) std::cerr << "repeat: " << runtime::printable(record.header.repeat_command) << std::endl;
-  if (format == VerdictFormat::json) std::cout << nlohmann::ordered_json::parse(reports::result_json(record, judgement, presentation)).dump() << std::endl;
-  else std::cout << reports::terminal_table(record, judgement, presentation, colour_of_output()) << std::flush;
+  if (judgement.verdict != check::Verdict::pass && !is_one_terminal) {
+    std::cerr << "repeat: " << runtime::printable(record.header.repeat_command) << std::endl;
+  }
+  if (format == VerdictFormat::json) {
+    std::cout << nlohmann::ordered_json::parse(reports::result_json(record, judgement, presentation)).dump() << std::endl;
+  } else {
+    std::cout << reports::terminal_table(record, judgement, presentation, colour_of_output()) << std::flush;
+  }
   return check::exit_code(judgement.verdict);
 }
 

@@ -25,7 +25,8 @@ enum class VerdictFormat {
 };
 
 /// Writes the reports of a run directory, prints its verdict, and returns the exit code for it.
-int judge_and_report(const std::string& directory, std::optional<runtime::Duration> wall_time, bool verbose, VerdictFormat format = VerdictFormat::text);
+int judge_and_report(const std::string& directory, std::optional<runtime::Duration> wall_time, bool verbose,
+                     VerdictFormat format = VerdictFormat::text);
 
 /// Fail over unknown over pass; not applicable only if both are.
 int worse_exit_code(int a, int b);

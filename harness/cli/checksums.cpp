@@ -48,7 +48,8 @@ PublishedSum sum_of_line(const std::string& line) {
 bool speaks_of(const PublishedSum& sum, const std::string& name) { return sum.name == name || sum.name.ends_with("/" + name); }
 
 /// Several lines may mean files of this name, one for each platform: any of them will do.
-std::string difference(const std::string& path, const std::string& sha256, const std::vector<PublishedSum>& sums, const std::string& source) {
+std::string difference(const std::string& path, const std::string& sha256, const std::vector<PublishedSum>& sums,
+                       const std::string& source) {
   if (sums.empty() || std::any_of(sums.begin(), sums.end(), [&](const PublishedSum& sum) { return sum.sha256 == sha256; })) return "";
   return path + " was altered: its SHA-256 is " + sha256 + "; expected " + sums.front().sha256 + ", as " + source + " says";
 }

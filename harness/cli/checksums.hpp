@@ -1,7 +1,7 @@
 /// @file checksums.hpp
-/// The checksums that release engineers publish beside binaries: NAME.sha256, which holds the sum alone or a line of sha256sum, and SHA256SUMS
-/// with a line for each file. Lines of `sha256sum --tag` and upper-case digits are read, too.
-/// Promise: a binary passes only if every file that speaks of it agrees. One that nobody speaks of passes: most folders carry no checksums.
+/// The checksums that release engineers publish beside binaries: NAME.sha256, which holds the sum alone or a line of sha256sum, and
+/// SHA256SUMS with a line for each file. Lines of `sha256sum --tag` and upper-case digits are read, too. Promise: a binary passes only if
+/// every file that speaks of it agrees. One that nobody speaks of passes: most folders carry no checksums.
 #pragma once
 
 #include <string>

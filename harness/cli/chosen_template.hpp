@@ -21,7 +21,8 @@ class ChosenTemplate {
   /// With the template's release, unless the user names one or the folder of --assets lacks it.
   AssetOptions with_release(AssetOptions options) const;
   /// @param assets  found with with_release()
-  std::shared_ptr<const catalog::Blueprint> blueprint(const Assets& assets, const scenario::Images& images = {}, bool has_one_host = false) const;
+  std::shared_ptr<const catalog::Blueprint> blueprint(const Assets& assets, const scenario::Images& images = {},
+                                                      bool has_one_host = false) const;
 
  private:
   catalog::Blueprint make(const catalog::BlueprintOptions& options) const;

@@ -59,7 +59,8 @@ void ClusterGuard::run_begins(const machines::Inventory& inventory, const std::s
   runtime::RealDisk disk;
   const auto kubeconfig = driver::adopted::read_context(disk, inventory.kubeconfig, inventory.context);
   if (!kubeconfig) throw UsageError(kubeconfig.error().message);
-  process_.tell(runtime::json_text({{"kubeconfig", kubeconfig.value()}, {"namespace", run_namespace}, {"supervised", inventory.supervised}}));
+  process_.tell(
+      runtime::json_text({{"kubeconfig", kubeconfig.value()}, {"namespace", run_namespace}, {"supervised", inventory.supervised}}));
 }
 
 void ClusterGuard::run_ended() { process_.tell(""); }

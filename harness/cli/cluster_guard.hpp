@@ -1,7 +1,7 @@
 /// @file cluster_guard.hpp
-/// Cleans up an existing cluster if this program is killed during a run: it reverts the changes to objects, such as the route of a controller through
-/// the proxy, and removes what the run installed. The nodes have guardians of their own.
-/// Limits: it runs on this machine. If that goes down, `skidpad clean` or the next run does the same.
+/// Cleans up an existing cluster if this program is killed during a run: it reverts the changes to objects, such as the route of a
+/// controller through the proxy, and removes what the run installed. The nodes have guardians of their own. Limits: it runs on this
+/// machine. If that goes down, `skidpad clean` or the next run does the same.
 #pragma once
 
 #include "harness/cli/installation.hpp"

@@ -9,9 +9,14 @@
 
 namespace skidpad::cli {
 
-ClusterOfRuns::ClusterOfRuns(const Installation& installation, const RunCommand& command) : installation_(installation), command_(command), is_kinds_(command.driver == scenario::DriverName::kind) {
-  if (is_kinds_ && !command.adopt.inventory.empty()) throw UsageError("--inventory: is for --driver=remote; expected --cluster=NAME for one of kind's that is there, or none for a new one");
-  if (command.profile && !is_made()) throw UsageError("--profile: the cluster has timers of its own, which are read from it; expected no --profile");
+ClusterOfRuns::ClusterOfRuns(const Installation& installation, const RunCommand& command)
+    : installation_(installation), command_(command), is_kinds_(command.driver == scenario::DriverName::kind) {
+  if (is_kinds_ && !command.adopt.inventory.empty()) {
+    throw UsageError("--inventory: is for --driver=remote; expected --cluster=NAME for one of kind's that is there, or none for a new one");
+  }
+  if (command.profile && !is_made()) {
+    throw UsageError("--profile: the cluster has timers of its own, which are read from it; expected no --profile");
+  }
   if (!is_kinds_ && !command.assets.release.empty()) throw UsageError("--release: the cluster has its own; expected no --release");
   if (is_kinds_ && !command.dry_run) find_kind();
   if (!is_made() && !command.dry_run && !command.adopt.created) guard_.emplace(installation);
@@ -21,7 +26,9 @@ driver::adopted::AdoptedDriver& ClusterOfRuns::driver(const KindShape& shape) {
   if (shape != shape_) discard();
   shape_ = shape;
   if (is_made() && is_used_) adopt_again();
-  if (is_kinds_ && !kind_) kind_.emplace(installation_, KindOptions{command_.adopt.kind_cluster, shape, command_.adopt.workload_image, command_.dry_run});
+  if (is_kinds_ && !kind_) {
+    kind_.emplace(installation_, KindOptions{command_.adopt.kind_cluster, shape, command_.adopt.workload_image, command_.dry_run});
+  }
   if (!driver_) {
     const ClusterToAdopt wanted = to_adopt();
     inventory_ = wanted.inventory;
@@ -54,7 +61,9 @@ void ClusterOfRuns::load_images(const scenario::Scenario& scenario) const {
   for (const auto& [pattern, source] : scenario.images) {
     if (source.archive) kind_->load_archive(*source.archive);
   }
-  if (scenario.controllers.have(cluster::Duty::keeps_etcd)) kind_->preload_image(cluster::managed_etcd_images + cluster::managed_etcd_version(cluster::ClusterSpec()));
+  if (scenario.controllers.have(cluster::Duty::keeps_etcd)) {
+    kind_->preload_image(cluster::managed_etcd_images + cluster::managed_etcd_version(cluster::ClusterSpec()));
+  }
   if (!scenario.controllers.have(cluster::Duty::upgrades_cluster)) kind_->prepare_new_nodes();
 }
 

@@ -1,6 +1,6 @@
 /// @file cluster_of_runs.hpp
-/// The cluster that one scenario after the other runs on: the inventory's, one of kind's that is there, or one that kind makes and that goes with its owner.
-/// Promise: adopted anew for each run, since what one did to the cluster, the next has to know.
+/// The cluster that one scenario after the other runs on: the inventory's, one of kind's that is there, or one that kind makes and that
+/// goes with its owner. Promise: adopted anew for each run, since what one did to the cluster, the next has to know.
 #pragma once
 
 #include "harness/cli/adopt_command.hpp"
@@ -22,7 +22,8 @@ class ClusterOfRuns {
   driver::adopted::AdoptedDriver& driver(const KindShape& shape = {});
   /// Makes a new cluster with the releases of an upgrade on its nodes. Call it before driver().
   void make_for_upgrade(const KindShape& shape, const scenario::RunPlan& plan);
-  /// Loads the archives of `images`, and the images that bundled controllers will ask for, into a cluster of kind's. Call it after driver().
+  /// Loads the archives of `images`, and the images that bundled controllers will ask for, into a cluster of kind's. Call it after
+  /// driver().
   void load_images(const scenario::Scenario& scenario) const;
   /// Gives it away: a run ends its driver. Until run_ended(), a guard cleans up after it if this program is killed.
   std::unique_ptr<driver::Driver> take();

@@ -23,14 +23,17 @@ deadline: "10m"
 }
 
 TEST(ClusterSize, NoTwoNodesOfTheLargestTopologyShareAnAddress) {
-  const cluster::ClusterPlan plan = cluster::plan_cluster({.topology = cluster::TopologyType::separated_planes, .etcd_count = 7, .control_plane_count = 9, .worker_count = 2000});
+  const cluster::ClusterPlan plan = cluster::plan_cluster(
+      {.topology = cluster::TopologyType::separated_planes, .etcd_count = 7, .control_plane_count = 9, .worker_count = 2000});
   std::set<std::string> pod_networks, addresses;
   for (const cluster::NodePlan& node : plan.nodes) {
     EXPECT_TRUE(runtime::is_ipv4(node.pod_cidr.substr(0, node.pod_cidr.find('/')))) << node.pod_cidr;
     EXPECT_TRUE(pod_networks.insert(node.pod_cidr).second) << node.pod_cidr;
     EXPECT_TRUE(runtime::is_ipv4(node.address) && addresses.insert(node.address).second) << node.address;
   }
-  for (const std::string& address : addresses) EXPECT_FALSE(pod_networks.contains(address.substr(0, address.rfind('.')) + ".0/24")) << address;
+  for (const std::string& address : addresses) {
+    EXPECT_FALSE(pod_networks.contains(address.substr(0, address.rfind('.')) + ".0/24")) << address;
+  }
 }
 
 TEST(ClusterSize, MoreNodesThanOneNetworkHoldsRunOnTheSimulator) {
@@ -41,7 +44,8 @@ TEST(ClusterSize, MoreNodesThanOneNetworkHoldsRunOnTheSimulator) {
 
 TEST(ClusterSize, DriverProcessNamesItsLimit) {
   EXPECT_EQ(scenario::plan_run(worker_loss_among(249), scenario::DriverName::process, {}).not_applicable, "");
-  EXPECT_TRUE(scenario::plan_run(worker_loss_among(250), scenario::DriverName::process, {}).not_applicable.starts_with("the topology has 251 nodes, and driver process makes at most 250"));
+  EXPECT_TRUE(scenario::plan_run(worker_loss_among(250), scenario::DriverName::process, {})
+                  .not_applicable.starts_with("the topology has 251 nodes, and driver process makes at most 250"));
 }
 
 }  // namespace

@@ -34,21 +34,31 @@ void add_assets_commands(const Commands& commands) {
   CLI::App& parent = *commands.parent.add_subcommand("assets", "Download real Kubernetes and etcd binaries for --assets.");
   parent.group(commands.heading)->require_subcommand(1);
   const Commands subcommands{parent, "Commands", commands.installation, commands.chosen};
-  const auto [command, values] = subcommands.add<GetAssetsCommand>("get", "Download the control plane of a release and its etcd, and verify their checksums.", get_assets);
+  const auto [command, values] = subcommands.add<GetAssetsCommand>(
+      "get", "Download the control plane of a release and its etcd, and verify their checksums.", get_assets);
   command.footer("The command needs curl. The exit code is 1 if a download fails; run the command again to resume.");
   command.add_option("release", values.release, "The Kubernetes release, such as v1.34.3.")->required();
-  add_value(command, "--out DIR", values.out, "Directory that gets a folder for the release. Default: skidpad/assets in `$XDG_CACHE_HOME` or ~/.cache.");
+  add_value(command, "--out DIR", values.out,
+            "Directory that gets a folder for the release. Default: skidpad/assets in `$XDG_CACHE_HOME` or ~/.cache.");
   add_value(command, "--etcd VERSION", values.etcd, "Release of etcd. Default: one that matches the minor version of Kubernetes.");
   const auto set_mirror = [&mirror = values.mirror](const std::string& url) { mirror = url; };
-  command.add_option_function<std::string>("--mirror", set_mirror, "Replaces the hosts dl.k8s.io and github.com in the official URLs. Default: `$SKIDPAD_ASSETS_MIRROR`, or none.")->type_name("URL")->envname("SKIDPAD_ASSETS_MIRROR");
+  command
+      .add_option_function<std::string>(
+          "--mirror", set_mirror,
+          "Replaces the hosts dl.k8s.io and github.com in the official URLs. Default: `$SKIDPAD_ASSETS_MIRROR`, or none.")
+      ->type_name("URL")
+      ->envname("SKIDPAD_ASSETS_MIRROR");
 }
 
 void add_setup_commands(const Commands& commands) {
-  const auto [doctor_command, assets] = commands.add<std::string>("doctor", "Show what this host supports, what is missing, and how to fix it.", doctor);
+  const auto [doctor_command, assets] =
+      commands.add<std::string>("doctor", "Show what this host supports, what is missing, and how to fix it.", doctor);
   add_value(doctor_command, "--assets DIR", assets, "Also check the real binaries in this directory, and list their versions.");
   add_assets_commands(commands);
 
-  const auto [completion, shell] = commands.add<std::string>("completion", "Print the completion script for a shell.", [](const std::string& name) { return std::cout << completion_script(name) ? 0 : 1; });
+  const auto [completion, shell] =
+      commands.add<std::string>("completion", "Print the completion script for a shell.",
+                                [](const std::string& name) { return std::cout << completion_script(name) ? 0 : 1; });
   completion.footer("To load it into the current shell, run `source <(skidpad completion bash)`.");
   completion.add_option("shell", shell, "The shell: bash or zsh.")->required()->check(one_of({"bash", "zsh"}));
 }
@@ -57,7 +67,9 @@ void add_setup_commands(const Commands& commands) {
 void add_documentation_commands(const Commands& commands) {
   const CLI::App& app = commands.parent;
   commands.add_action("manual", "Print the manual page.", [&app] { return std::cout << manual_page(app, version) ? 0 : 1; });
-  const auto [command, directory] = commands.add<std::string>("reference", "Generate the reference pages.", [&app](const Installation& installation, const std::string& out) { return write_reference(app, installation, out); });
+  const auto [command, directory] = commands.add<std::string>(
+      "reference", "Generate the reference pages.",
+      [&app](const Installation& installation, const std::string& out) { return write_reference(app, installation, out); });
   command.add_option("directory", directory, "Directory for the pages.")->required();
 }
 
@@ -82,11 +94,15 @@ void describe_command_line(CLI::App& app, const Installation& installation, Comm
 int offer_words(const CLI::App& app, const Installation& installation, std::vector<std::string> words) {
   const auto scenarios = [&] {
     std::vector<std::string> names = scenario::group_names(installation.scenario_folder);
-    for (const std::string& file : scenario::find_scenarios(installation.scenario_folder)) names.push_back(std::filesystem::path(file).stem());
+    for (const std::string& file : scenario::find_scenarios(installation.scenario_folder)) {
+      names.push_back(std::filesystem::path(file).stem());
+    }
     return names;
   };
   const auto subjects = [&] { return list_subjects(installation); };
-  for (const std::string& word : complete(app, std::move(words), {{"scenario", scenarios}, {"subject", subjects}})) runtime::print_line(std::cout, word);
+  for (const std::string& word : complete(app, std::move(words), {{"scenario", scenarios}, {"subject", subjects}})) {
+    runtime::print_line(std::cout, word);
+  }
   return 0;
 }
 

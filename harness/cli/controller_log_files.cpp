@@ -22,7 +22,9 @@ std::vector<std::string> end_of_controller_log(const std::filesystem::path& file
       continue;
     }
     if (lines.size() == lines_max) lines.erase(lines.begin());
-    lines.push_back(line.size() > line_bytes_max ? line.substr(0, line_bytes_max / 2) + " … " + line.substr(line.size() - line_bytes_max / 2) : line);  // the error often comes last
+    // The error often comes last.
+    lines.push_back(
+        line.size() > line_bytes_max ? line.substr(0, line_bytes_max / 2) + " … " + line.substr(line.size() - line_bytes_max / 2) : line);
   }
   return lines;
 }
@@ -44,7 +46,9 @@ std::vector<reports::ProgramLog> read_controller_logs(const std::string& run_dir
   std::error_code error;
   if (fs::is_symlink(folder, error)) return logs;
   for (fs::recursive_directory_iterator file(folder, error), end; !error && file != end && logs.size() < files_max; file.increment(error)) {
-    if (fs::is_regular_file(file->symlink_status(error))) logs.push_back({controller_logs_folder / file->path().lexically_relative(folder), end_of_controller_log(file->path())});
+    if (fs::is_regular_file(file->symlink_status(error))) {
+      logs.push_back({controller_logs_folder / file->path().lexically_relative(folder), end_of_controller_log(file->path())});
+    }
   }
   std::ranges::sort(logs, std::greater(), &reports::ProgramLog::file);  // the previous container first
   return logs;

@@ -88,7 +88,8 @@ Transfer::End end_of_transfer(int code, long status) {
   if ((range_refused.contains(code) && status < 400) || status == 416) return Transfer::End::cannot_resume;
   if (code == 0) return Transfer::End::complete;
   if (code == no_such_file || status == 404) return Transfer::End::not_found;
-  return connection_lost.contains(code) || status == 408 || status == 429 || status >= 500 ? Transfer::End::interrupted : Transfer::End::failed;
+  return connection_lost.contains(code) || status == 408 || status == 429 || status >= 500 ? Transfer::End::interrupted
+                                                                                           : Transfer::End::failed;
 }
 
 }  // namespace
@@ -117,7 +118,9 @@ Transfer continue_transfer(const std::string& url, const FileDescriptor& file, s
   TEMP_FAILURE_RETRY(::waitpid(curl, &status, 0));
   const int code = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
   const CurlReport report(text);
-  if (is_too_large() || report.content_length > bytes_max) return {Transfer::End::failed, "the response is larger than " + std::to_string(bytes_max >> 20) + " MiB"};
+  if (is_too_large() || report.content_length > bytes_max) {
+    return {Transfer::End::failed, "the response is larger than " + std::to_string(bytes_max >> 20) + " MiB"};
+  }
   return {end_of_transfer(code, report.status), report.error.empty() ? "curl exited with code " + std::to_string(code) : report.error};
 }
 

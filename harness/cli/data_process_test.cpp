@@ -40,7 +40,9 @@ Outcome run_with(const Scratch& scratch, const std::string& keys, const std::str
   fs::permissions(scratch.write("tools/idle", idle), fs::perms::owner_all);
   scratch.write("pod.yaml", manifest);
   scratch.write("client.sh", register_client);
-  const std::string text = "topology: {etcd: 1, control_plane: 1, workers: 1}\nimages: {tools: {programs: ./tools}}\ninstall: [./pod.yaml]\nsteady_state: {hold: 1s}\n";
+  const std::string text =
+      "topology: {etcd: 1, control_plane: 1, workers: 1}\nimages: {tools: {programs: ./tools}}\ninstall: [./pod.yaml]\nsteady_state: "
+      "{hold: 1s}\n";
   const std::string faults = "faults: [{target: {pods: app=store}, kind: " + fault + "}]\ndata:\n  replicas: {pods: app=store}\n";
   return run_file(scratch, scratch.write("mine.yaml", text + faults + keys + rest));
 }
@@ -88,8 +90,9 @@ TEST_F(Data, EtcdComesThroughAPowerCycleOnlyIfItSyncs) {
 }
 
 TEST_F(Data, AProgramFeedsTheLinearizabilityCheckerAndItsHistoryCanBeExported) {
-  const Outcome run = run_with(scratch_, "  program: ./client.sh 0\n  files: [./client.sh]\n  model: register\n  every: 10ms\n",
-                               "expect: {commands: [{command: [sh, -c, 'test -s $KUBECONFIG']}, {command: [sh, -c, 'echo sums differ; exit 1']}]}\n");
+  const Outcome run =
+      run_with(scratch_, "  program: ./client.sh 0\n  files: [./client.sh]\n  model: register\n  every: 10ms\n",
+               "expect: {commands: [{command: [sh, -c, 'test -s $KUBECONFIG']}, {command: [sh, -c, 'echo sums differ; exit 1']}]}\n");
   EXPECT_EQ(run.code, 1) << run.out << run.error;
   EXPECT_THAT(on_one_line(run), HasSubstr("data_intact not linearizable"));
   EXPECT_THAT(on_one_line(run), HasSubstr("commands_succeed expect.commands[1]: sh exited with 1: sums differ FAIL"));
@@ -98,13 +101,15 @@ TEST_F(Data, AProgramFeedsTheLinearizabilityCheckerAndItsHistoryCanBeExported) {
 }
 
 TEST_F(Data, AClientThatDiesAfterTheFaultGivesUnknownAndIsNamed) {
-  const Outcome run = run_with(scratch_, "  add: '[ ! -e /data/restarted ] || kill -SEGV $$; echo {value} >>/data/values'\n  read: cat /data/values\n");
+  const Outcome run =
+      run_with(scratch_, "  add: '[ ! -e /data/restarted ] || kill -SEGV $$; echo {value} >>/data/values'\n  read: cat /data/values\n");
   EXPECT_EQ(run.code, 2) << run.out << run.error;
   EXPECT_THAT(on_one_line(run), ContainsRegex("the client in store failed at [0-9. ]+s: exited with 139"));
 }
 
 TEST_F(Data, AVolumeInMemoryDoesNotOutliveAShutdown) {
-  const Outcome run = run_with(scratch_, "  add: echo {value} >>/data/values\n  read: cat /data/values\n  settle: 1s\n", "", "shutdown, duration: 1s");
+  const Outcome run =
+      run_with(scratch_, "  add: echo {value} >>/data/values\n  read: cat /data/values\n  settle: 1s\n", "", "shutdown, duration: 1s");
   EXPECT_EQ(run.code, 1) << run.out << run.error;
   EXPECT_THAT(on_one_line(run), HasSubstr("acknowledged writes are lost"));
 }

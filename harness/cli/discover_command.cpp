@@ -14,7 +14,9 @@ namespace skidpad::cli {
 
 int discover_cluster(const DiscoverCommand& command) {
   std::error_code error;
-  if (std::filesystem::exists(command.out, error)) throw UsageError("--out: " + command.out + " already exists and may contain your edits; expected the name of a new file");
+  if (std::filesystem::exists(command.out, error)) {
+    throw UsageError("--out: " + command.out + " already exists and may contain your edits; expected the name of a new file");
+  }
   driver::adopted::DiscoveryOptions options = command.options;
   options.kubeconfig = driver::adopted::absolute_kubeconfig(options.kubeconfig.empty() ? default_kubeconfig() : options.kubeconfig);
   for (std::string* path : {&options.ssh.identity_file, &options.ssh.known_hosts_file}) {

@@ -1,4 +1,5 @@
-// Each disturbance of a trial, as a controller experiences it. The controller copies a value that the steps set to a, b and c, and keeps a diary.
+// Each disturbance of a trial, as a controller experiences it. The controller copies a value that the steps set to a, b and c, and keeps a
+// diary.
 #include <gmock/gmock.h>
 
 #include "harness/cli/command_testing.hpp"
@@ -107,7 +108,9 @@ std::string experience_of(const scenario::Scenario& scenario) {
   }
   for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
     EXPECT_FALSE(fault.witnesses.empty()) << fault.id;
-    const auto is_copying = [&fault](const history::Event& call) { return text_at(call.fields, {"name"}) == "copy" && call.time > fault.injected - 100ms && call.time < fault.injected + 3s; };
+    const auto is_copying = [&fault](const history::Event& call) {
+      return text_at(call.fields, {"name"}) == "copy" && call.time > fault.injected - 100ms && call.time < fault.injected + 3s;
+    };
     EXPECT_FALSE(fault.kind == "mishap_late_view" && std::ranges::any_of(record.events, is_copying));
   }
   return diary;
@@ -116,15 +119,23 @@ std::string experience_of(const scenario::Scenario& scenario) {
 TEST(Disturbances, AreWhatTheControllerExperiences) {
   const std::string write = ", call: update configmaps default/c*", also = "}, {process: copier, how: ";
   const std::pair<std::string, std::string> cases[] = {
-      {"killed, step: 0, call: list configmaps" + also + "killed, step: 1" + write + also + "node_restarts, step: 2" + write + also + "etcd_restarts, step: 3" + write, " start start a start a= b start b= c"},
-      {"fails, step: 1, sets: data" + write + also + "conflict, step: 2" + write + also + "unanswered, step: 3, sets: data.value" + write, " start a! b! c!="},
-      {"fails, step: 1, duration: 1500ms" + write + also + "frozen, step: 2, duration: 4s" + write + also + "late_view, step: 3, resource: configmaps", " start a!! b~ c"},
-      {"old_view, step: 2, until: 3" + also + "old_view, step: 2, until: 3, resource: configmaps" + write, " start a b c start a b c start b c"},
+      {"killed, step: 0, call: list configmaps" + also + "killed, step: 1" + write + also + "node_restarts, step: 2" + write + also +
+           "etcd_restarts, step: 3" + write,
+       " start start a start a= b start b= c"},
+      {"fails, step: 1, sets: data" + write + also + "conflict, step: 2" + write + also + "unanswered, step: 3, sets: data.value" + write,
+       " start a! b! c!="},
+      {"fails, step: 1, duration: 1500ms" + write + also + "frozen, step: 2, duration: 4s" + write + also +
+           "late_view, step: 3, resource: configmaps",
+       " start a!! b~ c"},
+      {"old_view, step: 2, until: 3" + also + "old_view, step: 2, until: 3, resource: configmaps" + write,
+       " start a b c start a b c start b c"},
       {"unseen, step: 2, until: 3, resource: configmaps", " start a expired c"},
       {"down, step: 2", " start a start b c"},
-      {"unseen, step: 1, resource: pods" + also + "old_view, step: 2, resource: pods" + also + "killed, step: 3, nth: 2" + write + also + "fails, step: 3, sets: data.val" + write,
+      {"unseen, step: 1, resource: pods" + also + "old_view, step: 2, resource: pods" + also + "killed, step: 3, nth: 2" + write + also +
+           "fails, step: 3, sets: data.val" + write,
        " start a b start b= c; no watch of copier had an event of pods to withhold; copier did not list or watch pods after its restart"
-       "; copier made 1 successful call like `update configmaps default/c*` in step 3; copier made 0 successful calls like `update configmaps default/c*` that set data.val in step 3"},
+       "; copier made 1 successful call like `update configmaps default/c*` in step 3; copier made 0 successful calls like `update "
+       "configmaps default/c*` that set data.val in step 3"},
   };
   for (const auto& [disturbance, experience] : cases) {
     SCOPED_TRACE(disturbance);
@@ -134,11 +145,14 @@ TEST(Disturbances, AreWhatTheControllerExperiences) {
 
 TEST(Disturbances, RefuseTenRepeatsOfACallIfTheFirstComesAtOnce) {
   const runtime::Duration usual = std::exchange(retry_pause, 100ms);
-  EXPECT_EQ(experience_of(scenario_with("fails, step: 1, call: update configmaps default/c*")), " start a!!!!!! b c") << "each of five more tries makes two updates";
+  EXPECT_EQ(experience_of(scenario_with("fails, step: 1, call: update configmaps default/c*")), " start a!!!!!! b c")
+      << "each of five more tries makes two updates";
   retry_pause = usual;
 }
 
-TEST(Disturbances, NeverMakeAConsistentListOld) { EXPECT_EQ(experience_of(scenario_with("old_view, step: 2, until: 3", "consistent")), " start a b c start c="); }
+TEST(Disturbances, NeverMakeAConsistentListOld) {
+  EXPECT_EQ(experience_of(scenario_with("old_view, step: 2, until: 3", "consistent")), " start a b c start c=");
+}
 
 TEST(Disturbances, AreRefusedAtTheKeyThatMakesNoSense) {
   const std::pair<std::string, std::string> cases[] = {
@@ -154,11 +168,16 @@ TEST(Disturbances, AreRefusedAtTheKeyThatMakesNoSense) {
       {"down, step: 0", "step"},
       {"old_view, step: 1}, {how: old_view, step: 1, process: etcd", "process"},
   };
-  for (const auto& each : cases) EXPECT_THAT([&each] { scenario_with(each.first); }, ::testing::ThrowsMessage<scenario::ScenarioError>(::testing::AllOf(HasSubstr("own.yaml:1:"), HasSubstr("]." + each.second)))) << each.first;
+  for (const auto& each : cases) {
+    EXPECT_THAT([&each] { scenario_with(each.first); }, ::testing::ThrowsMessage<scenario::ScenarioError>(
+                                                            ::testing::AllOf(HasSubstr("own.yaml:1:"), HasSubstr("]." + each.second))))
+        << each.first;
+  }
 }
 
 TEST(Disturbances, NameAGeneratedObjectBeforeAndAfterItHasItsName) {
-  history::ControllerCall call{.verb = "create", .group = "batch", .resource = "jobs", .namespace_name = "shop", .generate_name = "backup-"};
+  history::ControllerCall call{
+      .verb = "create", .group = "batch", .resource = "jobs", .namespace_name = "shop", .generate_name = "backup-"};
   for (const char* const name : {"", "backup-x7k2p"}) {
     call.name = name;
     EXPECT_EQ(operators::call_text(call), "create jobs.batch shop/backup-*");

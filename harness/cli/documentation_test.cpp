@@ -87,8 +87,10 @@ std::vector<std::string> paths_named_in(const std::string& source) {
 }
 
 std::vector<path> source_files() {
-  std::vector<path> files{source_folder() / "dev", source_folder() / "CMakeLists.txt", source_folder() / "Dockerfile", source_folder() / "action.yml"};
-  for (const char* folder : {".github", "benchmarks", "cmake", "controllers", "docs/nightly", "fakes", "harness", "kind-configs", "packaging", "reports", "scenarios"}) {
+  std::vector<path> files{source_folder() / "dev", source_folder() / "CMakeLists.txt", source_folder() / "Dockerfile",
+                          source_folder() / "action.yml"};
+  for (const char* folder : {".github", "benchmarks", "cmake", "controllers", "docs/nightly", "fakes", "harness", "kind-configs",
+                             "packaging", "reports", "scenarios"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(source_folder() / folder)) {
       const bool is_recorded = entry.path().string().find("/golden/") != std::string::npos;
       if (entry.is_regular_file() && !is_recorded) files.push_back(entry.path());
@@ -116,7 +118,9 @@ TEST(ManualPages, ExistWhereSourcesNameThem) {
   for (const path& file : source_files()) {
     std::ostringstream text;
     text << std::ifstream(file).rdbuf();  // much quicker than read_file() in a build without optimisation
-    for (const std::string& named : paths_named_in(text.str())) EXPECT_TRUE(resolves(source_folder() / "README.md", named)) << file << " names " << named;
+    for (const std::string& named : paths_named_in(text.str())) {
+      EXPECT_TRUE(resolves(source_folder() / "README.md", named)) << file << " names " << named;
+    }
   }
 }
 

@@ -13,11 +13,11 @@ namespace {
 /// Only their verbs and flags are checked. All others are run, and have to end with exit code 0.
 const std::regex cannot_be_run(
     "--assets|/opt/|--component|--engine|s3://|kind-configs|--driver kind|lab\\.yaml"  // need binaries, clusters or services of the user's
-    "|examples/operator"                                                               // has a test of its own, which needs Go
-    "|--chart"                                                                         // likewise, and needs helm
-    "|assets get"                                                                      // needs the internet
-    "|node_doctor|one-worker-lost|my-scenario|my-operator"                             // need files that the page does not give
-    "|explore |serve |each-step|etcd-watch-goes-back|run (conformance|all)");          // take many minutes, or never end
+    "|examples/operator"  // has a test of its own, which needs Go
+    "|--chart"  // likewise, and needs helm
+    "|assets get"  // needs the internet
+    "|node_doctor|one-worker-lost|my-scenario|my-operator"  // need files that the page does not give
+    "|explore |serve |each-step|etcd-watch-goes-back|run (conformance|all)");  // take many minutes, or never end
 /// Run only by `./dev test --all`, as are the pages that are marked so.
 const std::regex takes_long("^(\\./dev|skidpad) run$|--driver process|shrink ");
 /// These have to end with the verdict FAIL.
@@ -42,7 +42,8 @@ echo 'RBAC: true' >answers.yaml
 const Page special_pages[] = {
     {"docs/controllers/catalog.md", a_catalog},
     {"docs/controllers/version-operator.md", "", false},
-    {"docs/how-to/gate.md", a_catalog + "mv DIR/infra-templates .\necho '{scenarios: [standalone-power-cycle], drivers: [sim]}' >policy.yaml\n"},
+    {"docs/how-to/gate.md",
+     a_catalog + "mv DIR/infra-templates .\necho '{scenarios: [standalone-power-cycle], drivers: [sim]}' >policy.yaml\n"},
     {"docs/how-to/nightly.md", "echo '{scenarios: [standalone-power-cycle], drivers: [sim], seeds: 1-4}' >nightly.yaml\n"},
 };
 
@@ -75,7 +76,8 @@ std::vector<std::string> commands_on(const Page& page) {
 
 TEST(DocumentedCommands, UseOnlyVerbsAndFlagsThatThereAre) {
   const Scratch scratch;
-  const std::regex verb(R"(^(?:build/bin/)?(?:skidpad|\./dev) ((?:catalog |assets )?[-a-z]+))"), flag(" (--[-a-z]+)(?=[^']*(?:'[^']*'[^']*)*$)");
+  const std::regex verb(R"(^(?:build/bin/)?(?:skidpad|\./dev) ((?:catalog |assets )?[-a-z]+))"),
+      flag(" (--[-a-z]+)(?=[^']*(?:'[^']*'[^']*)*$)");
   std::map<std::string, Outcome> helps;
   for (const Page& page : all_pages()) {
     for (const std::string& command : commands_on(page)) {
@@ -86,7 +88,8 @@ TEST(DocumentedCommands, UseOnlyVerbsAndFlagsThatThereAre) {
       const std::string& help = helps[words].out;
       EXPECT_NE(help.find("skidpad " + words), std::string::npos) << page.file << ": " << command;
       for (std::sregex_iterator one(command.begin(), command.end(), flag); one != std::sregex_iterator(); ++one) {
-        EXPECT_TRUE(std::regex_search(help, std::regex((*one)[1].str() + "(?![-a-z])"))) << page.file << ": " << (*one)[1] << " of " << command;
+        EXPECT_TRUE(std::regex_search(help, std::regex((*one)[1].str() + "(?![-a-z])")))
+            << page.file << ": " << (*one)[1] << " of " << command;
       }
     }
   }
@@ -100,7 +103,8 @@ std::string files_of(const Page& page) {
   std::string script;
   for (std::size_t at = text.find(between); at != std::string::npos; at = text.find(between, at + 1)) {
     const std::size_t name_begin = text.rfind('`', at - 1) + 1, body_begin = at + between.size();
-    const std::string name = text.substr(name_begin, at - name_begin), body = text.substr(body_begin, text.find("```", body_begin) - body_begin);
+    const std::string name = text.substr(name_begin, at - name_begin),
+                      body = text.substr(body_begin, text.find("```", body_begin) - body_begin);
     if (name.ends_with(".yaml")) script += "cat >" + name + " <<'END'\n" + body + "END\nskidpad validate " + name + "\n";
   }
   return script;
@@ -143,12 +147,15 @@ TEST_P(DocumentedPage, WorksAsItStands) {
                                             {"XDG_STATE_HOME", ""},
                                             {"KUBECONFIG", scratch.path(".local/state/skidpad/default/kubeconfig")},
                                             {"PATH", SKIDPAD_BINARY_DIR ":" + std::string(std::getenv("PATH"))}}};
-  const Outcome end = Command(scratch, {"bash", "-eux", scratch.write("page.sh", files_of(page) + page.given + script_of(page))}, user).wait(20min);
+  const Outcome end =
+      Command(scratch, {"bash", "-eux", scratch.write("page.sh", files_of(page) + page.given + script_of(page))}, user).wait(20min);
   EXPECT_EQ(end.code, 0) << end.out << end.error;
   (void)run_skidpad(scratch, {"down"}, user);
 }
 
-INSTANTIATE_TEST_SUITE_P(Docs, DocumentedPage, ::testing::ValuesIn(pages_with_scripts()), [](const auto& one) { return std::regex_replace(fs::path(one.param.file).stem().string(), std::regex("-"), "_"); });
+INSTANTIATE_TEST_SUITE_P(Docs, DocumentedPage, ::testing::ValuesIn(pages_with_scripts()), [](const auto& one) {
+  return std::regex_replace(fs::path(one.param.file).stem().string(), std::regex("-"), "_");
+});
 
 }  // namespace
 }  // namespace skidpad::cli::testing

@@ -45,7 +45,9 @@ class DownloadMeter {
 };
 
 void discard_content(const FileDescriptor& file) {
-  if (::ftruncate(file.number(), 0) != 0 || ::lseek(file.number(), 0, SEEK_SET) != 0) throw std::system_error(errno, std::generic_category(), "cannot discard a download");
+  if (::ftruncate(file.number(), 0) != 0 || ::lseek(file.number(), 0, SEEK_SET) != 0) {
+    throw std::system_error(errno, std::generic_category(), "cannot discard a download");
+  }
 }
 
 /// @return whether the file was put together from several transfers
@@ -57,7 +59,9 @@ bool transfer_to_end(const std::string& url, const FileDescriptor& file, std::ui
     if (resumes) meter.say(bytes_in(file), "resuming");
     const Transfer transfer = continue_transfer(url, file, bytes_max, std::bind_front(&DownloadMeter::show, &meter));
     if (transfer.end == Transfer::End::complete) return resumes;
-    if (transfer.end == Transfer::End::not_found) throw UsageError(without_credentials(url) + " does not exist; check the version, and the layout if this is a mirror");
+    if (transfer.end == Transfer::End::not_found) {
+      throw UsageError(without_credentials(url) + " does not exist; check the version, and the layout if this is a mirror");
+    }
     if (transfer.end == Transfer::End::cannot_resume && resumes) {
       meter.say(0, "the server cannot resume; starting over");
       discard_content(file);
@@ -73,7 +77,8 @@ bool transfer_to_end(const std::string& url, const FileDescriptor& file, std::ui
 
 }  // namespace
 
-DownloadFailed::DownloadFailed(const std::string& url, const std::string& reason) : std::runtime_error(without_credentials(url) + ": " + reason) {}
+DownloadFailed::DownloadFailed(const std::string& url, const std::string& reason)
+    : std::runtime_error(without_credentials(url) + ": " + reason) {}
 
 std::string download_text(const std::string& url) {
   const FileDescriptor file(::memfd_create("download", MFD_CLOEXEC));
@@ -95,7 +100,9 @@ void download_file(const RemoteFile& remote, const std::string& path) {
     sha256 = sha256_of_file(path);
     if (sha256 == remote.sha256) break;
     discard_content(file);
-    if (!was_resumed || !is_first) throw DownloadFailed(remote.url, "wrong checksum: its SHA-256 is " + sha256 + "; expected " + remote.sha256);
+    if (!was_resumed || !is_first) {
+      throw DownloadFailed(remote.url, "wrong checksum: its SHA-256 is " + sha256 + "; expected " + remote.sha256);
+    }
     meter.say(0, "the resumed file has the wrong checksum; starting over");
   }
   meter.say(bytes_in(file), "checksum verified");

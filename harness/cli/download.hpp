@@ -1,7 +1,7 @@
 /// @file download.hpp
-/// Downloads that survive interruptions. They resume where the server allows it, start over where not, and give up after three attempts in a
-/// row that get no further.
-/// Errors name the URL, without its password: UsageError if the server has no such file, otherwise DownloadFailed.
+/// Downloads that survive interruptions. They resume where the server allows it, start over where not, and give up after three attempts in
+/// a row that get no further. Errors name the URL, without its password: UsageError if the server has no such file, otherwise
+/// DownloadFailed.
 #pragma once
 
 #include <stdexcept>

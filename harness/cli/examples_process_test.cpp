@@ -43,7 +43,9 @@ TEST(SimulatedExamples, ShowAStatefulSetOnADeadNode) {
   expect_outage("statefulset", "sim", {R"(StatefulSet guestbook/guestbook \(1 of 2 ready\))", "guestbook-[01] [a-z ]*Terminating"});
 }
 
-TEST(SimulatedExamples, ShowABudgetThatHoldsAnUpgrade) { expect_outage("budget", "sim", {"FAIL upgrade_completes", "[Bb]udget.guestbook"}); }
+TEST(SimulatedExamples, ShowABudgetThatHoldsAnUpgrade) {
+  expect_outage("budget", "sim", {"FAIL upgrade_completes", "[Bb]udget.guestbook"});
+}
 
 TEST(SimulatedExamples, ShowClusterDnsOnTheLostNode) { expect_outage("dns", "sim", {"FAIL downtime[a-z_]* [a-z ]*dns"}); }
 
@@ -62,9 +64,14 @@ TEST_F(ExamplesWithPrograms, PassForTheApplicationAndTheOperator) {
   controller.expect_pass();
 }
 
-TEST_F(ExamplesWithPrograms, ShowAWebhookThatBlocksItsOwnPod) { expect_outage("webhook", "process", {"Deployment policy/webhook", "failed calling webhook \"pods.example.com\""}); }
+TEST_F(ExamplesWithPrograms, ShowAWebhookThatBlocksItsOwnPod) {
+  expect_outage("webhook", "process", {"Deployment policy/webhook", "failed calling webhook \"pods.example.com\""});
+}
 
-TEST_F(ExamplesWithPrograms, ShowAnOperatorThatActsWithoutItsLease) { expect_outage("lease", "process", {"FAIL only_lease_holder_writes", "without the Lease websites/website-operator", "update websites/status websites/blog"}); }
+TEST_F(ExamplesWithPrograms, ShowAnOperatorThatActsWithoutItsLease) {
+  expect_outage("lease", "process",
+                {"FAIL only_lease_holder_writes", "without the Lease websites/website-operator", "update websites/status websites/blog"});
+}
 
 }  // namespace
 }  // namespace skidpad::cli::testing::examples_test

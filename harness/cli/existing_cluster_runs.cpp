@@ -26,7 +26,9 @@ namespace {
 using scenario::DriverName;
 using scenario::RunPlan;
 
-void tell_misfit(const RunPlan& plan) { std::cout << "n/a  " << plan.scenario.name << ": " << runtime::printable(plan.not_applicable) << std::endl; }
+void tell_misfit(const RunPlan& plan) {
+  std::cout << "n/a  " << plan.scenario.name << ": " << runtime::printable(plan.not_applicable) << std::endl;
+}
 
 /// A scenario before it is run.
 struct Foreseen {
@@ -39,10 +41,13 @@ bool upgrades_its_cluster(const RunPlan& plan) { return plan.scenario.controller
 
 /// An upgraded or larger cluster is not the one that the next scenario asks for.
 bool uses_cluster_up(const RunPlan& plan) {
-  return upgrades_its_cluster(plan) || std::ranges::any_of(plan.scenario.faults, [](const scenario::Fault& fault) { return fault.effects().has(history::Effect::worker_added); });
+  return upgrades_its_cluster(plan) || std::ranges::any_of(plan.scenario.faults, [](const scenario::Fault& fault) {
+    return fault.effects().has(history::Effect::worker_added);
+  });
 }
 
-/// Those that apply, the shortest first, so that whoever stops early has most results. Where clusters are made, those for the same one are neighbours.
+/// Those that apply, the shortest first, so that whoever stops early has most results. Where clusters are made, those for the same one are
+/// neighbours.
 std::vector<Foreseen> applying(GradedRuns& graded, std::vector<Foreseen> all) {
   std::vector<Foreseen> kept;
   runtime::Duration together{};
@@ -55,20 +60,25 @@ std::vector<Foreseen> applying(GradedRuns& graded, std::vector<Foreseen> all) {
     together += scenario::length_of(one.plan).usual;
     kept.push_back(std::move(one));
   }
-  std::ranges::stable_sort(kept, {}, [](const Foreseen& one) { return std::tuple(one.shape, uses_cluster_up(one.plan), scenario::length_of(one.plan).usual); });
+  std::ranges::stable_sort(
+      kept, {}, [](const Foreseen& one) { return std::tuple(one.shape, uses_cluster_up(one.plan), scenario::length_of(one.plan).usual); });
   std::cerr << "scenarios to run: " << kept.size() << std::endl;
-  if (!kept.empty()) std::cerr << "together they take about " << scenario::in_minutes(together) << ", and the short ones come first" << std::endl;
+  if (!kept.empty()) {
+    std::cerr << "together they take about " << scenario::in_minutes(together) << ", and the short ones come first" << std::endl;
+  }
   return kept;
 }
 
-/// Whether the scenario has a worker to which a lost etcd member can move, and the plan has none. The member would have to wait for its old node.
+/// Whether the scenario has a worker to which a lost etcd member can move, and the plan has none. The member would have to wait for its old
+/// node.
 bool loses_spare_worker(const scenario::Scenario& written, const RunPlan& plan) {
   const auto etcd = written.controllers.kept_etcd();
   return etcd && written.topology.workers > etcd->size && plan.scenario.topology.workers <= etcd->size;
 }
 
 /// On the nodes of kind-configs/, which many scenarios can share; on the scenario's own if it does not fit those.
-Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& binaries, const RunCommand& command, const scenario::FoundScenario& one, const std::string& out_of_reach) {
+Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& binaries, const RunCommand& command,
+                             const scenario::FoundScenario& one, const std::string& out_of_reach) {
   constexpr std::size_t own_nodes_max = 12;
   const auto on = [&](const KindShape& shape) {
     const cluster::ExistingCluster to_be = kind_cluster_to_be(installation, KindOptions{"", shape, command.adopt.workload_image});
@@ -83,7 +93,8 @@ Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& b
   const bool needs_own_nodes = upgrades || !foreseen.plan.not_applicable.empty() || loses_spare_worker(one.scenario, foreseen.plan);
   if (std::string never = never_on_kind(one.scenario); !never.empty()) {
     foreseen.plan.not_applicable = std::move(never);  // wins over reasons that the user could fix
-  } else if (needs_own_nodes && topology.type != cluster::TopologyType::standalone && topology.control_plane + topology.workers <= own_nodes_max) {
+  } else if (needs_own_nodes && topology.type != cluster::TopologyType::standalone &&
+             topology.control_plane + topology.workers <= own_nodes_max) {
     shape.control_planes = topology.control_plane;
     shape.workers = topology.workers;
     shape.zones = topology.zones;
@@ -95,13 +106,16 @@ Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& b
     to_be.spec.provider_token.clear();
     const bool needs_provider = plan_of(installation, binaries, command, one, &to_be).left_out != foreseen.plan.left_out;
     to_be.lacks_etcd = out_of_reach;
-    if (needs_provider || !plan_of(installation, binaries, command, one, &to_be).not_applicable.empty()) foreseen.plan.not_applicable = out_of_reach + "; fix: " + std::string(reach_advice);
+    if (needs_provider || !plan_of(installation, binaries, command, one, &to_be).not_applicable.empty()) {
+      foreseen.plan.not_applicable = out_of_reach + "; fix: " + std::string(reach_advice);
+    }
   }
   if (upgrades) foreseen.shape.release = foreseen.plan.release;
   return foreseen;
 }
 
-std::vector<Foreseen> look_ahead(const Installation& installation, const Binaries& binaries, const RunCommand& command, ClusterOfRuns& cluster, const std::vector<scenario::FoundScenario>& all) {
+std::vector<Foreseen> look_ahead(const Installation& installation, const Binaries& binaries, const RunCommand& command,
+                                 ClusterOfRuns& cluster, const std::vector<scenario::FoundScenario>& all) {
   std::vector<Foreseen> foreseen;
   const std::string out_of_reach = cluster.is_made() ? why_nodes_are_out_of_reach() : "";
   for (const scenario::FoundScenario& one : all) {
@@ -126,7 +140,8 @@ int rehearse_on_existing(ClusterOfRuns& cluster, std::vector<Foreseen> all) {
       continue;
     }
     driver::Driver& driver = cluster.driver();
-    driver.run(scenario::rehearse(driver, std::move(one.plan), [](const std::string& line) { runtime::print_line(std::cout, "  " + line); }));
+    driver.run(
+        scenario::rehearse(driver, std::move(one.plan), [](const std::string& line) { runtime::print_line(std::cout, "  " + line); }));
   }
   return 0;
 }
@@ -151,7 +166,8 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
     std::vector<GradedRuns::Wanted> wanted;
     for (const scenario::FoundScenario& one : all) wanted.push_back({one.scenario.name, one.file, is_named_by(command, one)});
     graded.emplace(command.out, std::string(scenario::to_word(command.driver)), command.seed, std::move(wanted));
-    std::erase_if(all, [&graded](const scenario::FoundScenario& one) { return graded->has(one.scenario.name); });  // an earlier command was stopped after them
+    // An earlier command was stopped after them.
+    std::erase_if(all, [&graded](const scenario::FoundScenario& one) { return graded->has(one.scenario.name); });
   } else {
     check_run_directory(new_run_directory(command, all.front().scenario.name, 1));
   }
@@ -181,7 +197,8 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
       if (plan->not_applicable.empty()) cluster.load_images(plan->scenario);
     } catch (const std::runtime_error& refused) {  // the runs so far still get their report
       if (worst == 3) throw;
-      std::cerr << "error: " << runtime::printable(refused.what()) << "; " << name << " and what comes after it is not run; the same command resumes here" << std::endl;
+      std::cerr << "error: " << runtime::printable(refused.what()) << "; " << name
+                << " and what comes after it is not run; the same command resumes here" << std::endl;
       worst = worse_exit_code(worst, check::exit_code(check::Verdict::unknown));
       break;
     }
@@ -190,11 +207,17 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
     cluster.run_ended();
     worst = worse_exit_code(worst, undisturbed.with_own_failures(one.plan.options.scenario_file, end.code));
     if (graded && !end.stopped && !end.in_vain) graded->ended(name);
-    const bool is_whole = end.code == check::exit_code(check::Verdict::pass) || end.code == check::exit_code(check::Verdict::not_applicable);
+    const bool is_whole =
+        end.code == check::exit_code(check::Verdict::pass) || end.code == check::exit_code(check::Verdict::not_applicable);
     if (!is_whole || uses_cluster_up(one.plan)) cluster.discard();
     in_vain = end.in_vain ? in_vain + 1 : 0;
     const bool hopeless = in_vain == in_vain_max && !end.stopped && !is_last;
-    if (hopeless) std::cerr << "error: " << name << " and the scenario before it could not begin, so the others are not run; fix the cause, and the same command resumes here" << std::endl;
+    if (hopeless) {
+      std::cerr
+          << "error: " << name
+          << " and the scenario before it could not begin, so the others are not run; fix the cause, and the same command resumes here"
+          << std::endl;
+    }
     if (!end.stopped && !hopeless) continue;
     if (!is_last) worst = worse_exit_code(worst, check::exit_code(check::Verdict::unknown));
     break;

@@ -36,8 +36,14 @@ class MergedExploration : public Test {
     return code;
   }
 
-  Ledger one{.scenario = "db", .shard = 1, .shards = 2, .trials = {{.name = "a", .state = "passed"}, {.name = "pair", .is_extra = true}}, .elsewhere = {"b"}, .has_ended = true};
-  Ledger two{.scenario = "db", .shard = 2, .shards = 2, .trials = {{.name = "b", .state = "passed"}}, .elsewhere = {"a"}, .has_ended = true};
+  Ledger one{.scenario = "db",
+             .shard = 1,
+             .shards = 2,
+             .trials = {{.name = "a", .state = "passed"}, {.name = "pair", .is_extra = true}},
+             .elsewhere = {"b"},
+             .has_ended = true};
+  Ledger two{
+      .scenario = "db", .shard = 2, .shards = 2, .trials = {{.name = "b", .state = "passed"}}, .elsewhere = {"a"}, .has_ended = true};
   runtime::ScratchFolder folder;
   std::string out, printed;
   int count = 0;
@@ -94,7 +100,8 @@ TEST_F(MergedExploration, DoesNotPassWithAFailureThatDidNotRepeatUnlessItIsKnown
 }
 
 TEST_F(MergedExploration, KeepsExtraDeletesOfDifferentStepsApart) {
-  one.findings = two.findings = {{.trials = {"a"}, .cause = "old_view", .symptoms = {"no_extra_create_or_delete: db"}, .directory = "run", .step = 2}};
+  one.findings =
+      two.findings = {{.trials = {"a"}, .cause = "old_view", .symptoms = {"no_extra_create_or_delete: db"}, .directory = "run", .step = 2}};
   two.findings.front().step = 3;
   EXPECT_EQ(merge({one, two}), 1);
   EXPECT_EQ(read_ledger(out).findings.size(), 2U);
@@ -147,28 +154,39 @@ TEST_F(MergedExploration, HasReportsThatAreGreenOnlyWithItsExitCodeAndKeepTextAs
 }
 
 TEST(KnownFindings, HaveACauseThatTrialsCanHave) {
-  const auto read = [](const std::string& cause) { return parse_known_findings("- {scenario: db, cause: '" + cause + "', symptoms: [a]}", "known.yaml"); };
+  const auto read = [](const std::string& cause) {
+    return parse_known_findings("- {scenario: db, cause: '" + cause + "', symptoms: [a]}", "known.yaml");
+  };
   for (const char* cause : {"undisturbed", "interrupted+old_view", "frozen+once"}) EXPECT_EQ(read(cause).at(0).cause, cause);
   for (const char* cause : {"killed", "once", "+once", "unseen+", "unseen+once+once"}) {
-    EXPECT_THAT([&] { read(cause); }, ThrowsMessage<UsageError>(AllOf(HasSubstr("known.yaml:1:"), HasSubstr("[0].cause"), HasSubstr("interrupted")))) << cause;
+    EXPECT_THAT([&] { read(cause); },
+                ThrowsMessage<UsageError>(AllOf(HasSubstr("known.yaml:1:"), HasSubstr("[0].cause"), HasSubstr("interrupted"))))
+        << cause;
   }
 }
 
 TEST(KnownFindings, OfAConditionsMessageDoNotHideItsStatus) {
   const auto symptoms = [](const char* status, const char* message) {
-    const auto story = [](const Json& condition) { return trial_samples::TrialStory{{trial_samples::object("databases", "db", Json{{"status", {{"conditions", Json::array({condition})}}}}.dump())}}; };
+    const auto story = [](const Json& condition) {
+      return trial_samples::TrialStory{
+          {trial_samples::object("databases", "db", Json{{"status", {{"conditions", Json::array({condition})}}}}.dump())}};
+    };
     const Baseline baseline = story({{"type", "Ready"}, {"status", "True"}, {"message", "fine"}}).learned();
     std::vector<std::string> texts;
-    for (const Symptom& one : symptoms_of(story({{"type", "Ready"}, {"status", status}, {"message", message}}).finished(baseline))) texts.push_back(one.text());
+    for (const Symptom& one : symptoms_of(story({{"type", "Ready"}, {"status", status}, {"message", message}}).finished(baseline))) {
+      texts.push_back(one.text());
+    }
     std::erase_if(texts, [](const std::string& text) { return !text.starts_with("same_end_state"); });
     return texts;
   };
   const auto hides = [](const std::vector<std::string>& accepted, const std::vector<std::string>& found) {
-    return is_known(parse_known_findings("- {scenario: db, cause: unseen, symptoms: " + Json(accepted).dump() + "}", "known.yaml"), "db", {.cause = "unseen", .symptoms = found});
+    return is_known(parse_known_findings("- {scenario: db, cause: unseen, symptoms: " + Json(accepted).dump() + "}", "known.yaml"), "db",
+                    {.cause = "unseen", .symptoms = found});
   };
   EXPECT_TRUE(hides(symptoms("True", "old"), symptoms("True", "older")));
   EXPECT_FALSE(hides(symptoms("True", "old"), symptoms("False", "gave up")));
-  EXPECT_TRUE(hides({"same_end_state: databases shop/db status.conditions[Ready]"}, symptoms("True", "old"))) << "as release 0.1.0 wrote it";
+  EXPECT_TRUE(hides({"same_end_state: databases shop/db status.conditions[Ready]"}, symptoms("True", "old")))
+      << "as release 0.1.0 wrote it";
 }
 
 TEST(BugReport, ShowsADiffOfTheObjects) {
@@ -176,7 +194,8 @@ TEST(BugReport, ShowsADiffOfTheObjects) {
   const trial_samples::TrialStory usual{{object("databases", "db", R"({"spec": {"size": 3, "tls": true}})"), object("secrets", "a")}};
   const trial_samples::TrialStory trial{{object("databases", "db", R"({"spec": {"size": 2}})"), object("secrets", "b")}};
   EXPECT_THAT(trial_diff(trial.finished(usual.learned())),
-              ElementsAre("--- undisturbed runs, after step 1", "+++ this trial", "- secrets shop/a", "+ secrets shop/b", "  databases shop/db", "-   spec.size: 3", "+   spec.size: 2", "-   spec.tls: true"));
+              ElementsAre("--- undisturbed runs, after step 1", "+++ this trial", "- secrets shop/a", "+ secrets shop/b",
+                          "  databases shop/db", "-   spec.size: 3", "+   spec.size: 2", "-   spec.tls: true"));
   EXPECT_THAT(trial_diff(usual.finished(usual.learned())), IsEmpty());
 }
 
@@ -191,7 +210,8 @@ TEST(BugReport, ShowsAShorterHistoryOnlyIfNothingElseDiffers) {
   usual.add(std::chrono::seconds(9), "run", history::Rested{.step = 0, .reached = true, .objects = state({"a"}, R"({"spec": 1})")});
   const auto diff = [&](const char* spec) { return trial_diff(trial_samples::TrialStory{state({"b"}, spec)}.finished(usual.learned())); };
   EXPECT_THAT(diff(R"({"spec": 1})"), ::testing::Contains("- controllerrevisions.apps shop/db-a"));
-  EXPECT_THAT(diff(R"({"spec": 2})"), AllOf(::testing::Contains("+   spec: 2"), ::testing::Not(::testing::Contains(HasSubstr("revisions")))));
+  EXPECT_THAT(diff(R"({"spec": 2})"),
+              AllOf(::testing::Contains("+   spec: 2"), ::testing::Not(::testing::Contains(HasSubstr("revisions")))));
 }
 
 constexpr char trial_text[] = R"(# It works.
@@ -210,7 +230,10 @@ trial: {disturb: [{how: old_view, process: operator, step: 3, until: 4}]}
 TEST(BriefScenario, SaysTheSameInAsFewLinesAsAUser) {
   EXPECT_EQ(write_brief_scenario(scenario::parse_scenario(trial_text, "other.yaml")), trial_text);
   const std::string bundled = history::read_file(scenario::find_scenario("node-loss", SKIDPAD_SOURCE_DIR "/scenarios"));
-  for (const std::string& text : {bundled, std::string("controllers: {}\nprobes: []\nworkload: {traffic: []}\nfaults: [{kind: partition, target: one_worker, duration: 5s}]\n")}) {
+  for (const std::string& text :
+       {bundled,
+        std::string(
+            "controllers: {}\nprobes: []\nworkload: {traffic: []}\nfaults: [{kind: partition, target: one_worker, duration: 5s}]\n")}) {
     const scenario::Scenario read = scenario::parse_scenario(text, "node-loss.yaml");
     EXPECT_EQ(write_scenario(scenario::parse_scenario(write_brief_scenario(read), "other.yaml")), write_scenario(read));
   }
@@ -222,7 +245,8 @@ TEST(SmallerTrial, KeepsTheStepsOfItsDisturbances) {
   EXPECT_EQ(smaller.faults, (std::vector{trial.faults[0], trial.faults[2], trial.faults[3]}));
   EXPECT_EQ(smaller.trial->disturb.front().step, 2U);
   EXPECT_EQ(smaller.trial->disturb.front().until, 3U);
-  EXPECT_EQ(std::ranges::count_if(cuts_of(trial), [&](const auto& cut) { return cut_trial(trial, cut).has_value(); }), 2) << "step 1, or step 2";
+  EXPECT_EQ(std::ranges::count_if(cuts_of(trial), [&](const auto& cut) { return cut_trial(trial, cut).has_value(); }), 2)
+      << "step 1, or step 2";
 }
 
 TEST(BugReport, KeepsRecordedTextAsText) {
@@ -234,16 +258,21 @@ TEST(BugReport, KeepsRecordedTextAsText) {
 TEST(BugReport, ShowsLittleOfALongRunButTheCallAndEachLaterError) {
   using std::chrono::seconds;
   history::RunRecord record;
-  const auto add = [&record](int time, auto event) { record.events.push_back({0, seconds(time), std::string(event.kind), "operator", history::EventFields::write(event)}); };
+  const auto add = [&record](int time, auto event) {
+    record.events.push_back({0, seconds(time), std::string(event.kind), "operator", history::EventFields::write(event)});
+  };
   history::ControllerOutput output;
   for (int i = 0; i < 500; ++i) {
-    add(i, history::ControllerCall{.verb = "create", .resource = "pods", .name = std::to_string(i), .status = 201, .injected = i == 100 ? "killed" : ""});
+    add(i, history::ControllerCall{
+               .verb = "create", .resource = "pods", .name = std::to_string(i), .status = 201, .injected = i == 100 ? "killed" : ""});
     output.lines.push_back({i * 1000L, (i % 100 == 50 ? "ERROR " : "line ") + std::to_string(i)});
   }
   add(100, history::Disturbed{.how = "killed", .call = "create pods 100"});
   add(500, output);
-  EXPECT_THAT(trial_timeline(record, {}, seconds(400)), AllOf(SizeIs(Lt(25)), Contains(EndsWith("100   <== killed")), Contains(EndsWith("pods 400"))));
-  EXPECT_THAT(trial_log(record, seconds(400)), AllOf(SizeIs(Lt(20)), Contains(EndsWith("line 100")), Contains(EndsWith("ERROR 150")), Contains(HasSubstr("ERROR")).Times(1)));
+  EXPECT_THAT(trial_timeline(record, {}, seconds(400)),
+              AllOf(SizeIs(Lt(25)), Contains(EndsWith("100   <== killed")), Contains(EndsWith("pods 400"))));
+  EXPECT_THAT(trial_log(record, seconds(400)), AllOf(SizeIs(Lt(20)), Contains(EndsWith("line 100")), Contains(EndsWith("ERROR 150")),
+                                                     Contains(HasSubstr("ERROR")).Times(1)));
 }
 
 }  // namespace skidpad::cli::exploration_report_test

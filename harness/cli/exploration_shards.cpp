@@ -34,7 +34,9 @@ struct ShardsToMerge {
     const auto rename = [&](std::string& directory) {
       if (directory.empty()) return;
       const fs::path from = fs::weakly_canonical(fs::path(folder) / directory);
-      if (!from.string().starts_with((fs::canonical(folder) / "").string())) throw UsageError(folder + ": names the run " + directory + "; expected a directory inside the shard");
+      if (!from.string().starts_with((fs::canonical(folder) / "").string())) {
+        throw UsageError(folder + ": names the run " + directory + "; expected a directory inside the shard");
+      }
       directory = "part-" + std::to_string(parts.size() + 1) + "/" + fs::relative(from, folder).string();
       if (fs::is_directory(from)) runs[directory] = from;
     };
@@ -85,14 +87,20 @@ std::vector<std::string> flags_for_pods(const ExploreCommand& command) {
 }
 
 int explore_in_cluster(const Installation& installation, const ExploreCommand& command) {
-  if (command.shard.count > 1 || command.dry_run || !command.own_controller.empty()) throw UsageError("--shard, --dry-run, --own-controller: are for this machine; expected no --engine=kubernetes");
+  if (command.shard.count > 1 || command.dry_run || !command.own_controller.empty()) {
+    throw UsageError("--shard, --dry-run, --own-controller: are for this machine; expected no --engine=kubernetes");
+  }
   auto found = scenario::load_scenarios(command.scenarios, installation.scenario_folder);
   if (found.size() != 1) throw UsageError("--engine: kubernetes explores one operator; expected one scenario");
   scenario::Scenario& explored = found.front().scenario;
   night::JobOptions options = command.job;
   options.night = explored.name;
-  night::JobWork work{.command = "explore", .flags = flags_for_pods(command), .files = {{explored.name + ".yaml", ""}}, .makes_clusters = command.driver != scenario::DriverName::sim};
-  work.identity = scenario::write_scenario(explored) + Json(explored.loaded.files->digests).dump() + Json(work.flags).dump() + options.image + fs::absolute(command.out).string();
+  night::JobWork work{.command = "explore",
+                      .flags = flags_for_pods(command),
+                      .files = {{explored.name + ".yaml", ""}},
+                      .makes_clusters = command.driver != scenario::DriverName::sim};
+  work.identity = scenario::write_scenario(explored) + Json(explored.loaded.files->digests).dump() + Json(work.flags).dump() +
+                  options.image + fs::absolute(command.out).string();
   const fs::path copies = fs::path(options.results) / (night::job_objects(work, options).folder + "-files");
   check_cluster_access(command.access);
   make_findings_folder(command.out);
@@ -103,8 +111,11 @@ int explore_in_cluster(const Installation& installation, const ExploreCommand& c
   if (parts.empty()) return 2;
   const int code = merge_shards(installation, {.parts = parts, .out = command.out, .known = command.known});
   remove_job(command.access, objects, options);
-  if (copies.is_absolute() && operators::read_ledger(command.out).findings.empty()) fs::remove_all(copies);
-  else if (copies.is_absolute()) runtime::print_line(std::cerr, "note: " + copies.string() + " stays, because the scenarios of the findings name its files");
+  if (copies.is_absolute() && operators::read_ledger(command.out).findings.empty()) {
+    fs::remove_all(copies);
+  } else if (copies.is_absolute()) {
+    runtime::print_line(std::cerr, "note: " + copies.string() + " stays, because the scenarios of the findings name its files");
+  }
   return code;
 }
 
@@ -135,15 +146,22 @@ int explore_here_or_in_cluster(const Installation& installation, const ExploreCo
 }
 
 int merge_explorations(const Installation& installation, const MergeCommand& command) {
-  if (!command.before.empty()) throw UsageError("--before: is for the shards of a matrix; expected --known FILE to tell new findings from old ones");
+  if (!command.before.empty()) {
+    throw UsageError("--before: is for the shards of a matrix; expected --known FILE to tell new findings from old ones");
+  }
   const operators::KnownFindings known = operators::read_known_findings(command.known);
   std::map<std::string, ShardsToMerge> by_scenario;
   for (const std::string& part : command.parts) {
     const std::vector<std::string> folders = explorations_in(part);
-    if (folders.empty()) throw UsageError(part + ": holds no " + operators::ledger_file_name + "; expected a folder of `skidpad explore --shard`, like the other parts");
+    if (folders.empty()) {
+      throw UsageError(part + ": holds no " + operators::ledger_file_name +
+                       "; expected a folder of `skidpad explore --shard`, like the other parts");
+    }
     for (const std::string& folder : folders) {
       const operators::Ledger ledger = operators::read_ledger(folder);
-      if (!language::name_rule().matches(ledger.scenario)) throw UsageError(folder + ": " + operators::ledger_file_name + ": scenario: is not a name; expected what `skidpad explore` wrote");
+      if (!language::name_rule().matches(ledger.scenario)) {
+        throw UsageError(folder + ": " + operators::ledger_file_name + ": scenario: is not a name; expected what `skidpad explore` wrote");
+      }
       by_scenario[ledger.scenario].add(folder, ledger);
     }
   }
@@ -151,7 +169,8 @@ int merge_explorations(const Installation& installation, const MergeCommand& com
   make_findings_folder(command.out);
   int worst = 0;
   for (const auto& [name, shards] : by_scenario) {
-    const operators::ExplorationReport report{installation.command, version, by_scenario.size() == 1 ? command.out : command.out + "/" + name, known};
+    const operators::ExplorationReport report{installation.command, version,
+                                              by_scenario.size() == 1 ? command.out : command.out + "/" + name, known};
     fs::create_directories(report.folder);
     for (const auto& [directory, from] : shards.runs) bring_run(from, report.folder + "/" + directory);
     operators::write_ledger(report.folder, shards.merged);

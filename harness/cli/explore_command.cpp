@@ -30,22 +30,27 @@ using scenario::Scenario;
 /// What waits for long until anything breaks costs as much at each of its variations.
 bool begins_soon(const Scenario& scenario, const scenario::RunPlan& plan) {
   constexpr runtime::Duration wait_max = std::chrono::minutes(5);
-  return std::none_of(scenario.faults.begin(), scenario.faults.end(), [&](const scenario::Fault& fault) { return fault.at && plan.resolved(*fault.at) > wait_max; });
+  return std::none_of(scenario.faults.begin(), scenario.faults.end(),
+                      [&](const scenario::Fault& fault) { return fault.at && plan.resolved(*fault.at) > wait_max; });
 }
 
 /// Without names, all but the regression scenarios, which are meant to fail somewhere.
 std::vector<scenario::FoundScenario> scenarios_to_explore(const Installation& installation, const std::vector<std::string>& names) {
   const std::string& folder = installation.scenario_folder;
-  std::vector<scenario::FoundScenario> found = scenario::load_scenarios(names.empty() ? scenario::find_passing_scenarios(folder) : names, folder);
+  std::vector<scenario::FoundScenario> found =
+      scenario::load_scenarios(names.empty() ? scenario::find_passing_scenarios(folder) : names, folder);
   scenario::require_distinct_names(found);
   return found;
 }
 
 /// It brings programs or probes of the user's that the simulator cannot run.
-bool needs_processes(const scenario::FoundScenario& found) { return !found.scenario.install.empty() && !explore::plan_trial(found.scenario, in_simulator({}).trial).not_applicable.empty(); }
+bool needs_processes(const scenario::FoundScenario& found) {
+  return !found.scenario.install.empty() && !explore::plan_trial(found.scenario, in_simulator({}).trial).not_applicable.empty();
+}
 
 /// Of a group, only those that suit the driver.
-void choose_scenarios(std::vector<scenario::FoundScenario> found, const std::vector<std::string>& names, const TrialHome& home, explore::ExploreOptions& options) {
+void choose_scenarios(std::vector<scenario::FoundScenario> found, const std::vector<std::string>& names, const TrialHome& home,
+                      explore::ExploreOptions& options) {
   explore::TrialOptions trial = home.trial;
   if (trial.driver == scenario::DriverName::sim && !trial.profile) trial.profile = scenario::ProfileName::sparse;
   for (auto& [argument, file, one] : found) {
@@ -70,7 +75,8 @@ class Progress {
     if (quiet_ || (!terminal_ && so_far.seconds < next_)) return;
     next_ = so_far.seconds + 15;
     std::cerr << (terminal_ ? "\r\x1b[K" : "") << clock_of(so_far.seconds) << "  " << so_far.runs << " runs, " << pace_of(so_far) << ", "
-              << check::counted(so_far.findings.size(), "finding") << ", " << so_far.moments.size() << " different events seen" << (terminal_ ? "" : "\n") << std::flush;
+              << check::counted(so_far.findings.size(), "finding") << ", " << so_far.moments.size() << " different events seen"
+              << (terminal_ ? "" : "\n") << std::flush;
   }
   void clear() const {
     if (terminal_) std::cerr << "\r\x1b[K" << std::flush;
@@ -91,7 +97,8 @@ class Progress {
 };
 
 std::string repeat_command(const Installation& installation, const explore::Finding& finding, const TrialHome& home) {
-  return home.repeat_command(installation, finding.file, finding.seed) + (finding.profile ? " --profile=" + std::string(scenario::to_word(*finding.profile)) : "");
+  return home.repeat_command(installation, finding.file, finding.seed) +
+         (finding.profile ? " --profile=" + std::string(scenario::to_word(*finding.profile)) : "");
 }
 
 std::string shrinking_of(const explore::Finding& finding) {
@@ -105,7 +112,8 @@ std::string shrinking_of(const explore::Finding& finding) {
 
 void print(const Installation& installation, const explore::Finding& finding, const TrialHome& home) {
   std::cout << "FOUND  " << runtime::joined(finding.failed, ", ") << "\n"
-            << "  in       " << finding.scenario << ", " << (finding.changes.empty() ? "unchanged" : runtime::joined(finding.changes, "; ")) << "\n"
+            << "  in       " << finding.scenario << ", " << (finding.changes.empty() ? "unchanged" : runtime::joined(finding.changes, "; "))
+            << "\n"
             << "  reason   " << runtime::printable(finding.reason) << "\n";
   if (!finding.site.empty()) std::cout << "  call     " << runtime::printable(finding.site) << "\n";
   if (!finding.is_as_written) std::cout << "  smallest " << runtime::printable(shrinking_of(finding)) << "\n";
@@ -120,7 +128,9 @@ void print_groups(const Installation& installation, const std::vector<explore::F
   if (groups.size() == findings.size()) return;
   for (const std::vector<explore::Finding>& group : groups) {
     const explore::Finding& smallest = group.front();
-    std::cout << "broken    " << smallest.failed.front() << " in " << check::counted(group.size(), "scenario") << "; with " << check::counted(smallest.faults, "fault") << ": " << runtime::printable(repeat_command(installation, smallest, home)) << "\n";
+    std::cout << "broken    " << smallest.failed.front() << " in " << check::counted(group.size(), "scenario") << "; with "
+              << check::counted(smallest.faults, "fault") << ": " << runtime::printable(repeat_command(installation, smallest, home))
+              << "\n";
   }
 }
 
@@ -138,7 +148,10 @@ void print_unseen(const std::vector<Scenario>& scenarios, const explore::Explora
   std::vector<std::string> unseen;
   for (const scenario::Trigger& trigger : scenario::triggers()) {
     const auto can_show = [&](const Scenario& one) { return trigger.process.empty() || one.controllers.runs(trigger.process); };
-    if (trigger.text != history::when_at_rest && !all.triggers.contains(trigger.text) && std::any_of(scenarios.begin(), scenarios.end(), can_show)) unseen.push_back(trigger.text);
+    if (trigger.text != history::when_at_rest && !all.triggers.contains(trigger.text) &&
+        std::any_of(scenarios.begin(), scenarios.end(), can_show)) {
+      unseen.push_back(trigger.text);
+    }
   }
   if (!unseen.empty()) std::cout << "never seen: " << runtime::joined(unseen, ", ") << "\n";
 }
@@ -157,17 +170,24 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   options.time = time_for(command);
   std::vector<scenario::FoundScenario> named = scenarios_to_explore(installation, command.scenarios);
   if (needs_trials(command, named)) return explore_operator(installation, command, std::move(named));
-  if (!command.flag_of_trials.empty()) throw UsageError(command.flag_of_trials + ": only for the trials of an operator; expected a scenario with controllers.own, or --trials");
+  if (!command.flag_of_trials.empty()) {
+    throw UsageError(command.flag_of_trials +
+                     ": only for the trials of an operator; expected a scenario with controllers.own, or --trials");
+  }
   const bool is_simulated = command.driver ? command.driver == scenario::DriverName::sim : !std::ranges::all_of(named, needs_processes);
-  if (is_simulated && command.assets.any()) throw UsageError("--assets, --component, --hollow-nodes: need --driver=process; the simulator runs skidpad's own components");
-  const TrialHome home = is_simulated ? in_simulator(command.profile) : on_processes(installation, command.profile, command.assets, command.out + "/trial");
+  if (is_simulated && command.assets.any()) {
+    throw UsageError("--assets, --component, --hollow-nodes: need --driver=process; the simulator runs skidpad's own components");
+  }
+  const TrialHome home =
+      is_simulated ? in_simulator(command.profile) : on_processes(installation, command.profile, command.assets, command.out + "/trial");
   choose_scenarios(std::move(named), command.scenarios, home, options);
   if (options.scenarios.empty()) throw UsageError("there is no scenario to vary; expected the name or file of one");
   if (!command.own_controller.empty()) {
     const language::Settings own = scenario::own_controller_by(command.own_controller, fs::current_path());
     for (Scenario& one : options.scenarios) scenario::put_own_controller(one, own);
   }
-  const bool has_own = std::any_of(options.scenarios.begin(), options.scenarios.end(), [](const Scenario& one) { return scenario::own_controller_of(one) != nullptr; });
+  const bool has_own = std::any_of(options.scenarios.begin(), options.scenarios.end(),
+                                   [](const Scenario& one) { return scenario::own_controller_of(one) != nullptr; });
   if (has_own && is_simulated) throw UsageError("own_controller: needs --driver=process; the simulator runs skidpad's own components");
   make_findings_folder(command.out);
   options.seed = command.seed;
@@ -176,8 +196,7 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   options.tries_each = home.tries_each;
   constexpr std::size_t real_shrinking_runs_max = 24;  // half an hour
   options.shrinking_runs_max = command.shrink_runs.value_or(is_simulated ? options.shrinking_runs_max : real_shrinking_runs_max);
-  options.workers = command.jobs > 0 ? command.jobs : is_simulated ? runtime::processor_count()
-                                                                   : 1;
+  options.workers = command.jobs > 0 ? command.jobs : is_simulated ? runtime::processor_count() : 1;
   options.runs_max = command.runs;
   options.folder = command.out;
   bool is_found = false;
@@ -192,16 +211,25 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   });
   progress.clear();
   for (const std::string& why : all.not_tried) std::cout << "not tried: " << runtime::printable(why) << "\n";
-  std::cout << all.runs << " runs of " << check::counted(options.scenarios.size() + options.unvaried.size(), "scenario") << " in " << clock_of(all.seconds);
-  if (is_simulated) std::cout << " (" << clock_of(all.simulated_seconds) << " of simulated time, " << static_cast<std::int64_t>(all.processor_seconds * 1000 / static_cast<double>(std::max<std::size_t>(all.runs, 1))) << " ms of processor time each)";
+  std::cout << all.runs << " runs of " << check::counted(options.scenarios.size() + options.unvaried.size(), "scenario") << " in "
+            << clock_of(all.seconds);
+  if (is_simulated) {
+    std::cout << " (" << clock_of(all.simulated_seconds) << " of simulated time, "
+              << static_cast<std::int64_t>(all.processor_seconds * 1000 / static_cast<double>(std::max<std::size_t>(all.runs, 1)))
+              << " ms of processor time each)";
+  }
   for (const auto& [verdict, count] : all.verdicts) std::cout << ", " << count << " " << verdict;
   std::cout << "\n";
-  for (const auto& [guarantee, open] : all.open) std::cout << "unknown   " << check::counted(open.count, "run") << " by " << guarantee << ", such as " << runtime::printable(open.example) << "\n";
+  for (const auto& [guarantee, open] : all.open) {
+    std::cout << "unknown   " << check::counted(open.count, "run") << " by " << guarantee << ", such as "
+              << runtime::printable(open.example) << "\n";
+  }
   for (const std::string& why : all.undecided) std::cout << "UNKNOWN   " << runtime::printable(why) << "\n";
   print_sites(all);
   print_unseen(options.scenarios, all);
   print_groups(installation, all.findings, home);
-  std::cout << check::counted(all.findings.size(), "finding") << runtime::printable(all.findings.empty() ? "" : " in " + command.out) << std::endl;
+  std::cout << check::counted(all.findings.size(), "finding") << runtime::printable(all.findings.empty() ? "" : " in " + command.out)
+            << std::endl;
   if (!all.findings.empty()) return 1;
   return all.runs == 0 || !all.undecided.empty() ? 2 : 0;
 }

@@ -21,7 +21,8 @@ struct ExploreCommand {
   bool until_found = false;
   std::optional<std::size_t> shrink_runs;  ///< none: what suits the driver
   std::string own_controller;          ///< see RunCommand
-  std::optional<scenario::ProfileName> profile;  ///< none: what suits many runs, and now and then the long times of real clusters; with real processes what they can keep up with
+  /// None: what suits many runs, and now and then the long times of real clusters; with real processes what they can keep up with.
+  std::optional<scenario::ProfileName> profile;
   std::size_t runs = 0;                ///< 0: as many as there is time for
   std::size_t jobs = 0;                ///< 0: one for each processor, or one alone with real processes
   std::string out = "run/explore";

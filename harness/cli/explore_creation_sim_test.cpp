@@ -24,7 +24,9 @@ TEST(ExploredCreation, ThatBreaksAGuaranteeIsAFinding) {
   options.programs["skidpad-bootstrap"] = program_that_does_nothing;
   std::optional<explore::Trial> trial = explore::Trial{scenario};
   explore::TrialResult result;
-  EXPECT_EQ(explore::try_on_warm_cluster(scenario, options, [&] { return std::exchange(trial, std::nullopt); }, [&](const explore::Trial&, explore::TrialResult ended) { result = std::move(ended); }), "");
+  EXPECT_EQ(explore::try_on_warm_cluster(scenario, options, [&] { return std::exchange(trial, std::nullopt); },
+                                         [&](const explore::Trial&, explore::TrialResult ended) { result = std::move(ended); }),
+            "");
   EXPECT_TRUE(result.is_finding()) << result.verdict << ": " << result.reason;
   EXPECT_EQ(std::count(result.failed.begin(), result.failed.end(), "bootstrapped"), 1);
 }

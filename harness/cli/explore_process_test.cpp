@@ -10,7 +10,8 @@ namespace {
 TEST(ExploreProcesses, MakesAClusterForEachVariationAndTakesItAway) {
   if (::geteuid() != 0) GTEST_SKIP() << "not root: no machines of their own";
   const Scratch scratch;
-  const Outcome explored = run_skidpad(scratch, {"explore", SKIDPAD_SOURCE_DIR "/scenarios/conformance/kubelet-crash.yaml", "--driver=process", "--runs=1", "--quiet", "--out=" + scratch.path("found")});
+  const Outcome explored = run_skidpad(scratch, {"explore", SKIDPAD_SOURCE_DIR "/scenarios/conformance/kubelet-crash.yaml",
+                                                 "--driver=process", "--runs=1", "--quiet", "--out=" + scratch.path("found")});
   EXPECT_NE(explored.out.find("1 run"), std::string::npos) << explored.out << explored.error;
   EXPECT_EQ(explored.out.find("not_applicable"), std::string::npos) << explored.out;
   if (explored.code == 0) EXPECT_EQ(std::distance(fs::directory_iterator(scratch.path("found")), {}), 1) << "more than runs.jsonl";
@@ -18,7 +19,8 @@ TEST(ExploreProcesses, MakesAClusterForEachVariationAndTakesItAway) {
 
 TEST(Explore, EndsWithTheFirstFindingIfAskedTo) {
   const Scratch scratch;
-  const Outcome found = run_skidpad(scratch, {"explore", "pods-outlive-restore", "--for=1h", "--until-found", "--jobs=1", "--quiet", "--out=" + scratch.path("found")});
+  const Outcome found = run_skidpad(
+      scratch, {"explore", "pods-outlive-restore", "--for=1h", "--until-found", "--jobs=1", "--quiet", "--out=" + scratch.path("found")});
   EXPECT_EQ(found.code, 1) << found.error;
   EXPECT_NE(found.out.find("FOUND  no_unknown_pod_runs\n  in       pods-outlive-restore, unchanged\n"), std::string::npos) << found.out;
 }

@@ -1,4 +1,5 @@
-// Variations of scenarios: that they are what they promise to be, that a forked cluster is the one that a run makes, and that a planted mistake is found.
+// Variations of scenarios: that they are what they promise to be, that a forked cluster is the one that a run makes, and that a planted
+// mistake is found.
 
 #include <signal.h>
 #include <unistd.h>
@@ -33,7 +34,8 @@ using runtime::Random;
 using scenario::Scenario;
 using namespace std::chrono_literals;
 
-constexpr const char* varied[] = {"node-loss", "healer-frozen", "managed-etcd-disk-lost", "one-control-plane-node-lost", "worker-partition"};
+constexpr const char* varied[] = {"node-loss", "healer-frozen", "managed-etcd-disk-lost", "one-control-plane-node-lost",
+                                  "worker-partition"};
 
 Varier varier_of(const Scenario& scenario) { return {scenario, explore::plan_trial(scenario, {}).timer_value}; }
 
@@ -61,8 +63,12 @@ TEST(Varier, GivesSensibleScenariosOfTheSameCluster) {
 TEST(Varier, KeepsTheRestartThatBringsADeletedNodeBack) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("healer-event-and-lease-unwritten")));
   Random random(1);
-  const auto restarts_kubelet = [](const scenario::Fault& fault) { return fault.kind->word == "kill_process" && fault.process == "kubelet"; };
-  for (int draw = 0; draw < 300; ++draw) ASSERT_TRUE(std::ranges::any_of(varier.vary(varier.base(), random).scenario.faults, restarts_kubelet)) << draw;
+  const auto restarts_kubelet = [](const scenario::Fault& fault) {
+    return fault.kind->word == "kill_process" && fault.process == "kubelet";
+  };
+  for (int draw = 0; draw < 300; ++draw) {
+    ASSERT_TRUE(std::ranges::any_of(varier.vary(varier.base(), random).scenario.faults, restarts_kubelet)) << draw;
+  }
 }
 
 TEST(Varier, NeverLosesMoreWorkersAtOnceThanTheFuseAllows) {
@@ -74,7 +80,8 @@ TEST(Varier, NeverLosesMoreWorkersAtOnceThanTheFuseAllows) {
       std::uint32_t lost = 0;
       for (const scenario::Fault& fault : scenario.faults) {
         if (fault.when == scenario::recovered) lost = 0;
-        const bool is_loss = fault.kind->word == "delete_node" || fault.kind->word == "destroy_machine" || (fault.kind->word == "power_off" && !fault.duration);
+        const bool is_loss = fault.kind->word == "delete_node" || fault.kind->word == "destroy_machine" ||
+                             (fault.kind->word == "power_off" && !fault.duration);
         if (is_loss) lost += fault.target.choice == language::Target::Choice::one ? fault.target.count : 1;
         EXPECT_LE(lost, allowed) << scenario::write_short_scenario(scenario);
       }
@@ -120,7 +127,9 @@ TEST(Varier, BringsNoRetiredWorkerBack) {
 TEST(Varier, LeavesNoWorkerAloneUntilItsNodeIsDeleted) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("worker-retired-unwatched")));
   const auto timer_value = explore::plan_trial(varier.base().scenario, {}).timer_value;
-  const auto length_of_mark = [&](const Variation& variation) { return language::resolve(variation.scenario.faults.at(4).duration.value(), timer_value); };
+  const auto length_of_mark = [&](const Variation& variation) {
+    return language::resolve(variation.scenario.faults.at(4).duration.value(), timer_value);
+  };
   Random random(3);
   for (int stretched = 0; stretched < 8;) {
     const Variation variation = varier.vary(varier.base(), random);
@@ -141,7 +150,8 @@ TEST(Varier, SendsStormsOverARealEtcdAndTakesItBackOnlyWhereThereIsAnOlderOne) {
       const Variation variation = varier.vary(varier.base(), random);
       storms += variation.changes.at(0).starts_with("a burst") && variation.scenario.faults.size() >= scenario.faults.size() + 6 ? 1 : 0;
       for (const scenario::Fault& fault : variation.scenario.faults) ways_back += fault.settings.text("release") == "3.4.23" ? 1 : 0;
-      EXPECT_TRUE(scenario::parse_scenario(scenario::write_short_scenario(variation.scenario), scenario.name + ".yaml") == variation.scenario);
+      EXPECT_TRUE(scenario::parse_scenario(scenario::write_short_scenario(variation.scenario), scenario.name + ".yaml") ==
+                  variation.scenario);
     }
     EXPECT_GE(storms, 20U);
     EXPECT_EQ(ways_back > 0, !older.empty());
@@ -163,10 +173,13 @@ bool same_but_for_target(scenario::Fault one, const scenario::Fault& other) {
 
 TEST(OtherCluster, LetsNoWrongClockSignCertificates) {
   Random random(5);
-  for (const auto& [name, may_get_tls] : {std::pair("managed-etcd-single-backup", true), std::pair("managed-etcd-single-backup-misdated", false)}) {
+  for (const auto& [name, may_get_tls] :
+       {std::pair("managed-etcd-single-backup", true), std::pair("managed-etcd-single-backup-misdated", false)}) {
     const Scenario scenario = scenario::load_scenario(conformance(name));
     bool got_tls = false;
-    for (int turn = 0; turn < 40; ++turn) got_tls = got_tls || explore::draw_other_cluster(scenario, true, random).scenario.controllers.kept_etcd()->tls;
+    for (int turn = 0; turn < 40; ++turn) {
+      got_tls = got_tls || explore::draw_other_cluster(scenario, true, random).scenario.controllers.kept_etcd()->tls;
+    }
     EXPECT_EQ(got_tls, may_get_tls) << name;
   }
 }
@@ -180,12 +193,18 @@ TEST(OtherCluster, HasTheSameFaultsAndIsAScenarioThatCanBeWrittenDown) {
       const explore::OtherCluster other = explore::draw_other_cluster(scenario, turn % 2 == 0, random);
       EXPECT_TRUE(std::ranges::equal(other.scenario.faults, scenario.faults, same_but_for_target));
       EXPECT_EQ(other.scenario == scenario, other.changes.empty());
-      EXPECT_TRUE(scenario::parse_scenario(scenario::write_short_scenario(other.scenario), scenario.name + ".yaml") == other.scenario) << scenario::write_short_scenario(other.scenario);
-      if (scenario.topology.hosting == scenario::Hosting::self_hosted) EXPECT_TRUE(other.scenario.expect == scenario.expect) << "writes are lost with the snapshot, and rightly so";
+      EXPECT_TRUE(scenario::parse_scenario(scenario::write_short_scenario(other.scenario), scenario.name + ".yaml") == other.scenario)
+          << scenario::write_short_scenario(other.scenario);
+      if (scenario.topology.hosting == scenario::Hosting::self_hosted) {
+        EXPECT_TRUE(other.scenario.expect == scenario.expect) << "writes are lost with the snapshot, and rightly so";
+      }
       told.insert(other.changes.begin(), other.changes.end());
     }
   }
-  for (const char* change : {"with one control-plane node", "with one etcd member", "with separated planes", "with 6 workers", "with etcd --snapshot-count=100"}) EXPECT_TRUE(told.contains(change)) << change;
+  for (const char* change : {"with one control-plane node", "with one etcd member", "with separated planes", "with 6 workers",
+                             "with etcd --snapshot-count=100"}) {
+    EXPECT_TRUE(told.contains(change)) << change;
+  }
 }
 
 TEST(Disturbances, OfOneSwarmAreOfSomeKindsAndOfAnotherOfOthers) {
@@ -205,7 +224,9 @@ TEST(Disturbances, OfOneSwarmAreOfSomeKindsAndOfAnotherOfOthers) {
 
 TEST(Turns, GoRoundWithOtherControllersInARowAndGiveTheCostlyOnlyOne) {
   std::vector<Scenario> varied, unvaried{scenario::load_scenario(conformance("authorities-renewed"))};
-  for (const char* name : {"node-loss", "healer-frozen", "managed-etcd-disk-lost", "managed-etcd-scale"}) varied.push_back(scenario::load_scenario(conformance(name)));
+  for (const char* name : {"node-loss", "healer-frozen", "managed-etcd-disk-lost", "managed-etcd-scale"}) {
+    varied.push_back(scenario::load_scenario(conformance(name)));
+  }
   explore::Turns turns(varied, unvaried, 3);
   std::vector<explore::Turn> taken(17);
   std::generate(taken.begin(), taken.end(), [&turns] { return turns.next(); });
@@ -237,7 +258,8 @@ TEST(Varier, LosesNoWorkerSoOftenThatTheHealerGivesItUp) {
   std::ptrdiff_t most = 0;
   for (int turn = 0; turn < 200; ++turn) {
     const Variation varied = varier.vary(varier.vary(varier.base(), random), random);
-    most = std::max(most, std::ranges::count_if(varied.scenario.faults, [](const scenario::Fault& fault) { return fault.kind->word == "destroy_machine"; }));
+    most = std::max(most, std::ranges::count_if(varied.scenario.faults,
+                                                [](const scenario::Fault& fault) { return fault.kind->word == "destroy_machine"; }));
   }
   EXPECT_EQ(most, 5);
 }
@@ -248,7 +270,8 @@ TEST(Shrinker, EndsWithWhatMattersAlone) {
   Variation long_one = varier.base();
   while (long_one.scenario.faults.size() < 8) long_one = varier.vary(long_one, random);
   const auto fails = [](const Scenario& scenario) {  // at the second loss
-    return std::count_if(scenario.faults.begin(), scenario.faults.end(), [](const scenario::Fault& fault) { return fault.kind->word == "destroy_machine"; }) >= 2;
+    return std::count_if(scenario.faults.begin(), scenario.faults.end(),
+                         [](const scenario::Fault& fault) { return fault.kind->word == "destroy_machine"; }) >= 2;
   };
   while (!fails(long_one.scenario)) long_one = varier.vary(varier.base(), random);
   explore::Shrinker shrinker(long_one.scenario, explore::plan_trial(long_one.scenario, {}).timer_value);
@@ -262,13 +285,15 @@ TEST(Shrinker, NeedsAFewRunsForEachFaultThatMatters) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("node-loss")));
   Scenario long_one = varier.base().scenario;
   for (int index = 0; index < 31; ++index) {
-    long_one.faults.push_back(explore::optional_fault("kill_process", "one_control_plane", index == 7 || index == 20 ? "kube_scheduler" : "kubelet"));
+    long_one.faults.push_back(
+        explore::optional_fault("kill_process", "one_control_plane", index == 7 || index == 20 ? "kube_scheduler" : "kubelet"));
     long_one.faults.back().after = explore::rounded(100ms);
   }
   explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
   while (shrinker.smallest().faults.size() > 2) {
     const std::vector<scenario::Fault> faults = shrinker.next().value().faults;
-    shrinker.tried(std::count_if(faults.begin(), faults.end(), [](const scenario::Fault& fault) { return fault.process == "kube_scheduler"; }) == 2);
+    shrinker.tried(
+        std::count_if(faults.begin(), faults.end(), [](const scenario::Fault& fault) { return fault.process == "kube_scheduler"; }) == 2);
   }
   EXPECT_LE(shrinker.tries(), 25);
 }
@@ -276,11 +301,14 @@ TEST(Shrinker, NeedsAFewRunsForEachFaultThatMatters) {
 TEST(Shrinker, LeavesOutAKindOfTroubleInAllRoundsAtOnce) {
   Scenario long_one = varier_of(scenario::load_scenario(conformance("node-loss"))).base().scenario;
   long_one.faults.clear();
-  for (int index = 0; index < 16; ++index) long_one.faults.push_back(explore::optional_fault("kill_process", "one_control_plane", index % 2 == 0 ? "kube_scheduler" : "kubelet"));
+  for (int index = 0; index < 16; ++index) {
+    long_one.faults.push_back(explore::optional_fault("kill_process", "one_control_plane", index % 2 == 0 ? "kube_scheduler" : "kubelet"));
+  }
   explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
   while (shrinker.smallest().faults.size() > 8) {
     const std::vector<scenario::Fault> faults = shrinker.next().value().faults;
-    shrinker.tried(std::count_if(faults.begin(), faults.end(), [](const scenario::Fault& fault) { return fault.process == "kube_scheduler"; }) == 8);
+    shrinker.tried(
+        std::count_if(faults.begin(), faults.end(), [](const scenario::Fault& fault) { return fault.process == "kube_scheduler"; }) == 8);
   }
   EXPECT_LE(shrinker.tries(), 2);
 }
@@ -300,7 +328,9 @@ TEST(Shrinker, LeavesOutWholeRoundsAndKnowsWhetherItIsDone) {
   long_one.faults.assign(24, explore::optional_fault("kill_process", "one_control_plane", "kubelet"));
   for (std::size_t index = 3; index < long_one.faults.size(); index += 3) long_one.faults[index].when = scenario::recovered;
   for (const std::size_t index : {12, 13, 14}) long_one.faults[index].process = "kube_scheduler";
-  const auto fails = [](const Scenario& scenario) { return std::ranges::count(scenario.faults, "kube_scheduler", &scenario::Fault::process) == 3; };
+  const auto fails = [](const Scenario& scenario) {
+    return std::ranges::count(scenario.faults, "kube_scheduler", &scenario::Fault::process) == 3;
+  };
   explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
   while (shrinker.smallest().faults.size() > 3) shrinker.tried(fails(shrinker.next().value()));
   EXPECT_LE(shrinker.tries(), 12);
@@ -313,7 +343,9 @@ TEST(Shrinker, LeavesOutFaultsThatWereNotMadeAtOnce) {
   Scenario long_one = varier_of(scenario::load_scenario(conformance("node-loss"))).base().scenario;
   long_one.faults.assign(20, explore::optional_fault("kill_process", "one_control_plane", "kubelet"));
   check::testing::Story story;
-  for (std::size_t index = 3; index < 20; ++index) story.event(history::event_kind::fault_not_made, long_one.faults[index].id(index), Json::object());
+  for (std::size_t index = 3; index < 20; ++index) {
+    story.event(history::event_kind::fault_not_made, long_one.faults[index].id(index), Json::object());
+  }
   explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value, 1, explore::calls_hit_in(story.record));
   EXPECT_EQ(shrinker.next().value().faults.size(), 3);
 }
@@ -331,7 +363,9 @@ TEST(Shrinker, LeavesTheOtherFaultsTheirNodesAndTimes) {
     later_ones = shrinker.next().value();
     shrinker.tried(false);
   }
-  const auto faults_of = [](const Scenario& scenario) { return history::fault_intervals(history::decode_run(run(scenario, 3).texts, "run").events); };
+  const auto faults_of = [](const Scenario& scenario) {
+    return history::fault_intervals(history::decode_run(run(scenario, 3).texts, "run").events);
+  };
   const auto before = faults_of(long_one), after = faults_of(later_ones);
   ASSERT_EQ(after.size(), 4);
   for (std::size_t index = 0; index < after.size(); ++index) {
@@ -366,7 +400,9 @@ TEST(Shrinker, LeavesNoPassingWishWithoutItsWithdrawal) {
     for (const explore::ChangeOfMind& change : changes) {
       Scenario scenario = base;
       scenario.faults.insert(scenario.faults.end(), {change.wish, change.withdrawal});
-      const auto has_wish = [&change](const Scenario& one) { return std::ranges::count(one.faults, change.wish.settings, &scenario::Fault::settings) > 0; };
+      const auto has_wish = [&change](const Scenario& one) {
+        return std::ranges::count(one.faults, change.wish.settings, &scenario::Fault::settings) > 0;
+      };
       explore::Shrinker shrinker(scenario, explore::plan_trial(scenario, {}).timer_value);
       while (const auto smaller = shrinker.next()) shrinker.tried(has_wish(*smaller));
       EXPECT_TRUE(shrinker.smallest().faults.back().settings == change.withdrawal.settings) << change.name;
@@ -398,14 +434,18 @@ TEST(TrialResult, OfAVariationThatBrokeOffProvesNothing) {
   }
 }
 
-std::string digest_of(const history::RunTexts& texts) { return runtime::to_hex(runtime::sha256(texts.trace + texts.history + texts.metrics)); }
+std::string digest_of(const history::RunTexts& texts) {
+  return runtime::to_hex(runtime::sha256(texts.trace + texts.history + texts.metrics));
+}
 
 TEST(WarmCluster, GivesTheRecordOfARunFromTheStart) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("healer-frozen")));
   Random random(11);
   Scenario disturbed = varier.base().scenario;
   const auto kills_kubelet = [](const scenario::Fault& fault) { return fault.kind->word == "kill_process" && fault.process == "kubelet"; };
-  while (!kills_kubelet(disturbed.faults.back()) || disturbed.faults.size() != varier.base().scenario.faults.size() + 1) disturbed = varier.vary(varier.base(), random).scenario;
+  while (!kills_kubelet(disturbed.faults.back()) || disturbed.faults.size() != varier.base().scenario.faults.size() + 1) {
+    disturbed = varier.vary(varier.base(), random).scenario;
+  }
   const std::vector<Scenario> trials{varier.base().scenario, disturbed};
   std::vector<TrialResult> results;
   TrialOptions options;
@@ -414,7 +454,9 @@ TEST(WarmCluster, GivesTheRecordOfARunFromTheStart) {
     if (results.size() == trials.size()) return std::nullopt;
     return explore::Trial{trials[results.size()], ""};
   };
-  EXPECT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next, [&](const explore::Trial&, TrialResult result) { results.push_back(std::move(result)); }), "");
+  EXPECT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next,
+                                         [&](const explore::Trial&, TrialResult result) { results.push_back(std::move(result)); }),
+            "");
   ASSERT_EQ(results.size(), trials.size());
   for (std::size_t index = 0; index < trials.size(); ++index) {
     EXPECT_EQ(results[index].verdict, "pass") << results[index].reason;
@@ -426,7 +468,9 @@ TEST(WarmCluster, OutlivesTheTemplatesOfItsFirstPlan) {
   const Scenario scenario = scenario::load_scenario(conformance("template-refused-flag"));
   std::vector<TrialResult> results;
   const auto next = [&] { return results.empty() ? std::optional(explore::Trial{scenario, ""}) : std::nullopt; };
-  EXPECT_EQ(explore::try_on_warm_cluster(scenario, {}, next, [&](const explore::Trial&, TrialResult result) { results.push_back(std::move(result)); }), "");
+  EXPECT_EQ(explore::try_on_warm_cluster(scenario, {}, next,
+                                         [&](const explore::Trial&, TrialResult result) { results.push_back(std::move(result)); }),
+            "");
   ASSERT_EQ(results.size(), 1);
   EXPECT_EQ(results[0].verdict, "pass") << results[0].reason;
 }
@@ -444,13 +488,16 @@ TEST(WarmCluster, GoesOnFromARecoveredClusterAsIfItHadComeThereAlone) {
   TrialOptions options;
   options.seed = 5;
   const auto next = [&]() { return results.empty() ? std::optional(trial) : std::nullopt; };
-  EXPECT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next, [&](const explore::Trial&, TrialResult result) { results.push_back(std::move(result)); }), "");
+  EXPECT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next,
+                                         [&](const explore::Trial&, TrialResult result) { results.push_back(std::move(result)); }),
+            "");
   ASSERT_EQ(results.size(), 1);
   ASSERT_EQ(results[0].branches.size(), 3);
   EXPECT_EQ(results[0].digest, digest_of(run(trial.scenario, options.seed).texts));
   for (std::size_t index = 0; index < 3; ++index) {
     EXPECT_FALSE(trial.branches[index] == trial.scenario);
-    EXPECT_EQ(results[0].branches[index].digest, digest_of(run(trial.branches[index], options.seed).texts)) << scenario::write_short_scenario(trial.branches[index]);
+    EXPECT_EQ(results[0].branches[index].digest, digest_of(run(trial.branches[index], options.seed).texts))
+        << scenario::write_short_scenario(trial.branches[index]);
   }
 }
 
@@ -474,7 +521,9 @@ TEST(Varier, SendsOneNodeAwaySeveralTimes) {
   Scenario scenario = scenario::load_scenario(conformance("node-loss"));
   scenario.profile = scenario::ProfileName::sparse;
   const Varier varier = varier_of(scenario);
-  const auto is_it = [](const Variation& variation) { return variation.scenario.faults.back().target.choice == language::Target::Choice::same_as; };
+  const auto is_it = [](const Variation& variation) {
+    return variation.scenario.faults.back().target.choice == language::Target::Choice::same_as;
+  };
   Random random(1);
   Variation variation = varier.base();
   while (!is_it(variation)) variation = varier.vary(varier.base(), random);
@@ -508,16 +557,21 @@ TEST(Varier, WaitsForWhoeverWouldNoticeALoss) {
 runtime::Task<bool> has_replaced_a_node(client::KubernetesClient& api) {
   auto nodes = co_await api.list_all(client::types::nodes);
   if (!nodes) co_return false;
-  const auto is_replacement = [](const client::ObjectPointer& node) { return client::name_of(*node).ends_with("-r1") && client::is_node_ready(*node); };
+  const auto is_replacement = [](const client::ObjectPointer& node) {
+    return client::name_of(*node).ends_with("-r1") && client::is_node_ready(*node);
+  };
   co_return std::any_of(nodes.value().items.begin(), nodes.value().items.end(), is_replacement);
 }
 
-runtime::Task<void> heal(runtime::Runtime& runtime, std::vector<std::string> arguments) { (void)co_await controllers::node_healer::node_healer_main(runtime, std::move(arguments)); }
+runtime::Task<void> heal(runtime::Runtime& runtime, std::vector<std::string> arguments) {
+  (void)co_await controllers::node_healer::node_healer_main(runtime, std::move(arguments));
+}
 
 /// Works until the first replacement, and never again: nobody sees that before the second loss.
 runtime::Task<int> healer_that_works_once(runtime::Runtime& runtime, std::vector<std::string> arguments) {
   constexpr std::string_view flag = "--kubeconfig=";
-  const auto found = std::find_if(arguments.begin(), arguments.end(), [flag](const std::string& argument) { return argument.starts_with(flag); });
+  const auto found =
+      std::find_if(arguments.begin(), arguments.end(), [flag](const std::string& argument) { return argument.starts_with(flag); });
   client::KubernetesClient api(runtime, client::kubeconfig_of(runtime, found->substr(flag.size())).value());
   runtime::TaskGroup work(runtime.stop());
   bool is_done = co_await has_replaced_a_node(api);
@@ -534,7 +588,9 @@ runtime::Task<int> healer_that_works_once(runtime::Runtime& runtime, std::vector
 
 TEST(Varier, ShowsWhatAControllerForgetsAfterTheFirstLoss) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("node-loss")));
-  const auto is_second_loss = [](const Variation& variation) { return variation.scenario.faults.size() == 2 && variation.scenario.faults[1].when == "recovered"; };
+  const auto is_second_loss = [](const Variation& variation) {
+    return variation.scenario.faults.size() == 2 && variation.scenario.faults[1].when == "recovered";
+  };
   Random random(1);
   Variation twice = varier.base();
   while (!is_second_loss(twice)) twice = varier.vary(varier.base(), random);
@@ -586,7 +642,8 @@ TEST(Explorer, FindsWhatOnlyTheScenariosOwnExpectationsShow) {
   options.folder = std::filesystem::temp_directory_path() / ("explore-written-" + std::to_string(::getpid()));
   bool is_found = false;
   options.stop_requested = [&] { return is_found; };
-  const explore::Exploration all = explore::explore(options, [&](const explore::Exploration&, const explore::Finding* found) { is_found = is_found || found != nullptr; });
+  const explore::Exploration all = explore::explore(
+      options, [&](const explore::Exploration&, const explore::Finding* found) { is_found = is_found || found != nullptr; });
   ASSERT_EQ(all.findings.size(), 1);
   const explore::Finding& finding = all.findings.front();
   EXPECT_TRUE(finding.is_as_written);
@@ -633,8 +690,11 @@ TEST(Explorer, EndsWhenNoScenarioCanBeTried) {
   options.trial.driver = scenario::DriverName::process;
   options.time = std::chrono::hours(1);
   options.folder = std::filesystem::temp_directory_path() / ("explore-none-" + std::to_string(::getpid()));
-  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial&, const explore::TrialEnded&) { return std::string("no root"); };
-  EXPECT_EQ(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).not_tried, std::vector<std::string>{"node-loss: no root"});
+  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial&, const explore::TrialEnded&) {
+    return std::string("no root");
+  };
+  EXPECT_EQ(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).not_tried,
+            std::vector<std::string>{"node-loss: no root"});
   std::filesystem::remove_all(options.folder);
 }
 
@@ -657,7 +717,9 @@ TEST(Explorer, GivesAFindingANameThatScenariosMayHave) {
 
 TEST(Explorer, MakesOnlyTheFirstOfManyAlikeSmall) {
   explore::ExploreOptions options;
-  for (const char* name : {"a", "b", "c", "d", "e"}) options.scenarios.emplace_back(scenario::load_scenario(conformance("node-loss"))).name = name;
+  for (const char* name : {"a", "b", "c", "d", "e"}) {
+    options.scenarios.emplace_back(scenario::load_scenario(conformance("node-loss"))).name = name;
+  }
   options.trial.profile = scenario::ProfileName::fast;
   options.workers = 1;
   options.folder = std::filesystem::temp_directory_path() / ("explore-alike-" + std::to_string(::getpid()));
@@ -700,7 +762,9 @@ TEST(Explorer, BeginsNothingMoreOnceItIsAskedToEnd) {
   options.folder = std::filesystem::temp_directory_path() / ("explore-end-" + std::to_string(::getpid()));
   const auto begun = std::chrono::steady_clock::now();
   options.stop_requested = [begun] { return std::chrono::steady_clock::now() - begun > std::chrono::milliseconds(50); };
-  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial&, const explore::TrialEnded&) { return std::string(); };
+  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial&, const explore::TrialEnded&) {
+    return std::string();
+  };
   const auto before = ::signal(SIGTERM, SIG_IGN);
   EXPECT_EQ(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).runs, 0);
   ::signal(SIGTERM, before);
@@ -721,7 +785,9 @@ TEST(Explorer, LeavesAScenarioWhoseRunsCostTooMuch) {
   EXPECT_GT(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).runs, 1);
   std::ifstream runs(options.folder + "/runs.jsonl");
   std::set<std::uint64_t> clusters;  // by seed
-  for (std::string line; std::getline(runs, line);) EXPECT_TRUE(clusters.insert(Json::parse(line).at("seed").get<std::uint64_t>()).second) << "a second run on this cluster: " << line;
+  for (std::string line; std::getline(runs, line);) {
+    EXPECT_TRUE(clusters.insert(Json::parse(line).at("seed").get<std::uint64_t>()).second) << "a second run on this cluster: " << line;
+  }
   std::filesystem::remove_all(options.folder);
 }
 
@@ -733,7 +799,8 @@ TEST(LongExplorer, FindsWhatShowsAtTheSecondLossAndMakesItSmall) {
   options.folder = std::filesystem::temp_directory_path() / ("explore-" + std::to_string(::getpid()));
   bool is_found = false;
   options.stop_requested = [&] { return is_found; };
-  const explore::Exploration all = explore::explore(options, [&](const explore::Exploration&, const explore::Finding* found) { is_found = is_found || found != nullptr; });
+  const explore::Exploration all = explore::explore(
+      options, [&](const explore::Exploration&, const explore::Finding* found) { is_found = is_found || found != nullptr; });
   ASSERT_FALSE(all.findings.empty()) << all.runs << " runs";
   const explore::Finding& finding = all.findings.front();
   EXPECT_LE(finding.faults, 2) << finding.reason;

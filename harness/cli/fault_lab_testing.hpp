@@ -1,5 +1,6 @@
 /// @file fault_lab_testing.hpp
-/// For tests: a simulated cluster on which single faults are made and taken back by hand, and a description of all that faults can change in it.
+/// For tests: a simulated cluster on which single faults are made and taken back by hand, and a description of all that faults can change
+/// in it.
 #pragma once
 
 #include "harness/cli/simulated_run_testing.hpp"
@@ -27,7 +28,10 @@ class FaultLab {
  public:
   using State = std::map<std::string, std::string>;
 
-  explicit FaultLab(scenario::Scenario wanted) : plan_(scenario::plan_run(std::move(wanted), scenario::DriverName::sim, {})), driver_(driver::sim::SimDriverOptions()) { driver_.run(begin()); }
+  explicit FaultLab(scenario::Scenario wanted)
+      : plan_(scenario::plan_run(std::move(wanted), scenario::DriverName::sim, {})), driver_(driver::sim::SimDriverOptions()) {
+    driver_.run(begin());
+  }
 
   void run(runtime::Task<void> test) { driver_.run(std::move(test)); }
   runtime::Runtime& runtime() { return driver_.runtime(); }
@@ -41,16 +45,21 @@ class FaultLab {
   std::unique_ptr<fault::Fault> prepare(std::size_t index) {
     const scenario::Fault& wanted = plan_.scenario.faults[index];
     std::vector<fault::TargetMachine> targets, others;
-    for (const cluster::NodePlan& node : assets_.plan.nodes) (node.control_plane == (to_text(wanted.target) == "all_workers") ? others : targets).push_back({node.name, node.address});
+    for (const cluster::NodePlan& node : assets_.plan.nodes) {
+      (node.control_plane == (to_text(wanted.target) == "all_workers") ? others : targets).push_back({node.name, node.address});
+    }
     const fault::Scene scene{driver_, *admin_, *etcd_, in_force_};
-    return wanted.kind->make(scenario::order_of_fault(wanted, wanted.kind->word.data() + std::to_string(++made_), plan_, assets_, scene, std::move(targets), std::move(others)));
+    return wanted.kind->make(scenario::order_of_fault(wanted, wanted.kind->word.data() + std::to_string(++made_), plan_, assets_, scene,
+                                                      std::move(targets), std::move(others)));
   }
 
   runtime::Task<State> state() {
     State state;
     const auto nodes = co_await admin_->list(client::types::nodes);
     for (const client::ObjectPointer& node : nodes.value().items) {
-      for (const std::string& setting : cluster::changed_settings({}, cluster::settings_of(*node))) state[client::name_of(*node) + " " + setting.substr(2)] = "set";
+      for (const std::string& setting : cluster::changed_settings({}, cluster::settings_of(*node))) {
+        state[client::name_of(*node) + " " + setting.substr(2)] = "set";
+      }
     }
     for (const cluster::NodePlan& node : assets_.plan.nodes) {
       runtime::sim::Machine& machine = *driver_.world().machine(node.name);
@@ -67,7 +76,12 @@ class FaultLab {
     const auto links = co_await driver_.machines().links();
     for (const client::machines::LinkStatus& link : links.value()) {
       const client::machines::LinkRule& rule = link.rule;
-      if (!rule.healthy()) state[link.link.from + " to " + link.link.to] = rule.cut ? "cut" : runtime::format_go_duration(rule.delay) + ", loss " + std::to_string(100 * rule.loss.numerator / rule.loss.denominator) + "%, rate " + std::to_string(rule.bytes_per_second_max);
+      if (!rule.healthy()) {
+        state[link.link.from + " to " + link.link.to] = rule.cut ? "cut"
+                                                                 : runtime::format_go_duration(rule.delay) + ", loss " +
+                                                                       std::to_string(100 * rule.loss.numerator / rule.loss.denominator) +
+                                                                       "%, rate " + std::to_string(rule.bytes_per_second_max);
+      }
     }
     const auto listed = co_await user_->list();
     if (listed.value().empty()) state["provider"] = "lists nothing";
@@ -85,7 +99,8 @@ class FaultLab {
     client::EtcdClientOptions of_etcd;
     of_etcd.endpoints = {{assets_.plan.nodes.front().address, 2379}};
     etcd_ = std::make_unique<client::EtcdClient>(runtime(), of_etcd);
-    user_ = std::make_unique<client::machines::MachineProviderClient>(runtime(), client::machines::MachineProviderClientOptions{.server = spec.provider, .token = spec.provider_token});
+    user_ = std::make_unique<client::machines::MachineProviderClient>(
+        runtime(), client::machines::MachineProviderClientOptions{.server = spec.provider, .token = spec.provider_token});
     cluster::MakeOptions options;
     const auto made = co_await cluster::make_cluster(runtime(), driver_.machines(), *admin_, assets_, std::move(options));
     EXPECT_TRUE(made.has_value());

@@ -54,13 +54,15 @@ FaultSupport support_of(const fault::FaultType& type, const Home& home) {
     if (prospect.kind == Prospect::Kind::no) depend("the target selects pods, because " + prospect.why);
     if (prospect.kind == Prospect::Kind::depends) depend(works_on_pods ? "the target selects pods, or " + prospect.why : prospect.why);
   }
-  if (!type.needs_our.empty() && home.driver == std::string_view("process")) depend("the " + std::string(type.needs_our) + " is skidpad's own" + (has_proxy ? ", or the process is a controller behind skidpad's proxy" : ""));
+  if (!type.needs_our.empty() && home.driver == std::string_view("process")) {
+    depend("the " + std::string(type.needs_our) + " is skidpad's own" +
+           (has_proxy ? ", or the process is a controller behind skidpad's proxy" : ""));
+  }
   if (!type.needs_in_cluster.empty()) depend("the cluster has " + std::string(type.needs_in_cluster));
   return cell;
 }
 
-std::string_view word_of(Support support) { return support == Support::yes ? "yes" : support == Support::no ? "no"
-                                                                                                            : "if"; }
+std::string_view word_of(Support support) { return support == Support::yes ? "yes" : support == Support::no ? "no" : "if"; }
 
 /// Faults for which the same drivers have the same reason.
 struct Group {
@@ -77,13 +79,16 @@ std::vector<Group> groups_of(const std::vector<FaultSupport>& cells) {
     for (std::size_t column = 0; column < std::size(homes); ++column) {
       const FaultSupport& cell = cells[row + column];
       for (const std::string& reason : cell.reasons) {
-        const auto known = std::find_if(of_row.begin(), of_row.end(), [&](const Group& group) { return group.support == cell.support && group.reason == reason; });
+        const auto known = std::find_if(of_row.begin(), of_row.end(),
+                                        [&](const Group& group) { return group.support == cell.support && group.reason == reason; });
         if (known != of_row.end()) known->drivers += ", " + cell.driver;
         else of_row.push_back({cell.support, reason, cell.driver, {cell.fault}});
       }
     }
     for (Group& group : of_row) {
-      const auto known = std::find_if(groups.begin(), groups.end(), [&](const Group& other) { return other.support == group.support && other.reason == group.reason && other.drivers == group.drivers; });
+      const auto known = std::find_if(groups.begin(), groups.end(), [&](const Group& other) {
+        return other.support == group.support && other.reason == group.reason && other.drivers == group.drivers;
+      });
       if (known != groups.end()) known->faults.push_back(group.faults.front());
       else groups.push_back(std::move(group));
     }
@@ -91,7 +96,9 @@ std::vector<Group> groups_of(const std::vector<FaultSupport>& cells) {
   return groups;
 }
 
-std::string padded(std::string_view text, std::size_t width) { return std::string(text) + std::string(width - std::min(width, text.size()), ' '); }
+std::string padded(std::string_view text, std::size_t width) {
+  return std::string(text) + std::string(width - std::min(width, text.size()), ' ');
+}
 
 }  // namespace
 
@@ -120,10 +127,11 @@ int list_faults(std::ostream& out) {
   }
   const std::vector<Group> groups = groups_of(cells);
   for (const auto& [support, title] : {std::pair(Support::depends, "if: only where"), std::pair(Support::no, "no: because")}) {
-    out << "\n"
-        << title << "\n";
+    out << "\n" << title << "\n";
     for (const Group& group : groups) {
-      if (group.support == support) out << "  " << group.reason << " (" << group.drivers << ")\n      " << runtime::joined(group.faults, ", ") << "\n";
+      if (group.support == support) {
+        out << "  " << group.reason << " (" << group.drivers << ")\n      " << runtime::joined(group.faults, ", ") << "\n";
+      }
     }
   }
   return 0;

@@ -11,8 +11,9 @@ namespace skidpad::cli {
 namespace {
 
 const FaultSupport& cell(const std::vector<FaultSupport>& cells, const std::string& fault, const std::string& driver) {
-  for (const FaultSupport& one : cells)
+  for (const FaultSupport& one : cells) {
     if (one.fault == fault && one.driver == driver) return one;
+  }
   throw std::runtime_error(fault + " on " + driver + " is not listed");
 }
 

@@ -17,7 +17,8 @@ using scenario::Fault;
 history::RunRecord run_with(std::vector<Fault> faults, std::optional<language::TimeSpan> give_up_after = {}) {
   scenario::Scenario scenario = scenario::load_scenario(SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml");
   scenario.faults = std::move(faults);
-  scenario.blast_radius = {.nodes = 3, .roles = {language::Role::worker, language::Role::control_plane, language::Role::etcd}, .objects = {"Node"}};
+  scenario.blast_radius = {
+      .nodes = 3, .roles = {language::Role::worker, language::Role::control_plane, language::Role::etcd}, .objects = {"Node"}};
   scenario.controllers = scenario::load_scenario(conformance("node-loss")).controllers;
   scenario.expect = {};
   scenario.expect.guarantees = {"nothing_left_behind"};
@@ -58,8 +59,10 @@ TEST(FaultSchedule, GivesUpOnlyOnAClusterThatIsBroken) {
 }
 
 TEST(FaultSchedule, TakesNoClusterForRecoveredWhoseApiOrControllerManagerStaysAway) {
-  for (const auto& [fault, missing] : {std::pair(optional_fault("destroy_machine", "all_control_planes"), "api_servers_ready 0 of 1"),
-                                       std::pair(lasting(optional_fault("stop_process", "all_control_planes", "kube_controller_manager"), 119s), "controller_managers_leading 0 of 1")}) {
+  for (const auto& [fault, missing] :
+       {std::pair(optional_fault("destroy_machine", "all_control_planes"), "api_servers_ready 0 of 1"),
+        std::pair(lasting(optional_fault("stop_process", "all_control_planes", "kube_controller_manager"), 119s),
+                  "controller_managers_leading 0 of 1")}) {
     scenario::Scenario scenario = scenario::load_scenario(SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml");
     scenario.faults = {fault};
     scenario.blast_radius.roles = {language::Role::control_plane, language::Role::etcd};
@@ -76,7 +79,8 @@ TEST(FaultSchedule, GoesOnWithoutAFaultThatCannotBeMadeOnlyIfItIsOptional) {
     Fault impossible = optional_fault("kill_process", "etcd_leader", "etcd");
     impossible.after = rounded(4s);
     impossible.is_optional = is_optional;
-    const history::RunRecord record = run_with({lasting(optional_fault("power_off", "control_plane_0"), 6s), impossible, optional_fault("kill_process", "worker_1", "kubelet")});
+    const history::RunRecord record = run_with(
+        {lasting(optional_fault("power_off", "control_plane_0"), 6s), impossible, optional_fault("kill_process", "worker_1", "kubelet")});
     const check::Judgement judgement = check::judge(record);
     EXPECT_EQ(history::fault_intervals(record.events).size(), is_optional ? 2U : 1U);
     EXPECT_EQ(named(judgement, "record_complete").verdict, is_optional ? Verdict::pass : Verdict::unknown);

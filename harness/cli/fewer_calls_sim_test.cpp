@@ -37,15 +37,22 @@ TEST(ChosenCalls, AreCountedOverAllApiServers) {
 TEST(ChosenCalls, AreReadAlikeByEditorsAndTheLoader) {
   const auto rule = std::get<language::TextRule>(fault::with_keys_to_choose_calls({}).front().rule);
   const std::regex pattern{std::string(rule.pattern)};
-  for (const char* text : {"patch nodes", "patch nodes,create pods/eviction", "get leases,  list pods"}) EXPECT_TRUE(rule.matches(text) && std::regex_match(text, pattern)) << text;
-  for (const char* text : {"", "nodes", "PATCH nodes", "patch Nodes", "put nodes", "patch nodes,", "patch nodes, ", "patch nodes/", "patch a/b/c", "get/ pods"}) EXPECT_FALSE(rule.matches(text) || std::regex_match(text, pattern)) << text;
+  for (const char* text : {"patch nodes", "patch nodes,create pods/eviction", "get leases,  list pods"}) {
+    EXPECT_TRUE(rule.matches(text) && std::regex_match(text, pattern)) << text;
+  }
+  for (const char* text : {"", "nodes", "PATCH nodes", "patch Nodes", "put nodes", "patch nodes,", "patch nodes, ", "patch nodes/",
+                           "patch a/b/c", "get/ pods"}) {
+    EXPECT_FALSE(rule.matches(text) || std::regex_match(text, pattern)) << text;
+  }
 }
 
 TEST(Shrinker, EndsWithTheOneCallThatMatters) {
   const Scenario day = node_loss_on(explore::Day::crashes);
   const CallsHit at_first = hit_by(day);
   explore::Shrinker shrinker(day, explore::plan_trial(day, {}).timer_value, 1, at_first);
-  const auto fails = [](const CallsHit& hit) { return std::ranges::any_of(hit, [](const auto& of_fault) { return of_fault.second.contains("patch nodes"); }); };
+  const auto fails = [](const CallsHit& hit) {
+    return std::ranges::any_of(hit, [](const auto& of_fault) { return of_fault.second.contains("patch nodes"); });
+  };
   ASSERT_TRUE(fails(at_first));
   while (shrinker.calls_hit() > 1) {
     const CallsHit hit = hit_by(shrinker.next().value());
@@ -60,7 +67,9 @@ TEST(Shrinker, LeavesOutFaultsThatHitNoCallAtOnce) {
   Scenario scenario = node_loss_on(explore::Day::crashes);
   scenario.faults.insert(scenario.faults.begin(), 5, scenario.faults.front());
   CallsHit hit;
-  for (std::size_t index = 0; index < 6; ++index) hit[scenario.faults[index].id(index)] = index == 3 ? fault::CallCounts{{"patch nodes", 1}} : fault::CallCounts();
+  for (std::size_t index = 0; index < 6; ++index) {
+    hit[scenario.faults[index].id(index)] = index == 3 ? fault::CallCounts{{"patch nodes", 1}} : fault::CallCounts();
+  }
   explore::Shrinker shrinker(scenario, explore::plan_trial(scenario, {}).timer_value, 1, hit);
   EXPECT_EQ(shrinker.next().value().faults.size(), scenario.faults.size() - 5);
 }
@@ -78,7 +87,11 @@ TEST(Shrinker, EndsThoughMoreCallsAreHitThanAllowed) {
 
 TEST(Shrinker, MakesNoChanceCertain) {
   Scenario scenario = scenario::load_scenario(conformance("healer-bad-day"));
-  const auto by_chance = [](const Scenario& tried) { return std::ranges::count_if(tried.faults, [](const scenario::Fault& fault) { return fault.settings.share("chance").value_or(runtime::Ratio{1, 1}) != runtime::Ratio{1, 1}; }); };
+  const auto by_chance = [](const Scenario& tried) {
+    return std::ranges::count_if(tried.faults, [](const scenario::Fault& fault) {
+      return fault.settings.share("chance").value_or(runtime::Ratio{1, 1}) != runtime::Ratio{1, 1};
+    });
+  };
   ASSERT_GT(by_chance(scenario), 0);
   explore::Shrinker shrinker(scenario, explore::plan_trial(scenario, {}).timer_value);
   while (const auto next = shrinker.next()) {

@@ -81,7 +81,8 @@ CLI::Validator one_of(std::vector<std::string> choices);
 /// @param target  an Enum, or an optional one
 /// @param only    the values to accept; empty: all
 template <class Enum, class Target>
-CLI::Option* add_choice(CLI::App& command, const std::string& name, Target& target, const std::string& help, const std::vector<Enum>& only = {}) {
+CLI::Option* add_choice(CLI::App& command, const std::string& name, Target& target, const std::string& help,
+                        const std::vector<Enum>& only = {}) {
   std::vector<std::string> choices;
   for (const auto& word : words(Enum{})) {
     if (only.empty() || std::ranges::count(only, word.value) > 0) choices.emplace_back(word.text);

@@ -20,8 +20,7 @@ namespace {
 namespace fs = std::filesystem;
 using runtime::WallTime;
 
-int gate_exit_code(gate::Answer answer) { return answer == gate::Answer::pass ? 0 : answer == gate::Answer::fail ? 1
-                                                                                                                 : 2; }
+int gate_exit_code(gate::Answer answer) { return answer == gate::Answer::pass ? 0 : answer == gate::Answer::fail ? 1 : 2; }
 
 gate::Statement statement_of(const gate::Template& subject, const gate::PolicyScope& scope, gate::Decision decision, WallTime judged_at) {
   const gate::Policy& policy = scope.policy();
@@ -48,12 +47,21 @@ void make_folder(const std::string& folder) {
 
 /// Hours of runs that then do not count would help nobody.
 void check_runs_would_count(const GateCommand& command, const gate::Policy& policy) {
-  if (!policy.binaries.empty() && command.assets.empty()) throw UsageError("--assets: is missing; " + policy.file + " takes runs of real binaries alone, so --run needs the folder that holds them");
+  if (!policy.binaries.empty() && command.assets.empty()) {
+    throw UsageError("--assets: is missing; " + policy.file +
+                     " takes runs of real binaries alone, so --run needs the folder that holds them");
+  }
   if (policy.run_keys.empty()) return;
-  if (command.run_key.empty()) throw UsageError("--sign-with: is missing; " + policy.file + " takes signed runs alone, so --run needs the private key for them");
+  if (command.run_key.empty()) {
+    throw UsageError("--sign-with: is missing; " + policy.file + " takes signed runs alone, so --run needs the private key for them");
+  }
   const std::string id = signing_key(command.run_key, "--sign-with").public_half().id();
-  const bool is_known = std::any_of(policy.run_keys.begin(), policy.run_keys.end(), [&id](const std::string& pem) { return gate::read_public_key(pem).value().id() == id; });
-  if (!is_known) throw UsageError("--sign-with: " + command.run_key + " is none of the keys that " + policy.file + " takes runs from; expected one of its runs_signed_by");
+  const bool is_known = std::any_of(policy.run_keys.begin(), policy.run_keys.end(),
+                                    [&id](const std::string& pem) { return gate::read_public_key(pem).value().id() == id; });
+  if (!is_known) {
+    throw UsageError("--sign-with: " + command.run_key + " is none of the keys that " + policy.file +
+                     " takes runs from; expected one of its runs_signed_by");
+  }
 }
 
 /// Those of the folders that are there.
@@ -71,7 +79,9 @@ void tell_decision(const GateCommand& command, const Gated& gated, const gate::D
   if (command.json) {
     Json answer = answer_as_json(gated.files(), decision);
     answer.update(gated.account_as_json());
-    for (const gate::LeftOut& one : gated.mistakes().empty() ? gated.scope().left_out() : std::vector<gate::LeftOut>()) answer["leftOut"].push_back(one.name);
+    for (const gate::LeftOut& one : gated.mistakes().empty() ? gated.scope().left_out() : std::vector<gate::LeftOut>()) {
+      answer["leftOut"].push_back(one.name);
+    }
     std::cout << answer.dump(2, ' ', true, Json::error_handler_t::replace) << std::endl;
     return;
   }
@@ -131,7 +141,8 @@ int gate(const Installation& installation, GateCommand command) {
   gate::Statement statement = statement_of(gated->files(), scope, std::move(decision), judged_at);
   gated->complete(statement);
   history::write_whole_file(command.statement, gate::sign_statement(gate::to_json(statement), *key));
-  notes << "\nsigned   " << runtime::printable(command.statement) << ", which holds until " << runtime::format_rfc3339(statement.expires) << std::endl;
+  notes << "\nsigned   " << runtime::printable(command.statement) << ", which holds until " << runtime::format_rfc3339(statement.expires)
+        << std::endl;
   return 0;
 }
 

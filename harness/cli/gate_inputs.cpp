@@ -19,8 +19,12 @@ namespace {
 std::vector<catalog::TemplateVersion> versions_for_upgrades(const Candidate& candidate, const std::string& given) {
   namespace fs = std::filesystem;
   runtime::RealDisk disk;
-  const std::string root = given.empty() ? fs::canonical(candidate.files.directory).parent_path() : fs::weakly_canonical(fs::absolute(given));
-  if (given.empty() && !fs::exists(root + "/config.yml")) throw UsageError("--catalog: is missing; the policy asks for upgrades, and " + candidate.files.directory + " lies in no catalog with earlier versions");
+  const std::string root =
+      given.empty() ? fs::canonical(candidate.files.directory).parent_path() : fs::weakly_canonical(fs::absolute(given));
+  if (given.empty() && !fs::exists(root + "/config.yml")) {
+    throw UsageError("--catalog: is missing; the policy asks for upgrades, and " + candidate.files.directory +
+                     " lies in no catalog with earlier versions");
+  }
   const auto read = catalog::read_catalog(disk, root);
   if (!read) throw UsageError("--catalog: " + read.error().message);
   const auto found = catalog::find_template(read.value(), read.value().templates.size() == 1 ? "" : candidate.files.title);
@@ -40,7 +44,8 @@ Candidate read_candidate(const std::string& directory) {
     return candidate;
   }
   runtime::RealDisk disk;
-  const catalog::TemplateVersion read = catalog::read_version_to_publish(disk, std::filesystem::canonical(directory), directory.substr(0, directory.find_last_not_of('/') + 1));
+  const catalog::TemplateVersion read = catalog::read_version_to_publish(disk, std::filesystem::canonical(directory),
+                                                                         directory.substr(0, directory.find_last_not_of('/') + 1));
   std::vector<std::string>& mistakes = candidate.mistakes;
   for (const catalog::Problems& problems : {read.problems, catalog::try_answers(read)}) {
     for (const catalog::Problem& problem : problems) {
@@ -53,8 +58,11 @@ Candidate read_candidate(const std::string& directory) {
   candidate.version = read.version;
   candidate.release = read.release();
   if (candidate.release.empty()) return candidate;
-  if (!runtime::parse_version(candidate.release)) mistakes.push_back(directory + ": skidpad.dev/release: \"" + candidate.release + "\" is not a release; expected one such as v1.33.12");
-  else if (!candidate.release.starts_with('v')) candidate.release.insert(0, "v");
+  if (!runtime::parse_version(candidate.release)) {
+    mistakes.push_back(directory + ": skidpad.dev/release: \"" + candidate.release + "\" is not a release; expected one such as v1.33.12");
+  } else if (!candidate.release.starts_with('v')) {
+    candidate.release.insert(0, "v");
+  }
   return candidate;
 }
 
@@ -70,12 +78,15 @@ std::vector<gate::Finding> findings_without_runs(const gate::TemplateTrials& tri
   std::map<std::pair<std::string, std::string>, std::set<std::string>> sets_of;
   for (const gate::AnsweredTemplate& set : trials.sets) {
     for (const catalog::Problem& error : set.errors) sets_of[{"template_mistake", catalog::to_text(error)}].insert(set.name);
-    for (const catalog::Flaw& flaw : gate::flaws_of(set.blueprint, wanted)) sets_of[{flaw.rule, catalog::to_text(flaw.problem)}].insert(set.name);
+    for (const catalog::Flaw& flaw : gate::flaws_of(set.blueprint, wanted)) {
+      sets_of[{flaw.rule, catalog::to_text(flaw.problem)}].insert(set.name);
+    }
   }
   std::vector<gate::Finding> findings;
   for (const auto& [flaw, sets] : sets_of) {
     const bool is_general = sets.contains("") || (sets.size() > 1 && sets.size() == trials.sets.size());
-    findings.push_back({gate::Finding::Kind::refused, flaw.first, flaw.second + (is_general ? "" : " (with the answers " + runtime::joined(sets, ", ") + ")"), ""});
+    findings.push_back({gate::Finding::Kind::refused, flaw.first,
+                        flaw.second + (is_general ? "" : " (with the answers " + runtime::joined(sets, ", ") + ")"), ""});
   }
   return findings;
 }
@@ -89,18 +100,26 @@ std::vector<std::string> template_arguments(const gate::TemplateTrials& trials, 
   return arguments;
 }
 
-gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate, std::optional<gate::TemplateTrials> trials, const std::vector<std::string>& results, const gate::Statement* verified) {
+gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate,
+                           std::optional<gate::TemplateTrials> trials, const std::vector<std::string>& results,
+                           const gate::Statement* verified) {
   // A template whose version is no release of Kubernetes may name one in the image of its API server.
-  const std::string release = trials && !trials->sets.front().blueprint.release.empty() ? trials->sets.front().blueprint.release : candidate.release;
-  if (release.empty() && std::find(policy.releases.begin(), policy.releases.end(), gate::own_release) != policy.releases.end())
-    throw UsageError("--template: " + candidate.files.directory + ": names no release of Kubernetes, for which " + policy.file + " asks; expected a version such as v1.33.12-1 in its .catalog block, or the label skidpad.dev/release");
+  const std::string release =
+      trials && !trials->sets.front().blueprint.release.empty() ? trials->sets.front().blueprint.release : candidate.release;
+  if (release.empty() && std::find(policy.releases.begin(), policy.releases.end(), gate::own_release) != policy.releases.end()) {
+    throw UsageError("--template: " + candidate.files.directory + ": names no release of Kubernetes, for which " + policy.file +
+                     " asks; expected a version such as v1.33.12-1 in its .catalog block, or the label skidpad.dev/release");
+  }
   const auto why_never = [all = fault_support()](const std::string& driver, std::string_view fault) {
-    const auto found = std::find_if(all.begin(), all.end(), [&](const FaultSupport& one) { return one.support == Support::no && one.fault == fault && one.driver == driver; });
+    const auto found = std::find_if(all.begin(), all.end(), [&](const FaultSupport& one) {
+      return one.support == Support::no && one.fault == fault && one.driver == driver;
+    });
     return found == all.end() ? "" : runtime::joined(found->reasons, "; ");
   };
   gate::ScopeOptions options{.scenario_folder = installation.scenario_folder, .template_release = release, .why_never = why_never};
   if (trials) options.trials = std::make_shared<gate::TemplateTrials>(std::move(*trials));
-  options.earlier = verified != nullptr ? gate::scenarios_of_verdict(*verified, results, installation.scenario_folder) : gate::pinned_scenarios(policy, results);
+  options.earlier = verified != nullptr ? gate::scenarios_of_verdict(*verified, results, installation.scenario_folder)
+                                        : gate::pinned_scenarios(policy, results);
   if (verified != nullptr) {
     options.takes_any_release = !verified->basis;
     for (const gate::ShownRun& run : verified->runs) options.signed_scenarios.insert(run.name.substr(0, run.name.find(',')));

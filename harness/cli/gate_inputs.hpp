@@ -41,6 +41,8 @@ std::vector<std::string> template_arguments(const gate::TemplateTrials& trials, 
 /// Throws UsageError, but not for idle keys.
 /// @param results   folders whose runs may have copies of bundled scenarios as they once were
 /// @param verified  the statement that is being verified, if any: the policy means what it did when that was signed
-gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate, std::optional<gate::TemplateTrials> trials = {}, const std::vector<std::string>& results = {}, const gate::Statement* verified = nullptr);
+gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate,
+                           std::optional<gate::TemplateTrials> trials = {}, const std::vector<std::string>& results = {},
+                           const gate::Statement* verified = nullptr);
 
 }  // namespace skidpad::cli

@@ -1,5 +1,6 @@
 /// @file gate_lab_testing.hpp
-/// For tests of the gate: a template, a policy, two signed runs on the simulator and a signed verdict about them, in a folder that goes with its owner.
+/// For tests of the gate: a template, a policy, two signed runs on the simulator and a signed verdict about them, in a folder that goes
+/// with its owner.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -64,7 +65,9 @@ deadline: "5m"
   GateLab& operator=(const GateLab&) = delete;
 
   std::string path(const std::string& name) const { return folder_ + "/" + name; }
-  std::string run_path(std::uint64_t seed, const std::string& file = "") const { return path("results/" + std::to_string(seed)) + (file.empty() ? "" : "/" + file); }
+  std::string run_path(std::uint64_t seed, const std::string& file = "") const {
+    return path("results/" + std::to_string(seed)) + (file.empty() ? "" : "/" + file);
+  }
   std::string read(const std::string& name) const { return gate::read_bytes(path(name)); }
   void write(const std::string& name, const std::string& text) const {
     std::filesystem::create_directories(std::filesystem::path(path(name)).parent_path());
@@ -80,7 +83,8 @@ deadline: "5m"
   std::string policy(const std::string& more = "run_age_max: 7d\n") const {
     std::string pem = key.public_half().pem();
     pem = pem.substr(pem.find('\n') + 1);
-    return "scenarios: [./small-crash.yaml]\ndrivers: [sim]\nseeds: [1, 2]\nruns_signed_by: [" + pem.substr(0, pem.find('\n')) + "]\n" + more;
+    return "scenarios: [./small-crash.yaml]\ndrivers: [sim]\nseeds: [1, 2]\nruns_signed_by: [" + pem.substr(0, pem.find('\n')) + "]\n" +
+           more;
   }
   /// So that what the recorded files themselves say is seen.
   void trust_unsigned_runs() const { write("policy.yaml", "scenarios: [./small-crash.yaml]\ndrivers: [sim]\nseeds: [1, 2]\n"); }
@@ -130,7 +134,11 @@ deadline: "5m"
   }
 
   GateCommand command(const std::string& key_name) const {
-    return {.subject = path("template"), .policy = path("policy.yaml"), .results = {path("results")}, .key = path(key_name), .statement = path("verdict.json")};
+    return {.subject = path("template"),
+            .policy = path("policy.yaml"),
+            .results = {path("results")},
+            .key = path(key_name),
+            .statement = path("verdict.json")};
   }
   Said gate() const {
     return heard([&] { return cli::gate(installation(), command("ci.key")); });
@@ -154,7 +162,10 @@ deadline: "5m"
     return heard([&] { return cli::publish(installation(), {.catalog = path("catalog"), .evidence = command("ci.pub")}); });
   }
   Said withdraw(const std::string& version) const {
-    return heard([&] { return cli::withdraw({.catalog = path("catalog"), .name = "k8s", .version = version, .reason = "loses writes", .key = path("ci.key")}); });
+    return heard([&] {
+      return cli::withdraw(
+          {.catalog = path("catalog"), .name = "k8s", .version = version, .reason = "loses writes", .key = path("ci.key")});
+    });
   }
 
   gate::PrivateKey key = gate::make_private_key();

@@ -28,8 +28,9 @@ std::string_view word_of(Kind kind) {
   return "";
 }
 
-std::string_view word_of(gate::Answer answer) { return answer == gate::Answer::pass ? "PASS" : answer == gate::Answer::fail ? "FAIL"
-                                                                                                                            : "NOT ENOUGH EVIDENCE"; }
+std::string_view word_of(gate::Answer answer) {
+  return answer == gate::Answer::pass ? "PASS" : answer == gate::Answer::fail ? "FAIL" : "NOT ENOUGH EVIDENCE";
+}
 
 void print_answer(gate::Answer answer, const gate::Template& subject, std::ostream& out) {
   runtime::print_line(out, std::string(word_of(answer)) + "  " + subject.name + " (" + subject.digest.substr(0, 12) + ")");
@@ -48,16 +49,24 @@ void print_findings(const gate::Decision& decision, std::ostream& out) {
       for (const std::string& cause : std::exchange(causes[findings[i]->directory], {})) runtime::print_line(out, "           " + cause);
       if (!findings[i]->directory.empty()) out << "           " << runtime::printable(findings[i]->directory) << "\n";
     }
-    if (findings.size() > shown_alike_max) out << word_of(key.first) << "  " << key.second << ": and " << findings.size() - shown_alike_max << " more\n";
+    if (findings.size() > shown_alike_max) {
+      out << word_of(key.first) << "  " << key.second << ": and " << findings.size() - shown_alike_max << " more\n";
+    }
   }
 }
 
 void print_basis(const gate::Basis& basis, const gate::PolicyScope& scope, std::ostream& out) {
-  for (const auto& [kind, count] : basis) runtime::print_line(out, "rests on " + gate::describe(kind, count, scope.trials() == nullptr && scope.template_release().empty() ? kind.release : scope.template_release()));
+  for (const auto& [kind, count] : basis) {
+    runtime::print_line(
+        out, "rests on " +
+                 gate::describe(kind, count,
+                                scope.trials() == nullptr && scope.template_release().empty() ? kind.release : scope.template_release()));
+  }
   std::map<std::string, std::vector<std::string>> by_reason;
   for (const gate::LeftOut& one : scope.left_out()) by_reason[one.reason].push_back(one.name);
   for (const auto& [reason, names] : by_reason) {
-    runtime::print_line(out, "left out " + names.front() + (names.size() > 1 ? ", and " + std::to_string(names.size() - 1) + " more" : "") + ": " + reason);
+    runtime::print_line(
+        out, "left out " + names.front() + (names.size() > 1 ? ", and " + std::to_string(names.size() - 1) + " more" : "") + ": " + reason);
   }
 }
 
@@ -76,16 +85,25 @@ void print_decision(const gate::Decision& decision, const gate::Template& subjec
 void print_coverage(const gate::Coverage& coverage, std::ostream& out) {
   std::vector<std::string> sets;
   for (const auto& [name, answers] : coverage.answers) sets.push_back(name);
-  if (!coverage.not_run.empty()) runtime::print_line(out, "rests on the release alone: " + coverage.not_run);
-  else runtime::print_line(out, "rests on clusters made from the template, with " + (sets.empty() ? "its default answers" : "the answers " + runtime::joined(sets, ", ")));
-  for (const auto& [from, digest] : coverage.upgrades_from) runtime::print_line(out, "rests on the upgrade from " + from + " (" + digest.substr(0, 12) + "), and back");
+  if (!coverage.not_run.empty()) {
+    runtime::print_line(out, "rests on the release alone: " + coverage.not_run);
+  } else {
+    runtime::print_line(out, "rests on clusters made from the template, with " +
+                                 (sets.empty() ? "its default answers" : "the answers " + runtime::joined(sets, ", ")));
+  }
+  for (const auto& [from, digest] : coverage.upgrades_from) {
+    runtime::print_line(out, "rests on the upgrade from " + from + " (" + digest.substr(0, 12) + "), and back");
+  }
   std::map<std::pair<std::string, std::string>, std::vector<std::string>> fields_of;
   for (const gate::UntestedPart& part : coverage.untested) {
     const std::string reason = part.reason + (part.answers.empty() ? "" : "; with the answers " + runtime::joined(part.answers, ", "));
     if (part.field == "*") fields_of[{"", reason}].push_back(part.service);
     else fields_of[{part.service, reason}].push_back(part.field);
   }
-  for (const auto& [key, fields] : fields_of) runtime::print_line(out, "untested " + (key.first.empty() ? "" : key.first + ": ") + runtime::joined(fields, ", ") + " (" + key.second + ")");
+  for (const auto& [key, fields] : fields_of) {
+    runtime::print_line(
+        out, "untested " + (key.first.empty() ? "" : key.first + ": ") + runtime::joined(fields, ", ") + " (" + key.second + ")");
+  }
 }
 
 void print_mistakes(const gate::Template& subject, const std::vector<Finding>& mistakes, std::ostream& out) {
@@ -95,10 +113,15 @@ void print_mistakes(const gate::Template& subject, const std::vector<Finding>& m
 }
 
 Json answer_as_json(const gate::Template& subject, const gate::Decision& decision) {
-  Json json = {{"answer", word_of(decision.answer)}, {"template", {{"name", subject.name}, {"digest", subject.digest}}}, {"findings", Json::array()}, {"missing", Json::array()}, {"leftOut", Json::array()}};
+  Json json = {{"answer", word_of(decision.answer)},
+               {"template", {{"name", subject.name}, {"digest", subject.digest}}},
+               {"findings", Json::array()},
+               {"missing", Json::array()},
+               {"leftOut", Json::array()}};
   for (const Finding& finding : decision.findings) {
     const std::string_view kind = word_of(finding.kind);
-    json["findings"].push_back({{"kind", kind.substr(0, kind.find(' '))}, {"name", finding.name}, {"what", finding.what}, {"directory", finding.directory}});
+    json["findings"].push_back(
+        {{"kind", kind.substr(0, kind.find(' '))}, {"name", finding.name}, {"what", finding.what}, {"directory", finding.directory}});
   }
   for (const gate::Cell& cell : decision.missing) json["missing"].push_back(gate::to_text(cell));
   json["restsOn"] = gate::to_json(decision.basis);

@@ -41,7 +41,9 @@ kubernetes:
     static const GateLab made;
     return made;
   }
-  static void ask(const GateLab& of, const std::string& more) { of.write("policy.yaml", "scenarios: [./small-crash.yaml]\ndrivers: [sim]\n" + more); }
+  static void ask(const GateLab& of, const std::string& more) {
+    of.write("policy.yaml", "scenarios: [./small-crash.yaml]\ndrivers: [sim]\n" + more);
+  }
   static void expect_said(const Said& said, int code, const std::string& text) {
     EXPECT_EQ(said.code, code) << said.text;
     EXPECT_NE(said.text.find(text), std::string::npos) << text << " is not in\n" + said.text;
@@ -55,14 +57,18 @@ TEST_F(TemplateGate, StopsBrokenTemplatesByNameWithoutARun) {
       {settings, "6443", "6444", "health_check", "rancher-compose.yml:9: kubernetes.health_check.port"},
       {settings, "recreateOnQuorum", "recreate", "etcd_strategy", "rancher-compose.yml:5: etcd.health_check.strategy"},
       {settings, "    strategy: recreateOnQuorum\n", "", "etcd_strategy", "the default"},
-      {settings, "quorum: 2", "quorum: 1", "etcd_quorum", "rancher-compose.yml:6: etcd.health_check.recreate_on_quorum_strategy_config.quorum"},
-      {services, "kubernetes:", "a: {image: kubelet}\nb: {image: kube-proxy}\nc: {image: kube-scheduler}\nkubernetes:", "scale", "kube-controller-manager: no service runs it"},
+      {settings, "quorum: 2", "quorum: 1", "etcd_quorum",
+       "rancher-compose.yml:6: etcd.health_check.recreate_on_quorum_strategy_config.quorum"},
+      {services, "kubernetes:", "a: {image: kubelet}\nb: {image: kube-proxy}\nc: {image: kube-scheduler}\nkubernetes:", "scale",
+       "kube-controller-manager: no service runs it"},
       {services, "etcd:3.5.21", "etcd:2.2.5", "wrong_image", "docker-compose.yml:2: etcd.image"},
       {services, "k8s:v1.32.13", "kube-proxy:v1.32.13", "wrong_image", "is the image of kube-proxy"},
       {services, "kubernetes:", "a: {image: 'kube-scheduler:v1.33.1'}\nkubernetes:", "wrong_image", "expected v1.31 to v1.32"},
-      {services, "kubernetes:", "a: {image: kube-scheduler, command: --leader-elect-renew-deadline=20s}\nkubernetes:", "refused_flag", "exits at once"},
+      {services, "kubernetes:", "a: {image: kube-scheduler, command: --leader-elect-renew-deadline=20s}\nkubernetes:", "refused_flag",
+       "exits at once"},
       {services, "etcd:3.5.21", "etcd:3.5.21\n  environment: {ETCD_HEARTBEAT_INTERVAL: 300}", "refused_flag", "at least 5 times"},
-      {settings, "health_check: {port: 6443}", "helth_check: {port: 6443}", "misspelled_key", "rancher-compose.yml:9: kubernetes.helth_check"},
+      {settings, "health_check: {port: 6443}", "helth_check: {port: 6443}", "misspelled_key",
+       "rancher-compose.yml:9: kubernetes.helth_check"},
       {settings, "max: 3", "max: 4", "etcd_quorum", "expected at least 3"},
       {services, "--cloud-provider=aws", "--insecure-port=0", "refused_flag", "docker-compose.yml:5: kubernetes.command.--insecure-port"},
       {settings, "v1.32.13", "v1.33.1", "refused_flag", "cloud-provider was removed after v1.32"},
@@ -143,7 +149,8 @@ TEST_F(TemplateGate, AsksForTheUpgradeFromEachVersionThatIsAllowed) {
   lab.write(settings, lab.read(settings) + "  upgrade_from: '>=1.30.0 !1.31.1'\n");
   ask(lab, "upgrades: true\n");
   Json answer = lab.gate_as_json();
-  EXPECT_EQ(answer["missing"], Json::array({"small-crash, sim, v1.32.13, seed 1", "template-upgrade, sim, from v1.31.2, seed 1", "template-upgrade, sim, from v1.32.1, seed 1"}));
+  EXPECT_EQ(answer["missing"], Json::array({"small-crash, sim, v1.32.13, seed 1", "template-upgrade, sim, from v1.31.2, seed 1",
+                                            "template-upgrade, sim, from v1.32.1, seed 1"}));
   EXPECT_NE(answer["untested"].dump().find("upgrade_from.v1.30.1"), std::string::npos) << "it skips a minor release";
 }
 

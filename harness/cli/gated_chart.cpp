@@ -16,7 +16,9 @@ namespace {
 class GatedChart final : public Gated {
  public:
   GatedChart(const Installation& installation, GateCommand& command)
-      : package_(scenario::read_package(command.chart)), files_(files_of_package(package_, command.chart)), has_assets_(!command.assets.empty()) {
+      : package_(scenario::read_package(command.chart)),
+        files_(files_of_package(package_, command.chart)),
+        has_assets_(!command.assets.empty()) {
     namespace fs = std::filesystem;
     const scenario::ChartIdentity& identity = package_.identity;
     if (command.results.empty()) command.results = {"run/gate/" + identity.name + "-" + identity.version};
@@ -32,7 +34,9 @@ class GatedChart final : public Gated {
     for (const auto& [file, text] : scenario::value_sets_of(command.chart, package_)) unused_values_.insert(fs::path(file).filename());
     for (const gate::Cell& cell : scope_->cells()) {
       for (const scenario::InstallEntry& entry : scope_->find(cell.scenario)->scenario.install) {
-        for (const std::string& file : entry.helm ? entry.helm->values : std::vector<std::string>()) unused_values_.erase(fs::path(file).filename());
+        for (const std::string& file : entry.helm ? entry.helm->values : std::vector<std::string>()) {
+          unused_values_.erase(fs::path(file).filename());
+        }
       }
     }
   }
@@ -47,7 +51,9 @@ class GatedChart final : public Gated {
   void conclude(const gate::ExpectedRuns& /*expected*/, gate::Decision& decision) override {
     account_ = gate::account_of_chart(*scope_, decision);
     account_.update({{"name", package_.identity.name}, {"version", package_.identity.version}});
-    for (const std::string& file : unused_values_) account_["untested"].push_back("ci/" + file + ": no scenario of the policy has these values");
+    for (const std::string& file : unused_values_) {
+      account_["untested"].push_back("ci/" + file + ": no scenario of the policy has these values");
+    }
     if (decision.answer == gate::Answer::pass) look_for_upgrade(decision);
     if (policy_.redundancy) insist_on_redundancy(decision);
   }
@@ -89,7 +95,8 @@ class GatedChart final : public Gated {
     }
     const Json& trials = account_["trials"];
     if (decision.answer != gate::Answer::pass || std::find(trials.begin(), trials.end(), "node") != trials.end()) return;
-    decision.findings.push_back({gate::Finding::Kind::missing, "redundancy", "no scenario loses a node; expected one whose only fault is power_off", ""});
+    decision.findings.push_back(
+        {gate::Finding::Kind::missing, "redundancy", "no scenario loses a node; expected one whose only fault is power_off", ""});
     decision.answer = gate::Answer::not_enough;
   }
 
@@ -106,6 +113,8 @@ class GatedChart final : public Gated {
 
 }  // namespace
 
-std::unique_ptr<Gated> gated_chart(const Installation& installation, GateCommand& command) { return std::make_unique<GatedChart>(installation, command); }
+std::unique_ptr<Gated> gated_chart(const Installation& installation, GateCommand& command) {
+  return std::make_unique<GatedChart>(installation, command);
+}
 
 }  // namespace skidpad::cli

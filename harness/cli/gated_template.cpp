@@ -16,18 +16,25 @@ class GatedTemplate final : public Gated {
   GatedTemplate(const Installation& installation, const GateCommand& command) : candidate_(read_candidate(command.subject)) {
     check_verdict_keeps_digest(command);
     const gate::Policy policy = gate::read_policy(command.policy);
-    if (policy.redundancy) throw UsageError(gate::mistake_at(policy, *policy.redundancy, "is for a chart; expected survives_loss_of for a template"));
-    for (const std::string& mistake : candidate_.mistakes) mistakes_.push_back({gate::Finding::Kind::refused, "template_mistake", mistake, ""});
+    if (policy.redundancy) {
+      throw UsageError(gate::mistake_at(policy, *policy.redundancy, "is for a chart; expected survives_loss_of for a template"));
+    }
+    for (const std::string& mistake : candidate_.mistakes) {
+      mistakes_.push_back({gate::Finding::Kind::refused, "template_mistake", mistake, ""});
+    }
     if (!mistakes_.empty()) return;
     std::vector<std::string> earlier_results = command.results;
     std::erase_if(earlier_results, [](const std::string& folder) {
       std::error_code ignored;
       return !std::filesystem::is_directory(folder, ignored);
     });
-    const auto make_scope = [&] { return scope_of(installation, policy, candidate_, read_trials(policy, candidate_, command.catalog), earlier_results); };
+    const auto make_scope = [&] {
+      return scope_of(installation, policy, candidate_, read_trials(policy, candidate_, command.catalog), earlier_results);
+    };
     scope_ = std::make_unique<gate::PolicyScope>(make_scope());
     if (candidate_.is_plain_folder()) {
-      const std::string what = " has no rancher-compose.yml, so it is a plain folder: the verdict names its files, and no cluster is made from them";
+      const std::string what =
+          " has no rancher-compose.yml, so it is a plain folder: the verdict names its files, and no cluster is made from them";
       runtime::print_line(std::cerr, "note: " + candidate_.files.directory + what);
     }
     mistakes_ = findings_without_runs(*scope_->trials(), scope_->wanted_survivals());
@@ -52,10 +59,11 @@ class GatedTemplate final : public Gated {
   static void check_verdict_keeps_digest(const GateCommand& command) {
     namespace fs = std::filesystem;
     std::error_code ignored;
-    const fs::path verdict = fs::weakly_canonical(fs::absolute(command.statement, ignored), ignored), folder = fs::canonical(command.subject);
+    const fs::path verdict = fs::weakly_canonical(fs::absolute(command.statement, ignored), ignored),
+                   folder = fs::canonical(command.subject);
     if (command.key.empty() || !gate::is_below(verdict, folder) || verdict == folder / gate::statement_file) return;
-    throw UsageError("--out: " + runtime::printable(command.statement) + " would change the template that it signs; expected " + gate::statement_file +
-                     ", or a file outside " + runtime::printable(command.subject));
+    throw UsageError("--out: " + runtime::printable(command.statement) + " would change the template that it signs; expected " +
+                     gate::statement_file + ", or a file outside " + runtime::printable(command.subject));
   }
 
   Candidate candidate_;

@@ -33,7 +33,10 @@ GradedRuns::GradedRuns(const std::string& out, std::string driver, std::uint64_t
   earlier_ = night::read_night(directory_);
   std::vector<night::Cell> cells;
   for (const Wanted& one : wanted_) cells.push_back(cell_of(one.scenario));
-  if (earlier_->header.cells != cells || earlier_->header.skidpad_version != version) throw UsageError("--out: " + directory_ + " holds other runs; expected an empty directory, or one with the same scenarios, driver and seed");
+  if (earlier_->header.cells != cells || earlier_->header.skidpad_version != version) {
+    throw UsageError("--out: " + directory_ +
+                     " holds other runs; expected an empty directory, or one with the same scenarios, driver and seed");
+  }
 }
 
 night::Cell GradedRuns::cell_of(const std::string& scenario) const {
@@ -69,7 +72,8 @@ void GradedRuns::begin(const std::string& cluster, const std::string& release) {
 }
 
 bool GradedRuns::has(const std::string& scenario) const {
-  return earlier_ && std::any_of(earlier_->results.begin(), earlier_->results.end(), [&](const night::RunResult& result) { return result.cell.scenario == scenario; });
+  return earlier_ && std::any_of(earlier_->results.begin(), earlier_->results.end(),
+                                 [&](const night::RunResult& result) { return result.cell.scenario == scenario; });
 }
 
 std::string GradedRuns::directory_of(const std::string& scenario) const {

@@ -1,6 +1,7 @@
 /// @file graded_runs.hpp
 /// Several scenarios, one after the other, on a cluster that is there: one folder for all of them, one page, one grade.
-/// Promise: the folder is that of a night (harness/night/night_folder.hpp), which `skidpad trend` and `serve` read; what is in it already is not run again.
+/// Promise: the folder is that of a night (harness/night/night_folder.hpp), which `skidpad trend` and `serve` read; what is in it already
+/// is not run again.
 #pragma once
 
 #include "harness/night/night_folder.hpp"

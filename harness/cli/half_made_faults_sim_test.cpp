@@ -74,13 +74,16 @@ TEST(Drain, LeavesACordonThatWasThereBefore) {
 
 TEST(Drain, ThatABudgetHoldsEndsTheRunAsUnknownWithinTheDeadline) {
   const std::string workload = "workload: {deployments: [{name: web, image: echo, replicas: 2, available_min: 2}]}";
-  const history::RunRecord record = history::decode_run(run(scenario_with("  - {kind: drain_node, target: worker_with_workload, duration: 20s}", workload), 1).texts, "lab");
+  const history::RunRecord record = history::decode_run(
+      run(scenario_with("  - {kind: drain_node, target: worker_with_workload, duration: 20s}", workload), 1).texts, "lab");
   const check::Judgement judgement = check::judge(record);
   EXPECT_EQ(judgement.verdict, check::Verdict::unknown) << reasons(judgement);
   const history::FaultInterval drain = history::fault_intervals(record.events).at(0);
   EXPECT_TRUE(drain.healed.has_value());
   EXPECT_LT(history::end_time(record) - drain.injected, 3min);
-  for (const char* cause : {"pod default/web-", "PodDisruptionBudget default/web needs 2 healthy pods and has 2"}) EXPECT_NE(judgement.summary.find(cause), std::string::npos) << judgement.summary;
+  for (const char* cause : {"pod default/web-", "PodDisruptionBudget default/web needs 2 healthy pods and has 2"}) {
+    EXPECT_NE(judgement.summary.find(cause), std::string::npos) << judgement.summary;
+  }
 }
 
 /// As `skidpad clean` does it after a killed run, with nothing but the run's Namespace.
@@ -121,7 +124,8 @@ Task<void> undo_what_is_written_down(FaultLab& lab) {
   }
   const FaultLab::State after = co_await lab.state();
   EXPECT_EQ(after, expected);
-  const auto kept = co_await api.get(client::types::config_maps, "default", "theirs"), deleted = co_await api.get(client::types::config_maps, "default", "ours");
+  const auto kept = co_await api.get(client::types::config_maps, "default", "theirs"),
+             deleted = co_await api.get(client::types::config_maps, "default", "ours");
   EXPECT_TRUE(kept.has_value());
   EXPECT_FALSE(deleted.has_value());
 }
@@ -135,7 +139,8 @@ TEST(NodeSettings, DifferInWhatFaultsChangeAndNotInWhatAClusterChangesByItself) 
   const Json before = Json::parse(R"({"metadata": {"labels": {"pool": "a"}, "annotations": {"cni/mac": "1"}}})");
   const Json after = Json::parse(R"({"metadata": {"labels": {"pool": "b"}, "annotations": {"cni/mac": "2", "skidpad.dev/paused": "true"}},
       "spec": {"unschedulable": true, "taints": [{"key": "avoid", "effect": "NoSchedule"}, {"key": "node.kubernetes.io/not-ready", "effect": "NoExecute"}]}})");
-  const std::vector<std::string> expected{"- label pool=a", "+ annotation skidpad.dev/paused=true", "+ cordon", "+ label pool=b", "+ taint avoid:NoSchedule"};
+  const std::vector<std::string> expected{"- label pool=a", "+ annotation skidpad.dev/paused=true", "+ cordon", "+ label pool=b",
+                                          "+ taint avoid:NoSchedule"};
   EXPECT_EQ(cluster::changed_settings(cluster::settings_of(before), cluster::settings_of(after)), expected);
 }
 

@@ -17,7 +17,9 @@ std::optional<explore::Variation> variation_of(Scenario scenario, Day day) {
   return explore::Varier(scenario, explore::plan_trial(scenario, {}).timer_value).on(day, random);
 }
 
-std::optional<explore::Variation> variation_of(const char* name, Day day) { return variation_of(scenario::load_scenario(conformance(name)), day); }
+std::optional<explore::Variation> variation_of(const char* name, Day day) {
+  return variation_of(scenario::load_scenario(conformance(name)), day);
+}
 
 TEST(HardDays, ComeFirstInEveryRoundAndCanBeWrittenDown) {
   for (const Day day : {Day::second_tries, Day::crashes, Day::bad}) {
@@ -46,8 +48,14 @@ TEST(HardDays, KeysThatContradictEachOtherAreRefused) {
     }
     return "";
   };
-  EXPECT_NE(refusal([](auto& faults) { faults[2].settings.set("chance", runtime::Ratio{1, 2}); }).find("faults[2].chance: contradicts `each_once`"), std::string::npos);
-  EXPECT_NE(refusal([](auto& faults) { faults[0].settings.set("how", std::string("events_stop")); }).find("faults[0].each_once: events_stop affects all"), std::string::npos);
+  EXPECT_NE(refusal([](auto& faults) {
+    faults[2].settings.set("chance", runtime::Ratio{1, 2});
+  }).find("faults[2].chance: contradicts `each_once`"),
+            std::string::npos);
+  EXPECT_NE(refusal([](auto& faults) {
+    faults[0].settings.set("how", std::string("events_stop"));
+  }).find("faults[0].each_once: events_stop affects all"),
+            std::string::npos);
   const auto reads_without_each_once = [](auto& faults) {
     faults[0].settings.set("each_once", false);
     faults[0].settings.set("reads_again", true);

@@ -56,7 +56,8 @@ std::vector<CommandGroup> command_groups(const CLI::App& app) {
 }
 
 std::vector<const CLI::Option*> visible_options(const CLI::App& command) {
-  return command.get_options([&command](const CLI::Option* option) { return !option->get_group().empty() && option != command.get_help_ptr(); });
+  return command.get_options(
+      [&command](const CLI::Option* option) { return !option->get_group().empty() && option != command.get_help_ptr(); });
 }
 
 std::string synopsis_of(const CLI::App& command) {
@@ -111,11 +112,15 @@ std::string help_text(const CLI::App& command) {
   std::string text = help_row("", command.get_description(), 0) + "\nUsage: skidpad " + synopsis_of(command) + " [options]\n";
   for (const CommandGroup& group : command_groups(command)) {
     text += "\n" + group.title + ":\n";
-    for (const CLI::App* member : group.commands) text += help_row("  " + member->get_name(), member->get_description(), help_command_column);
+    for (const CLI::App* member : group.commands) {
+      text += help_row("  " + member->get_name(), member->get_description(), help_command_column);
+    }
   }
   if (!arguments.empty()) text += "\nArguments:\n" + arguments;
   text += "\nOptions:\n" + options + help_paragraph(command.get_footer());
-  if (command.get_parent() == nullptr) text += help_paragraph("Start with `skidpad run`. For the options of a command, use `skidpad COMMAND --help`.");
+  if (command.get_parent() == nullptr) {
+    text += help_paragraph("Start with `skidpad run`. For the options of a command, use `skidpad COMMAND --help`.");
+  }
   return text;
 }
 

@@ -11,7 +11,10 @@ namespace {
 TEST(Help, GroupsTheCommandsByTask) {
   const Scratch scratch;
   const std::string help = run_skidpad(scratch, {"--help"}).out;
-  for (const char* part : {"\nRun scenarios:\n  run ", "\nTest every night:\n  matrix ", "\nManage a local cluster:\n  up ", "default driver: process"}) EXPECT_NE(help.find(part), std::string::npos) << part;
+  for (const char* part :
+       {"\nRun scenarios:\n  run ", "\nTest every night:\n  matrix ", "\nManage a local cluster:\n  up ", "default driver: process"}) {
+    EXPECT_NE(help.find(part), std::string::npos) << part;
+  }
   EXPECT_EQ(help.find("  manual "), std::string::npos);
   const Outcome bare = run_skidpad(scratch, {});
   EXPECT_EQ(bare.code, 64);
@@ -53,7 +56,8 @@ TEST(OptionNames, FormerOnesWorkButAreNotAdvertised) {
       const Outcome outcome = run_skidpad(scratch, arguments);
       EXPECT_NE((outcome.out + outcome.error).find(said), std::string::npos) << option << ": " << outcome.error;
     }
-    for (const std::string& shown : {run_skidpad(scratch, {command.front(), "--help"}).out, run_skidpad(scratch, {"__complete", command.front(), "--"}).out}) {
+    for (const std::string& shown :
+         {run_skidpad(scratch, {command.front(), "--help"}).out, run_skidpad(scratch, {"__complete", command.front(), "--"}).out}) {
       EXPECT_NE(shown.find(name), std::string::npos) << shown;
       EXPECT_EQ(shown.find(former_name), std::string::npos) << shown;
     }
@@ -69,7 +73,8 @@ TEST(OptionNames, OutSaysWhereKeysGo) {
 
 TEST(OptionNames, OutNeverReplacesAnInventory) {
   const Scratch scratch;
-  const Outcome outcome = run_skidpad(scratch, {"discover", "--kubeconfig", scratch.path("absent"), "--out", scratch.write("lab.yaml", "reviewed")});
+  const Outcome outcome =
+      run_skidpad(scratch, {"discover", "--kubeconfig", scratch.path("absent"), "--out", scratch.write("lab.yaml", "reviewed")});
   EXPECT_EQ(outcome.code, 64);
   EXPECT_NE(outcome.error.find("already exists"), std::string::npos) << outcome.error;
   EXPECT_EQ(read_text(scratch.path("lab.yaml")), "reviewed");

@@ -35,23 +35,38 @@ int points_of(const KindClues& clues, const std::vector<std::string>& keys, std:
     present.insert(meant);
     points += same.empty() ? points_for_misspelt_key : points_for_key;
   }
-  if (std::ranges::any_of(clues.name_parts, [&](std::string_view part) { return file_name.find(part) != std::string_view::npos; })) points += points_for_file_name;
-  if (std::ranges::any_of(clues.required_keys, [&](std::string_view key) { return !present.contains(key); })) points += points_for_missing_key;
+  if (std::ranges::any_of(clues.name_parts, [&](std::string_view part) { return file_name.find(part) != std::string_view::npos; })) {
+    points += points_for_file_name;
+  }
+  if (std::ranges::any_of(clues.required_keys, [&](std::string_view key) { return !present.contains(key); })) {
+    points += points_for_missing_key;
+  }
   return points;
 }
 
 }  // namespace
 
 std::span<const language::Word<InputKind>> words(InputKind) {
-  static constexpr language::Word<InputKind> all[] = {{InputKind::scenario, "scenario", ""}, {InputKind::matrix, "matrix", ""}, {InputKind::policy, "policy", ""}, {InputKind::inventory, "inventory", ""}};
+  static constexpr language::Word<InputKind> all[] = {{InputKind::scenario, "scenario", ""},
+                                                      {InputKind::matrix, "matrix", ""},
+                                                      {InputKind::policy, "policy", ""},
+                                                      {InputKind::inventory, "inventory", ""}};
   return all;
 }
 
 std::vector<std::string_view> keys_of(InputKind kind) {
   switch (kind) {
-    case InputKind::matrix: return {"releases", "topologies", "scenarios", "controller_tests", "drivers", "profiles", "seeds", "exclude", "retries", "stop_early", "assets", "inventory", "allow_clusters", "workload_image", "cluster"};
-    case InputKind::policy: return {"scenarios", "controller_tests", "drivers", "topologies", "releases", "seeds", "profile", "binaries", "guarantees", "recovery_max", "run_age_max", "valid_for", "runs_signed_by", "answers", "upgrades", "survives_loss_of", "redundancy", "exceptions"};
-    case InputKind::inventory: return {"cluster", "uid", "kubeconfig", "context", "workload_image", "nodes_max", "supervised", "etcd", "etcd_restore", "controller_image", "machines", "upgrade", "rollback", "replaces_nodes", "distribution", "stop_when", "nodes"};
+    case InputKind::matrix:
+      return {"releases", "topologies", "scenarios", "controller_tests", "drivers",        "profiles",       "seeds",  "exclude",
+              "retries",  "stop_early", "assets",    "inventory",        "allow_clusters", "workload_image", "cluster"};
+    case InputKind::policy:
+      return {"scenarios",      "controller_tests", "drivers",    "topologies",       "releases",    "seeds",
+              "profile",        "binaries",         "guarantees", "recovery_max",     "run_age_max", "valid_for",
+              "runs_signed_by", "answers",          "upgrades",   "survives_loss_of", "redundancy",  "exceptions"};
+    case InputKind::inventory:
+      return {
+          "cluster",          "uid",      "kubeconfig", "context",  "workload_image", "nodes_max",    "supervised", "etcd", "etcd_restore",
+          "controller_image", "machines", "upgrade",    "rollback", "replaces_nodes", "distribution", "stop_when",  "nodes"};
     case InputKind::scenario: break;
   }
   scenario::KeyCollector collector;

@@ -35,13 +35,15 @@ const std::string definition = R"(--- {apiVersion: example.com/v1, kind: Item, m
 --- {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: items.example.com}, spec: {group: example.com, scope: Namespaced,
      names: {kind: Item, plural: items}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}
 )";
-const std::string stand_ins = "images: {\"*\": stand_in}\n", crash = "faults: [{kind: kill_process, target: one_worker, process: kubelet}]\n";
+const std::string stand_ins = "images: {\"*\": stand_in}\n",
+                  crash = "faults: [{kind: kill_process, target: one_worker, process: kubelet}]\n";
 
 class Install : public ::testing::Test {
  protected:
   scenario::Scenario load(const std::string& manifests, const std::string& rest, const std::string& home = "shop") const {
     folder_.write("m.yaml", manifests);
-    return scenario::load_scenario(folder_.write("s.yaml", "topology: {etcd: 1, control_plane: 1, workers: 2}\ninstall: [{file: m.yaml, namespace: " + home + "}]\n" + rest));
+    return scenario::load_scenario(folder_.write(
+        "s.yaml", "topology: {etcd: 1, control_plane: 1, workers: 2}\ninstall: [{file: m.yaml, namespace: " + home + "}]\n" + rest));
   }
   static check::Judgement judged(const Recorded& recorded) { return check::judge(history::decode_run(recorded.texts, "run")); }
 
@@ -49,7 +51,10 @@ class Install : public ::testing::Test {
 };
 
 TEST_F(Install, ADatabaseWhoseNodeReturnsPassesAndRepeatsFromTheCopy) {
-  scenario::Scenario wanted = load(database + definition, stand_ins + "faults: [{kind: power_off, target: {pods: app=db, namespace: shop, count: 1}, duration: 1m}]\nexpect: {recovered_within: 3m}\n");
+  scenario::Scenario wanted = load(
+      database + definition,
+      stand_ins +
+          "faults: [{kind: power_off, target: {pods: app=db, namespace: shop, count: 1}, duration: 1m}]\nexpect: {recovered_within: 3m}\n");
   const Recorded first = run(wanted, 1);
   EXPECT_EQ(judged(first).verdict, check::Verdict::pass) << reasons(judged(first));
   EXPECT_THAT(first.texts.header, HasSubstr(scenario::digest_of_user_file(folder_.path("m.yaml"))));
@@ -57,11 +62,13 @@ TEST_F(Install, ADatabaseWhoseNodeReturnsPassesAndRepeatsFromTheCopy) {
   scenario::keep_copies(wanted, folder_.path("run"));
   std::filesystem::remove(folder_.path("m.yaml"));
   EXPECT_TRUE(scenario::use_copies(wanted, {{"files/install[0].file/objects.json", ""}}, folder_.path("run"), "").empty());
-  EXPECT_TRUE(run(scenario::load_scenario(folder_.write("again/s.yaml", scenario::write_scenario(wanted))), 1).texts.trace == first.texts.trace);
+  EXPECT_TRUE(run(scenario::load_scenario(folder_.write("again/s.yaml", scenario::write_scenario(wanted))), 1).texts.trace ==
+              first.texts.trace);
 }
 
 TEST_F(Install, ADatabaseWhoseNodeStaysAwayFails) {
-  const std::string rest = R"(steady_state: {objects: [{kind: StatefulSet, namespace: shop, name: db, cel: "self.status.readyReplicas == 2"}]}
+  const std::string rest =
+      R"(steady_state: {objects: [{kind: StatefulSet, namespace: shop, name: db, cel: "self.status.readyReplicas == 2"}]}
 faults: [{kind: power_off, target: {pods: app=db, namespace: shop, count: 1}}]
 expect: {recovered_within: 7m}
 deadline: 7m
@@ -85,9 +92,11 @@ TEST_F(Install, WhatIsNeitherAwaitedNorSteadyNeedNotStart) {
 
 TEST_F(Install, WhatTheClusterRefusesIsNamedWithItsLine) {
   const std::pair<std::string, std::string> cases[] = {
-      {"apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec:\n  ports:\n  - port: 99999\n", "m.yaml:6:11: Service shop/a: the API server refuses it"},
+      {"apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec:\n  ports:\n  - port: 99999\n",
+       "m.yaml:6:11: Service shop/a: the API server refuses it"},
       {"apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec:\n  ports: [{port: 1}]\n  selectr: {}\n", "m.yaml:6:12: Service shop/a"},
-      {"\napiVersion: monitoring.coreos.com/v1\nkind: ServiceMonitor\nmetadata: {name: a}\n", "m.yaml:2:1: ServiceMonitor a: the cluster serves no kind"},
+      {"\napiVersion: monitoring.coreos.com/v1\nkind: ServiceMonitor\nmetadata: {name: a}\n",
+       "m.yaml:2:1: ServiceMonitor a: the cluster serves no kind"},
   };
   for (const auto& [manifest, error] : cases) EXPECT_THAT(judged(run(load(manifest, crash), 1)).summary, HasSubstr(error));
 }
@@ -106,8 +115,12 @@ class Adopted final : public driver::Driver {
   Task<driver::Leftovers> tear_down() override { return sim_.tear_down(); }
 
   // Each gives the answer, or the error.
-  std::string call(const std::string& method, const std::string& path, const std::string& body = "") { return told(send(method, path, body)); }
-  std::string install(const scenario::Scenario& wanted) { return told(install_as_run(scenario::plan_run(wanted, scenario::DriverName::sim, {}))); }
+  std::string call(const std::string& method, const std::string& path, const std::string& body = "") {
+    return told(send(method, path, body));
+  }
+  std::string install(const scenario::Scenario& wanted) {
+    return told(install_as_run(scenario::plan_run(wanted, scenario::DriverName::sim, {})));
+  }
   /// As after a run that was killed: by what the cluster holds alone.
   std::string clean() { return told(remove_run()); }
 
@@ -160,10 +173,12 @@ class Adopted final : public driver::Driver {
 };
 
 const std::string theirs = "/api/v1/namespaces/theirs";
-const std::string their_claim = R"({"metadata": {"name": "data-old-0"}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}})";
+const std::string their_claim =
+    R"({"metadata": {"name": "data-old-0"}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}})";
 
 TEST_F(Install, AnExistingClusterGetsBackWhatItHad) {
-  const scenario::Scenario wanted = load(database + definition + "--- {apiVersion: v1, kind: Namespace, metadata: {name: ours}}", stand_ins + crash, "theirs");
+  const scenario::Scenario wanted =
+      load(database + definition + "--- {apiVersion: v1, kind: Namespace, metadata: {name: ours}}", stand_ins + crash, "theirs");
   Adopted cluster(wanted);
   cluster.call("POST", "/api/v1/namespaces", R"({"metadata": {"name": "theirs"}})");
   cluster.call("POST", theirs + "/persistentvolumeclaims", their_claim);
@@ -174,7 +189,10 @@ TEST_F(Install, AnExistingClusterGetsBackWhatItHad) {
   EXPECT_EQ(cluster.clean(), "");
   EXPECT_EQ(cluster.call("GET", theirs), before);
   EXPECT_THAT(cluster.call("GET", theirs + "/persistentvolumeclaims"), AllOf(HasSubstr("data-old-0"), Not(HasSubstr("data-db"))));
-  for (const char* path : {"/api/v1/namespaces/theirs/pods/db-0", "/api/v1/namespaces/ours", "/api/v1/namespaces/run", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/items.example.com"}) EXPECT_THAT(cluster.call("GET", path), HasSubstr("not found"));
+  for (const char* path : {"/api/v1/namespaces/theirs/pods/db-0", "/api/v1/namespaces/ours", "/api/v1/namespaces/run",
+                           "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/items.example.com"}) {
+    EXPECT_THAT(cluster.call("GET", path), HasSubstr("not found"));
+  }
 }
 
 TEST_F(Install, AnExistingClusterIsNotChangedByBadInput) {
@@ -184,7 +202,8 @@ TEST_F(Install, AnExistingClusterIsNotChangedByBadInput) {
   cluster.call("POST", theirs + "/persistentvolumeclaims", their_claim);
   const std::pair<std::string, std::string> cases[] = {
       {"{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: theirs}}", "ConfigMap theirs/a: is in the cluster already"},
-      {std::string(database).replace(database.find("{name: db}"), 10, "{name: old, namespace: theirs}"), "its claim data-old-0 is in the cluster already"},
+      {std::string(database).replace(database.find("{name: db}"), 10, "{name: old, namespace: theirs}"),
+       "its claim data-old-0 is in the cluster already"},
       {"{apiVersion: v1, kind: Service, metadata: {name: a}, spec: {ports: [{port: 0}]}}", "Service shop/a: the API server refuses it"},
   };
   for (const auto& [manifest, error] : cases) {
@@ -194,7 +213,10 @@ TEST_F(Install, AnExistingClusterIsNotChangedByBadInput) {
 }
 
 TEST_F(Install, WhatSomebodyElseHoldsOrHasReplacedStays) {
-  const scenario::Scenario wanted = load("--- {apiVersion: v1, kind: ConfigMap, metadata: {name: held, finalizers: [their.example/backup]}}\n--- {apiVersion: v1, kind: ConfigMap, metadata: {name: replaced}}", crash, "default");
+  const scenario::Scenario wanted = load(
+      "--- {apiVersion: v1, kind: ConfigMap, metadata: {name: held, finalizers: [their.example/backup]}}\n--- {apiVersion: v1, kind: "
+      "ConfigMap, metadata: {name: replaced}}",
+      crash, "default");
   const std::string maps = "/api/v1/namespaces/default/configmaps";
   Adopted cluster(wanted);
   ASSERT_EQ(cluster.install(wanted), "");

@@ -1,5 +1,5 @@
-// Goal: an installed skidpad needs neither its checkout nor its build. Method: `cmake --install` into a scratch directory, used from another.
-// Needs no root.
+// Goal: an installed skidpad needs neither its checkout nor its build. Method: `cmake --install` into a scratch directory, used from
+// another. Needs no root.
 #include <gtest/gtest.h>
 
 #include "harness/cli/command_testing.hpp"
@@ -12,7 +12,8 @@ class Installed : public ::testing::Test {
  protected:
   static void SetUpTestSuite() {
     prefix_ = std::make_unique<Scratch>();
-    const Outcome outcome = Command(*prefix_, {"cmake", "--install", fs::path(SKIDPAD_BINARY_DIR).parent_path(), "--prefix", prefix_->path()}).wait();
+    const Outcome outcome =
+        Command(*prefix_, {"cmake", "--install", fs::path(SKIDPAD_BINARY_DIR).parent_path(), "--prefix", prefix_->path()}).wait();
     ASSERT_EQ(outcome.code, 0) << outcome.out << outcome.error;
   }
   static void TearDownTestSuite() { prefix_.reset(); }
@@ -49,7 +50,8 @@ TEST_F(Installed, FindsItsProgramsAndScenarios) {
 TEST_F(Installed, IsEveryComponentByItsName) {
   for (const auto& [name, program] : driver::sim::bundled_programs()) {
     if (name == "etcdctl" || name == "etcdutl") continue;  // only simulated machines have them
-    const std::string fake = path("libexec/skidpad/fakes/" + name), link = fs::exists(fake) ? fake : path("libexec/skidpad/controllers/" + name);
+    const std::string fake = path("libexec/skidpad/fakes/" + name),
+                      link = fs::exists(fake) ? fake : path("libexec/skidpad/controllers/" + name);
     EXPECT_EQ(fs::canonical(link), path("bin/skidpad"));
     const Outcome help = run({link, "--help"});
     EXPECT_EQ(help.code, 0) << name;
@@ -79,16 +81,17 @@ TEST_F(Installed, CompletesWhatTheCommandLineDescribes) {
   };
   for (const auto& [typed, offered] : cases) {
     const std::string script = "source " + path("share/bash-completion/completions/skidpad") + "; COMP_WORDS=(skidpad " + typed +
-                               "); COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); _skidpad " + path("bin/skidpad") + "; printf '%s\\n' \"${COMPREPLY[@]}\"";
+                               "); COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); _skidpad " + path("bin/skidpad") +
+                               "; printf '%s\\n' \"${COMPREPLY[@]}\"";
     EXPECT_EQ(run({"bash", "-c", script}).out, offered) << typed;
   }
 }
 
 TEST_F(Installed, HasAManualPageOfEveryVerb) {
   const std::string page = run({"gzip", "-dc", path("share/man/man1/skidpad.1.gz")}).out;
-  for (const char* part : {".TH SKIDPAD 1 ", ".SS run [scenario...]\n", "\\fB\\-\\-driver\\fR \\fBsim\\fR|\\fBprocess\\fR|", ".SS doctor\n", "64 bad input"}) {
-    EXPECT_NE(page.find(part), std::string::npos) << part << "\n"
-                                                  << page;
+  for (const char* part :
+       {".TH SKIDPAD 1 ", ".SS run [scenario...]\n", "\\fB\\-\\-driver\\fR \\fBsim\\fR|\\fBprocess\\fR|", ".SS doctor\n", "64 bad input"}) {
+    EXPECT_NE(page.find(part), std::string::npos) << part << "\n" << page;
   }
 }
 

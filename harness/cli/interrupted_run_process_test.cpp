@@ -26,22 +26,36 @@ TEST(InterruptedRun, LeavesTheNodesOfAnExistingClusterAsTheyWere) {
   const Scratch scratch, of_run, of_kubectl;  // commands that run at the same time need one each
   ASSERT_EQ(run_skidpad(scratch, {"up", "--topology=standalone", "--workers=0", "--no-healer"}, {}, 120s).code, 0);
   const std::string kubeconfig = "--kubeconfig=" + scratch.path("state/default/kubeconfig");
-  const std::string inventory = "--inventory=" + scratch.write("mine.yaml", run_skidpad(scratch, {"discover", kubeconfig, "--name=mine"}).out);
-  const auto node = [&] { return Command(of_kubectl, {"kubectl", kubeconfig, "get", "nodes", "-o=jsonpath={.items[0].metadata.labels} {.items[0].spec.unschedulable} {.items[0].spec.taints[?(@.effect=='PreferNoSchedule')]}"}).wait(30s).out; };
+  const std::string inventory =
+      "--inventory=" + scratch.write("mine.yaml", run_skidpad(scratch, {"discover", kubeconfig, "--name=mine"}).out);
+  const auto node = [&] {
+    return Command(of_kubectl, {"kubectl", kubeconfig, "get", "nodes",
+                                "-o=jsonpath={.items[0].metadata.labels} {.items[0].spec.unschedulable} "
+                                "{.items[0].spec.taints[?(@.effect=='PreferNoSchedule')]}"})
+        .wait(30s)
+        .out;
+  };
   const std::string before = node();
   ASSERT_NE(before.find("kubernetes.io/hostname"), std::string::npos) << before;
   const CommandOptions of_its_cluster{.environment = {{"SKIDPAD_STATE", scratch.path("state")}}};
   int runs = 0;
   const auto interrupt = [&](int signal, const std::vector<std::string>& meanwhile = {}) {
-    auto run = std::make_unique<Command>(of_run, std::vector<std::string>{skidpad, "run", scratch.write("endless-drain.yaml", endless_drain), "--driver=remote", inventory, "--allow-cluster=mine", "--out=" + scratch.path("run-" + std::to_string(++runs))}, of_its_cluster);
+    auto run = std::make_unique<Command>(
+        of_run,
+        std::vector<std::string>{skidpad, "run", scratch.write("endless-drain.yaml", endless_drain), "--driver=remote", inventory,
+                                 "--allow-cluster=mine", "--out=" + scratch.path("run-" + std::to_string(++runs))},
+        of_its_cluster);
     EXPECT_TRUE(run->wait_for_message("drain_node on")) << run->error();
     while (run->running() && node().find("} true ") == std::string::npos) std::this_thread::sleep_for(20ms);
-    if (!meanwhile.empty()) EXPECT_EQ(Command(of_kubectl, meanwhile, {.environment = {{"RUN", std::to_string(run->pid())}}}).wait(30s).code, 0);
+    if (!meanwhile.empty()) {
+      EXPECT_EQ(Command(of_kubectl, meanwhile, {.environment = {{"RUN", std::to_string(run->pid())}}}).wait(30s).code, 0);
+    }
     run->signal(signal);
     return run;
   };
   interrupt(SIGKILL)->wait();
-  const std::vector<std::string> wait_for_guard = {"/bin/sh", "-c", "while kubectl " + kubeconfig + " get namespaces | grep -q skidpad-; do sleep 0.1; done"};
+  const std::vector<std::string> wait_for_guard = {
+      "/bin/sh", "-c", "while kubectl " + kubeconfig + " get namespaces | grep -q skidpad-; do sleep 0.1; done"};
   EXPECT_EQ(Command(of_kubectl, wait_for_guard).wait(120s).code, 0);
   EXPECT_EQ(node(), before);
 
@@ -77,7 +91,8 @@ TEST(InterruptedRun, GivesAnOperatorItsApiBackAndRemovesWhatItInstalled) {
   const Scratch scratch, of_run;
   ASSERT_EQ(run_skidpad(scratch, {"up", "--topology=standalone", "--workers=0", "--no-healer"}, {}, 120s).code, 0);
   const std::string kubeconfig = "--kubeconfig=" + scratch.path("state/default/kubeconfig");
-  const std::string inventory = "--inventory=" + scratch.write("mine.yaml", run_skidpad(scratch, {"discover", kubeconfig, "--name=mine"}).out);
+  const std::string inventory =
+      "--inventory=" + scratch.write("mine.yaml", run_skidpad(scratch, {"discover", kubeconfig, "--name=mine"}).out);
   const auto shell = [&](const std::string& script) {
     const Outcome done = Command(scratch, {"/bin/sh", "-ec", "k() { kubectl " + kubeconfig + " -n shop \"$@\"; }; " + script}).wait(120s);
     EXPECT_EQ(done.code, 0) << script << ": " << done.error;

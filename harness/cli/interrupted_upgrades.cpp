@@ -37,7 +37,10 @@ Scenario scenario_of(const Installation& installation, const RunCommand& command
   if (command.scenarios.size() > 1) throw UsageError("--interrupt-each-step: takes one scenario, such as upgrade");
   const std::string name = command.scenarios.empty() ? "upgrade" : command.scenarios.front();
   Scenario scenario = scenario::load_scenario(scenario::find_scenario(name, installation.scenario_folder));
-  if (!scenario::asks_for_upgrade(scenario)) throw UsageError("--interrupt-each-step: " + scenario.name + " asks for no upgrade; expected a scenario with a step upgrade_cluster, such as upgrade");
+  if (!scenario::asks_for_upgrade(scenario)) {
+    throw UsageError("--interrupt-each-step: " + scenario.name +
+                     " asks for no upgrade; expected a scenario with a step upgrade_cluster, such as upgrade");
+  }
   return scenario;
 }
 
@@ -75,15 +78,20 @@ bool holds_whole_run(const std::string& folder) {
   const auto result = runtime::parse_json(history::read_file(file));
   if (!result) return false;
   const Json& guarantees = runtime::list_at(result.value(), {"guarantees"});
-  return std::any_of(guarantees.begin(), guarantees.end(),
-                     [](const Json& guarantee) { return runtime::text_at(guarantee, {"name"}) == "record_complete" && runtime::text_at(guarantee, {"verdict"}) == "pass"; });
+  return std::any_of(guarantees.begin(), guarantees.end(), [](const Json& guarantee) {
+    return runtime::text_at(guarantee, {"name"}) == "record_complete" && runtime::text_at(guarantee, {"verdict"}) == "pass";
+  });
 }
 
 /// Runs scenarios of one pair of releases, each in a folder of its own that also holds its file.
 class PairOfReleases {
  public:
   PairOfReleases(const Installation& installation, const RunCommand& command, std::string folder)
-      : installation_(installation), flags_(flags_of(command)), folder_(std::move(folder)), at_once_(command.driver == scenario::DriverName::sim ? runtime::processor_count() : 1), quiet_(command.quiet) {}
+      : installation_(installation),
+        flags_(flags_of(command)),
+        folder_(std::move(folder)),
+        at_once_(command.driver == scenario::DriverName::sim ? runtime::processor_count() : 1),
+        quiet_(command.quiet) {}
 
   std::string folder_of(const Scenario& scenario) const { return folder_ + "/" + scenario.name; }
   bool has_run(const Scenario& scenario) const { return holds_whole_run(folder_of(scenario)); }
@@ -101,7 +109,8 @@ class PairOfReleases {
     return runtime::run_children(runs, at_once_, [&](std::size_t index, int code) {
       ++count;
       if (quiet_) return;
-      const std::string became = has_run(*missing[index]) ? "" : ", and left no result (exit code " + std::to_string(code) + "): see " + runs[index].output;
+      const std::string became =
+          has_run(*missing[index]) ? "" : ", and left no result (exit code " + std::to_string(code) + "): see " + runs[index].output;
       std::cerr << "  " << count << " of " << runs.size() << "  " << missing[index]->name << runtime::printable(became) << std::endl;
     });
   }
@@ -111,7 +120,9 @@ class PairOfReleases {
   runtime::ChildRun prepare(const Scenario& scenario) const {
     const std::string folder = folder_of(scenario), file = folder + "/" + scenario.name + ".yaml";
     std::error_code error;
-    if (fs::exists(folder, error) && !fs::exists(file, error) && !fs::is_empty(folder, error)) throw UsageError("--out: " + folder + " holds something else; expected an empty directory");
+    if (fs::exists(folder, error) && !fs::exists(file, error) && !fs::is_empty(folder, error)) {
+      throw UsageError("--out: " + folder + " holds something else; expected an empty directory");
+    }
     fs::remove_all(folder, error);  // of a run that was cut off
     fs::create_directories(folder, error);
     if (error) throw UsageError("--out: " + folder + ": " + error.message() + "; expected a directory that can be made and written");
@@ -173,7 +184,9 @@ std::optional<reports::InterruptedRun> read_run(const fs::path& below, const fs:
 /// Of every pair of releases below the folder.
 reports::UpgradePicture read_picture(const std::string& out) {
   reports::UpgradePicture picture;
-  for (const scenario::Interruption& each : scenario::upgrade_interruptions()) picture.interruptions.push_back({std::string(each.word), std::string(each.title), std::string(each.about)});
+  for (const scenario::Interruption& each : scenario::upgrade_interruptions()) {
+    picture.interruptions.push_back({std::string(each.word), std::string(each.title), std::string(each.about)});
+  }
   std::vector<fs::path> folders;
   for (const auto& entry : fs::recursive_directory_iterator(out)) {
     if (entry.path().filename() == result_name) folders.push_back(entry.path().parent_path());
@@ -184,16 +197,21 @@ reports::UpgradePicture read_picture(const std::string& out) {
     auto run = read_run(out, folder);
     if (!run) continue;
     const std::string& step = run->upgrade.step;
-    if (steps.insert(step).second) picture.steps.push_back({step, scenario::title_of_step(step), std::string(scenario::meaning_of_step(step))});
+    if (steps.insert(step).second) {
+      picture.steps.push_back({step, scenario::title_of_step(step), std::string(scenario::meaning_of_step(step))});
+    }
     picture.runs.push_back(std::move(*run));
   }
   return picture;
 }
 
-bool is_well(const reports::InterruptedRun& run) { return run.upgrade.aftermath != check::Aftermath::stuck && run.upgrade.aftermath != check::Aftermath::unknown && run.broken.empty(); }
+bool is_well(const reports::InterruptedRun& run) {
+  return run.upgrade.aftermath != check::Aftermath::stuck && run.upgrade.aftermath != check::Aftermath::unknown && run.broken.empty();
+}
 
 std::string from_to(const RunCommand& command, const Scenario& scenario) {
-  const std::string from = !command.assets.release.empty() ? command.assets.release : scenario.topology.release.value_or(runtime::release_default);
+  const std::string from =
+      !command.assets.release.empty() ? command.assets.release : scenario.topology.release.value_or(runtime::release_default);
   return from + "-to-" + (command.upgrade_to.empty() ? "next" : command.upgrade_to);
 }
 
@@ -222,19 +240,26 @@ int interrupt_each_step(const Installation& installation, const RunCommand& comm
   const auto one = steady_clock::now() - begun;
   const std::vector<std::string> steps = scenario::upgrade_steps(read_events(pair.folder_of(upgrade)));
   const std::vector<Scenario> scenarios = interrupted_scenarios(upgrade, steps);
-  const auto missing = static_cast<std::size_t>(std::count_if(scenarios.begin(), scenarios.end(), [&](const Scenario& each) { return !pair.has_run(each); }));
+  const auto missing = static_cast<std::size_t>(
+      std::count_if(scenarios.begin(), scenarios.end(), [&](const Scenario& each) { return !pair.has_run(each); }));
   if (!command.quiet && missing > 0) {
-    std::cerr << check::counted(steps.size(), "step") << ", " << check::counted(missing, "interrupted upgrade") << ", " << pair.at_once() << " at a time";
-    if (one > std::chrono::seconds(1)) std::cerr << ": at least " << tell_time(one * static_cast<std::int64_t>(missing) / static_cast<std::int64_t>(pair.at_once()));
+    std::cerr << check::counted(steps.size(), "step") << ", " << check::counted(missing, "interrupted upgrade") << ", " << pair.at_once()
+              << " at a time";
+    if (one > std::chrono::seconds(1)) {
+      std::cerr << ": at least " << tell_time(one * static_cast<std::int64_t>(missing) / static_cast<std::int64_t>(pair.at_once()));
+    }
     std::cerr << std::endl;
   }
   const bool whole = pair.run(scenarios);
   reports::UpgradePicture picture = read_picture(out);
-  picture.repeat_command = machines::shell_quoted(installation.command) + " run " + machines::shell_quoted(command.scenarios.empty() ? "upgrade" : command.scenarios.front()) + " --interrupt-each-step";
+  picture.repeat_command = machines::shell_quoted(installation.command) + " run " +
+                           machines::shell_quoted(command.scenarios.empty() ? "upgrade" : command.scenarios.front()) +
+                           " --interrupt-each-step";
   for (const std::string& flag : flags_of(command)) picture.repeat_command += " " + machines::shell_quoted(flag);
   history::write_whole_file(out + "/" + page_name, reports::upgrade_steps_html(picture));
   history::write_whole_file(out + "/" + text_name, reports::upgrade_steps_markdown(picture));
-  std::cout << reports::upgrade_steps_summary(picture) << "page     " << runtime::printable(out) << "/" << page_name << "\ntext     " << runtime::printable(out) << "/" << text_name << "\n"
+  std::cout << reports::upgrade_steps_summary(picture) << "page     " << runtime::printable(out) << "/" << page_name << "\ntext     "
+            << runtime::printable(out) << "/" << text_name << "\n"
             << std::flush;
   if (!whole) return 2;
   return std::all_of(picture.runs.begin(), picture.runs.end(), is_well) ? 0 : 1;

@@ -36,7 +36,8 @@ Json to_json(const Value& value) {
     case Value::Kind::scalar: break;
   }
   // A port is the only number here, and a name may look like one.
-  const bool is_number = !value.is_quoted && !value.text.empty() && value.text.size() < 10 && value.text.find_first_not_of("0123456789") == std::string::npos;
+  const bool is_number =
+      !value.is_quoted && !value.text.empty() && value.text.size() < 10 && value.text.find_first_not_of("0123456789") == std::string::npos;
   if (is_number) return std::stoll(value.text);
   return value.text;
 }
@@ -58,13 +59,16 @@ std::string absolute_list(const std::string& list, const std::string& file) {
 
 std::string quoted(const std::string& text) {
   constexpr std::string_view harmless = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./@";
-  const bool plain = !text.empty() && text.find_first_not_of(harmless) == std::string::npos && text.front() != '-' && text.front() != '@' && scenario::plain_type(text) == PlainType::text;
+  const bool plain = !text.empty() && text.find_first_not_of(harmless) == std::string::npos && text.front() != '-' && text.front() != '@' &&
+                     scenario::plain_type(text) == PlainType::text;
   return plain ? text : runtime::json_text(Json(text));
 }
 
 std::string access_text(const InventoryNode& node) {
   if (!node.has_access) return "    access: none\n";
-  if (const auto* container = std::get_if<machines::ContainerAccess>(&node.access)) return "    container: {engine: " + container->engine + ", name: " + quoted(container->container) + "}\n";
+  if (const auto* container = std::get_if<machines::ContainerAccess>(&node.access)) {
+    return "    container: {engine: " + container->engine + ", name: " + quoted(container->container) + "}\n";
+  }
   const auto& ssh = std::get<machines::SshAccess>(node.access);
   std::string text = "    ssh: {host: " + quoted(ssh.host);
   if (!ssh.user.empty()) text += ", user: " + quoted(ssh.user);
@@ -79,10 +83,16 @@ std::string access_text(const InventoryNode& node) {
 std::vector<std::string*> paths_in(Inventory& inventory) {
   std::vector<std::string*> paths{&inventory.supervised, &inventory.etcd_restore};
   if (inventory.etcd) paths.insert(paths.end(), {&inventory.etcd->ca_file, &inventory.etcd->certificate_file, &inventory.etcd->key_file});
-  if (inventory.stop_when.alerts) paths.insert(paths.end(), {&inventory.stop_when.alerts->token_file, &inventory.stop_when.alerts->ca_file});
+  if (inventory.stop_when.alerts) {
+    paths.insert(paths.end(), {&inventory.stop_when.alerts->token_file, &inventory.stop_when.alerts->ca_file});
+  }
   for (InventoryNode& node : inventory.nodes) {
-    if (auto* ssh = std::get_if<machines::SshAccess>(&node.access)) paths.insert(paths.end(), {&ssh->identity_file, &ssh->known_hosts_file});
-    if (auto* redfish = std::get_if<client::RedfishAccess>(&node.controller)) paths.insert(paths.end(), {&redfish->password_file, &redfish->ca_file});
+    if (auto* ssh = std::get_if<machines::SshAccess>(&node.access)) {
+      paths.insert(paths.end(), {&ssh->identity_file, &ssh->known_hosts_file});
+    }
+    if (auto* redfish = std::get_if<client::RedfishAccess>(&node.controller)) {
+      paths.insert(paths.end(), {&redfish->password_file, &redfish->ca_file});
+    }
     if (auto* ipmi = std::get_if<machines::IpmiAccess>(&node.controller)) paths.push_back(&ipmi->password_file);
   }
   return paths;
@@ -101,7 +111,8 @@ Inventory parse_inventory(std::string_view text, const std::string& path) {
   if (!inventory) {
     const std::string& message = inventory.error().message;
     const std::string field = message.substr(0, message.find(": "));
-    throw scenario::ScenarioError(path, Refusal{Stage::shape, scenario::locate(document, field), field, message.substr(std::min(message.size(), field.size() + 2))});
+    throw scenario::ScenarioError(
+        path, Refusal{Stage::shape, scenario::locate(document, field), field, message.substr(std::min(message.size(), field.size() + 2))});
   }
   Inventory& read = inventory.value();
   for (std::string* one : paths_in(read)) *one = absolute(*one, path);
@@ -113,7 +124,8 @@ Inventory read_inventory(const std::string& path) { return parse_inventory(scena
 
 std::string inventory_text(const driver::adopted::Discovery& found) {
   const Inventory& inventory = found.inventory;
-  std::string text = "# A cluster that skidpad may break, as `skidpad discover` found it: Kubernetes " + found.facts.release + ", " + std::to_string(inventory.nodes.size()) + " nodes.\n";
+  std::string text = "# A cluster that skidpad may break, as `skidpad discover` found it: Kubernetes " + found.facts.release + ", " +
+                     std::to_string(inventory.nodes.size()) + " nodes.\n";
   text += "# Please review it; the run is refused where the cluster no longer agrees.\n";
   text += "cluster: " + quoted(inventory.cluster) + "   # what --allow-cluster has to say\n";
   text += "uid: " + quoted(inventory.uid) + "   # of its namespace kube-system: no other cluster has it\n";
@@ -129,13 +141,17 @@ std::string inventory_text(const driver::adopted::Discovery& found) {
   }
   text += "nodes:\n";
   for (const InventoryNode& node : inventory.nodes) {
-    const auto facts = std::find_if(found.facts.nodes.begin(), found.facts.nodes.end(), [&](const NodeFacts& one) { return one.name == node.name; });
+    const auto facts =
+        std::find_if(found.facts.nodes.begin(), found.facts.nodes.end(), [&](const NodeFacts& one) { return one.name == node.name; });
     text += "  - name: " + quoted(node.name) + (facts->ready ? "" : "   # not Ready now") + "\n";
     text += "    address: " + quoted(node.address) + "\n";
     text += "    roles: [" + runtime::joined(node.roles, ", ") + "]\n";
     if (!inventory.supervised.empty()) continue;
     text += access_text(node);
-    if (node.has_access && std::holds_alternative<machines::SshAccess>(node.access)) text += "    # redfish: {url: https://" + node.name + "-bmc, user: admin, password_file: bmc-password}   # or ipmi, or power_off and power_on: so that it can lose its power\n";
+    if (node.has_access && std::holds_alternative<machines::SshAccess>(node.access)) {
+      text += "    # redfish: {url: https://" + node.name +
+              "-bmc, user: admin, password_file: bmc-password}   # or ipmi, or power_off and power_on: so that it can lose its power\n";
+    }
   }
   return text;
 }

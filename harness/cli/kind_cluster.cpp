@@ -43,7 +43,9 @@ bool is_abandoned(const std::string& name) {
 
 std::string own_cluster_name() { return std::string(made_prefix) + std::to_string(::getpid()); }
 
-std::string folder_of_cluster(const Installation& installation, const std::string& name) { return fs::absolute(installation.state_directory) / "kind" / name; }
+std::string folder_of_cluster(const Installation& installation, const std::string& name) {
+  return fs::absolute(installation.state_directory) / "kind" / name;
+}
 
 /// Of Kubernetes in the node image, or a lower one.
 int least_minor(const std::string& kind, const std::string& image) {
@@ -64,11 +66,16 @@ constexpr const char* scenario_archive_prefix = "scenario-";
 std::string own_image() { return "skidpad:" + std::string(version) + "-run"; }
 
 KindCluster::KindCluster(const Installation& installation, KindOptions options)
-    : installation_(installation), options_(std::move(options)), program_(find_kind()), engine_(find_engine()), directory_(folder_of_cluster(installation, own_cluster_name())) {
+    : installation_(installation),
+      options_(std::move(options)),
+      program_(find_kind()),
+      engine_(find_engine()),
+      directory_(folder_of_cluster(installation, own_cluster_name())) {
   if (options_.name.empty()) require_kind_needs(runtime::list_at(kind_config(installation_, options_.shape, 0), {"nodes"}).size());
   const std::vector<std::string> there = lines_of(must_run({program_, "get", "clusters"}, "listing kind's clusters"));
   if (!options_.name.empty() && std::find(there.begin(), there.end(), options_.name) == there.end()) {
-    throw UsageError("--cluster: kind has no cluster " + options_.name + "; expected one that `kind get clusters` lists, or no --cluster for a new one");
+    throw UsageError("--cluster: kind has no cluster " + options_.name +
+                     "; expected one that `kind get clusters` lists, or no --cluster for a new one");
   }
   if (options_.name.empty()) remove_abandoned(there);
   fs::create_directories(directory_ + "/images");
@@ -93,7 +100,8 @@ std::vector<std::string> KindCluster::script(const std::string& file, const std:
 }
 
 std::vector<std::string> KindCluster::guarded(std::vector<std::string> command) const {
-  command.insert(command.begin(), {"/usr/bin/env", "SKIDPAD_KIND_FOLDER=" + directory_, "KIND_EXPERIMENTAL_DOCKER_NETWORK=" + options_.name, "KIND_EXPERIMENTAL_PODMAN_NETWORK=" + options_.name});
+  command.insert(command.begin(), {"/usr/bin/env", "SKIDPAD_KIND_FOLDER=" + directory_, "KIND_EXPERIMENTAL_DOCKER_NETWORK=" + options_.name,
+                                   "KIND_EXPERIMENTAL_PODMAN_NETWORK=" + options_.name});
   return command;
 }
 
@@ -113,9 +121,21 @@ void KindCluster::make() {
   const std::string image = node_image(options_.shape.release);
   const Json config = kind_config(installation_, options_.shape, least_minor(program_, image));
   history::write_whole_file(directory_ + "/config.json", config.dump());
-  std::cerr << "kind creates the cluster " << options_.name << " (nodes: " << runtime::list_at(config, {"nodes"}).size() << "), which takes a minute or more" << std::endl;
+  std::cerr << "kind creates the cluster " << options_.name << " (nodes: " << runtime::list_at(config, {"nodes"}).size()
+            << "), which takes a minute or more" << std::endl;
   must_run(guarded(script("cluster.sh", options_.name, "network")), "creating the cluster's network");
-  std::vector<std::string> command{program_, "create", "cluster", "--name", options_.name, "--config", directory_ + "/config.json", "--kubeconfig", directory_ + "/kubeconfig", "--wait", "5m", "--retain"};
+  std::vector<std::string> command{program_,
+                                   "create",
+                                   "cluster",
+                                   "--name",
+                                   options_.name,
+                                   "--config",
+                                   directory_ + "/config.json",
+                                   "--kubeconfig",
+                                   directory_ + "/kubeconfig",
+                                   "--wait",
+                                   "5m",
+                                   "--retain"};
   if (!image.empty()) command.insert(command.end(), {"--image", image});
   try {
     must_run(guarded(command), "making the cluster");
@@ -153,7 +173,8 @@ void KindCluster::forget_images_of_scenario() const {
 void KindCluster::preload_image(const std::string& image) const {
   const std::string archive = archive_of_scenario(image);
   if (run_tool({engine_, "image", "inspect", image}).code != 0 && run_tool({engine_, "pull", "--quiet", image}).code != 0) {
-    return runtime::print_line(std::cerr, "limit: " + image + " cannot be pulled here; where a node has to pull it, that counts as recovery time");
+    return runtime::print_line(std::cerr,
+                               "limit: " + image + " cannot be pulled here; where a node has to pull it, that counts as recovery time");
   }
   must_run({engine_, "save", "--output", archive, image}, "saving " + image);
   put_on_nodes(archive, "putting " + image + " on the nodes");
@@ -172,11 +193,19 @@ void KindCluster::prepare_new_nodes() const {
 void KindCluster::load_images() {
   if (std::string& image = options_.workload_image; !image.empty()) {
     // Podman's names are not those of Kubernetes: "localhost/skidpad:1" for "skidpad:1".
-    const CommandEnd whole = fs::path(engine_).filename() == "podman" ? run_tool({engine_, "image", "inspect", "--format", "{{index .RepoTags 0}}", image}) : CommandEnd{1, ""};
+    const CommandEnd whole = fs::path(engine_).filename() == "podman"
+                                 ? run_tool({engine_, "image", "inspect", "--format", "{{index .RepoTags 0}}", image})
+                                 : CommandEnd{1, ""};
     if (whole.code == 0) image = whole.output.substr(0, whole.output.find('\n'));
     must_run({engine_, "save", "--output", directory_ + "/images/workload.tar", image}, "saving the workload's image");
   }
-  std::vector<std::string> pack{"/bin/sh", kind_folder(installation_) + "/provider/image.sh", directory_ + "/images/skidpad.tar", own_image(), installation_.executable, "fakes/workload", "fakes/object-store"};
+  std::vector<std::string> pack{"/bin/sh",
+                                kind_folder(installation_) + "/provider/image.sh",
+                                directory_ + "/images/skidpad.tar",
+                                own_image(),
+                                installation_.executable,
+                                "fakes/workload",
+                                "fakes/object-store"};
   for (const cluster::Addon* addon : cluster::addons()) {
     if (addon->main != nullptr) pack.push_back("controllers/" + std::string(addon->program));
   }
@@ -212,7 +241,8 @@ void KindCluster::take_inventory() {
   discovery.name = options_.name;
   discovery.kubeconfig = directory_ + "/kubeconfig";
   if (guard_) discovery.etcd_patience = std::chrono::minutes(2);  // it was made just now
-  must_run({program_, "export", "kubeconfig", "--name", options_.name, "--kubeconfig", discovery.kubeconfig}, "getting the cluster's kubeconfig");
+  must_run({program_, "export", "kubeconfig", "--name", options_.name, "--kubeconfig", discovery.kubeconfig},
+           "getting the cluster's kubeconfig");
   auto found = driver::adopted::discover(discovery);
   if (!found) throw std::runtime_error("inspecting the cluster: " + found.error().message);
   inventory_ = std::move(found.value().inventory);
@@ -225,7 +255,9 @@ void KindCluster::take_inventory() {
 }
 
 void KindCluster::remove(const std::string& state) {
-  if (guard_ && !guard_->finish(state)) std::cerr << "still there: kind's cluster " << options_.name << "; the next run with --driver kind removes it" << std::endl;
+  if (guard_ && !guard_->finish(state)) {
+    std::cerr << "still there: kind's cluster " << options_.name << "; the next run with --driver kind removes it" << std::endl;
+  }
   std::error_code ignored;
   fs::remove_all(directory_, ignored);
 }

@@ -1,6 +1,7 @@
 /// @file kind_cluster.hpp
 /// Clusters of the program `kind`: one that is there, or one made from kind-configs/ and removed with its owner.
-/// Promise: one that is made has a network of its own, and machines can be added to it. All of that goes with this program, even if it is killed.
+/// Promise: one that is made has a network of its own, and machines can be added to it. All of that goes with this program, even if it is
+/// killed.
 #pragma once
 
 #include "harness/runtime/real/guard_process.hpp"

@@ -27,16 +27,14 @@ Json cluster_patch(const history::Timers& timers, int minor, const std::string& 
   manager["node-monitor-period"] = format_go_duration(timers.node_monitor_period);
   manager["node-monitor-grace-period"] = format_go_duration(timers.node_monitor_grace_period);
   ComponentFlags server;
-  server["default-not-ready-toleration-seconds"] = server["default-unreachable-toleration-seconds"] = std::to_string(timers.toleration / 1s);
+  server["default-not-ready-toleration-seconds"] = server["default-unreachable-toleration-seconds"] =
+      std::to_string(timers.toleration / 1s);
   // An API server that is replaced would otherwise wait for its watches for longer than its node's grace period.
   if (minor >= 27) server["shutdown-watch-termination-grace-period"] = "2s";
-  const ComponentFlags etcd = {{"heartbeat-interval", std::to_string(timers.etcd_heartbeat_interval / 1ms)}, {"election-timeout", std::to_string(timers.etcd_election_timeout / 1ms)}};
-  return {{"apiVersion", "kubeadm.k8s.io/" + api_version},
-          {"kind", "ClusterConfiguration"},
-          {"apiServer", extra(server)},
-          {"controllerManager", extra(manager)},
-          {"scheduler", extra(election)},
-          {"etcd", {{"local", extra(etcd)}}}};
+  const ComponentFlags etcd = {{"heartbeat-interval", std::to_string(timers.etcd_heartbeat_interval / 1ms)},
+                               {"election-timeout", std::to_string(timers.etcd_election_timeout / 1ms)}};
+  return {{"apiVersion", "kubeadm.k8s.io/" + api_version}, {"kind", "ClusterConfiguration"}, {"apiServer", extra(server)},
+          {"controllerManager", extra(manager)},           {"scheduler", extra(election)},   {"etcd", {{"local", extra(etcd)}}}};
 }
 
 Json kubelet_patch(const history::Timers& timers, int minor) {
@@ -56,7 +54,9 @@ Json nodes_of_shape(const KindShape& shape) {
   for (std::size_t i = 0; i < shape.control_planes; ++i) nodes.push_back({{"role", "control-plane"}});
   for (std::size_t i = 0; i < shape.workers; ++i) {
     nodes.push_back({{"role", "worker"}});
-    if (shape.zones > 0) nodes.back()["labels"]["topology.kubernetes.io/zone"] = "zone-" + std::to_string(i * shape.zones / shape.workers + 1);
+    if (shape.zones > 0) {
+      nodes.back()["labels"]["topology.kubernetes.io/zone"] = "zone-" + std::to_string(i * shape.zones / shape.workers + 1);
+    }
   }
   return nodes;
 }
@@ -65,12 +65,16 @@ Json nodes_of_shape(const KindShape& shape) {
 void patch_static_pods(Json& config, const std::string& folder) {
   constexpr const char* on_node = "/opt/skidpad/patches";
   for (Json& node : config["nodes"]) node["extraMounts"].push_back({{"hostPath", folder}, {"containerPath", on_node}, {"readOnly", true}});
-  for (const char* kind : {"InitConfiguration", "JoinConfiguration"}) config["kubeadmConfigPatches"].push_back(Json{{"kind", kind}, {"patches", {{"directory", on_node}}}}.dump());
+  for (const char* kind : {"InitConfiguration", "JoinConfiguration"}) {
+    config["kubeadmConfigPatches"].push_back(Json{{"kind", kind}, {"patches", {{"directory", on_node}}}}.dump());
+  }
 }
 
 }  // namespace
 
-std::string kind_folder(const Installation& installation) { return std::filesystem::path(installation.scenario_folder).parent_path() / "kind-configs"; }
+std::string kind_folder(const Installation& installation) {
+  return std::filesystem::path(installation.scenario_folder).parent_path() / "kind-configs";
+}
 
 history::Timers kind_timers(const std::string& profile) {
   history::Timers usual;
@@ -94,7 +98,10 @@ Json kind_config(const Installation& installation, const KindShape& shape, int m
   if (shape.control_planes > 0) config["nodes"] = nodes_of_shape(shape);
   if (shape.profile == "kubernetes") return config;
   const history::Timers timers = kind_timers(shape.profile);
-  for (const Json& patch : {cluster_patch(timers, minor, "v1beta3"), cluster_patch(timers, minor, "v1beta4"), kubelet_patch(timers, minor)}) config["kubeadmConfigPatches"].push_back(patch.dump());
+  for (const Json& patch :
+       {cluster_patch(timers, minor, "v1beta3"), cluster_patch(timers, minor, "v1beta4"), kubelet_patch(timers, minor)}) {
+    config["kubeadmConfigPatches"].push_back(patch.dump());
+  }
   if (shape.profile == upgrade_profile) patch_static_pods(config, kind_folder(installation) + "/patches");
   return config;
 }

@@ -56,32 +56,41 @@ std::vector<KindNeed> inotify_needs(InotifyLimits limits, std::size_t node_count
     const std::string setting = "fs.inotify.max_user_" + what;
     return KindNeed{.name = "inotify " + what,
                     .is_met = limit == 0 || limit >= wanted,
-                    .detail = setting + " is " + std::to_string(limit) + ", and " + std::to_string(node_count) + " nodes need " + std::to_string(wanted),
+                    .detail = setting + " is " + std::to_string(limit) + ", and " + std::to_string(node_count) + " nodes need " +
+                              std::to_string(wanted),
                     .fix = "sudo sysctl " + setting + "=" + std::to_string(std::max(advised, wanted))};
   };
-  return {need("instances", limits.instances, inotify_instances_per_node, 512), need("watches", limits.watches, inotify_watches_per_node, 524288)};
+  return {need("instances", limits.instances, inotify_instances_per_node, 512),
+          need("watches", limits.watches, inotify_watches_per_node, 524288)};
 }
 
 std::vector<KindNeed> kind_needs(std::size_t node_count) {
   const std::string engine = find_engine(), kind = find_on_path("kind");
   if (engine.empty()) return {{"container engine", false, "none is on PATH", std::string(engine_advice)}};
   const EngineFacts facts = ask_engine(engine);
-  if (!facts.trouble.empty()) return {{"container engine", false, engine + " does not answer: " + facts.trouble, "start it, and allow your user to use it"}};
-  std::vector<KindNeed> needs = {{"container engine", true, engine}, {"kind", !kind.empty(), kind.empty() ? "not on PATH" : kind, std::string(kind_advice)}};
+  if (!facts.trouble.empty()) {
+    return {{"container engine", false, engine + " does not answer: " + facts.trouble, "start it, and allow your user to use it"}};
+  }
+  std::vector<KindNeed> needs = {{"container engine", true, engine},
+                                 {"kind", !kind.empty(), kind.empty() ? "not on PATH" : kind, std::string(kind_advice)}};
   const std::string out_of_reach = why_out_of_reach(engine, facts);
-  needs.push_back({.name = "node addresses",
-                   .is_met = out_of_reach.empty(),
-                   .detail = out_of_reach.empty() ? "this host reaches them" : out_of_reach + " (without it: no controller gets new machines)",
-                   .fix = std::string(reach_advice),
-                   .stops_creation = false});
+  needs.push_back(
+      {.name = "node addresses",
+       .is_met = out_of_reach.empty(),
+       .detail = out_of_reach.empty() ? "this host reaches them" : out_of_reach + " (without it: no controller gets new machines)",
+       .fix = std::string(reach_advice),
+       .stops_creation = false});
   if (facts.is_elsewhere) return needs;
-  std::ranges::move(inotify_needs({inotify_limit("max_user_instances"), inotify_limit("max_user_watches")}, node_count), std::back_inserter(needs));
+  std::ranges::move(inotify_needs({inotify_limit("max_user_instances"), inotify_limit("max_user_watches")}, node_count),
+                    std::back_inserter(needs));
   return needs;
 }
 
 void require_kind_needs(std::size_t node_count) {
   for (const KindNeed& need : kind_needs(node_count)) {
-    if (!need.is_met && need.stops_creation) throw UsageError("--driver: kind cannot create the cluster: " + need.detail + "; fix: " + need.fix);
+    if (!need.is_met && need.stops_creation) {
+      throw UsageError("--driver: kind cannot create the cluster: " + need.detail + "; fix: " + need.fix);
+    }
   }
 }
 

@@ -16,7 +16,9 @@ cluster::ExistingCluster kind_cluster_to_be(const Installation& installation, co
   cluster.controller_image = own_image();
   cluster.makes_machines = cluster.is_disposable = true;
   cluster::ClusterSpec& spec = cluster.spec;
-  spec.topology = options.shape.topology == cluster::TopologyType::standalone ? options.shape.topology : cluster::TopologyType::overlapping_planes;  // kind has no role for etcd
+  // kind has no role for etcd.
+  spec.topology =
+      options.shape.topology == cluster::TopologyType::standalone ? options.shape.topology : cluster::TopologyType::overlapping_planes;
   spec.timers = kind_timers(options.shape.profile);
   spec.provider_token = "drawn for each run";
   spec.control_plane_count = spec.worker_count = 0;
@@ -36,8 +38,11 @@ cluster::ExistingCluster kind_cluster_to_be(const Installation& installation, co
 std::string never_on_kind(const scenario::Scenario& scenario) {
   const std::vector<FaultSupport> cells = fault_support();
   for (const scenario::Fault& fault : scenario.faults) {
-    const auto cell = std::find_if(cells.begin(), cells.end(), [&](const FaultSupport& one) { return one.driver == "kind" && one.fault == fault.kind->word; });
-    if (cell != cells.end() && cell->support == Support::no) return "fault " + cell->fault + " cannot be made by driver kind: " + runtime::joined(cell->reasons, ", ");
+    const auto cell = std::find_if(cells.begin(), cells.end(),
+                                   [&](const FaultSupport& one) { return one.driver == "kind" && one.fault == fault.kind->word; });
+    if (cell != cells.end() && cell->support == Support::no) {
+      return "fault " + cell->fault + " cannot be made by driver kind: " + runtime::joined(cell->reasons, ", ");
+    }
   }
   return "";
 }

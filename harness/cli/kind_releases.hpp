@@ -6,8 +6,8 @@
 
 namespace skidpad::cli {
 
-/// Those that have a node image, the preferred ones first: `to`, the default image, the engine's images from the newest on, and known ones of kind's.
-/// Throws UsageError if no upgrade goes from `from` to `to`.
+/// Those that have a node image, the preferred ones first: `to`, the default image, the engine's images from the newest on, and known ones
+/// of kind's. Throws UsageError if no upgrade goes from `from` to `to`.
 /// @param from, to  as --from and --to give them, or ""
 std::vector<cluster::KubernetesRelease> find_kind_releases(const std::string& from, const std::string& to);
 

@@ -8,7 +8,9 @@ namespace skidpad::cli {
 namespace {
 
 TEST(KindReleases, RefuseAGoalThatNoUpgradeReaches) {
-  for (const char* to : {"v1.35.0", "1.33.4", "v1.32.8", "v1.34", "latest", "v1.34.3 "}) EXPECT_THROW(find_kind_releases("v1.33.4", to), UsageError) << to;
+  for (const char* to : {"v1.35.0", "1.33.4", "v1.32.8", "v1.34", "latest", "v1.34.3 "}) {
+    EXPECT_THROW(find_kind_releases("v1.33.4", to), UsageError) << to;
+  }
 }
 
 TEST(KindReleases, AreStagedUnlessTheyAreOnlyThereToBeRefused) {

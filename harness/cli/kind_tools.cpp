@@ -48,7 +48,9 @@ std::string find_engine() {
 }
 
 std::string find_kind() {
-  if (find_engine().empty()) throw UsageError("--driver: kind needs a container engine, and there is none on PATH; fix: " + std::string(engine_advice));
+  if (find_engine().empty()) {
+    throw UsageError("--driver: kind needs a container engine, and there is none on PATH; fix: " + std::string(engine_advice));
+  }
   std::string program = find_on_path("kind");
   if (program.empty()) throw UsageError("--driver: the program kind is not on PATH; fix: " + std::string(kind_advice));
   return program;

@@ -13,7 +13,10 @@ class HostWithoutDevices : public ::testing::Test {
     if (run("--version").code != 0) GTEST_SKIP() << "this host allows no mount namespace";
   }
   Outcome run(const std::string& arguments) const {
-    return Command(scratch_, {"unshare", "--map-root-user", "--mount", "sh", "-c", "mount -t tmpfs none /dev && exec \"$0\" " + arguments, skidpad}, {scratch_.path(), {}}).wait();
+    return Command(scratch_,
+                   {"unshare", "--map-root-user", "--mount", "sh", "-c", "mount -t tmpfs none /dev && exec \"$0\" " + arguments, skidpad},
+                   {scratch_.path(), {}})
+        .wait();
   }
 
   const Scratch scratch_;
@@ -22,7 +25,9 @@ class HostWithoutDevices : public ::testing::Test {
 TEST_F(HostWithoutDevices, ABareRunSaysWhyAndUsesTheSimulator) {
   const Outcome outcome = run("run --profile=fast");
   EXPECT_EQ(outcome.code, 0) << outcome.error;
-  for (const char* part : {"/dev/null", "continuing with --driver sim"}) EXPECT_NE(outcome.error.find(part), std::string::npos) << outcome.error;
+  for (const char* part : {"/dev/null", "continuing with --driver sim"}) {
+    EXPECT_NE(outcome.error.find(part), std::string::npos) << outcome.error;
+  }
   EXPECT_TRUE(outcome.out.starts_with("PASS  node-loss  driver sim")) << outcome.out;
   EXPECT_FALSE(fs::exists(scratch_.path("run/node-loss-process-1")));
 }

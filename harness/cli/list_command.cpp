@@ -29,7 +29,8 @@ int print_list(const Installation& installation, const ListCommand& command) {
   if (command.what == "waivers") return std::cout << waiver_table() << std::flush ? 0 : 1;
   const std::string& folder = installation.scenario_folder;
   const std::vector<std::string> group = command.what.empty() ? std::vector<std::string>() : scenario::find_group(command.what, folder);
-  if (const std::vector<std::string> subjects = list_subjects(installation); !command.what.empty() && group.empty() && std::ranges::count(subjects, command.what) == 0) {
+  if (const std::vector<std::string> subjects = list_subjects(installation);
+      !command.what.empty() && group.empty() && std::ranges::count(subjects, command.what) == 0) {
     throw UsageError("list: " + language::in_quotes(command.what) + " is unknown; expected one of " + runtime::joined(subjects, ", "));
   }
   const std::vector<std::string> files = group.empty() ? scenario::find_scenarios(folder) : group;

@@ -65,7 +65,8 @@ RunCommand command_for(const NightPlan& plan, const WantedCell& wanted, const st
     if (!matrix.profiles.empty() && word.text == wanted.cell.profile) command.profile = word.value;
   }
   const bool is_own = plan.variant_of(wanted).is_own;
-  command.scenarios = {is_own ? plan.scenarios[wanted.scenario].argument : directory + "/scenarios/" + wanted.cell.topology + "/" + wanted.cell.scenario + ".yaml"};
+  command.scenarios = {is_own ? plan.scenarios[wanted.scenario].argument
+                              : directory + "/scenarios/" + wanted.cell.topology + "/" + wanted.cell.scenario + ".yaml"};
   command.seed = wanted.cell.seed;
   if (!matrix.releases.empty() && !matrix.cluster) command.assets.release = wanted.cell.release;
   if (command.driver == DriverName::process) command.assets.directory = matrix.assets.value_or("");
@@ -97,7 +98,9 @@ night::NightHeader header_of(const NightPlan& plan, const std::string& shard) {
   header.started_at = now_as_text().substr(0, 19) + "Z";  // to the second
   header.skidpad_version = version;
   header.matrix = night::identity_of(plan);
-  for (const night::WantedScenario& wanted : plan.scenarios) header.scenario_files.emplace_back(wanted.scenario.name, file_in_checkout(wanted.file, plan.file));
+  for (const night::WantedScenario& wanted : plan.scenarios) {
+    header.scenario_files.emplace_back(wanted.scenario.name, file_in_checkout(wanted.file, plan.file));
+  }
   for (const night::WantedScenario& wanted : plan.scenarios) {
     if (wanted.is_named) header.named_scenarios.push_back(wanted.scenario.name);
   }
@@ -117,7 +120,9 @@ std::map<std::string, std::set<std::string>> programs_for(const NightPlan& plan)
   for (const std::string& release : releases) {
     for (const AssetFolder& folder : asset_folders(*plan.matrix.assets)) {
       for (const std::string& component : cluster::swappable_components()) {
-        if (folder.is_release(release) && folder.has(component)) programs[release + "/" + component] = {sha256_of_file(folder.path / component)};
+        if (folder.is_release(release) && folder.has(component)) {
+          programs[release + "/" + component] = {sha256_of_file(folder.path / component)};
+        }
       }
     }
   }
@@ -132,7 +137,9 @@ night::Schedule schedule_of(const night::NightHeader& header, const night::Matri
 
 /// What differs between a night and the command that wants to go on with it; "" if nothing does.
 std::string difference(const night::NightHeader& begun, const night::NightHeader& wanted) {
-  const auto extent_of = [](const night::NightHeader& header) { return header.shard ? "the part " + header.shard->text() + " of a night" : "a whole night"; };
+  const auto extent_of = [](const night::NightHeader& header) {
+    return header.shard ? "the part " + header.shard->text() + " of a night" : "a whole night";
+  };
   if (begun.skidpad_version != wanted.skidpad_version) return "was begun by skidpad " + begun.skidpad_version;
   if (extent_of(begun) != extent_of(wanted)) return "holds " + extent_of(begun);
   for (const auto& [name, digests] : wanted.programs) {
@@ -143,7 +150,9 @@ std::string difference(const night::NightHeader& begun, const night::NightHeader
     if (begun.matrix.contains(key) && begun.matrix[key] == value) continue;
     if (key != "scenario_sha256") return "was begun with other `" + key + "`";
     for (const auto& [name, digest] : value.items()) {
-      if (!begun.matrix.contains(key) || !begun.matrix[key].contains(name) || begun.matrix[key][name] != digest) return "was begun with another text of the scenario " + name;
+      if (!begun.matrix.contains(key) || !begun.matrix[key].contains(name) || begun.matrix[key][name] != digest) {
+        return "was begun with another text of the scenario " + name;
+      }
     }
   }
   return "was begun with another matrix";
@@ -163,7 +172,10 @@ std::string choose_folder(const NightPlan& plan, const night::NightHeader& heade
       const night::Night night = night::read_night(folder);
       if (const std::string other = difference(night.header, header); !other.empty()) {
         const bool is_newest_and_open = folder == folders.front() && reports::count(night::picture_of(night)).missing > 0;
-        if (is_newest_and_open) std::cerr << "note: " << runtime::printable(folder) << " " << runtime::printable(other) << " and has not ended; it stays as it is, and a new night begins" << std::endl;
+        if (is_newest_and_open) {
+          std::cerr << "note: " << runtime::printable(folder) << " " << runtime::printable(other)
+                    << " and has not ended; it stays as it is, and a new night begins" << std::endl;
+        }
         continue;
       }
       const night::Schedule schedule = schedule_of(night.header, plan.matrix, night.results);
@@ -182,13 +194,16 @@ std::string choose_folder(const NightPlan& plan, const night::NightHeader& heade
 night::Night open_night(const std::string& directory, night::NightHeader header) {
   std::error_code error;
   if (!night::holds_night(directory)) {
-    if (!fs::is_empty(directory, error)) throw UsageError("--out: " + directory + " holds something else; expected an empty directory, or a night");
+    if (!fs::is_empty(directory, error)) {
+      throw UsageError("--out: " + directory + " holds something else; expected an empty directory, or a night");
+    }
     night::write_header(directory, header);
     return {directory, std::move(header), {}};
   }
   night::Night night = night::read_night(directory);
-  if (const std::string other = difference(night.header, header); !other.empty())
+  if (const std::string other = difference(night.header, header); !other.empty()) {
     throw UsageError("--out: " + directory + " " + other + "; expected the same files as then, or another directory");
+  }
   return night;
 }
 
@@ -204,7 +219,8 @@ void write_variants(const NightPlan& plan, const std::string& directory) {
   }
 }
 
-/// The template's digest, followed by those of the answers and of the version that upgrades begin with. Throws UsageError for a wrong answer.
+/// The template's digest, followed by those of the answers and of the version that upgrades begin with. Throws UsageError for a wrong
+/// answer.
 std::string template_of_night(const MatrixCommand& command) {
   const auto blueprint = ChosenTemplate(command.subject, command.template_inputs).blueprint(Assets());
   std::string text = blueprint->digest;
@@ -215,13 +231,15 @@ std::string template_of_night(const MatrixCommand& command) {
 night::TemplateReleases template_releases_of(const MatrixCommand& command) {
   if (command.subject.empty()) return {};
   const ChosenTemplate chosen(command.subject, command.template_inputs);
-  return {chosen.blueprint(Assets())->is_run() ? chosen.with_release({}).release : "", command.from_template.empty() ? "" : read_candidate(command.from_template).release};
+  return {chosen.blueprint(Assets())->is_run() ? chosen.with_release({}).release : "",
+          command.from_template.empty() ? "" : read_candidate(command.from_template).release};
 }
 
 /// Runs what is left of a night.
 class NightRunner {
  public:
-  NightRunner(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, night::Night night, const std::vector<RunResult>& earlier)
+  NightRunner(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, night::Night night,
+              const std::vector<RunResult>& earlier)
       : installation_(installation),
         plan_(plan),
         directory_(night.directory),
@@ -276,7 +294,8 @@ class NightRunner {
     const auto next = [&]() -> std::optional<runtime::ChildRun> {
       const auto one = schedule_.begin_next(simulated);
       if (!one) return std::nullopt;
-      begun.push_back({*one, std::string(history::night_file::runs) + "/" + night::folder_name(schedule_.cell(one->cell), one->attempt), now_as_text()});
+      begun.push_back({*one, std::string(history::night_file::runs) + "/" + night::folder_name(schedule_.cell(one->cell), one->attempt),
+                       now_as_text()});
       return prepare(begun.back());
     };
     return runtime::run_children(next, at_once, [&](std::size_t index, int code) { ended(begun[index], code); }, [&] { progress_.tick(); });
@@ -301,9 +320,11 @@ class NightRunner {
       const Begun begun{*one, std::string(history::night_file::runs) + "/" + night::folder_name(wanted.cell, one->attempt), now_as_text()};
       std::optional child = prepare(begun, [&cluster] { return cluster.inventory(); });
       int code = 0;
-      (void)runtime::run_children([&child] { return std::exchange(child, std::nullopt); }, 1, [&code](std::size_t, int end) { code = end; }, [this] { progress_.tick(); });
+      (void)runtime::run_children([&child] { return std::exchange(child, std::nullopt); }, 1, [&code](std::size_t, int end) { code = end; },
+                                  [this] { progress_.tick(); });
       ended(begun, code);
-      const bool is_healthy = code == check::exit_code(check::Verdict::not_applicable) || (code == 0 && !plan_.upgrades_cluster(wanted) && cluster.is_as_described());
+      const bool is_healthy = code == check::exit_code(check::Verdict::not_applicable) ||
+                              (code == 0 && !plan_.upgrades_cluster(wanted) && cluster.is_as_described());
       if (!is_healthy && !tell(cluster.remove())) break;
     }
     (void)tell(cluster.remove());
@@ -328,7 +349,8 @@ class NightRunner {
   }
 
   void ended(const Begun& begun, int code) {
-    const std::string folder = directory_ + "/" + begun.folder, output = folder + "/output.txt", file = folder + "/" + history::file_name::result;
+    const std::string folder = directory_ + "/" + begun.folder, output = folder + "/output.txt",
+                      file = folder + "/" + history::file_name::result;
     std::error_code error;
     std::optional<night::JudgedRun> judged;
     if (fs::exists(file, error)) judged = night::read_judged_run(history::read_file(file));
@@ -340,12 +362,14 @@ class NightRunner {
     RunResult result = judged ? std::move(judged->result) : RunResult{};
     if (judged && result.verdict == check::Verdict::pass && code != 0 && !runtime::stop_signal_caught()) {
       result.verdict = check::Verdict::unknown;
-      result.reason = "the run was judged to pass, and then ended with exit code " + std::to_string(code) + "; see " + begun.folder + "/output.txt";
+      result.reason =
+          "the run was judged to pass, and then ended with exit code " + std::to_string(code) + "; see " + begun.folder + "/output.txt";
     } else if (judged) {
       fs::remove(output, error);  // the record says it all
     } else {
       const std::string words = runtime::last_error(output);
-      result.reason = "the run left no result (exit code " + std::to_string(code) + ")" + (words.empty() ? "; see " + begun.folder + "/output.txt" : ": " + words);
+      result.reason = "the run left no result (exit code " + std::to_string(code) + ")" +
+                      (words.empty() ? "; see " + begun.folder + "/output.txt" : ": " + words);
     }
     result.cell = schedule_.cell(begun.next.cell);
     result.attempt = begun.next.attempt;
@@ -367,7 +391,8 @@ class NightRunner {
 };
 
 /// What is left of a night, on this machine. False if it was stopped.
-bool run_here(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, const std::string& directory, const night::NightHeader& header, std::vector<std::string>& cluster_errors) {
+bool run_here(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, const std::string& directory,
+              const night::NightHeader& header, std::vector<std::string>& cluster_errors) {
   std::vector<RunResult> earlier;
   if (!command.before.empty()) earlier = night::read_night(command.before).results;
   if (night::holds_night(directory)) (void)open_night(directory, header);  // refused before anything is waited for
@@ -388,8 +413,11 @@ bool run_here(const Installation& installation, const NightPlan& plan, const Mat
 }
 
 /// The same in a cluster. The folder is begun here, so that the same command finds its way back.
-int run_in_cluster(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, const std::string& directory, const night::NightHeader& header) {
-  if (!command.shard.empty()) throw UsageError("--shard: is for one machine of several; expected --shards=N, which says into how many pods the night is divided");
+int run_in_cluster(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, const std::string& directory,
+                   const night::NightHeader& header) {
+  if (!command.shard.empty()) {
+    throw UsageError("--shard: is for one machine of several; expected --shards=N, which says into how many pods the night is divided");
+  }
   night::JobOptions options = command.job;
   options.night = fs::absolute(directory).lexically_normal().filename().string();
   const night::JobObjects objects = night::job_objects(plan, options);  // refused before anything is made
@@ -454,7 +482,9 @@ int run_matrix(const Installation& installation, const MatrixCommand& command) {
   // Runs for one template are no evidence for another: then it is another night.
   if (!command.subject.empty()) header.matrix["template"] = template_of_night(command);
   if (!command.sign_with.empty()) (void)signing_key(command.sign_with, "--sign-with");
-  if (command.in_cluster && !(command.subject.empty() && command.sign_with.empty())) throw UsageError("--template, --sign-with: are for runs on this machine; expected no --engine=kubernetes");
+  if (command.in_cluster && !(command.subject.empty() && command.sign_with.empty())) {
+    throw UsageError("--template, --sign-with: are for runs on this machine; expected no --engine=kubernetes");
+  }
   const std::string directory = command.out.empty() ? choose_folder(plan, header) : command.out;
   if (!command.upload.empty()) check_store(command.upload);
   if (command.in_cluster) return run_in_cluster(installation, plan, command, directory, header);
@@ -465,7 +495,9 @@ int run_matrix(const Installation& installation, const MatrixCommand& command) {
   const bool is_whole = run_here(installation, plan, command, directory, header, cluster_errors);
   const auto was_run = [](const RunResult& result) { return !result.directory.empty(); };
   if (!cluster_errors.empty() && std::ranges::none_of(night::read_night(directory).results, was_run)) {
-    for (const std::string& error : std::span(cluster_errors).first(cluster_errors.size() - 1)) runtime::print_line(std::cerr, "error: " + error);
+    for (const std::string& error : std::span(cluster_errors).first(cluster_errors.size() - 1)) {
+      runtime::print_line(std::cerr, "error: " + error);
+    }
     throw UsageError(cluster_errors.back());
   }
   int code = tell_night(directory, command.before);

@@ -81,7 +81,9 @@ class JobFollower {
     for (const client::ObjectPointer& pod : pods.value().items) {
       const std::string obstacle = night::obstacle_of(*pod);
       if (obstacle.empty()) continue;
-      if (std::exchange(obstacle_, obstacle) != obstacle) std::cerr << "pod " << client::name_of(*pod) << " waits: " << runtime::printable(obstacle) << std::endl;
+      if (std::exchange(obstacle_, obstacle) != obstacle) {
+        std::cerr << "pod " << client::name_of(*pod) << " waits: " << runtime::printable(obstacle) << std::endl;
+      }
       co_return;
     }
   }
@@ -131,7 +133,8 @@ void check_cluster_access(const ClusterAccess& access) {
   (void)read_access(access, runtime);
 }
 
-std::vector<std::string> follow_job(const ClusterAccess& access, const night::JobObjects& objects, const night::JobOptions& options, bool quiet) {
+std::vector<std::string> follow_job(const ClusterAccess& access, const night::JobObjects& objects, const night::JobOptions& options,
+                                    bool quiet) {
   runtime::RealRuntime runtime(runtime_options());
   client::KubernetesClient api(runtime, read_access(access, runtime));
   if (!quiet) std::cerr << "Job " << runtime::printable(options.namespace_name) << "/" << objects.name << std::endl;
@@ -144,13 +147,18 @@ std::vector<std::string> follow_job(const ClusterAccess& access, const night::Jo
   std::vector<std::string> parts;
   for (std::uint32_t i = 0; i < options.shards; ++i) parts.push_back(folder + "/shard-" + std::to_string(i));
   if (options.results.starts_with(night::claim_prefix)) {
-    std::cout << "every shard is done; to see the results, run this where the claim " << runtime::printable(options.results.substr(night::claim_prefix.size())) << " is mounted:\n  skidpad merge " << objects.folder << "/shard-* --out DIR" << std::endl;
+    std::cout << "every shard is done; to see the results, run this where the claim "
+              << runtime::printable(options.results.substr(night::claim_prefix.size())) << " is mounted:\n  skidpad merge "
+              << objects.folder << "/shard-* --out DIR" << std::endl;
     return {};
   }
   std::vector<std::string> found;
   for (const std::string& part : parts) {
     const std::vector<std::string> places = holds_shard(part) ? std::vector{part} : places_on_machines(access, part);
-    if (places.empty()) throw std::runtime_error("every shard is done, but " + part + " is not there: expected " + options.results + " to be the same directory here and on all nodes");
+    if (places.empty()) {
+      throw std::runtime_error("every shard is done, but " + part + " is not there: expected " + options.results +
+                               " to be the same directory here and on all nodes");
+    }
     found.insert(found.end(), places.begin(), places.end());
   }
   return found;

@@ -44,7 +44,8 @@ bool answers(std::uint16_t port, Command& server) {
 /// Goal: a killed night goes on. Method: SIGKILL once a result is there; what that result says must stay, byte for byte.
 TEST(MatrixCommand, GoesOnWhereItWasKilled) {
   const Scratch scratch;
-  const std::vector<std::string> command = {skidpad, "matrix", scratch.write("nightly.yaml", matrix), "--out", scratch.path("night"), "--at-once=2"};
+  const std::vector<std::string> command = {skidpad,      "matrix", scratch.write("nightly.yaml", matrix), "--out", scratch.path("night"),
+                                            "--at-once=2"};
   std::string results;
   {
     Command first(scratch, command);
@@ -80,7 +81,8 @@ TEST(MatrixCommand, GoesOnWhereItWasKilled) {
 
 TEST(MatrixCommand, ItsShardsMakeTheWholeNight) {
   const Scratch scratch;
-  const std::string file = scratch.write("nightly.yaml", "scenarios: [kubelet-crash, etcd-removed-members-return]\ntopologies: standalone\nseeds: 1-2\nstop_early: false\n");
+  const std::string file = scratch.write(
+      "nightly.yaml", "scenarios: [kubelet-crash, etcd-removed-members-return]\ntopologies: standalone\nseeds: 1-2\nstop_early: false\n");
   for (const std::string shard : {"1", "2"}) {
     const Outcome part = run_skidpad(scratch, {"matrix", file, "--shard", shard + "/2", "--out", scratch.path(shard), "--quiet"});
     EXPECT_TRUE(part.code == 0 || part.code == 3) << part.error;
@@ -99,7 +101,9 @@ TEST(MatrixCommand, ItsShardsMakeTheWholeNight) {
     const night::Night night = night::read_night(scratch.path("all"));
     EXPECT_EQ(night.header.cells.size(), 4u);
     ASSERT_EQ(night.results.size(), 4u);
-    for (const night::RunResult& result : night.results) EXPECT_TRUE(result.directory.empty() || fs::exists(scratch.path("all/" + result.directory + "/report.html"))) << result.directory;
+    for (const night::RunResult& result : night.results) {
+      EXPECT_TRUE(result.directory.empty() || fs::exists(scratch.path("all/" + result.directory + "/report.html"))) << result.directory;
+    }
   }
 }
 
@@ -107,10 +111,12 @@ TEST(MatrixCommand, SendsItsNightToABucketFromWhichItIsMerged) {
   const Scratch scratch;
   const auto port = static_cast<std::uint16_t>(20'000 + ::getpid() % 10'000);
   const std::string address = "127.0.0.1:" + std::to_string(port);
-  Command store(scratch, {SKIDPAD_BINARY_DIR "/fakes/object-store", "--listen=" + address, "--data-dir=" + scratch.path("store"), "--bucket=nights", "--access-key-id=me", "--secret-access-key=secret"});
+  Command store(scratch, {SKIDPAD_BINARY_DIR "/fakes/object-store", "--listen=" + address, "--data-dir=" + scratch.path("store"),
+                          "--bucket=nights", "--access-key-id=me", "--secret-access-key=secret"});
   ASSERT_TRUE(answers(port, store)) << store.error();
   CommandOptions options;
-  options.environment = {{"AWS_ENDPOINT_URL", "http://" + address}, {"AWS_ACCESS_KEY_ID", "me"}, {"AWS_SECRET_ACCESS_KEY", "secret"}, {"AWS_REGION", ""}};
+  options.environment = {
+      {"AWS_ENDPOINT_URL", "http://" + address}, {"AWS_ACCESS_KEY_ID", "me"}, {"AWS_SECRET_ACCESS_KEY", "secret"}, {"AWS_REGION", ""}};
   const Scratch other;  // commands of one place share the files of what they print
   const std::string file = other.write("nightly.yaml", "scenarios: etcd-removed-members-return\nseeds: 1-2\nstop_early: false\n");
   const Outcome sent = run_skidpad(other, {"matrix", file, "--out", other.path("night"), "--upload=s3://nights/today/1"}, options);
@@ -142,7 +148,8 @@ TEST(MatrixCommand, RefusesABadFileWithOneLineAndMakesNothing) {
   const Outcome outcome = run_skidpad(scratch, {"matrix", file, "--out", scratch.path("night")});
   EXPECT_EQ(outcome.code, 64);
   EXPECT_EQ(line_count(outcome.error), 1u) << outcome.error;
-  EXPECT_NE(outcome.error.find("nightly.yaml:1:24: scenarios[1]: \"node-lost\" is unknown, did you mean \"node-loss\"?"), std::string::npos) << outcome.error;
+  EXPECT_NE(outcome.error.find("nightly.yaml:1:24: scenarios[1]: \"node-lost\" is unknown, did you mean \"node-loss\"?"), std::string::npos)
+      << outcome.error;
   EXPECT_FALSE(fs::exists(scratch.path("night")));
 }
 

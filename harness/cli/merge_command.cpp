@@ -16,7 +16,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The same bytes under another name, where the file system can; else a copy. Both look the same to readers: reports are replaced, never written into.
+/// The same bytes under another name, where the file system can; else a copy. Both look the same to readers: reports are replaced, never
+/// written into.
 void bring_file(const fs::path& from, const fs::path& to) {
   std::error_code error;
   fs::create_hard_link(from, to, error);
@@ -68,17 +69,26 @@ int merge_shards(const Installation& installation, const MergeCommand& asked) {
     const std::vector<std::string> found = is_in_store(part) ? fetched.fetch(part, command.out) : std::vector<std::string>{part};
     command.parts.insert(command.parts.end(), found.begin(), found.end());
   }
-  if (std::ranges::any_of(command.parts, [](const std::string& part) { return !explorations_in(part).empty(); })) return merge_explorations(installation, command);
-  if (!command.known.empty()) throw UsageError("--known: " + command.parts.front() + " holds no exploration; expected the folders of `skidpad explore --shard`");
+  if (std::ranges::any_of(command.parts, [](const std::string& part) { return !explorations_in(part).empty(); })) {
+    return merge_explorations(installation, command);
+  }
+  if (!command.known.empty()) {
+    throw UsageError("--known: " + command.parts.front() + " holds no exploration; expected the folders of `skidpad explore --shard`");
+  }
   std::vector<night::Night> parts;
   for (const std::string& part : command.parts) parts.push_back(night::read_night(part));
   if (!command.before.empty()) (void)night::read_night(command.before);
   std::error_code error;
   for (const std::string& part : command.parts) {
-    if (fs::equivalent(part, command.out, error)) throw UsageError("--out: " + command.out + " is one of the parts; expected another directory");
+    if (fs::equivalent(part, command.out, error)) {
+      throw UsageError("--out: " + command.out + " is one of the parts; expected another directory");
+    }
   }
-  if (night::holds_night(command.out)) parts.push_back(night::read_night(command.out));  // what was merged before stays
-  else if (fs::exists(command.out, error) && !fs::is_empty(command.out, error)) throw UsageError("--out: " + command.out + " holds something else; expected an empty directory, or a merged night");
+  if (night::holds_night(command.out)) {
+    parts.push_back(night::read_night(command.out));  // what was merged before stays
+  } else if (fs::exists(command.out, error) && !fs::is_empty(command.out, error)) {
+    throw UsageError("--out: " + command.out + " holds something else; expected an empty directory, or a merged night");
+  }
   night::MergedNight merged = night::merge(parts);
   for (std::size_t i = 0; i < merged.runs.size(); ++i) {
     const bool is_own = merged.runs[i].part == command.out && merged.sources[i] != merged.runs[i].result.directory;
@@ -104,7 +114,9 @@ int merge_shards(const Installation& installation, const MergeCommand& asked) {
     for (const night::MergedRun& run : merged.runs) results += night::to_line(run.result);
     history::write_whole_file(command.out + "/" + history::night_file::results, results);
     night::write_header(command.out, merged.header);
-    if (missing > 0) std::cerr << "note: " << check::counted(missing, "run") << " had no directory any more; the report has no page of them" << std::endl;
+    if (missing > 0) {
+      std::cerr << "note: " << check::counted(missing, "run") << " had no directory any more; the report has no page of them" << std::endl;
+    }
   }
   return tell_night(command.out, command.before);
 }

@@ -30,19 +30,23 @@ class Mirror {
   using Handler = std::function<Reply(const Request&)>;
 
   static Reply reply(int status, const std::string& body = "", const std::string& headers = "") {
-    return {"HTTP/1.1 " + std::to_string(status) + " Status\r\nConnection: close\r\n" + headers + "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body};
+    return {"HTTP/1.1 " + std::to_string(status) + " Status\r\nConnection: close\r\n" + headers +
+            "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body};
   }
   static Reply part_of(const std::string& file, std::size_t offset) {
     if (offset == 0) return reply(200, file);
     if (offset >= file.size()) return reply(416);
-    return reply(206, file.substr(offset), "Content-Range: bytes " + std::to_string(offset) + "-" + std::to_string(file.size() - 1) + "/" + std::to_string(file.size()) + "\r\n");
+    return reply(206, file.substr(offset),
+                 "Content-Range: bytes " + std::to_string(offset) + "-" + std::to_string(file.size() - 1) + "/" +
+                     std::to_string(file.size()) + "\r\n");
   }
 
   explicit Mirror(Handler handler) : handler_(std::move(handler)) {
     sockaddr_in address{.sin_family = AF_INET, .sin_port = 0, .sin_addr = {htonl(INADDR_LOOPBACK)}, .sin_zero = {}};
     auto* const generic = reinterpret_cast<sockaddr*>(&address);
     socklen_t size = sizeof address;
-    const bool listens = ::bind(listener_.number(), generic, size) == 0 && ::listen(listener_.number(), 8) == 0 && ::getsockname(listener_.number(), generic, &size) == 0;
+    const bool listens = ::bind(listener_.number(), generic, size) == 0 && ::listen(listener_.number(), 8) == 0 &&
+                         ::getsockname(listener_.number(), generic, &size) == 0;
     ASSERT(listens);
     host_ = "127.0.0.1:" + std::to_string(ntohs(address.sin_port));
     server_ = std::jthread([this] {

@@ -24,13 +24,16 @@ std::int64_t orders_that_arrived(const history::RunRecord& record) {
   std::int64_t orders = 0;
   for (const history::Event& event : record.events) {
     if (event.kind != "machine_requests") continue;
-    for (const Json& request : event.fields.at("requests")) orders += request.at("verb") == "create" ? request.at("tries").get<std::int64_t>() : 0;
+    for (const Json& request : event.fields.at("requests")) {
+      orders += request.at("verb") == "create" ? request.at("tries").get<std::int64_t>() : 0;
+    }
   }
   return orders;
 }
 
 runtime::Duration delay_of_order(const history::RunRecord& record) {
-  const auto told = std::ranges::find(record.events, "MachineCreated", [](const history::Event& event) { return runtime::text_at(event.fields, {"reason"}); });
+  const auto told = std::ranges::find(record.events, "MachineCreated",
+                                      [](const history::Event& event) { return runtime::text_at(event.fields, {"reason"}); });
   return told == record.events.end() ? runtime::Duration::min() : told->time - history::fault_intervals(record.events).back().injected;
 }
 
@@ -38,7 +41,11 @@ TEST(Mishaps, EachKindHasItsEffectAndASoundHealerComesToTheSameEnd) {
   const struct {
     MishapKind how;
     std::int64_t orders, delay_seconds_min;
-  } cases[] = {{MishapKind::failing, 1, 1}, {MishapKind::timed_out, 1, 5}, {MishapKind::answer_lost, 2, 1}, {MishapKind::killed, 2, 10}, {MishapKind::frozen, 2, 10}};
+  } cases[] = {{MishapKind::failing, 1, 1},
+               {MishapKind::timed_out, 1, 5},
+               {MishapKind::answer_lost, 2, 1},
+               {MishapKind::killed, 2, 10},
+               {MishapKind::frozen, 2, 10}};
   for (const auto& [how, orders, delay_seconds_min] : cases) {
     SCOPED_TRACE(std::string(scenario::to_word(how)));
     const history::RunRecord record = history::decode_run(run(with_troubled_order(how), 1).texts, "mishap");
@@ -61,7 +68,8 @@ TEST(Mishaps, OneWhoseCallNeverComesLeavesTheRunUnknown) {
 TEST(Mishaps, AreNotApplicableToRealProcesses) {
   scenario::Scenario scenario = with_troubled_order(MishapKind::failing);
   scenario.drivers.clear();
-  EXPECT_NE(scenario::plan_run(scenario, scenario::DriverName::process, {}).not_applicable.find("only on the simulator"), std::string::npos);
+  EXPECT_NE(scenario::plan_run(scenario, scenario::DriverName::process, {}).not_applicable.find("only on the simulator"),
+            std::string::npos);
 }
 
 TEST(Mishaps, SenselessOnesAreRefusedWithTheirField) {
@@ -73,7 +81,8 @@ TEST(Mishaps, SenselessOnesAreRefusedWithTheirField) {
       {{.process = "node_healer", .call = "GET /api", .how = MishapKind::frozen}, "mishaps[0].how"},
       {{.process = "node_healer", .call = "WRITE tmp"}, "mishaps[0].call"},
       {{.process = "node_healer", .call = "WRITE /tmp/*", .how = MishapKind::timed_out}, "mishaps[0].how"},
-      {{.process = "node_healer", .call = "GET /api", .how = MishapKind::killed, .duration = language::TimeSpan(std::chrono::seconds(1))}, "mishaps[0].duration"},
+      {{.process = "node_healer", .call = "GET /api", .how = MishapKind::killed, .duration = language::TimeSpan(std::chrono::seconds(1))},
+       "mishaps[0].duration"},
   };
   scenario::Scenario scenario = with_troubled_order(MishapKind::failing);
   for (const auto& [mishap, field] : cases) {
@@ -90,7 +99,8 @@ TEST(Mishaps, SenselessOnesAreRefusedWithTheirField) {
 /// Forked at these mishaps, and from the start with each.
 void expect_equal_bytes(const scenario::Scenario& stem, const std::vector<explore::Trial>& trials, const std::string& digest_of_stem) {
   std::map<std::size_t, std::string> digests;
-  explore::try_at_calls(stem, trials, {}, [&digests](std::size_t index, const explore::TrialResult& result) { digests[index] = result.digest; });
+  explore::try_at_calls(stem, trials, {},
+                        [&digests](std::size_t index, const explore::TrialResult& result) { digests[index] = result.digest; });
   ASSERT_EQ(digests.size(), trials.size());
   for (const auto& [index, digest] : digests) {
     EXPECT_NE(digest, digest_of_stem);
@@ -122,7 +132,9 @@ TEST(Mishaps, ARunForkedAtACallHasTheBytesOfOneFromTheStart) {
   std::erase_if(places, [](const explore::CallPlace& place) { return scenario::is_file_call(place.call); });
   const auto kinds = scenario::words(MishapKind());
   ASSERT_GE(places.size(), kinds.size());
-  EXPECT_TRUE(std::ranges::any_of(places, [](const explore::CallPlace& place) { return place.call == "POST /v1/machines" && place.site.starts_with("POST at healer_steps.cpp:"); }));
+  EXPECT_TRUE(std::ranges::any_of(places, [](const explore::CallPlace& place) {
+    return place.call == "POST /v1/machines" && place.site.starts_with("POST at healer_steps.cpp:");
+  }));
   std::vector<explore::Trial> trials;
   for (const auto& kind : kinds) {
     const explore::CallPlace& place = places[trials.size() * places.size() / kinds.size()];

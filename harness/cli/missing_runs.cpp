@@ -29,7 +29,8 @@ std::string last_words(const MissingRun& run) {
 std::string new_directory(const std::string& results, const gate::Cell& cell, std::set<std::string>& taken) {
   std::string from = cell.from.empty() ? "" : "-from-" + cell.from.substr(0, 63);
   std::ranges::replace_if(from, [](unsigned char letter) { return std::isalnum(letter) == 0 && letter != '.'; }, '-');
-  const std::string base = results + "/" + cell.scenario + "-" + cell.driver + (cell.release.empty() ? "" : "-" + cell.release) + from + (cell.answers.empty() ? "" : "-" + cell.answers) + "-" + std::to_string(cell.seed);
+  const std::string base = results + "/" + cell.scenario + "-" + cell.driver + (cell.release.empty() ? "" : "-" + cell.release) + from +
+                           (cell.answers.empty() ? "" : "-" + cell.answers) + "-" + std::to_string(cell.seed);
   std::string chosen = base;
   for (int number = 2; fs::exists(chosen) || taken.contains(chosen); ++number) chosen = base + "-" + std::to_string(number);
   taken.insert(chosen);
@@ -50,7 +51,9 @@ Company company_of(const MissingRun& run) {
 bool run_while_there_is_room(const std::vector<runtime::ChildRun>& children, const runtime::ChildEnded& ended) {
   runtime::HostRoom room;
   std::size_t begun = 0, over = 0;
-  const auto next = [&] { return begun < children.size() && room.takes_another(begun - over) ? std::optional(children[begun++]) : std::nullopt; };
+  const auto next = [&] {
+    return begun < children.size() && room.takes_another(begun - over) ? std::optional(children[begun++]) : std::nullopt;
+  };
   const auto count = [&](std::size_t index, int code) {
     ++over;
     ended(index, code);
@@ -65,14 +68,20 @@ std::string_view verdict_of(int code) {
 
 }  // namespace
 
-std::vector<MissingRun> missing_runs(const Installation& installation, const GateCommand& command, const Gated& gated, const gate::ExpectedRuns& expected, const std::vector<gate::Cell>& cells) {
+std::vector<MissingRun> missing_runs(const Installation& installation, const GateCommand& command, const Gated& gated,
+                                     const gate::ExpectedRuns& expected, const std::vector<gate::Cell>& cells) {
   const gate::Policy& policy = expected.scope().policy();
   std::vector<MissingRun> runs;
   std::set<std::string> taken;
   for (const gate::Cell& cell : cells) {
-    MissingRun run{cell, new_directory(command.results.front(), cell, taken), {installation.command, "run", expected.argument_of(cell.scenario), "--driver=" + cell.driver, "--seed=" + std::to_string(cell.seed)}};
+    MissingRun run{cell,
+                   new_directory(command.results.front(), cell, taken),
+                   {installation.command, "run", expected.argument_of(cell.scenario), "--driver=" + cell.driver,
+                    "--seed=" + std::to_string(cell.seed)}};
     if (!cell.release.empty() && cell.driver != "remote") run.arguments.push_back("--release=" + cell.release);
-    if (!policy.profile.empty() && (cell.driver == "sim" || cell.driver == "process")) run.arguments.push_back("--profile=" + policy.profile);
+    if (!policy.profile.empty() && (cell.driver == "sim" || cell.driver == "process")) {
+      run.arguments.push_back("--profile=" + policy.profile);
+    }
     if (cell.driver == "process" && !command.assets.empty()) run.arguments.push_back("--assets=" + command.assets);
     else if (cell.driver == "process" && !policy.binaries.empty()) run.arguments.emplace_back("--assets=DIR");
     if (cell.driver == "remote") run.arguments.insert(run.arguments.end(), {"--inventory=FILE", "--allow-cluster=NAME"});
@@ -110,18 +119,22 @@ bool make_runs(const Installation& installation, const std::vector<MissingRun>& 
       children.back().arguments.emplace_back("--quiet");
       children.back().arguments.front() = installation.executable;
     }
-    if (company == Company::simulated && !children.empty()) std::cerr << "simulated runs to make: " << children.size() << ", " << std::min(jobs, children.size()) << " at a time" << std::endl;
+    if (company == Company::simulated && !children.empty()) {
+      std::cerr << "simulated runs to make: " << children.size() << ", " << std::min(jobs, children.size()) << " at a time" << std::endl;
+    }
     const auto ended = [&](std::size_t index, int code) {
       if (code == 64 && ends_at_bad_input) {
         refusal = last_words(*chosen[index]);
         return;
       }
-      std::cerr << "made " << ++ended_count << " of " << runs.size() << "  " << runtime::printable(gate::to_text(chosen[index]->cell)) << ": " << verdict_of(code) << std::endl;
+      std::cerr << "made " << ++ended_count << " of " << runs.size() << "  " << runtime::printable(gate::to_text(chosen[index]->cell))
+                << ": " << verdict_of(code) << std::endl;
       if (code >= 0 && code < 4) return;
       std::cerr << "  " << runtime::printable(last_words(*chosen[index])) << std::endl;
     };
-    const bool is_whole = company == Company::shared && is_paced ? run_while_there_is_room(children, ended)
-                                                                 : runtime::run_children(children, company == Company::alone ? 1 : jobs, ended);
+    const bool is_whole = company == Company::shared && is_paced
+                              ? run_while_there_is_room(children, ended)
+                              : runtime::run_children(children, company == Company::alone ? 1 : jobs, ended);
     if (!is_whole) return false;
     if (!refusal.empty()) throw UsageError(refusal.substr(refusal.starts_with("error: ") ? 7 : 0));
   }

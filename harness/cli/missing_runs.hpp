@@ -17,12 +17,13 @@ struct MissingRun {
   bool shares_host = false;
 };
 
-std::vector<MissingRun> missing_runs(const Installation& installation, const GateCommand& command, const Gated& gated, const gate::ExpectedRuns& expected, const std::vector<gate::Cell>& cells);
+std::vector<MissingRun> missing_runs(const Installation& installation, const GateCommand& command, const Gated& gated,
+                                     const gate::ExpectedRuns& expected, const std::vector<gate::Cell>& cells);
 /// As a shell takes it.
 std::string to_command(const MissingRun& run);
 
-/// `jobs` simulated runs at a time (0: one for each processor), as many that share the host (0: what it carries), others one after the other.
-/// Returns false if a stop signal came between.
+/// `jobs` simulated runs at a time (0: one for each processor), as many that share the host (0: what it carries), others one after the
+/// other. Returns false if a stop signal came between.
 /// @param ends_at_bad_input  a run that is refused makes this throw its UsageError
 bool make_runs(const Installation& installation, const std::vector<MissingRun>& runs, std::size_t jobs, bool ends_at_bad_input);
 

@@ -40,7 +40,9 @@ exit $code)SH";
 
 std::string folder_of(const night::NightPlan& plan) { return fs::absolute(plan.file).parent_path(); }
 
-std::string with_release(const std::string& command, const std::string& release) { return boost::replace_all_copy(command, "{release}", release); }
+std::string with_release(const std::string& command, const std::string& release) {
+  return boost::replace_all_copy(command, "{release}", release);
+}
 
 bool is_same_release(const std::string& one, const std::string& other) {
   const auto left = runtime::parse_version(one), right = runtime::parse_version(other);
@@ -89,7 +91,9 @@ std::string NightCluster::log_of(const std::string& verb) const {
 std::string NightCluster::run_create() {
   namespace fs = std::filesystem;
   const std::string command = night_clusters::with_release(plan_.matrix.cluster->create, release_), printed = private_folder_ + "/printed";
-  std::optional<runtime::ChildRun> child{{{"/bin/sh", "-c", night_clusters::create_script, command, night_clusters::folder_of(plan_), seconds_max(), private_folder_}, log_of("create")}};
+  std::optional<runtime::ChildRun> child{
+      {{"/bin/sh", "-c", night_clusters::create_script, command, night_clusters::folder_of(plan_), seconds_max(), private_folder_},
+       log_of("create")}};
   int code = 0;
   const auto prints_too_much = [&printed] {
     std::error_code error;
@@ -97,9 +101,12 @@ std::string NightCluster::run_create() {
     return !error && size > night_clusters::printed_bytes_max;
   };
   const auto watch = [&] { return prints_too_much() ? runtime::ChildrenGoOn::stop : runtime::ChildrenGoOn::wait; };
-  (void)runtime::run_paced_children([&child] { return std::exchange(child, std::nullopt); }, 1, [&code](std::size_t, int ended) { code = ended; }, watch);
+  (void)runtime::run_paced_children([&child] { return std::exchange(child, std::nullopt); }, 1,
+                                    [&code](std::size_t, int ended) { code = ended; }, watch);
   if (prints_too_much()) return "it printed more than 1 MiB; expected a kubeconfig or an inventory";
-  if (code == 124 || code == 137) return "it did not end within " + seconds_max() + " s; see " + log_of("create") + ", or raise cluster.timeout";
+  if (code == 124 || code == 137) {
+    return "it did not end within " + seconds_max() + " s; see " + log_of("create") + ", or raise cluster.timeout";
+  }
   if (code != 0) return "it ended with exit code " + std::to_string(code) + "; see " + log_of("create");
   fs::remove(private_folder_ + "/group");  // what it has left running may be the cluster
   return "";
@@ -133,10 +140,12 @@ std::string NightCluster::create(const std::string& release) {
   std::filesystem::create_directories(directory_ + "/clusters");
   for (++count_; std::filesystem::exists(log_of("create"));) ++count_;  // of a night that is resumed
   private_folder_ = std::filesystem::temp_directory_path() / "skidpad-cluster-XXXXXX";
-  if (::mkdtemp(private_folder_.data()) == nullptr) throw UsageError(private_folder_ + ": cannot be made; expected a TMPDIR that can be written");
+  if (::mkdtemp(private_folder_.data()) == nullptr) {
+    throw UsageError(private_folder_ + ": cannot be made; expected a TMPDIR that can be written");
+  }
   const std::string command = night_clusters::with_release(plan_.matrix.cluster->remove, release);
-  guard_.emplace(std::vector<std::string>{"/bin/sh", "-c", night_clusters::delete_script, command, night_clusters::folder_of(plan_), seconds_max(),
-                                          private_folder_, log_of("delete")});
+  guard_.emplace(std::vector<std::string>{"/bin/sh", "-c", night_clusters::delete_script, command, night_clusters::folder_of(plan_),
+                                          seconds_max(), private_folder_, log_of("delete")});
   runtime::print_line(std::cerr, "creating a cluster of " + release + "; log: " + log_of("create"));
   std::string why = run_create();
   if (why.empty()) why = check_created();
@@ -153,14 +162,17 @@ std::string NightCluster::remove() {
   guard_.reset();
   const std::string log = log_of("delete");
   release_.clear();
-  return is_gone ? "" : plan_.mistake_at("cluster.delete", "it failed or did not end within " + seconds_max() + " s, so the cluster may still exist; see " + log);
+  return is_gone ? ""
+                 : plan_.mistake_at("cluster.delete",
+                                    "it failed or did not end within " + seconds_max() + " s, so the cluster may still exist; see " + log);
 }
 
 machines::Inventory NightCluster::inventory() const {
   const std::string folder = night_clusters::folder_of(plan_);
   machines::Inventory made = night_clusters::printed_inventory(private_folder_ + "/printed", folder);
   const auto in_folder = [&](const std::string& command, const std::string& release) {
-    return std::vector<std::string>{"/bin/sh", "-c", R"(cd "$0" && exec /bin/sh -c "$1")", folder, night_clusters::with_release(command, release)};
+    return std::vector<std::string>{"/bin/sh", "-c", R"(cd "$0" && exec /bin/sh -c "$1")", folder,
+                                    night_clusters::with_release(command, release)};
   };
   const night::ClusterCommands& commands = *plan_.matrix.cluster;
   made.upgrade_to = plan_.release_after(release_);

@@ -14,14 +14,16 @@ class NightOfCommands : public ::testing::Test {
  protected:
   /// The commands log their calls in the file `calls`.
   void write_matrix(const std::string& create, const std::string& more = "") const {
-    scratch_.write("crash.yaml",
-                   "steady_state: {hold: 1s, within: 1m, nodes_ready: all}\nfaults: [{kind: kill_process, target: any_node, process: kubelet}]\n"
-                   "blast_radius: {nodes: 1, roles: [control_plane, etcd, worker]}\n");
-    scratch_.write("night.yaml", "cluster:\n  create: |\n    echo create {release} >>calls; " + create + "\n  delete: echo delete >>calls; skidpad down\n" + more +
-                                     "scenarios: [./crash.yaml]\nseeds: 1-2\n");
+    scratch_.write(
+        "crash.yaml",
+        "steady_state: {hold: 1s, within: 1m, nodes_ready: all}\nfaults: [{kind: kill_process, target: any_node, process: kubelet}]\n"
+        "blast_radius: {nodes: 1, roles: [control_plane, etcd, worker]}\n");
+    scratch_.write("night.yaml", "cluster:\n  create: |\n    echo create {release} >>calls; " + create +
+                                     "\n  delete: echo delete >>calls; skidpad down\n" + more + "scenarios: [./crash.yaml]\nseeds: 1-2\n");
   }
   std::unique_ptr<Command> start() const {
-    const CommandOptions options{scratch_.path(), {{"PATH", SKIDPAD_BINARY_DIR ":" + std::string(std::getenv("PATH"))}, {"TMPDIR", scratch_.path("tmp")}}};
+    const CommandOptions options{scratch_.path(),
+                                 {{"PATH", SKIDPAD_BINARY_DIR ":" + std::string(std::getenv("PATH"))}, {"TMPDIR", scratch_.path("tmp")}}};
     fs::create_directory(scratch_.path("tmp"));
     return std::make_unique<Command>(scratch_, std::vector<std::string>{skidpad, "matrix", "night.yaml", "--out=night"}, options);
   }
@@ -44,11 +46,12 @@ TEST_F(NightOfCommands, CreatesOneClusterForEachRelease) {
 }
 
 TEST_F(NightOfCommands, GivesOneErrorForACommandThatGoesWrong) {
-  const std::pair<std::string, std::string> cases[] = {{"sleep 600", "did not end within 20 s"},
-                                                       {"echo token: hunter2", "printed neither a kubeconfig nor an inventory"},
-                                                       {"yes hunter2", "printed more than 1 MiB"},
-                                                       {"exit 3", "exit code 3"},
-                                                       {"skidpad up --topology standalone >&2; echo state/default/kubeconfig", "expected v1.33.12"}};
+  const std::pair<std::string, std::string> cases[] = {
+      {"sleep 600", "did not end within 20 s"},
+      {"echo token: hunter2", "printed neither a kubeconfig nor an inventory"},
+      {"yes hunter2", "printed more than 1 MiB"},
+      {"exit 3", "exit code 3"},
+      {"skidpad up --topology standalone >&2; echo state/default/kubeconfig", "expected v1.33.12"}};
   for (const auto& [create, error] : cases) {
     fs::remove_all(scratch_.path("night"));
     write_matrix(create, "  timeout: 20s\nreleases: [v1.33.12]\n");

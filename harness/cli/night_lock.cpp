@@ -25,14 +25,18 @@ NightLock::NightLock(const std::string& directory) {
   std::error_code error;
   std::filesystem::create_directories(directory, error);
   descriptor_ = ::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (descriptor_ < 0 || ::access(directory.c_str(), W_OK | X_OK) != 0) throw UsageError("--out: " + directory + ": " + (error ? error.message() : std::strerror(errno)) + "; expected a directory that can be made and written");
+  if (descriptor_ < 0 || ::access(directory.c_str(), W_OK | X_OK) != 0) {
+    throw UsageError("--out: " + directory + ": " + (error ? error.message() : std::strerror(errno)) +
+                     "; expected a directory that can be made and written");
+  }
   runtime::catch_stop_signals();
   for (int tenths = 0; ::flock(descriptor_, LOCK_EX | LOCK_NB) != 0; ++tenths) {
     if (tenths == 10) std::cerr << runtime::printable(directory) << ": waiting for runs that are still going on there" << std::endl;
     const bool is_too_long = tenths >= wait_seconds_max * 10 || runtime::stop_signal_caught();
     if (errno != EWOULDBLOCK || is_too_long) {
       ::close(descriptor_);
-      throw UsageError("--out: " + directory + " is in use by another `skidpad matrix` or `skidpad explore`; expected to be the only one there");
+      throw UsageError("--out: " + directory +
+                       " is in use by another `skidpad matrix` or `skidpad explore`; expected to be the only one there");
     }
     ::usleep(100'000);
   }

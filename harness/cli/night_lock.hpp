@@ -9,7 +9,8 @@ namespace skidpad::cli {
 
 class NightLock {
  public:
-  /// Makes the folder where it is missing, and waits for what a killed night left running. Throws UsageError if another night goes on there.
+  /// Makes the folder where it is missing, and waits for what a killed night left running. Throws UsageError if another night goes on
+  /// there.
   explicit NightLock(const std::string& directory);
   ~NightLock();
   NightLock(const NightLock&) = delete;

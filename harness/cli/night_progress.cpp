@@ -14,12 +14,20 @@ namespace {
 
 using std::chrono::steady_clock;
 
-std::string in_words(double seconds) { return check::describe(std::chrono::duration_cast<runtime::Duration>(std::chrono::duration<double>(seconds))); }
+std::string in_words(double seconds) {
+  return check::describe(std::chrono::duration_cast<runtime::Duration>(std::chrono::duration<double>(seconds)));
+}
 
 }  // namespace
 
 NightProgress::NightProgress(const night::Schedule& schedule, const night::Pace& pace, std::size_t at_once, bool quiet)
-    : schedule_(schedule), pace_(pace), at_once_(at_once), quiet_(quiet), terminal_(::isatty(STDERR_FILENO)), begun_(steady_clock::now()), drawn_(begun_) {}
+    : schedule_(schedule),
+      pace_(pace),
+      at_once_(at_once),
+      quiet_(quiet),
+      terminal_(::isatty(STDERR_FILENO)),
+      begun_(steady_clock::now()),
+      drawn_(begun_) {}
 
 NightProgress::~NightProgress() { clear(); }
 
@@ -46,7 +54,8 @@ void NightProgress::ended(const night::RunResult& result) {
   if (quiet_) return;
   clear();
   const std::string why = (result.failed.empty() ? "" : result.failed.front() + ": ") + result.reason;
-  std::fprintf(stderr, "%-8s %s%s: %s\n", std::string(check::name(result.verdict)).c_str(), night::describe(result.cell).c_str(), result.attempt > 1 ? (", attempt " + std::to_string(result.attempt)).c_str() : "", reports::printable(why).c_str());
+  std::fprintf(stderr, "%-8s %s%s: %s\n", std::string(check::name(result.verdict)).c_str(), night::describe(result.cell).c_str(),
+               result.attempt > 1 ? (", attempt " + std::to_string(result.attempt)).c_str() : "", reports::printable(why).c_str());
 }
 
 void NightProgress::tick() {

@@ -32,7 +32,9 @@ std::vector<trend::Night> read_nights_with_gaps(const std::vector<std::string>& 
     try {
       const reports::NightPicture picture = night::picture_of_parts(one.parts);
       one.missing = picture.gaps;
-      if (const std::size_t count = reports::count(picture).missing; count > 0) one.missing.push_back(check::counted(count, "run") + " not made");
+      if (const std::size_t count = reports::count(picture).missing; count > 0) {
+        one.missing.push_back(check::counted(count, "run") + " not made");
+      }
     } catch (const UsageError&) {
       // Its header does not say what was wanted, which a trend does not need.
     }

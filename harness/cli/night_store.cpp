@@ -47,7 +47,9 @@ client::S3Options options_for(const std::string& bucket) {
   options.endpoint = variable("AWS_ENDPOINT_URL", "https://s3." + options.region + ".amazonaws.com");
   options.credentials = {variable("AWS_ACCESS_KEY_ID"), variable("AWS_SECRET_ACCESS_KEY"), variable("AWS_SESSION_TOKEN")};
   options.attempts_max = store_attempts_max;
-  if (options.credentials.access_key_id.empty() || options.credentials.secret_access_key.empty()) throw UsageError("s3://" + bucket + ": no credentials; expected them in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+  if (options.credentials.access_key_id.empty() || options.credentials.secret_access_key.empty()) {
+    throw UsageError("s3://" + bucket + ": no credentials; expected them in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+  }
   if (const std::string bundle = variable("AWS_CA_BUNDLE"); !bundle.empty()) options.ca_pem = history::read_file(bundle);
   return options;
 }
@@ -75,11 +77,15 @@ Task<void> look_at_store(runtime::Runtime& runtime, StorePlace place) {
   auto opened = co_await client::open_s3(runtime, std::move(options));
   const std::unique_ptr<ObjectStore> store = checked(std::move(opened), "s3://" + place.bucket);
   auto listed = co_await store->list(place.prefix);
-  if (!listed && listed.error().message.find("AccessDenied") == std::string::npos) throw std::runtime_error("--upload: s3://" + place.bucket + "/" + place.prefix + ": " + listed.error().message);
+  if (!listed && listed.error().message.find("AccessDenied") == std::string::npos) {
+    throw std::runtime_error("--upload: s3://" + place.bucket + "/" + place.prefix + ": " + listed.error().message);
+  }
 }
 
 /// It makes a folder a night, or an exploration.
-bool is_header_of_shard(const fs::path& file) { return file.filename() == history::night_file::header || file.filename() == operators::ledger_file_name; }
+bool is_header_of_shard(const fs::path& file) {
+  return file.filename() == history::night_file::header || file.filename() == operators::ledger_file_name;
+}
 
 /// Names come from outside: none may lead out of the folder.
 bool is_below(const std::string& name) {
@@ -96,9 +102,13 @@ Task<void> fetch(runtime::Runtime& runtime, StorePlace place, std::string direct
   for (const client::StoredObject& object : objects) {
     const std::string name = object.name.substr(place.prefix.size());
     if (name.empty() || name.ends_with('/')) continue;
-    if (!is_below(name)) throw std::runtime_error("s3://" + place.bucket + ": an object is called " + object.name + ", which leads out of the folder; nothing after it was fetched");
+    if (!is_below(name)) {
+      throw std::runtime_error("s3://" + place.bucket + ": an object is called " + object.name +
+                               ", which leads out of the folder; nothing after it was fetched");
+    }
     const fs::path file = fs::path(directory) / name;
-    const bool is_wanted = which == NightFiles::all || file.filename() == history::night_file::header || file.filename() == history::night_file::results;
+    const bool is_wanted =
+        which == NightFiles::all || file.filename() == history::night_file::header || file.filename() == history::night_file::results;
     if (!is_wanted) continue;
     auto got = co_await store->get(object.name);
     const std::string text = checked(std::move(got), "fetching " + object.name);
@@ -130,7 +140,9 @@ void send_night(const std::string& directory, const std::string& address) {
   for (const auto& entry : fs::recursive_directory_iterator(directory)) {
     if (entry.is_regular_file()) files.push_back(fs::relative(entry.path(), directory).string());
   }
-  std::sort(files.begin(), files.end(), [](const std::string& one, const std::string& other) { return std::pair(is_header_of_shard(one), one) < std::pair(is_header_of_shard(other), other); });
+  std::sort(files.begin(), files.end(), [](const std::string& one, const std::string& other) {
+    return std::pair(is_header_of_shard(one), one) < std::pair(is_header_of_shard(other), other);
+  });
   runtime::RealRuntime runtime(quiet_runtime());
   runtime.run_until_complete(send(runtime, store_place_of(address), directory, std::move(files)));
 }

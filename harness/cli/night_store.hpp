@@ -1,8 +1,8 @@
 /// @file night_store.hpp
 /// Nights in a bucket of any S3 server, for machines that share no file system.
-/// Promise: a night appears there with its header last, so whoever finds one finds all of it; what cannot be sent or fetched is an error, never a gap.
-/// Server and credentials are read from the variables that other S3 clients read: AWS_ENDPOINT_URL, AWS_REGION, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY,
-/// AWS_SESSION_TOKEN, AWS_CA_BUNDLE.
+/// Promise: a night appears there with its header last, so whoever finds one finds all of it; what cannot be sent or fetched is an error,
+/// never a gap. Server and credentials are read from the variables that other S3 clients read: AWS_ENDPOINT_URL, AWS_REGION,
+/// AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_CA_BUNDLE.
 #pragma once
 
 #include <string>

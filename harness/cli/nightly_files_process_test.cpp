@@ -35,18 +35,24 @@ CommandOptions options_in(const Scratch& scratch) {
 TEST(NightlyWorkflow, ReportsAndKeepsANightThatFailed) {
   const Scratch scratch;
   CommandOptions options = options_in(scratch);
-  options.environment.merge(std::map<std::string, std::string>{{"MATRIX", failing_matrix(scratch)}, {"GITHUB_OUTPUT", scratch.path("output")}, {"GITHUB_STEP_SUMMARY", scratch.path("summary")}, {"GITHUB_RUN_ID", "7"}, {"GITHUB_RUN_ATTEMPT", "1"}});
+  options.environment.merge(std::map<std::string, std::string>{{"MATRIX", failing_matrix(scratch)},
+                                                               {"GITHUB_OUTPUT", scratch.path("output")},
+                                                               {"GITHUB_STEP_SUMMARY", scratch.path("summary")},
+                                                               {"GITHUB_RUN_ID", "7"},
+                                                               {"GITHUB_RUN_ATTEMPT", "1"}});
   const Json workflow = yaml_in("github-actions.yaml");
   bool is_kept = false;
   std::map<std::string, int> codes;
   for (const Json& step : runtime::list_at(workflow[0], {"jobs", "night", "steps"})) {
-    const std::string uses = runtime::text_at(step, {"uses"}), name = runtime::text_at(step, {"name"}), condition = runtime::text_at(step, {"if"});
+    const std::string uses = runtime::text_at(step, {"uses"}), name = runtime::text_at(step, {"name"}),
+                      condition = runtime::text_at(step, {"if"});
     EXPECT_FALSE(uses.starts_with("actions/cache@")) << "it saves nothing after a failure";
     is_kept = is_kept || (uses.starts_with("actions/cache/save@") && condition.find("!cancelled()") != std::string::npos);
     if (name.empty()) continue;
     const std::string output = read_text(scratch.path("output"));
     const std::string folder = output.substr(std::min(output.find('=') + 1, output.size()), output.find('\n') - output.find('=') - 1);
-    const std::string script = scratch.write("step.sh", with_all(runtime::text_at(step, {"run"}), "${{ steps.night.outputs.folder }}", folder));
+    const std::string script =
+        scratch.write("step.sh", with_all(runtime::text_at(step, {"run"}), "${{ steps.night.outputs.folder }}", folder));
     const Outcome ended = Command(scratch, {"bash", "--noprofile", "--norc", "-eo", "pipefail", script}, options).wait();
     codes[name] = ended.code;
     EXPECT_EQ(ended.code, name == "Night" ? 1 : 0) << name << ": " << ended.out << ended.error;
@@ -89,7 +95,9 @@ TEST(NightlyCronJob, ComparesEachNightWithTheOneBeforeAndRemovesOldOnes) {
   }
   options.environment["JOB"] = "three";
   EXPECT_EQ(Command(scratch, {"/bin/sh", "-c", script}, options).wait().code, 0);
-  for (const std::string kept : {"three/runs", "old 7/runs", "old 90/results.jsonl"}) EXPECT_TRUE(fs::exists(scratch.path("nights/" + kept))) << kept;
+  for (const std::string kept : {"three/runs", "old 7/runs", "old 90/results.jsonl"}) {
+    EXPECT_TRUE(fs::exists(scratch.path("nights/" + kept))) << kept;
+  }
   for (const std::string removed : {"old 8/runs", "old 91"}) EXPECT_FALSE(fs::exists(scratch.path("nights/" + removed))) << removed;
 }
 
@@ -101,11 +109,17 @@ TEST(NightInACluster, FindsItsResultsOnTheDisksOfTheNodes) {
   CommandOptions options;
   options.environment = {{"KUBECONFIG", scratch.path("state/nights/kubeconfig")}};
   const std::string matrix = scratch.write("nightly.yaml", "scenarios: kubelet-crash\nseeds: 1-2\n");
-  const Outcome night = run_skidpad(scratch, {"matrix", matrix, "--engine=kubernetes", "--shards=2", "--results=/srv/nights", "--out=" + scratch.path("night")}, options, 120s);
+  const Outcome night = run_skidpad(
+      scratch, {"matrix", matrix, "--engine=kubernetes", "--shards=2", "--results=/srv/nights", "--out=" + scratch.path("night")}, options,
+      120s);
   EXPECT_EQ(night.code, 0) << night.out << night.error;
   EXPECT_NE(night.out.find("2 runs: 2 pass"), std::string::npos) << night.out;
   const std::string spreader = SKIDPAD_SOURCE_DIR "/scenarios/controllers/pod_spreader/trials-pod-spreader.yaml";
-  const Outcome explored = run_skidpad(scratch, {"explore", spreader, "--trials", "--driver=sim", "--only=killed", "--no-extras", "--jobs=2", "--engine=kubernetes", "--shards=2", "--results=" + scratch.path("shared"), "--out=" + scratch.path("trials")}, options, 120s);
+  const Outcome explored =
+      run_skidpad(scratch,
+                  {"explore", spreader, "--trials", "--driver=sim", "--only=killed", "--no-extras", "--jobs=2", "--engine=kubernetes",
+                   "--shards=2", "--results=" + scratch.path("shared"), "--out=" + scratch.path("trials")},
+                  options, 120s);
   EXPECT_EQ(explored.code, 0) << explored.out << explored.error;
   EXPECT_NE(explored.out.find(" passed;"), std::string::npos) << explored.out;
   EXPECT_EQ(run_skidpad(scratch, {"down", "--name=nights"}).code, 0);

@@ -17,9 +17,12 @@ struct FaultPair {
 };
 
 const FaultPair fault_pairs[] = {
-    {"kind: packet_delay, delay: 100ms", "kind: packet_delay, delay: 30ms", "worker-1 to control-plane-1", "130ms, loss 0%, rate 0", "30ms, loss 0%, rate 0", true},
-    {"kind: packet_loss, chance: 50%", "kind: packet_loss, chance: 20%", "worker-1 to control-plane-1", "0s, loss 60%, rate 0", "0s, loss 20%, rate 0", true},
-    {"kind: bandwidth, rate: 8mbit", "kind: bandwidth, rate: 80mbit", "worker-1 to control-plane-1", "0s, loss 0%, rate 1000000", "0s, loss 0%, rate 10000000", false},
+    {"kind: packet_delay, delay: 100ms", "kind: packet_delay, delay: 30ms", "worker-1 to control-plane-1", "130ms, loss 0%, rate 0",
+     "30ms, loss 0%, rate 0", true},
+    {"kind: packet_loss, chance: 50%", "kind: packet_loss, chance: 20%", "worker-1 to control-plane-1", "0s, loss 60%, rate 0",
+     "0s, loss 20%, rate 0", true},
+    {"kind: bandwidth, rate: 8mbit", "kind: bandwidth, rate: 80mbit", "worker-1 to control-plane-1", "0s, loss 0%, rate 1000000",
+     "0s, loss 0%, rate 10000000", false},
     {"kind: partition", "kind: partition", "worker-1 to control-plane-1", "cut", "cut", false},
     {"kind: partition", "kind: packet_delay, delay: 30ms", "worker-1 to control-plane-1", "cut", "30ms, loss 0%, rate 0", false},
     {"kind: clock_jump, offset: 5s", "kind: clock_jump, offset: 2s, behind: true", "worker-1 clock", "3s", "-2s", true},
@@ -56,7 +59,9 @@ Task<void> overlap_each_pair(FaultLab& lab) {
 TEST(OverlappingFaults, AddUpAndEachEndsByItself) {
   std::string faults;
   for (const FaultPair& pair : fault_pairs) {
-    for (const std::string keys : {pair.first, pair.second}) faults += "  - {" + keys + ", duration: 5s, target: " + (keys.starts_with("kind: slow_disk") ? "etcd_0" : "all_workers") + "}\n";
+    for (const std::string keys : {pair.first, pair.second}) {
+      faults += "  - {" + keys + ", duration: 5s, target: " + (keys.starts_with("kind: slow_disk") ? "etcd_0" : "all_workers") + "}\n";
+    }
   }
   FaultLab lab(scenario_with(faults));
   lab.run(overlap_each_pair(lab));
@@ -83,12 +88,16 @@ TEST(OverlappingFaults, ThatCannotAddUpAreRefused) {
     (void)scenario_with(first + "  - {at: 5s, kind: etcd_times_out, target: all_etcd, duration: 10s}");
     ADD_FAILURE() << "it was loaded";
   } catch (const std::exception& error) {
-    EXPECT_STREQ(error.what(), "lab.yaml:10:10: faults[1].at: begins while faults[0] lasts, and two etcd_times_out cannot overlap on one node; expected a later time or another target");
+    EXPECT_STREQ(error.what(),
+                 "lab.yaml:10:10: faults[1].at: begins while faults[0] lasts, and two etcd_times_out cannot overlap on one node; expected "
+                 "a later time or another target");
   }
-  const check::Judgement optional = check::judge(run(scenario_with(first + "  - {at: 5s, kind: etcd_times_out, target: etcd_0, duration: 10s, optional: true}"), 1).texts, "lab");
+  const check::Judgement optional = check::judge(
+      run(scenario_with(first + "  - {at: 5s, kind: etcd_times_out, target: etcd_0, duration: 10s, optional: true}"), 1).texts, "lab");
   EXPECT_EQ(optional.faults.size(), 1U);
   EXPECT_EQ(optional.verdict, Verdict::unknown) << reasons(optional);
-  const check::Judgement in_a_row = check::judge(run(scenario_with(first + "  - {at: 12s, kind: etcd_times_out, target: etcd_0, duration: 10s}"), 1).texts, "lab");
+  const check::Judgement in_a_row =
+      check::judge(run(scenario_with(first + "  - {at: 12s, kind: etcd_times_out, target: etcd_0, duration: 10s}"), 1).texts, "lab");
   EXPECT_GE(in_a_row.faults.at(1).injected, in_a_row.faults[0].healed);
 }
 

@@ -25,7 +25,8 @@ std::map<std::string, std::string> environment_of_image_program(const fs::path& 
   const char *path = std::getenv("PATH"), *home = std::getenv("HOME");
   // Not the user's home, where a client would find the kubeconfig of another cluster.
   std::map<std::string, std::string> environment{{"HOME", "/"}};
-  environment["PATH"] = (path == nullptr ? "" : std::string(path) + ":") + "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:" + program.parent_path().string();
+  environment["PATH"] = (path == nullptr ? "" : std::string(path) + ":") +
+                        "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:" + program.parent_path().string();
   if (home != nullptr) environment["PYTHONUSERBASE"] = std::string(home) + "/.local";
   return environment;
 }
@@ -34,7 +35,9 @@ std::map<std::string, std::string> environment_of_image_program(const fs::path& 
 
 std::string missing_oci_runtime(const scenario::Scenario& scenario) {
   for (const auto& [pattern, source] : scenario.images) {
-    if (source.archive && find_oci_runtime().empty()) return scenario::image_key(pattern) + " is an archive, which needs crun or runc; fix: " + driver::process::install_advice("crun");
+    if (source.archive && find_oci_runtime().empty()) {
+      return scenario::image_key(pattern) + " is an archive, which needs crun or runc; fix: " + driver::process::install_advice("crun");
+    }
   }
   return "";
 }
@@ -51,10 +54,13 @@ void install_own_images(const scenario::Scenario& scenario, driver::process::Pro
     if (scenario.loaded.files) shown.insert(scenario.loaded.files->folder);
     if (!substitute.folder.empty()) {
       const fs::path folder = fs::weakly_canonical(substitute.folder);
-      shown.insert({substitute.folder, folder.filename() == "bin" && folder.parent_path() != "/usr" ? folder.parent_path() : folder});  // with its libraries
+      // With its libraries.
+      shown.insert({substitute.folder, folder.filename() == "bin" && folder.parent_path() != "/usr" ? folder.parent_path() : folder});
     }
     if (substitute.path.empty()) continue;
-    for (const fs::path& file : {fs::path(substitute.path), fs::weakly_canonical(substitute.path)}) shown.insert(file.parent_path() == "/tmp" || file.parent_path() == "/" ? file : file.parent_path());
+    for (const fs::path& file : {fs::path(substitute.path), fs::weakly_canonical(substitute.path)}) {
+      shown.insert(file.parent_path() == "/tmp" || file.parent_path() == "/" ? file : file.parent_path());
+    }
   }
   for (const auto& [pattern, source] : scenario.images) {
     std::error_code missing;

@@ -56,9 +56,16 @@ faults:
 )";
 
 void write_files(const Scratch& scratch, const std::string& busybox) {
-  std::vector<samples::Member> members{{"bin/busybox", busybox}, {"app.sh", script}, {"tmp", "", samples::directory, 01777}, {"run", "", samples::directory}, {"var/run", "/run", samples::symbolic_link}};
-  for (const std::string tool : {"sh", "id", "hostname", "cat", "wc", "grep", "ls", "touch", "sleep", "sync"}) members.push_back({"bin/" + tool, "busybox", samples::symbolic_link});
-  const Json config = Json::parse(R"({"Entrypoint": ["/app.sh"], "Cmd": ["default"], "Env": ["WORD=image"], "User": "1234", "WorkingDir": "/bin"})");
+  std::vector<samples::Member> members{{"bin/busybox", busybox},
+                                       {"app.sh", script},
+                                       {"tmp", "", samples::directory, 01777},
+                                       {"run", "", samples::directory},
+                                       {"var/run", "/run", samples::symbolic_link}};
+  for (const std::string tool : {"sh", "id", "hostname", "cat", "wc", "grep", "ls", "touch", "sleep", "sync"}) {
+    members.push_back({"bin/" + tool, "busybox", samples::symbolic_link});
+  }
+  const Json config =
+      Json::parse(R"({"Entrypoint": ["/app.sh"], "Cmd": ["default"], "Env": ["WORD=image"], "User": "1234", "WorkingDir": "/bin"})");
   scratch.write("app.tar", runtime::write_tar(samples::docker_files({samples::layer_of(members)}, config)));
   fs::permissions(scratch.write("app.sh", script), fs::perms::owner_all);
   scratch.write("pod.yaml", manifest);
@@ -67,17 +74,25 @@ void write_files(const Scratch& scratch, const std::string& busybox) {
 
 TEST(OwnImages, RunConfinedAndComeBackAfterAKillAndAPowerLoss) {
   const std::string busybox = read_text("/bin/busybox");
-  if (::geteuid() != 0 || busybox.empty() || busybox.substr(0, 4096).find("/ld-") != std::string::npos) GTEST_SKIP() << "needs root and busybox-static";
+  if (::geteuid() != 0 || busybox.empty() || busybox.substr(0, 4096).find("/ld-") != std::string::npos) {
+    GTEST_SKIP() << "needs root and busybox-static";
+  }
   if (runtime::find_on_path("crun").empty() && runtime::find_on_path("runc").empty()) GTEST_SKIP() << "needs crun or runc";
   const Scratch scratch;
   write_files(scratch, busybox);
-  const Outcome run = run_skidpad(scratch, {"run", scratch.path("mine.yaml"), "--driver=process", "--quiet", "--out=" + scratch.path("run")}, {}, 150s);
+  const Outcome run =
+      run_skidpad(scratch, {"run", scratch.path("mine.yaml"), "--driver=process", "--quiet", "--out=" + scratch.path("run")}, {}, 150s);
   EXPECT_EQ(run.code, 0) << run.out << run.error;
   EXPECT_THAT(run.out, HasSubstr("*: stand_in"));
   const std::map<std::string, std::string> expected{{"program", "65532 app / one 2 mine"}, {"archive", "1234 app /bin default image"}};
   for (const auto& [container, first_words] : expected) {
-    const std::string log = Command(scratch, {"sh", "-c", "cat " + scratch.path("run/logs/*/disk/var/lib/kubelet/log/pods/default_app_*/" + container + "/*.log")}).wait(10s).out;
-    EXPECT_THAT(log, HasSubstr(first_words + " default starts=3\nfresh\nCapBnd:\t00000000800425fb\ndevices: fd full null ptmx pts random shm stderr stdin stdout termination-log tty urandom zero\nprotected\n"));
+    const std::string log =
+        Command(scratch,
+                {"sh", "-c", "cat " + scratch.path("run/logs/*/disk/var/lib/kubelet/log/pods/default_app_*/" + container + "/*.log")})
+            .wait(10s)
+            .out;
+    EXPECT_THAT(log, HasSubstr(first_words + " default starts=3\nfresh\nCapBnd:\t00000000800425fb\ndevices: fd full null ptmx pts random "
+                                             "shm stderr stdin stdout termination-log tty urandom zero\nprotected\n"));
   }
   EXPECT_FALSE(fs::exists(scratch.path("run/cluster")));
 }

@@ -55,11 +55,14 @@ class Meddler {
 /// The real operator, and beside it somebody with its rights.
 struct MeddledOperator {
   Task<void> (Meddler::*mistake)();
-  Task<int> operator()(runtime::Runtime& runtime, std::vector<std::string> arguments) const { return run(runtime, std::move(arguments), mistake); }
+  Task<int> operator()(runtime::Runtime& runtime, std::vector<std::string> arguments) const {
+    return run(runtime, std::move(arguments), mistake);
+  }
 
   static Task<int> run(runtime::Runtime& runtime, std::vector<std::string> arguments, Task<void> (Meddler::*mistake)()) {
     constexpr std::string_view flag = "--kubeconfig=";
-    const auto kubeconfig = std::find_if(arguments.begin(), arguments.end(), [&](const std::string& argument) { return argument.starts_with(flag); });
+    const auto kubeconfig =
+        std::find_if(arguments.begin(), arguments.end(), [&](const std::string& argument) { return argument.starts_with(flag); });
     auto config = client::kubeconfig_of(runtime, kubeconfig->substr(flag.size()));
     client::KubernetesClient api(runtime, std::move(config.value()));
     Meddler meddler(api);

@@ -125,10 +125,11 @@ TEST_F(PodFaults, OfTheNetworkHitOnePodAndItsSuccessor) {
 
 TEST_F(PodFaults, OfVolumesAndMemoryHitOnePod) {
   if (!host_has_loop_disks()) GTEST_SKIP() << "needs root, loop devices and 7 GiB of free memory";
-  const Outcome run = run_with({"kind: disk_full, volume: /data, duration: 2s", "when: recovered, kind: slow_disk, delay: 600ms, duration: 2s",
-                                "when: recovered, kind: cpu_pressure, duration: 1s", "when: recovered, kind: memory_pressure, used: 30%, duration: 1s",
-                                "when: recovered, kind: memory_pressure, size: 200Mi, duration: 1s", "when: recovered, kind: disk_failing, duration: 2s",
-                                "when: recovered, kind: shutdown, duration: 1s", "when: recovered, kind: disk_lost"});
+  const Outcome run =
+      run_with({"kind: disk_full, volume: /data, duration: 2s", "when: recovered, kind: slow_disk, delay: 600ms, duration: 2s",
+                "when: recovered, kind: cpu_pressure, duration: 1s", "when: recovered, kind: memory_pressure, used: 30%, duration: 1s",
+                "when: recovered, kind: memory_pressure, size: 200Mi, duration: 1s", "when: recovered, kind: disk_failing, duration: 2s",
+                "when: recovered, kind: shutdown, duration: 1s", "when: recovered, kind: disk_lost"});
   EXPECT_EQ(run.code, 0) << run.out << run.error;
   EXPECT_THAT(run.error, ContainsRegex("times throttled.*a program in it holds.*its container was OOMKilled"));
   EXPECT_THAT(log_of("app-0", "disk"), ContainsRegex("disk No space; .*disk slow; disk fine"));
@@ -145,9 +146,10 @@ TEST_F(PodFaults, APowerCutThatFindsAFullVolumeIsCalledUntested) {
 }
 
 TEST_F(PodFaults, WhatWasStartedInAContainerEndsWithIt) {
-  const Outcome run = run_with({"kind: command, in_pod: true, run: 'setsid -f flock /data/lock sleep 1000 >/dev/null 2>&1', witness: '! flock -n /data/lock true'",
-                                "after: 1s, kind: kill_process",
-                                "when: recovered, at: 2s, kind: command, in_pod: true, run: flock -n /data/lock touch /data/free, witness: test -e /data/free"});
+  const Outcome run = run_with(
+      {"kind: command, in_pod: true, run: 'setsid -f flock /data/lock sleep 1000 >/dev/null 2>&1', witness: '! flock -n /data/lock true'",
+       "after: 1s, kind: kill_process",
+       "when: recovered, at: 2s, kind: command, in_pod: true, run: flock -n /data/lock touch /data/free, witness: test -e /data/free"});
   EXPECT_EQ(run.code, 0) << run.out << run.error;
 }
 
@@ -161,7 +163,8 @@ TEST_F(PodFaults, AWitnessThatHeldBeforeShowsNothing) {
   const Outcome run = run_with({"kind: command, in_pod: true, run: touch /data/x, witness: test -e /data/x, undo: rm /data/x, duration: 1s",
                                 "after: 2s, kind: command, in_pod: true, run: 'true', witness: '! test -e /data/x'"});
   EXPECT_EQ(run.code, 2) << run.out << run.error;
-  EXPECT_THAT(run.error, ContainsRegex("failed before the fault, and exits with 0 now.*healed command-1.*before the fault too, so it shows nothing"));
+  EXPECT_THAT(run.error,
+              ContainsRegex("failed before the fault, and exits with 0 now.*healed command-1.*before the fault too, so it shows nothing"));
 }
 
 TEST_F(PodFaults, TheStatusOfAPodThatIsCutOffMeetsNoLimit) {
@@ -186,8 +189,9 @@ using KilledPodFaults = PodFaults;
 
 TEST_F(KilledPodFaults, LeaveNothingOnceTheNextCommandHasRun) {
   if (!host_has_loop_disks()) GTEST_SKIP() << "needs root, loop devices and 7 GiB of free memory";
-  std::vector<std::string> arguments = arguments_for({"kind: command, run: 'touch {pod}.broken', witness: 'test -e {pod}.broken', undo: 'rm {pod}.broken'",
-                                                      "kind: disk_full, duration: 1m", "kind: partition, duration: 1m", "kind: cpu_pressure, duration: 1m"});
+  std::vector<std::string> arguments =
+      arguments_for({"kind: command, run: 'touch {pod}.broken', witness: 'test -e {pod}.broken', undo: 'rm {pod}.broken'",
+                     "kind: disk_full, duration: 1m", "kind: partition, duration: 1m", "kind: cpu_pressure, duration: 1m"});
   arguments.insert(arguments.begin(), skidpad);
   Command run(scratch_, arguments);
   if (!run.wait_for_message("times throttled", 120s)) {

@@ -8,7 +8,8 @@ namespace skidpad::cli::testing {
 TEST(UsersPods, HaveTheirOwnPortsFindEachOtherAndKeepTheirDataThroughAPowerCycle) {
   if (::geteuid() != 0) GTEST_SKIP() << "needs root";
   const Scratch scratch;
-  const std::string scenario = scratch.write("peers.yaml", R"yaml(
+  const std::string scenario =
+      scratch.write("peers.yaml", R"yaml(
 topology: {etcd: 1, control_plane: 1, workers: 2, dns_replicas: 2}
 faults:
   - {kind: power_off, target: {pods: "statefulset.kubernetes.io/pod-name=peer-0"}, duration: 1s}
@@ -16,9 +17,9 @@ expect:
   recovered_within: 90s
   objects: [{kind: Pod, name: peer-0, cel: "self.status.initContainerStatuses[0].state.terminated.message.startsWith('xx')"}]
 )yaml"
-                                                           "images: {shell: /bin/bash, server: " SKIDPAD_BINARY_DIR
-                                                           "/fakes/workload}\n"
-                                                           "install: [" SKIDPAD_SOURCE_DIR "/harness/cli/testdata/pod_networks/peers.yaml]\n");
+                                  "images: {shell: /bin/bash, server: " SKIDPAD_BINARY_DIR
+                                  "/fakes/workload}\n"
+                                  "install: [" SKIDPAD_SOURCE_DIR "/harness/cli/testdata/pod_networks/peers.yaml]\n");
   const Outcome run = run_skidpad(scratch, {"run", scenario, "--driver=process", "--out=" + scratch.path("run")}, {}, 180s);
   EXPECT_EQ(run.code, 0) << run.out << run.error;
   EXPECT_TRUE(traces_of(scratch.path()).empty());

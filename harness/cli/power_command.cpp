@@ -11,7 +11,9 @@ namespace skidpad::cli {
 
 int switch_power(const PowerCommand& command) {
   if (const auto url = client::parse_url(command.access.url); !url) throw UsageError("--redfish: " + url.error().message);
-  if (command.access.user.empty() != command.access.password_file.empty()) throw UsageError("--user, --password-file: expected both or neither");
+  if (command.access.user.empty() != command.access.password_file.empty()) {
+    throw UsageError("--user, --password-file: expected both or neither");
+  }
   runtime::RealRuntimeOptions real;
   real.log_level = runtime::LogLevel::warning;
   runtime::RealRuntime runtime(real);

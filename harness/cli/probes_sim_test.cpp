@@ -15,7 +15,8 @@ using runtime::Runtime;
 using runtime::Task;
 using ::testing::HasSubstr;
 
-constexpr char small_cluster[] = "topology: {etcd: 1, control_plane: 1, workers: 2}\nprofile: fast\nsteady_state: {nodes_ready: all, within: 8s, hold: 1s}\n";
+constexpr char small_cluster[] =
+    "topology: {etcd: 1, control_plane: 1, workers: 2}\nprofile: fast\nsteady_state: {nodes_ready: all, within: 8s, hold: 1s}\n";
 constexpr char short_cut[] = "faults: [{kind: power_off, target: worker_0, duration: 2s}]\n";
 
 std::string shop(const std::string& image = "skidpad/workload:1") {
@@ -56,7 +57,8 @@ TEST(UsersProbes, SeeAnOutageAndTheRecovery) {
 }
 
 TEST(UsersProbes, FailTheRunWithTheirReason) {
-  const check::Judgement judgement = check::judge(recorded(shop() + R"(faults: [{kind: delete, object: {kind: Service, namespace: shop, name: cart}}]
+  const check::Judgement judgement =
+      check::judge(recorded(shop() + R"(faults: [{kind: delete, object: {kind: Service, namespace: shop, name: cart}}]
 probes: [{name: p, kind: dns, host: cart.shop}]
 deadline: 20s
 )"));
@@ -114,7 +116,8 @@ Task<runtime::HttpResponse> ask_redfish(Runtime& runtime, std::string method, st
   options.servers = {{"skidpad-redfish.fencing.svc", 443}};
   options.tls.emplace().ca_pem = runtime.environment("ca.crt");
   runtime::HttpClient client(runtime, std::move(options));
-  runtime::HttpRequest request{.method = method, .target = path, .headers = {{"X-Auth-Token", token}}, .body = body, .peer = {}, .remote = {}};
+  runtime::HttpRequest request{
+      .method = method, .target = path, .headers = {{"X-Auth-Token", token}}, .body = body, .peer = {}, .remote = {}};
   co_return (co_await client.request(std::move(request))).value();
 }
 
@@ -142,7 +145,12 @@ Task<void> use_a_session(Runtime& runtime) {
 }
 
 Task<int> fence_lost_worker(Runtime& runtime, std::vector<std::string> /*arguments*/) {
-  const client::RedfishAccess access{.url = runtime.environment("url"), .user = runtime.environment("username"), .password_file = "/password", .system = lost_system, .ca_file = "", .insecure = true};
+  const client::RedfishAccess access{.url = runtime.environment("url"),
+                                     .user = runtime.environment("username"),
+                                     .password_file = "/password",
+                                     .system = lost_system,
+                                     .ca_file = "",
+                                     .insecure = true};
   runtime.disk().write(access.password_file, runtime.environment("password")).value();
   for (;;) {
     const auto power = co_await client::power_by_redfish(runtime, access);

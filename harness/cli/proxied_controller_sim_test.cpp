@@ -49,14 +49,16 @@ std::string manifests() {
  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}}
 )";
   for (const std::string name : {"fencer", "other"}) {
-    text += "---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: " + name + "}, spec: {replicas: 2, selector: {matchLabels: {app: manager}}, template: {metadata: {labels: {app: manager}}, " +
+    text += "---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: " + name +
+            "}, spec: {replicas: 2, selector: {matchLabels: {app: manager}}, template: {metadata: {labels: {app: manager}}, " +
             "spec: {containers: [{name: manager, image: 'skidpad/workload:1', args: [" + name + "]}]}}}}\n";
   }
   return text;
 }
 
 struct Trial {
-  explicit Trial(const std::string& faults, const std::string& other = "{name: other, deployment: default/other, limits: {periodic: [secrets]}}") {
+  explicit Trial(const std::string& faults,
+                 const std::string& other = "{name: other, deployment: default/other, limits: {periodic: [secrets]}}") {
     const testing::Scratch scratch;
     scratch.write("operators.yaml", manifests());
     scratch.write("own.yaml",
@@ -90,7 +92,9 @@ TEST(ProxiedController, IsKilledAtItsSecondWriteAndNoOtherProcessIs) {
   const auto held = trial.calls("fencer", "hold_after");
   ASSERT_EQ(held.size(), 1U);
   const history::FaultInterval fault = history::fault_intervals(trial.record.events).at(0);
-  const auto is_earlier_write = [&](const history::Event& call) { return text_at(call.fields, {"verb"}) == "patch" && call.time > fault.injected && call.time < held[0].time; };
+  const auto is_earlier_write = [&](const history::Event& call) {
+    return text_at(call.fields, {"verb"}) == "patch" && call.time > fault.injected && call.time < held[0].time;
+  };
   EXPECT_EQ(std::ranges::count_if(trial.calls("fencer", ""), is_earlier_write), 1);
   EXPECT_THAT(fault.blast_radius, ::testing::Contains("Pod/default/" + text_at(held[0].fields, {"pod"})));
   EXPECT_THAT(fault.witnesses.at(0).evidence, ::testing::MatchesRegex("[^;]* is gone"));
@@ -101,7 +105,8 @@ TEST(ProxiedController, IsKilledAtItsSecondWriteAndNoOtherProcessIs) {
 }
 
 TEST(ProxiedController, IsKilledAtAWriteThatAStepCausesInEitherOrder) {
-  const std::string kill = "{kind: kill_at_write, process: fencer}", step = "{kind: apply, object: {apiVersion: v1, kind: ConfigMap, metadata: {name: wish}}}";
+  const std::string kill = "{kind: kill_at_write, process: fencer}",
+                    step = "{kind: apply, object: {apiVersion: v1, kind: ConfigMap, metadata: {name: wish}}}";
   for (const std::string& faults : {kill + ", " + step, step + ", " + kill}) {
     const Trial trial(faults);
     trial.expect_pass();
@@ -112,8 +117,12 @@ TEST(ProxiedController, IsKilledAtAWriteThatAStepCausesInEitherOrder) {
 TEST(ProxiedController, MeetsEachTroubleAloneAndWithAWitness) {
   std::string faults = "{kind: kill_process, process: other, target: other_leader}";
   const std::vector<std::string> of_calls{"conflict", "throttled", "failing", "timed_out", "answer_lost"};
-  for (const std::string& how : of_calls) faults += ", {after: 6s, kind: disturb_calls, process: fencer, calls: patch secrets, duration: 5s, how: " + how + "}";
-  for (const std::string how : {"lists_late", "pages_expire", "events_late", "events_stop"}) faults += ", {after: 6s, kind: disturb_calls, process: fencer, duration: 5s, how: " + how + "}";
+  for (const std::string& how : of_calls) {
+    faults += ", {after: 6s, kind: disturb_calls, process: fencer, calls: patch secrets, duration: 5s, how: " + how + "}";
+  }
+  for (const std::string how : {"lists_late", "pages_expire", "events_late", "events_stop"}) {
+    faults += ", {after: 6s, kind: disturb_calls, process: fencer, duration: 5s, how: " + how + "}";
+  }
   const Trial trial(faults);
   trial.expect_pass();
   for (const std::string& how : of_calls) {
@@ -137,15 +146,19 @@ TEST(ProxiedController, IsFollowedToAnotherNodeOnlyWithinTheBlastRadius) {
   for (const std::size_t allowed : {1U, 2U}) {
     const testing::Scratch scratch;
     std::string apart = manifests();
-    apart.insert(apart.find("containers:"), "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: manager}}}]}}, ");
+    apart.insert(apart.find("containers:"),
+                 "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, "
+                 "labelSelector: {matchLabels: {app: manager}}}]}}, ");
     scratch.write("fencer.yaml", apart.substr(0, apart.rfind("---")));
     scratch.write("own.yaml",
                   "topology: {etcd: 1, control_plane: 1, workers: 2}\ninstall: [./fencer.yaml]\nsteady_state: {nodes_ready: all}\n"
                   "controllers: {own: [{name: fencer, deployment: default/fencer, limits: {periodic: [secrets]}}]}\n"
-                  "faults: [{kind: disturb_calls, process: fencer, calls: patch secrets, how: failing, duration: 60s}, {after: 6s, kind: stop_process, process: fencer, duration: 50s}]\n"
+                  "faults: [{kind: disturb_calls, process: fencer, calls: patch secrets, how: failing, duration: 60s}, {after: 6s, kind: "
+                  "stop_process, process: fencer, duration: 50s}]\n"
                   "blast_radius: {roles: [worker], nodes: " +
                       std::to_string(allowed) + "}\n");
-    const history::RunRecord record = history::decode_run(run(scenario::load_scenario(scratch.path("own.yaml")), 1, {{"workload", operate}}).texts, "own");
+    const history::RunRecord record =
+        history::decode_run(run(scenario::load_scenario(scratch.path("own.yaml")), 1, {{"workload", operate}}).texts, "own");
     std::set<std::string> hit;
     for (const history::Event& event : record.events) {
       if (event.kind == "call" && text_at(event.fields, {"injected"}) == "failing") hit.insert(text_at(event.fields, {"node"}));
@@ -160,7 +173,9 @@ TEST(ProxiedController, GetsNoAnswerWhileItsNodeCannotReachTheApi) {
     trial.expect_pass();
     const runtime::Duration begun = history::fault_intervals(trial.record.events).at(0).injected;
     const auto answers_between = [&](runtime::Duration from, runtime::Duration to) {
-      return std::ranges::count_if(trial.calls("fencer", ""), [&](const history::Event& call) { return call.time > from && call.time < to && runtime::integer_at(call.fields, {"status"}) != 0; });
+      return std::ranges::count_if(trial.calls("fencer", ""), [&](const history::Event& call) {
+        return call.time > from && call.time < to && runtime::integer_at(call.fields, {"status"}) != 0;
+      });
     };
     EXPECT_EQ(answers_between(begun + 1s, begun + 40s), 0) << fault;
     EXPECT_GT(answers_between(begun + 40s, runtime::Duration::max()), 0) << fault;
@@ -168,16 +183,23 @@ TEST(ProxiedController, GetsNoAnswerWhileItsNodeCannotReachTheApi) {
 }
 
 TEST(ProxiedController, LeavesAGapWhereAPodLosesTheProxy) {
-  const Trial trial("{kind: patch, object: {kind: Deployment, name: fencer}, patch: {spec: {template: {metadata: {annotations: {skidpad.dev/proxy: elsewhere}}}}}}");
+  const Trial trial(
+      "{kind: patch, object: {kind: Deployment, name: fencer}, patch: {spec: {template: {metadata: {annotations: {skidpad.dev/proxy: "
+      "elsewhere}}}}}}");
   const check::Judgement judgement = check::judge(trial.record);
   EXPECT_EQ(judgement.verdict, check::Verdict::unknown);
   EXPECT_THAT(reasons(judgement), HasSubstr("ran without the proxy"));
 }
 
 TEST(ProxiedController, IsRefusedWithFileAndLineWhereItNamesNothing) {
-  const std::string kill = "{kind: kill_process, process: fencer}", disturb = "{kind: disturb_calls, process: fencer, how: failing, duration: 5s, calls: ";
-  const auto refusal = [](const Trial& trial) { return history::fault_intervals(trial.record.events).empty() ? trial.texts.trace.substr(trial.texts.trace.size() - 600) : "a fault was made"; };
-  EXPECT_THAT(refusal(Trial(kill, "{name: other, deployment: default/otter}")), ::testing::ContainsRegex("own.yaml:4:.*there is no Deployment default/otter"));
+  const std::string kill = "{kind: kill_process, process: fencer}",
+                    disturb = "{kind: disturb_calls, process: fencer, how: failing, duration: 5s, calls: ";
+  const auto refusal = [](const Trial& trial) {
+    return history::fault_intervals(trial.record.events).empty() ? trial.texts.trace.substr(trial.texts.trace.size() - 600)
+                                                                 : "a fault was made";
+  };
+  EXPECT_THAT(refusal(Trial(kill, "{name: other, deployment: default/otter}")),
+              ::testing::ContainsRegex("own.yaml:4:.*there is no Deployment default/otter"));
   EXPECT_THAT(refusal(Trial(disturb + "patch secret}")), ::testing::ContainsRegex("own.yaml:5:.*did you mean .*secrets"));
   EXPECT_THAT(refusal(Trial(disturb + "patch secrets/status}")), HasSubstr("has no subresource"));
   EXPECT_THROW(Trial(kill, "{name: etcd, deployment: default/other}"), scenario::ScenarioError);

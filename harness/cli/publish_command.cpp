@@ -40,7 +40,9 @@ runtime::WallTime judged_at(const std::string& envelope) {
 }
 
 /// To clusters, which compare versions: v1.13.0 and v1.13.00 are one.
-bool is_same_version(const std::string& one, const std::string& other) { return !one.empty() && !other.empty() && !catalog::is_newer(one, other) && !catalog::is_newer(other, one); }
+bool is_same_version(const std::string& one, const std::string& other) {
+  return !one.empty() && !other.empty() && !catalog::is_newer(one, other) && !catalog::is_newer(other, one);
+}
 
 /// As catalogs read it, whichever of its files says it.
 std::string version_of(const PublishedVersion& published) {
@@ -56,10 +58,15 @@ int tell_published(const std::string& text) {
 }
 
 /// The catalog has these very files.
-int publish_again(const gate::CatalogFolder& folder, const PublishedVersion& there, const gate::Statement& statement, const std::string& envelope) {
+int publish_again(const gate::CatalogFolder& folder, const PublishedVersion& there, const gate::Statement& statement,
+                  const std::string& envelope) {
   const std::string before = verdict_in(there), until = runtime::format_rfc3339(statement.expires);
-  if (before == envelope) return tell_published("published  " + there.directory + " has these files and this verdict already, until " + until);
-  if (judged_at(before) > statement.judged_at) return refuse_publication("replayed", there.directory + " holds these files with a newer verdict");
+  if (before == envelope) {
+    return tell_published("published  " + there.directory + " has these files and this verdict already, until " + until);
+  }
+  if (judged_at(before) > statement.judged_at) {
+    return refuse_publication("replayed", there.directory + " holds these files with a newer verdict");
+  }
   folder.put(there, gate::statement_file, envelope);
   return tell_published("renewed  " + there.directory + ", which has the same files: its verdict now holds until " + until);
 }
@@ -69,7 +76,9 @@ int publish_again(const gate::CatalogFolder& folder, const PublishedVersion& the
 int publish(const Installation& installation, const CatalogCommand& command) {
   const Candidate candidate = read_candidate(command.evidence.subject);
   const gate::Template& subject = candidate.files;
-  if (candidate.is_plain_folder()) return refuse_publication("template_mistake", subject.directory + ": has no rancher-compose.yml, so no catalog can hold it");
+  if (candidate.is_plain_folder()) {
+    return refuse_publication("template_mistake", subject.directory + ": has no rancher-compose.yml, so no catalog can hold it");
+  }
   if (!candidate.mistakes.empty()) return refuse_publication("template_mistake", candidate.mistakes.front());
   const gate::CatalogFolder folder(command.catalog, command.name, subject.title);
   const std::string envelope = gate::read_bytes(command.evidence.statement);
@@ -80,19 +89,36 @@ int publish(const Installation& installation, const CatalogCommand& command) {
     std::cout << "\nnothing is published" << std::endl;
     return 1;
   }
-  if (gate::read_bytes(command.evidence.statement) != envelope) return refuse_publication("statement_changed", command.evidence.statement + " was changed while it was verified");
-  if (verified->is_of_other_release) return refuse_publication("other_release", "the template is about " + candidate.release + ", and the policy names no other release; expected a new verdict, with runs of that release");
-  if (!verified->untested_origins.empty()) return refuse_publication("untested_upgrade", "clusters of " + verified->untested_origins.front() + " would be offered this version; expected a new verdict, from `skidpad gate` with this --catalog");
-  if (const std::string withdrawn = folder.find_withdrawn(subject.digest); !withdrawn.empty()) return refuse_publication("withdrawn", "these files were published as " + withdrawn + " and withdrawn; expected a version that fixes the problem");
+  if (gate::read_bytes(command.evidence.statement) != envelope) {
+    return refuse_publication("statement_changed", command.evidence.statement + " was changed while it was verified");
+  }
+  if (verified->is_of_other_release) {
+    return refuse_publication("other_release",
+                              "the template is about " + candidate.release +
+                                  ", and the policy names no other release; expected a new verdict, with runs of that release");
+  }
+  if (!verified->untested_origins.empty()) {
+    return refuse_publication("untested_upgrade",
+                              "clusters of " + verified->untested_origins.front() +
+                                  " would be offered this version; expected a new verdict, from `skidpad gate` with this --catalog");
+  }
+  if (const std::string withdrawn = folder.find_withdrawn(subject.digest); !withdrawn.empty()) {
+    return refuse_publication("withdrawn",
+                              "these files were published as " + withdrawn + " and withdrawn; expected a version that fixes the problem");
+  }
   const std::vector<PublishedVersion> versions = folder.versions();
   for (const PublishedVersion& there : versions) {
     if (there.digest == subject.digest) return publish_again(folder, there, verified->statement, envelope);
   }
   for (const PublishedVersion& there : versions) {
     // Also that of a withdrawn one: clusters that run it would no longer be warned.
-    if (is_same_version(candidate.version, version_of(there))) return refuse_publication("version_taken", there.directory + " is " + candidate.version + " already, with other files; expected a new version in the .catalog block");
+    if (is_same_version(candidate.version, version_of(there))) {
+      return refuse_publication("version_taken", there.directory + " is " + candidate.version +
+                                                     " already, with other files; expected a new version in the .catalog block");
+    }
   }
-  return tell_published("published  " + folder.add(subject, envelope) + ": " + subject.name + ", until " + runtime::format_rfc3339(verified->statement.expires));
+  return tell_published("published  " + folder.add(subject, envelope) + ": " + subject.name + ", until " +
+                        runtime::format_rfc3339(verified->statement.expires));
 }
 
 int withdraw(const CatalogCommand& command) {

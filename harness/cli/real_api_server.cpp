@@ -10,7 +10,9 @@ namespace {
 RealApiServer api_server_in(const std::string& directory) {
   std::vector<AssetFolder> folders = asset_folders(directory);
   std::erase_if(folders, [](const AssetFolder& folder) { return !folder.has("kube-apiserver"); });
-  if (folders.empty()) throw UsageError("--assets: " + directory + " has no kube-apiserver; expected a folder of Kubernetes binaries, or none");
+  if (folders.empty()) {
+    throw UsageError("--assets: " + directory + " has no kube-apiserver; expected a folder of Kubernetes binaries, or none");
+  }
   RealApiServer server;
   for (const std::string name : {"kube-apiserver", "kube-controller-manager", "etcd"}) {
     if (folders.back().has(name)) server.assets.components.push_back(name + "=" + (folders.back().path / name).string());
@@ -25,7 +27,8 @@ std::vector<std::string> usual_api_server_folders() {
     const char* const value = std::getenv(variable);
     return value == nullptr ? "" : value + std::string(path);
   };
-  return {below("KUBEBUILDER_ASSETS", ""), "bin/k8s", below("XDG_DATA_HOME", "/kubebuilder-envtest"), below("HOME", "/.local/share/kubebuilder-envtest"), std::filesystem::path(find_on_path("kube-apiserver")).parent_path()};
+  return {below("KUBEBUILDER_ASSETS", ""), "bin/k8s", below("XDG_DATA_HOME", "/kubebuilder-envtest"),
+          below("HOME", "/.local/share/kubebuilder-envtest"), std::filesystem::path(find_on_path("kube-apiserver")).parent_path()};
 }
 
 }  // namespace

@@ -34,7 +34,8 @@ class RealTrials {
     fs::remove_all(place_);
     fs::create_directories(place_);
     history::write_whole_file(file, scenario::write_short_scenario(trial.scenario));
-    runtime::ChildRun child{{executable_, "run", file, "--driver=process", "--quiet", "--seed=" + std::to_string(seed), "--out=" + place_}, place_ + "/" + output_name};
+    runtime::ChildRun child{{executable_, "run", file, "--driver=process", "--quiet", "--seed=" + std::to_string(seed), "--out=" + place_},
+                            place_ + "/" + output_name};
     child.arguments.insert(child.arguments.end(), arguments_.begin(), arguments_.end());
     int code = 0;
     (void)runtime::run_children({child}, 1, [&code](std::size_t, int ended_with) { code = ended_with; });
@@ -64,7 +65,9 @@ class RealTrials {
 }  // namespace
 
 explore::TryTrials trials_on_processes(const Installation& installation, std::vector<std::string> arguments, std::string place) {
-  return [executable = installation.executable, arguments = std::move(arguments), place = std::move(place)](const scenario::Scenario& base, const explore::TrialOptions& options, const explore::NextTrial& next, const explore::TrialEnded& ended) -> std::string {
+  return [executable = installation.executable, arguments = std::move(arguments), place = std::move(place)](
+             const scenario::Scenario& base, const explore::TrialOptions& options, const explore::NextTrial& next,
+             const explore::TrialEnded& ended) -> std::string {
     if (std::string why = explore::plan_trial(base, options).not_applicable; !why.empty()) return why;
     RealTrials trials(executable, arguments, place);
     for (bool is_first = true; const auto trial = next(); is_first = false) {

@@ -1,4 +1,5 @@
-// Goal: the release archive needs nothing of its host, and the GitHub action runs it. Method: the archive of this build, as the only content of a root file system.
+// Goal: the release archive needs nothing of its host, and the GitHub action runs it. Method: the archive of this build, as the only
+// content of a root file system.
 #include <gtest/gtest.h>
 
 #include "harness/cli/assets.hpp"
@@ -22,13 +23,18 @@ class ReleaseArchive : public ::testing::Test {
   }
   static void TearDownTestSuite() { shared_.reset(); }
 
-  Outcome shell(const std::string& script) const { return Command(scratch_, {"bash", "-ec", script}, {.directory = shared_->path()}).wait(180s); }
+  Outcome shell(const std::string& script) const {
+    return Command(scratch_, {"bash", "-ec", script}, {.directory = shared_->path()}).wait(180s);
+  }
 
   /// With the inputs as action.yml passes them.
   Outcome action(std::map<std::string, std::string> environment) const {
     fs::remove(scratch_.path("GITHUB_OUTPUT"));
     for (const char* file : {"GITHUB_OUTPUT", "GITHUB_PATH", "GITHUB_STEP_SUMMARY"}) environment[file] = scratch_.path(file);
-    environment.insert({{"GITHUB_ACTION_PATH", SKIDPAD_SOURCE_DIR}, {"RUNNER_TEMP", scratch_.path()}, {"RELEASES", "file://" + shared_->path()}, {"INPUT_OUT", "report"}});
+    environment.insert({{"GITHUB_ACTION_PATH", SKIDPAD_SOURCE_DIR},
+                        {"RUNNER_TEMP", scratch_.path()},
+                        {"RELEASES", "file://" + shared_->path()},
+                        {"INPUT_OUT", "report"}});
     return Command(scratch_, {SKIDPAD_SOURCE_DIR "/packaging/action.bash"}, {scratch_.path(), std::move(environment)}).wait();
   }
   std::string outputs() const { return read_text(scratch_.path("GITHUB_OUTPUT")); }
@@ -47,7 +53,9 @@ TEST_F(ReleaseArchive, GivesAVerdictInAnEmptyRoot) {
     unshare --mount sh -ec "mount -t proc proc root/proc; mount --rbind /dev root/dev; env -i $(command -v chroot) root '/un packed/bin/skidpad' run --out=real")sh");
   EXPECT_EQ(real.code, 0) << real.out << real.error;
   EXPECT_THAT(real.out, HasSubstr("PASS  node-loss  driver process"));
-  for (const std::string& program : {skidpad, std::string("/usr/bin/etcd")}) EXPECT_THAT(read_text(shared_->path("root/real/run.json")), HasSubstr(sha256_of_file(program)));
+  for (const std::string& program : {skidpad, std::string("/usr/bin/etcd")}) {
+    EXPECT_THAT(read_text(shared_->path("root/real/run.json")), HasSubstr(sha256_of_file(program)));
+  }
 }
 
 // The machine provider finds a kubelet to upgrade by its arguments.
@@ -59,11 +67,16 @@ TEST_F(ReleaseArchive, KeepsTheLoaderOutOfTheProcessTable) {
 }
 
 TEST_F(ReleaseArchive, IsDownloadedCheckedAndRunByTheAction) {
-  const std::string name = std::string("skidpad-") + version + "-linux-$(dpkg --print-architecture).tar.gz", folder = std::string("v") + version;
-  ASSERT_EQ(shell("mkdir " + folder + "; cd " + folder + "; tar -cf " + name + " -C ../root 'un packed'; sha256sum " + name + " >SHA256SUMS").code, 0);
+  const std::string name = std::string("skidpad-") + version + "-linux-$(dpkg --print-architecture).tar.gz",
+                    folder = std::string("v") + version;
+  ASSERT_EQ(
+      shell("mkdir " + folder + "; cd " + folder + "; tar -cf " + name + " -C ../root 'un packed'; sha256sum " + name + " >SHA256SUMS")
+          .code,
+      0);
   std::string scenario = read_text(SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml");
 
-  const Outcome passed = action({{"INPUT_SCENARIO", scratch_.write("$(touch evaluated) *.yaml", scenario) + "\r\n"}, {"INPUT_DRIVER", "sim"}, {"INPUT_SEED", "3"}});
+  const Outcome passed = action(
+      {{"INPUT_SCENARIO", scratch_.write("$(touch evaluated) *.yaml", scenario) + "\r\n"}, {"INPUT_DRIVER", "sim"}, {"INPUT_SEED", "3"}});
   EXPECT_EQ(passed.code, 0) << passed.error;
   EXPECT_EQ(outputs(), "verdict=pass\n");
   EXPECT_THAT(read_text(scratch_.path("GITHUB_STEP_SUMMARY")), HasSubstr("seed 3"));
@@ -75,7 +88,11 @@ TEST_F(ReleaseArchive, IsDownloadedCheckedAndRunByTheAction) {
   EXPECT_EQ(action({{"INPUT_MATRIX", scratch_.write("matrix.yaml", "scenarios: [./small.yaml]\n")}, {"INPUT_OUT", "night"}}).code, 1);
   EXPECT_EQ(outputs(), "verdict=fail\n");
 
-  const Outcome explored = action({{"INPUT_EXPLORE", "trials-pod-spreader"}, {"INPUT_DRIVER", "sim"}, {"INPUT_ARGUMENTS", "--runs=1"}, {"INPUT_OUT", "trials"}, {"GITHUB_ACTIONS", "true"}});
+  const Outcome explored = action({{"INPUT_EXPLORE", "trials-pod-spreader"},
+                                   {"INPUT_DRIVER", "sim"},
+                                   {"INPUT_ARGUMENTS", "--runs=1"},
+                                   {"INPUT_OUT", "trials"},
+                                   {"GITHUB_ACTIONS", "true"}});
   EXPECT_THAT(explored.out, HasSubstr("title=The exploration is incomplete::")) << explored.error;
   EXPECT_EQ(outputs(), "verdict=unknown\n");
 

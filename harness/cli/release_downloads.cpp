@@ -31,7 +31,8 @@ ReleaseDownloads::ReleaseDownloads(std::optional<std::string> mirror) : mirror_(
   if (!mirror_) return;
   while (mirror_->ends_with('/')) mirror_->pop_back();
   if (!RE2::FullMatch(*mirror_, R"((https?://|file:///)[^\x00-\x20?#]+)")) {
-    throw UsageError("--mirror or SKIDPAD_ASSETS_MIRROR: \"" + without_credentials(*mirror_) + "\"; expected a URL with https://, http:// or file:///, without spaces or a query");
+    throw UsageError("--mirror or SKIDPAD_ASSETS_MIRROR: \"" + without_credentials(*mirror_) +
+                     "\"; expected a URL with https://, http:// or file:///, without spaces or a query");
   }
 }
 

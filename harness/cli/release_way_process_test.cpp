@@ -27,7 +27,8 @@ void build(const Scratch& scratch, const std::string& release, const std::string
   fs::create_directories(scratch.path("builds/" + release));
   for (const char* component : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) {
     const std::string file = "builds/" + release + "/" + component;
-    scratch.write(file, "#!/bin/sh\nSKIDPAD_RELEASE=" + release + " " + more + " exec " SKIDPAD_BINARY_DIR "/fakes/" + component + " \"$@\"\n");
+    scratch.write(file,
+                  "#!/bin/sh\nSKIDPAD_RELEASE=" + release + " " + more + " exec " SKIDPAD_BINARY_DIR "/fakes/" + component + " \"$@\"\n");
     ::chmod(scratch.path(file).c_str(), 0755);
   }
 }
@@ -48,11 +49,11 @@ TEST(WayOfARelease, GoesFromABuildToAClusterAndBackAsItsPageSays) {
   EXPECT_EQ(end.code, 0) << end.out << end.error;
   (void)run_skidpad(scratch, {"down", "--name=lab"});  // whatever went wrong
   std::size_t at = 0;
-  for (const char* said : {"PASS  Kubernetes v1.33.12-1", "published  catalog/infra-templates/kubernetes/1", "the night failed", "FAIL  Kubernetes v1.33.13-1", "stopped at the gate", "v1.33.12-1   Upgraded", "withdrawn  catalog/infra-templates/kubernetes/1",
-                           "v1.32.13-1   Active", "cluster lab is down, nothing left"}) {
+  for (const char* said : {"PASS  Kubernetes v1.33.12-1", "published  catalog/infra-templates/kubernetes/1", "the night failed",
+                           "FAIL  Kubernetes v1.33.13-1", "stopped at the gate", "v1.33.12-1   Upgraded",
+                           "withdrawn  catalog/infra-templates/kubernetes/1", "v1.32.13-1   Active", "cluster lab is down, nothing left"}) {
     at = end.out.find(said, at);
-    ASSERT_NE(at, std::string::npos) << said << " is not said, or too early:\n"
-                                     << end.out << end.error;
+    ASSERT_NE(at, std::string::npos) << said << " is not said, or too early:\n" << end.out << end.error;
   }
 }
 
@@ -67,7 +68,10 @@ void publish_version(const Scratch& scratch, const std::string& number, const st
 Outcome wait_for_offer(const Scratch& scratch, const std::string& cluster, const std::string& version) {
   CommandOptions options;
   options.environment = {{"KUBECONFIG", scratch.path("state/" + cluster + "/kubeconfig")}};
-  const std::string wait = "until kubectl get clustertemplate cluster; do sleep 0.2; done; kubectl wait clustertemplate/cluster --for=jsonpath={.status.offer}=" + version + " --timeout=80s";
+  const std::string wait =
+      "until kubectl get clustertemplate cluster; do sleep 0.2; done; kubectl wait clustertemplate/cluster "
+      "--for=jsonpath={.status.offer}=" +
+      version + " --timeout=80s";
   return Command(scratch, {"timeout", "100", "bash", "-c", wait}, options).wait(110s);
 }
 
@@ -78,7 +82,8 @@ TEST(UpWithACatalog, OffersTheClusterItsNewerVersions) {
   publish_version(scratch, "0", "v1.32.13-1");
   publish_version(scratch, "1", "v1.33.12-1");
   scratch.write("catalog/infra-templates/kubernetes/config.yml", "name: Kubernetes\nversion: v1.32.13-1\n");
-  const Outcome up = run_skidpad(scratch, {"up", "--name=offered", "--topology=standalone", "--workers=0", "--no-healer", "--catalog=" + scratch.path("catalog")});
+  const Outcome up = run_skidpad(
+      scratch, {"up", "--name=offered", "--topology=standalone", "--workers=0", "--no-healer", "--catalog=" + scratch.path("catalog")});
   EXPECT_EQ(up.code, 0) << up.error;
   const Outcome offered = wait_for_offer(scratch, "offered", "v1.33.12-1");
   EXPECT_EQ(offered.code, 0) << offered.out << offered.error;
@@ -88,12 +93,15 @@ TEST(UpWithACatalog, OffersTheClusterItsNewerVersions) {
   EXPECT_EQ(run_skidpad(scratch, {"down", "--name=offered"}).code, 0);
 }
 
-/// Goal: a cluster follows a catalog that its machines cannot reach. Method: a server on this machine alone, whose repository gets a version meanwhile.
+/// Goal: a cluster follows a catalog that its machines cannot reach. Method: a server on this machine alone, whose repository gets a
+/// version meanwhile.
 TEST(UpWithACatalog, FollowsARepository) {
   if (::geteuid() != 0) GTEST_SKIP() << "needs root";
   const Scratch scratch;
   const auto commit = [&scratch] {
-    const std::string commands = "cd " + scratch.path("catalog") + " && git init --quiet && git add . && git -c user.name=a -c user.email=a@example.com commit --quiet --message=change";
+    const std::string commands =
+        "cd " + scratch.path("catalog") +
+        " && git init --quiet && git add . && git -c user.name=a -c user.email=a@example.com commit --quiet --message=change";
     ASSERT_EQ(Command(scratch, {"bash", "-c", commands}).wait().code, 0);
   };
   publish_version(scratch, "0", "v1.32.13-1");
@@ -101,9 +109,11 @@ TEST(UpWithACatalog, FollowsARepository) {
   commit();
   const Scratch of_server;  // commands of one place share the files of what they print
   const std::string port = std::to_string(20'000 + ::getpid() % 10'000), address = "git://127.0.0.1:" + port + "/catalog";
-  Command server(of_server, {"git", "daemon", "--verbose", "--reuseaddr", "--export-all", "--base-path=" + scratch.path(), "--listen=127.0.0.1", "--port=" + port});
+  Command server(of_server, {"git", "daemon", "--verbose", "--reuseaddr", "--export-all", "--base-path=" + scratch.path(),
+                             "--listen=127.0.0.1", "--port=" + port});
   ASSERT_TRUE(server.wait_for_message("Ready to rumble", 20s)) << server.error();
-  const Outcome up = run_skidpad(scratch, {"up", "--name=follows", "--topology=standalone", "--workers=0", "--no-healer", "--catalog=" + address});
+  const Outcome up =
+      run_skidpad(scratch, {"up", "--name=follows", "--topology=standalone", "--workers=0", "--no-healer", "--catalog=" + address});
   EXPECT_EQ(up.code, 0) << up.error;
   publish_version(scratch, "1", "v1.32.14-1");
   commit();

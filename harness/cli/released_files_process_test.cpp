@@ -1,5 +1,6 @@
-// What users have stored keeps working. Each archive of testdata/released was written by the commit in its name, and is never written again. It holds
-// `run`, `night`, bundle.tar.gz, `exploration`, and verdict.json with its template, policy and key. The policy pins a bundled scenario.
+// What users have stored keeps working. Each archive of testdata/released was written by the commit in its name, and is never written
+// again. It holds `run`, `night`, bundle.tar.gz, `exploration`, and verdict.json with its template, policy and key. The policy pins a
+// bundled scenario.
 #include "harness/cli/command_testing.hpp"
 
 namespace skidpad::cli::released_files_process_test {
@@ -7,7 +8,8 @@ namespace skidpad::cli::released_files_process_test {
 using namespace testing;
 using ::testing::HasSubstr;
 
-constexpr const char* verify_line = "skidpad verify --statement verdict.json --template template --policy policy.yaml --results night --key ci.pub";
+constexpr const char* verify_line =
+    "skidpad verify --statement verdict.json --template template --policy policy.yaml --results night --key ci.pub";
 
 class ReleasedFiles : public ::testing::TestWithParam<std::string> {
  protected:
@@ -18,8 +20,7 @@ class ReleasedFiles : public ::testing::TestWithParam<std::string> {
   }
   void expect(const std::string& line, int code, const std::string& said) const {
     const Outcome outcome = shell(line);
-    EXPECT_EQ(outcome.code, code) << line << "\n"
-                                  << outcome.out << outcome.error;
+    EXPECT_EQ(outcome.code, code) << line << "\n" << outcome.out << outcome.error;
     EXPECT_THAT(outcome.out, HasSubstr(said)) << line;
   }
 
@@ -46,7 +47,9 @@ class EarlierScenarioFiles : public ReleasedFiles {};
 TEST_P(EarlierScenarioFiles, AreNamedByVerify) { expect(verify_line, 0, "differ from the installed ones: node-loss, kubelet-crash"); }
 
 TEST_P(EarlierScenarioFiles, CountOnlyAsTheyRan) {
-  expect("for copy in $(find night -name scenario.yaml -path '*kubelet-crash*'); do echo '# edited' >>$copy; done\n" + std::string(verify_line), 1, "other_scenario");
+  expect("for copy in $(find night -name scenario.yaml -path '*kubelet-crash*'); do echo '# edited' >>$copy; done\n" +
+             std::string(verify_line),
+         1, "other_scenario");
 }
 
 TEST_P(EarlierScenarioFiles, MeetAPinInANewVerdict) {

@@ -24,9 +24,13 @@ KubernetesRelease release_of_folder(const std::string& option, const AssetFolder
     component.executable = folder.path / name;
     component.owner = "--assets";
     component.sha256 = sha256_of_file(component.executable);
-    if (const std::string trouble = trouble_with_checksum(component.executable, component.sha256); !trouble.empty()) throw UsageError(option + ": " + trouble);
+    if (const std::string trouble = trouble_with_checksum(component.executable, component.sha256); !trouble.empty()) {
+      throw UsageError(option + ": " + trouble);
+    }
     component.version = ask_version(option, name, component.executable, version_wait_max).text;
-    if (component.version != release.version) throw UsageError(option + ": " + component.executable + " says that it is " + component.version + "; expected " + release.version);
+    if (component.version != release.version) {
+      throw UsageError(option + ": " + component.executable + " says that it is " + component.version + "; expected " + release.version);
+    }
   }
   return release;
 }
@@ -34,10 +38,13 @@ KubernetesRelease release_of_folder(const std::string& option, const AssetFolder
 }  // namespace
 
 bool holds_control_plane(const std::string& directory, const std::string& version) {
-  return std::ranges::any_of(asset_folders(directory), [&](const AssetFolder& folder) { return folder.is_release(version) && folder.has_control_plane(); });
+  return std::ranges::any_of(asset_folders(directory),
+                             [&](const AssetFolder& folder) { return folder.is_release(version) && folder.has_control_plane(); });
 }
 
-KubernetesRelease read_release(const std::string& option, const std::string& directory, const std::string& version) { return release_of_folder(option, asset_folder(option, directory, version)); }
+KubernetesRelease read_release(const std::string& option, const std::string& directory, const std::string& version) {
+  return release_of_folder(option, asset_folder(option, directory, version));
+}
 
 std::vector<KubernetesRelease> find_releases(const std::string& directory, std::vector<std::string>& notes) {
   std::vector<KubernetesRelease> releases;
@@ -57,12 +64,16 @@ int list_releases(const std::string& directory) {
   if (directory.empty()) throw UsageError("list releases: needs --assets=DIR with DIR/<version>/kube-apiserver and the like");
   std::vector<std::string> notes;
   const std::vector<KubernetesRelease> releases = find_releases(directory, notes);
-  if (releases.empty() && notes.empty()) throw UsageError("--assets: " + directory + " holds no complete release; expected " + runtime::joined(control_plane_programs, ", ") + " in DIR/<version>");
+  if (releases.empty() && notes.empty()) {
+    throw UsageError("--assets: " + directory + " holds no complete release; expected " + runtime::joined(control_plane_programs, ", ") +
+                     " in DIR/<version>");
+  }
   if (!releases.empty()) std::printf("%-12s %-12s %s\n", "FROM", "TO", "UPGRADE");
   for (const KubernetesRelease& from : releases) {
     for (const KubernetesRelease& to : releases) {
       if (from.version == to.version) continue;
-      const std::string refusal = cluster::refusal_between(cluster::parse_version(from.version).value(), cluster::parse_version(to.version).value());
+      const std::string refusal =
+          cluster::refusal_between(cluster::parse_version(from.version).value(), cluster::parse_version(to.version).value());
       std::printf("%-12s %-12s %s\n", from.version.c_str(), to.version.c_str(), refusal.empty() ? "allowed" : ("no: " + refusal).c_str());
     }
   }

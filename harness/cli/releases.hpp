@@ -20,8 +20,8 @@ bool holds_control_plane(const std::string& directory, const std::string& versio
 /// Every release below DIR. One that is not whole is left out, with a note.
 std::vector<cluster::KubernetesRelease> find_releases(const std::string& directory, std::vector<std::string>& notes);
 
-/// `skidpad list releases --assets DIR`: which there are, between which an upgrade is allowed, and why not between others. 64 if one of them
-/// is not whole, with one error that names the file.
+/// `skidpad list releases --assets DIR`: which there are, between which an upgrade is allowed, and why not between others. 64 if one of
+/// them is not whole, with one error that names the file.
 int list_releases(const std::string& directory);
 
 }  // namespace skidpad::cli

@@ -15,7 +15,9 @@ class ReleaseFolders {
  public:
   ReleaseFolders() {
     for (const char* version : {"v1.32.13", "v1.33.12", "1.34.9"}) {
-      for (const char* name : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) put(std::string(version) + "/" + name, version);
+      for (const char* name : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) {
+        put(std::string(version) + "/" + name, version);
+      }
     }
     put("v1.35.0/kube-apiserver", "v1.35.0");
   }
@@ -77,7 +79,8 @@ TEST(ListReleases, NamesWhatWasAlteredWhereverItsChecksumIs) {
 
 TEST(RunUpgrade, RefusesAReleaseToBeginWithThatIsNotWhole) {
   const ReleaseFolders folders;
-  const std::vector<std::string> run = {"run", "upgrade", "--driver=process", "--from=v1.32.13", "--to=v1.33.12", folders.assets(), "--out=" + folders.scratch.path("out")};
+  const std::vector<std::string> run = {
+      "run", "upgrade", "--driver=process", "--from=v1.32.13", "--to=v1.33.12", folders.assets(), "--out=" + folders.scratch.path("out")};
   const auto refused = [&](const std::string& said) {
     const Outcome outcome = run_skidpad(folders.scratch, run);
     EXPECT_EQ(outcome.code, 64) << outcome.error;
@@ -115,13 +118,15 @@ TEST(RunUpgrade, RefusesWhatIsNoReleaseToGoToInOneLine) {
       {"--to=v1.33.14", "v1.33.14/kube-apiserver was altered"},
   };
   for (const auto& each : cases) {
-    const Outcome refused = run_skidpad(folders.scratch, {"run", "upgrade", "--driver=process", "--from=v1.32.13", each.to, folders.assets(), "--out=" + folders.scratch.path("out")});
+    const Outcome refused = run_skidpad(folders.scratch, {"run", "upgrade", "--driver=process", "--from=v1.32.13", each.to,
+                                                          folders.assets(), "--out=" + folders.scratch.path("out")});
     EXPECT_EQ(refused.code, 64) << each.to;
     EXPECT_NE(refused.error.find(each.said), std::string::npos) << each.to << ": " << refused.error;
     EXPECT_EQ(line_count(refused.error), 1U) << refused.error;
     EXPECT_FALSE(fs::exists(folders.scratch.path("out"))) << each.to;
   }
-  const Outcome planned = run_skidpad(folders.scratch, {"run", "upgrade", "--driver=process", "--from=v1.32.13", "--to=v1.33.12", folders.assets(), "--dry-run"});
+  const Outcome planned = run_skidpad(
+      folders.scratch, {"run", "upgrade", "--driver=process", "--from=v1.32.13", "--to=v1.33.12", folders.assets(), "--dry-run"});
   EXPECT_EQ(planned.code, 0) << planned.error;
   EXPECT_EQ(planned.out.find("not run"), std::string::npos) << planned.out;
 }

@@ -13,6 +13,7 @@ struct Repetition {
 };
 
 /// @param count_max  drawn at random from the simulated ones: nobody knows in advance which it will be
-Repetition repeat_runs(const Installation& installation, const gate::ExpectedRuns& expected, std::vector<gate::Evidence> runs, std::size_t count_max);
+Repetition repeat_runs(const Installation& installation, const gate::ExpectedRuns& expected, std::vector<gate::Evidence> runs,
+                       std::size_t count_max);
 
 }  // namespace skidpad::cli

@@ -1,4 +1,5 @@
-// When a run takes its cluster to be at rest. The controller polls a ConfigMap, stamps the time into it, and makes a Role for it after a while.
+// When a run takes its cluster to be at rest. The controller polls a ConfigMap, stamps the time into it, and makes a Role for it after a
+// while.
 #include <gmock/gmock.h>
 
 #include "harness/cli/command_testing.hpp"
@@ -18,7 +19,8 @@ struct Habits {
 
 runtime::Task<int> operate(Habits habits, runtime::Runtime& runtime, std::vector<std::string> /*arguments*/) {
   client::KubernetesClient api(runtime, client::in_cluster_kubeconfig(runtime).value());
-  const Json role = {{"apiVersion", "rbac.authorization.k8s.io/v1"}, {"kind", "Role"}, {"metadata", {{"namespace", "default"}, {"name", "granted"}}}};
+  const Json role = {
+      {"apiVersion", "rbac.authorization.k8s.io/v1"}, {"kind", "Role"}, {"metadata", {{"namespace", "default"}, {"name", "granted"}}}};
   std::string stamp;
   for (int seen = 0;;) {
     if (seen % 5 == 0) stamp = runtime::format_rfc3339(runtime.wall_now());
@@ -34,9 +36,12 @@ runtime::Task<int> operate(Habits habits, runtime::Runtime& runtime, std::vector
 
 const std::string deletion = "{when: at_rest, kind: delete, object: {kind: ConfigMap, name: wish}}";
 
-history::RunRecord record_of(Habits habits, const std::string& later_steps, const std::string& more, std::shared_ptr<const operators::Baseline> baseline = nullptr, std::uint64_t seed = 1) {
+history::RunRecord record_of(Habits habits, const std::string& later_steps, const std::string& more,
+                             std::shared_ptr<const operators::Baseline> baseline = nullptr, std::uint64_t seed = 1) {
   const testing::Scratch scratch;
-  scratch.write("operator.yaml", R"({apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: all}, subjects: [{kind: ServiceAccount, name: default, namespace: default}],
+  scratch.write(
+      "operator.yaml",
+      R"({apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: all}, subjects: [{kind: ServiceAccount, name: default, namespace: default}],
  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}}
 ---
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: manager}, spec: {selector: {matchLabels: {app: manager}},
@@ -46,7 +51,10 @@ install: [./operator.yaml]
 controllers: {own: [{name: operator, deployment: default/manager}]}
 faults: [{kind: apply, object: {apiVersion: v1, kind: ConfigMap, metadata: {name: wish}}}, )" +
                                 later_steps + "]\n" + more);
-  return history::decode_run(run(scenario::load_scenario(scratch.path("own.yaml")), seed, {{"workload", std::bind_front(operate, habits)}}, std::move(baseline)).texts, "own");
+  return history::decode_run(
+      run(scenario::load_scenario(scratch.path("own.yaml")), seed, {{"workload", std::bind_front(operate, habits)}}, std::move(baseline))
+          .texts,
+      "own");
 }
 
 template <class Event>
@@ -105,7 +113,8 @@ TEST(AtRest, NeverComesWhileTheControllerKeepsCrashing) {
 }
 
 TEST(AtRest, NeedsNoReadyObjectAndSurvivesAnOptionalPatchThatIsRejected) {
-  const std::string steps = R"(, {when: at_rest, kind: apply, object: {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {nodeSelector: {a: b}, containers: [{name: c, image: 'skidpad/workload:1'}]}}},
+  const std::string steps =
+      R"(, {when: at_rest, kind: apply, object: {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {nodeSelector: {a: b}, containers: [{name: c, image: 'skidpad/workload:1'}]}}},
     {when: at_rest, kind: patch, optional: true, object: {kind: Pod, name: p}, patch: {metadata: {labels: {a: "not valid"}}}})";
   const auto record = record_of({}, deletion + steps, "");
   expect_verdict(record, check::Verdict::pass);
@@ -114,12 +123,17 @@ TEST(AtRest, NeedsNoReadyObjectAndSurvivesAnOptionalPatchThatIsRejected) {
 
 TEST(AtRest, ADeletionThatHangsFailsWithOrWithoutATrial) {
   const std::string hold = "{kind: patch, object: {kind: ConfigMap, name: wish}, patch: {metadata: {finalizers: [example.com/never]}}}, ";
-  EXPECT_THAT(reasons(check::judge(record_of({}, hold + deletion, "deadline: 2m"))), HasSubstr("deletion of ConfigMap default/wish has not finished"));
+  EXPECT_THAT(reasons(check::judge(record_of({}, hold + deletion, "deadline: 2m"))),
+              HasSubstr("deletion of ConfigMap default/wish has not finished"));
   EXPECT_EQ(named(check::judge(record_of({}, hold + deletion, "trial: {}")), "no_stuck_finalizer").verdict, check::Verdict::fail);
 }
 
 TEST(AtRest, WaitsForTheEndOfAFaultAndRecordsEachInstanceOfTheController) {
-  const auto record = record_of({}, "{when: at_rest, kind: kill_process, process: operator}, {when: recovered, kind: partition, target: worker_0, duration: 90s}, " + deletion, "trial: {}");
+  const auto record = record_of(
+      {},
+      "{when: at_rest, kind: kill_process, process: operator}, {when: recovered, kind: partition, target: worker_0, duration: 90s}, " +
+          deletion,
+      "trial: {}");
   expect_verdict(record, check::Verdict::pass);
   EXPECT_GT(all_in<Rested>(record).at(3).time, history::fault_intervals(record.events).at(2).healed.value());
   EXPECT_EQ(all_in<history::ControllerExited>(record).at(0).exit_code, 137);
@@ -130,10 +144,13 @@ TEST(AtRest, WaitsForTheEndOfAFaultAndRecordsEachInstanceOfTheController) {
 
 TEST(AtRest, TheLogOfARemovedPodIsWholeOnlyIfItWasReadToItsEnd) {
   const auto no_panic_after = [](const std::string& steps) { return named(check::judge(record_of({}, steps, "trial: {}")), "no_panic"); };
-  const std::string restart = "{when: at_rest, kind: patch, object: {kind: Deployment, name: manager}, patch: {spec: {template: {metadata: {labels: {round: two}}}}}}";
+  const std::string restart =
+      "{when: at_rest, kind: patch, object: {kind: Deployment, name: manager}, patch: {spec: {template: {metadata: {labels: {round: "
+      "two}}}}}}";
   const check::Guarantee rolled = no_panic_after(restart);
   EXPECT_EQ(rolled.verdict, check::Verdict::pass) << rolled.reason;
-  const check::Guarantee cut_off = no_panic_after("{when: at_rest, kind: partition, target: worker_0, duration: 10m}, {at: 20s, kind: destroy_machine, target: worker_0}");
+  const check::Guarantee cut_off = no_panic_after(
+      "{when: at_rest, kind: partition, target: worker_0, duration: 10m}, {at: 20s, kind: destroy_machine, target: worker_0}");
   EXPECT_EQ(cut_off.verdict, check::Verdict::unknown);
   EXPECT_THAT(cut_off.reason, HasSubstr("a part of the log of operator is missing"));
 }

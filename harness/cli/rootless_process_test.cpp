@@ -14,13 +14,16 @@ class OrdinaryUser : public ::testing::Test {
     if (::geteuid() != 0) GTEST_SKIP() << "needs root to become another user";
     ASSERT_EQ(::chown(home_.path().c_str(), 65534, 65534), 0);
     if (shell("unshare --map-root-user --net true").code != 0) GTEST_SKIP() << "needs user namespaces";
-    for (const char* part : {"skidpad", "fakes", "controllers"}) fs::copy(fs::path(SKIDPAD_BINARY_DIR) / part, home_.path(part), fs::copy_options::recursive | fs::copy_options::copy_symlinks);
+    for (const char* part : {"skidpad", "fakes", "controllers"}) {
+      fs::copy(fs::path(SKIDPAD_BINARY_DIR) / part, home_.path(part), fs::copy_options::recursive | fs::copy_options::copy_symlinks);
+    }
   }
   void TearDown() override { run_skidpad(home_, {"down"}); }
 
   Command start(const std::string& script) const {
-    return Command(home_, {"setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "sh", "-ec", script},
-                   {.directory = home_.path(), .environment = {{"HOME", home_.path()}, {"KUBECONFIG", home_.path("state/default/kubeconfig")}}});
+    return Command(
+        home_, {"setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "sh", "-ec", script},
+        {.directory = home_.path(), .environment = {{"HOME", home_.path()}, {"KUBECONFIG", home_.path("state/default/kubeconfig")}}});
   }
   Outcome shell(const std::string& script) const { return start(script).wait(120s); }
 
@@ -35,7 +38,9 @@ TEST_F(OrdinaryUser, GetsAClusterWhosePodsWriteToTheirOwnMachine) {
   const std::vector<std::string> files{"/" + name, "/etc/" + name, "/var/tmp/" + name, home_.path(name)};
   std::string touch = "touch";
   for (const std::string& file : files) touch += " " + file;
-  const Outcome written = shell("until pod=$(kubectl -n kube-system get pods -o name | grep -m1 etcd); do sleep 0.1; done; kubectl -n kube-system exec $pod -- " + touch + "; ls state/default/machines/*/boot.json");
+  const Outcome written = shell(
+      "until pod=$(kubectl -n kube-system get pods -o name | grep -m1 etcd); do sleep 0.1; done; kubectl -n kube-system exec $pod -- " +
+      touch + "; ls state/default/machines/*/boot.json");
   EXPECT_EQ(written.code, 0) << written.error;
   for (const std::string& file : files) EXPECT_FALSE(fs::exists(file)) << file;
   EXPECT_THAT(shell("./skidpad down").out, HasSubstr("nothing left"));

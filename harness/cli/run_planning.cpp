@@ -46,7 +46,8 @@ void choose_both_versions(const RunCommand& command, Binaries& binaries) {
   upgrade.answers = answers_for(upgrade.version, answers);
   for (const auto& [name, path] : binaries.proof.subject->files) upgrade.files[name] = gate::read_bytes(path);
   catalog::Answers first = answers_for(catalog::read_version_files(disk, fs::canonical(command.from_template), {}), answers);
-  std::ranges::copy_if(answers, std::inserter(first, first.end()), [&upgrade](const auto& answer) { return !upgrade.answers.contains(answer.first); });
+  std::ranges::copy_if(answers, std::inserter(first, first.end()),
+                       [&upgrade](const auto& answer) { return !upgrade.answers.contains(answer.first); });
   binaries.made_from.emplace(command.from_template, std::move(first));
   binaries.template_upgrade = std::make_shared<scenario::TemplateUpgrade>(std::move(upgrade));
 }
@@ -54,7 +55,9 @@ void choose_both_versions(const RunCommand& command, Binaries& binaries) {
 bool upgrades(const scenario::Scenario& scenario) { return scenario.controllers.runs("version_operator"); }
 
 /// Whether --to says a version, and not which kind of one to look for.
-bool names_release(const std::string& to) { return !to.empty() && to != cluster::next_patch && to != cluster::next_minor && !cluster::find_flaw(to); }
+bool names_release(const std::string& to) {
+  return !to.empty() && to != cluster::next_patch && to != cluster::next_minor && !cluster::find_flaw(to);
+}
 
 /// For the command that repeats the run.
 std::string flags_of(const AssetOptions& assets) {
@@ -66,7 +69,9 @@ std::string flags_of(const AssetOptions& assets) {
 std::string flags_of(const AdoptOptions& adopt) {
   std::string flags;
   if (!adopt.inventory.empty()) flags += " --inventory=" + machines::shell_quoted(fs::absolute(adopt.inventory).string());
-  if (adopt.names_kubeconfig()) flags += " --kubeconfig=" + machines::shell_quoted(adopt.kubeconfig) + " --context=" + machines::shell_quoted(adopt.context);
+  if (adopt.names_kubeconfig()) {
+    flags += " --kubeconfig=" + machines::shell_quoted(adopt.kubeconfig) + " --context=" + machines::shell_quoted(adopt.context);
+  }
   for (const std::string& cluster : adopt.allowed_clusters) flags += " --allow-cluster=" + machines::shell_quoted(cluster);
   if (!adopt.workload_image.empty()) flags += " --workload-image=" + machines::shell_quoted(adopt.workload_image);
   if (!adopt.kind_cluster.empty()) flags += " --cluster=" + machines::shell_quoted(adopt.kind_cluster);
@@ -91,14 +96,17 @@ void choose_blueprint(const Binaries& binaries, const RunCommand& command, scena
   for (const std::string& image : command.template_inputs.images) {
     const std::string pattern = image.substr(0, image.find('='));
     const scenario::ImageSource& source = wanted.images.at(pattern);
-    options.more_flags += " " + machines::shell_quoted("--service-image=" + pattern + "=" + source.program.value_or(source.archive.value_or("stand_in")));
+    options.more_flags +=
+        " " + machines::shell_quoted("--service-image=" + pattern + "=" + source.program.value_or(source.archive.value_or("stand_in")));
   }
 }
 
 /// What a cluster that was there runs.
 std::map<std::string, history::Binary> binaries_of(const cluster::ExistingCluster& existing) {
   std::map<std::string, history::Binary> binaries;
-  for (const auto& [name, component] : existing.spec.components) binaries[name] = history::Binary{component.owner, component.version, component.executable, component.sha256};
+  for (const auto& [name, component] : existing.spec.components) {
+    binaries[name] = history::Binary{component.owner, component.version, component.executable, component.sha256};
+  }
   return binaries;
 }
 
@@ -106,12 +114,19 @@ std::map<std::string, history::Binary> binaries_of(const cluster::ExistingCluste
 
 history::Purpose Proof::purpose_of(const RunPlan& plan) const {
   const std::string scenario = gate::read_bytes(plan.options.scenario_file);
-  return {subject->name, subject->digest, runtime::to_hex(runtime::sha256(scenario)), runtime::format_rfc3339(wall_now()), origin ? plan.options.blueprint->version : "", origin ? origin->digest : ""};
+  return {subject->name,
+          subject->digest,
+          runtime::to_hex(runtime::sha256(scenario)),
+          runtime::format_rfc3339(wall_now()),
+          origin ? plan.options.blueprint->version : "",
+          origin ? origin->digest : ""};
 }
 
 Binaries find_binaries(const Installation& installation, const RunCommand& command) {
   if (command.driver != DriverName::process && command.assets.any()) {
-    throw UsageError("--assets, --component, --hollow-nodes: need --driver=process; " + std::string(command.driver == DriverName::sim ? "the simulator runs skidpad's own components" : "an existing cluster has its own"));
+    throw UsageError(
+        "--assets, --component, --hollow-nodes: need --driver=process; " +
+        std::string(command.driver == DriverName::sim ? "the simulator runs skidpad's own components" : "an existing cluster has its own"));
   }
   Binaries binaries;
   binaries.proof = read_proof(command);
@@ -133,7 +148,10 @@ Binaries find_binaries(const Installation& installation, const RunCommand& comma
 
 void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundScenario>& wanted, Binaries& binaries) {
   const bool any = std::any_of(wanted.begin(), wanted.end(), [](const scenario::FoundScenario& one) { return upgrades(one.scenario); });
-  if (!any && !command.upgrade_to.empty()) throw UsageError("--to: " + wanted.front().scenario.name + " upgrades nothing; expected a scenario with controllers.version_operator, such as upgrade");
+  if (!any && !command.upgrade_to.empty()) {
+    throw UsageError("--to: " + wanted.front().scenario.name +
+                     " upgrades nothing; expected a scenario with controllers.version_operator, such as upgrade");
+  }
   if (command.driver == DriverName::kind) {
     if (any) binaries.releases = find_kind_releases(command.assets.release, command.upgrade_to);
     return;
@@ -146,7 +164,9 @@ void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundS
   const bool foreign = begins_there || (!directory.empty() && binaries.assets.components.contains("kube-apiserver"));
   // With one of ours in the place of what is missing, it would be no release.
   try {
-    if (any && begins_there && command.assets.components.empty()) (void)read_release(command.assets.release.empty() ? "--assets" : "--from", directory, binaries.assets.release);
+    if (any && begins_there && command.assets.components.empty()) {
+      (void)read_release(command.assets.release.empty() ? "--assets" : "--from", directory, binaries.assets.release);
+    }
   } catch (const UsageError& incomplete) {
     if (wanted.size() == 1 || !command.upgrade_to.empty()) throw;
     binaries.why_no_upgrade = incomplete.what();
@@ -161,10 +181,13 @@ void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundS
   }
   if (!is_named) return;
   const std::string refusal = cluster::refusal_between(cluster::parse_version(binaries.assets.release).value(), to.value());
-  if (!refusal.empty()) throw UsageError("--to: no upgrade goes from " + binaries.assets.release + " to " + command.upgrade_to + ": " + refusal);
+  if (!refusal.empty()) {
+    throw UsageError("--to: no upgrade goes from " + binaries.assets.release + " to " + command.upgrade_to + ": " + refusal);
+  }
 }
 
-RunPlan plan_of(const Installation& installation, const Binaries& binaries, const RunCommand& command, scenario::FoundScenario wanted, const cluster::ExistingCluster* existing) {
+RunPlan plan_of(const Installation& installation, const Binaries& binaries, const RunCommand& command, scenario::FoundScenario wanted,
+                const cluster::ExistingCluster* existing) {
   scenario::RunOptions options;
   options.seed = command.seed;
   options.profile = command.profile;
@@ -176,7 +199,8 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
   options.more_flags = flags_of(command.assets);
   if (!command.upgrade_to.empty()) {
     if (command.driver != DriverName::kind) options.release = binaries.assets.release;  // it was compared with that one
-    options.upgrade_to = command.upgrade_to.starts_with('v') || !names_release(command.upgrade_to) ? command.upgrade_to : "v" + command.upgrade_to;
+    options.upgrade_to =
+        command.upgrade_to.starts_with('v') || !names_release(command.upgrade_to) ? command.upgrade_to : "v" + command.upgrade_to;
     options.more_flags += " --to=" + options.upgrade_to;
   }
   options.kubernetes_releases = binaries.releases;
@@ -192,19 +216,26 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
   options.scenario_text = scenario::read_scenario_file(wanted.file);
   choose_blueprint(binaries, command, wanted.scenario, options);
   if (const auto* own = scenario::own_controller_of(wanted.scenario)) {
-    if (!command.own_controller.empty()) options.more_flags += " --own-controller=" + machines::shell_quoted(own->text(cluster::command_key));
-    options.scenario_text = scenario::write_short_scenario(wanted.scenario);  // with the folder, which the text leaves to the place of its file
-    if (command.driver == DriverName::process) options.binaries[std::string(cluster::own_controller().program)] = describe_own_controller(*own);
+    if (!command.own_controller.empty()) {
+      options.more_flags += " --own-controller=" + machines::shell_quoted(own->text(cluster::command_key));
+    }
+    // With the folder, which the text leaves to the place of its file.
+    options.scenario_text = scenario::write_short_scenario(wanted.scenario);
+    if (command.driver == DriverName::process) {
+      options.binaries[std::string(cluster::own_controller().program)] = describe_own_controller(*own);
+    }
   }
   const auto is_translated = [](const scenario::Fault& fault) { return !fault.translated_from.file.empty(); };
-  if (std::ranges::any_of(wanted.scenario.faults, is_translated)) options.scenario_text = scenario::write_short_scenario(wanted.scenario);  // it then needs no Chaos Mesh file
+  // It then needs no Chaos Mesh file.
+  if (std::ranges::any_of(wanted.scenario.faults, is_translated)) options.scenario_text = scenario::write_short_scenario(wanted.scenario);
   options.skidpad_version = version;
   options.skidpad_program = installation.executable;
   if (!command.chart.empty()) require_chart_in(wanted.scenario, *binaries.proof.subject);
   // A bundled scenario's name is found from any folder, a path only when it is whole.
   const std::string scenario = wanted.argument == wanted.file ? fs::absolute(wanted.file).string() : wanted.argument;
   options.run_command = machines::shell_quoted(installation.command) + " run " + machines::shell_quoted(scenario);
-  const std::string reason = upgrades(wanted.scenario) && !binaries.why_no_upgrade.empty() ? binaries.why_no_upgrade : misfit(binaries.assets, wanted.scenario);
+  const std::string reason =
+      upgrades(wanted.scenario) && !binaries.why_no_upgrade.empty() ? binaries.why_no_upgrade : misfit(binaries.assets, wanted.scenario);
   RunPlan plan = scenario::plan_run(std::move(wanted.scenario), command.driver, std::move(options));
   if (plan.not_applicable.empty()) plan.not_applicable = reason;
   const std::vector<std::string> served_kinds = existing != nullptr ? existing->served_kinds : std::vector<std::string>();

@@ -23,7 +23,9 @@ namespace skidpad::cli {
 class ProcessDriverUnavailable : public std::runtime_error {
  public:
   explicit ProcessDriverUnavailable(const std::string& reason)
-      : std::runtime_error("driver process cannot run on this host: " + reason + "; --driver sim runs scenarios in the simulator, on any host"), reason_(reason) {}
+      : std::runtime_error("driver process cannot run on this host: " + reason +
+                           "; --driver sim runs scenarios in the simulator, on any host"),
+        reason_(reason) {}
   const std::string& reason() const { return reason_; }
 
  private:
@@ -56,7 +58,8 @@ Binaries find_binaries(const Installation& installation, const RunCommand& comma
 /// Adds the real releases that upgrades can go to, and checks --to.
 void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundScenario>& wanted, Binaries& binaries);
 /// @param existing  the cluster of driver kind or remote
-scenario::RunPlan plan_of(const Installation& installation, const Binaries& binaries, const RunCommand& command, scenario::FoundScenario wanted, const cluster::ExistingCluster* existing = nullptr);
+scenario::RunPlan plan_of(const Installation& installation, const Binaries& binaries, const RunCommand& command,
+                          scenario::FoundScenario wanted, const cluster::ExistingCluster* existing = nullptr);
 
 /// By a word of its own, and not only as part of a group.
 bool is_named_by(const RunCommand& command, const scenario::FoundScenario& found);

@@ -31,7 +31,10 @@ int guard_secrets(const std::string& directory, const std::string& driver_name) 
 
 void RunSecrets::add(const std::string& secret) {
   if (!mask_.add(secret) || skidpad_.empty()) return;
-  if (!guard_) guard_.emplace(std::vector<std::string>{skidpad_, std::string(secrets_guard_verb), std::filesystem::absolute(directory_), driver_name_});
+  if (!guard_) {
+    guard_.emplace(
+        std::vector<std::string>{skidpad_, std::string(secrets_guard_verb), std::filesystem::absolute(directory_), driver_name_});
+  }
   guard_->tell(runtime::base64_encode(secret));
 }
 

@@ -56,12 +56,17 @@ class LeakedSecrets : public ::testing::Test {
     if (::geteuid() != 0) GTEST_SKIP() << "needs root";
     scratch_.write("leaky.yaml", leaking_application);
     fs::permissions(scratch_.write("leaky.sh", leaking_program), fs::perms::owner_all);
-    run_.emplace(scratch_, std::vector<std::string>{skidpad, "run", scratch_.write("leaks.yaml", leaking_scenario), "--driver=process", "--out=" + scratch_.path("run")}, with_token_);
+    run_.emplace(scratch_,
+                 std::vector<std::string>{skidpad, "run", scratch_.write("leaks.yaml", leaking_scenario), "--driver=process",
+                                          "--out=" + scratch_.path("run")},
+                 with_token_);
     ASSERT_TRUE(run_->wait_for_message("kill_process on")) << run_->error();
   }
   /// The lines with the word "leaks:" below a folder, each once.
   std::string leaks_in(const std::string& folder) const {
-    return Command(of_shell_, {"/bin/sh", "-c", "grep -rIhoE 'leaks: [^ $]+ [^ ]+ [^ ]+$' " + scratch_.path(folder) + " | sort -u"}).wait().out;
+    return Command(of_shell_, {"/bin/sh", "-c", "grep -rIhoE 'leaks: [^ $]+ [^ ]+ [^ ]+$' " + scratch_.path(folder) + " | sort -u"})
+        .wait()
+        .out;
   }
 
   Scratch scratch_, of_shell_;
@@ -78,7 +83,10 @@ TEST_F(LeakedSecrets, AreHiddenInLogsAndInBundlesOfRunsThatKeptThem) {
   scratch_.write("run/logs/earlier.log", "leaks: installed-Pw-1 ************** probes-Pw-3\n");
   const Outcome packed = run_skidpad(scratch_, {"bundle", scratch_.path("run"), "--out=" + scratch_.path("bundle.tar.gz")}, with_token_);
   EXPECT_THAT(packed.error, ::testing::HasSubstr("It cannot know a secret that a program made up"));
-  ASSERT_EQ(Command(of_shell_, {"/bin/sh", "-c", "mkdir unpacked && tar -C unpacked -xf bundle.tar.gz"}, {.directory = scratch_.path()}).wait().code, 0);
+  ASSERT_EQ(Command(of_shell_, {"/bin/sh", "-c", "mkdir unpacked && tar -C unpacked -xf bundle.tar.gz"}, {.directory = scratch_.path()})
+                .wait()
+                .code,
+            0);
   EXPECT_EQ(leaks_in("unpacked"), hidden_leaks);
 }
 

@@ -44,7 +44,10 @@ struct Outcome {
 Outcome on_shop(const std::string& faults, const std::string& more = "") {
   const scenario::ScenarioFolder folder;
   folder.write("shop.yaml", shop);
-  const Recorded recorded = run(scenario::load_scenario(folder.write("a.yaml", small + "images: {'db*': stand_in}\ninstall: [{file: shop.yaml}]\ndeadline: 90s\nfaults: [" + faults + "]\n" + more)), 1);
+  const Recorded recorded = run(
+      scenario::load_scenario(folder.write(
+          "a.yaml", small + "images: {'db*': stand_in}\ninstall: [{file: shop.yaml}]\ndeadline: 90s\nfaults: [" + faults + "]\n" + more)),
+      1);
   const history::RunRecord record = history::decode_run(recorded.texts, "memory");
   Outcome outcome{history::fault_intervals(record.events), check::judge(record), ""};
   outcome.text = reasons(outcome.judgement);
@@ -62,7 +65,8 @@ expect:
 }
 
 TEST(Selector, GivesItsPodsToSameAsAndRoundsAShareUp) {
-  const Outcome outcome = on_shop("{name: a, kind: stop_process, target: {pods: app=db, share: 30%}, duration: 1s}, {kind: delete_pods, target: same_as_a, after: 2s}");
+  const Outcome outcome = on_shop(
+      "{name: a, kind: stop_process, target: {pods: app=db, share: 30%}, duration: 1s}, {kind: delete_pods, target: same_as_a, after: 2s}");
   ASSERT_EQ(outcome.judgement.verdict, Verdict::pass) << outcome.text;
   EXPECT_EQ(outcome.faults.at(0).blast_radius.size() - outcome.faults.at(0).targets.size(), 2U);
   EXPECT_THAT(outcome.faults.at(1).blast_radius, ::testing::UnorderedElementsAreArray(outcome.faults.at(0).blast_radius));
@@ -78,7 +82,8 @@ TEST(BadInput, IsRefusedBeforeTheFirstFault) {
       {"{kind: delete, object: {kind: cm, name: nothing}}", "matches no ConfigMap"},
   };
   for (const auto& [fault, error] : cases) {
-    const Outcome outcome = on_shop("{kind: kill_process, target: one_worker, process: kubelet}, " + fault, "blast_radius: {nodes: 1, roles: [worker]}");
+    const Outcome outcome =
+        on_shop("{kind: kill_process, target: one_worker, process: kubelet}, " + fault, "blast_radius: {nodes: 1, roles: [worker]}");
     EXPECT_THAT(outcome.text, HasSubstr(error));
     EXPECT_TRUE(outcome.faults.empty()) << fault;
   }
@@ -103,7 +108,8 @@ TEST(Steps, SetOffFaultsThatWaitForObjectsAndEvents) {
 
 TEST(Steps, DoNotPassOnWhatWasBefore) {
   const std::tuple<const char*, Verdict, const char*> cases[] = {
-      {"{kind: patch, object: {kind: sts, name: db}, patch: {spec: {template: {spec: {containers: [{name: main, image: missing}]}}}}}", Verdict::fail, "StatefulSet shop/db"},
+      {"{kind: patch, object: {kind: sts, name: db}, patch: {spec: {template: {spec: {containers: [{name: main, image: missing}]}}}}}",
+       Verdict::fail, "StatefulSet shop/db"},
       {"{kind: delete, object: {kind: cm, name: held}}", Verdict::fail, "ConfigMap shop/held"},
       {"{kind: patch, object: {kind: sts, name: db}, patch: {spec: {replicas: 4}}}", Verdict::unknown, "not proven"},
       {"{kind: delete_pods, target: {pods: app=db}, when: {event: Scheduled}}", Verdict::unknown, "did not come"},
@@ -115,7 +121,9 @@ TEST(Steps, DoNotPassOnWhatWasBefore) {
   }
 }
 
-TEST(InstalledBudget, HoldsADrainAndIsNamed) { EXPECT_THAT(on_shop("{kind: drain_node, target: {pods: app=db, count: 1}}").text, HasSubstr("PodDisruptionBudget shop/strict")); }
+TEST(InstalledBudget, HoldsADrainAndIsNamed) {
+  EXPECT_THAT(on_shop("{kind: drain_node, target: {pods: app=db, count: 1}}").text, HasSubstr("PodDisruptionBudget shop/strict"));
+}
 
 TEST(LinkFault, IsWitnessedBetweenPodsThatSendNothing) {
   const Outcome outcome = on_shop("{kind: partition, target: {pods: app=db, count: 1}, from: {pods: app=db, count: 1}, duration: 1s}");
@@ -142,7 +150,10 @@ class OwnersCluster final : public driver::Driver {
   /// @return the refusal, or ""
   std::string try_faults(const std::string& faults) {
     existing_.run_namespace = "run-" + std::to_string(++runs_);
-    const std::string text = "topology: {etcd: 1, control_plane: 1, workers: 2}\nsteady_state: {nodes_ready: all}\nblast_radius: {nodes: 1, roles: [worker], objects: [ConfigMap, Job, Node, Pod, Secret, StatefulSet]}\nfaults: [" + faults + "]";
+    const std::string text =
+        "topology: {etcd: 1, control_plane: 1, workers: 2}\nsteady_state: {nodes_ready: all}\nblast_radius: {nodes: 1, roles: [worker], "
+        "objects: [ConfigMap, Job, Node, Pod, Secret, StatefulSet]}\nfaults: [" +
+        faults + "]";
     scenario::RunPlan plan = scenario::plan_run(scenario::parse_scenario(text, "a.yaml"), scenario::DriverName::sim, {});
     plan.workload_namespace = existing_.run_namespace;
     history::MemorySink sink;
@@ -184,8 +195,12 @@ class OwnersCluster final : public driver::Driver {
 
  private:
   Task<void> furnish() {
-    for (const auto& one : {std::pair(client::types::config_maps, "a"), std::pair(client::types::config_maps, "b"), std::pair(client::types::secrets, "a")}) {
-      const Json object = {{"apiVersion", "v1"}, {"kind", one.first.kind}, {"metadata", {{"name", one.second}, {"namespace", "default"}}}, {"data", {{"k", "mine"}}}};
+    for (const auto& one :
+         {std::pair(client::types::config_maps, "a"), std::pair(client::types::config_maps, "b"), std::pair(client::types::secrets, "a")}) {
+      const Json object = {{"apiVersion", "v1"},
+                           {"kind", one.first.kind},
+                           {"metadata", {{"name", one.second}, {"namespace", "default"}}},
+                           {"data", {{"k", "mine"}}}};
       const auto created = co_await lab_.admin().create(one.first, object);
       EXPECT_TRUE(created.has_value());
     }
@@ -226,7 +241,8 @@ TEST(ExistingCluster, RefusesWhatPassesItsLimits) {
       {"{kind: delete_pods, target: {pods: k8s-app=kube-proxy, count: 1}}", "matches no pod in the run's own namespaces"},
       {"{kind: delete, object: {kind: ds, namespace: kube-system, name: kube-proxy}}", "expected DaemonSet among them"},
       {"{kind: delete, object: {kind: Secret, namespace: default, name: a}}", "could not be undone"},
-      {"{kind: patch, object: {kind: Node, selector: '!node-role.kubernetes.io/control-plane'}, patch: {spec: {unschedulable: true}}}", "would touch 2 nodes"},
+      {"{kind: patch, object: {kind: Node, selector: '!node-role.kubernetes.io/control-plane'}, patch: {spec: {unschedulable: true}}}",
+       "would touch 2 nodes"},
       {"{kind: delete, object: {kind: Pod, namespace: kube-system, selector: k8s-app}}", "outside blast_radius.roles"},
   };
   for (const auto& [fault, error] : cases) EXPECT_THAT(cluster.try_faults(fault), HasSubstr(error));
@@ -235,12 +251,18 @@ TEST(ExistingCluster, RefusesWhatPassesItsLimits) {
 TEST(ExistingCluster, RefusesStepsThatLoseClaimsOrRepeatAJob) {
   OwnersCluster cluster;
   const std::string pod = "template: {metadata: {labels: {a: b}}, spec: {nodeSelector: {a: b}, containers: [{name: a, image: a}]";
-  cluster.add("/apis/batch/v1/namespaces/default/jobs", "{apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {suspend: true, " + pod + ", restartPolicy: Never}}}}");
+  cluster.add("/apis/batch/v1/namespaces/default/jobs",
+              "{apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {suspend: true, " + pod + ", restartPolicy: Never}}}}");
   const std::string uid = cluster.add("/apis/apps/v1/namespaces/default/statefulsets",
-                                      "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: {serviceName: a, selector: {matchLabels: {a: b}}, replicas: 1, persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}, " + pod + "}}}}");
+                                      "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: {serviceName: a, selector: "
+                                      "{matchLabels: {a: b}}, replicas: 1, persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}, " +
+                                          pod + "}}}}");
   cluster.add("/api/v1/namespaces/default/persistentvolumeclaims",
-              "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: a, uid: '" + uid + "'}]}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}");
-  for (const char* step : {"{kind: delete, object: {kind: Job, namespace: default, name: a}}", "{kind: delete, object: {kind: StatefulSet, namespace: default, name: a}}",
+              "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a, ownerReferences: [{apiVersion: apps/v1, kind: "
+              "StatefulSet, name: a, uid: '" +
+                  uid + "'}]}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}");
+  for (const char* step : {"{kind: delete, object: {kind: Job, namespace: default, name: a}}",
+                           "{kind: delete, object: {kind: StatefulSet, namespace: default, name: a}}",
                            "{kind: patch, object: {kind: StatefulSet, namespace: default, name: a}, patch: {spec: {replicas: 0}}}"}) {
     EXPECT_THAT(cluster.try_faults(step), HasSubstr("could not be undone")) << step;
   }
@@ -250,7 +272,8 @@ TEST(StepUndo, LeavesWhatOthersChangedSince) {
   const Json before = yaml("{metadata: {name: a}, spec: {a: 1, b: 1}}");
   cluster::ObjectUndo undo = cluster::undo_of_steps(client::types::nodes, before);
   cluster::add_patch(undo, before, yaml("{metadata: {name: a}, spec: {a: 2, b: 2, taints: [ours]}}"));
-  EXPECT_EQ(cluster::without_patches(yaml("{spec: {a: 2, b: 3, taints: [ours, theirs]}}"), undo.steps), yaml("{spec: {a: 1, b: 3, taints: [theirs]}}"));
+  EXPECT_EQ(cluster::without_patches(yaml("{spec: {a: 2, b: 3, taints: [ours, theirs]}}"), undo.steps),
+            yaml("{spec: {a: 1, b: 3, taints: [theirs]}}"));
   EXPECT_EQ(cluster::without_patches(before, undo.steps), before);
 }
 

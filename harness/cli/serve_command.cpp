@@ -31,7 +31,9 @@ HttpResponse answer(int status, const char* type, std::string body) {
   response.headers.add("Content-Type", type);
   response.headers.add("X-Content-Type-Options", "nosniff");
   response.headers.add("Cache-Control", "no-store");
-  response.headers.add("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
+  response.headers.add("Content-Security-Policy",
+                       "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; connect-src 'self'; base-uri 'none'; "
+                       "form-action 'none'; frame-ancestors 'none'");
   response.body = std::move(body);
   return response;
 }
@@ -49,7 +51,8 @@ bool is_page_of_ours(const fs::path& file) { return file.filename() == history::
 
 class Site {
  public:
-  Site(runtime::Runtime& runtime, ServedFolder folder, bool is_local) : runtime_(runtime), folder_(std::move(folder)), is_local_(is_local) {}
+  Site(runtime::Runtime& runtime, ServedFolder folder, bool is_local)
+      : runtime_(runtime), folder_(std::move(folder)), is_local_(is_local) {}
 
   Task<void> handle(const HttpRequest& request, HttpResponder& responder) {
     const std::string_view path = request.path();
@@ -76,7 +79,9 @@ class Site {
     const std::string_view path = request.path();
     constexpr std::string_view runs = "/runs/";
     if (request.method != "GET" && request.method != "HEAD") return answer(405, text_type, "Only GET: nothing can be changed here.\n");
-    if (!is_welcome(request)) return answer(403, text_type, "Served for this machine only; open it as http://127.0.0.1 or http://localhost.\n");
+    if (!is_welcome(request)) {
+      return answer(403, text_type, "Served for this machine only; open it as http://127.0.0.1 or http://localhost.\n");
+    }
     try {
       if (path == "/") return answer(200, page_type, reports::run_list_html(folder_.list()));
       if (path == "/trend") return answer(200, page_type, trend_page());
@@ -124,8 +129,9 @@ class Site {
   std::string metrics() {
     const reports::RunList list = folder_.list();
     std::map<std::string, int> counts{{"running", 0}, {"pass", 0}, {"fail", 0}, {"unknown", 0}, {"not_applicable", 0}, {"broken_off", 0}};
-    for (const reports::ListedRun& run : list.runs) ++counts[run.is_running ? "running" : counts.contains(run.verdict) ? run.verdict
-                                                                                                                       : "broken_off"];
+    for (const reports::ListedRun& run : list.runs) {
+      ++counts[run.is_running ? "running" : counts.contains(run.verdict) ? run.verdict : "broken_off"];
+    }
     std::string text = "# TYPE skidpad_runs gauge\n# HELP skidpad_runs Run directories, by verdict or state.\n";
     for (const auto& [state, count] : counts) text += "skidpad_runs{state=\"" + state + "\"} " + std::to_string(count) + "\n";
     return text + reports::trend_metrics(folder_.trend());
@@ -155,8 +161,13 @@ class Site {
 
 int serve(const ServeCommand& command) {
   const auto at = runtime::parse_endpoint(command.listen);
-  if (!at) throw UsageError("--listen: " + command.listen + ": " + at.error().message + "; expected an address and a port such as 127.0.0.1:8080");
-  if (is_in_store(command.directory)) throw UsageError(command.directory + ": only folders can be served; fix: skidpad merge " + command.directory + " --out night && skidpad serve night");
+  if (!at) {
+    throw UsageError("--listen: " + command.listen + ": " + at.error().message + "; expected an address and a port such as 127.0.0.1:8080");
+  }
+  if (is_in_store(command.directory)) {
+    throw UsageError(command.directory + ": only folders can be served; fix: skidpad merge " + command.directory +
+                     " --out night && skidpad serve night");
+  }
   ServedFolder folder(command.directory);
   runtime::RealRuntimeOptions options;
   options.program = "skidpad";
@@ -169,10 +180,12 @@ int serve(const ServeCommand& command) {
   if (!listener) throw UsageError("--listen: " + command.listen + ": " + listener.error().message);
   const runtime::Endpoint local = listener.value()->local();
   const bool is_local = local.address.starts_with("127.");
-  std::cout << "http://" << runtime::to_text(local.address == "0.0.0.0" ? runtime::Endpoint{"localhost", local.port} : local) << "/  runs below " << runtime::printable(command.directory) << "; Ctrl-C ends it" << std::endl;
+  std::cout << "http://" << runtime::to_text(local.address == "0.0.0.0" ? runtime::Endpoint{"localhost", local.port} : local)
+            << "/  runs below " << runtime::printable(command.directory) << "; Ctrl-C ends it" << std::endl;
   if (!is_local) std::cerr << "note: everybody who reaches this machine can read them" << std::endl;
   Site site(runtime, std::move(folder), is_local);
-  runtime::HttpServer server(runtime, [&site](const HttpRequest& request, HttpResponder& responder) { return site.handle(request, responder); });
+  runtime::HttpServer server(runtime,
+                             [&site](const HttpRequest& request, HttpResponder& responder) { return site.handle(request, responder); });
   try {
     runtime.run_until_complete(server.serve(std::move(listener).value()));
   } catch (const runtime::Cancelled&) {

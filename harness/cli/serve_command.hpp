@@ -1,6 +1,7 @@
 /// @file serve_command.hpp
 /// `skidpad serve`: the runs below a folder in a browser, those that go on among them, and as metrics for Prometheus.
-/// Promise: reads only, and only below the folder. What was recorded arrives as text, never as a page of its own, except for skidpad's reports.
+/// Promise: reads only, and only below the folder. What was recorded arrives as text, never as a page of its own, except for skidpad's
+/// reports.
 #pragma once
 
 #include <string>

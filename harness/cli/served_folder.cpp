@@ -102,7 +102,8 @@ ListedRun ServedFolder::read_run(const fs::path& folder) {
     if (!run.verdict.empty()) ended_[path] = {ended, run};
     return run;
   }
-  const auto newest = std::max({changed_at(header), changed_at(folder / history::file_name::trace), changed_at(folder / history::file_name::history)});
+  const auto newest =
+      std::max({changed_at(header), changed_at(folder / history::file_name::trace), changed_at(folder / history::file_name::history)});
   run.is_running = fs::file_time_type::clock::now() - newest < quiet_max;
   if (run.is_running) run.phase = phase_of(folder / history::file_name::trace);
   return run;
@@ -131,7 +132,9 @@ ListedNight ServedFolder::read_night(const fs::path& folder) {
     try {
       night.name = runtime::text_at(history::read_night_header(folder.string()), {"started_at"}, night.name);
       std::map<std::vector<std::string>, std::string> verdicts;  // the last attempt decides
-      for (const history::NightResult& one : history::read_night_results(folder.string())) verdicts[{one.scenario, one.driver, one.release, one.topology, one.profile, std::to_string(one.seed)}] = one.verdict;
+      for (const history::NightResult& one : history::read_night_results(folder.string())) {
+        verdicts[{one.scenario, one.driver, one.release, one.topology, one.profile, std::to_string(one.seed)}] = one.verdict;
+      }
       night.runs = verdicts.size();
       for (const auto& [cell, verdict] : verdicts) night.failed += verdict == "fail" || verdict == "unknown" ? 1 : 0;
       const reports::NightPicture picture = night::picture_of(night::read_night(folder.string()));
@@ -153,7 +156,8 @@ reports::RunList ServedFolder::list() {
   reports::RunList list;
   list.folder = root_.filename().string();
   look_into(root_, 0, list);
-  std::stable_sort(list.runs.begin(), list.runs.end(), [](const ListedRun& a, const ListedRun& b) { return a.begun != b.begun ? a.begun > b.begun : a.path < b.path; });
+  std::stable_sort(list.runs.begin(), list.runs.end(),
+                   [](const ListedRun& a, const ListedRun& b) { return a.begun != b.begun ? a.begun > b.begun : a.path < b.path; });
   std::stable_sort(list.nights.begin(), list.nights.end(), [](const ListedNight& a, const ListedNight& b) { return a.name > b.name; });
   return list;
 }

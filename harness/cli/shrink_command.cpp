@@ -31,7 +31,8 @@ using scenario::Scenario;
 /// A run that failed: does it fail again, what is the least that makes it fail, and how often does that?
 class Shrinking {
  public:
-  Shrinking(Scenario failing, const TrialHome& home, std::string out, std::chrono::steady_clock::time_point deadline) : failing_(std::move(failing)), home_(home), out_(std::move(out)), deadline_(deadline) {}
+  Shrinking(Scenario failing, const TrialHome& home, std::string out, std::chrono::steady_clock::time_point deadline)
+      : failing_(std::move(failing)), home_(home), out_(std::move(out)), deadline_(deadline) {}
 
   std::optional<Trial> next() {
     if (is_over_ || runtime::stop_signal_caught()) return std::nullopt;
@@ -66,8 +67,13 @@ class Shrinking {
       std::cout << "the run did not fail again" << runtime::printable(shrinker_ ? "" : ": " + reason_) << std::endl;
       return 2;
     }
-    std::cout << (is_cut_short_ ? "smallest so far: " : "") << check::counted(explore::size_of_schedule(shrinker_->smallest()), "fault") << " of " << explore::size_of_schedule(failing_) << calls_left(shrinker_->calls_hit(), calls_at_first_) << ", after " << check::counted(shrinker_->tries(), "run") << rate_of(failed_again_, repeated_) << ": " << runtime::printable(reason_) << "\n"
-              << "repeat   " << runtime::printable(home_.repeat_command(installation, out_ + "/" + failing_.name + ".yaml", home_.trial.seed)) << std::endl;
+    std::cout << (is_cut_short_ ? "smallest so far: " : "") << check::counted(explore::size_of_schedule(shrinker_->smallest()), "fault")
+              << " of " << explore::size_of_schedule(failing_) << calls_left(shrinker_->calls_hit(), calls_at_first_) << ", after "
+              << check::counted(shrinker_->tries(), "run") << rate_of(failed_again_, repeated_) << ": " << runtime::printable(reason_)
+              << "\n"
+              << "repeat   "
+              << runtime::printable(home_.repeat_command(installation, out_ + "/" + failing_.name + ".yaml", home_.trial.seed))
+              << std::endl;
     return 1;
   }
 
@@ -99,7 +105,9 @@ Scenario load_kept_scenario(const std::string& kept, const history::Header& head
   scenario::Value document;
   Scenario loaded = scenario::parse_scenario(history::read_file(kept), header.scenario + ".yaml", &document);
   scenario::load_user_files(loaded, header.scenario_file.empty() ? kept : header.scenario_file, std::move(document));
-  for (const std::string& name : scenario::changed_user_files(loaded, loaded.loaded.files->folder, header.files)) runtime::print_line(std::cerr, "note: " + name + " has changed since the run");
+  for (const std::string& name : scenario::changed_user_files(loaded, loaded.loaded.files->folder, header.files)) {
+    runtime::print_line(std::cerr, "note: " + name + " has changed since the run");
+  }
   return loaded;
 }
 
@@ -116,8 +124,12 @@ int shrink_run(const Installation& installation, const ShrinkCommand& command) {
   const auto deadline = std::chrono::steady_clock::now() + (command.time ? time_for({.time = command.time}) : std::chrono::years(1));
   const history::RunRecord record = history::read_run_directory(command.directory);
   const history::Header& header = record.header;
-  if (check::judge(record).verdict == check::Verdict::pass) throw UsageError(command.directory + ": this run passed; expected one that failed");
-  const std::string out = fs::path((command.out.empty() ? command.directory : command.out) + "/").lexically_normal().parent_path().string() + (command.out.empty() ? "-small" : "");
+  if (check::judge(record).verdict == check::Verdict::pass) {
+    throw UsageError(command.directory + ": this run passed; expected one that failed");
+  }
+  const std::string out =
+      fs::path((command.out.empty() ? command.directory : command.out) + "/").lexically_normal().parent_path().string() +
+      (command.out.empty() ? "-small" : "");
   TrialHome home = home_of(installation, header, command.directory, out);
   home.trial.seed = header.seed;
   home.trial.blueprint = recorded_blueprint(header, command.directory);
@@ -125,14 +137,16 @@ int shrink_run(const Installation& installation, const ShrinkCommand& command) {
     if (word.starts_with("--template=") || word.starts_with("--answer=")) home.trial.template_flags += " " + machines::shell_quoted(word);
   }
   const std::string kept = command.directory + "/" + history::file_name::scenario;
-  const Scenario failing = fs::exists(kept) ? load_kept_scenario(kept, header) : scenario::load_scenario(scenario::follow_move(header.scenario_file));
+  const Scenario failing =
+      fs::exists(kept) ? load_kept_scenario(kept, header) : scenario::load_scenario(scenario::follow_move(header.scenario_file));
   const auto symptoms = failing.trial ? operators::symptoms_of(record) : std::vector<operators::Symptom>();
   if (failing.trial && symptoms.empty()) throw UsageError(command.directory + ": this trial has no verdict; expected one that failed");
   make_findings_folder(out);
   if (failing.trial) return shrink_trial(installation, home, {failing, symptoms.front().text(), out, deadline});
   Shrinking shrinking(failing, home, out, deadline);
   runtime::catch_stop_signals();
-  const std::string why = home.try_trials(failing, home.trial, [&] { return shrinking.next(); }, [&](const Trial& trial, const TrialResult& result) { shrinking.ended(trial, result); });
+  const std::string why = home.try_trials(failing, home.trial, [&] { return shrinking.next(); },
+                                          [&](const Trial& trial, const TrialResult& result) { shrinking.ended(trial, result); });
   if (!why.empty()) throw std::runtime_error(why);
   return shrinking.report(installation);
 }

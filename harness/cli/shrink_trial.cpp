@@ -22,19 +22,23 @@ using operators::TrialCut;
 
 class TrialShrinking {
  public:
-  TrialShrinking(const Installation& installation, const TrialHome& home, const TrialToShrink& failing) : installation_(installation), home_(home), failing_(failing), open_(operators::cuts_of(failing.scenario)) {
+  TrialShrinking(const Installation& installation, const TrialHome& home, const TrialToShrink& failing)
+      : installation_(installation), home_(home), failing_(failing), open_(operators::cuts_of(failing.scenario)) {
     open_.resize(open_.size() + home.tries_each);  // the trial as it is, if nothing smaller fails
   }
 
   void run() {
     const auto watch_time = [this] { return is_stopped() ? runtime::ChildrenGoOn::stop : runtime::ChildrenGoOn::wait; };
-    runtime::run_paced_children([this] { return is_stopped() ? std::nullopt : next(); }, runtime::processor_count() + 1, [this](std::size_t index, int) { ended(index); }, watch_time);
+    runtime::run_paced_children([this] { return is_stopped() ? std::nullopt : next(); }, runtime::processor_count() + 1,
+                                [this](std::size_t index, int) { ended(index); }, watch_time);
     is_smallest_ = !is_stopped();
   }
 
   int report() const {
     if (!best_) {
-      runtime::print_line(std::cout, is_smallest_ ? "the run did not fail again" + (error_.empty() ? "" : ": " + error_) : "stopped before any trial had failed again; each takes a minute or two, with its undisturbed runs");
+      runtime::print_line(
+          std::cout, is_smallest_ ? "the run did not fail again" + (error_.empty() ? "" : ": " + error_)
+                                  : "stopped before any trial had failed again; each takes a minute or two, with its undisturbed runs");
       return 2;
     }
     const scenario::Scenario& first = failing_.scenario;
@@ -43,15 +47,18 @@ class TrialShrinking {
       report->sections.push_back({"To repeat it, or to test a fix", {repeat}});
       history::write_whole_file(failing_.out + "/" + operators::bug_report_file_name, report->markdown());
     }
-    std::cout << (is_smallest_ ? "" : "smallest so far: ") << check::counted(first.faults.size() - best_->steps.size(), "step") << " of " << first.faults.size() << ", "
-              << check::counted(first.trial->disturb.size() - best_->disturbances.size(), "disturbance") << " of " << first.trial->disturb.size() << ", after " << check::counted(begun_.size(), "trial") << ": "
+    std::cout << (is_smallest_ ? "" : "smallest so far: ") << check::counted(first.faults.size() - best_->steps.size(), "step") << " of "
+              << first.faults.size() << ", " << check::counted(first.trial->disturb.size() - best_->disturbances.size(), "disturbance")
+              << " of " << first.trial->disturb.size() << ", after " << check::counted(begun_.size(), "trial") << ": "
               << runtime::printable(failing_.symptom) << "\nrepeat   " << runtime::printable(repeat) << std::endl;
     return 1;
   }
 
  private:
   bool is_stopped() const { return std::chrono::steady_clock::now() >= failing_.deadline || runtime::stop_signal_caught(); }
-  std::string place_of(std::size_t index) const { return failing_.out + "-try-" + std::to_string(::getpid()) + "-" + std::to_string(index); }
+  std::string place_of(std::size_t index) const {
+    return failing_.out + "-try-" + std::to_string(::getpid()) + "-" + std::to_string(index);
+  }
 
   std::optional<runtime::ChildRun> next() {
     for (auto open = open_.begin(); open != open_.end(); ++open) {
@@ -61,7 +68,9 @@ class TrialShrinking {
       const std::string place = place_of(begun_.size());
       open_.erase(open);
       begun_.push_back(cut);
-      runtime::ChildRun run{{installation_.executable, "run", operators::write_scenario_into(place, *smaller), "--quiet", "--seed=" + std::to_string(home_.trial.seed), "--out=" + place}, place + "/output.txt"};
+      runtime::ChildRun run{{installation_.executable, "run", operators::write_scenario_into(place, *smaller), "--quiet",
+                             "--seed=" + std::to_string(home_.trial.seed), "--out=" + place},
+                            place + "/output.txt"};
       run.arguments.insert(run.arguments.end(), home_.arguments.begin(), home_.arguments.end());
       return run;
     }

@@ -36,15 +36,21 @@ std::string password_for(const std::string& file) {
 void write_new_file(const std::string& path, const std::string& text, mode_t mode) {
   const runtime::FileDescriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode));
   if (!file && errno == EEXIST) throw UsageError(path + ": is there already, and a key is not replaced; expected another name");
-  if (!file || ::write(file.number(), text.data(), text.size()) != static_cast<ssize_t>(text.size())) throw UsageError(path + ": cannot write: " + std::strerror(errno));
+  if (!file || ::write(file.number(), text.data(), text.size()) != static_cast<ssize_t>(text.size())) {
+    throw UsageError(path + ": cannot write: " + std::strerror(errno));
+  }
 }
 
-/// Differs for any two builds. Reading all of the program would take longer than many a verdict; nobody can set the time of a file's last change.
+/// Differs for any two builds. Reading all of the program would take longer than many a verdict; nobody can set the time of a file's last
+/// change.
 std::string this_program() {
   struct stat file = {};
   if (::stat(runtime::own_file().c_str(), &file) != 0) throw UsageError(runtime::own_file() + ": " + std::strerror(errno));
   std::string told;
-  for (const auto number : {std::int64_t(file.st_dev), std::int64_t(file.st_ino), std::int64_t(file.st_size), std::int64_t(file.st_ctim.tv_sec), std::int64_t(file.st_ctim.tv_nsec)}) told += std::to_string(number) + " ";
+  for (const auto number : {std::int64_t(file.st_dev), std::int64_t(file.st_ino), std::int64_t(file.st_size),
+                            std::int64_t(file.st_ctim.tv_sec), std::int64_t(file.st_ctim.tv_nsec)}) {
+    told += std::to_string(number) + " ";
+  }
   return told;
 }
 
@@ -89,8 +95,7 @@ gate::JudgedBefore judged_before(const Installation& installation) {
 }
 
 void seal_run(const std::string& directory, const std::string& scenario, int exit_code, const gate::PrivateKey& key) {
-  const std::string_view result = exit_code == 0 ? "PASSED" : exit_code == 1 ? "FAILED"
-                                                                             : "WARNED";
+  const std::string_view result = exit_code == 0 ? "PASSED" : exit_code == 1 ? "FAILED" : "WARNED";
   history::write_whole_file(directory + "/" + gate::seal_file, gate::seal_of_run(gate::recorded_digests(directory), scenario, result, key));
 }
 

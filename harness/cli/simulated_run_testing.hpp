@@ -27,7 +27,8 @@ struct Recorded {
 
 using Programs = std::map<std::string, runtime::sim::SimProgram>;
 
-inline Recorded run(scenario::Scenario wanted, std::uint64_t seed, Programs instead = {}, std::shared_ptr<const operators::Baseline> undisturbed = nullptr) {
+inline Recorded run(scenario::Scenario wanted, std::uint64_t seed, Programs instead = {},
+                    std::shared_ptr<const operators::Baseline> undisturbed = nullptr) {
   scenario::RunOptions options;
   options.seed = seed;
   options.scenario_file = wanted.name;

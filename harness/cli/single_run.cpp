@@ -59,12 +59,17 @@ void log_into(runtime::sim::World& world, const std::string& directory) {
     line["time"] = runtime::format_rfc3339_micro(world.wall_now());
     (void)(*sink)->append(line.dump() + "\n");
   };
-  world.on_log = [write](const std::string& machine, const std::string& program, runtime::LogLevel level, std::string_view event, const Json& fields) {
+  world.on_log = [write](const std::string& machine, const std::string& program, runtime::LogLevel level, std::string_view event,
+                         const Json& fields) {
     write({{"machine", machine}, {"program", program}, {"level", runtime::name(level)}, {"event", event}, {"fields", fields}});
   };
   world.on_exit = [write](runtime::sim::Machine& machine, runtime::sim::SimProcess& process, const std::string& why) {
     if (process.exit_status()->code == 0) return;
-    write({{"machine", machine.name()}, {"program", process.program_name()}, {"event", "process_ended"}, {"code", process.exit_status()->code}, {"why", why}});
+    write({{"machine", machine.name()},
+           {"program", process.program_name()},
+           {"event", "process_ended"},
+           {"code", process.exit_status()->code},
+           {"why", why}});
   };
 }
 
@@ -86,10 +91,14 @@ std::unique_ptr<driver::Driver> make_driver(const driver::process::Programs& pro
   driver::process::ProcessDriverOptions options;
   options.programs = programs;
   // What an operator creates must fit on one worker, and alike on every host.
-  if (plan.scenario.trial || scenario::has_rests(plan.scenario)) options.programs.components["kubelet"].arguments = {"--capacity=cpu=64,memory=256Gi"};
+  if (plan.scenario.trial || scenario::has_rests(plan.scenario)) {
+    options.programs.components["kubelet"].arguments = {"--capacity=cpu=64,memory=256Gi"};
+  }
   if (plan.not_applicable.empty()) install_own_images(plan.scenario, options);
   if (const auto* own = scenario::own_controller_of(plan.scenario)) install_own_controller(*own, options.programs);
-  if (options.programs.components.at("etcd").executable.empty()) throw ProcessDriverUnavailable("etcd is missing; fix: " + driver::process::install_advice("etcd"));
+  if (options.programs.components.at("etcd").executable.empty()) {
+    throw ProcessDriverUnavailable("etcd is missing; fix: " + driver::process::install_advice("etcd"));
+  }
   options.state_directory = fs::absolute(directory).string() + "/cluster";
   options.seed = command.seed;
   options.isolation = command.isolation;
@@ -103,7 +112,9 @@ std::unique_ptr<driver::Driver> make_driver(const driver::process::Programs& pro
 bool has_left_marks(const history::RunRecord& record) {
   return std::ranges::any_of(record.events, [](const history::Event& event) {
     const Json& left = runtime::list_at(event.fields, {"left"});
-    return event.kind == history::event_kind::fault_injected || (event.kind == history::event_kind::cleanup && std::any_of(left.begin(), left.end(), [](const Json& group) { return !group.empty(); }));
+    return event.kind == history::event_kind::fault_injected ||
+           (event.kind == history::event_kind::cleanup &&
+            std::any_of(left.begin(), left.end(), [](const Json& group) { return !group.empty(); }));
   });
 }
 
@@ -119,13 +130,17 @@ bool has_left_marks(const history::RunRecord& record) {
   throw UsageError(refusal);
 }
 
-constexpr const char* volumes_move = "volumes of the class standard follow their pod to any node here; on kind, each is bound to one node, and its pod stays Pending while that node is lost";
+constexpr const char* volumes_move =
+    "volumes of the class standard follow their pod to any node here; on kind, each is bound to one node, and its pod stays Pending while "
+    "that node is lost";
 
 bool claims_volumes(const scenario::Scenario& scenario) {
   const auto claims = [](const scenario::Manifest& manifest) {
-    return runtime::text_at(manifest.object, {"kind"}) == "PersistentVolumeClaim" || !runtime::list_at(manifest.object, {"spec", "volumeClaimTemplates"}).empty();
+    return runtime::text_at(manifest.object, {"kind"}) == "PersistentVolumeClaim" ||
+           !runtime::list_at(manifest.object, {"spec", "volumeClaimTemplates"}).empty();
   };
-  return scenario.loaded.files && std::ranges::any_of(scenario.loaded.files->install, [&claims](const auto& entry) { return std::ranges::any_of(entry, claims); });
+  return scenario.loaded.files &&
+         std::ranges::any_of(scenario.loaded.files->install, [&claims](const auto& entry) { return std::ranges::any_of(entry, claims); });
 }
 
 struct QuietView final : scenario::RunObserver {
@@ -137,11 +152,18 @@ struct QuietView final : scenario::RunObserver {
 /// What to try if the process driver cannot run a scenario; "" if it can, or if it only lacks a release that the user can provide.
 std::string simulator_advice(const RunPlan& plan, const driver::Driver& process) {
   const scenario::Scenario& scenario = plan.scenario;
-  const auto is_meant_for = [&scenario](DriverName driver) { return scenario.drivers.empty() || std::ranges::count(scenario.drivers, driver) > 0; };
+  const auto is_meant_for = [&scenario](DriverName driver) {
+    return scenario.drivers.empty() || std::ranges::count(scenario.drivers, driver) > 0;
+  };
   if (is_meant_for(DriverName::process) && scenario.mishaps.empty() && scenario::missing_capability(scenario, process).empty()) return "";
-  const auto is_simulated = [](const scenario::Fault& fault) { return !fault.kind->needs || driver::sim::SimDriver::prospect(*fault.kind->needs).kind != driver::Prospect::Kind::no; };
-  const bool simulator_can = is_meant_for(DriverName::sim) && scenario::own_controller_of(scenario) == nullptr && !scenario::runs_own_images(scenario) && std::ranges::all_of(scenario.faults, is_simulated);
-  return "driver process cannot run " + scenario.name + " here" + (simulator_can ? "; use the simulator: " + plan.options.run_command + " --driver sim" : ", and neither can --driver sim; see `skidpad doctor` and `skidpad list faults`");
+  const auto is_simulated = [](const scenario::Fault& fault) {
+    return !fault.kind->needs || driver::sim::SimDriver::prospect(*fault.kind->needs).kind != driver::Prospect::Kind::no;
+  };
+  const bool simulator_can = is_meant_for(DriverName::sim) && scenario::own_controller_of(scenario) == nullptr &&
+                             !scenario::runs_own_images(scenario) && std::ranges::all_of(scenario.faults, is_simulated);
+  return "driver process cannot run " + scenario.name + " here" +
+         (simulator_can ? "; use the simulator: " + plan.options.run_command + " --driver sim"
+                        : ", and neither can --driver sim; see `skidpad doctor` and `skidpad list faults`");
 }
 
 }  // namespace
@@ -156,14 +178,17 @@ std::string new_run_directory(const RunCommand& command, const std::string& name
 
 void check_run_directory(const std::string& directory) {
   std::error_code error;
-  if (fs::exists(fs::path(directory) / history::file_name::header, error)) throw UsageError(directory + ": already holds a run; give --out an empty directory");
+  if (fs::exists(fs::path(directory) / history::file_name::header, error)) {
+    throw UsageError(directory + ": already holds a run; give --out an empty directory");
+  }
   fs::path there = fs::absolute(directory);
   while (!fs::exists(there, error)) there = there.parent_path();
   if (!fs::is_directory(there, error)) refuse_run_directory(directory, std::make_error_code(std::errc::not_a_directory));
   if (::access(there.c_str(), W_OK | X_OK) != 0) refuse_run_directory(directory, std::error_code(errno, std::generic_category()));
 }
 
-RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan, std::size_t scenario_count, std::unique_ptr<driver::Driver> adopted) {
+RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan, std::size_t scenario_count,
+               std::unique_ptr<driver::Driver> adopted) {
   const auto begun = std::chrono::steady_clock::now();
   const std::string directory = new_run_directory(command, plan.scenario.name, scenario_count);
   if (command.driver != DriverName::sim) {
@@ -174,7 +199,8 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
   if (binaries.proof.subject) plan.header.made_for = binaries.proof.purpose_of(plan);
   const bool new_directory = make_run_directory(directory), was_empty = fs::is_empty(directory);
   const std::string scenario = plan.scenario.name;
-  std::cerr << scenario << ": driver " << plan.header.driver << (command.is_default_driver ? " (default)" : "") << ", timers " << plan.timers.profile << ", seed " << command.seed << std::endl;
+  std::cerr << scenario << ": driver " << plan.header.driver << (command.is_default_driver ? " (default)" : "") << ", timers "
+            << plan.timers.profile << ", seed " << command.seed << std::endl;
   if (plan.options.existing) std::cerr << "takes " << in_words(length_of(plan)) << std::endl;
   const auto driver = [&] {
     if (adopted) {
@@ -206,7 +232,11 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
     history::RunDirectory run_directory(directory, plan.header);
     history::write_whole_file(directory + "/" + history::file_name::scenario, plan.options.scenario_text);
     scenario::keep_copies(plan.scenario, directory);
-    if (command.driver != DriverName::sim) plan.options.keep_log = [directory](const std::string& file, const std::string& text) { write_controller_log(directory, file, text); };
+    if (command.driver != DriverName::sim) {
+      plan.options.keep_log = [directory](const std::string& file, const std::string& text) {
+        write_controller_log(directory, file, text);
+      };
+    }
     QuietView quiet;
     LiveView live(driver->runtime(), ::isatty(STDERR_FILENO), plan.timer_value(scenario::Timer::floor), secrets.mask());
     scenario::RunObserver& observer = command.quiet ? static_cast<scenario::RunObserver&>(quiet) : live;
@@ -223,7 +253,8 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
   if (!advice.empty()) runtime::print_line(std::cerr, "note: " + advice);
   if (binaries.proof.key) seal_run(directory, scenario, code, *binaries.proof.key);
   // Nothing was broken and nothing judged, but what was to be tried cannot be run: that is no open question.
-  return {tell_failure(*driver) ? 1 : code, runtime::stop_signal_caught() || driver->runtime().stop().stop_requested(), !began && code == check::exit_code(check::Verdict::unknown)};
+  return {tell_failure(*driver) ? 1 : code, runtime::stop_signal_caught() || driver->runtime().stop().stop_requested(),
+          !began && code == check::exit_code(check::Verdict::unknown)};
 }
 
 }  // namespace skidpad::cli

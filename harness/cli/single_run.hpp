@@ -22,6 +22,7 @@ void check_run_directory(const std::string& directory);
 
 /// Throws ProcessDriverUnavailable before anything is recorded.
 /// @param adopted  the driver of an existing cluster; null: a cluster is created
-RunEnd run_one(const Binaries& binaries, const RunCommand& command, scenario::RunPlan plan, std::size_t scenario_count, std::unique_ptr<driver::Driver> adopted = nullptr);
+RunEnd run_one(const Binaries& binaries, const RunCommand& command, scenario::RunPlan plan, std::size_t scenario_count,
+               std::unique_ptr<driver::Driver> adopted = nullptr);
 
 }  // namespace skidpad::cli

@@ -13,7 +13,9 @@ using namespace std::chrono_literals;
 
 scenario::Scenario a_week_later() { return scenario::load_scenario(conformance("node-loss-a-week-later")); }
 
-runtime::Task<void> be_healer(runtime::Runtime& runtime, std::vector<std::string> arguments) { (void)co_await controllers::node_healer::node_healer_main(runtime, std::move(arguments)); }
+runtime::Task<void> be_healer(runtime::Runtime& runtime, std::vector<std::string> arguments) {
+  (void)co_await controllers::node_healer::node_healer_main(runtime, std::move(arguments));
+}
 
 runtime::Task<int> healer_that_lasts_a_day(runtime::Runtime& runtime, std::vector<std::string> arguments) {
   runtime::TaskGroup work(runtime.stop());
@@ -86,8 +88,12 @@ TEST(SkippedTime, ShowsAMistakeOfAgeWithEqualBytesForkedOrNot) {
   scenario::Scenario later = draw();
   while (later.faults.at(1).settings.span("by").value().fixed < 24h) later = draw();
   std::vector<explore::TrialResult> results;
-  const auto next = [&] { return results.size() < 2 ? std::optional(explore::Trial{results.empty() ? varier.base().scenario : later}) : std::nullopt; };
-  ASSERT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next, [&](const explore::Trial&, explore::TrialResult result) { results.push_back(std::move(result)); }), "");
+  const auto next = [&] {
+    return results.size() < 2 ? std::optional(explore::Trial{results.empty() ? varier.base().scenario : later}) : std::nullopt;
+  };
+  ASSERT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next,
+                                         [&](const explore::Trial&, explore::TrialResult result) { results.push_back(std::move(result)); }),
+            "");
   EXPECT_EQ(results.at(0).verdict, "pass") << results[0].reason;
   EXPECT_TRUE(results.at(1).breaks("steady_state_after")) << results[1].reason;
   EXPECT_LT(results[1].simulated_seconds, 2 * 3600) << "skipped time is no speed";
@@ -97,9 +103,12 @@ TEST(SkippedTime, ShowsAMistakeOfAgeWithEqualBytesForkedOrNot) {
 TEST(SkippedTime, APastIsAHiccupOfOneTargetAndTheSameFaultsLongBefore) {
   const scenario::Scenario zone = scenario::load_scenario(conformance("zone-away"));
   runtime::Random random(1);
-  const scenario::Scenario aged = explore::Varier(zone, explore::plan_trial(zone, {}).timer_value).on(explore::Day::with_a_past, random).value().scenario;
+  const scenario::Scenario aged =
+      explore::Varier(zone, explore::plan_trial(zone, {}).timer_value).on(explore::Day::with_a_past, random).value().scenario;
   std::vector<std::string> faults;
-  for (const scenario::Fault& fault : aged.faults) faults.push_back(std::string(fault.when ? "then " : "") + language::to_text(fault.target));
+  for (const scenario::Fault& fault : aged.faults) {
+    faults.push_back(std::string(fault.when ? "then " : "") + language::to_text(fault.target));
+  }
   EXPECT_EQ(faults, (std::vector<std::string>{"worker_0", "then worker_0", "worker_1", "then all_nodes", "then worker_0", "worker_1"}));
   EXPECT_TRUE(aged.faults.at(3).skips_time());
 }
@@ -107,7 +116,9 @@ TEST(SkippedTime, APastIsAHiccupOfOneTargetAndTheSameFaultsLongBefore) {
 TEST(SkippedTime, ShrinksToWhatAFailureNeeds) {
   const scenario::Scenario failing = a_week_later();
   explore::Shrinker shrinker(failing, explore::plan_trial(failing, {}).timer_value);
-  const auto skipped_in = [](const scenario::Scenario& it) { return it.faults.size() == 3 ? it.faults[1].settings.span("by").value().fixed : 0h; };
+  const auto skipped_in = [](const scenario::Scenario& it) {
+    return it.faults.size() == 3 ? it.faults[1].settings.span("by").value().fixed : 0h;
+  };
   while (const auto smaller = shrinker.next()) shrinker.tried(skipped_in(*smaller) >= 24h, {});
   EXPECT_EQ(skipped_in(shrinker.smallest()), 42h);
 }

@@ -18,23 +18,25 @@ struct Case {
 
 TEST(StopWhen, EndsTheRunAndTakesEverythingBack) {
   const Case cases[] = {
-      {"nothing is met", [](scenario::Scenario& it) { it.stop_when.nodes_ready_below = 2; it.stop_when.api_down = scenario::TimeSpan(1min); }, ""},
+      {"nothing is met",
+       [](scenario::Scenario& it) {
+    it.stop_when.nodes_ready_below = 2;
+    it.stop_when.api_down = scenario::TimeSpan(1min);
+  }, ""},
       {"too few nodes",
        [](scenario::Scenario& it) {
-         it.stop_when.nodes_ready_below = 3;
-         it.faults.front().duration = scenario::TimeSpan(10min);  // longer than it takes to be noticed
-         it.deadline = scenario::TimeSpan(20min);
-       },
-       "2 of 3 nodes are ready, and fewer than 3 end the run"},
+    it.stop_when.nodes_ready_below = 3;
+    it.faults.front().duration = scenario::TimeSpan(10min);  // longer than it takes to be noticed
+    it.deadline = scenario::TimeSpan(20min);
+  }, "2 of 3 nodes are ready, and fewer than 3 end the run"},
       {"no API",
        [](scenario::Scenario& it) {
-         it.stop_when.api_down = scenario::TimeSpan(15s);
-         it.faults.front().target.role = scenario::Role::control_plane;
-         it.faults.front().duration = scenario::TimeSpan(5min);
-         it.blast_radius.roles = {scenario::Role::control_plane, scenario::Role::etcd};
-         it.expect.recovered_within.reset();
-       },
-       "no API server has been ready for 15s"},
+    it.stop_when.api_down = scenario::TimeSpan(15s);
+    it.faults.front().target.role = scenario::Role::control_plane;
+    it.faults.front().duration = scenario::TimeSpan(5min);
+    it.blast_radius.roles = {scenario::Role::control_plane, scenario::Role::etcd};
+    it.expect.recovered_within.reset();
+  }, "no API server has been ready for 15s"},
   };
   for (const Case& one : cases) {
     SCOPED_TRACE(one.name);

@@ -12,7 +12,8 @@ Task<void> strand_pod(runtime::Runtime& runtime, std::string kubeconfig, Duratio
   client::Kubeconfig config = client::kubeconfig_of(runtime, kubeconfig).value();
   client::KubernetesClient manager(runtime, config);
   const Json request = {{"apiVersion", "authentication.k8s.io/v1"}, {"kind", "TokenRequest"}, {"spec", {{"expirationSeconds", 3600}}}};
-  const auto issued = co_await manager.subresource("POST", client::types::service_accounts, "kube-system", "replicaset-controller", "token", request);
+  const auto issued =
+      co_await manager.subresource("POST", client::types::service_accounts, "kube-system", "replicaset-controller", "token", request);
   config.certificate_pem = config.key_pem = "";
   config.token = runtime::text_at(issued.value(), {"status", "token"});
   client::KubernetesClient api(runtime, std::move(config));
@@ -34,13 +35,13 @@ Task<int> controller_manager(Duration strands_after, runtime::Runtime& runtime, 
 }
 
 history::RunRecord record_of(Programs programs) {
-  return history::decode_run(run(scenario::load_scenario(SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml"), 1, std::move(programs)).texts, "small");
+  return history::decode_run(
+      run(scenario::load_scenario(SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml"), 1, std::move(programs)).texts, "small");
 }
 
 Duration begin_of(const std::string& phase, const history::RunRecord& record) {
-  const auto found = std::ranges::find_if(record.events, [&phase](const history::Event& event) {
-    return event.kind == history::event_kind::phase && event.subject == phase;
-  });
+  const auto found = std::ranges::find_if(
+      record.events, [&phase](const history::Event& event) { return event.kind == history::event_kind::phase && event.subject == phase; });
   return found == record.events.end() ? Duration::zero() : found->time;
 }
 
@@ -50,7 +51,8 @@ TEST(StrandedPod, IsCollectedBeforeTheRunTakesItsLastLook) {
   const Duration strands_after = usual_end - begin_of("workload", usual) - 10s;
   const history::RunRecord record = record_of({{"kube-controller-manager", std::bind_front(controller_manager, strands_after)}});
   const auto collected = std::ranges::find_if(record.events, [](const history::Event& event) {
-    return event.kind == history::event_kind::object && event.subject == "Pod/kube-system/stranded" && history::typed<history::ObjectSeen>(event).is_deleted();
+    return event.kind == history::event_kind::object && event.subject == "Pod/kube-system/stranded" &&
+           history::typed<history::ObjectSeen>(event).is_deleted();
   });
   ASSERT_NE(collected, record.events.end());
   EXPECT_GT(collected->time, usual_end);

@@ -19,7 +19,8 @@ TrialHome in_simulator(std::optional<scenario::ProfileName> profile) {
   return home;
 }
 
-TrialHome on_processes(const Installation& installation, std::optional<scenario::ProfileName> profile, const AssetOptions& options, const std::string& place) {
+TrialHome on_processes(const Installation& installation, std::optional<scenario::ProfileName> profile, const AssetOptions& options,
+                       const std::string& place) {
   Assets assets = find_assets(options);
   driver::process::Programs programs = programs_of(installation);
   apply(assets, programs);
@@ -41,7 +42,8 @@ TrialHome on_processes(const Installation& installation, std::optional<scenario:
 }
 
 std::string TrialHome::repeat_command(const Installation& installation, const std::string& file, std::uint64_t seed) const {
-  std::string command = runtime::shell_quoted(installation.command) + " run " + runtime::shell_quoted(file) + " --seed=" + std::to_string(seed);
+  std::string command =
+      runtime::shell_quoted(installation.command) + " run " + runtime::shell_quoted(file) + " --seed=" + std::to_string(seed);
   for (const std::string& argument : arguments) command += " " + runtime::shell_quoted(argument);
   return command + trial.template_flags;
 }
@@ -57,7 +59,9 @@ std::string rate_of(std::size_t failed, std::size_t runs) {
 void make_findings_folder(const std::string& folder) {
   namespace fs = std::filesystem;
   std::error_code error;
-  if (fs::exists(folder, error) && !fs::is_empty(folder, error)) throw UsageError("--out: " + folder + " is not empty; expected a folder for these findings alone");
+  if (fs::exists(folder, error) && !fs::is_empty(folder, error)) {
+    throw UsageError("--out: " + folder + " is not empty; expected a folder for these findings alone");
+  }
   fs::create_directories(folder, error);
   if (error) throw UsageError("--out: " + folder + ": " + error.message() + "; expected a directory that can be made and written");
 }

@@ -21,7 +21,8 @@ struct TrialHome {
 TrialHome in_simulator(std::optional<scenario::ProfileName> profile);
 /// @param profile  none: fast, or what real binaries can keep up with
 /// @param place    see trials_on_processes()
-TrialHome on_processes(const Installation& installation, std::optional<scenario::ProfileName> profile, const AssetOptions& options, const std::string& place);
+TrialHome on_processes(const Installation& installation, std::optional<scenario::ProfileName> profile, const AssetOptions& options,
+                       const std::string& place);
 
 /// ", which failed in 2 of 3 runs"; "" of a single run.
 std::string rate_of(std::size_t failed, std::size_t runs);

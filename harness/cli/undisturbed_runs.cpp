@@ -28,12 +28,17 @@ std::vector<history::RunRecord> record_undisturbed(const Installation& installat
   }
   const bool is_local = command.driver == scenario::DriverName::sim || command.driver == scenario::DriverName::process;
   std::vector<int> codes(runs.size());
-  if (!runtime::run_children(runs, is_local ? runs.size() : 1, [&codes](std::size_t index, int code) { codes[index] = code; })) throw runtime::Cancelled();
+  if (!runtime::run_children(runs, is_local ? runs.size() : 1, [&codes](std::size_t index, int code) { codes[index] = code; })) {
+    throw runtime::Cancelled();
+  }
   std::vector<history::RunRecord> records;
   for (std::size_t i = 0; i < runs.size(); ++i) {
     if (codes[i] == check::exit_code(check::Verdict::not_applicable)) return {};
     if (codes[i] == 64) throw UsageError(runtime::last_error(runs[i].output));
-    if (!std::filesystem::exists(place(i) + "/" + history::file_name::result)) throw std::runtime_error("an undisturbed run ended with exit code " + std::to_string(codes[i]) + ": " + runtime::last_error(runs[i].output));
+    if (!std::filesystem::exists(place(i) + "/" + history::file_name::result)) {
+      throw std::runtime_error("an undisturbed run ended with exit code " + std::to_string(codes[i]) + ": " +
+                               runtime::last_error(runs[i].output));
+    }
     records.push_back(history::read_run_directory(place(i)));
   }
   return records;
@@ -41,7 +46,9 @@ std::vector<history::RunRecord> record_undisturbed(const Installation& installat
 
 }  // namespace
 
-std::string undisturbed_failure_line(const std::string& symptom) { return runtime::printable("FAIL     even undisturbed, with `trial: {}`: " + symptom) + "\n"; }
+std::string undisturbed_failure_line(const std::string& symptom) {
+  return runtime::printable("FAIL     even undisturbed, with `trial: {}`: " + symptom) + "\n";
+}
 
 UndisturbedRuns::UndisturbedRuns(const RunCommand& command, std::span<const scenario::FoundScenario> wanted) : command_(command) {
   if (command.undisturbed.empty()) return;
@@ -66,12 +73,15 @@ void UndisturbedRuns::make(const Installation& installation, const scenario::Sce
   try {
     if (!records.empty()) baselines_.emplace(file, operators::learn_baseline(records));
   } catch (const UsageError&) {
-    throw std::runtime_error(file + ": its undisturbed runs left nothing to compare with; run it with `trial: {}` to see why: " + check::judge(records.front()).summary);
+    throw std::runtime_error(file + ": its undisturbed runs left nothing to compare with; run it with `trial: {}` to see why: " +
+                             check::judge(records.front()).summary);
   }
 }
 
 void UndisturbedRuns::hand_to(scenario::RunPlan& plan) const {
-  if (const auto found = baselines_.find(plan.options.scenario_file); found != baselines_.end()) plan.undisturbed = std::make_shared<operators::Baseline>(found->second);
+  if (const auto found = baselines_.find(plan.options.scenario_file); found != baselines_.end()) {
+    plan.undisturbed = std::make_shared<operators::Baseline>(found->second);
+  }
 }
 
 int UndisturbedRuns::with_own_failures(const std::string& file, int code_of_trial) const {

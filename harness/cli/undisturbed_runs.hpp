@@ -15,7 +15,8 @@ class UndisturbedRuns {
   /// Reads --undisturbed. Throws UsageError.
   UndisturbedRuns(const RunCommand& command, std::span<const scenario::FoundScenario> wanted);
 
-  /// Makes the runs that a scenario lacks, in copies of this process: call it before a driver starts. Throws if nothing can be learned from them.
+  /// Makes the runs that a scenario lacks, in copies of this process: call it before a driver starts. Throws if nothing can be learned from
+  /// them.
   void make(const Installation& installation, const scenario::Scenario& scenario);
   void hand_to(scenario::RunPlan& plan) const;
   /// A trial is not blamed for what goes wrong without it, so that is printed here. @return the exit code of both together
@@ -23,7 +24,7 @@ class UndisturbedRuns {
 
  private:
   RunCommand command_;
-  std::map<std::string, operators::Baseline> baselines_;       ///< by scenario file
+  std::map<std::string, operators::Baseline> baselines_;  ///< by scenario file
   std::map<std::string, std::set<std::string>> failures_;  ///< likewise: symptoms of most of its runs
 };
 

@@ -35,7 +35,8 @@ using Census = std::vector<std::pair<std::string, std::map<std::string, std::siz
 
 class UpgradeView {
  public:
-  UpgradeView(client::KubernetesClient& api, const UpgradeCommand& command, ComponentVersion to, std::optional<runtime::Duration> proving_time)
+  UpgradeView(client::KubernetesClient& api, const UpgradeCommand& command, ComponentVersion to,
+              std::optional<runtime::Duration> proving_time)
       : api_(api), command_(command), to_(std::move(to)), proving_time_(proving_time), version_("v" + text_without_v(to_.text)) {}
 
   Task<int> run() {
@@ -46,7 +47,8 @@ class UpgradeView {
     if (!differs || command_.plan_only) co_return 0;
     Json patch = {{"spec", {{"desired", version_}}}};
     if (proving_time_) patch["spec"]["provingTime"] = runtime::format_go_duration(*proving_time_);
-    auto asked = co_await api_.patch(cluster::cluster_versions, "", cluster::cluster_version_name, client::PatchType::merge, std::move(patch), "", as_requester());
+    auto asked = co_await api_.patch(cluster::cluster_versions, "", cluster::cluster_version_name, client::PatchType::merge,
+                                     std::move(patch), "", as_requester());
     if (!asked) throw std::runtime_error("asking for " + version_ + ": " + asked.error().message);
     const std::int64_t generation = runtime::integer_at(asked.value(), {"metadata", "generation"});
     co_return co_await look_on(generation);
@@ -78,7 +80,9 @@ class UpgradeView {
     auto listed = co_await api_.list_all(client::types::config_maps, std::move(options));
     if (!listed) throw std::runtime_error(listed.error().message);
     std::vector<std::string> offered;
-    for (const auto& release : listed.value().items) offered.push_back(client::name_of(*release).substr(std::string_view("release-").size()));
+    for (const auto& release : listed.value().items) {
+      offered.push_back(client::name_of(*release).substr(std::string_view("release-").size()));
+    }
     if (std::find(offered.begin(), offered.end(), version_) == offered.end()) {
       throw UsageError("--to: the cluster is offered no release " + version_ + "; expected one of " + runtime::joined(offered, ", "));
     }
@@ -158,7 +162,9 @@ class UpgradeView {
       if (text_at(status, {"version"}) == version_) co_return 0;
       if (now - moved < rest_min) continue;
       const std::string failure = text_at(status, {"failure"});
-      std::cerr << "error: " << runtime::printable(failure.empty() ? "the operator has paused, and " + text_at(status, {"version"}) + " runs" : failure) << std::endl;
+      std::cerr << "error: "
+                << runtime::printable(failure.empty() ? "the operator has paused, and " + text_at(status, {"version"}) + " runs" : failure)
+                << std::endl;
       co_return 1;
     }
   }
@@ -172,7 +178,8 @@ class UpgradeView {
     for (const Json& component : runtime::list_at(status, {"components"})) {
       const std::string state = text_at(component, {"state"});
       if (state == "NotStarted" || state == "Completed") continue;
-      line += "  " + text_at(component, {"name"}) + " " + std::to_string(runtime::integer_at(component, {"done"})) + " of " + std::to_string(runtime::integer_at(component, {"of"}));
+      line += "  " + text_at(component, {"name"}) + " " + std::to_string(runtime::integer_at(component, {"done"})) + " of " +
+              std::to_string(runtime::integer_at(component, {"of"}));
       if (state != "Running") line += " (" + state + ")";
     }
     return line;
@@ -199,7 +206,9 @@ int upgrade(const Installation& installation, const UpgradeCommand& command) {
   auto to = cluster::parse_version(command.to);
   if (!to) throw UsageError("--to: " + to.error().message);
   const std::string directory = directory_of(installation, command.name);
-  if (!driver::process::read_supervisor_state(directory)) throw UsageError("cluster " + command.name + " is not up; expected the --name of one that is");
+  if (!driver::process::read_supervisor_state(directory)) {
+    throw UsageError("cluster " + command.name + " is not up; expected the --name of one that is");
+  }
   runtime::RealRuntimeOptions options;
   options.stops_on_signal = true;
   options.log_level = runtime::LogLevel::error;

@@ -38,8 +38,9 @@ scenario::Value read_any_input(const std::string& file) {
 std::vector<InputKind> recognise_input(const std::string& file) {
   const scenario::Value document = read_any_input(file);
   if (const scenario::Value* version = document.find_value("apiVersion"); version != nullptr && document.find("kind") != nullptr) {
-    const std::string what = version->text.starts_with("chaos-mesh.org/") ? "is that of a Chaos Mesh file; expected a scenario that names it, as in `faults: [{chaos_mesh: FILE}]`"
-                                                                          : "is that of a Kubernetes manifest; expected a scenario that names it, as in `install: [FILE]`";
+    const std::string what = version->text.starts_with("chaos-mesh.org/")
+                                 ? "is that of a Chaos Mesh file; expected a scenario that names it, as in `faults: [{chaos_mesh: FILE}]`"
+                                 : "is that of a Kubernetes manifest; expected a scenario that names it, as in `install: [FILE]`";
     throw scenario::ScenarioError(file, {scenario::Stage::sense, version->position, "apiVersion", what});
   }
   std::vector<std::string> keys;
@@ -56,7 +57,9 @@ void warn_of_unreadable_files(const std::string& file, machines::Inventory inven
   for (const std::string* path : paths_in(inventory)) {
     if (!path->empty() && ::access(path->c_str(), R_OK) != 0) unreadable.insert(*path);
   }
-  for (const std::string& path : unreadable) runtime::print_line(std::cerr, "warning: " + file + " names " + path + ", which cannot be read on this host");
+  for (const std::string& path : unreadable) {
+    runtime::print_line(std::cerr, "warning: " + file + " names " + path + ", which cannot be read on this host");
+  }
 }
 
 std::string validate_inventory(const std::string& file) {
@@ -99,8 +102,10 @@ std::string validate_policy(const Installation& installation, const std::string&
   const gate::PolicyScope scope = scope_of(installation, policy, any_template);
   if (!scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());
   if (!scope.note_on_profile().empty()) runtime::print_line(std::cerr, "note: " + file + ": " + scope.note_on_profile());
-  const auto upgrades = static_cast<std::size_t>(std::ranges::count_if(scope.cells(), [](const gate::Cell& cell) { return !cell.from.empty(); }));
-  return check::counted(scope.cells().size() - upgrades, "run") + (upgrades == 0 ? "" : ", and " + std::to_string(upgrades) + " for each version to upgrade from");
+  const auto upgrades =
+      static_cast<std::size_t>(std::ranges::count_if(scope.cells(), [](const gate::Cell& cell) { return !cell.from.empty(); }));
+  return check::counted(scope.cells().size() - upgrades, "run") +
+         (upgrades == 0 ? "" : ", and " + std::to_string(upgrades) + " for each version to upgrade from");
 }
 
 /// A few words about the content. Throws UsageError.
@@ -126,7 +131,9 @@ void validate_input(const Installation& installation, const std::string& file, c
     }
   }
   if (summaries.empty()) throw UsageError(errors.front());
-  for (const std::string& error : errors) runtime::print_line(std::cerr, "warning: " + error + "; use --kind to say which kind of file this is");
+  for (const std::string& error : errors) {
+    runtime::print_line(std::cerr, "warning: " + error + "; use --kind to say which kind of file this is");
+  }
   runtime::print_line(std::cout, file + ": ok, " + runtime::joined(summaries, " or "));
 }
 

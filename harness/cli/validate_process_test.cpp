@@ -25,7 +25,9 @@ class Validate : public ::testing::Test {
   const Scratch scratch_;
   const std::string matrix_or_policy_ = "scenarios: [node-loss]\ndrivers: [sim]\n";
   const std::string remote_matrix_ = "scenarios: [kubelet-crash]\ndrivers: [remote]\n";
-  const std::string inventory_ = "cluster: lab\nuid: u1\nkubeconfig: admin.conf\ncontext: lab\nnodes: [{name: a, address: 127.0.0.1, roles: [worker], ssh: {host: 127.0.0.1}}]\n";
+  const std::string inventory_ =
+      "cluster: lab\nuid: u1\nkubeconfig: admin.conf\ncontext: lab\nnodes: [{name: a, address: 127.0.0.1, roles: [worker], ssh: {host: "
+      "127.0.0.1}}]\n";
 };
 
 TEST_F(Validate, SaysWhichKindAFileIs) {
@@ -46,7 +48,8 @@ TEST_F(Validate, SaysWhichKindAFileIs) {
     EXPECT_EQ(outcome.code, 0) << text;
     EXPECT_EQ(outcome.out + outcome.error, file + ": ok, " + summary + "\n");
   }
-  EXPECT_EQ(scratch_.listing(), (std::vector<std::string>{".error", ".out", "a.yaml", "admin.conf", "lab.yaml", "matrix.yaml", "policy.yaml"}));
+  EXPECT_EQ(scratch_.listing(),
+            (std::vector<std::string>{".error", ".out", "a.yaml", "admin.conf", "lab.yaml", "matrix.yaml", "policy.yaml"}));
 }
 
 TEST_F(Validate, GivesTheErrorOfTheRightKind) {

@@ -65,7 +65,8 @@ Case draw_case(std::uint64_t seed) {
     drawn.applications[name] = it;
   }
   const auto lasting = [&random] { return one_of<std::string>(random, {"5s", "30s", "90s"}); };
-  const auto kind = one_of<std::string>(random, {"power_off", "power_off", "destroy_machine", "kill_process", "stop_process", "delete_pods"});
+  const auto kind =
+      one_of<std::string>(random, {"power_off", "power_off", "destroy_machine", "kill_process", "stop_process", "delete_pods"});
   Json fault = {{"kind", kind}, {"target", {{"pods", "app=hit"}}}};
   const bool hits_node = kind == "power_off" || kind == "destroy_machine";
   if (hits_node || random.chance({1, 2})) fault["target"]["count"] = 1;
@@ -96,7 +97,9 @@ Json scenario_of(const Case& drawn) {
     const Json spec = {{"selector", {{"app", name}}}, {"ports", {{{"port", 8080}}}}};
     const Json service = {{"apiVersion", "v1"}, {"kind", "Service"}, {"metadata", {{"name", name}}}, {"spec", spec}};
     if (it.has_service) scenario["install"].push_back({{"object", service}});
-    if (it.has_probe) scenario["probes"].push_back({{"name", name}, {"kind", "http"}, {"service", name}, {"interval", "1s"}, {"timeout", "3s"}});
+    if (it.has_probe) {
+      scenario["probes"].push_back({{"name", name}, {"kind", "http"}, {"service", name}, {"interval", "1s"}, {"timeout", "3s"}});
+    }
     if (it.downtime_max) scenario["expect"]["downtime_max"][it.kind + "/" + name] = runtime::format_go_duration(*it.downtime_max);
   }
   return scenario;

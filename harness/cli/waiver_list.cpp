@@ -13,7 +13,9 @@ std::string covered_by(const check::Waiver& waiver) {
   std::map<std::string_view, std::vector<std::string>> rules;
   for (const check::Waiver::Covered& one : waiver.covers) rules[one.guarantee->name].emplace_back(one.rule);
   std::vector<std::string> parts;
-  for (const auto& [guarantee, names] : rules) parts.push_back(code(guarantee) + (names.front().empty() ? "" : " (" + runtime::joined(names, ", ") + ")"));
+  for (const auto& [guarantee, names] : rules) {
+    parts.push_back(code(guarantee) + (names.front().empty() ? "" : " (" + runtime::joined(names, ", ") + ")"));
+  }
   return runtime::joined(parts, ", ");
 }
 
@@ -29,7 +31,8 @@ std::string duration_of(const check::Waiver& waiver) {
 void add_waivers(reference::Markdown& page) {
   page.table({"waiver", "why", "guarantees (rules)", "impairment", "scope", "for how long"});
   for (const check::Waiver& waiver : check::waivers()) {
-    page.row({code(waiver.name), waiver.because, covered_by(waiver), code(waiver.impairment->name), waiver.scope == check::Scope::cluster ? "cluster" : "what is impaired", duration_of(waiver)});
+    page.row({code(waiver.name), waiver.because, covered_by(waiver), code(waiver.impairment->name),
+              waiver.scope == check::Scope::cluster ? "cluster" : "what is impaired", duration_of(waiver)});
   }
 }
 

@@ -40,7 +40,9 @@ class Lab {
 
  private:
   static Task<int> serve(Runtime& runtime, std::function<HttpResponse(const HttpRequest&)> answer) {
-    runtime::HttpHandler handler = [&answer](const HttpRequest& request, runtime::HttpResponder& responder) { return respond(answer(request), responder); };
+    runtime::HttpHandler handler = [&answer](const HttpRequest& request, runtime::HttpResponder& responder) {
+      return respond(answer(request), responder);
+    };
     runtime::HttpServer server(runtime, std::move(handler));
     runtime::ListenOptions listen;
     listen.at.port = 80;
@@ -118,10 +120,14 @@ struct Controller {
   std::size_t computers = 1;
 
   HttpResponse answer(const HttpRequest& request) {
-    if (request.headers.get("Authorization") != "Basic YWRtaW46cyBlOmNyZXQ=") return json(401, R"({"error":{"@Message.ExtendedInfo":[{"Message":"No such user."}]}})");
+    if (request.headers.get("Authorization") != "Basic YWRtaW46cyBlOmNyZXQ=") {
+      return json(401, R"({"error":{"@Message.ExtendedInfo":[{"Message":"No such user."}]}})");
+    }
     if (request.target == "/redfish/v1/Systems") {
       std::string members;
-      for (std::size_t i = 1; i <= computers; ++i) members += (i > 1 ? "," : "") + std::string(R"({"@odata.id":"/redfish/v1/Systems/)") + std::to_string(i) + "\"}";
+      for (std::size_t i = 1; i <= computers; ++i) {
+        members += (i > 1 ? "," : "") + std::string(R"({"@odata.id":"/redfish/v1/Systems/)") + std::to_string(i) + "\"}";
+      }
       return json(200, R"({"Members":[)" + members + "]}");
     }
     if (request.method == "POST") {
@@ -131,7 +137,10 @@ struct Controller {
       return json(204, "");
     }
     if (looks_left > 0 && --looks_left == 0) state = wanted;
-    return json(200, R"({"PowerState":")" + state + R"(","Actions":{"#ComputerSystem.Reset":{"target":"/redfish/v1/Systems/1/Actions/Reset","ResetType@Redfish.AllowableValues":[)" + allowed + "]}}}");
+    return json(200, R"({"PowerState":")" + state +
+                         R"(","Actions":{"#ComputerSystem.Reset":{"target":"/redfish/v1/Systems/1/Actions/Reset",)"
+                         R"("ResetType@Redfish.AllowableValues":[)" +
+                         allowed + "]}}}");
   }
 };
 
@@ -193,11 +202,13 @@ Task<void> ask_in_vain(Runtime& runtime, std::string& why) {
 }
 
 TEST(Redfish, FollowsNoRedirectToAnotherServerOrInACircle) {
-  for (const std::string location : {"http://10.0.0.2/", "//10.0.0.2/", "http://10.0.0.1:81/", "https://10.0.0.1:80/", "http://10.0.0.1@10.0.0.2/", "Systems"}) {
+  for (const std::string location :
+       {"http://10.0.0.2/", "//10.0.0.2/", "http://10.0.0.1:81/", "https://10.0.0.1:80/", "http://10.0.0.1@10.0.0.2/", "Systems"}) {
     Lab lab([&](const HttpRequest&) { return redirect(308, location); });
     std::string why;
     lab.run([&why](Runtime& runtime) { return ask_in_vain(runtime, why); });
-    EXPECT_NE(why.find(location == "Systems" ? "more than 5 redirects" : "redirects to another server"), std::string::npos) << location << ": " << why;
+    EXPECT_NE(why.find(location == "Systems" ? "more than 5 redirects" : "redirects to another server"), std::string::npos)
+        << location << ": " << why;
   }
 }
 
@@ -208,7 +219,8 @@ TEST(Redfish, SaysWhatItsControllerRefusesAndChoosesNoComputerByItself) {
   lab.run([](Runtime& runtime) -> Task<void> {
     (void)runtime.disk().write("/password", "wrong");
     auto refused = co_await set_power_by_redfish(runtime, access(), false);
-    EXPECT_TRUE(!refused && refused.error().message.find("does not accept user and password: No such user.") != std::string::npos) << refused.error().message;
+    EXPECT_TRUE(!refused && refused.error().message.find("does not accept user and password: No such user.") != std::string::npos)
+        << refused.error().message;
     (void)runtime.disk().write("/password", "s e:cret");
     auto two = co_await set_power_by_redfish(runtime, access(), false);
     EXPECT_TRUE(!two && two.error().message.find("manages 2 computers") != std::string::npos) << two.error().message;

@@ -38,7 +38,9 @@ std::string title_of(const Json& alert) {
 
 Result<std::vector<std::string>> firing_alerts_in(std::string_view body, const AlertSource& source) {
   const auto answer = runtime::parse_json(body);
-  if (!answer || text_at(answer.value(), {"status"}) != "success") return Error(ErrorCode::corrupt, "its answer is not Prometheus': " + std::string(body.substr(0, 100)));
+  if (!answer || text_at(answer.value(), {"status"}) != "success") {
+    return Error(ErrorCode::corrupt, "its answer is not Prometheus': " + std::string(body.substr(0, 100)));
+  }
   std::vector<std::string> firing;
   for (const Json& alert : runtime::list_at(answer.value(), {"data", "alerts"})) {
     if (counts(alert, source)) firing.push_back(title_of(alert));
@@ -73,7 +75,9 @@ runtime::Task<Result<std::vector<std::string>>> firing_alerts(runtime::Runtime& 
   runtime::HttpClient http(runtime, std::move(options));
   auto answer = co_await http.request(std::move(request));
   if (!answer) co_return wrap(answer.error(), source.url);
-  if (answer.value().status != 200) co_return Error(ErrorCode::unavailable, source.url + ": status " + std::to_string(answer.value().status));
+  if (answer.value().status != 200) {
+    co_return Error(ErrorCode::unavailable, source.url + ": status " + std::to_string(answer.value().status));
+  }
   auto firing = firing_alerts_in(answer.value().body, source);
   if (!firing) co_return wrap(firing.error(), source.url);
   co_return firing;

@@ -69,13 +69,18 @@ Task<Result<void>> log_in_to_socks(Connection& connection, Proxy proxy) {
 }
 
 Task<Result<void>> open_socks_tunnel(Connection& connection, Proxy proxy, runtime::Endpoint to) {
-  if (std::max({proxy.user.size(), proxy.password.size(), to.address.size()}) > socks::text_bytes_max) co_return Error(ErrorCode::invalid, "SOCKS5 allows at most 255 bytes for user, password and host");
+  if (std::max({proxy.user.size(), proxy.password.size(), to.address.size()}) > socks::text_bytes_max) {
+    co_return Error(ErrorCode::invalid, "SOCKS5 allows at most 255 bytes for user, password and host");
+  }
   CO_TRY(co_await log_in_to_socks(connection, std::move(proxy)));
   const std::string command{socks::version, socks::connect, 0, socks::host_name};
-  CO_TRY(co_await connection.write(command + socks::counted(to.address) + static_cast<char>(to.port >> 8) + static_cast<char>(to.port & 0xff)));
+  CO_TRY(co_await connection.write(command + socks::counted(to.address) + static_cast<char>(to.port >> 8) +
+                                   static_cast<char>(to.port & 0xff)));
   // Version, status, a reserved byte, the type of the proxy's own address, and its first byte. The rest of it and a port follow.
   CO_TRY(const std::string reply, co_await read_from_proxy(connection, 5));
-  if (reply[1] != 0) co_return Error(ErrorCode::refused, "it could not reach " + to_text(to) + " (SOCKS5 reply " + std::to_string(reply[1]) + ")");
+  if (reply[1] != 0) {
+    co_return Error(ErrorCode::refused, "it could not reach " + to_text(to) + " (SOCKS5 reply " + std::to_string(reply[1]) + ")");
+  }
   std::size_t rest_bytes = reply[3] == socks::ipv4 ? 3 : 15;
   if (reply[3] == socks::host_name) rest_bytes = static_cast<unsigned char>(reply[4]);
   CO_TRY(co_await read_from_proxy(connection, rest_bytes + 2));
@@ -100,7 +105,9 @@ Task<Result<std::unique_ptr<Connection>>> open_tunnel(runtime::Network& network,
 }  // namespace
 
 Result<Proxy> parse_proxy_url(std::string_view url) {
-  const Error malformed(ErrorCode::invalid, "proxy-url: is not the URL of a proxy; expected http://, https:// or socks5://, followed by [USER:PASSWORD@]HOST[:PORT]");
+  const Error malformed(
+      ErrorCode::invalid,
+      "proxy-url: is not the URL of a proxy; expected http://, https:// or socks5://, followed by [USER:PASSWORD@]HOST[:PORT]");
   Proxy proxy;
   if (url.starts_with("https://")) proxy.protocol = Proxy::Protocol::https;
   else if (url.starts_with("socks5://")) proxy.protocol = Proxy::Protocol::socks5;
@@ -119,7 +126,8 @@ Result<Proxy> parse_proxy_url(std::string_view url) {
   return proxy;
 }
 
-Task<Result<std::unique_ptr<Connection>>> connect_through_proxy(runtime::Runtime& runtime, std::string proxy_url, runtime::ConnectOptions options) {
+Task<Result<std::unique_ptr<Connection>>> connect_through_proxy(runtime::Runtime& runtime, std::string proxy_url,
+                                                                runtime::ConnectOptions options) {
   CO_TRY(const Proxy proxy, parse_proxy_url(proxy_url));
   auto opening = open_tunnel(runtime.network(), proxy, options);
   auto connection = co_await runtime::with_timeout(runtime, options.timeout, std::move(opening), "connecting to " + to_text(options.to));

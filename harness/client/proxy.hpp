@@ -23,6 +23,7 @@ struct Proxy {
 runtime::Result<Proxy> parse_proxy_url(std::string_view url);
 
 /// As Network::connect. Like kubectl, it verifies an https proxy with the authorities that it trusts for the server.
-runtime::Task<runtime::Result<std::unique_ptr<runtime::Connection>>> connect_through_proxy(runtime::Runtime& runtime, std::string proxy_url, runtime::ConnectOptions options);
+runtime::Task<runtime::Result<std::unique_ptr<runtime::Connection>>> connect_through_proxy(runtime::Runtime& runtime, std::string proxy_url,
+                                                                                           runtime::ConnectOptions options);
 
 }  // namespace skidpad::client

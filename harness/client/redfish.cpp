@@ -66,7 +66,10 @@ class Controller {
     if (!access_.system.empty()) co_return runtime::success();
     CO_TRY(const Json all, co_await get(systems));
     const Json& members = runtime::list_at(all, {"Members"});
-    if (members.size() != 1) co_return error("it manages " + std::to_string(members.size()) + " computers; expected `system` to name one, such as /redfish/v1/Systems/1");
+    if (members.size() != 1) {
+      co_return error("it manages " + std::to_string(members.size()) +
+                      " computers; expected `system` to name one, such as /redfish/v1/Systems/1");
+    }
     access_.system = text_at(members[0], {"@odata.id"});
     co_return runtime::success();
   }
@@ -133,7 +136,8 @@ class Controller {
     if (location.find("://") == std::string::npos) return from.substr(0, from.rfind('/') + 1) + location;
     const auto to = parse_url(location);
     const auto same_letter = [](unsigned char a, unsigned char b) { return std::tolower(a) == std::tolower(b); };
-    if (!to || to.value().tls != url_.tls || to.value().at.port != url_.at.port || !std::ranges::equal(to.value().at.address, url_.at.address, same_letter)) {
+    if (!to || to.value().tls != url_.tls || to.value().at.port != url_.at.port ||
+        !std::ranges::equal(to.value().at.address, url_.at.address, same_letter)) {
       return error(from + " redirects to another server, " + location + "; if you trust it with the password, use its URL");
     }
     return to.value().target.starts_with('/') ? to.value().target : "/" + to.value().target;
@@ -164,7 +168,9 @@ Task<Result<void>> set_power_by_redfish(runtime::Runtime& runtime, RedfishAccess
     CO_TRY(Json computer, co_await controller.computer());
     const std::string state = text_at(computer, {"PowerState"});
     if (state == wanted) co_return runtime::success();
-    if (runtime.now() >= due) co_return controller.error("the computer was to be " + wanted + ", and is " + (state.empty() ? "in no known state" : state));
+    if (runtime.now() >= due) {
+      co_return controller.error("the computer was to be " + wanted + ", and is " + (state.empty() ? "in no known state" : state));
+    }
     if (!asked) {
       CO_TRY(co_await controller.reset(std::move(computer), on));
     }

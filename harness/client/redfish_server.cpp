@@ -17,7 +17,8 @@ namespace {
 
 constexpr char root[] = "/redfish/v1", all_systems[] = "/redfish/v1/Systems", reset_action[] = "/Actions/ComputerSystem.Reset";
 constexpr char session_service[] = "/redfish/v1/SessionService", all_sessions[] = "/redfish/v1/SessionService/Sessions";
-constexpr std::array<std::string_view, 8> reset_types{"On", "ForceOn", "ForceOff", "GracefulShutdown", "ForceRestart", "GracefulRestart", "PowerCycle", "PushPowerButton"};
+constexpr std::array<std::string_view, 8> reset_types{"On",           "ForceOn",         "ForceOff",   "GracefulShutdown",
+                                                      "ForceRestart", "GracefulRestart", "PowerCycle", "PushPowerButton"};
 constexpr std::size_t sessions_max = 64;
 
 HttpResponse answer(int status, const Json& body = nullptr) {
@@ -31,7 +32,8 @@ HttpResponse answer(int status, const Json& body = nullptr) {
 /// @param code  of the Base message registry
 HttpResponse failure(int status, const std::string& code, const std::string& message) {
   const Json detail = {{"MessageId", "Base.1.8." + code}, {"Message", message}};
-  HttpResponse response = answer(status, {{"error", {{"code", detail["MessageId"]}, {"message", message}, {"@Message.ExtendedInfo", Json::array({detail})}}}});
+  HttpResponse response =
+      answer(status, {{"error", {{"code", detail["MessageId"]}, {"message", message}, {"@Message.ExtendedInfo", Json::array({detail})}}}});
   if (status == 401) response.headers.set("WWW-Authenticate", "Basic realm=\"Redfish\"");
   return response;
 }
@@ -41,7 +43,8 @@ HttpResponse unauthorized() { return failure(401, "NoValidSession", "expected us
 
 HttpResponse failure(const runtime::Error& error) {
   if (error.code == ErrorCode::not_found) return missing();
-  return error.code == ErrorCode::forbidden ? failure(403, "InsufficientPrivilege", error.message) : failure(503, "GeneralError", error.message);
+  return error.code == ErrorCode::forbidden ? failure(403, "InsufficientPrivilege", error.message)
+                                            : failure(503, "GeneralError", error.message);
 }
 
 HttpResponse allows_only(const std::string& methods) {
@@ -50,7 +53,9 @@ HttpResponse allows_only(const std::string& methods) {
   return response;
 }
 
-HttpResponse readable(const HttpRequest& request, const Json& body) { return request.method == "GET" ? answer(200, body) : allows_only("GET"); }
+HttpResponse readable(const HttpRequest& request, const Json& body) {
+  return request.method == "GET" ? answer(200, body) : allows_only("GET");
+}
 
 Json link(const std::string& path) { return {{"@odata.id", path}}; }
 
@@ -61,10 +66,20 @@ Json resource(const std::string& path, const std::string& type, Json members) {
 }
 
 Json collection(const std::string& path, const std::string& type, const Json& members) {
-  return {{"@odata.id", path}, {"@odata.type", "#" + type + "." + type}, {"Name", type}, {"Members@odata.count", members.size()}, {"Members", members}};
+  return {{"@odata.id", path},
+          {"@odata.type", "#" + type + "." + type},
+          {"Name", type},
+          {"Members@odata.count", members.size()},
+          {"Members", members}};
 }
 
-Json service_root() { return resource(root, "ServiceRoot", {{"RedfishVersion", "1.6.0"}, {"Systems", link(all_systems)}, {"SessionService", link(session_service)}, {"Links", {{"Sessions", link(all_sessions)}}}}); }
+Json service_root() {
+  return resource(root, "ServiceRoot",
+                  {{"RedfishVersion", "1.6.0"},
+                   {"Systems", link(all_systems)},
+                   {"SessionService", link(session_service)},
+                   {"Links", {{"Sessions", link(all_sessions)}}}});
+}
 
 std::string system_path(const machines::Machine& machine) { return std::string(all_systems) + "/" + machine.spec.name; }
 std::string session_path(std::uint64_t number) { return std::string(all_sessions) + "/" + std::to_string(number); }
@@ -81,7 +96,12 @@ std::string_view power_state(machines::MachineState state) {
 Json computer_system(const machines::Machine& machine) {
   const Json reset = {{"target", system_path(machine) + reset_action}, {"ResetType@Redfish.AllowableValues", reset_types}};
   return resource(system_path(machine), "ComputerSystem",
-                  {{"HostName", machine.spec.name}, {"SystemType", "Virtual"}, {"Manufacturer", "skidpad"}, {"PowerState", power_state(machine.state)}, {"Status", {{"State", "Enabled"}, {"Health", "OK"}}}, {"Actions", {{"#ComputerSystem.Reset", reset}}}});
+                  {{"HostName", machine.spec.name},
+                   {"SystemType", "Virtual"},
+                   {"Manufacturer", "skidpad"},
+                   {"PowerState", power_state(machine.state)},
+                   {"Status", {{"State", "Enabled"}, {"Health", "OK"}}},
+                   {"Actions", {{"#ComputerSystem.Reset", reset}}}});
 }
 
 std::string text_in_body(const HttpRequest& request, std::string_view key) {
@@ -109,19 +129,28 @@ Task<HttpResponse> RedfishServer::respond(const HttpRequest& request) {
   if (path == redfish::all_sessions && request.method == "POST") co_return log_in(request);
   if (!is_logged_in(request)) co_return redfish::unauthorized();
   if (path.starts_with(redfish::session_service)) co_return respond_sessions(request, path);
-  if (const std::string prefix = std::string(redfish::all_systems) + "/"; path.starts_with(prefix)) co_return co_await respond_system(request, path.substr(prefix.size()));
+  if (const std::string prefix = std::string(redfish::all_systems) + "/"; path.starts_with(prefix)) {
+    co_return co_await respond_system(request, path.substr(prefix.size()));
+  }
   if (path != redfish::all_systems) co_return redfish::missing();
   if (request.method != "GET") co_return redfish::allows_only("GET");
   co_return co_await list_systems();
 }
 
 bool RedfishServer::is_logged_in(const HttpRequest& request) const {
-  if (redfish::is_same_secret(request.headers.get("Authorization"), "Basic " + runtime::base64_encode(options_.user + ":" + options_.password))) return true;
-  return std::ranges::any_of(sessions_, [&request](const auto& session) { return redfish::is_same_secret(request.headers.get("X-Auth-Token"), session.second); });
+  if (redfish::is_same_secret(request.headers.get("Authorization"),
+                              "Basic " + runtime::base64_encode(options_.user + ":" + options_.password))) {
+    return true;
+  }
+  return std::ranges::any_of(
+      sessions_, [&request](const auto& session) { return redfish::is_same_secret(request.headers.get("X-Auth-Token"), session.second); });
 }
 
 HttpResponse RedfishServer::log_in(const HttpRequest& request) {
-  if (redfish::text_in_body(request, "UserName") != options_.user || !redfish::is_same_secret(redfish::text_in_body(request, "Password"), options_.password)) return redfish::unauthorized();
+  if (redfish::text_in_body(request, "UserName") != options_.user ||
+      !redfish::is_same_secret(redfish::text_in_body(request, "Password"), options_.password)) {
+    return redfish::unauthorized();
+  }
   if (sessions_.size() == redfish::sessions_max) sessions_.erase(sessions_.begin());
   const std::string path = redfish::session_path(++session_count_);
   sessions_[session_count_] = runtime::to_hex(runtime::hmac_sha256(options_.password, path));
@@ -132,7 +161,10 @@ HttpResponse RedfishServer::log_in(const HttpRequest& request) {
 }
 
 HttpResponse RedfishServer::respond_sessions(const HttpRequest& request, const std::string& path) {
-  if (path == redfish::session_service) return redfish::readable(request, redfish::resource(path, "SessionService", {{"ServiceEnabled", true}, {"Sessions", redfish::link(redfish::all_sessions)}}));
+  if (path == redfish::session_service) {
+    return redfish::readable(
+        request, redfish::resource(path, "SessionService", {{"ServiceEnabled", true}, {"Sessions", redfish::link(redfish::all_sessions)}}));
+  }
   if (path == redfish::all_sessions) {
     Json members = Json::array();
     for (const auto& [number, token] : sessions_) members.push_back(redfish::link(redfish::session_path(number)));
@@ -155,13 +187,17 @@ Task<HttpResponse> RedfishServer::list_systems() {
 
 Task<HttpResponse> RedfishServer::respond_system(const HttpRequest& request, std::string below_systems) {
   const std::string name = below_systems.substr(0, below_systems.find('/')), action = below_systems.substr(name.size());
-  if (name.empty() || name != runtime::percent_encode(name) || (!action.empty() && action != redfish::reset_action)) co_return redfish::missing();
+  if (name.empty() || name != runtime::percent_encode(name) || (!action.empty() && action != redfish::reset_action)) {
+    co_return redfish::missing();
+  }
   const auto machine = co_await machines_.get(name);
   if (!machine) co_return redfish::failure(machine.error());
   if (action.empty()) co_return redfish::readable(request, redfish::computer_system(machine.value()));
   if (request.method != "POST") co_return redfish::allows_only("POST");
   const std::string type = redfish::text_in_body(request, "ResetType");
-  if (std::ranges::count(redfish::reset_types, type) == 0) co_return redfish::failure(400, "ActionParameterNotSupported", "expected a ResetType out of " + Json(redfish::reset_types).dump());
+  if (std::ranges::count(redfish::reset_types, type) == 0) {
+    co_return redfish::failure(400, "ActionParameterNotSupported", "expected a ResetType out of " + Json(redfish::reset_types).dump());
+  }
   const auto done = co_await reset(machine.value(), type);
   options_.on_reset(name, type, done);
   co_return done ? redfish::answer(204) : redfish::failure(done.error());
@@ -187,7 +223,10 @@ Task<Result<void>> RedfishServer::switch_off(std::string name) {
   for (const machines::Machine& machine : all) {
     if (machine.state == machines::MachineState::off) touched.insert(machine.spec.name);
   }
-  if (touched.size() > options_.switched_off_max) co_return runtime::Error(ErrorCode::forbidden, "the inventory's nodes_max allows one run to switch off only " + std::to_string(options_.switched_off_max) + " of the nodes");
+  if (touched.size() > options_.switched_off_max) {
+    co_return runtime::Error(ErrorCode::forbidden, "the inventory's nodes_max allows one run to switch off only " +
+                                                       std::to_string(options_.switched_off_max) + " of the nodes");
+  }
   switched_off_.insert(name);
   CO_TRY(co_await machines_.set_power(name, false));
   co_return runtime::success();

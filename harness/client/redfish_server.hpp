@@ -21,7 +21,8 @@ struct RedfishServerOptions {
 
 class RedfishServer {
  public:
-  RedfishServer(runtime::Runtime& runtime, RedfishServerOptions options) : options_(std::move(options)), machines_(runtime, options_.provider) {}
+  RedfishServer(runtime::Runtime& runtime, RedfishServerOptions options)
+      : options_(std::move(options)), machines_(runtime, options_.provider) {}
 
   /// For HttpServer.
   runtime::Task<void> handle(const runtime::HttpRequest& request, runtime::HttpResponder& responder);

@@ -6,7 +6,8 @@
 
 namespace skidpad::client {
 
-runtime::Task<void> serve_tunnel(runtime::Runtime& runtime, std::function<bool(const std::string&)> is_allowed, const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
+runtime::Task<void> serve_tunnel(runtime::Runtime& runtime, std::function<bool(const std::string&)> is_allowed,
+                                 const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
   const auto to = parse_url("http://" + request.target);
   std::string early;
   const auto client = responder.take_connection(early);

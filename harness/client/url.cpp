@@ -8,7 +8,9 @@ using runtime::Error;
 using runtime::ErrorCode;
 
 runtime::Result<Url> parse_url(std::string_view url) {
-  const auto wrong = [&](std::string_view what) { return Error(ErrorCode::invalid, "server \"" + std::string(url) + "\" " + std::string(what)); };
+  const auto wrong = [&](std::string_view what) {
+    return Error(ErrorCode::invalid, "server \"" + std::string(url) + "\" " + std::string(what));
+  };
   Url parts;
   std::string_view rest = url;
   if (rest.starts_with("https://")) {

@@ -31,7 +31,12 @@ TEST(Url, GivesItsParts) {
 }
 
 TEST(Url, IsRefusedWithTheCause) {
-  for (const auto& [url, says] : {std::pair{"10.0.0.1:6443", "neither https:// nor http://"}, {"https://", "no host"}, {"https://:6443", "no host"}, {"https://a:b", "no valid port"}, {"https://a:0", "no valid port"}, {"https://a:70000", "no valid port"}}) {
+  for (const auto& [url, says] : {std::pair{"10.0.0.1:6443", "neither https:// nor http://"},
+                                  {"https://", "no host"},
+                                  {"https://:6443", "no host"},
+                                  {"https://a:b", "no valid port"},
+                                  {"https://a:0", "no valid port"},
+                                  {"https://a:70000", "no valid port"}}) {
     const auto parts = parse_url(url);
     ASSERT_FALSE(parts) << url;
     EXPECT_NE(parts.error().message.find(says), std::string::npos) << parts.error().message;

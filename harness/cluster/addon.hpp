@@ -74,11 +74,12 @@ struct Addon {
   std::string_view layer = "";
   Duty duty = Duty::none;
 
-  /// In a scenario: its key under `controllers`, and the process that a fault can name. It is the program's with _ for -; "" = no scenario speaks of it.
+  /// In a scenario: its key under `controllers`, and the process that a fault can name. It is the program's with _ for -; "" = no scenario
+  /// speaks of it.
   std::string_view word = "";
   /// Every control plane that hosts itself has it, and no other: it is no key under `controllers`.
   bool self_hosted_only = false;
-  std::string_view about = "";           ///< for the reference of the language
+  std::string_view about = "";  ///< for the reference of the language
   std::vector<language::Key> keys = {};  ///< its settings. `enabled: false` is as if it were not named
 
   /// What it tells by Events, by their reasons, so that a fault can wait for it; and as whom, if not under its program's name.

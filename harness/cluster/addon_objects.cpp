@@ -28,7 +28,10 @@ Json pod_field(const char* name, const char* path) { return {{"name", name}, {"v
 
 std::vector<Json> controller_objects(const ClusterPlan& plan, ControllerPods pods) {
   const std::string role_name = "skidpad:" + pods.name;
-  Json role = {{"apiVersion", std::string(rbac_group) + "/v1"}, {"kind", "ClusterRole"}, {"metadata", {{"name", role_name}}}, {"rules", std::move(pods.rules)}};
+  Json role = {{"apiVersion", std::string(rbac_group) + "/v1"},
+               {"kind", "ClusterRole"},
+               {"metadata", {{"name", role_name}}},
+               {"rules", std::move(pods.rules)}};
   Json files = file_object(plan, pods);
   Json container = {{"name", pods.name},
                     {"image", pods.image},
@@ -52,7 +55,10 @@ std::vector<Json> controller_objects(const ClusterPlan& plan, ControllerPods pod
     binding["kind"] = "RoleBinding";
     binding["roleRef"]["kind"] = "Role";
     binding["metadata"]["namespace"] = "kube-system";
-    objects.push_back({{"apiVersion", binding["apiVersion"]}, {"kind", "Role"}, {"metadata", binding["metadata"]}, {"rules", std::move(pods.own_namespace_rules)}});
+    objects.push_back({{"apiVersion", binding["apiVersion"]},
+                       {"kind", "Role"},
+                       {"metadata", binding["metadata"]},
+                       {"rules", std::move(pods.own_namespace_rules)}});
     objects.push_back(std::move(binding));
   }
   objects.push_back(std::move(files));
@@ -95,30 +101,33 @@ Json service_account_binding(const std::string& name, const std::string& role) {
 
 std::string in_cluster_kubeconfig(const ClusterPlan& plan) {
   const std::string server = "https://127.0.0.1:" + std::to_string(plan.balancer_port);
-  const Json config = {{"apiVersion", "v1"},
-                       {"kind", "Config"},
-                       {"clusters", Json::array({{{"name", "default"}, {"cluster", {{"server", server}, {"certificate-authority", "ca.crt"}}}}})},
-                       {"users", Json::array({{{"name", "default"}, {"user", {{"tokenFile", "token"}}}}})},
-                       {"contexts", Json::array({{{"name", "default"}, {"context", {{"cluster", "default"}, {"user", "default"}}}}})},
-                       {"current-context", "default"}};
+  const Json config = {
+      {"apiVersion", "v1"},
+      {"kind", "Config"},
+      {"clusters", Json::array({{{"name", "default"}, {"cluster", {{"server", server}, {"certificate-authority", "ca.crt"}}}}})},
+      {"users", Json::array({{{"name", "default"}, {"user", {{"tokenFile", "token"}}}}})},
+      {"contexts", Json::array({{{"name", "default"}, {"context", {{"cluster", "default"}, {"user", "default"}}}}})},
+      {"current-context", "default"}};
   return config.dump();
 }
 
 Json credentials_volume(Json source) {
   return {{"name", "config"},
           {"projected",
-           {{"sources", Json::array({std::move(source),
-                                     {{"serviceAccountToken", {{"path", "token"}, {"expirationSeconds", 3607}}}},
-                                     {{"configMap",
-                                       {{"name", "kube-root-ca.crt"}, {"items", Json::array({{{"key", "ca.crt"}, {"path", "ca.crt"}}})}}}}})}}}};
+           {{"sources",
+             Json::array(
+                 {std::move(source),
+                  {{"serviceAccountToken", {{"path", "token"}, {"expirationSeconds", 3607}}}},
+                  {{"configMap", {{"name", "kube-root-ca.crt"}, {"items", Json::array({{{"key", "ca.crt"}, {"path", "ca.crt"}}})}}}}})}}}};
 }
 
 Json control_plane_pod(const ClusterPlan& plan, const std::string& app, std::size_t replicas, Json container) {
-  Json pod = {{"priorityClassName", "system-cluster-critical"},
-              {"tolerations", Json::array({{{"key", "node-role.kubernetes.io/control-plane"}, {"operator", "Exists"}, {"effect", "NoSchedule"}}})},
-              {"nodeSelector", {{"node-role.kubernetes.io/control-plane", ""}}},
-              {"containers", Json::array({std::move(container)})},
-              {"automountServiceAccountToken", false}};
+  Json pod = {
+      {"priorityClassName", "system-cluster-critical"},
+      {"tolerations", Json::array({{{"key", "node-role.kubernetes.io/control-plane"}, {"operator", "Exists"}, {"effect", "NoSchedule"}}})},
+      {"nodeSelector", {{"node-role.kubernetes.io/control-plane", ""}}},
+      {"containers", Json::array({std::move(container)})},
+      {"automountServiceAccountToken", false}};
   if (replicas > 1 && replicas < plan.control_plane_nodes().size()) {
     // Not a wish but a demand: at the start the first node is the only one for a moment, and would get all.
     const Json term = {{"topologyKey", "kubernetes.io/hostname"}, {"labelSelector", {{"matchLabels", {{"app", app}}}}}};

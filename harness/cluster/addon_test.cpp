@@ -14,7 +14,9 @@ namespace {
 // A forgotten line in addons.cpp is no error for the linker: the controller would just never run.
 TEST(Addons, AreAllThatLieInTheFoldersOfControllers) {
   std::size_t described = 0;
-  for (const auto& folder : std::filesystem::directory_iterator(SKIDPAD_SOURCE_DIR "/controllers")) described += std::filesystem::exists(folder.path() / "addon.cpp") ? 1 : 0;
+  for (const auto& folder : std::filesystem::directory_iterator(SKIDPAD_SOURCE_DIR "/controllers")) {
+    described += std::filesystem::exists(folder.path() / "addon.cpp") ? 1 : 0;
+  }
   EXPECT_EQ(addons().size(), described + 1);  // and the user's own
   std::set<std::string_view> programs, images;
   for (const Addon* addon : addons()) {

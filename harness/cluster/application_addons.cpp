@@ -34,7 +34,10 @@ std::vector<Json> default_storage_objects(const ClusterSpec& spec, const Cluster
   pods.own_namespace_rules = Json::array({access_rule({"coordination.k8s.io"}, {"leases"}, {"get", "create", "update"})});
   std::vector<Json> objects = controller_objects(plan, std::move(pods));
   // The provisioner attaches its volumes itself, so a real controller-manager must not.
-  objects.push_back({{"apiVersion", "storage.k8s.io/v1"}, {"kind", "CSIDriver"}, {"metadata", {{"name", client::volume_driver}}}, {"spec", {{"attachRequired", false}}}});
+  objects.push_back({{"apiVersion", "storage.k8s.io/v1"},
+                     {"kind", "CSIDriver"},
+                     {"metadata", {{"name", client::volume_driver}}},
+                     {"spec", {{"attachRequired", false}}}});
   objects.push_back({{"apiVersion", "storage.k8s.io/v1"},
                      {"kind", "StorageClass"},
                      {"metadata", {{"name", "standard"}, {"annotations", {{"storageclass.kubernetes.io/is-default-class", "true"}}}}},
@@ -43,12 +46,15 @@ std::vector<Json> default_storage_objects(const ClusterSpec& spec, const Cluster
   return objects;
 }
 
-Json dns_ports(const char* key) { return Json::array({{{"name", "dns"}, {key, 53}, {"protocol", "UDP"}}, {{"name", "dns-tcp"}, {key, 53}, {"protocol", "TCP"}}}); }
+Json dns_ports(const char* key) {
+  return Json::array({{{"name", "dns"}, {key, 53}, {"protocol", "UDP"}}, {{"name", "dns-tcp"}, {key, 53}, {"protocol", "TCP"}}});
+}
 
 std::vector<Json> coredns_objects(const ClusterSpec& spec, const ClusterPlan& plan) {
   ControllerPods pods = application_addon_pods("coredns", spec.dns_replicas);
   pods.command.push_back("--bind-address=$(POD_IP)");
-  pods.rules = {access_rule({""}, {"services"}, {"list", "watch"}), access_rule({"discovery.k8s.io"}, {"endpointslices"}, {"list", "watch"})};
+  pods.rules = {access_rule({""}, {"services"}, {"list", "watch"}),
+                access_rule({"discovery.k8s.io"}, {"endpointslices"}, {"list", "watch"})};
   std::vector<Json> objects = controller_objects(plan, std::move(pods));
   const Json labels = {{"k8s-app", "kube-dns"}};
   Json& servers = objects.back();
@@ -83,7 +89,9 @@ Json application_addon_images(const ClusterSpec& spec) {
   Json images = Json::object();
   if (!spec.for_applications) return images;
   const std::string folder = runtime::parent_path(spec.components.at("kubelet").executable);  // which is always ours
-  for (const char* program : {"coredns", "volume-provisioner"}) images[application_addon_image(program)]["executable"] = folder + "/" + program;
+  for (const char* program : {"coredns", "volume-provisioner"}) {
+    images[application_addon_image(program)]["executable"] = folder + "/" + program;
+  }
   return images;
 }
 

@@ -1,5 +1,6 @@
 /// @file application_addons.hpp
-/// What users' pods expect of a local cluster: a default storage class, and DNS at a cluster IP. Only where ClusterSpec::for_applications asks for it.
+/// What users' pods expect of a local cluster: a default storage class, and DNS at a cluster IP. Only where ClusterSpec::for_applications
+/// asks for it.
 #pragma once
 
 #include "harness/cluster/cluster_plan.hpp"

@@ -57,7 +57,8 @@ Task<Result<void>> remove_if_marked(KubernetesClient& api, std::string path, std
 
 std::vector<std::string> state_paths(const Addon& addon) {
   const std::string name(addon.program);
-  return {"/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + name, "/api/v1/namespaces/kube-system/configmaps/" + name + "-state"};
+  return {"/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + name,
+          "/api/v1/namespaces/kube-system/configmaps/" + name + "-state"};
 }
 
 Task<Result<client::ObjectList>> pods_of_app(KubernetesClient& api, const std::string& app) {
@@ -73,7 +74,10 @@ Task<Result<Json>> additions_of(KubernetesClient& api, const std::vector<Json>& 
   for (const Json& object : objects) {
     const std::string name = client::name_of(object);
     CO_TRY(const bool is_there, co_await is_in_api(api, path_in_api(object)));
-    if (is_there) co_return Error(ErrorCode::already_exists, "the cluster already has the " + text_at(object, {"kind"}) + " " + name + ", but not its controller; remove it, or install the controller yourself");
+    if (is_there) {
+      co_return Error(ErrorCode::already_exists, "the cluster already has the " + text_at(object, {"kind"}) + " " + name +
+                                                     ", but not its controller; remove it, or install the controller yourself");
+    }
     additions[has_pods(object) ? "workloads" : "others"].push_back(path_in_api(object));
     const Addon* addon = has_pods(object) ? find_addon(name) : nullptr;
     if (addon == nullptr) continue;
@@ -99,7 +103,8 @@ Task<std::string> trouble_of_workload(KubernetesClient& api, const Json& workloa
   co_return std::ssize(pods.value().items) >= wanted ? "" : "its pods were not created";
 }
 
-/// A controller numbers its Events by its state. Without that state, the next one would take them for its own, and not report the same again.
+/// A controller numbers its Events by its state. Without that state, the next one would take them for its own, and not report the same
+/// again.
 Task<Result<void>> remove_events(KubernetesClient& api, std::string controller, std::string since) {
   client::ListOptions options;
   options.namespace_name = "default";
@@ -114,7 +119,8 @@ Task<Result<void>> remove_events(KubernetesClient& api, std::string controller, 
 /// The run's own have been deleted by now, so these are somebody else's.
 Task<Result<bool>> has_objects(KubernetesClient& api, const Json& definition) {
   const Json& spec = runtime::find(definition, {"spec"});
-  const std::string path = "/apis/" + text_at(spec, {"group"}) + "/" + text_at(list_at(spec, {"versions"}).at(0), {"name"}) + "/" + text_at(spec, {"names", "plural"});
+  const std::string path = "/apis/" + text_at(spec, {"group"}) + "/" + text_at(list_at(spec, {"versions"}).at(0), {"name"}) + "/" +
+                           text_at(spec, {"names", "plural"});
   CO_TRY(const std::string text, co_await api.raw("GET", path));
   CO_TRY(const Json objects, runtime::parse_json(text));
   const Json& items = list_at(objects, {"items"});
@@ -140,9 +146,15 @@ Task<Result<void>> remove_definitions(KubernetesClient& api, std::string_view gr
 }  // namespace
 
 std::string why_not_installed(const Addon& addon, const ExistingCluster& cluster) {
-  if (addon.objects == nullptr || addon.main == nullptr || addon.needs == AddonNeed::assembled_cluster) return "it runs only on the drivers sim and process";
-  if (addon.duty == Duty::upgrades_cluster && !cluster.is_disposable) return "skidpad cannot undo an upgrade, so it installs this one only in a new kind cluster";
-  if (addon.needs == AddonNeed::new_machines && !cluster.makes_machines) return "it changes machines, which needs a new kind cluster or `machines` in the inventory";
+  if (addon.objects == nullptr || addon.main == nullptr || addon.needs == AddonNeed::assembled_cluster) {
+    return "it runs only on the drivers sim and process";
+  }
+  if (addon.duty == Duty::upgrades_cluster && !cluster.is_disposable) {
+    return "skidpad cannot undo an upgrade, so it installs this one only in a new kind cluster";
+  }
+  if (addon.needs == AddonNeed::new_machines && !cluster.makes_machines) {
+    return "it changes machines, which needs a new kind cluster or `machines` in the inventory";
+  }
   if (!cluster.installs_controllers()) return "skidpad installs it if the inventory has a `controller_image`";
   if (addon.needs != AddonNeed::api && cluster.spec.provider_token.empty()) return "it needs access to the nodes";
   return "";
@@ -157,9 +169,14 @@ std::vector<Json> objects_to_install(const ExistingCluster& cluster, const Clust
   std::vector<Json> objects;
   for (const Addon* addon : addons()) {
     const auto settings = wanted.controllers.find(addon->key());
-    if (settings == wanted.controllers.end() || cluster.spec.controllers.contains(addon->key()) || !why_not_installed(*addon, cluster).empty()) continue;
+    if (settings == wanted.controllers.end() || cluster.spec.controllers.contains(addon->key()) ||
+        !why_not_installed(*addon, cluster).empty()) {
+      continue;
+    }
     if (addon->duty == Duty::upgrades_cluster) std::ranges::move(release_objects(wanted), std::back_inserter(objects));
-    std::ranges::move(portable_objects(*addon, AddonSite{wanted, cluster.assets.plan, settings->second, worker, etcd}, cluster.controller_image), std::back_inserter(objects));
+    std::ranges::move(
+        portable_objects(*addon, AddonSite{wanted, cluster.assets.plan, settings->second, worker, etcd}, cluster.controller_image),
+        std::back_inserter(objects));
   }
   return objects;
 }

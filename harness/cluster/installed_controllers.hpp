@@ -1,6 +1,7 @@
 /// @file installed_controllers.hpp
 /// Bundled controllers in an existing cluster, for the time of one run.
-/// Promise: what will be created is first noted on the run's Namespace, so that it is also removed after a killed run. What was there before is neither changed nor removed.
+/// Promise: what will be created is first noted on the run's Namespace, so that it is also removed after a killed run. What was there
+/// before is neither changed nor removed.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
@@ -16,9 +17,11 @@ std::string why_not_installed(const Addon& addon, const ExistingCluster& cluster
 std::vector<Json> objects_to_install(const ExistingCluster& cluster, const ClusterSpec& wanted);
 
 /// Returns when their pods are Ready.
-runtime::Task<runtime::Result<void>> install_controllers(client::KubernetesClient& api, std::string run_namespace, std::vector<Json> objects);
+runtime::Task<runtime::Result<void>> install_controllers(client::KubernetesClient& api, std::string run_namespace,
+                                                         std::vector<Json> objects);
 
-/// Removes them with their Leases, their state, their Events and the CustomResourceDefinitions that they brought, unless those are in use. Fails while their pods are still ending; call it again.
+/// Removes them with their Leases, their state, their Events and the CustomResourceDefinitions that they brought, unless those are in use.
+/// Fails while their pods are still ending; call it again.
 runtime::Task<runtime::Result<void>> uninstall_controllers(client::KubernetesClient& api, Json run_namespace);
 
 }  // namespace skidpad::cluster

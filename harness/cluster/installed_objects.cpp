@@ -32,7 +32,9 @@ struct LiveObject {
 };
 using LiveObjects = std::vector<LiveObject>;
 
-bool has_claim_templates(const Json& object) { return text_at(object, {"kind"}) == "StatefulSet" && !list_at(object, {"spec", "volumeClaimTemplates"}).empty(); }
+bool has_claim_templates(const Json& object) {
+  return text_at(object, {"kind"}) == "StatefulSet" && !list_at(object, {"spec", "volumeClaimTemplates"}).empty();
+}
 bool runs_pods(const LiveObject& live) { return live.path.starts_with("/apis/apps/") || live.path.starts_with("/apis/batch/"); }
 bool is_admission(const LiveObject& live) { return live.path.starts_with("/apis/admissionregistration.k8s.io/"); }
 bool is_definition(const LiveObject& live) { return live.path.starts_with("/apis/apiextensions.k8s.io/"); }
@@ -43,12 +45,14 @@ client::ResourceType type_defined_by(const Json& definition) {
   for (const Json& one : list_at(definition, {"spec", "versions"})) {
     if (runtime::bool_at(one, {"served"}) && (version.empty() || runtime::bool_at(one, {"storage"}))) version = text_at(one, {"name"});
   }
-  return {text_at(definition, {"spec", "group"}), version, text_at(definition, {"spec", "names", "plural"}), text_at(definition, {"spec", "names", "kind"}), client::Scope::namespaced};
+  return {text_at(definition, {"spec", "group"}), version, text_at(definition, {"spec", "names", "plural"}),
+          text_at(definition, {"spec", "names", "kind"}), client::Scope::namespaced};
 }
 
 std::string in_words(const LiveObject& live) {
   const Json& finalizers = list_at(live.object, {"metadata", "finalizers"});
-  return text_at(live.object, {"kind"}) + " " + client::key_of(live.object) + (finalizers.empty() ? "" : " with the finalizers " + finalizers.dump());
+  return text_at(live.object, {"kind"}) + " " + client::key_of(live.object) +
+         (finalizers.empty() ? "" : " with the finalizers " + finalizers.dump());
 }
 
 class Removal {
@@ -129,7 +133,8 @@ class Removal {
       CO_TRY(co_await remove_instances());
     }
     // A StatefulSet would make its claims again.
-    const bool has_claims = std::erase_if(objects, [](const LiveObject& live) { return !client::annotation(live.object, claim_mark).empty(); }) > 0;
+    const bool has_claims =
+        std::erase_if(objects, [](const LiveObject& live) { return !client::annotation(live.object, claim_mark).empty(); }) > 0;
     CO_TRY(co_await remove(std::exchange(objects, LiveObjects())));
     if (!has_claims) co_return runtime::success();
     CO_TRY(co_await find_noted(note, objects));
@@ -142,7 +147,9 @@ class Removal {
     for (const client::ResourceType& type : own_types_) {
       const auto listed = co_await read(type.path(""));
       if (!listed) continue;  // then its definition stays, and is reported
-      for (const Json& object : list_at(listed.value(), {"items"})) instances.push_back({type.path(client::namespace_of(object), client::name_of(object)), object});
+      for (const Json& object : list_at(listed.value(), {"items"})) {
+        instances.push_back({type.path(client::namespace_of(object), client::name_of(object)), object});
+      }
     }
     co_return co_await remove(std::move(instances));
   }
@@ -150,7 +157,8 @@ class Removal {
   /// Whether it is one of an operator that the run has installed, and that will never come back.
   bool is_own_finalizer(const LiveObject& live, const std::string& finalizer) const {
     return std::ranges::any_of(own_types_, [&](const client::ResourceType& type) {
-      return finalizer.find(type.group) != std::string::npos || (live.path.starts_with("/apis/" + type.group + "/") && text_at(live.object, {"kind"}) == type.kind);
+      return finalizer.find(type.group) != std::string::npos ||
+             (live.path.starts_with("/apis/" + type.group + "/") && text_at(live.object, {"kind"}) == type.kind);
     });
   }
 
@@ -169,7 +177,10 @@ class Removal {
   Task<Result<bool>> advance(LiveObject& live, bool is_overdue) {
     const std::string uid = client::uid_of(live.object);
     if (!client::is_deleting(live.object)) {
-      const Json options = {{"apiVersion", "v1"}, {"kind", "DeleteOptions"}, {"preconditions", {{"uid", uid}}}, {"propagationPolicy", runs_pods(live) ? "Foreground" : "Background"}};
+      const Json options = {{"apiVersion", "v1"},
+                            {"kind", "DeleteOptions"},
+                            {"preconditions", {{"uid", uid}}},
+                            {"propagationPolicy", runs_pods(live) ? "Foreground" : "Background"}};
       const auto answer = co_await api_.raw("DELETE", live.path, options.dump());
       if (answer) deleted_.insert(uid);
     } else if (is_overdue) {
@@ -200,11 +211,15 @@ class Removal {
     const auto volumes = co_await read(client::types::persistent_volumes.path(""));  // not every user may
     const Json listed = volumes ? volumes.value() : Json();
     for (const Json& volume : list_at(listed, {"items"})) {
-      const bool was_ours = deleted_.contains(text_at(volume, {"spec", "claimRef", "uid"})) || own_namespaces_.contains(text_at(volume, {"spec", "claimRef", "namespace"}));
-      if (was_ours && text_at(volume, {"spec", "persistentVolumeReclaimPolicy"}) == "Retain") left.insert("PersistentVolume " + client::name_of(volume) + " with the reclaim policy Retain");
+      const bool was_ours = deleted_.contains(text_at(volume, {"spec", "claimRef", "uid"})) ||
+                            own_namespaces_.contains(text_at(volume, {"spec", "claimRef", "namespace"}));
+      if (was_ours && text_at(volume, {"spec", "persistentVolumeReclaimPolicy"}) == "Retain") {
+        left.insert("PersistentVolume " + client::name_of(volume) + " with the reclaim policy Retain");
+      }
     }
     if (left.empty()) co_return runtime::success();
-    co_return runtime::Error(ErrorCode::invalid, "installed and not removed: " + runtime::joined(std::vector(left.begin(), left.end()), ", "));
+    co_return runtime::Error(ErrorCode::invalid,
+                             "installed and not removed: " + runtime::joined(std::vector(left.begin(), left.end()), ", "));
   }
 
   KubernetesClient& api_;
@@ -221,14 +236,21 @@ class Removal {
 void mark_as_installed(Json& object, const std::string& run_namespace) {
   object["metadata"]["annotations"][uninstalling::mark] = run_namespace;
   if (!uninstalling::has_claim_templates(object)) return;
-  for (Json& claim : object["spec"]["volumeClaimTemplates"]) claim["metadata"]["annotations"].update({{uninstalling::mark, run_namespace}, {uninstalling::claim_mark, client::name_of(object)}});
+  for (Json& claim : object["spec"]["volumeClaimTemplates"]) {
+    claim["metadata"]["annotations"].update({{uninstalling::mark, run_namespace}, {uninstalling::claim_mark, client::name_of(object)}});
+  }
 }
 
-bool is_installed_by(const Json& object, const std::string& run_namespace) { return client::annotation(object, uninstalling::mark) == run_namespace; }
+bool is_installed_by(const Json& object, const std::string& run_namespace) {
+  return client::annotation(object, uninstalling::mark) == run_namespace;
+}
 
 void InstallNote::add(const client::ResourceType& type, const Json& object) {
   names_[type.path(client::namespace_of(object))].push_back(client::name_of(object));
-  if (uninstalling::has_claim_templates(object)) names_[client::types::persistent_volume_claims.path(client::namespace_of(object))].push_back(uninstalling::claims_of + client::name_of(object));
+  if (uninstalling::has_claim_templates(object)) {
+    names_[client::types::persistent_volume_claims.path(client::namespace_of(object))].push_back(uninstalling::claims_of +
+                                                                                                 client::name_of(object));
+  }
 }
 
 void InstallNote::add_unmarked(const client::ResourceType& type, const Json& object) {
@@ -236,7 +258,8 @@ void InstallNote::add_unmarked(const client::ResourceType& type, const Json& obj
   names_[type.path(client::namespace_of(object))].back() = uninstalling::unmarked + client::name_of(object);
 }
 
-runtime::Task<runtime::Result<void>> InstallNote::write_down(client::KubernetesClient& api, std::string run_namespace, runtime::Duration time) const {
+runtime::Task<runtime::Result<void>> InstallNote::write_down(client::KubernetesClient& api, std::string run_namespace,
+                                                             runtime::Duration time) const {
   if (names_.empty()) co_return runtime::success();
   const std::string digits = std::to_string(time.count());
   Json patch;
@@ -249,7 +272,10 @@ runtime::Task<runtime::Result<void>> InstallNote::write_down(client::KubernetesC
 runtime::Task<runtime::Result<void>> remove_installed(client::KubernetesClient& api, Json run_namespace, std::vector<std::string>& undone) {
   uninstalling::Removal removal(api, run_namespace);
   const auto removed = co_await removal.remove_all();
-  if (removal.deleted_count() > 0) undone.push_back("installation of " + std::to_string(removal.deleted_count()) + (removal.deleted_count() == 1 ? " object" : " objects"));
+  if (removal.deleted_count() > 0) {
+    undone.push_back("installation of " + std::to_string(removal.deleted_count()) +
+                     (removal.deleted_count() == 1 ? " object" : " objects"));
+  }
   co_return removed;
 }
 

@@ -1,7 +1,8 @@
 /// @file installed_objects.hpp
 /// The user's objects in an existing cluster, for the time of one run.
-/// Promise: each is noted on the run's Namespace before it is created, so that it is also removed after a killed run. Only what bears the run's mark, or
-/// was absent when it was noted for Helm, is deleted, with the contents of such a Namespace and the instances of such a CustomResourceDefinition.
+/// Promise: each is noted on the run's Namespace before it is created, so that it is also removed after a killed run. Only what bears the
+/// run's mark, or was absent when it was noted for Helm, is deleted, with the contents of such a Namespace and the instances of such a
+/// CustomResourceDefinition.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"

@@ -27,14 +27,17 @@ constexpr RemovedApi removed_apis[] = {
 };
 /// Newest patches of minor versions of Kubernetes 1, for releases that ours stand for.
 constexpr std::pair<int, int> newest_patches[] = {{31, 14}, {32, 13}, {33, 13}, {34, 13}, {35, 12}, {36, 8}, {37, 4}};
-/// The first minor version that can behave as the one before, and says so. 1.31 has the flag --emulated-version and takes only its own version.
+/// The first minor version that can behave as the one before, and says so. 1.31 has the flag --emulated-version and takes only its own
+/// version.
 constexpr int emulates_since = 33;
 
 /// Shorter than what a component may say of itself: a scenario names no builds.
 bool is_release(std::string_view text) {
   const auto version = parse_version(text);
-  return version && text == "v" + std::to_string(version.value().major) + "." + std::to_string(version.value().minor) + "." + std::to_string(version.value().patch) && version.value().major < 100 &&
-         version.value().minor < 1000 && version.value().patch < 1000;
+  return version &&
+         text == "v" + std::to_string(version.value().major) + "." + std::to_string(version.value().minor) + "." +
+                     std::to_string(version.value().patch) &&
+         version.value().major < 100 && version.value().minor < 1000 && version.value().patch < 1000;
 }
 
 Json removed_by(const ComponentVersion& version) {
@@ -45,7 +48,8 @@ Json removed_by(const ComponentVersion& version) {
   return removed;
 }
 
-Json release_object(const std::string& version, Json images, std::optional<ReleaseFlaw> flaw, std::vector<std::string> etcd, const Json& contents = Json::object()) {
+Json release_object(const std::string& version, Json images, std::optional<ReleaseFlaw> flaw, std::vector<std::string> etcd,
+                    const Json& contents = Json::object()) {
   const auto numbers = parse_version(version);
   Json release = {{"version", version},
                   {"channel", "stable"},
@@ -70,9 +74,13 @@ Json entry_of_ours(const ClusterSpec& spec, const std::string& component, const 
   Json entry = {{"executable", ours == spec.components.end() ? component : ours->second.executable}};
   entry["environment"][runtime::release_variable] = release.version;
   if (!release.flaw || component != "kube-apiserver") return entry;
-  if (release.flaw == ReleaseFlaw::ends_at_start) entry["arguments"] = Json::array({"--no-longer-known=true"});
-  else if (release.flaw == ReleaseFlaw::wrong_checksum) entry["sha256"] = runtime::to_hex(runtime::sha256("what was published of " + release.version));
-  else entry["environment"][runtime::flaw_variable] = language::to_word(*release.flaw);
+  if (release.flaw == ReleaseFlaw::ends_at_start) {
+    entry["arguments"] = Json::array({"--no-longer-known=true"});
+  } else if (release.flaw == ReleaseFlaw::wrong_checksum) {
+    entry["sha256"] = runtime::to_hex(runtime::sha256("what was published of " + release.version));
+  } else {
+    entry["environment"][runtime::flaw_variable] = language::to_word(*release.flaw);
+  }
   return entry;
 }
 
@@ -92,9 +100,9 @@ language::TextRule release_rule() {
 }
 
 language::TextRule offered_release_rule() {
-  return {"^(v[0-9]{1,2}\\.[0-9]{1,3}\\.[0-9]{1,3}|next_patch|next_minor)$",
-          [](std::string_view text) { return text == next_patch || text == next_minor || is_release(text); },
-          "a release of Kubernetes, such as v1.33.12, or next_patch or next_minor"};
+  return {"^(v[0-9]{1,2}\\.[0-9]{1,3}\\.[0-9]{1,3}|next_patch|next_minor)$", [](std::string_view text) {
+    return text == next_patch || text == next_minor || is_release(text);
+  }, "a release of Kubernetes, such as v1.33.12, or next_patch or next_minor"};
 }
 
 std::optional<ReleaseFlaw> find_flaw(std::string_view word) {
@@ -153,7 +161,8 @@ Json release_images(const ClusterSpec& spec) {
   }
   if (spec.new_releases_from.empty()) return table;
   for (const std::string& component : components) {
-    const bool is_foreign = spec.new_releases_from != any_release && std::find(std::begin(built_components), std::end(built_components), component) != std::end(built_components);
+    const bool is_foreign = spec.new_releases_from != any_release &&
+                            std::find(std::begin(built_components), std::end(built_components), component) != std::end(built_components);
     Json& entry = table[released_image(component, "*")] = entry_of_ours(spec, component, {.version = "${TAG}"});
     if (is_foreign) entry = {{"executable", spec.new_releases_from + "/${TAG}/" + component}};
   }
@@ -166,7 +175,8 @@ std::vector<Json> release_objects(const ClusterSpec& spec) {
   for (const std::string& component : components) running[component] = image_of(spec, component);
   // Only a release that brings an etcd of its own has the cluster's members looked at.
   std::vector<std::string> etcd;
-  const bool is_etcd_upgraded = std::any_of(spec.releases.begin(), spec.releases.end(), [](const KubernetesRelease& release) { return !release.etcd.empty(); });
+  const bool is_etcd_upgraded =
+      std::any_of(spec.releases.begin(), spec.releases.end(), [](const KubernetesRelease& release) { return !release.etcd.empty(); });
   if (is_etcd_upgraded) etcd.push_back(plain_text(spec.version_of("etcd")));
   std::vector<Json> objects = {release_object(spec.release, std::move(running), std::nullopt, std::move(etcd))};
   for (const KubernetesRelease& release : spec.releases) {

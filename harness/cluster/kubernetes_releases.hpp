@@ -1,5 +1,6 @@
 /// @file kubernetes_releases.hpp
-/// The releases of Kubernetes that a cluster offers its version operator: their images on every node, and what the operator is told of them. Pure.
+/// The releases of Kubernetes that a cluster offers its version operator: their images on every node, and what the operator is told of
+/// them. Pure.
 #pragma once
 
 #include "harness/client/kubernetes/resource_type.hpp"
@@ -15,7 +16,8 @@ inline constexpr char cluster_version_name[] = "version";
 inline constexpr char upgrade_backup_directory[] = "/var/lib/etcd-backups";
 
 /// The components that a release consists of. Each is an image of its version.
-inline constexpr const char* released_components[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "kubelet"};
+inline constexpr const char* released_components[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy",
+                                                      "kubelet"};
 /// Those that a release has its own program of, wherever others built it.
 inline constexpr std::string_view built_components[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler"};
 /// "registry.k8s.io/kube-apiserver:v1.33.12"
@@ -39,7 +41,8 @@ std::string next_minor_after(const ComponentVersion& release);
 
 /// Image name -> executable, for those of spec.releases, and for any tag if others are to follow.
 Json release_images(const ClusterSpec& spec);
-/// One ConfigMap for each release, the one that runs at first among them, with the label `skidpad.dev/release: "true"` and the key release.json.
+/// One ConfigMap for each release, the one that runs at first among them, with the label `skidpad.dev/release: "true"` and the key
+/// release.json.
 std::vector<Json> release_objects(const ClusterSpec& spec);
 
 }  // namespace skidpad::cluster

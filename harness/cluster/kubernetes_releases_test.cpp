@@ -37,13 +37,16 @@ TEST(KubernetesReleases, OfOthersAreTheirPrograms) {
 }
 
 TEST(KubernetesReleases, AreFlawedInTheirApiServerAlone) {
-  const Json table = image_table(cluster_with({{.version = "v1.32.14", .flaw = ReleaseFlaw::ends_at_start}, {.version = "v1.32.15", .flaw = ReleaseFlaw::never_ready}, {.version = "v1.32.16", .flaw = ReleaseFlaw::wrong_checksum}}));
+  const Json table = image_table(cluster_with({{.version = "v1.32.14", .flaw = ReleaseFlaw::ends_at_start},
+                                               {.version = "v1.32.15", .flaw = ReleaseFlaw::never_ready},
+                                               {.version = "v1.32.16", .flaw = ReleaseFlaw::wrong_checksum}}));
   EXPECT_EQ(table["registry.k8s.io/kube-apiserver:v1.32.14"]["arguments"].size(), 1U);
   EXPECT_EQ(table["registry.k8s.io/kube-apiserver:v1.32.15"]["environment"][runtime::flaw_variable], "never_ready");
   EXPECT_EQ(table["registry.k8s.io/kube-apiserver:v1.32.16"]["sha256"].get<std::string>().size(), 64U);
   for (const char* version : {"v1.32.13", "v1.32.14", "v1.32.15", "v1.32.16"}) {
     const Json& sound = table[released_image("kube-scheduler", version)];
-    EXPECT_FALSE(sound.contains("sha256") || sound.contains("arguments") || sound["environment"].contains(runtime::flaw_variable)) << version;
+    EXPECT_FALSE(sound.contains("sha256") || sound.contains("arguments") || sound["environment"].contains(runtime::flaw_variable))
+        << version;
   }
 }
 
@@ -53,12 +56,8 @@ TEST(KubernetesReleases, AreGoneThroughOneMinorVersionAtATime) {
     const char* to;
     const char* refusal;
   } cases[] = {
-      {"v1.32.13", "v1.32.14", ""},
-      {"v1.32.13", "v1.33.0", ""},
-      {"v1.32.13", "v1.34.9", "skips v1.33"},
-      {"v1.33.12", "v1.32.13", "older"},
-      {"v1.32.13", "1.32.13", "the same"},
-      {"v1.32.13", "v2.0.0", "another major"},
+      {"v1.32.13", "v1.32.14", ""},      {"v1.32.13", "v1.33.0", ""},         {"v1.32.13", "v1.34.9", "skips v1.33"},
+      {"v1.33.12", "v1.32.13", "older"}, {"v1.32.13", "1.32.13", "the same"}, {"v1.32.13", "v2.0.0", "another major"},
   };
   for (const auto& each : cases) {
     const std::string refusal = refusal_between(parse_version(each.from).value(), parse_version(each.to).value());

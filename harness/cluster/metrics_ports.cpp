@@ -18,7 +18,11 @@ std::vector<Json> metrics_services(const std::vector<Json>& objects) {
     services.push_back({{"apiVersion", "v1"},
                         {"kind", "Service"},
                         {"metadata", {{"name", app + "-metrics"}, {"namespace", "kube-system"}, {"labels", {{metrics_label, app}}}}},
-                        {"spec", {{"type", "NodePort"}, {"externalTrafficPolicy", "Local"}, {"selector", {{"app", app}}}, {"ports", Json::array({{{"port", addon->metrics_port}}})}}}});
+                        {"spec",
+                         {{"type", "NodePort"},
+                          {"externalTrafficPolicy", "Local"},
+                          {"selector", {{"app", app}}},
+                          {"ports", Json::array({{{"port", addon->metrics_port}}})}}}});
   }
   return services;
 }
@@ -32,7 +36,8 @@ runtime::Task<std::map<std::string, std::uint16_t>> find_metrics_ports(client::K
   if (!services) co_return ports;
   for (const auto& service : services.value().items) {
     for (const Json& port : runtime::list_at(*service, {"spec", "ports"})) {
-      ports[runtime::text_at(client::labels_of(*service), {metrics_label})] = static_cast<std::uint16_t>(runtime::integer_at(port, {"nodePort"}));
+      ports[runtime::text_at(client::labels_of(*service), {metrics_label})] =
+          static_cast<std::uint16_t>(runtime::integer_at(port, {"nodePort"}));
     }
   }
   co_return ports;

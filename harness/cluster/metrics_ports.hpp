@@ -1,5 +1,6 @@
 /// @file metrics_ports.hpp
-/// Node ports for the metrics of the controllers that a run installs. The API server's proxy cannot show whether they stay up while the API is away.
+/// Node ports for the metrics of the controllers that a run installs. The API server's proxy cannot show whether they stay up while the API
+/// is away.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"

@@ -33,14 +33,18 @@ Json etcd_scale_policy_of(const language::Settings& settings) {
 
 std::vector<language::Key> etcd_scale_policy_keys() {
   const language::CountRule size{1, client::plane_size_max};
-  return {{"etcd_min", language::Need::optional, "etcd's scale policy: the fewest members; 1 when absent. Without any of its three keys there is no policy", size},
-          {"etcd_max", language::Need::optional, "the most members; 7 when absent. etcd ends at the largest odd number that this and its hosts allow", size},
-          {"etcd_increment", language::Need::optional, "so many machines are added before their members join, one by one; 1 when absent", size}};
+  return {{"etcd_min", language::Need::optional,
+           "etcd's scale policy: the fewest members; 1 when absent. Without any of its three keys there is no policy", size},
+          {"etcd_max", language::Need::optional,
+           "the most members; 7 when absent. etcd ends at the largest odd number that this and its hosts allow", size},
+          {"etcd_increment", language::Need::optional, "so many machines are added before their members join, one by one; 1 when absent",
+           size}};
 }
 
 Json topology_spec_of(const language::Settings& settings) {
   Json spec = {{"type", settings.text("to")}};
-  for (const auto& [key, field] : {std::pair("etcd", "etcd"), std::pair("control_plane", "controlPlane"), std::pair("workers", "workers")}) {
+  for (const auto& [key, field] :
+       {std::pair("etcd", "etcd"), std::pair("control_plane", "controlPlane"), std::pair("workers", "workers")}) {
     if (const auto count = settings.count(key)) spec[field] = *count;
   }
   if (Json policy = etcd_scale_policy_of(settings); !policy.is_null()) spec["etcdScalePolicy"] = std::move(policy);

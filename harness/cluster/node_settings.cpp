@@ -3,7 +3,9 @@
 namespace skidpad::cluster {
 namespace {
 
-std::string setting_of_taint(const Json& taint) { return "taint " + runtime::text_at(taint, {"key"}) + ":" + runtime::text_at(taint, {"effect"}); }
+std::string setting_of_taint(const Json& taint) {
+  return "taint " + runtime::text_at(taint, {"key"}) + ":" + runtime::text_at(taint, {"effect"});
+}
 
 void put_taint(Json& node, const std::string& setting, const SettingValue& value) {
   Json taints = Json::array();
@@ -38,7 +40,9 @@ void add_missing(std::vector<std::string>& lines, const char* sign, const NodeSe
 NodeSettings settings_of(const Json& node) {
   NodeSettings settings;
   if (runtime::bool_at(node, {"spec", "unschedulable"})) settings[cordon_setting] = "";
-  for (const Json& taint : runtime::list_at(node, {"spec", "taints"})) settings[setting_of_taint(taint)] = runtime::text_at(taint, {"value"});
+  for (const Json& taint : runtime::list_at(node, {"spec", "taints"})) {
+    settings[setting_of_taint(taint)] = runtime::text_at(taint, {"value"});
+  }
   for (const auto& [word, field] : {std::pair("label ", "labels"), std::pair("annotation ", "annotations")}) {
     for (const auto& entry : runtime::list_at(node, {"metadata", field}).items()) {
       if (entry.value().is_string()) settings[word + entry.key()] = entry.value().get<std::string>();

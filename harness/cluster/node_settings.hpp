@@ -1,6 +1,6 @@
 /// @file node_settings.hpp
-/// What an administrator sets on a Node, as a flat table: "cordon", "taint KEY:EFFECT", "label KEY" and "annotation KEY", each with its value.
-/// Promise: setting one changes no other, and nothing else of the Node.
+/// What an administrator sets on a Node, as a flat table: "cordon", "taint KEY:EFFECT", "label KEY" and "annotation KEY", each with its
+/// value. Promise: setting one changes no other, and nothing else of the Node.
 #pragma once
 
 #include <map>
@@ -23,7 +23,8 @@ SettingValue setting_of(const Json& node, const std::string& setting);
 /// @return  whether that changed the Node
 bool put_setting(Json& node, const std::string& setting, const SettingValue& value);
 
-/// "+ cordon", "- label zone=a". Leaves out what a cluster changes by itself: the taints of Kubernetes, and annotations other than skidpad's.
+/// "+ cordon", "- label zone=a". Leaves out what a cluster changes by itself: the taints of Kubernetes, and annotations other than
+/// skidpad's.
 std::vector<std::string> changed_settings(const NodeSettings& before, const NodeSettings& after);
 
 }  // namespace skidpad::cluster

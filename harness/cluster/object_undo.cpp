@@ -19,14 +19,16 @@ constexpr std::string_view undo_prefix = "undo.skidpad.dev/";
 Json json_of_value(const SettingValue& value) { return value ? Json(*value) : Json(); }
 
 Json removal_steps(const client::ResourceType& type, const std::string& namespace_name, const std::string& name) {
-  return {{"do", "delete"}, {"group", type.group}, {"version", type.version}, {"plural", type.plural}, {"namespace", namespace_name}, {"name", name}};
+  return {{"do", "delete"},        {"group", type.group},         {"version", type.version},
+          {"plural", type.plural}, {"namespace", namespace_name}, {"name", name}};
 }
 
 Task<Result<void>> annotate_run(KubernetesClient& api, const ExistingCluster* cluster, std::string title, Json value) {
   if (cluster == nullptr) co_return runtime::success();
   Json patch;
   patch["metadata"]["annotations"][std::string(undo_prefix) + runtime::to_hex(runtime::sha256(title)).substr(0, 16)] = std::move(value);
-  const auto patched = co_await api.patch(client::types::namespaces, "", cluster->run_namespace, client::PatchType::merge, std::move(patch));
+  const auto patched =
+      co_await api.patch(client::types::namespaces, "", cluster->run_namespace, client::PatchType::merge, std::move(patch));
   if (!patched) co_return runtime::wrap(patched.error(), "noting the undo of the " + title);
   co_return runtime::success();
 }
@@ -56,7 +58,9 @@ Task<Result<bool>> put_node_back(KubernetesClient& api, Json steps) {
     is_changed = false;
     if (client::uid_of(node) == text_at(steps, {"uid"})) return false;
     for (const auto& [setting, value] : settings_of(former)) {
-      if (!setting_of(node, setting) && !setting.starts_with("taint node.kubernetes.io/")) is_changed = put_setting(node, setting, value) || is_changed;
+      if (!setting_of(node, setting) && !setting.starts_with("taint node.kubernetes.io/")) {
+        is_changed = put_setting(node, setting, value) || is_changed;
+      }
     }
     return is_changed;
   };
@@ -69,12 +73,15 @@ Task<Result<bool>> put_node_back(KubernetesClient& api, Json steps) {
 }
 
 Task<Result<bool>> delete_if_ours(KubernetesClient& api, Json steps) {
-  const client::ResourceType type(text_at(steps, {"group"}), text_at(steps, {"version"}), text_at(steps, {"plural"}), "", client::Scope::namespaced);
+  const client::ResourceType type(text_at(steps, {"group"}), text_at(steps, {"version"}), text_at(steps, {"plural"}), "",
+                                  client::Scope::namespaced);
   const std::string namespace_name = text_at(steps, {"namespace"}), name = text_at(steps, {"name"});
   auto object = co_await api.get(type, namespace_name, name);
   if (object) {
-    const bool has_failed = client::uid_of(object.value()) == text_at(steps, {"uid"}) && runtime::integer_at(object.value(), {"spec", "activeDeadlineSeconds"}) == 1;
-    const bool is_created = steps.contains("owner") && client::annotation(object.value(), run_owner_annotation) == text_at(steps, {"owner"});
+    const bool has_failed = client::uid_of(object.value()) == text_at(steps, {"uid"}) &&
+                            runtime::integer_at(object.value(), {"spec", "activeDeadlineSeconds"}) == 1;
+    const bool is_created =
+        steps.contains("owner") && client::annotation(object.value(), run_owner_annotation) == text_at(steps, {"owner"});
     if (!has_failed && !is_created) co_return false;
     client::DeleteOptions exactly;
     exactly.uid = client::uid_of(object.value());
@@ -86,7 +93,9 @@ Task<Result<bool>> delete_if_ours(KubernetesClient& api, Json steps) {
 
 Task<Result<bool>> unroute_if_ours(KubernetesClient& api, Json steps) {
   bool is_changed = false;
-  KubernetesClient::Change change = [&](Json& deployment) { return is_changed = proxy_of(deployment) == text_at(steps, {"proxy"}) && remove_proxy_route(deployment); };
+  KubernetesClient::Change change = [&](Json& deployment) {
+    return is_changed = proxy_of(deployment) == text_at(steps, {"proxy"}) && remove_proxy_route(deployment);
+  };
   const std::string namespace_name = text_at(steps, {"namespace"}), name = text_at(steps, {"name"});
   const auto updated = co_await api.update_with_retry(client::types::deployments, namespace_name, name, std::move(change));
   if (!updated && updated.error().code != ErrorCode::not_found) co_return updated.error();
@@ -105,7 +114,8 @@ Task<Result<bool>> carry_out_undo(KubernetesClient& api, Json steps) {
 
 }  // namespace
 
-ObjectUndo undo_of_setting(const std::string& node, const std::string& setting, const SettingValue& before, const std::vector<SettingValue>& ours) {
+ObjectUndo undo_of_setting(const std::string& node, const std::string& setting, const SettingValue& before,
+                           const std::vector<SettingValue>& ours) {
   Json steps = {{"do", "set"}, {"name", node}, {"setting", setting}, {"before", json_of_value(before)}, {"ours", Json::array()}};
   for (const SettingValue& value : ours) steps["ours"].push_back(json_of_value(value));
   return {setting + " of Node " + node, std::move(steps)};
@@ -113,8 +123,10 @@ ObjectUndo undo_of_setting(const std::string& node, const std::string& setting, 
 
 ObjectUndo undo_of_deletion(const Json& node, Replacements replacements) {
   Json former = {{"apiVersion", "v1"}, {"kind", "Node"}, {"spec", runtime::find(node, {"spec"})}};
-  former["metadata"] = {{"name", client::name_of(node)}, {"labels", client::labels_of(node)}, {"annotations", client::annotations_of(node)}};
-  Json steps = {{"do", "restore"}, {"uid", client::uid_of(node)}, {"node", std::move(former)}, {"create", replacements == Replacements::none}};
+  former["metadata"] = {
+      {"name", client::name_of(node)}, {"labels", client::labels_of(node)}, {"annotations", client::annotations_of(node)}};
+  Json steps = {
+      {"do", "restore"}, {"uid", client::uid_of(node)}, {"node", std::move(former)}, {"create", replacements == Replacements::none}};
   return {"deletion of Node " + client::name_of(node) + " (" + client::uid_of(node) + ")", std::move(steps)};
 }
 
@@ -131,7 +143,8 @@ ObjectUndo undo_of_failure(const std::string& namespace_name, const std::string&
 }
 
 ObjectUndo undo_of_proxy_route(const Json& deployment, const std::string& proxy) {
-  return {"proxy of Deployment " + client::key_of(deployment), {{"do", "unroute"}, {"namespace", client::namespace_of(deployment)}, {"name", client::name_of(deployment)}, {"proxy", proxy}}};
+  return {"proxy of Deployment " + client::key_of(deployment),
+          {{"do", "unroute"}, {"namespace", client::namespace_of(deployment)}, {"name", client::name_of(deployment)}, {"proxy", proxy}}};
 }
 
 Task<Result<void>> write_down(KubernetesClient& api, const ExistingCluster* cluster, ObjectUndo undo) {
@@ -139,7 +152,9 @@ Task<Result<void>> write_down(KubernetesClient& api, const ExistingCluster* clus
   return annotate_run(api, cluster, undo.title, undo.steps.dump());
 }
 
-Task<Result<void>> strike_out(KubernetesClient& api, const ExistingCluster* cluster, ObjectUndo undo) { return annotate_run(api, cluster, std::move(undo.title), Json()); }
+Task<Result<void>> strike_out(KubernetesClient& api, const ExistingCluster* cluster, ObjectUndo undo) {
+  return annotate_run(api, cluster, std::move(undo.title), Json());
+}
 
 Task<Result<void>> undo_all(KubernetesClient& api, Json run_namespace, std::vector<std::string>& undone) {
   Result<void> first = runtime::success();

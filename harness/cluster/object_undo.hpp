@@ -1,7 +1,8 @@
 /// @file object_undo.hpp
 /// What a run does to objects outside its own namespace, on a cluster that outlives it, and how each change is taken back.
-/// Promise: the undo is written down before the change, in an annotation of the run's Namespace, so that any machine finds it after the run was killed.
-/// An undo does no harm when it is repeated or its change was never made, and leaves alone what somebody else has changed since.
+/// Promise: the undo is written down before the change, in an annotation of the run's Namespace, so that any machine finds it after the run
+/// was killed. An undo does no harm when it is repeated or its change was never made, and leaves alone what somebody else has changed
+/// since.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
@@ -17,11 +18,12 @@ struct ObjectUndo {
 };
 
 /// The setting gets its former value back, if it has one of ours.
-ObjectUndo undo_of_setting(const std::string& node, const std::string& setting, const SettingValue& before, const std::vector<SettingValue>& ours);
+ObjectUndo undo_of_setting(const std::string& node, const std::string& setting, const SettingValue& before,
+                           const std::vector<SettingValue>& ours);
 
 /// Who else may take care of a Node that was deleted.
 enum class Replacements {
-  none,     ///< its machine stays, and a real kubelet registers only when it starts: the Node is created again
+  none,  ///< its machine stays, and a real kubelet registers only when it starts: the Node is created again
   possible  ///< its machine may be gone by then
 };
 /// The Node gets back the labels and taints that its kubelet does not register it with.

@@ -12,13 +12,17 @@ using language::Need;
 using language::TextRule;
 
 bool is_one_line(std::string_view text) {
-  return !text.empty() && text.size() <= 1000 && text.front() != ' ' && std::none_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < ' '; });
+  return !text.empty() && text.size() <= 1000 && text.front() != ' ' &&
+         std::none_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < ' '; });
 }
 
-TextRule command_rule() { return {"^[^ \\n\\t\\r][^\\n\\t\\r]{0,999}$", is_one_line, "a command in one line, such as ./my-controller --after=10s"}; }
+TextRule command_rule() {
+  return {"^[^ \\n\\t\\r][^\\n\\t\\r]{0,999}$", is_one_line, "a command in one line, such as ./my-controller --after=10s"};
+}
 
 TextRule folder_rule() {
-  return {"^/[^\\n\\t\\r]{0,999}$", [](std::string_view text) { return is_one_line(text) && text.front() == '/'; }, "a path from the root, such as /home/me/my-controller"};
+  return {"^/[^\\n\\t\\r]{0,999}$", [](std::string_view text) { return is_one_line(text) && text.front() == '/'; },
+          "a path from the root, such as /home/me/my-controller"};
 }
 
 std::vector<Json> render_own(const AddonSite& site) {
@@ -55,8 +59,10 @@ const Addon& own_controller() {
       .keys = {{command_key, Need::required, "shell command that starts it; relative paths start at `folder`", command_rule()},
                {folder_key, Need::optional, "its working directory; the scenario's folder when absent", folder_rule()},
                {"replicas", Need::optional, "number of its pods, on control-plane nodes", CountRule{1, 9}, 1U},
-               {patience_key, Need::optional, "how long it waits before it acts on a lost node, which is added to the floor; 0s when absent", language::SpanRule{}},
-               {"max_unhealthy", Need::optional, "as in `heals_nodes` of `own`", language::AmountRule{.all_allowed = false, .share_allowed = true, .count = {1, 5000}}},
+               {patience_key, Need::optional,
+                "how long it waits before it acts on a lost node, which is added to the floor; 0s when absent", language::SpanRule{}},
+               {"max_unhealthy", Need::optional, "as in `heals_nodes` of `own`",
+                language::AmountRule{.all_allowed = false, .share_allowed = true, .count = {1, 5000}}},
                {"at_once", Need::optional, "as in `heals_nodes` of `own`", CountRule{1, 5000}},
                {"writes_per_second", Need::optional, "as in `limits` of `own`", CountRule{1, 10'000}},
                {"rests_within", Need::optional, "as in `limits` of `own`", language::SpanRule{}},

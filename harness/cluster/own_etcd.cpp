@@ -11,7 +11,8 @@ namespace {
 bool knows_flag(const ComponentVersion& version, const std::string& argument) {
   const std::string name = argument.substr(2, argument.find('=') - 2);
   const auto& table = component_flags();
-  const bool listed = std::any_of(table.begin(), table.end(), [&name](const ComponentFlag& flag) { return flag.component == "etcd" && flag.name == name; });
+  const bool listed =
+      std::any_of(table.begin(), table.end(), [&name](const ComponentFlag& flag) { return flag.component == "etcd" && flag.name == name; });
   return !listed || takes_flag("etcd", version, {}, name);
 }
 
@@ -40,7 +41,9 @@ void choose_etcd(ClusterSpec& spec) {
   if (spec.etcd_version.empty()) return;
   const Component& chosen = spec.components["etcd"] = etcd_component(spec, spec.etcd_version);
   // From 3.5 on only a release's own tool restores its snapshots.
-  if (!spec.managed_etcd.releases.empty() && parse_version(spec.etcd_version).value().minor >= 5) spec.etcdctl = runtime::parent_path(chosen.executable) + "/etcdctl";
+  if (!spec.managed_etcd.releases.empty() && parse_version(spec.etcd_version).value().minor >= 5) {
+    spec.etcdctl = runtime::parent_path(chosen.executable) + "/etcdctl";
+  }
 }
 
 Json etcd_manifest_of_release(Json manifest, const std::string& version) {
@@ -59,20 +62,24 @@ Json etcd_manifest_of_release(Json manifest, const std::string& version) {
 std::string etcd_restore_tool(const ClusterSpec& spec, const std::string& version, const std::function<bool(const std::string&)>& exists) {
   const auto release = spec.managed_etcd.releases.find(version);
   const std::string folder = release == spec.managed_etcd.releases.end() ? "" : runtime::parent_path(release->second.executable);
-  for (const char* tool : {"/etcdctl", "/etcdutl"})
+  for (const char* tool : {"/etcdctl", "/etcdutl"}) {
     if (exists(folder + tool)) return folder + "/etcdctl";  // it names the folder of both
+  }
   return spec.etcdctl.empty() || exists("/usr/bin/etcdctl") ? "/usr/bin/etcdctl" : spec.etcdctl;
 }
 
-Json etcd_manifest_from_snapshot(Json manifest, const EtcdSnapshot& snapshot, const std::string& restore_image, const std::string& restore_tool) {
+Json etcd_manifest_from_snapshot(Json manifest, const EtcdSnapshot& snapshot, const std::string& restore_image,
+                                 const std::string& restore_tool) {
   using namespace std::string_view_literals;
   constexpr auto of_cluster = "--initial-cluster-token="sv, of_data = "--data-dir="sv;
-  std::vector<std::string> restore{"etcd-operator", "restore-data", "--sha256=" + snapshot.sha256, "--owner=" + snapshot.cluster, "--etcdctl=" + restore_tool};
+  std::vector<std::string> restore{"etcd-operator", "restore-data", "--sha256=" + snapshot.sha256, "--owner=" + snapshot.cluster,
+                                   "--etcdctl=" + restore_tool};
   for (Json& word : manifest["spec"]["containers"][0]["command"]) {
     std::string text = word.get<std::string>();
     if (text.starts_with(of_cluster)) word = text = std::string(of_cluster) + snapshot.cluster;
-    for (const std::string_view flag : {of_data, "--name="sv, "--initial-cluster="sv, "--initial-advertise-peer-urls="sv, of_cluster})
+    for (const std::string_view flag : {of_data, "--name="sv, "--initial-cluster="sv, "--initial-advertise-peer-urls="sv, of_cluster}) {
       if (text.starts_with(flag)) restore.push_back(text);
+    }
     if (text.starts_with(of_data)) restore.push_back("--object=" + text.substr(of_data.size()) + "-snapshot.db");
   }
   manifest["spec"]["initContainers"] = Json::array({{{"name", "restore"}, {"image", restore_image}, {"command", std::move(restore)}}});

@@ -30,6 +30,7 @@ inline constexpr char etcd_snapshot_path[] = "/var/lib/etcd-snapshot.db";
 /// @param exists  whether there is such a file
 std::string etcd_restore_tool(const ClusterSpec& spec, const std::string& version, const std::function<bool(const std::string&)>& exists);
 /// The member's static pod with an init container that makes its data of a snapshot, once: later starts leave them as they are.
-Json etcd_manifest_from_snapshot(Json manifest, const EtcdSnapshot& snapshot, const std::string& restore_image, const std::string& restore_tool);
+Json etcd_manifest_from_snapshot(Json manifest, const EtcdSnapshot& snapshot, const std::string& restore_image,
+                                 const std::string& restore_tool);
 
 }  // namespace skidpad::cluster

@@ -16,13 +16,16 @@ struct CpuMilli {
 };
 
 std::int64_t cpu_of(const Json& pod) {
-  const auto of_container = [](const Json& container) { return CpuMilli{client::quantity_milli(runtime::find(container, {"resources", "requests", "cpu"}))}; };
+  const auto of_container = [](const Json& container) {
+    return CpuMilli{client::quantity_milli(runtime::find(container, {"resources", "requests", "cpu"}))};
+  };
   return client::most_at_once(runtime::find(pod, {"spec"}), of_container).amount;
 }
 
 bool takes_pods(const Json& node) {
   const Json& taints = runtime::list_at(node, {"spec", "taints"});
-  const bool refuses = std::any_of(taints.begin(), taints.end(), [](const Json& taint) { return runtime::text_at(taint, {"effect"}) != "PreferNoSchedule"; });
+  const bool refuses = std::any_of(taints.begin(), taints.end(),
+                                   [](const Json& taint) { return runtime::text_at(taint, {"effect"}) != "PreferNoSchedule"; });
   return !refuses && runtime::find(node, {"spec", "unschedulable"}) != Json(true);
 }
 
@@ -32,7 +35,10 @@ std::vector<NodeRoom> room_on_nodes(const std::vector<client::ObjectPointer>& no
   std::map<std::string, NodeRoom> rooms;
   for (const client::ObjectPointer& node : nodes) {
     const Json& whole = runtime::find(*node, {"status", "allocatable"});
-    if (takes_pods(*node)) rooms[client::name_of(*node)] = {client::quantity_milli(runtime::find(whole, {"cpu"})), client::quantity_units(runtime::find(whole, {"pods"}))};
+    if (takes_pods(*node)) {
+      rooms[client::name_of(*node)] = {client::quantity_milli(runtime::find(whole, {"cpu"})),
+                                       client::quantity_units(runtime::find(whole, {"pods"}))};
+    }
   }
   for (const client::ObjectPointer& pod : pods) {
     const auto room = rooms.find(runtime::text_at(*pod, {"spec", "nodeName"}));

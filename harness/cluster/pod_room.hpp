@@ -22,7 +22,8 @@ inline constexpr std::int64_t pod_cpu_milli = 50;
 /// Of each node that takes ordinary pods. @param pods  of all namespaces
 std::vector<NodeRoom> room_on_nodes(const std::vector<client::ObjectPointer>& nodes, const std::vector<client::ObjectPointer>& pods);
 
-/// What each of so many pods asks for: at most pod_cpu_milli, and less where they would not fit otherwise, also without the node that has most room.
+/// What each of so many pods asks for: at most pod_cpu_milli, and less where they would not fit otherwise, also without the node that has
+/// most room.
 /// @param rooms  empty = unknown
 std::int64_t cpu_for_each(const std::vector<NodeRoom>& rooms, std::int64_t pods);
 

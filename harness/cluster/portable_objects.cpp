@@ -14,7 +14,8 @@ using runtime::text_at;
 constexpr int unprivileged_user = 65532;
 constexpr char provider_key[] = "provider";
 
-/// The API is reached as from any pod; the provider's address and the image come from variables, which users can set without repeating the command.
+/// The API is reached as from any pod; the provider's address and the image come from variables, which users can set without repeating the
+/// command.
 void rewrite_command(Json& container, const Addon& addon, const std::string& image) {
   Json command = Json::array();
   for (const Json& each : container["command"]) {
@@ -23,7 +24,8 @@ void rewrite_command(Json& container, const Addon& addon, const std::string& ima
     if (command.empty() && find_addon(word) == nullptr) word = "/usr/libexec/skidpad/fakes/" + word;
     if (word.starts_with("--provider=")) {
       word = "--provider=$(PROVIDER)";
-      container["env"].push_back({{"name", "PROVIDER"}, {"valueFrom", {{"secretKeyRef", {{"name", addon.program}, {"key", provider_key}}}}}});
+      container["env"].push_back(
+          {{"name", "PROVIDER"}, {"valueFrom", {{"secretKeyRef", {{"name", addon.program}, {"key", provider_key}}}}}});
     } else if (word.ends_with("=" + std::string(addon.image))) {
       word = word.substr(0, word.find('=')) + "=$(OPERATOR_IMAGE)";
       container["env"].push_back({{"name", "OPERATOR_IMAGE"}, {"value", image}});
@@ -54,12 +56,16 @@ void rewrite_volumes(Json& pod, bool has_files) {
 void place_pods(Json& workload, const Addon& addon, std::int64_t control_plane_count) {
   Json& pod = workload["spec"]["template"]["spec"];
   const std::string app = text_at(workload, {"metadata", "name"});
-  const auto preferred = [](const char* key, Json term) { return Json{{"preferredDuringSchedulingIgnoredDuringExecution", Json::array({{{"weight", 100}, {key, std::move(term)}}})}}; };
-  const Json on_control_plane = {{"matchExpressions", Json::array({{{"key", "node-role.kubernetes.io/control-plane"}, {"operator", "Exists"}}})}};
+  const auto preferred = [](const char* key, Json term) {
+    return Json{{"preferredDuringSchedulingIgnoredDuringExecution", Json::array({{{"weight", 100}, {key, std::move(term)}}})}};
+  };
+  const Json on_control_plane = {
+      {"matchExpressions", Json::array({{{"key", "node-role.kubernetes.io/control-plane"}, {"operator", "Exists"}}})}};
   const Json apart = {{"topologyKey", "kubernetes.io/hostname"}, {"labelSelector", {{"matchLabels", {{"app", app}}}}}};
   pod.erase("nodeSelector");
   if (addon.needs != AddonNeed::api && control_plane_count > 0) {
-    pod["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"] = Json::array({on_control_plane});
+    pod["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"] =
+        Json::array({on_control_plane});
     return;
   }
   pod["affinity"] = {{"nodeAffinity", preferred("preference", on_control_plane)}};
@@ -72,8 +78,11 @@ void restrict_pod(Json& pod) {
   const Json& volumes = list_at(pod, {"volumes"});
   const bool writes_on_node = std::any_of(volumes.begin(), volumes.end(), [](const Json& volume) { return volume.contains("hostPath"); });
   pod["securityContext"] = {{"seccompProfile", {{"type", "RuntimeDefault"}}}};
-  if (!writes_on_node) pod["securityContext"].update({{"runAsNonRoot", true}, {"runAsUser", unprivileged_user}, {"runAsGroup", unprivileged_user}});
-  pod["containers"][0]["securityContext"] = {{"allowPrivilegeEscalation", false}, {"readOnlyRootFilesystem", true}, {"capabilities", {{"drop", Json::array({"ALL"})}}}};
+  if (!writes_on_node) {
+    pod["securityContext"].update({{"runAsNonRoot", true}, {"runAsUser", unprivileged_user}, {"runAsGroup", unprivileged_user}});
+  }
+  pod["containers"][0]["securityContext"] = {
+      {"allowPrivilegeEscalation", false}, {"readOnlyRootFilesystem", true}, {"capabilities", {{"drop", Json::array({"ALL"})}}}};
   // To end the processes of other users' containers.
   if (runtime::bool_at(pod, {"hostPID"})) pod["containers"][0]["securityContext"]["capabilities"]["add"] = Json::array({"KILL"});
 }

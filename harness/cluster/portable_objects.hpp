@@ -1,7 +1,7 @@
 /// @file portable_objects.hpp
-/// The objects of a bundled controller for a cluster that skidpad has not assembled: what a run installs there, and what kind-configs/controllers holds.
-/// Promise: pods meet the Pod Security Standard `restricted`, unless they need a folder or the network of their node.
-/// Whatever belongs to one cluster, such as the provider's address and token, is in the controller's Secret.
+/// The objects of a bundled controller for a cluster that skidpad has not assembled: what a run installs there, and what
+/// kind-configs/controllers holds. Promise: pods meet the Pod Security Standard `restricted`, unless they need a folder or the network of
+/// their node. Whatever belongs to one cluster, such as the provider's address and token, is in the controller's Secret.
 #pragma once
 
 #include "harness/cluster/addon.hpp"

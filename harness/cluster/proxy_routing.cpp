@@ -8,7 +8,8 @@ namespace {
 using runtime::list_at;
 using runtime::text_at;
 
-constexpr char proxy_ca_annotation[] = "skidpad.dev/proxy-ca", proxy_replaced_annotation[] = "skidpad.dev/proxy-replaced", proxy_kubeconfig_annotation[] = "skidpad.dev/proxy-kubeconfig";
+constexpr char proxy_ca_annotation[] = "skidpad.dev/proxy-ca", proxy_replaced_annotation[] = "skidpad.dev/proxy-replaced",
+               proxy_kubeconfig_annotation[] = "skidpad.dev/proxy-kubeconfig";
 constexpr char proxy_service_annotation[] = "skidpad.dev/proxy-service";
 constexpr char proxy_volume[] = "skidpad-proxy", account_folder[] = "/var/run/secrets/kubernetes.io/serviceaccount";
 constexpr char api_host_variable[] = "KUBERNETES_SERVICE_HOST", api_port_variable[] = "KUBERNETES_SERVICE_PORT";
@@ -17,12 +18,17 @@ Json projected_field(const std::string& file, const std::string& field) {
   return {{"downwardAPI", {{"items", Json::array({{{"path", file}, {"fieldRef", {{"apiVersion", "v1"}, {"fieldPath", field}}}}})}}}};
 }
 
-Json projected_annotation(const std::string& file, const std::string& name) { return projected_field(file, "metadata.annotations['" + name + "']"); }
+Json projected_annotation(const std::string& file, const std::string& name) {
+  return projected_field(file, "metadata.annotations['" + name + "']");
+}
 
 /// As the ServiceAccount admission controller makes it, except for ca.crt.
 Json account_volume() {
   const Json token = {{"serviceAccountToken", {{"path", "token"}, {"expirationSeconds", 3607}}}};
-  return {{"name", proxy_volume}, {"projected", {{"sources", Json::array({token, projected_annotation("ca.crt", proxy_ca_annotation), projected_field("namespace", "metadata.namespace")})}}}};
+  return {{"name", proxy_volume},
+          {"projected",
+           {{"sources", Json::array({token, projected_annotation("ca.crt", proxy_ca_annotation),
+                                     projected_field("namespace", "metadata.namespace")})}}}};
 }
 
 /// Puts `item` in the place of the one whose `key` has this value, or last; null removes that one. @return  the former item, or null
@@ -30,7 +36,8 @@ Json exchange_item(Json& owner, const char* list, const char* key, const std::st
   Json& items = owner[list];
   if (items.is_null()) items = Json::array();
   if (!items.is_array()) return nullptr;  // the API server will say so
-  const auto found = std::find_if(items.begin(), items.end(), [&](const Json& each) { return text_at(each, {key}) == value || text_at(each, {key}) == value + "/"; });
+  const auto found = std::find_if(items.begin(), items.end(),
+                                  [&](const Json& each) { return text_at(each, {key}) == value || text_at(each, {key}) == value + "/"; });
   Json former = found == items.end() ? Json() : *found;
   if (found != items.end() && item.is_null()) items.erase(found);
   else if (found != items.end()) *found = std::move(item);
@@ -59,14 +66,19 @@ bool has_pod_template(const Json& deployment) {
   const Json& pod = runtime::find(deployment, {"spec", "template"});
   const Json& containers = list_at(pod, {"spec", "containers"});
   const Json& annotations = runtime::find(pod, {"metadata", "annotations"});
-  return runtime::find(pod, {"metadata"}).is_object() && (annotations.is_null() || annotations.is_object()) && !containers.empty() && std::all_of(containers.begin(), containers.end(), std::mem_fn(&Json::is_object));
+  return runtime::find(pod, {"metadata"}).is_object() && (annotations.is_null() || annotations.is_object()) && !containers.empty() &&
+         std::all_of(containers.begin(), containers.end(), std::mem_fn(&Json::is_object));
 }
 
 }  // namespace
 
-std::vector<std::string> api_service_names() { return {"kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local"}; }
+std::vector<std::string> api_service_names() {
+  return {"kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local"};
+}
 
-std::string proxy_of(const Json& deployment) { return text_at(deployment, {"spec", "template", "metadata", "annotations", proxy_annotation}); }
+std::string proxy_of(const Json& deployment) {
+  return text_at(deployment, {"spec", "template", "metadata", "annotations", proxy_annotation});
+}
 
 void route_through_proxy(Json& deployment, const ProxyAccess& proxy, bool account_mounts_token) {
   if (!has_pod_template(deployment)) return;
@@ -80,28 +92,36 @@ void route_through_proxy(Json& deployment, const ProxyAccess& proxy, bool accoun
   Json replaced = Json::object();
   const auto route = [&](Json& container, bool sets_variables) {
     Json former = exchange_api_access(container, access);
-    if (!sets_variables) (void)exchange_api_access(container, {{"host", former["host"]}, {"port", former["port"]}, {"mount", access["mount"]}});
+    if (!sets_variables) {
+      (void)exchange_api_access(container, {{"host", former["host"]}, {"port", former["port"]}, {"mount", access["mount"]}});
+    }
     if (gets_token || !former["mount"].is_null()) replaced[text_at(container, {"name"})] = std::move(former);
     else (void)exchange_api_access(container, former);
   };
   for (Json& container : pod["spec"]["containers"]) route(container, true);
   // A host alias is the whole pod's, so init containers have to trust the proxy too. A sidecar calls through it like the others.
-  for (Json* const container : proxy.service_address.empty() ? std::vector<Json*>() : init_containers_of(pod)) route(*container, text_at(*container, {"restartPolicy"}) == "Always");
+  for (Json* const container : proxy.service_address.empty() ? std::vector<Json*>() : init_containers_of(pod)) {
+    route(*container, text_at(*container, {"restartPolicy"}) == "Always");
+  }
   (void)exchange_item(pod["spec"], "volumes", "name", proxy_volume, account_volume());
-  pod["metadata"]["annotations"].update({{proxy_annotation, to_text(proxy.at)}, {proxy_ca_annotation, proxy.ca_pem}, {proxy_replaced_annotation, replaced.dump()}});
+  pod["metadata"]["annotations"].update(
+      {{proxy_annotation, to_text(proxy.at)}, {proxy_ca_annotation, proxy.ca_pem}, {proxy_replaced_annotation, replaced.dump()}});
   if (proxy.service_address.empty()) return;
-  (void)exchange_item(pod["spec"], "hostAliases", "ip", proxy.service_address, {{"ip", proxy.service_address}, {"hostnames", api_service_names()}});
+  (void)exchange_item(pod["spec"], "hostAliases", "ip", proxy.service_address,
+                      {{"ip", proxy.service_address}, {"hostnames", api_service_names()}});
   pod["metadata"]["annotations"][proxy_service_annotation] = proxy.service_address;
 }
 
 void route_addon_through_proxy(Json& deployment, const ProxyAccess& proxy) {
   route_through_proxy(deployment, proxy, true);
   Json& pod = deployment["spec"]["template"];
-  pod["metadata"]["annotations"][proxy_kubeconfig_annotation] = client::write_kubeconfig({.servers = {"https://" + to_text(proxy.at)}, .ca_pem = proxy.ca_pem, .token_file = "token"});
+  pod["metadata"]["annotations"][proxy_kubeconfig_annotation] =
+      client::write_kubeconfig({.servers = {"https://" + to_text(proxy.at)}, .ca_pem = proxy.ca_pem, .token_file = "token"});
   pod["spec"]["volumes"][0]["projected"]["sources"].push_back(projected_annotation("kubeconfig.conf.proxy", proxy_kubeconfig_annotation));
   const std::string file = "/etc/" + text_at(deployment, {"metadata", "name"}) + "/kubeconfig.conf";
   Json& container = pod["spec"]["containers"][0];
-  std::replace(container["command"].begin(), container["command"].end(), Json("--kubeconfig=" + file), Json("--kubeconfig=" + file + ".proxy"));
+  std::replace(container["command"].begin(), container["command"].end(), Json("--kubeconfig=" + file),
+               Json("--kubeconfig=" + file + ".proxy"));
   for (Json& variable : container["env"]) {
     if (text_at(variable, {"value"}) == file) variable["value"] = file + ".proxy";
   }
@@ -119,8 +139,12 @@ bool remove_proxy_route(Json& deployment) {
   for (Json& container : pod["spec"]["containers"]) restore(container);
   for (Json* const container : init_containers_of(pod)) restore(*container);
   (void)exchange_item(pod["spec"], "volumes", "name", proxy_volume, nullptr);
-  if (annotations.contains(proxy_service_annotation)) (void)exchange_item(pod["spec"], "hostAliases", "ip", text_at(annotations, {proxy_service_annotation}), nullptr);
-  for (const char* name : {proxy_annotation, proxy_ca_annotation, proxy_replaced_annotation, proxy_service_annotation}) annotations.erase(name);
+  if (annotations.contains(proxy_service_annotation)) {
+    (void)exchange_item(pod["spec"], "hostAliases", "ip", text_at(annotations, {proxy_service_annotation}), nullptr);
+  }
+  for (const char* name : {proxy_annotation, proxy_ca_annotation, proxy_replaced_annotation, proxy_service_annotation}) {
+    annotations.erase(name);
+  }
   if (annotations.empty()) pod["metadata"].erase("annotations");
   return true;
 }

@@ -1,7 +1,7 @@
 /// @file proxy_routing.hpp
-/// Changes a Deployment so that its pods call the API through a proxy, and back. The in-cluster configuration then names the proxy and trusts its authority.
-/// Promise: account, image and placement stay as they are, and no other object is needed: the files come from annotations of the pod.
-/// Limits: init containers, and programs that do not use the in-cluster configuration, call the API directly.
+/// Changes a Deployment so that its pods call the API through a proxy, and back. The in-cluster configuration then names the proxy and
+/// trusts its authority. Promise: account, image and placement stay as they are, and no other object is needed: the files come from
+/// annotations of the pod. Limits: init containers, and programs that do not use the in-cluster configuration, call the API directly.
 #pragma once
 
 #include "harness/runtime/json.hpp"
@@ -18,7 +18,8 @@ struct ProxyAccess {
   std::string service_address{};  ///< at which port 443 leads to it, for clients that dial the API by name; "" for none
 };
 
-/// Replaces an earlier route. @param account_mounts_token  the ServiceAccount's automountServiceAccountToken: a container without a token gets none
+/// Replaces an earlier route. @param account_mounts_token  the ServiceAccount's automountServiceAccountToken: a container without a token
+/// gets none
 void route_through_proxy(Json& deployment, const ProxyAccess& proxy, bool account_mounts_token);
 /// The same for a Deployment of controller_objects(), which has a kubeconfig as well. It cannot be undone.
 void route_addon_through_proxy(Json& deployment, const ProxyAccess& proxy);

@@ -35,7 +35,8 @@ TEST(ProxyRouting, GivesNoTokenToAContainerThatHadNone) {
 }
 
 TEST(ProxyRouting, LeavesAMalformedDeploymentForTheApiToRefuse) {
-  for (const char* place : {"/spec", "/spec/template/metadata/annotations", "/spec/template/spec/volumes", "/spec/template/spec/containers/0", "/spec/template/spec/containers/0/env"}) {
+  for (const char* place : {"/spec", "/spec/template/metadata/annotations", "/spec/template/spec/volumes",
+                            "/spec/template/spec/containers/0", "/spec/template/spec/containers/0/env"}) {
     Json malformed = example();
     malformed[Json::json_pointer(place)] = "text";
     route_through_proxy(malformed, proxy, true);
@@ -44,7 +45,8 @@ TEST(ProxyRouting, LeavesAMalformedDeploymentForTheApiToRefuse) {
 }
 
 TEST(ProxyRouting, ByNameLetsInitContainersTrustTheProxyAndRoutesSidecars) {
-  const Json before = Json::parse(R"({"spec": {"template": {"metadata": {}, "spec": {"containers": [{"name": "a"}], "hostAliases": [{"ip": "192.0.2.7"}],
+  const Json before =
+      Json::parse(R"({"spec": {"template": {"metadata": {}, "spec": {"containers": [{"name": "a"}], "hostAliases": [{"ip": "192.0.2.7"}],
       "initContainers": [{"name": "once"}, {"name": "sidecar", "restartPolicy": "Always"}]}}}})");
   Json routed = before;
   route_through_proxy(routed, {proxy.at, proxy.ca_pem, "10.96.0.9"}, true);

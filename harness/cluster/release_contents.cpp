@@ -11,6 +11,8 @@ Json contents_of(const KubernetesRelease& release) {
   return contents;
 }
 
-std::string contents_problem(const KubernetesRelease& release) { return controllers::version_operator::extras_problem(contents_of(release)); }
+std::string contents_problem(const KubernetesRelease& release) {
+  return controllers::version_operator::extras_problem(contents_of(release));
+}
 
 }  // namespace skidpad::cluster

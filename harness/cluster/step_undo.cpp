@@ -14,7 +14,9 @@ Json differing_part(const Json& value, const Json& other) {
   if (!value.is_object() || !other.is_object()) return value;
   Json part = Json::object();
   for (const auto& entry : value.items()) {
-    if (const Json& theirs = runtime::find(other, {entry.key()}); entry.value() != theirs) part[entry.key()] = differing_part(entry.value(), theirs);
+    if (const Json& theirs = runtime::find(other, {entry.key()}); entry.value() != theirs) {
+      part[entry.key()] = differing_part(entry.value(), theirs);
+    }
   }
   return part;
 }
@@ -27,7 +29,8 @@ Json list_reverted(const Json& now, const Json& before, const Json& after) {
     if (has(before, item) || !has(after, item)) list.push_back(item);
   }
   // Otherwise an item that we replaced has been replaced again, and must not come back beside its successor.
-  const bool had_all_of_ours = std::all_of(after.begin(), after.end(), [&](const Json& item) { return has(before, item) || has(now, item); });
+  const bool had_all_of_ours =
+      std::all_of(after.begin(), after.end(), [&](const Json& item) { return has(before, item) || has(now, item); });
   for (const Json& item : before) {
     if (had_all_of_ours && !has(after, item) && !has(list, item)) list.push_back(item);
   }
@@ -56,7 +59,13 @@ Json value_reverted(Json now, const Json& before, const Json& after) {
 
 ObjectUndo undo_of_steps(const client::ResourceType& type, const Json& object) {
   return {"change of " + type.kind + (type.group.empty() ? "" : ".") + type.group + " " + client::key_of(object),
-          {{"do", "revert"}, {"group", type.group}, {"version", type.version}, {"plural", type.plural}, {"kind", type.kind}, {"namespace", client::namespace_of(object)}, {"name", client::name_of(object)}}};
+          {{"do", "revert"},
+           {"group", type.group},
+           {"version", type.version},
+           {"plural", type.plural},
+           {"kind", type.kind},
+           {"namespace", client::namespace_of(object)},
+           {"name", client::name_of(object)}}};
 }
 
 void add_patch(ObjectUndo& undo, const Json& before, const Json& after) {
@@ -71,14 +80,17 @@ void add_deletion(ObjectUndo& undo, const Json& object) {
 
 Json without_patches(Json object, const Json& steps) {
   const Json& patches = runtime::list_at(steps, {"patches"});
-  for (auto patch = patches.rbegin(); patch != patches.rend(); ++patch) object = value_reverted(std::move(object), runtime::find(*patch, {"before"}), runtime::find(*patch, {"after"}));
+  for (auto patch = patches.rbegin(); patch != patches.rend(); ++patch) {
+    object = value_reverted(std::move(object), runtime::find(*patch, {"before"}), runtime::find(*patch, {"after"}));
+  }
   return object;
 }
 
 runtime::Task<runtime::Result<bool>> revert_steps(client::KubernetesClient& api, Json steps) {
   using runtime::text_at;
   const std::string namespace_name = text_at(steps, {"namespace"}), name = text_at(steps, {"name"});
-  const client::ResourceType type(text_at(steps, {"group"}), text_at(steps, {"version"}), text_at(steps, {"plural"}), text_at(steps, {"kind"}), namespace_name.empty() ? client::Scope::cluster : client::Scope::namespaced);
+  const client::ResourceType type(text_at(steps, {"group"}), text_at(steps, {"version"}), text_at(steps, {"plural"}),
+                                  text_at(steps, {"kind"}), namespace_name.empty() ? client::Scope::cluster : client::Scope::namespaced);
   bool is_changed = false, is_ending = false;
   client::KubernetesClient::Change change = [&](Json& object) {
     is_ending = client::is_deleting(object) && client::uid_of(object) == text_at(steps, {"uid"});

@@ -46,10 +46,14 @@ runtime::Duration timer_in_template(const catalog::Blueprint& blueprint, const T
 }  // namespace
 
 PlaneLayout layout_for(const catalog::Blueprint& blueprint, PlaneLayout usual) {
-  PlaneLayout layout{usual.type, blueprint.scale_of("etcd", usual.etcd), blueprint.scale_of("kube-apiserver", usual.control_plane), usual.workers};
+  PlaneLayout layout{usual.type, blueprint.scale_of("etcd", usual.etcd), blueprint.scale_of("kube-apiserver", usual.control_plane),
+                     usual.workers};
   if (layout.type == TopologyType::standalone && layout.etcd + layout.control_plane > 2) layout.type = TopologyType::overlapping_planes;
   if (blueprint.separates_planes) layout.type = TopologyType::separated_planes;
-  if (layout.type == TopologyType::separated_planes && usual.type != layout.type && layout.workers == 0) layout.workers = usual.control_plane;  // which carried the workload
+  // Which carried the workload.
+  if (layout.type == TopologyType::separated_planes && usual.type != layout.type && layout.workers == 0) {
+    layout.workers = usual.control_plane;
+  }
   return layout;
 }
 
@@ -71,14 +75,17 @@ void take_timers(const catalog::Blueprint& blueprint, history::Timers& timers) {
 }
 
 void add_controllers_for(const catalog::Blueprint& blueprint, std::map<std::string, language::Settings, std::less<>>& controllers) {
-  const auto needs_it = [](const catalog::PlannedService& service) { return service.running_check || (service.scale_policy && service.component.empty()); };
+  const auto needs_it = [](const catalog::PlannedService& service) {
+    return service.running_check || (service.scale_policy && service.component.empty());
+  };
   const Addon& checker = *find_addon("health-checker");
   if (std::ranges::any_of(blueprint.services, needs_it)) controllers.emplace(checker.key(), language::default_settings(checker.keys));
 }
 
 bool upgrades_whole_template(const ClusterSpec& spec) {
   const auto settings = spec.controllers.find("catalog");
-  return spec.blueprint && settings != spec.controllers.end() && (settings->second.has(catalog_source_setting) || settings->second.has(next_template_setting));
+  return spec.blueprint && settings != spec.controllers.end() &&
+         (settings->second.has(catalog_source_setting) || settings->second.has(next_template_setting));
 }
 
 void allow_stand_ins(ClusterSpec& spec) {
@@ -97,7 +104,10 @@ std::map<std::string, std::string> template_labels_for(const ClusterSpec& spec, 
   std::map<std::string, std::string> all;
   if (!spec.blueprint) return all;
   for (const auto& [plane, labels] : spec.blueprint->host_labels) {
-    if ((plane == Plane::etcd && node.etcd) || (plane == Plane::orchestration && node.control_plane) || (plane == Plane::compute && node.worker)) all.insert(labels.begin(), labels.end());
+    if ((plane == Plane::etcd && node.etcd) || (plane == Plane::orchestration && node.control_plane) ||
+        (plane == Plane::compute && node.worker)) {
+      all.insert(labels.begin(), labels.end());
+    }
   }
   return all;
 }
@@ -111,12 +121,15 @@ bool is_within_scale(const ClusterSpec& spec, const ClusterPlan& plan, const Nod
 void fit_self_hosted_workload(const catalog::Blueprint& blueprint, Json& workload) {
   const std::string name = client::name_of(workload);
   Json& spec = workload["spec"];
-  if (const catalog::PlannedService* service = blueprint.find(name)) client::machines::set_template_flags(spec["template"], name, service->flags);
+  if (const catalog::PlannedService* service = blueprint.find(name)) {
+    client::machines::set_template_flags(spec["template"], name, service->flags);
+  }
   if (spec.contains("replicas")) spec["replicas"] = blueprint.scale_of(name, spec["replicas"].get<std::size_t>());
   if (name != "etcd-certificates") return;
   // Some members may be on control-plane nodes, whose checkpointers renew their certificates.
   const Json elsewhere = {{"key", catalog::role_label_of(catalog::Plane::orchestration)}, {"operator", "DoesNotExist"}};
-  spec["template"]["spec"]["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"][0]["matchExpressions"][0] = elsewhere;
+  spec["template"]["spec"]["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"][0]
+      ["matchExpressions"][0] = elsewhere;
 }
 
 runtime::Task<runtime::Result<void>> create_template_objects(client::KubernetesClient& admin, const catalog::Blueprint& blueprint) {

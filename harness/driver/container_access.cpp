@@ -31,11 +31,13 @@ Result<std::string> container_id(const Json& pod, const std::string& container) 
   return runtime::Error(runtime::ErrorCode::not_found, "no container " + container + " runs in the pod");
 }
 
-OpeningShell shell_beside_api(Driver& driver, const client::Kubeconfig& admin, const Json& pod, const std::string& container, const std::string& id) {
+OpeningShell shell_beside_api(Driver& driver, const client::Kubeconfig& admin, const Json& pod, const std::string& container,
+                              const std::string& id) {
   if (!is_own_container(id)) return driver.shell_in_container(text_at(pod, {"spec", "nodeName"}), id);
   // Nobody signs the certificate of skidpad's kubelet. A client certificate gives nothing away to an impostor.
   const std::string server = "https://" + text_at(pod, {"status", "hostIP"}) + ":10250";
-  const client::Kubeconfig kubelet{.servers = {server}, .certificate_pem = admin.certificate_pem, .key_pem = admin.key_pem, .insecure = true};
+  const client::Kubeconfig kubelet{
+      .servers = {server}, .certificate_pem = admin.certificate_pem, .key_pem = admin.key_pem, .insecure = true};
   return client::open_pod_shell(driver.runtime(), kubelet, client::ExecServer::kubelet, client::split_key(client::key_of(pod)), container);
 }
 
@@ -43,13 +45,16 @@ OpeningShell shell_through_api(Driver& driver, const client::Kubeconfig& admin, 
   return client::open_pod_shell(driver.runtime(), admin, client::ExecServer::api_server, client::split_key(client::key_of(pod)), container);
 }
 
-Task<Result<std::unique_ptr<ContainerShell>>> open_container_shell(Driver& driver, client::KubernetesClient& admin, client::ObjectPointer pod, std::string container) {
+Task<Result<std::unique_ptr<ContainerShell>>> open_container_shell(Driver& driver, client::KubernetesClient& admin,
+                                                                   client::ObjectPointer pod, std::string container) {
   constexpr std::chrono::seconds patience{15};
   runtime::Runtime& runtime = driver.runtime();
   CO_TRY(const std::string id, container_id(*pod, container));
-  auto direct = co_await runtime::with_timeout(runtime, patience, begin_shell(runtime, shell_beside_api(driver, admin.config(), *pod, container, id)));
+  auto direct = co_await runtime::with_timeout(runtime, patience,
+                                               begin_shell(runtime, shell_beside_api(driver, admin.config(), *pod, container, id)));
   if (direct || is_own_container(id)) co_return direct;
-  co_return co_await runtime::with_timeout(runtime, patience, begin_shell(runtime, shell_through_api(driver, admin.config(), *pod, container)));
+  co_return co_await runtime::with_timeout(runtime, patience,
+                                           begin_shell(runtime, shell_through_api(driver, admin.config(), *pod, container)));
 }
 
 }  // namespace skidpad::driver

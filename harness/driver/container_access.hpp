@@ -18,10 +18,12 @@ inline bool is_own_container(const std::string& id) { return id.starts_with("ski
 
 using OpeningShell = Task<Result<std::unique_ptr<runtime::StandardStreams>>>;
 /// Through its kubelet or its node. @param id  see container_id()
-OpeningShell shell_beside_api(Driver& driver, const client::Kubeconfig& admin, const Json& pod, const std::string& container, const std::string& id);
+OpeningShell shell_beside_api(Driver& driver, const client::Kubeconfig& admin, const Json& pod, const std::string& container,
+                              const std::string& id);
 OpeningShell shell_through_api(Driver& driver, const client::Kubeconfig& admin, const Json& pod, const std::string& container);
 
 /// By the first of those ways that works, and ready for commands.
-Task<Result<std::unique_ptr<ContainerShell>>> open_container_shell(Driver& driver, client::KubernetesClient& admin, client::ObjectPointer pod, std::string container);
+Task<Result<std::unique_ptr<ContainerShell>>> open_container_shell(Driver& driver, client::KubernetesClient& admin,
+                                                                   client::ObjectPointer pod, std::string container);
 
 }  // namespace skidpad::driver

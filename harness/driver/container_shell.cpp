@@ -14,8 +14,8 @@ using runtime::Task;
 
 namespace {
 
-// Commands run in the background, so that the shell notices the end of its input. The end of a command is a line with the token on both outputs.
-// A command that was killed reports a second later: if its whole container was, that is never.
+// Commands run in the background, so that the shell notices the end of its input. The end of a command is a line with the token on both
+// outputs. A command that was killed reports a second later: if its whole container was, that is never.
 constexpr std::string_view shell_prelude = R"SH(
 skidpad_job= skidpad_folder= skidpad_last= skidpad_setsid=$(command -v setsid)
 trap 'kill $skidpad_job 2>/dev/null; wait; [ -z "$skidpad_last" ] || /bin/sh -c "$skidpad_last" </dev/null >/dev/null 2>&1

@@ -1,8 +1,8 @@
 /// @file container_shell.hpp
 /// One POSIX shell in a container, which runs commands one after the other, or keeps one program running and passes lines to it.
 /// Promise: when its input ends, also by a SIGKILL of skidpad, it kills what it has started and removes its files.
-/// Errors: `connection_lost` if the shell has ended, and `corrupt` for what the command or program is to blame for. After an error or a stop,
-/// the shell is of no further use. Nothing here has a time limit.
+/// Errors: `connection_lost` if the shell has ended, and `corrupt` for what the command or program is to blame for. After an error or a
+/// stop, the shell is of no further use. Nothing here has a time limit.
 #pragma once
 
 #include "harness/runtime/interactive.hpp"

@@ -1,7 +1,7 @@
 /// @file following_runtime.hpp
-/// What the harness sees the world with: a machine that has come back with another address is asked where it is now, by the address that it was
-/// planned with. So nobody who watches a cluster need know that its machines moved; the cluster itself has no such help.
-/// Limit: connections only. Certificates are judged by the planned address.
+/// What the harness sees the world with: a machine that has come back with another address is asked where it is now, by the address that it
+/// was planned with. So nobody who watches a cluster need know that its machines moved; the cluster itself has no such help. Limit:
+/// connections only. Certificates are judged by the planned address.
 #pragma once
 
 #include <map>
@@ -40,16 +40,24 @@ class FollowingRuntime final : public runtime::Runtime {
    public:
     explicit FollowingNetwork(runtime::Runtime& real) : real_(real) {}
     runtime::Task<runtime::Result<std::unique_ptr<runtime::Connection>>> connect(runtime::ConnectOptions options) override;
-    runtime::Result<std::unique_ptr<runtime::Listener>> listen(runtime::ListenOptions options) override { return real_.network().listen(std::move(options)); }
-    runtime::Result<std::unique_ptr<runtime::DatagramSocket>> open_datagram(runtime::Endpoint at) override { return real_.network().open_datagram(std::move(at)); }
-    runtime::Task<runtime::Result<std::vector<std::string>>> resolve(std::string host) override { return real_.network().resolve(std::move(host)); }
+    runtime::Result<std::unique_ptr<runtime::Listener>> listen(runtime::ListenOptions options) override {
+      return real_.network().listen(std::move(options));
+    }
+    runtime::Result<std::unique_ptr<runtime::DatagramSocket>> open_datagram(runtime::Endpoint at) override {
+      return real_.network().open_datagram(std::move(at));
+    }
+    runtime::Task<runtime::Result<std::vector<std::string>>> resolve(std::string host) override {
+      return real_.network().resolve(std::move(host));
+    }
     bool has_http2() const override { return real_.network().has_http2(); }
     std::string own_address() const override { return real_.network().own_address(); }
     runtime::Result<void> add_local_address(const std::string& address) override { return real_.network().add_local_address(address); }
-    runtime::Result<void> remove_local_address(const std::string& address) override { return real_.network().remove_local_address(address); }
+    runtime::Result<void> remove_local_address(const std::string& address) override {
+      return real_.network().remove_local_address(address);
+    }
 
     std::map<std::string, std::string> moved;  ///< by planned address
-    std::set<std::string> replaced;            ///< of those
+    std::set<std::string> replaced;  ///< of those
 
    private:
     runtime::Runtime& real_;

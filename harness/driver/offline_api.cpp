@@ -8,7 +8,9 @@ namespace skidpad::driver {
 
 std::vector<client::ResourceType> built_in_types() {
   std::vector<client::ResourceType> types;
-  for (const auto& it : fakes::kube_apiserver::built_in_resources()) types.push_back({it.group, it.version, it.plural, it.kind, it.namespaced ? client::Scope::namespaced : client::Scope::cluster});
+  for (const auto& it : fakes::kube_apiserver::built_in_resources()) {
+    types.push_back({it.group, it.version, it.plural, it.kind, it.namespaced ? client::Scope::namespaced : client::Scope::cluster});
+  }
   return types;
 }
 

@@ -17,18 +17,22 @@ constexpr std::size_t absences_max = 4;
 std::vector<Fault> ways_to_go(const Scenario& scenario) {
   std::vector<Fault> ways;
   if (scenario.topology.workers > 1 || (scenario.topology.workers > 0 && scenario.controllers.have(cluster::Duty::upgrades_cluster))) {
-    ways = {optional_fault(types::power_off, "one_worker"), optional_fault(types::stop_process, "one_worker", "kubelet"), optional_fault(types::runtime_stopped, "one_worker")};
+    ways = {optional_fault(types::power_off, "one_worker"), optional_fault(types::stop_process, "one_worker", "kubelet"),
+            optional_fault(types::runtime_stopped, "one_worker")};
   }
   if (!may_lose_control_plane_node(scenario)) return ways;
   ways.push_back(optional_fault(types::power_off, "one_control_plane"));
   // The operator exchanges members of etcd, and has to see that the others are well.
-  if (scenario.controllers.have(cluster::Duty::upgrades_cluster) && scenario.topology.etcd > 1) ways.insert(ways.end(), 3, optional_fault(types::kill_process, "one_etcd", "etcd"));
+  if (scenario.controllers.have(cluster::Duty::upgrades_cluster) && scenario.topology.etcd > 1) {
+    ways.insert(ways.end(), 3, optional_fault(types::kill_process, "one_etcd", "etcd"));
+  }
   return ways;
 }
 
 }  // namespace
 
-std::vector<Fault> draw_absences(const Scenario& scenario, const std::vector<std::string>& steps, const TimerValue& timer_value, Random& random) {
+std::vector<Fault> draw_absences(const Scenario& scenario, const std::vector<std::string>& steps, const TimerValue& timer_value,
+                                 Random& random) {
   const std::vector<Fault> ways = ways_to_go(scenario);
   if (ways.empty() || steps.empty()) return {};
   const Duration grace = timer_value(language::Timer::node_monitor_grace_period);

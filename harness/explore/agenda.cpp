@@ -22,7 +22,9 @@ std::optional<Turn> Agenda::next() {
   if (had_past_last_) return turns_.with_a_past(*without_past_.extract(without_past_.begin()).mapped());
   const std::size_t beat = guided_++ % 4;  // variations, mishaps, blows, mishaps
   if (beat == 0) return turns_.next();
-  if (auto blows = beat == 2 ? blows_.next() : std::nullopt) return Turn{.scenario = blows->first, .number = guided_, .blows = std::move(blows->second)};
+  if (auto blows = beat == 2 ? blows_.next() : std::nullopt) {
+    return Turn{.scenario = blows->first, .number = guided_, .blows = std::move(blows->second)};
+  }
   auto sweep = guide_.next();
   if (!sweep) return turns_.next();
   lessons_.push_back({Turn{.scenario = sweep->first, .number = guided_, .sweep = std::move(sweep->second)}});

@@ -1,7 +1,7 @@
 /// @file agenda.hpp
-/// What an exploration does next: all scenarios as they are written; then, by what these runs have shown, turns of variations, of mishaps and of blows.
-/// Between them each scenario that is not too costly has a day of second tries and a run with a past, since the turns of variations come to few.
-/// Promise: the same turns in the same order, however many run at once and whichever ends first.
+/// What an exploration does next: all scenarios as they are written; then, by what these runs have shown, turns of variations, of mishaps
+/// and of blows. Between them each scenario that is not too costly has a day of second tries and a run with a past, since the turns of
+/// variations come to few. Promise: the same turns in the same order, however many run at once and whichever ends first.
 #pragma once
 
 #include <deque>
@@ -16,7 +16,8 @@ namespace skidpad::explore {
 class Agenda {
  public:
   /// As for Turns.
-  Agenda(const std::vector<scenario::Scenario>& varied, const std::vector<scenario::Scenario>& unvaried, std::uint64_t seed) : turns_(varied, unvaried, seed), guide_(seed), blows_(seed) {}
+  Agenda(const std::vector<scenario::Scenario>& varied, const std::vector<scenario::Scenario>& unvaried, std::uint64_t seed)
+      : turns_(varied, unvaried, seed), guide_(seed), blows_(seed) {}
 
   /// None while that depends on a turn that has not ended.
   std::optional<Turn> next();

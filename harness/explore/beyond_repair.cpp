@@ -10,7 +10,8 @@ std::string why_beyond_repair(const history::RunRecord& record, const check::Jud
     const BeyondRepair found = suite->beyond_repair(run);
     const auto is_another_failure = [&found](const check::Guarantee& guarantee) {
       const check::GuaranteeType* const type = check::find_guarantee_type(guarantee.name);
-      return guarantee.verdict == check::Verdict::fail && !type->has(check::about_recovery) && std::ranges::count(found.also_lost, type) == 0;
+      return guarantee.verdict == check::Verdict::fail && !type->has(check::about_recovery) &&
+             std::ranges::count(found.also_lost, type) == 0;
     };
     if (!found.why.empty() && std::ranges::none_of(judgement.guarantees, is_another_failure)) return found.why;
   }

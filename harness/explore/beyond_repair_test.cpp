@@ -19,7 +19,8 @@ struct Outage {
 bool is_excused(const Outage& outage) {
   check::testing::Story story;
   story.event(history::event_kind::fault_injected, "away", {{"fault_kind", "power_off"}, {"targets", {outage.away}}});
-  story.event(history::EtcdMembers::kind, "data", {{"serves", true}, {"members", Json::array({{{"node", "b"}, {"voter", true}, {"healthy", false}}})}});
+  story.event(history::EtcdMembers::kind, "data",
+              {{"serves", true}, {"members", Json::array({{{"node", "b"}, {"voter", true}, {"healthy", false}}})}});
   story.event(history::event_kind::fault_injected, "loss", {{"fault_kind", "reinstall_machine"}, {"targets", {"a"}}});
   story.event(history::EtcdMembers::kind, "data", {{"serves", false}});
   story.event(suites::etcd_operator::ClusterStatus::kind, "data", {{"voters", outage.voters}, {"may_recover", outage.may_recover}});
@@ -44,7 +45,9 @@ bool is_excused_by_fuse(std::initializer_list<const char*> destroyed, bool is_hi
     story.event(history::event_kind::object, std::string("Node/") + worker, {{"worker", true}});
     story.event(history::event_kind::fault_injected, worker, {{"fault_kind", "destroy_machine"}, {"targets", {worker}}});
   }
-  if (is_hindered) story.event(history::event_kind::fault_injected, "calls", {{"fault_kind", "disturb_calls"}, {"targets", {"control-plane-1"}}});
+  if (is_hindered) {
+    story.event(history::event_kind::fault_injected, "calls", {{"fault_kind", "disturb_calls"}, {"targets", {"control-plane-1"}}});
+  }
   story.event(history::event_kind::remediation, "a", {{"state", last_word}});
   return !why_beyond_repair(story.record, {}).empty();
 }
@@ -120,7 +123,9 @@ bool is_excused_by_wiping(const std::vector<std::string>& wiped, bool has_backup
   if (has_backups) story.event(suites::etcd_operator::Backups::kind, "data", Json::object());
   const Json members = Json::array({{{"node", "a"}, {"voter", true}}, {{"node", "b"}, {"voter", true}}, {{"node", "c"}, {"voter", false}}});
   story.event(history::EtcdMembers::kind, "data", {{"serves", true}, {"members", members}});
-  for (const std::string& node : wiped) story.event(history::event_kind::fault_injected, node, {{"fault_kind", "reinstall_machine"}, {"targets", {node}}});
+  for (const std::string& node : wiped) {
+    story.event(history::event_kind::fault_injected, node, {{"fault_kind", "reinstall_machine"}, {"targets", {node}}});
+  }
   return !why_beyond_repair(story.record, {}).empty();
 }
 

@@ -15,7 +15,8 @@ std::string setting_of(const scenario::Scenario& scenario, const TimedStep& step
     if (std::string setting = suite->setting_of(step, scenario); !setting.empty()) return setting;
   }
   const scenario::Topology& topology = scenario.topology;
-  return std::to_string(static_cast<int>(topology.type)) + std::to_string(static_cast<int>(topology.hosting)) + std::to_string(topology.control_plane);
+  return std::to_string(static_cast<int>(topology.type)) + std::to_string(static_cast<int>(topology.hosting)) +
+         std::to_string(topology.control_plane);
 }
 
 }  // namespace
@@ -32,9 +33,12 @@ void BlowGuide::learn(const scenario::Scenario& scenario, const Survey& survey) 
     for (Blow& blow : blows_at(step, scenario)) {
       struck.faults.back() = blow.fault;
       if (!is_fair(struck, scenario)) continue;
-      const double work = static_cast<double>(survey.work) * (1 + blow.seconds / std::max(survey.seconds, 60.0)), by_chance = 1 + static_cast<double>(random_.below(300)) / 1000;
-      const double is_plain = 1 / (1 + 0.1 * static_cast<double>(scenario.faults.size()));  // among many faults a blow mostly hits what is away already
-      candidates_.push_back({&scenario, std::move(blow.fault), &tries_[blow.kind], &tries_[blow.kind + setting], blow.weight * by_chance * is_plain / std::cbrt(work)});
+      const double work = static_cast<double>(survey.work) * (1 + blow.seconds / std::max(survey.seconds, 60.0)),
+                   by_chance = 1 + static_cast<double>(random_.below(300)) / 1000;
+      // Among many faults a blow mostly hits what is away already.
+      const double is_plain = 1 / (1 + 0.1 * static_cast<double>(scenario.faults.size()));
+      candidates_.push_back({&scenario, std::move(blow.fault), &tries_[blow.kind], &tries_[blow.kind + setting],
+                             blow.weight * by_chance * is_plain / std::cbrt(work)});
     }
   }
 }

@@ -1,7 +1,7 @@
 /// @file blow_guide.hpp
-/// Which blows to try next: each kind once at each step of a controller, then in each setting in which that step is taken. Of the scenarios that come to a
-/// step, the cheap ones are taken.
-/// Promise: no blow is tried twice in one scenario; equal seeds and equal lessons give equal blows.
+/// Which blows to try next: each kind once at each step of a controller, then in each setting in which that step is taken. Of the scenarios
+/// that come to a step, the cheap ones are taken. Promise: no blow is tried twice in one scenario; equal seeds and equal lessons give equal
+/// blows.
 #pragma once
 
 #include "harness/explore/blows.hpp"
@@ -23,7 +23,8 @@ class BlowGuide {
     const scenario::Scenario* scenario = nullptr;
     scenario::Fault fault;
     std::uint32_t *of_kind = nullptr, *in_setting = nullptr;  ///< in tries_
-    double worth = 0;                                         ///< for its cost, if nothing like it has been tried; 0 once it has been itself
+    /// For its cost, if nothing like it has been tried; 0 once it has been itself.
+    double worth = 0;
     double score() const;
   };
 

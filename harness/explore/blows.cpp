@@ -12,7 +12,9 @@ std::vector<Blow> blows_for(const TimedStep& step, const Scenario& scenario) {
   for (const Hints* const suite : hints()) {
     if (std::vector<Blow> blows = suite->blows_at(step, scenario); !blows.empty()) return blows;
   }
-  return {blow_of(1, types::power_off, "all_control_planes", hiccup_graces), blow_of(1, types::config_disk_full, "all_control_planes", hiccup_graces), blow_of(1, types::kill_process, "all_control_planes", 0, "kubelet")};
+  return {blow_of(1, types::power_off, "all_control_planes", hiccup_graces),
+          blow_of(1, types::config_disk_full, "all_control_planes", hiccup_graces),
+          blow_of(1, types::kill_process, "all_control_planes", 0, "kubelet")};
 }
 
 }  // namespace

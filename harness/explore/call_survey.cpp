@@ -13,16 +13,25 @@ std::string_view task_of(std::string_view site) { return site.substr(site.rfind(
 
 Json to_json(const Survey& survey) {
   Json places = Json::array();
-  for (const CallPlace& place : survey.places) places.push_back(Json::array({place.process, place.call, place.skip, place.site, place.situations, place.is_write, place.is_after_faults, place.work_before}));
+  for (const CallPlace& place : survey.places) {
+    places.push_back(Json::array(
+        {place.process, place.call, place.skip, place.site, place.situations, place.is_write, place.is_after_faults, place.work_before}));
+  }
   Json steps = Json::array();
   for (const TimedStep& step : survey.steps) steps.push_back(Json::array({step.trigger, step.after_faults.count(), step.lasts.count()}));
-  return {{"places", std::move(places)}, {"steps", std::move(steps)}, {"end", survey.end}, {"work", survey.work}, {"seconds", survey.seconds}, {"went_on", survey.went_on}};
+  return {{"places", std::move(places)}, {"steps", std::move(steps)}, {"end", survey.end},
+          {"work", survey.work},         {"seconds", survey.seconds}, {"went_on", survey.went_on}};
 }
 
 Survey survey_from(const Json& json) {
   Survey survey{.end = json.at("end"), .work = json.at("work"), .seconds = json.at("seconds"), .went_on = json.at("went_on")};
-  for (const Json& step : json.at("steps")) survey.steps.push_back({step.at(0), runtime::Duration(step.at(1).get<std::int64_t>()), runtime::Duration(step.at(2).get<std::int64_t>())});
-  for (const Json& place : json.at("places")) survey.places.push_back({place.at(0), place.at(1), place.at(2), place.at(3), place.at(4), place.at(5), place.at(6), place.at(7)});
+  for (const Json& step : json.at("steps")) {
+    survey.steps.push_back(
+        {step.at(0), runtime::Duration(step.at(1).get<std::int64_t>()), runtime::Duration(step.at(2).get<std::int64_t>())});
+  }
+  for (const Json& place : json.at("places")) {
+    survey.places.push_back({place.at(0), place.at(1), place.at(2), place.at(3), place.at(4), place.at(5), place.at(6), place.at(7)});
+  }
   return survey;
 }
 
@@ -57,7 +66,8 @@ std::uint32_t CallSurvey::count_of(const scenario::ControllerCall& call) const {
   return found == counts_.end() ? 0 : found->second;
 }
 
-std::function<void(bool)> CallSurvey::note(const scenario::ControllerCall& call, std::string site, bool is_hit, runtime::Instant now, Work work) {
+std::function<void(bool)> CallSurvey::note(const scenario::ControllerCall& call, std::string site, bool is_hit, runtime::Instant now,
+                                           Work work) {
   const std::uint32_t skip = counts_[call.process + call.text]++;
   if (is_hit) {
     hit_ = {call.process, std::move(site), now};
@@ -67,10 +77,21 @@ std::function<void(bool)> CallSurvey::note(const scenario::ControllerCall& call,
     fault_changed("a mishap");
     return nullptr;
   }
-  if (hit_ && hit_->time == now && hit_->process == call.process && hit_->site != site && task_of(hit_->site) == task_of(site)) went_on_ = true;
+  if (hit_ && hit_->time == now && hit_->process == call.process && hit_->site != site && task_of(hit_->site) == task_of(site)) {
+    went_on_ = true;
+  }
   const bool makes_cluster = is_creating_ && fault::find_process(call.process)->self_hosted_only;
-  if (site.empty() || !(has_faults_ || makes_cluster) || call.text.find("/leases") != std::string::npos || !scenario::call_pattern_rule().matches(call.text)) return nullptr;
-  CallPlace place{.process = call.process, .call = call.text, .skip = skip, .site = call.text.substr(0, call.text.find(' ')) + " at " + site, .is_write = call.is_write, .is_after_faults = true, .work_before = work};
+  if (site.empty() || !(has_faults_ || makes_cluster) || call.text.find("/leases") != std::string::npos ||
+      !scenario::call_pattern_rule().matches(call.text)) {
+    return nullptr;
+  }
+  CallPlace place{.process = call.process,
+                  .call = call.text,
+                  .skip = skip,
+                  .site = call.text.substr(0, call.text.find(' ')) + " at " + site,
+                  .is_write = call.is_write,
+                  .is_after_faults = true,
+                  .work_before = work};
   return [this, place = std::move(place), now](bool is_served) mutable {
     if (is_served && !(hit_ && now < hit_->time)) served(std::move(place));
   };

@@ -1,7 +1,7 @@
 /// @file call_survey.hpp
-/// Where in a run mishaps could happen. Of the thousands of calls that its controllers make, it keeps for each line of their code the first after something has
-/// happened, the last before, and one for each line that comes next.
-/// Promise: a mishap with a place's call and `skip` hits that very call in a run of the same scenario and seed.
+/// Where in a run mishaps could happen. Of the thousands of calls that its controllers make, it keeps for each line of their code the first
+/// after something has happened, the last before, and one for each line that comes next. Promise: a mishap with a place's call and `skip`
+/// hits that very call in a run of the same scenario and seed.
 #pragma once
 
 #include <map>
@@ -21,7 +21,7 @@ inline constexpr std::string_view followed_by = "followed by ";
 struct CallPlace {
   std::string process, call;
   std::uint32_t skip = 0;
-  std::string site;                     ///< see scenario::site_of()
+  std::string site;  ///< see scenario::site_of()
   std::vector<std::string> situations;  ///< "after power_off", "before MemberAdded"
   bool is_write = false;
   bool is_after_faults = false;  ///< none begins or ends later, so that a delay loses no race
@@ -31,10 +31,10 @@ struct CallPlace {
 struct Survey {
   std::vector<CallPlace> places;  ///< after the last mishap
   std::vector<TimedStep> steps;
-  std::vector<std::string> end;   ///< see check::facts_of_end()
-  Work work = 0;                  ///< of the whole run
-  double seconds = 0;             ///< likewise
-  bool went_on = false;           ///< at the last mishap the controller made its next call at once, in spite of the error
+  std::vector<std::string> end;  ///< see check::facts_of_end()
+  Work work = 0;  ///< of the whole run
+  double seconds = 0;  ///< likewise
+  bool went_on = false;  ///< at the last mishap the controller made its next call at once, in spite of the error
 };
 
 Json to_json(const Survey& survey);
@@ -54,7 +54,7 @@ class CallSurvey final : public history::EventListener {
   /// What a controller has called since it last told of something, or a fault began or ended.
   struct Stretch {
     std::string began_with;
-    std::map<std::string, CallPlace> last;         ///< by site
+    std::map<std::string, CallPlace> last;  ///< by site
     std::map<std::string, std::string> last_site;  ///< by task
   };
   struct Hit {
@@ -68,7 +68,7 @@ class CallSurvey final : public history::EventListener {
   std::map<std::string, std::uint32_t> counts_;
   std::map<std::string, Stretch> stretches_;  ///< by program
   std::map<std::string, std::string> faults_;  ///< what they are, by id
-  std::set<std::string> kept_;                 ///< sites in situations
+  std::set<std::string> kept_;  ///< sites in situations
   std::map<std::pair<std::string, std::uint32_t>, CallPlace> places_;
   std::string last_fault_ = "the start";
   bool is_creating_ = false, has_faults_ = false;  ///< between the two a cluster has to be calm

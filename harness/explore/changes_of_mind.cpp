@@ -19,7 +19,8 @@ ChangeOfMind for_a_while(std::string name, const Fault& fault, std::string_view 
 }
 
 const Fault* last_with(const Scenario& scenario, std::string_view key) {
-  const auto last = std::find_if(scenario.faults.rbegin(), scenario.faults.rend(), [key](const Fault& fault) { return fault.settings.has(key); });
+  const auto last =
+      std::find_if(scenario.faults.rbegin(), scenario.faults.rend(), [key](const Fault& fault) { return fault.settings.has(key); });
   return last == scenario.faults.rend() ? nullptr : &*last;
 }
 
@@ -35,7 +36,8 @@ bool drops_withdrawal(const Scenario& smaller, const Scenario& scenario) {
     return last != nullptr && (key == "paused" ? last->settings.flag(key) : last->is_optional.value_or(false));
   };
   constexpr std::string_view keys[] = {"paused", "cancel", "to", "size"};
-  return std::any_of(std::begin(keys), std::end(keys), [&](std::string_view key) { return ends_with_wish(smaller, key) && !ends_with_wish(scenario, key); });
+  return std::any_of(std::begin(keys), std::end(keys),
+                     [&](std::string_view key) { return ends_with_wish(smaller, key) && !ends_with_wish(scenario, key); });
 }
 
 }  // namespace skidpad::explore

@@ -11,7 +11,8 @@ struct ChangeOfMind {
   scenario::Fault wish, withdrawal;  ///< without their times
 };
 
-ChangeOfMind for_a_while(std::string name, const scenario::Fault& fault, std::string_view key, language::SettingValue meanwhile, language::SettingValue afterwards);
+ChangeOfMind for_a_while(std::string name, const scenario::Fault& fault, std::string_view key, language::SettingValue meanwhile,
+                         language::SettingValue afterwards);
 /// The last fault that has this key; null if there is none.
 const scenario::Fault* last_with(const scenario::Scenario& scenario, std::string_view key);
 

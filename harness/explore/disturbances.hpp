@@ -1,6 +1,7 @@
 /// @file disturbances.hpp
 /// What else may break while a cluster repairs itself, and what its owner may come to want meanwhile.
-/// Promise: all of it fits the scenario's controllers, and ends by itself. None costs etcd a member's data, or a cluster its last API server.
+/// Promise: all of it fits the scenario's controllers, and ends by itself. None costs etcd a member's data, or a cluster its last API
+/// server.
 #pragma once
 
 #include "harness/fault/fault_types.hpp"
@@ -31,14 +32,18 @@ struct Disturbance {
 
 /// Without a time to begin at. Controllers on trial are hit most often.
 /// @param swarm  equal ones draw from the same half of all kinds, so that some runs have much of few kinds
-scenario::Fault draw_disturbance(const scenario::Scenario& scenario, const TimerValue& timer_value, std::uint64_t swarm, runtime::Random& random);
+scenario::Fault draw_disturbance(const scenario::Scenario& scenario, const TimerValue& timer_value, std::uint64_t swarm,
+                                 runtime::Random& random);
 
-/// A controller on trial is frozen or kept down everywhere, its calls meet trouble, or the machine provider refuses changes, for about as long as a repair takes; none if no such controller runs.
+/// A controller on trial is frozen or kept down everywhere, its calls meet trouble, or the machine provider refuses changes, for about as
+/// long as a repair takes; none if no such controller runs.
 std::optional<scenario::Fault> draw_hindrance(const scenario::Scenario& scenario, const TimerValue& timer_value, runtime::Random& random);
 
 /// With the settings that need no value. Among other faults its target may be away, and then the run goes on without it.
 scenario::Fault optional_fault(std::string_view kind, std::string_view target, std::string_view process = "");
-inline scenario::Fault optional_fault(fault::Kind kind, std::string_view target, std::string_view process = "") { return optional_fault(kind().word, target, process); }
+inline scenario::Fault optional_fault(fault::Kind kind, std::string_view target, std::string_view process = "") {
+  return optional_fault(kind().word, target, process);
+}
 
 /// For a while, beside its own faults.
 bool may_lose_control_plane_node(const scenario::Scenario& scenario);
@@ -55,7 +60,8 @@ std::vector<std::string> controllers_of(const scenario::Scenario& scenario);
 /// After which the controller may give up, if its owner has set one.
 std::optional<language::TimeSpan> progress_deadline_of(const scenario::Scenario& scenario, const std::string& controller);
 
-/// A worker is lost, or its Node deleted and never registered again, and its owner may forbid to replace it: such a cluster is right never to recover.
+/// A worker is lost, or its Node deleted and never registered again, and its owner may forbid to replace it: such a cluster is right never
+/// to recover.
 bool strands_worker(const scenario::Scenario& scenario);
 
 /// A value for each key that has to be there; false where only the scenario's author can know one.

@@ -25,7 +25,8 @@ runtime::Duration sum_of_fixed_times(const Scenario& scenario) {
 
 /// A cluster ends when the successors of its authorities expire too.
 bool may_outlast_authorities(const Scenario& variation, const Scenario& base) {
-  return base.topology.authority_lifetime && sum_of_fixed_times(variation) > std::max(sum_of_fixed_times(base), base.topology.authority_lifetime->fixed * 3 / 2);
+  return base.topology.authority_lifetime &&
+         sum_of_fixed_times(variation) > std::max(sum_of_fixed_times(base), base.topology.authority_lifetime->fixed * 3 / 2);
 }
 
 }  // namespace
@@ -38,13 +39,15 @@ bool is_fair(const Scenario& variation, const Scenario& base) {
 bool is_fair(const scenario::Mishap& mishap, bool is_after_faults, const Scenario& base) {
   if (base.stop_when != scenario::StopWhen() || (scenario::is_file_call(mishap.call) && !can_hit_files(mishap.how))) return false;
   if (mishap.how == scenario::MishapKind::clock_jump) {
-    const bool has_wrong_clock = std::any_of(base.faults.begin(), base.faults.end(), [](const Fault& fault) { return fault.settings.has("offset"); });
+    const bool has_wrong_clock =
+        std::any_of(base.faults.begin(), base.faults.end(), [](const Fault& fault) { return fault.settings.has("offset"); });
     if (has_wrong_clock || !base.controllers.runs(mishap.process) || !bears_wrong_clock(base, mishap.process)) return false;
   }
   // An operator that sees no progress for longer than its owner allows is right to turn back.
   const auto deadline = progress_deadline_of(base, mishap.process);
   if (deadline && spoils_calls(mishap.how) && mishap.duration) return false;
-  if (deadline && mishap.how == scenario::MishapKind::frozen && deadline->fixed < std::chrono::seconds(40)) return false;  // its own pod does not serve meanwhile
+  // Its own pod does not serve meanwhile.
+  if (deadline && mishap.how == scenario::MishapKind::frozen && deadline->fixed < std::chrono::seconds(40)) return false;
   return std::ranges::all_of(hints(), [&](const Hints* suite) { return suite->is_fair(mishap, is_after_faults, base); });
 }
 

@@ -51,7 +51,9 @@ void add_fewer_kinds(const Scenario& scenario, const CallsHit& hit, std::vector<
   }
   const std::vector<std::string> kinds(sorted.begin(), sorted.end());
   for (std::size_t length = kinds.size() > 1 ? std::bit_floor(kinds.size() - 1) : 0; length > 0; length /= 2) {
-    for (std::size_t begin = 0; begin < kinds.size(); begin += length) all.push_back(without_kinds(scenario, hit, std::span(kinds).subspan(begin, std::min(length, kinds.size() - begin))));
+    for (std::size_t begin = 0; begin < kinds.size(); begin += length) {
+      all.push_back(without_kinds(scenario, hit, std::span(kinds).subspan(begin, std::min(length, kinds.size() - begin))));
+    }
   }
   all.push_back(without_kinds(scenario, hit, {}));  // at least the file says which they are
 }
@@ -61,7 +63,8 @@ void add_shorter_stretches(const Scenario& scenario, const CallsHit& hit, std::v
   for (const auto& [index, counts] : by_place(scenario, hit)) {
     const language::Settings& now = scenario.faults[index].settings;
     const std::size_t sum = sum_of(counts);  // above `times` where several servers hit at once
-    const std::size_t skip = now.count(fault::skip_key).value_or(0), end = skip + std::min<std::size_t>(sum, now.count(fault::times_key).value_or(sum));
+    const std::size_t skip = now.count(fault::skip_key).value_or(0),
+                      end = skip + std::min<std::size_t>(sum, now.count(fault::times_key).value_or(sum));
     const auto add = [&, place = index](std::size_t from, std::size_t to, const std::string& step) {
       Narrowed narrowed{scenario, {}, scenario.faults[place].id(place) + step};
       language::Settings& settings = narrowed.scenario.faults[place].settings;

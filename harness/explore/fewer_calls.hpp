@@ -1,5 +1,6 @@
 /// @file fewer_calls.hpp
-/// A fault that lasts through a repair hits dozens of calls, of which one or two matter. Here are the ways to hit fewer of those that a run has recorded.
+/// A fault that lasts through a repair hits dozens of calls, of which one or two matter. Here are the ways to hit fewer of those that a run
+/// has recorded.
 #pragma once
 
 #include <map>
@@ -23,7 +24,7 @@ std::set<std::size_t> idle_faults(const scenario::Scenario& scenario, const Call
 struct Narrowed {
   scenario::Scenario scenario;
   std::set<std::size_t> idle;  ///< places of faults that have nothing left to hit
-  std::string step;            ///< the same text for the same step on a smaller schedule
+  std::string step;  ///< the same text for the same step on a smaller schedule
 };
 
 /// The boldest first: without calls of some kinds in all faults, then with a shorter stretch of the calls of one fault.

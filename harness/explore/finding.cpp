@@ -10,7 +10,8 @@ namespace skidpad::explore {
 std::vector<std::vector<Finding>> grouped(const std::vector<Finding>& findings) {
   std::vector<std::vector<Finding>> groups;
   for (const Finding& finding : findings) {
-    const auto group = std::find_if(groups.begin(), groups.end(), [&](const auto& each) { return each.front().failed.front() == finding.failed.front(); });
+    const auto group =
+        std::find_if(groups.begin(), groups.end(), [&](const auto& each) { return each.front().failed.front() == finding.failed.front(); });
     if (group == groups.end()) groups.push_back({finding});
     else group->insert(finding.faults < group->front().faults ? group->begin() : group->end(), finding);
   }
@@ -19,7 +20,26 @@ std::vector<std::vector<Finding>> grouped(const std::vector<Finding>& findings) 
 }
 
 Json to_json(const Finding& finding) {
-  return {{"scenario", finding.scenario}, {"failed", finding.failed}, {"reason", finding.reason}, {"changes", finding.changes}, {"site", finding.site}, {"directory", finding.directory}, {"file", finding.file}, {"seed", finding.seed}, {"profile", finding.profile ? scenario::to_word(*finding.profile) : ""}, {"faults_at_first", finding.faults_at_first}, {"faults", finding.faults}, {"calls_at_first", finding.calls_at_first}, {"calls", finding.calls}, {"tries", finding.tries}, {"is_smallest", finding.is_smallest}, {"may_have_fewer", finding.may_have_fewer}, {"is_one_of_many", finding.is_one_of_many}, {"is_as_written", finding.is_as_written}, {"repeated", finding.repeated}, {"failed_again", finding.failed_again}};
+  return {{"scenario", finding.scenario},
+          {"failed", finding.failed},
+          {"reason", finding.reason},
+          {"changes", finding.changes},
+          {"site", finding.site},
+          {"directory", finding.directory},
+          {"file", finding.file},
+          {"seed", finding.seed},
+          {"profile", finding.profile ? scenario::to_word(*finding.profile) : ""},
+          {"faults_at_first", finding.faults_at_first},
+          {"faults", finding.faults},
+          {"calls_at_first", finding.calls_at_first},
+          {"calls", finding.calls},
+          {"tries", finding.tries},
+          {"is_smallest", finding.is_smallest},
+          {"may_have_fewer", finding.may_have_fewer},
+          {"is_one_of_many", finding.is_one_of_many},
+          {"is_as_written", finding.is_as_written},
+          {"repeated", finding.repeated},
+          {"failed_again", finding.failed_again}};
 }
 
 Finding finding_from(const Json& json) {

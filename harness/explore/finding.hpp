@@ -28,7 +28,8 @@ struct Finding {
   double found_after = 0;              ///< seconds of wall time
 };
 
-/// One mistake mostly shows in many scenarios. Groups of those that broke the same guarantee first: the largest first, and in each the one with the fewest faults.
+/// One mistake mostly shows in many scenarios. Groups of those that broke the same guarantee first: the largest first, and in each the one
+/// with the fewest faults.
 std::vector<std::vector<Finding>> grouped(const std::vector<Finding>& findings);
 
 Json to_json(const Finding& finding);

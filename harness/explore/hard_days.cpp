@@ -18,13 +18,16 @@ namespace {
 /// Faults wait for them. An operator tells of a step when its write was acknowledged; if that is done and not answered, nobody tells.
 bool needs_its_events(const Scenario& scenario, const std::string& controller) {
   const auto waits = [&](const Fault& fault) { return fault.when.value_or("").starts_with(controller + ":"); };
-  return controller != cluster::word_for(cluster::Duty::replaces_nodes) && std::any_of(scenario.faults.begin(), scenario.faults.end(), waits);
+  return controller != cluster::word_for(cluster::Duty::replaces_nodes) &&
+         std::any_of(scenario.faults.begin(), scenario.faults.end(), waits);
 }
 
 /// Of the machine provider, and of whatever else controllers work on.
 std::vector<Fault> trouble_with_helpers(const Scenario& scenario, std::optional<Ratio> of_provider, std::optional<Ratio> of_others) {
   std::vector<Fault> faults;
-  if (uses_provider(scenario) && !has_provider_trouble(scenario)) faults.push_back(hitting(optional_fault(types::machines_unreliable, "any_node"), of_provider));
+  if (uses_provider(scenario) && !has_provider_trouble(scenario)) {
+    faults.push_back(hitting(optional_fault(types::machines_unreliable, "any_node"), of_provider));
+  }
   for (const Hints* const suite : hints()) suite->add_failing_helpers(faults, scenario, of_others);
   return faults;
 }
@@ -46,7 +49,8 @@ std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
 
 /// A version operator that keeps ending is taken for a bad release, and from some there is no way back.
 std::vector<std::string> who_may_keep_ending(const Scenario& scenario) {
-  const bool has_flaw = std::any_of(scenario.releases.begin(), scenario.releases.end(), [](const auto& release) { return release.flaw.has_value(); });
+  const bool has_flaw =
+      std::any_of(scenario.releases.begin(), scenario.releases.end(), [](const auto& release) { return release.flaw.has_value(); });
   return has_flaw ? std::vector<std::string>() : controllers_of(scenario);
 }
 
@@ -130,14 +134,19 @@ std::string_view name_of(Day day) {
 
 Scenario prepared_for(std::span<const Day> days, Scenario scenario) {
   const bool ends_controllers = std::any_of(days.begin(), days.end(), [](Day day) { return day == Day::crashes || day == Day::handovers; });
-  if (ends_controllers && !who_may_keep_ending(scenario).empty() && !scenario.topology.restart_wait_max) scenario.topology.restart_wait_max = rounded(1s);
+  if (ends_controllers && !who_may_keep_ending(scenario).empty() && !scenario.topology.restart_wait_max) {
+    scenario.topology.restart_wait_max = rounded(1s);
+  }
   return scenario;
 }
 
 std::vector<Fault> draw_day(Day day, const Scenario& scenario, Duration own_faults_last, const TimerValue& timer_value, Random& random) {
   std::vector<Fault> faults = faults_of(day, scenario, random);
-  for (const Hints* const suite : faults.empty() ? std::span<const Hints* const>() : hints()) suite->add_bystanders(faults, scenario, random);
-  const int graces = scenario.controllers.have(cluster::Duty::upgrades_cluster) ? 120 : 80;  // a healer that fails at each step waits ever longer; an upgrade has more steps
+  for (const Hints* const suite : faults.empty() ? std::span<const Hints* const>() : hints()) {
+    suite->add_bystanders(faults, scenario, random);
+  }
+  // A healer that fails at each step waits ever longer; an upgrade has more steps.
+  const int graces = scenario.controllers.have(cluster::Duty::upgrades_cluster) ? 120 : 80;
   const Duration limit = std::min<Duration>(own_faults_last + graces * timer_value(language::Timer::node_monitor_grace_period), 15min);
   for (Fault& fault : faults) {
     fault.after = rounded(10ms);

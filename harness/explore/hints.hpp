@@ -1,6 +1,7 @@
 /// @file hints.hpp
 /// What exploration has to know of a suite's controllers: what is worth doing to them, and after what they are right to give up.
-/// Promise: exploration knows controllers only by their hints. Each function is asked about every scenario, also one without those controllers.
+/// Promise: exploration knows controllers only by their hints. Each function is asked about every scenario, also one without those
+/// controllers.
 #pragma once
 
 #include "harness/check/judged_run.hpp"
@@ -32,7 +33,8 @@ class Hints {
   virtual std::optional<Fault> draw_hindrance(const Scenario& /*scenario*/, Random& /*random*/) const { return std::nullopt; }
   /// Faults that make single calls to what its controllers work on fail, other than the API.
   /// @param chance  none: each different call, once
-  virtual void add_failing_helpers(std::vector<Fault>& /*all*/, const Scenario& /*scenario*/, std::optional<runtime::Ratio> /*chance*/) const {}
+  virtual void add_failing_helpers(std::vector<Fault>& /*all*/, const Scenario& /*scenario*/,
+                                   std::optional<runtime::Ratio> /*chance*/) const {}
   /// Beside what the day brings to every controller that has a leader.
   virtual void add_to_day(Day /*day*/, std::vector<Fault>& /*all*/, const Scenario& /*scenario*/, Random& /*random*/) const {}
   /// What other people have left where its controllers work.

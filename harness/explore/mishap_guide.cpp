@@ -34,7 +34,8 @@ constexpr Variant variants[] = {
 constexpr std::uint32_t single_error = 0;  ///< of these
 
 scenario::Mishap mishap_at(const CallPlace& place, const Variant& variant) {
-  return {place.process, place.call, place.skip, variant.how, variant.duration == nullptr ? std::nullopt : language::parse_time_span(variant.duration).value};
+  return {place.process, place.call, place.skip, variant.how,
+          variant.duration == nullptr ? std::nullopt : language::parse_time_span(variant.duration).value};
 }
 
 double novelty_after(std::uint32_t tries) { return 1 / ((1.0 + tries) * (1.0 + tries) * (1.0 + tries)); }
@@ -77,9 +78,12 @@ void MishapGuide::add(Origin origin) {
         const bool is_for_branch = situation.starts_with(followed_by);
         if (is_for_branch && number != single_error) continue;
         // To a controller that is hit itself one read is like another.
-        const std::string coarse = spoils_calls(variant.how) || place.is_write ? at_site : std::to_string(number) + place.process + situation;
-        const double leads_to_step = situation.starts_with("before") ? 1.5 : 1, by_chance = 1 + static_cast<double>(random_.below(500)) / 1000;
-        origin.candidates.push_back({index, which, number, site, number_of(coarse), number_of(at_site + situation), weight * leads_to_step * by_chance / std::sqrt(static_cast<double>(work)), work, is_for_branch});
+        const std::string coarse =
+            spoils_calls(variant.how) || place.is_write ? at_site : std::to_string(number) + place.process + situation;
+        const double leads_to_step = situation.starts_with("before") ? 1.5 : 1,
+                     by_chance = 1 + static_cast<double>(random_.below(500)) / 1000;
+        origin.candidates.push_back({index, which, number, site, number_of(coarse), number_of(at_site + situation),
+                                     weight * leads_to_step * by_chance / std::sqrt(static_cast<double>(work)), work, is_for_branch});
       }
     }
   }
@@ -88,9 +92,11 @@ void MishapGuide::add(Origin origin) {
 
 double MishapGuide::score_of(const Candidate& candidate) const {
   const bool may_be_passed_over = goes_on_[candidate.site] && spoils_calls(variants[candidate.variant].how);
-  // An error that is passed over takes the controller one way whatever the answer, and does harm where that would have been another. So each branch is worth a sweep.
+  // An error that is passed over takes the controller one way whatever the answer, and does harm where that would have been another. So
+  // each branch is worth a sweep.
   if (candidate.is_for_branch) return may_be_passed_over ? 3 * candidate.worth / (1.0 + tries_[candidate.fine]) : 0;
-  const double in_this_situation = (may_be_passed_over ? 0.6 : 0.25) * novelty_after(tries_[candidate.fine]) / std::sqrt(1.0 + tries_[candidate.coarse]);
+  const double in_this_situation =
+      (may_be_passed_over ? 0.6 : 0.25) * novelty_after(tries_[candidate.fine]) / std::sqrt(1.0 + tries_[candidate.coarse]);
   // The first try at a site is worth a costly run. Situations are many, so there the cost counts in full.
   const double cheapness = std::min(1.0, std::sqrt(static_cast<double>(cheap_work) / static_cast<double>(candidate.work)));
   const std::uint32_t tries = tries_[candidate.coarse];
@@ -108,7 +114,9 @@ MishapGuide::Choice MishapGuide::best_of(const Origin& origin) const {
   for (; !ranked.empty() && choice.candidates.size() < aims_max; ranked.pop_back()) {
     std::ranges::pop_heap(ranked);
     const Candidate& next = origin.candidates[ranked.back().second];
-    const auto is_alike = [&next](const Candidate& taken) { return taken.coarse == next.coarse || (taken.place == next.place && taken.variant == next.variant); };
+    const auto is_alike = [&next](const Candidate& taken) {
+      return taken.coarse == next.coarse || (taken.place == next.place && taken.variant == next.variant);
+    };
     if (std::ranges::any_of(choice.candidates, is_alike)) continue;
     if (ranked.back().first <= choice.score * 0.6) break;  // another run has better ones
     choice.candidates.push_back(next);
@@ -133,7 +141,8 @@ std::optional<std::pair<const scenario::Scenario*, Sweep>> MishapGuide::next() {
   Sweep sweep{.before = origin->mishaps, .end = origin->survey.end};
   for (const Candidate& chosen : best.candidates) {
     const CallPlace& place = origin->survey.places[chosen.place];
-    sweep.aims.push_back({mishap_at(place, variants[chosen.variant]), place.site, place.situations[chosen.situation], place.is_after_faults});
+    sweep.aims.push_back(
+        {mishap_at(place, variants[chosen.variant]), place.site, place.situations[chosen.situation], place.is_after_faults});
     ++tries_[chosen.coarse];
     const auto is_same_run = [&chosen](const Candidate& other) { return other.place == chosen.place && other.variant == chosen.variant; };
     for (const Candidate& other : origin->candidates) tries_[other.fine] += is_same_run(other) ? 1 : 0;

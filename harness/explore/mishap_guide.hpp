@@ -1,7 +1,8 @@
 /// @file mishap_guide.hpp
-/// Which mishaps to try next: each kind once at each line from which a controller calls, then in each situation in which that line runs, and most where an
-/// error did not stop the controller: there also wherever the true answer leads it another way. Of the scenarios that come to a line, the cheap ones are taken.
-/// Promise: no mishap is tried twice in one scenario; equal seeds and equal lessons give equal sweeps.
+/// Which mishaps to try next: each kind once at each line from which a controller calls, then in each situation in which that line runs,
+/// and most where an error did not stop the controller: there also wherever the true answer leads it another way. Of the scenarios that
+/// come to a line, the cheap ones are taken. Promise: no mishap is tried twice in one scenario; equal seeds and equal lessons give equal
+/// sweeps.
 #pragma once
 
 #include <unordered_map>

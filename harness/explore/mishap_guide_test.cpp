@@ -13,7 +13,11 @@ namespace {
 Survey survey_of_lines(int first, int last, Work work = 1'000'000) {
   Survey survey{.work = work, .seconds = 600};
   for (int line = first; line <= last; ++line) {
-    survey.places.push_back({.process = "node_healer", .call = "PUT /" + std::to_string(line), .site = "a.cpp:" + std::to_string(line), .situations = {"after power_off"}, .is_write = true});
+    survey.places.push_back({.process = "node_healer",
+                             .call = "PUT /" + std::to_string(line),
+                             .site = "a.cpp:" + std::to_string(line),
+                             .situations = {"after power_off"},
+                             .is_write = true});
   }
   return survey;
 }
@@ -27,7 +31,9 @@ TEST(MishapGuide, TriesEachMishapOnceAndThenEnds) {
     for (const Aim& aim : next->second.aims) ASSERT_TRUE(tried.insert(in_words(aim.mishap)).second) << in_words(aim.mishap);
   }
   for (int line = 1; line <= 10; ++line) {
-    for (const std::string how : {"failing", "timed_out", "answer_lost", "killed"}) EXPECT_TRUE(tried.contains(how + " at call 1 of node_healer to PUT /" + std::to_string(line)));
+    for (const std::string how : {"failing", "timed_out", "answer_lost", "killed"}) {
+      EXPECT_TRUE(tried.contains(how + " at call 1 of node_healer to PUT /" + std::to_string(line)));
+    }
   }
 }
 
@@ -83,7 +89,8 @@ std::vector<std::string> agenda_with_jobs(std::size_t jobs) {
   std::vector<Turn> running;
   while (told.size() < 120) {
     if (const auto turn = running.size() < jobs ? agenda.next() : std::nullopt) {
-      told.push_back(turn->name() + " of " + std::to_string(turn->scenario - scenarios.data()) + (turn->sweep ? ": " + in_words(turn->sweep->aims.front().mishap) : ""));
+      told.push_back(turn->name() + " of " + std::to_string(turn->scenario - scenarios.data()) +
+                     (turn->sweep ? ": " + in_words(turn->sweep->aims.front().mishap) : ""));
       running.push_back(*turn);
       continue;
     }

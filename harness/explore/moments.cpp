@@ -15,9 +15,13 @@ namespace {
 
 /// The same for every node, pod and number: "Node", "node-healer:RemediationStarted". "" for what is no news.
 std::string what_happened(const Event& event) {
-  if (event.kind == history::event_kind::kubernetes_event) return text_at(event.fields, {"source"}) + ":" + text_at(event.fields, {"reason"});
+  if (event.kind == history::event_kind::kubernetes_event) {
+    return text_at(event.fields, {"source"}) + ":" + text_at(event.fields, {"reason"});
+  }
   if (event.kind == history::event_kind::remediation) return "remediation " + text_at(event.fields, {"state"});
-  if (event.kind == history::event_kind::object && !runtime::bool_at(event.fields, {"healthy"}, true)) return event.subject.substr(0, event.subject.find('/')) + " unhealthy";
+  if (event.kind == history::event_kind::object && !runtime::bool_at(event.fields, {"healthy"}, true)) {
+    return event.subject.substr(0, event.subject.find('/')) + " unhealthy";
+  }
   return "";
 }
 
@@ -33,7 +37,9 @@ std::vector<TimedStep> steps_after_faults(const history::RunRecord& record) {
     }
     if (!last_fault || event.kind != history::event_kind::kubernetes_event) continue;
     // The more exact ones stand last.
-    const auto step = std::find_if(triggers.rbegin(), triggers.rend(), [&](const scenario::Trigger& trigger) { return !trigger.process.empty() && trigger.is_in(event, nullptr); });
+    const auto step = std::find_if(triggers.rbegin(), triggers.rend(), [&](const scenario::Trigger& trigger) {
+      return !trigger.process.empty() && trigger.is_in(event, nullptr);
+    });
     if (step != triggers.rend()) steps.push_back({step->text, event.time - *last_fault});
   }
   return steps;
@@ -75,7 +81,9 @@ std::map<std::string, std::size_t> triggers_of(const history::RunRecord& record)
     if (event.kind == history::event_kind::fault_injected) ++made;
     const auto before = last.find(event.subject);
     for (const scenario::Trigger& trigger : scenario::triggers()) {
-      if (made > 0 && !seen.contains(trigger.text) && trigger.is_in(event, before == last.end() ? nullptr : before->second)) seen[trigger.text] = made;
+      if (made > 0 && !seen.contains(trigger.text) && trigger.is_in(event, before == last.end() ? nullptr : before->second)) {
+        seen[trigger.text] = made;
+      }
     }
     if (event.kind == history::event_kind::object) last[event.subject] = &event;
   }
@@ -93,7 +101,9 @@ std::vector<std::string> last_steps_of(const history::RunRecord& record) {
 std::vector<TimedStep> timed_steps_of(const history::RunRecord& record) {
   constexpr runtime::Duration instant = std::chrono::milliseconds(20);
   std::vector<TimedStep> all = steps_after_faults(record), steps;
-  std::erase_if(all, [](const TimedStep& step) { return std::ranges::any_of(hints(), [&step](const Hints* suite) { return suite->is_routine(step); }); });
+  std::erase_if(all, [](const TimedStep& step) {
+    return std::ranges::any_of(hints(), [&step](const Hints* suite) { return suite->is_routine(step); });
+  });
   std::set<std::string> seen;
   std::optional<TimedStep> news;  // the last one of an instant that had not come before
   for (auto step = all.begin(); step != all.end(); ++step) {

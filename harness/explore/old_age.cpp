@@ -23,7 +23,9 @@ std::optional<scenario::Fault> draw_skip(const scenario::Scenario& scenario, con
 std::optional<scenario::Fault> hiccup_for(const scenario::Scenario& scenario, const TimerValue& timer_value) {
   if (scenario.topology.workers < 2) return std::nullopt;
   scenario::Fault hiccup = optional_fault(types::power_off, "one_worker");
-  const auto names_worker = [](const scenario::Fault& fault) { return fault.target.choice == language::Target::Choice::indexed && fault.target.role == language::Role::worker; };
+  const auto names_worker = [](const scenario::Fault& fault) {
+    return fault.target.choice == language::Target::Choice::indexed && fault.target.role == language::Role::worker;
+  };
   if (const auto first = std::ranges::find_if(scenario.faults, names_worker); first != scenario.faults.end()) hiccup.target = first->target;
   hiccup.duration = rounded(3 * timer_value(language::Timer::node_monitor_grace_period) / 2);
   return hiccup;

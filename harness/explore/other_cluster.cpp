@@ -16,8 +16,13 @@ namespace {
 
 /// Where the cluster's own etcd keeps its data and its members through all faults.
 bool keeps_own_etcd(const Scenario& scenario) {
-  const auto takes_data = [](const scenario::Fault& fault) { return fault.during || fault.effects().has(history::Effect::disk_lost) || fault.settings.text("addresses") == "changed"; };
-  if (scenario.topology.etcd_in_pods || scenario.controllers.have(cluster::Duty::upgrades_cluster) || scenario.controllers.have(cluster::Duty::keeps_etcd)) return false;
+  const auto takes_data = [](const scenario::Fault& fault) {
+    return fault.during || fault.effects().has(history::Effect::disk_lost) || fault.settings.text("addresses") == "changed";
+  };
+  if (scenario.topology.etcd_in_pods || scenario.controllers.have(cluster::Duty::upgrades_cluster) ||
+      scenario.controllers.have(cluster::Duty::keeps_etcd)) {
+    return false;
+  }
   return hits_workers_alone(scenario) || std::none_of(scenario.faults.begin(), scenario.faults.end(), takes_data);
 }
 
@@ -36,7 +41,8 @@ std::string one_control_plane_node(Scenario& scenario, Random&) {
 
 /// Only where the faults are about etcd's processes alone.
 std::string one_etcd_member(Scenario& scenario, Random&) {
-  const bool is_about_etcd = std::all_of(scenario.faults.begin(), scenario.faults.end(), [](const scenario::Fault& fault) { return fault.process == "etcd"; });
+  const bool is_about_etcd =
+      std::all_of(scenario.faults.begin(), scenario.faults.end(), [](const scenario::Fault& fault) { return fault.process == "etcd"; });
   if (!is_about_etcd || scenario.topology.etcd == 1) return "";
   scenario.topology.etcd = scenario.topology.control_plane = 1;
   return "with one etcd member";
@@ -75,7 +81,8 @@ std::string slow_pods(Scenario& scenario, Random&) {
 std::string always_the_same_worker(Scenario& scenario, Random&) {
   using Choice = language::Target::Choice;
   const auto draws_worker = [](const scenario::Fault& fault) {
-    return fault.target.choice == Choice::worker_with_workload || (fault.target.choice == Choice::one && fault.target.role == Role::worker && fault.target.count == 1);
+    return fault.target.choice == Choice::worker_with_workload ||
+           (fault.target.choice == Choice::one && fault.target.role == Role::worker && fault.target.count == 1);
   };
   const auto names_one = [](const scenario::Fault& fault) { return fault.target.choice == Choice::indexed; };
   std::vector<scenario::Fault>& faults = scenario.faults;
@@ -86,7 +93,11 @@ std::string always_the_same_worker(Scenario& scenario, Random&) {
 
 std::string writes_to_api(Scenario& scenario, Random&) {
   if (has_traffic(scenario, TrafficKind::api) || !keeps_own_etcd(scenario)) return "";
-  scenario.workload.traffic.push_back({.kind = TrafficKind::api, .keys = 3, .clients = 2, .watchers = 1, .every = language::parse_time_span("0.2x node_monitor_grace_period").value.value()});
+  scenario.workload.traffic.push_back({.kind = TrafficKind::api,
+                                       .keys = 3,
+                                       .clients = 2,
+                                       .watchers = 1,
+                                       .every = language::parse_time_span("0.2x node_monitor_grace_period").value.value()});
   expect_also(scenario, {"no_acknowledged_write_lost", "linearizable"});
   return "with clients that write to the API and watch it";
 }
@@ -95,7 +106,8 @@ std::string writes_to_api(Scenario& scenario, Random&) {
 std::string writes_to_etcd(Scenario& scenario, Random& random) {
   if (has_traffic(scenario, TrafficKind::etcd) || !keeps_own_etcd(scenario)) return "";
   const language::TimeSpan every = rounded(long_tailed(random, 10ms, 100ms));
-  scenario.workload.traffic.push_back({.kind = TrafficKind::etcd, .keys = 50, .clients = 10, .watchers = scenario.topology.etcd, .every = every});
+  scenario.workload.traffic.push_back(
+      {.kind = TrafficKind::etcd, .keys = 50, .clients = 10, .watchers = scenario.topology.etcd, .every = every});
   expect_also(scenario, {"no_acknowledged_write_lost", "members_hold_same_data"});
   return "with clients that use etcd every " + language::to_text(every) + " and watch it";
 }
@@ -129,7 +141,10 @@ std::string runtimes_stop_instead(Scenario& scenario, Random&) {
   if (!hits_workers_alone(scenario) || scenario.controllers.have(cluster::Duty::keeps_etcd)) return "";  // its members would run on
   const std::vector<scenario::Fault> before = scenario.faults;
   for (scenario::Fault& fault : scenario.faults) {
-    if (!fault.duration || fault.during || fault.from || !fault.effects().has(history::Effect::node_silent) || fault.effects().has_any(history::data_lost)) continue;
+    if (!fault.duration || fault.during || fault.from || !fault.effects().has(history::Effect::node_silent) ||
+        fault.effects().has_any(history::data_lost)) {
+      continue;
+    }
     fault.kind = scenario::fault_kind(types::runtime_stopped);
     fault.settings = {};
     fault.process.reset();
@@ -138,18 +153,10 @@ std::string runtimes_stop_instead(Scenario& scenario, Random&) {
 }
 
 constexpr ClusterChange cluster_changes[] = {
-    {one_control_plane_node, {2, 3}, {0, 1}},
-    {one_etcd_member, {1, 4}, {1, 3}},
-    {separated_planes, {1, 10}, {1, 10}},
-    {more_workers, {1, 5}, {1, 10}},
-    {more_pods, {1, 5}, {1, 5}},
-    {slow_pods, {1, 3}, {1, 5}},
-    {always_the_same_worker, {1, 2}, {1, 3}},
-    {writes_to_api, {1, 5}, {1, 3}},
-    {writes_to_etcd, {0, 1}, {7, 8}},
-    {other_etcd_settings, {0, 1}, {7, 8}},
-    {other_creation, {3, 4}, {0, 1}},
-    {runtimes_stop_instead, {1, 3}, {0, 1}},
+    {one_control_plane_node, {2, 3}, {0, 1}}, {one_etcd_member, {1, 4}, {1, 3}}, {separated_planes, {1, 10}, {1, 10}},
+    {more_workers, {1, 5}, {1, 10}},          {more_pods, {1, 5}, {1, 5}},       {slow_pods, {1, 3}, {1, 5}},
+    {always_the_same_worker, {1, 2}, {1, 3}}, {writes_to_api, {1, 5}, {1, 3}},   {writes_to_etcd, {0, 1}, {7, 8}},
+    {other_etcd_settings, {0, 1}, {7, 8}},    {other_creation, {3, 4}, {0, 1}},  {runtimes_stop_instead, {1, 3}, {0, 1}},
 };
 
 }  // namespace
@@ -157,7 +164,9 @@ constexpr ClusterChange cluster_changes[] = {
 bool hits_creation(const Scenario& scenario) { return !scenario.faults.empty() && scenario.faults.front().during.has_value(); }
 
 OtherCluster small_cluster(Scenario scenario) {
-  const bool needs_more = !hits_workers_alone(scenario) || scenario.topology.hosting != scenario::Hosting::static_pods || scenario.controllers.have(cluster::Duty::keeps_etcd) || scenario.controllers.have(cluster::Duty::upgrades_cluster);
+  const bool needs_more = !hits_workers_alone(scenario) || scenario.topology.hosting != scenario::Hosting::static_pods ||
+                          scenario.controllers.have(cluster::Duty::keeps_etcd) ||
+                          scenario.controllers.have(cluster::Duty::upgrades_cluster);
   if (needs_more || scenario.topology.control_plane <= 1) return {std::move(scenario), {}};
   Scenario small = scenario;
   small.topology.etcd = std::min<std::uint32_t>(scenario.topology.etcd, 1);

@@ -1,6 +1,7 @@
 /// @file other_cluster.hpp
 /// The same faults on another cluster, drawn at random: more or fewer nodes, other settings of its controllers and its etcd, another load.
-/// Promise: what comes out is a sensible scenario, with the faults of the one that went in; only a worker that was to be drawn may be named.
+/// Promise: what comes out is a sensible scenario, with the faults of the one that went in; only a worker that was to be drawn may be
+/// named.
 #pragma once
 
 #include "harness/runtime/random.hpp"
@@ -22,7 +23,8 @@ struct OtherCluster {
 /// @param is_simulated  otherwise etcd is the real one, and on trial itself
 OtherCluster draw_other_cluster(scenario::Scenario scenario, bool is_simulated, runtime::Random& random);
 
-/// With one node for etcd and the control plane, where the scenario does without more: a run costs half as much, and whatever ends the API server is an outage.
+/// With one node for etcd and the control plane, where the scenario does without more: a run costs half as much, and whatever ends the API
+/// server is an outage.
 OtherCluster small_cluster(scenario::Scenario scenario);
 
 /// Its first faults are made with its cluster, so that only another cluster can vary them.

@@ -25,12 +25,17 @@ bool has_hard_day(const std::vector<Fault>& faults) {
 bool is_again_possible(const std::vector<Fault>& faults) {
   const auto has = [&](auto&& wanted) { return std::any_of(faults.begin(), faults.end(), wanted); };
   // A worker that is replaced in vain again and again is given up, and should be.
-  const bool wears_one_out = has([](const Fault& fault) { return fault.is(types::no_new_machines); }) && has([](const Fault& fault) { return !fault.duration && fault.target.choice == Target::Choice::indexed; });
+  const bool wears_one_out = has([](const Fault& fault) { return fault.is(types::no_new_machines); }) &&
+                             has([](const Fault& fault) { return !fault.duration && fault.target.choice == Target::Choice::indexed; });
   // The second time it would be taken back at a given time, when it may be too late.
   const bool takes_back = has([](const Fault& fault) { return fault.settings.text("version") == "first"; });
-  const auto needs_backup = [](const Fault& fault) { return fault.effects().has(history::Effect::restore_asked) || fault.effects().has_any(history::data_lost); };
+  const auto needs_backup = [](const Fault& fault) {
+    return fault.effects().has(history::Effect::restore_asked) || fault.effects().has_any(history::data_lost);
+  };
   const bool has_no_backup_left = has([](const Fault& fault) { return fault.settings.has("backups"); }) && has(needs_backup);
-  return !faults.empty() && !wears_one_out && !has_no_backup_left && !takes_back && !has([](const Fault& fault) { return fault.during || fault.kind->is_step || fault.settings.has("snapshot_before"); }) && !faults.front().when;
+  return !faults.empty() && !wears_one_out && !has_no_backup_left && !takes_back &&
+         !has([](const Fault& fault) { return fault.during || fault.kind->is_step || fault.settings.has("snapshot_before"); }) &&
+         !faults.front().when;
 }
 
 }  // namespace skidpad::explore

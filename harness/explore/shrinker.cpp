@@ -29,14 +29,18 @@ std::string lasting_name(const Scenario& scenario, std::size_t index) {
 }
 
 bool means_nodes_of(const Fault& fault, const std::string& name) {
-  const auto means = [&](const language::Target& target) { return target.choice == language::Target::Choice::same_as && target.fault == name; };
+  const auto means = [&](const language::Target& target) {
+    return target.choice == language::Target::Choice::same_as && target.fault == name;
+  };
   return means(fault.target) || (fault.from && means(*fault.from));
 }
 
 /// A fault that counted from one that has gone comes when it did before.
 void take_place_of(const Fault& gone, Fault& next, const TimerValue& timer_value) {
   if (next.at || next.when || next.during || gone.during || !(gone.after || gone.at || gone.when)) return;
-  const auto length_of = [&](const std::optional<TimeSpan>& span) { return span ? language::resolve(*span, timer_value) : Duration::zero(); };
+  const auto length_of = [&](const std::optional<TimeSpan>& span) {
+    return span ? language::resolve(*span, timer_value) : Duration::zero();
+  };
   const TimeSpan wait = rounded(length_of(gone.after ? gone.after : gone.at) + length_of(next.after));
   next.after.reset();
   next.when = gone.when;
@@ -56,7 +60,8 @@ std::optional<Scenario> without(const Scenario& scenario, const std::set<std::si
     if (index >= *places.begin()) fault.name = lasting_name(scenario, index);
     if (gone) take_place_of(*gone, fault, timer_value);
     gone.reset();
-    const bool is_orphan = std::any_of(gone_names.begin(), gone_names.end(), [&](const std::string& name) { return means_nodes_of(fault, name); });
+    const bool is_orphan =
+        std::any_of(gone_names.begin(), gone_names.end(), [&](const std::string& name) { return means_nodes_of(fault, name); });
     if (is_orphan || places.contains(index)) {
       gone_names.push_back(lasting_name(scenario, index));
       gone = std::move(fault);
@@ -78,7 +83,9 @@ std::optional<Scenario> without(const Scenario& scenario, const std::set<std::si
 std::vector<std::pair<std::size_t, std::size_t>> stretches_of(std::size_t count) {
   std::vector<std::pair<std::size_t, std::size_t>> stretches;
   for (std::size_t length = std::bit_floor(count / 2); length > 0; length /= 2) {
-    for (std::size_t end = (count - 1) / length * length + length; end > 0; end -= length) stretches.emplace_back(end - length, std::min(end, count));
+    for (std::size_t end = (count - 1) / length * length + length; end > 0; end -= length) {
+      stretches.emplace_back(end - length, std::min(end, count));
+    }
   }
   return stretches;
 }
@@ -94,7 +101,9 @@ std::map<std::string, std::set<std::size_t>> places_by_kind(const Scenario& scen
 
 Scenario without_calms(Scenario scenario, const TimerValue& timer_value) {
   for (Fault& fault : scenario.faults) {
-    if (fault.when == scenario::recovered && fault.at && language::resolve(*fault.at, timer_value) > small_enough) fault.at = TimeSpan(small_enough);
+    if (fault.when == scenario::recovered && fault.at && language::resolve(*fault.at, timer_value) > small_enough) {
+      fault.at = TimeSpan(small_enough);
+    }
   }
   return scenario;
 }
@@ -128,7 +137,11 @@ Scenario without_idle_names(Scenario scenario) {
 }  // namespace
 
 Shrinker::Shrinker(Scenario failing, std::function<Duration(language::Timer)> timer_value, std::size_t tries_each, CallsHit hit)
-    : timer_value_(std::move(timer_value)), smallest_(std::move(failing)), hit_(std::move(hit)), candidates_(simpler()), tries_each_(tries_each) {}
+    : timer_value_(std::move(timer_value)),
+      smallest_(std::move(failing)),
+      hit_(std::move(hit)),
+      candidates_(simpler()),
+      tries_each_(tries_each) {}
 
 std::optional<Scenario> Shrinker::next() {
   if (candidates_.empty() && std::exchange(has_shrunk_, false)) {
@@ -156,7 +169,8 @@ void Shrinker::tried(bool still_fails, CallsHit hit) {
 }
 
 bool Shrinker::may_leave_more_out() const {
-  return std::any_of(candidates_.begin(), candidates_.end(), [this](const Candidate& candidate) { return size_of_schedule(candidate.scenario) < size_of_schedule(smallest_); });
+  return std::any_of(candidates_.begin(), candidates_.end(),
+                     [this](const Candidate& candidate) { return size_of_schedule(candidate.scenario) < size_of_schedule(smallest_); });
 }
 
 std::vector<Shrinker::Candidate> Shrinker::simpler() const {
@@ -164,9 +178,13 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
   const auto add = [&](std::optional<Scenario> scenario, std::string step) {
     const auto is_same = [&](const Candidate& other) { return other.scenario == scenario; };
     if (!scenario || vain_steps_.contains(step) || *scenario == smallest_ || std::any_of(all.begin(), all.end(), is_same)) return;
-    if (find_contradiction(*scenario) || find_contradiction(*scenario, timer_value_) || (strands_worker(*scenario) && !strands_worker(smallest_))) return;
+    if (find_contradiction(*scenario) || find_contradiction(*scenario, timer_value_) ||
+        (strands_worker(*scenario) && !strands_worker(smallest_))) {
+      return;
+    }
     if (faults_of_creation(*scenario) != faults_of_creation(smallest_)) return;
-    if (!(smallest_.expect.end.empty() && smallest_.expect.objects.empty()) && scenario->faults != smallest_.faults) return;  // other faults have another end
+    // Other faults have another end.
+    if (!(smallest_.expect.end.empty() && smallest_.expect.objects.empty()) && scenario->faults != smallest_.faults) return;
     if (drops_withdrawal(*scenario, smallest_)) return;
     if (unapproved_losses(*scenario) > unapproved_losses(smallest_)) return;
     all.push_back({std::move(*scenario), std::move(step)});
@@ -177,7 +195,9 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     add(without(smallest_, places, timer_value_), "without " + lasting_name(smallest_, begin) + " to " + lasting_name(smallest_, end - 1));
   };
   const std::size_t count = smallest_.faults.size();
-  if (const std::set<std::size_t> idle = idle_faults(smallest_, hit_); !idle.empty()) add(without(smallest_, idle, timer_value_), "without idle ones");
+  if (const std::set<std::size_t> idle = idle_faults(smallest_, hit_); !idle.empty()) {
+    add(without(smallest_, idle, timer_value_), "without idle ones");
+  }
   // One round is often enough, and the cheapest to try. Without long calms all further tries are cheaper.
   if (std::vector<std::size_t> rounds = begins_of_rounds(smallest_.faults); rounds.size() > 1) {
     leave_out(0, rounds.back());
@@ -199,7 +219,8 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     add(std::move(once), "once " + in_words(smallest_.mishaps[index]));
   }
   for (Narrowed& narrowed : with_fewer_calls(smallest_, hit_)) {
-    add(narrowed.idle.empty() ? std::move(narrowed.scenario) : without(narrowed.scenario, narrowed.idle, timer_value_), std::move(narrowed.step));
+    add(narrowed.idle.empty() ? std::move(narrowed.scenario) : without(narrowed.scenario, narrowed.idle, timer_value_),
+        std::move(narrowed.step));
   }
   // Times last: fewer faults say more than shorter waits.
   for (std::size_t index = count; index-- > 0;) {
@@ -216,7 +237,8 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
       scenario.faults[index].settings.set("by", rounded(std::min<Duration>(skipped, std::chrono::ceil<std::chrono::hours>(skipped / 4))));
       add(std::move(scenario), name + " shorter");
     }
-    for (const auto& [member, word] : {std::pair(&Fault::duration, " duration"), std::pair(&Fault::after, " after"), std::pair(&Fault::at, " at")}) {
+    for (const auto& [member, word] :
+         {std::pair(&Fault::duration, " duration"), std::pair(&Fault::after, " after"), std::pair(&Fault::at, " at")}) {
       const auto& span = smallest_.faults[index].*member;
       const Duration now = span ? language::resolve(*span, timer_value_) : Duration::zero();
       if (now <= small_enough) continue;

@@ -1,6 +1,6 @@
 /// @file shrinker.hpp
-/// The smallest schedule of faults that still fails: one simplification after the other is tried, and kept if the run still fails as before.
-/// Promise: what it ends with has been seen to fail, and none of its simplifications failed when it was tried, as often as wanted.
+/// The smallest schedule of faults that still fails: one simplification after the other is tried, and kept if the run still fails as
+/// before. Promise: what it ends with has been seen to fail, and none of its simplifications failed when it was tried, as often as wanted.
 #pragma once
 
 #include <optional>
@@ -17,9 +17,11 @@ inline std::size_t size_of_schedule(const scenario::Scenario& scenario) { return
 class Shrinker {
  public:
   /// @param failing     a scenario that fails
-  /// @param tries_each  how often a simpler one is tried before it counts as one that does not fail: on real processes some fail only now and then
+  /// @param tries_each  how often a simpler one is tried before it counts as one that does not fail: on real processes some fail only now
+  /// and then
   /// @param hit         in the run that failed
-  Shrinker(scenario::Scenario failing, std::function<runtime::Duration(language::Timer)> timer_value, std::size_t tries_each = 1, CallsHit hit = {});
+  Shrinker(scenario::Scenario failing, std::function<runtime::Duration(language::Timer)> timer_value, std::size_t tries_each = 1,
+           CallsHit hit = {});
 
   /// The next one to try; none when there is nothing left to make simpler.
   std::optional<scenario::Scenario> next();
@@ -42,12 +44,12 @@ class Shrinker {
   std::function<runtime::Duration(language::Timer)> timer_value_;
   scenario::Scenario smallest_;
   CallsHit hit_;
-  std::set<std::string> vain_steps_;   ///< they are not tried again before all others were
-  bool has_shrunk_ = false;            ///< since the first of those
+  std::set<std::string> vain_steps_;  ///< they are not tried again before all others were
+  bool has_shrunk_ = false;  ///< since the first of those
   std::vector<Candidate> candidates_;  ///< of the smallest so far, the boldest last
   std::size_t tries_each_;
   std::size_t tries_ = 0;
-  std::size_t in_vain_ = 0;                     ///< tries of the candidate
+  std::size_t in_vain_ = 0;  ///< tries of the candidate
 };
 
 }  // namespace skidpad::explore

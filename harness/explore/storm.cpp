@@ -56,7 +56,9 @@ Fault change_to(const std::string& release) {
 
 }  // namespace
 
-bool has_own_etcd_on_trial(const Scenario& scenario) { return has_traffic(scenario, scenario::TrafficKind::etcd) && !scenario.controllers.have(cluster::Duty::keeps_etcd); }
+bool has_own_etcd_on_trial(const Scenario& scenario) {
+  return has_traffic(scenario, scenario::TrafficKind::etcd) && !scenario.controllers.have(cluster::Duty::keeps_etcd);
+}
 
 std::vector<Fault> draw_storm(const Scenario& scenario, const std::string& older_etcd, const TimerValue& timer_value, Random& random) {
   std::vector<Fault> faults;

@@ -20,13 +20,22 @@ struct Round {
 /// Hard days find most for what they cost, so they come before random variations. Little work at first, so that all have a turn
 /// soon; then more, since each begins with making a cluster.
 const Round& round_number(std::size_t number) {
-  static const Round rounds[] = {{{Day::second_tries, Day::crashes, Day::absences}, true, 3'000'000}, {{Day::lost_answers, Day::bad, Day::much_later}, true, 3'000'000}, {{Day::handovers}, false, 4'000'000}, {{}, false, 8'000'000}, {{}, false, 16'000'000}};
+  static const Round rounds[] = {{{Day::second_tries, Day::crashes, Day::absences}, true, 3'000'000},
+                                 {{Day::lost_answers, Day::bad, Day::much_later}, true, 3'000'000},
+                                 {{Day::handovers}, false, 4'000'000},
+                                 {{}, false, 8'000'000},
+                                 {{}, false, 16'000'000}};
   return rounds[std::min(number, std::size(rounds) - 1)];
 }
 
 Turn turn_in_round(std::size_t rounds_before, const Scenario* scenario, std::size_t number) {
   const Round& round = round_number(rounds_before);
-  return {.scenario = scenario, .number = number, .is_first = rounds_before == 0, .days = round.days, .ends_with_days = round.ends_with_days, .work = round.work};
+  return {.scenario = scenario,
+          .number = number,
+          .is_first = rounds_before == 0,
+          .days = round.days,
+          .ends_with_days = round.ends_with_days,
+          .work = round.work};
 }
 
 /// What is on trial in a scenario: scenarios of equal ones show much the same.
@@ -40,7 +49,8 @@ std::string on_trial(const Scenario& scenario) {
 
 }  // namespace
 
-Turns::Turns(const std::vector<Scenario>& varied, const std::vector<Scenario>& unvaried, std::uint64_t seed) : varied_(varied), unvaried_(unvaried), random_(runtime::Random(seed).split("turns")) {
+Turns::Turns(const std::vector<Scenario>& varied, const std::vector<Scenario>& unvaried, std::uint64_t seed)
+    : varied_(varied), unvaried_(unvaried), random_(runtime::Random(seed).split("turns")) {
   ASSERT(!varied.empty());
 }
 
@@ -50,7 +60,9 @@ Turn Turns::next() {
   Turn turn = waiting_.back();
   waiting_.pop_back();
   // A costly scenario comes to one day in a turn, and shares most of its steps with others.
-  if (!turn.days.empty()) std::rotate(turn.days.begin(), turn.days.begin() + static_cast<std::ptrdiff_t>(random_.below(turn.days.size())), turn.days.end());
+  if (!turn.days.empty()) {
+    std::rotate(turn.days.begin(), turn.days.begin() + static_cast<std::ptrdiff_t>(random_.below(turn.days.size())), turn.days.end());
+  }
   return turn;
 }
 
@@ -65,7 +77,9 @@ void Turns::prefer(const std::vector<const Scenario*>& ranked) {
 
 /// Each round reaches two thirds as far down the ranks as the one before it; a handful of scenarios simply take turns.
 Turn Turns::next_preferred() {
-  const auto due = [this](const auto& entry) { return std::log(static_cast<double>(&entry - preferred_.data() + 10)) + std::log(1.5) * static_cast<double>(entry.second); };
+  const auto due = [this](const auto& entry) {
+    return std::log(static_cast<double>(&entry - preferred_.data() + 10)) + std::log(1.5) * static_cast<double>(entry.second);
+  };
   auto& [scenario, rounds] = *std::ranges::min_element(preferred_, {}, due);
   return turn_in_round(rounds++, scenario, turns_++);
 }

@@ -1,7 +1,7 @@
 /// @file turns.hpp
-/// Whose turn it is in an exploration, and how much it may cost. A turn gets as much work as any other of its round, so that a costly scenario takes nobody's time.
-/// All are run as written before any is varied: such a run finds most for what it costs.
-/// Promise: a function of scenarios, seed and preference alone.
+/// Whose turn it is in an exploration, and how much it may cost. A turn gets as much work as any other of its round, so that a costly
+/// scenario takes nobody's time. All are run as written before any is varied: such a run finds most for what it costs. Promise: a function
+/// of scenarios, seed and preference alone.
 #pragma once
 
 #include "harness/explore/aim.hpp"
@@ -28,7 +28,10 @@ struct Turn {
   bool is_as_written() const { return work == 0 && !sweep && blows.empty(); }
   bool is_with_a_past() const { return !days.empty() && days.back() == Day::with_a_past; }
   /// Unlike any other turn's.
-  std::string name() const { return std::string(sweep ? "sweep-" : "") + (blows.empty() ? "" : "blows-") + (is_as_written() ? "written-" : "") + std::to_string(number); }
+  std::string name() const {
+    return std::string(sweep ? "sweep-" : "") + (blows.empty() ? "" : "blows-") + (is_as_written() ? "written-" : "") +
+           std::to_string(number);
+  }
 };
 
 class Turns {
@@ -37,10 +40,16 @@ class Turns {
   Turns(const std::vector<scenario::Scenario>& varied, const std::vector<scenario::Scenario>& unvaried, std::uint64_t seed);
   Turn next();
   /// Out of turn: a day of second tries and a run with a past, whatever they cost.
-  Turn with_a_past(const scenario::Scenario& scenario) { return {.scenario = &scenario, .number = turns_++, .days = {Day::second_tries, Day::with_a_past}, .ends_with_days = true, .work = 50'000'000}; }
+  Turn with_a_past(const scenario::Scenario& scenario) {
+    return {.scenario = &scenario,
+            .number = turns_++,
+            .days = {Day::second_tries, Day::with_a_past},
+            .ends_with_days = true,
+            .work = 50'000'000};
+  }
   bool is_next_as_written() const { return rounds_ == 0 || (!waiting_.empty() && waiting_.back().is_as_written()); }
-  /// After the turns as written: the first of these come to their later rounds before the last have had their first, and those not named come last. Without
-  /// any nothing changes.
+  /// After the turns as written: the first of these come to their later rounds before the last have had their first, and those not named
+  /// come last. Without any nothing changes.
   void prefer(const std::vector<const scenario::Scenario*>& ranked);
 
  private:

@@ -9,7 +9,9 @@ namespace skidpad::explore {
 
 namespace {
 
-bool has_trait(std::string_view guarantee, check::Trait trait) { return check::find_guarantee_type(guarantee) != nullptr && check::find_guarantee_type(guarantee)->has(trait); }
+bool has_trait(std::string_view guarantee, check::Trait trait) {
+  return check::find_guarantee_type(guarantee) != nullptr && check::find_guarantee_type(guarantee)->has(trait);
+}
 
 }  // namespace
 
@@ -19,7 +21,8 @@ bool is_about_the_end(std::string_view guarantee) { return has_trait(guarantee, 
 
 void expect_no(scenario::Scenario& scenario, bool (*is_unfit)(std::string_view)) {
   std::erase_if(scenario.expect.guarantees, is_unfit);
-  if (scenario.expect.guarantees.empty()) scenario.expect.guarantees.emplace_back(suites::core::guarantee::nothing_left_behind.name);  // a scenario has to expect something
+  // A scenario has to expect something.
+  if (scenario.expect.guarantees.empty()) scenario.expect.guarantees.emplace_back(suites::core::guarantee::nothing_left_behind.name);
 }
 
 }  // namespace skidpad::explore

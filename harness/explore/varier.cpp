@@ -29,15 +29,18 @@ constexpr int calm_graces_max = 75;       ///< in times that a node may be silen
 constexpr int real_calm_graces_max = 30;  ///< likewise, where somebody waits for it
 constexpr int tries_max = 20;
 constexpr Duration quick_deadline_enough = 10min;  ///< with quick timers: twice the longest wait of a controller that they do not shorten
-constexpr Duration informers_rest_max = 3min;  ///< after many outages of the API, whatever the timers: a minute each for controller-manager, scheduler and kubelet
+/// After many outages of the API, whatever the timers: a minute each for controller-manager, scheduler and kubelet.
+constexpr Duration informers_rest_max = 3min;
 
 bool is_judged_anyway(std::string_view guarantee) {
   const auto types = check::guarantee_types();
-  return std::any_of(types.begin(), types.end(), [&](const check::GuaranteeType* type) { return type->name == guarantee && type->judged == check::Judged::always; });
+  return std::any_of(types.begin(), types.end(),
+                     [&](const check::GuaranteeType* type) { return type->name == guarantee && type->judged == check::Judged::always; });
 }
 
 std::string whole_seconds(Duration duration) {
-  return language::to_text(duration < 10s ? std::chrono::duration_cast<std::chrono::milliseconds>(duration) : std::chrono::duration_cast<std::chrono::seconds>(duration));
+  return language::to_text(duration < 10s ? std::chrono::duration_cast<std::chrono::milliseconds>(duration)
+                                          : std::chrono::duration_cast<std::chrono::seconds>(duration));
 }
 
 /// For runs in which what clients of etcd see proves nothing.
@@ -54,7 +57,9 @@ std::string name_of(const Fault& fault) {
 
 void allow_for(const Fault& fault, Scenario& scenario) {
   std::vector<std::string>& objects = scenario.blast_radius.objects;
-  if (!fault.kind->touches.empty() && std::find(objects.begin(), objects.end(), fault.kind->touches) == objects.end()) objects.emplace_back(fault.kind->touches);
+  if (!fault.kind->touches.empty() && std::find(objects.begin(), objects.end(), fault.kind->touches) == objects.end()) {
+    objects.emplace_back(fault.kind->touches);
+  }
 }
 
 }  // namespace
@@ -65,7 +70,9 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
   round_ = scenario.faults;
   // What is left for a slow machine is wasted on the simulator, where a cluster that does not recover is watched to the end.
   TimeSpan deadline = scenario.deadline;
-  if (is_simulated && timer_value_(language::Timer::node_monitor_grace_period) < 10s) deadline.fixed = std::clamp(quick_deadline_enough, deadline.fixed / 12, deadline.fixed / 3);
+  if (is_simulated && timer_value_(language::Timer::node_monitor_grace_period) < 10s) {
+    deadline.fixed = std::clamp(quick_deadline_enough, deadline.fixed / 12, deadline.fixed / 3);
+  }
   std::swap(deadline, scenario.deadline);
   if (find_contradiction(scenario, timer_value_)) scenario.deadline = deadline;  // its own faults need that long
   deadline_ = resolved(scenario.deadline);
@@ -86,9 +93,14 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
   expect_no(scenario, [](std::string_view name) { return is_judged_anyway(name) || needs_peace(name) || is_about_the_end(name); });
   scenario.stop_when = scenario::StopWhen{};
   scenario.deadline = rounded(deadline_ + 5 * timer_value_(language::Timer::node_monitor_grace_period));
-  // Deadlines add up with every change, and a cluster that is stuck would be watched for as long. A controller whose calls failed may rest for 45 of its looks.
-  if (is_simulated) scenario.give_up_after = rounded(resolved(scenario.deadline) + 45 * timer_value_(language::Timer::healer_poll_interval));
-  if (is_simulated && !hits_workers_alone(scenario)) scenario.give_up_after = rounded(std::max<Duration>(resolved(scenario.give_up_after.value()), informers_rest_max + deadline_));
+  // Deadlines add up with every change, and a cluster that is stuck would be watched for as long. A controller whose calls failed may rest
+  // for 45 of its looks.
+  if (is_simulated) {
+    scenario.give_up_after = rounded(resolved(scenario.deadline) + 45 * timer_value_(language::Timer::healer_poll_interval));
+  }
+  if (is_simulated && !hits_workers_alone(scenario)) {
+    scenario.give_up_after = rounded(std::max<Duration>(resolved(scenario.give_up_after.value()), informers_rest_max + deadline_));
+  }
   scenario.blast_radius.nodes = node_count(scenario.topology);
   scenario.blast_radius.roles.clear();
   for (const Role role : {Role::control_plane, Role::etcd, Role::worker}) {
@@ -98,11 +110,30 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
 }
 
 bool Varier::is_sensible(const Scenario& scenario) const {
-  return scenario.faults.size() <= faults_max && is_fair(scenario, base_.scenario) && !find_contradiction(scenario) && !find_contradiction(scenario, timer_value_);
+  return scenario.faults.size() <= faults_max && is_fair(scenario, base_.scenario) && !find_contradiction(scenario) &&
+         !find_contradiction(scenario, timer_value_);
 }
 
 Variation Varier::vary(const Variation& from, Random& random) const {
-  constexpr Change changes[] = {&Varier::again, &Varier::again_much_later, &Varier::wear_out, &Varier::come_and_go, &Varier::absences, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::change_mind, &Varier::change_mind, &Varier::leave_one_behind, &Varier::delete_lost_node, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
+  constexpr Change changes[] = {&Varier::again,
+                                &Varier::again_much_later,
+                                &Varier::wear_out,
+                                &Varier::come_and_go,
+                                &Varier::absences,
+                                &Varier::disturb,
+                                &Varier::disturb,
+                                &Varier::disturb,
+                                &Varier::hinder,
+                                &Varier::hinder,
+                                &Varier::hard_day,
+                                &Varier::hard_day,
+                                &Varier::change_mind,
+                                &Varier::change_mind,
+                                &Varier::leave_one_behind,
+                                &Varier::delete_lost_node,
+                                &Varier::leave_one_behind,
+                                &Varier::soften,
+                                &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
@@ -125,7 +156,9 @@ std::optional<Variation> Varier::on(Day day, Random& random, std::vector<std::st
   if (day == Day::lost_answers) variation = changed(variation, &Varier::again_in_a_minute, random).value_or(variation);
   const std::vector<std::size_t> begins = begins_of_rounds(base_.scenario.faults);
   for (auto begin = begins.rbegin(); begin != begins.rend(); ++begin) {
-    if (!insert_before(*begin, draw_day(day, base_.scenario, longest_fault(base_.scenario), timer_value_, random), variation.scenario)) return std::nullopt;
+    if (!insert_before(*begin, draw_day(day, base_.scenario, longest_fault(base_.scenario), timer_value_, random), variation.scenario)) {
+      return std::nullopt;
+    }
   }
   if (!is_sensible(variation.scenario)) return std::nullopt;
   variation.changes.insert(variation.changes.begin(), std::string(name_of(day)));
@@ -138,11 +171,13 @@ std::optional<Variation> Varier::with_blow(const Fault& fault) const {
   Variation variation = base_;
   Scenario& scenario = variation.scenario;
   const Duration wait = resolved(fault.at.value_or(TimeSpan())), lasts = resolved(fault.duration.value_or(TimeSpan()));
-  scenario.deadline = rounded(resolved(scenario.deadline) + resolved(fault.latest.value()) + wait + 2 * lasts + resolved(scenario.give_up_after.value()));
+  scenario.deadline =
+      rounded(resolved(scenario.deadline) + resolved(fault.latest.value()) + wait + 2 * lasts + resolved(scenario.give_up_after.value()));
   allow_for(fault, scenario);
   scenario.faults.push_back(fault);
   if (!is_sensible(scenario)) return std::nullopt;
-  variation.changes = {"a fault at a step: " + name_of(fault) + " on " + language::to_text(fault.target) + (fault.at ? " " + whole_seconds(wait) + " after " : " at ") + fault.when.value()};
+  variation.changes = {"a fault at a step: " + name_of(fault) + " on " + language::to_text(fault.target) +
+                       (fault.at ? " " + whole_seconds(wait) + " after " : " at ") + fault.when.value()};
   return variation;
 }
 
@@ -176,7 +211,9 @@ std::vector<Variation> Varier::with_other_ends(Variation from, std::size_t count
     if (!other) break;
     all.push_back(std::move(*other));
   }
-  std::stable_sort(all.begin(), all.end(), [&](const Variation& a, const Variation& b) { return resolved(a.scenario.faults[shared].at.value()) < resolved(b.scenario.faults[shared].at.value()); });
+  std::stable_sort(all.begin(), all.end(), [&](const Variation& a, const Variation& b) {
+    return resolved(a.scenario.faults[shared].at.value()) < resolved(b.scenario.faults[shared].at.value());
+  });
   all.push_back(std::move(from));
   return all;
 }
@@ -195,7 +232,8 @@ std::optional<Variation> Varier::with_other_end(const Variation& from, Random& r
   const std::vector<Fault>& faults = stem.scenario.faults;
   const auto is_other_end = [&](const Variation& variation) {
     const std::vector<Fault>& others = variation.scenario.faults;
-    return others.size() > shared && std::equal(faults.begin(), faults.begin() + static_cast<std::ptrdiff_t>(shared), others.begin()) && begin_of_last_round(others) == shared;
+    return others.size() > shared && std::equal(faults.begin(), faults.begin() + static_cast<std::ptrdiff_t>(shared), others.begin()) &&
+           begin_of_last_round(others) == shared;
   };
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = vary(stem, random);
@@ -204,9 +242,11 @@ std::optional<Variation> Varier::with_other_end(const Variation& from, Random& r
   return stem;
 }
 
-/// All that happened since the cluster was whole for the last time, or only the scenario's own faults, when it has recovered and some time has passed.
+/// All that happened since the cluster was whole for the last time, or only the scenario's own faults, when it has recovered and some time
+/// has passed.
 std::string Varier::again(Variation& variation, Random& random) const {
-  return again_within((is_simulated_ ? calm_graces_max : real_calm_graces_max) * timer_value_(language::Timer::node_monitor_grace_period), variation, random);
+  return again_within((is_simulated_ ? calm_graces_max : real_calm_graces_max) * timer_value_(language::Timer::node_monitor_grace_period),
+                      variation, random);
 }
 
 std::string Varier::again_much_later(Variation& variation, Random& random) const {
@@ -226,7 +266,8 @@ std::string Varier::with_a_past(Variation& variation, Random& random) const {
   if (!hiccup) return again_much_later(variation, random);
   scenario.faults = {*hiccup};
   scenario.deadline = rounded(resolved(scenario.deadline) + resolved(hiccup->duration.value()));
-  add_round(scenario, round_, std::max(2 * timer_value_(language::Timer::node_monitor_grace_period), resolved(round_.front().at.value_or(TimeSpan()))));
+  add_round(scenario, round_,
+            std::max(2 * timer_value_(language::Timer::node_monitor_grace_period), resolved(round_.front().at.value_or(TimeSpan()))));
   const std::string again = again_much_later(variation, random);
   return "after " + language::to_text(hiccup->target) + " was briefly down" + (again.empty() ? "" : "; " + again);
 }
@@ -235,7 +276,8 @@ std::string Varier::with_a_past(Variation& variation, Random& random) const {
 std::string Varier::again_in_a_minute(Variation& variation, Random& random) const { return again_after(1min, variation, random); }
 
 std::string Varier::again_within(Duration calm_max, Variation& variation, Random& random) const {
-  return again_after(long_tailed(random, std::min(timer_value_(language::Timer::node_monitor_grace_period) / 20, calm_max), calm_max), variation, random);
+  return again_after(long_tailed(random, std::min(timer_value_(language::Timer::node_monitor_grace_period) / 20, calm_max), calm_max),
+                     variation, random);
 }
 
 std::string Varier::again_after(Duration calm, Variation& variation, Random& random) const {
@@ -250,9 +292,13 @@ std::string Varier::wear_out(Variation& variation, Random& random) const {
   if (!is_again_possible(round_) || !is_simulated_) return "";
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
   // Something that lasts, and concerns whoever is on trial.
-  const auto wears = [&](const Fault& fault) { return fault.duration && resolved(*fault.duration) >= 2 * grace && !fault.process.value_or("").starts_with("kube"); };
+  const auto wears = [&](const Fault& fault) {
+    return fault.duration && resolved(*fault.duration) >= 2 * grace && !fault.process.value_or("").starts_with("kube");
+  };
   Fault trouble = draw_disturbance(variation.scenario, timer_value_, variation.swarm, random);
-  for (int tries = 0; tries < tries_max && !wears(trouble); ++tries) trouble = draw_disturbance(variation.scenario, timer_value_, variation.swarm, random);
+  for (int tries = 0; tries < tries_max && !wears(trouble); ++tries) {
+    trouble = draw_disturbance(variation.scenario, timer_value_, variation.swarm, random);
+  }
   const std::string told = random.chance({3, 4}) ? disturb_by(std::move(trouble), variation, random) + "; " : "";
   const Duration calm = long_tailed(random, grace / 20, 4 * grace);
   const std::vector<Fault> round = last_round(variation.scenario.faults);
@@ -264,8 +310,9 @@ std::string Varier::wear_out(Variation& variation, Random& random) const {
 void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration calm) const {
   const std::string suffix = "_" + std::to_string(begins_of_rounds(scenario.faults).size() + 1);
   std::set<std::string> names;
-  for (const Fault& fault : round)
+  for (const Fault& fault : round) {
     if (fault.name) names.insert(*fault.name);
+  }
   const auto rename = [&](Target& target) {
     if (target.choice == Target::Choice::same_as && names.contains(target.fault)) target.fault += suffix;
   };
@@ -293,11 +340,14 @@ void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration ca
     if (const auto offset = fault.settings.span("offset")) scenario.deadline = rounded(resolved(scenario.deadline) + resolved(*offset));
     scenario.faults.push_back(std::move(fault));
   }
-  scenario.deadline = rounded(resolved(scenario.deadline) + (scenario.give_up_after ? resolved(*scenario.give_up_after) : deadline_) + calm);
+  scenario.deadline =
+      rounded(resolved(scenario.deadline) + (scenario.give_up_after ? resolved(*scenario.give_up_after) : deadline_) + calm);
 }
 
 /// Something else breaks, or its owner wants something, while the cluster repairs itself.
-std::string Varier::disturb(Variation& variation, Random& random) const { return disturb_by(draw_disturbance(variation.scenario, timer_value_, variation.swarm, random), variation, random); }
+std::string Varier::disturb(Variation& variation, Random& random) const {
+  return disturb_by(draw_disturbance(variation.scenario, timer_value_, variation.swarm, random), variation, random);
+}
 
 /// A controller is hindered from before the first fault on: each of its steps meets trouble, or it finds all that happened at once.
 std::string Varier::hinder(Variation& variation, Random& random) const {
@@ -314,7 +364,10 @@ std::string Varier::hard_day(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   if (has_hard_day(last_round(scenario.faults))) return "";
   const Day day = days[random.below(std::size(days))];
-  return insert_before(begin_of_last_round(scenario.faults), draw_day(day, scenario, longest_fault(base_.scenario), timer_value_, random), scenario) ? std::string(name_of(day)) : "";
+  return insert_before(begin_of_last_round(scenario.faults), draw_day(day, scenario, longest_fault(base_.scenario), timer_value_, random),
+                       scenario)
+             ? std::string(name_of(day))
+             : "";
 }
 
 /// Before the first fault of a round, so that no moment that follows is missed. None lasts longer than the first.
@@ -342,7 +395,8 @@ Varier::Occasion Varier::draw_occasion(Fault& fault, const Variation& variation,
     fault.after = rounded(wait);
     return {whole_seconds(wait) + " later", wait};
   }
-  const auto& [moment, made_before] = *std::next(variation.moments.begin(), static_cast<std::ptrdiff_t>(random.below(variation.moments.size())));
+  const auto& [moment, made_before] =
+      *std::next(variation.moments.begin(), static_cast<std::ptrdiff_t>(random.below(variation.moments.size())));
   fault.when = moment;
   fault.latest = rounded(moment_wait_max());
   if (!random.chance({1, 2})) return {"at " + moment, moment_wait_max(), made_before};
@@ -387,8 +441,9 @@ std::string Varier::absences(Variation& variation, Random& random) const {
 std::string Varier::come_and_go(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
-  const std::string target = scenario.controllers.have(cluster::Duty::keeps_etcd) ? "managed_etcd_follower" : node_count(scenario.topology, Role::worker) > 0 ? "one_worker"
-                                                                                                                                                              : "any_node";
+  const std::string target = scenario.controllers.have(cluster::Duty::keeps_etcd) ? "managed_etcd_follower"
+                             : node_count(scenario.topology, Role::worker) > 0    ? "one_worker"
+                                                                                  : "any_node";
   Fault fault = optional_fault(types::power_off, target);
   fault.name = "away_" + std::to_string(scenario.faults.size());
   const Target same = language::parse_target("same_as_" + *fault.name).value.value();
@@ -416,14 +471,18 @@ std::string Varier::leave_one_behind(Variation& variation, Random& random) const
   std::size_t away = 0, last = 0;
   for (std::size_t index = begin_of_last_round(scenario.faults); index < scenario.faults.size(); ++index) {
     Fault& fault = scenario.faults[index];
-    if (!fault.duration || fault.during || fault.is_optional.value_or(false) || !fault.effects().has(history::Effect::node_silent)) continue;
+    if (!fault.duration || fault.during || fault.is_optional.value_or(false) || !fault.effects().has(history::Effect::node_silent)) {
+      continue;
+    }
     fault.duration = rounded(std::max(resolved(*fault.duration), lasts));
     away += node_count(scenario.topology, fault.target);
     last = index;
   }
   if (!scenario.controllers.node_repair() || scenario.topology.workers == 0 || away < 2) return "";
   Fault loss = optional_fault(types::destroy_machine, "one_worker");
-  if (const Target& hit = scenario.faults[last].target; hit.choice == Target::Choice::indexed && hit.role == Role::worker) loss.target = hit;
+  if (const Target& hit = scenario.faults[last].target; hit.choice == Target::Choice::indexed && hit.role == Role::worker) {
+    loss.target = hit;
+  }
   loss.after = rounded(10ms);
   scenario.faults.insert(scenario.faults.begin() + static_cast<std::ptrdiff_t>(last) + 1, std::move(loss));
   scenario.deadline = rounded(resolved(scenario.deadline) + lasts + deadline_);
@@ -468,12 +527,14 @@ std::string Varier::storm(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const std::vector<Fault> faults = draw_storm(scenario, older_etcd_, timer_value_, random);
   for (const Fault& fault : faults) {
-    scenario.deadline = rounded(resolved(scenario.deadline) + (fault.when ? deadline_ : resolved(fault.after.value())) + (fault.duration ? resolved(*fault.duration) : 10s));
+    scenario.deadline = rounded(resolved(scenario.deadline) + (fault.when ? deadline_ : resolved(fault.after.value())) +
+                                (fault.duration ? resolved(*fault.duration) : 10s));
     scenario.faults.push_back(fault);
   }
   const bool goes_back = std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.when.has_value(); });
   if (goes_back) judge_members_alone(scenario);  // what clients write between a snapshot and its restore is lost, and rightly so
-  return "a burst of " + std::to_string(faults.size()) + " faults on etcd" + (goes_back ? ", which is downgraded to " + older_etcd_ + " and upgraded again" : "");
+  return "a burst of " + std::to_string(faults.size()) + " faults on etcd" +
+         (goes_back ? ", which is downgraded to " + older_etcd_ + " and upgraded again" : "");
 }
 
 /// One of the faults half as bad: what was gone is slow or frozen, and comes back.
@@ -482,10 +543,12 @@ std::string Varier::soften(Variation& variation, Random& random) const {
   struct Milder {
     fault::Kind from, to;
   };
-  constexpr Milder milder[] = {{types::destroy_machine, types::power_off}, {types::kill_process, types::stop_process}, {types::partition, types::packet_loss}};
+  constexpr Milder milder[] = {
+      {types::destroy_machine, types::power_off}, {types::kill_process, types::stop_process}, {types::partition, types::packet_loss}};
   Fault& fault = scenario.faults[random.below(scenario.faults.size())];
   const auto deletes_node = [](const Fault& other) { return other.effects().has(history::Effect::node_deleted); };
-  if (fault.process == "kubelet" && std::any_of(scenario.faults.data(), &fault, deletes_node)) return "";  // it registers again only if it is restarted
+  // It registers again only if it is restarted.
+  if (fault.process == "kubelet" && std::any_of(scenario.faults.data(), &fault, deletes_node)) return "";
   const Duration duration = long_tailed(random, 1s, 4 * timer_value_(language::Timer::node_monitor_grace_period));
   for (const Milder& each : milder) {
     if (!fault.is(each.from)) continue;
@@ -505,8 +568,10 @@ std::string Varier::stretch(Variation& variation, Random& random) const {
   Fault& fault = scenario.faults[random.below(scenario.faults.size())];
   if (!fault.duration || fault.during) return "";
   const Duration before = resolved(*fault.duration);
-  // A worker that was replaced in vain for too long is given up for good, and should be. So is one whose Node is deleted while it is to be left alone.
-  const bool may_lose_worker = fault.is(types::no_new_machines) || (fault.effects().has(history::Effect::node_marked) && strands_worker(scenario));
+  // A worker that was replaced in vain for too long is given up for good, and should be. So is one whose Node is deleted while it is to be
+  // left alone.
+  const bool may_lose_worker =
+      fault.is(types::no_new_machines) || (fault.effects().has(history::Effect::node_marked) && strands_worker(scenario));
   const Duration longest = may_lose_worker ? before : 4 * before;
   const Duration duration = long_tailed(random, std::max<Duration>(before / 10, 100ms), longest);
   fault.duration = rounded(duration);

@@ -1,8 +1,8 @@
 /// @file varier.hpp
-/// Variations of a scenario, drawn at random: the same trouble again, or again and again, after a calm, another one or another wish while a repair is under way, half of it, longer.
-/// Promise: a variation is a sensible scenario. For the simulator only its faults, deadline and expectations differ from those of base(), so that both
-/// begin with the same cluster. Equal seeds give equal variations.
-/// Not varied: what is lost together with a snapshot, and what happens while a cluster is made.
+/// Variations of a scenario, drawn at random: the same trouble again, or again and again, after a calm, another one or another wish while a
+/// repair is under way, half of it, longer. Promise: a variation is a sensible scenario. For the simulator only its faults, deadline and
+/// expectations differ from those of base(), so that both begin with the same cluster. Equal seeds give equal variations. Not varied: what
+/// is lost together with a snapshot, and what happens while a cluster is made.
 #pragma once
 
 #include <map>
@@ -24,8 +24,9 @@ using scenario::Scenario;
 struct Variation {
   Scenario scenario;
   std::vector<std::string> changes;  ///< for people: "again after 12m"
-  std::map<std::string, std::size_t> moments;  ///< triggers that a run of it came to, with the number of faults before: a further fault may wait there
-  std::vector<std::string> last_steps;         ///< that controllers took in such a run, after its last fault
+  /// Triggers that a run of it came to, with the number of faults before: a further fault may wait there.
+  std::map<std::string, std::size_t> moments;
+  std::vector<std::string> last_steps;  ///< that controllers took in such a run, after its last fault
   std::uint64_t swarm = 0;  ///< tells which kinds of disturbance it may have; drawn with its first change
 };
 
@@ -45,14 +46,15 @@ class Varier {
   std::optional<Variation> on(Day day, runtime::Random& random, std::vector<std::string> last_steps = {}) const;
   /// base() with one more fault, which has its moment and its `latest`; none where that does not fit.
   std::optional<Variation> with_blow(const Fault& fault) const;
-  /// Several that have the beginning in common, up to the last recovery that they wait for: a trial of all has to come there only once. After it each is left
-  /// alone for no less than the one before. `from` is the last; where it waits for no recovery its faults come again, or, where they cannot, it is alone.
+  /// Several that have the beginning in common, up to the last recovery that they wait for: a trial of all has to come there only once.
+  /// After it each is left alone for no less than the one before. `from` is the last; where it waits for no recovery its faults come again,
+  /// or, where they cannot, it is alone.
   std::vector<Variation> with_other_ends(Variation from, std::size_t count, runtime::Random& random) const;
 
  private:
   struct Occasion {
     std::string text;
-    Duration wait{};                         ///< at the most
+    Duration wait{};  ///< at the most
     std::optional<std::size_t> made_before;  ///< faults, if it is a moment
   };
   using Change = std::string (Varier::*)(Variation& variation, runtime::Random& random) const;
@@ -89,8 +91,8 @@ class Varier {
   bool is_simulated_;
   std::string older_etcd_;
   Variation base_;
-  Duration deadline_{};        ///< of the scenario as it was given
-  std::vector<Fault> round_;   ///< its faults
+  Duration deadline_{};  ///< of the scenario as it was given
+  std::vector<Fault> round_;  ///< its faults
 };
 
 }  // namespace skidpad::explore

@@ -14,11 +14,13 @@ void mislead_controllers_alone(scenario::Scenario& scenario) {
   std::vector<std::string> controllers = controllers_of(scenario);
   std::erase_if(controllers, [&](const std::string& controller) { return !bears_wrong_clock(scenario, controller); });
   for (scenario::Fault& fault : scenario.faults) {
-    const bool hits_control_plane = fault.target.role == language::Role::control_plane || fault.target.choice == language::Target::Choice::lease_holder;
+    const bool hits_control_plane =
+        fault.target.role == language::Role::control_plane || fault.target.choice == language::Target::Choice::lease_holder;
     if (controllers.empty() || !fault.is(types::clock_jump) || !hits_control_plane) continue;
     fault.kind = scenario::fault_kind(types::process_clock_jump);
     fault.process = controllers.front();
-    if (!fault.name) fault.target = language::parse_target("all_control_planes").value.value();  // wherever it leads; later faults may mean the nodes of a named one
+    // Wherever it leads; later faults may mean the nodes of a named one.
+    if (!fault.name) fault.target = language::parse_target("all_control_planes").value.value();
   }
 }
 

@@ -1,6 +1,7 @@
 /// @file wrong_clocks.hpp
-/// Whose clock may be wrong in a variation. Kubernetes itself does not tolerate it on the control plane: what is started or signed there meanwhile gets tokens and
-/// certificates that are not valid yet, and no controller can help that. So only the controllers on trial are misled.
+/// Whose clock may be wrong in a variation. Kubernetes itself does not tolerate it on the control plane: what is started or signed there
+/// meanwhile gets tokens and certificates that are not valid yet, and no controller can help that. So only the controllers on trial are
+/// misled.
 #pragma once
 
 #include "harness/scenario/scenario.hpp"

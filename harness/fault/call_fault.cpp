@@ -1,8 +1,8 @@
 /// @file call_fault.cpp
 /// What may come between two calls of a controller to the API: an answer that is lost, late or a refusal.
-/// Promise: only the calls of one program on the targets are hit, and no answer is a lie: a client that keeps to the API's contract gets over each.
-/// Witness: a call that the harness makes as that program.
-/// Limits: it takes skidpad's proxy, or its own kube-apiserver, which knows a program by its User-Agent.
+/// Promise: only the calls of one program on the targets are hit, and no answer is a lie: a client that keeps to the API's contract gets
+/// over each. Witness: a call that the harness makes as that program. Limits: it takes skidpad's proxy, or its own kube-apiserver, which
+/// knows a program by its User-Agent.
 #include "harness/fault/chosen_calls.hpp"
 #include "harness/fault/each_once.hpp"
 #include "harness/fault/troubled_servers.hpp"
@@ -64,13 +64,22 @@ Json for_servers(const Order& order) {
   const language::Settings& settings = order.settings;
   const Ratio chance = settings.share("chance").value_or(Ratio{1, 1});
   const double share = double(chance.numerator) / double(chance.denominator);
-  return with_chosen_calls({{"trouble", settings.text("how")}, {"share", share}, {"spares_leases", settings.flag("spare_leases")}, {"seed", order.seed}, {"each_once", settings.flag("each_once")}, {"reads_again", settings.flag("reads_again")}}, settings);
+  return with_chosen_calls({{"trouble", settings.text("how")},
+                            {"share", share},
+                            {"spares_leases", settings.flag("spare_leases")},
+                            {"seed", order.seed},
+                            {"each_once", settings.flag("each_once")},
+                            {"reads_again", settings.flag("reads_again")}},
+                           settings);
 }
 
 class CallFault final : public ServersFault {
  public:
   explicit CallFault(const Order& order)
-      : ServersFault(TroubledServers(order, for_servers(order))), trouble_(order.settings.text("how")), program_(order.program), beside_proxy_(order.scene.proxied != nullptr ? &order.scene.admin : nullptr) {}
+      : ServersFault(TroubledServers(order, for_servers(order))),
+        trouble_(order.settings.text("how")),
+        program_(order.program),
+        beside_proxy_(order.scene.proxied != nullptr ? &order.scene.admin : nullptr) {}
 
   Task<void> uphold() override { return servers().keep_telling(); }
   std::optional<CallCounts> calls_hit() const override { return hits_all_alike(trouble_) ? std::nullopt : ServersFault::calls_hit(); }
@@ -107,7 +116,8 @@ constexpr std::array call_troubles{
     language::Word<std::string_view>{"timed_out", "timed_out", "calls fail with 504 and have no effect, which the caller cannot know"},
     language::Word<std::string_view>{"answer_lost", "answer_lost", "writes take effect, and the connection breaks before the response"},
     language::Word<std::string_view>{"lists_late", "lists_late", "lists return the state from when the fault began"},
-    language::Word<std::string_view>{"pages_expire", "pages_expire", "lists come in small pages, and the token for the second page has expired"},
+    language::Word<std::string_view>{"pages_expire", "pages_expire",
+                                     "lists come in small pages, and the token for the second page has expired"},
     language::Word<std::string_view>{"events_late", "events_late", "watches deliver events five seconds late"},
     language::Word<std::string_view>{"events_stop", "events_stop", "watches deliver no events, and break when the fault ends"},
 };
@@ -115,10 +125,17 @@ constexpr std::array call_troubles{
 std::optional<Objection> object_to_calls(const Circumstances& it) {
   const std::string how = it.settings.text("how");
   const std::string picking(it.settings.flag("each_once") ? "each_once" : first_choice_of_calls(it.settings));
-  if (hits_all_alike(how) && !picking.empty()) return Objection{picking, how + " affects all calls alike; expected `how` to be conflict, throttled, failing, timed_out or answer_lost"};
+  if (hits_all_alike(how) && !picking.empty()) {
+    return Objection{picking,
+                     how + " affects all calls alike; expected `how` to be conflict, throttled, failing, timed_out or answer_lost"};
+  }
   if (auto objection = has_chance_and_each_once(it)) return objection;
-  if (it.settings.flag("reads_again") && !it.settings.flag("each_once")) return Objection{"reads_again", "only applies together with `each_once`; expected each_once: true"};
-  if (it.settings.flag("reads_again") && (how == "conflict" || how == "answer_lost")) return Objection{"reads_again", how + " affects no reads; expected `how` to be throttled, failing or timed_out"};
+  if (it.settings.flag("reads_again") && !it.settings.flag("each_once")) {
+    return Objection{"reads_again", "only applies together with `each_once`; expected each_once: true"};
+  }
+  if (it.settings.flag("reads_again") && (how == "conflict" || how == "answer_lost")) {
+    return Objection{"reads_again", how + " affects no reads; expected `how` to be throttled, failing or timed_out"};
+  }
   return needs_a_caller(it);
 }
 
@@ -127,23 +144,37 @@ std::optional<Objection> object_to_calls(const Circumstances& it) {
 namespace types {
 
 FaultType disturb_calls() {
-  return {.word = "disturb_calls",
-          .about = "errors or delays are injected into a process's calls to the API; needs a controller of yours, or skidpad's own kube-apiserver",
-          .details = "All values of `how` except `lists_late` are within the API's contract; real API servers return stale lists only for `resourceVersion=0`. Behind skidpad's proxy, `lists_late` and `pages_expire` also hit those, and streaming lists are refused so that informers fall back to lists. The run reports which calls it failed.",
-          .witness = "a test call as that process",
-          .takes_process = true,
-          .during_creation = true,
-          .lasts = Lasts::always_for_a_time,
-          .keys = with_keys_to_choose_calls({Key{"how", Need::required, "what happens to the calls", language::one_of(call_troubles)},
-                                             Key{"chance", Need::optional, "probability that a call fails. The seed and the fault's name or position decide which calls do, separately for each verb and resource", language::ShareRule{}, Ratio{1, 1}},
-                                             Key{"spare_leases", Need::optional, "true: calls for Leases and Events succeed, so that the leader keeps its Lease and has to handle the errors", language::FlagRule{}},
-                                             each_once_key(),
-                                             Key{"reads_again", Need::optional, "true: with `each_once`, each read fails once more after each distinct write. No other call fails until that read is retried, for up to 30 s", language::FlagRule{}}}),
-          .needs_our = "kube-apiserver",
-          .needs_our_because = only_ours_troubles_calls,
-          .effects = {history::Effect::calls_failing},
-          .object = object_to_calls,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<CallFault>(order); }};
+  return {
+      .word = "disturb_calls",
+      .about =
+          "errors or delays are injected into a process's calls to the API; needs a controller of yours, or skidpad's own kube-apiserver",
+      .details =
+          "All values of `how` except `lists_late` are within the API's contract; real API servers return stale lists only for "
+          "`resourceVersion=0`. Behind skidpad's proxy, `lists_late` and `pages_expire` also hit those, and streaming lists are refused so "
+          "that informers fall back to lists. The run reports which calls it failed.",
+      .witness = "a test call as that process",
+      .takes_process = true,
+      .during_creation = true,
+      .lasts = Lasts::always_for_a_time,
+      .keys = with_keys_to_choose_calls(
+          {Key{"how", Need::required, "what happens to the calls", language::one_of(call_troubles)},
+           Key{"chance", Need::optional,
+               "probability that a call fails. The seed and the fault's name or position decide which calls do, separately for each verb "
+               "and resource",
+               language::ShareRule{}, Ratio{1, 1}},
+           Key{"spare_leases", Need::optional,
+               "true: calls for Leases and Events succeed, so that the leader keeps its Lease and has to handle the errors",
+               language::FlagRule{}},
+           each_once_key(),
+           Key{"reads_again", Need::optional,
+               "true: with `each_once`, each read fails once more after each distinct write. No other call fails until that read is "
+               "retried, for up to 30 s",
+               language::FlagRule{}}}),
+      .needs_our = "kube-apiserver",
+      .needs_our_because = only_ours_troubles_calls,
+      .effects = {history::Effect::calls_failing},
+      .object = object_to_calls,
+      .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<CallFault>(order); }};
 }
 
 }  // namespace types

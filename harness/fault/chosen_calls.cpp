@@ -39,9 +39,15 @@ language::TextRule calls_rule() {
 }  // namespace
 
 std::vector<Key> with_keys_to_choose_calls(std::vector<Key> keys) {
-  keys.push_back({calls_key, Need::optional, "only these calls are affected, given as verb and resource: `patch nodes, create pods/eviction, update databases.example.com/status`. The group is optional. A resource that the cluster does not serve is refused", calls_rule()});
-  keys.push_back({skip_key, Need::optional, "number of matching calls that pass before the first is affected", language::CountRule{1, count_max}});
-  keys.push_back({times_key, Need::optional, "maximum number of affected calls. API servers share their counts once a second, so it can be exceeded", language::CountRule{1, count_max}});
+  keys.push_back({calls_key, Need::optional,
+                  "only these calls are affected, given as verb and resource: `patch nodes, create pods/eviction, update "
+                  "databases.example.com/status`. The group is optional. A resource that the cluster does not serve is refused",
+                  calls_rule()});
+  keys.push_back(
+      {skip_key, Need::optional, "number of matching calls that pass before the first is affected", language::CountRule{1, count_max}});
+  keys.push_back({times_key, Need::optional,
+                  "maximum number of affected calls. API servers share their counts once a second, so it can be exceeded",
+                  language::CountRule{1, count_max}});
   return keys;
 }
 

@@ -122,7 +122,9 @@ class CommandFault final : public Fault {
  private:
   /// In the container that runs now, also if the pod was replaced by one of its name.
   Task<Result<std::unique_ptr<driver::ContainerShell>>> open_shell(const CommandTarget& target) {
-    const auto asking = [&] { return scene_.admin.get(client::types::pods, client::namespace_of(*target.pod), client::name_of(*target.pod)); };
+    const auto asking = [&] {
+      return scene_.admin.get(client::types::pods, client::namespace_of(*target.pod), client::name_of(*target.pod));
+    };
     const auto now = co_await runtime::with_timeout(scene_.driver.runtime(), 2s, asking());
     const client::ObjectPointer pod = now ? std::make_shared<const Json>(now.value()) : target.pod;
     const std::string container = containers_.empty() ? driver::default_container(*pod) : containers_.front();
@@ -148,8 +150,8 @@ class CommandFault final : public Fault {
     }
     CO_TRY(const runtime::HostCommandSpec spec, co_await host_command_());
     const std::string seconds = std::to_string(std::chrono::ceil<std::chrono::seconds>(timeout_).count());
-    target.guard = std::make_unique<runtime::GuardProcess>(
-        std::vector<std::string>{"/usr/bin/env", "KUBECONFIG=" + spec.environment.at("KUBECONFIG"), "/bin/sh", "-c", undo_guard_script, undo, directory_, seconds});
+    target.guard = std::make_unique<runtime::GuardProcess>(std::vector<std::string>{
+        "/usr/bin/env", "KUBECONFIG=" + spec.environment.at("KUBECONFIG"), "/bin/sh", "-c", undo_guard_script, undo, directory_, seconds});
     co_return runtime::success();
   }
 
@@ -198,7 +200,9 @@ class CommandFault final : public Fault {
 std::unique_ptr<Fault> make_command_fault(Order order) { return std::make_unique<CommandFault>(order); }
 
 std::optional<Objection> check_command(const Circumstances& it) {
-  if (it.settings.flag("in_pod") && !it.target.selection.pods) return Objection{"in_pod", "there is no pod to run in; expected a target such as {pods: \"app=db\"}"};
+  if (it.settings.flag("in_pod") && !it.target.selection.pods) {
+    return Objection{"in_pod", "there is no pod to run in; expected a target such as {pods: \"app=db\"}"};
+  }
   if (it.target.selection.containers.size() > 1) return Objection{"target.containers", "names several; expected one"};
   if (!it.is_on_pods && !it.has_duration) return Objection{"duration", "is missing; expected the time for which the nodes may be away"};
   return std::nullopt;
@@ -213,17 +217,22 @@ FaultType types::command() {
   return {.word = "command",
           .about = "a command of your own disturbs the target, such as a switchover or a call to a cloud",
           .details =
-              "The commands run in `/bin/sh`, once for each pod or node of the target, whose names replace `{pod}`, `{namespace}` and `{node}`. "
+              "The commands run in `/bin/sh`, once for each pod or node of the target, whose names replace `{pod}`, `{namespace}` and "
+              "`{node}`. "
               "On your machine they run in `directory`, with your environment and the cluster's `KUBECONFIG`.",
           .witness = "your own command",
           .lasts = Lasts::as_long_as_asked,
           .lasts_about = "time until `undo`, and for which the target may be away; required for nodes",
           .keys = {Key{"run", Need::required, "injects the fault, and must exit with 0", line},
-                   Key{"witness", Need::required, "must fail before `run`, exit with 0 after it, and fail again after `undo`; it is repeated until then", line},
+                   Key{"witness", Need::required,
+                       "must fail before `run`, exit with 0 after it, and fail again after `undo`; it is repeated until then", line},
                    Key{"undo", Need::optional, "reverts it after `duration` or at the end of the run, and also if skidpad is killed", line},
-                   Key{"in_pod", Need::optional, "true: the commands run in the target's pods instead of on your machine", language::FlagRule{}},
+                   Key{"in_pod", Need::optional, "true: the commands run in the target's pods instead of on your machine",
+                       language::FlagRule{}},
                    Key{"directory", Need::optional, "where the commands run on your machine; the scenario's folder when absent", folder},
-                   Key{"timeout", Need::optional, "for each command, and for the repetitions of `witness`; 1m when absent", language::SpanRule{}}, pod_scope()},
+                   Key{"timeout", Need::optional, "for each command, and for the repetitions of `witness`; 1m when absent",
+                       language::SpanRule{}},
+                   pod_scope()},
           .needs = driver::Capability::own_programs,
           .effects = {history::Effect::node_silent, history::Effect::member_hit},
           .object = check_command,

@@ -8,7 +8,8 @@ namespace skidpad::fault {
 
 struct Component {
   std::string namespace_name = "kube-system";
-  std::string program;  ///< as the pods' label says: "kube-apiserver", "node-healer"; "" for all pods of the namespace but the one that probes come from
+  /// As the pods' label says: "kube-apiserver", "node-healer"; "" for all pods of the namespace but the one that probes come from.
+  std::string program;
   std::vector<client::ObjectPointer> selected{};  ///< if there are any, these in place of the above
 };
 

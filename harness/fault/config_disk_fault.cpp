@@ -9,7 +9,8 @@ namespace {
 
 class FullConfigDisk final : public Fault {
  public:
-  FullConfigDisk(Scene scene, std::vector<TargetMachine> targets) : machines_(scene.driver.machines()), states_(scene), targets_(std::move(targets)) {}
+  FullConfigDisk(Scene scene, std::vector<TargetMachine> targets)
+      : machines_(scene.driver.machines()), states_(scene), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override { return fill(true); }
   bool can_heal() const override { return true; }
@@ -23,7 +24,8 @@ class FullConfigDisk final : public Fault {
       const auto written = co_await machines_.write_file(target.name, probe);
       if (written) (void)co_await machines_.remove_file(target.name, probe.path);
       sighting.confirmed = sighting.confirmed && !written && written.error().message.find("no space left") != std::string::npos;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + target.name + ": " + (written ? "there is room" : written.error().message);
+      sighting.evidence +=
+          (sighting.evidence.empty() ? "" : "; ") + target.name + ": " + (written ? "there is room" : written.error().message);
     }
     co_return sighting;
   }
@@ -35,7 +37,8 @@ class FullConfigDisk final : public Fault {
     Result<void> result = runtime::success();
     for (const TargetMachine& target : targets_) {
       const std::string state = "the disk with the configuration of " + target.name + " is full";
-      auto changing = is_full ? states_.begin(state, machines_.change_disk(target.name, change)) : states_.end(state, machines_.change_disk(target.name, change));
+      auto changing = is_full ? states_.begin(state, machines_.change_disk(target.name, change))
+                              : states_.end(state, machines_.change_disk(target.name, change));
       auto changed = co_await changing;
       const bool is_gone = !changed && !is_full && changed.error().code == runtime::ErrorCode::not_found;
       if (!changed && !is_gone && result) result = std::move(changed);
@@ -60,7 +63,9 @@ FaultType config_disk_full() {
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::fill_config_disks,
           .effects = {history::Effect::files_unwritable},
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<FullConfigDisk>(order.scene, std::move(order.targets)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+    return std::make_unique<FullConfigDisk>(order.scene, std::move(order.targets));
+  }};
 }
 
 }  // namespace types

@@ -8,7 +8,9 @@ namespace {
 using client::machines::MachineProcess;
 using runtime::text_at;
 
-bool is_meant_container(const Json& container, const std::vector<std::string>& names) { return names.empty() || std::ranges::count(names, text_at(container, {"name"})) > 0; }
+bool is_meant_container(const Json& container, const std::vector<std::string>& names) {
+  return names.empty() || std::ranges::count(names, text_at(container, {"name"})) > 0;
+}
 
 /// With their scheme, as in "containerd://4f2a...".
 std::vector<std::string> container_ids_of(const Json& pod, const std::vector<std::string>& names) {
@@ -21,7 +23,8 @@ std::vector<std::string> container_ids_of(const Json& pod, const std::vector<std
   return ids;
 }
 
-std::vector<MachineProcess> started_by_kubelet(const Json& state, const std::vector<std::string>& names, const std::vector<MachineProcess>& all) {
+std::vector<MachineProcess> started_by_kubelet(const Json& state, const std::vector<std::string>& names,
+                                               const std::vector<MachineProcess>& all) {
   std::vector<MachineProcess> found;
   for (const Json& container : runtime::list_at(state, {"containers"})) {
     if (!is_meant_container(container, names) || text_at(container, {"phase"}) != "running") continue;
@@ -29,7 +32,8 @@ std::vector<MachineProcess> started_by_kubelet(const Json& state, const std::vec
     if (first != all.end() && std::cmp_equal(first->start_time, runtime::integer_at(container, {"pidStart"}))) found.push_back(*first);
   }
   for (std::size_t parent = 0; parent < found.size() && found.size() < all.size(); ++parent) {
-    std::ranges::copy_if(all, std::back_inserter(found), [pid = found[parent].pid](const MachineProcess& process) { return process.parent_pid == pid; });
+    std::ranges::copy_if(all, std::back_inserter(found),
+                         [pid = found[parent].pid](const MachineProcess& process) { return process.parent_pid == pid; });
   }
   return found;
 }
@@ -38,7 +42,8 @@ std::vector<MachineProcess> started_by_kubelet(const Json& state, const std::vec
 
 std::vector<MachineProcess> first_processes(const std::vector<MachineProcess>& processes) {
   std::vector<MachineProcess> first;
-  std::ranges::copy_if(processes, std::back_inserter(first), [&](const MachineProcess& one) { return std::ranges::count(processes, one.parent_pid, &MachineProcess::pid) == 0; });
+  std::ranges::copy_if(processes, std::back_inserter(first),
+                       [&](const MachineProcess& one) { return std::ranges::count(processes, one.parent_pid, &MachineProcess::pid) == 0; });
   return first;
 }
 
@@ -52,7 +57,8 @@ Task<Result<std::vector<MachineProcess>>> container_processes(Scene scene, clien
   CO_TRY(std::vector<MachineProcess> all, co_await scene.driver.machines().processes(node));
   if (std::ranges::none_of(ids, driver::is_own_container)) {
     std::erase_if(all, [&ids](const MachineProcess& process) {
-      return process.container.empty() || std::ranges::none_of(ids, [&process](const std::string& id) { return id.ends_with("://" + process.container); });
+      return process.container.empty() ||
+             std::ranges::none_of(ids, [&process](const std::string& id) { return id.ends_with("://" + process.container); });
     });
     co_return all;
   }

@@ -9,7 +9,8 @@ namespace skidpad::fault {
 
 /// The processes of the pod's running containers. None if the pod is gone.
 /// @param containers  empty for all
-Task<Result<std::vector<client::machines::MachineProcess>>> container_processes(Scene scene, client::ObjectPointer pod, std::vector<std::string> containers);
+Task<Result<std::vector<client::machines::MachineProcess>>> container_processes(Scene scene, client::ObjectPointer pod,
+                                                                                std::vector<std::string> containers);
 
 /// Those whose parents are not among them: one for each container.
 std::vector<client::machines::MachineProcess> first_processes(const std::vector<client::machines::MachineProcess>& processes);

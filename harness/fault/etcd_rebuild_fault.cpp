@@ -24,7 +24,8 @@ constexpr char apiserver_manifest_path[] = "/etc/kubernetes/manifests/kube-apise
 /// Members are ended until the leader is left alone, which holds every write that was ever acknowledged and can acknowledge no further one.
 class EtcdRebuildFault final : public LastingFault {
  public:
-  EtcdRebuildFault(Order order, std::string release) : scene_(order.scene), release_(std::move(release)), targets_(std::move(order.targets)) {
+  EtcdRebuildFault(Order order, std::string release)
+      : scene_(order.scene), release_(std::move(release)), targets_(std::move(order.targets)) {
     runtime::Disk& disk = scene_.driver.runtime().disk();
     restore_tool_ = cluster::etcd_restore_tool(order.spec, release_, [&disk](const std::string& path) { return disk.exists(path); });
     restore_image_ = cluster::image_of(order.spec, std::string(cluster::program_for(cluster::Duty::keeps_etcd)));
@@ -97,7 +98,9 @@ class EtcdRebuildFault final : public LastingFault {
     runtime::Runtime& runtime = scene_.driver.runtime();
     for (const runtime::Instant due = runtime.now() + end_time_max; runtime.now() < due;) {
       CO_TRY(const auto processes, co_await scene_.driver.machines().processes(machine));
-      const bool runs = std::any_of(processes.begin(), processes.end(), [&program](const auto& process) { return !process.argv.empty() && runtime::file_name(process.argv.front()) == program; });
+      const bool runs = std::any_of(processes.begin(), processes.end(), [&program](const auto& process) {
+        return !process.argv.empty() && runtime::file_name(process.argv.front()) == program;
+      });
       if (!runs) co_return runtime::success();
       co_await runtime.sleep_for(100ms);
     }
@@ -129,7 +132,8 @@ class EtcdRebuildFault final : public LastingFault {
     CO_TRY(co_await scene_.driver.machines().write_file(machine, std::move(data)));
     CO_TRY(const Json manifest, runtime::parse_json(members_[machine]));
     const Json of_release = cluster::etcd_manifest_of_release(manifest, release_);
-    MachineFile pod{cluster::etcd_manifest_path, cluster::etcd_manifest_from_snapshot(of_release, origin, restore_image_, restore_tool_).dump(2)};
+    MachineFile pod{cluster::etcd_manifest_path,
+                    cluster::etcd_manifest_from_snapshot(of_release, origin, restore_image_, restore_tool_).dump(2)};
     co_return co_await scene_.driver.machines().write_file(machine, std::move(pod));
   }
 
@@ -138,12 +142,14 @@ class EtcdRebuildFault final : public LastingFault {
   std::vector<TargetMachine> targets_;
   std::string restore_tool_, restore_image_;
   Manifests apiservers_, members_;
-  std::string snapshot_;          ///< once all members have ended
+  std::string snapshot_;  ///< once all members have ended
   std::uint64_t cluster_id_ = 0;  ///< of the etcd that was there before
 };
 
 }  // namespace
 
-std::unique_ptr<Fault> make_etcd_rebuild(Order order, std::string release) { return std::make_unique<EtcdRebuildFault>(std::move(order), std::move(release)); }
+std::unique_ptr<Fault> make_etcd_rebuild(Order order, std::string release) {
+  return std::make_unique<EtcdRebuildFault>(std::move(order), std::move(release));
+}
 
 }  // namespace skidpad::fault

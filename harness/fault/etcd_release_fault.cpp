@@ -13,7 +13,8 @@ constexpr Duration restart_time_max = 30s;
 
 class EtcdReleaseFault final : public LastingFault {
  public:
-  EtcdReleaseFault(Scene scene, std::string release, std::vector<TargetMachine> targets) : scene_(scene), release_(std::move(release)), targets_(std::move(targets)) {}
+  EtcdReleaseFault(Scene scene, std::string release, std::vector<TargetMachine> targets)
+      : scene_(scene), release_(std::move(release)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) {
@@ -55,15 +56,17 @@ class EtcdReleaseFault final : public LastingFault {
 std::optional<Objection> object_to_release(const Circumstances& it) {
   if (it.etcd_in_pods) return Objection{"kind", "is for static pods; expected no topology.etcd_in_pods"};
   const NodeSet& members = it.nodes.at(Role::etcd);
-  if (!std::includes(members.begin(), members.end(), it.pool.begin(), it.pool.end()))
+  if (!std::includes(members.begin(), members.end(), it.pool.begin(), it.pool.end())) {
     return Objection{"target", "may have no member of the cluster's own etcd; expected a target of the role etcd"};
+  }
   if (!it.settings.flag(etcd_from_snapshot_key)) return std::nullopt;
   const std::string key(etcd_from_snapshot_key);
   if (it.count < members.size()) return Objection{key, "is for a whole cluster; expected target: all_etcd"};
   if (it.self_hosted) return Objection{key, "needs to stop the API servers; expected topology.hosting to be static_pods"};
   const NodeSet& control_plane = it.nodes.at(Role::control_plane);
-  if (!std::includes(members.begin(), members.end(), control_plane.begin(), control_plane.end()))
+  if (!std::includes(members.begin(), members.end(), control_plane.begin(), control_plane.end())) {
     return Objection{key, "needs to stop the API servers, and some are on other nodes; expected an etcd member on each control-plane node"};
+  }
   return std::nullopt;
 }
 
@@ -106,18 +109,20 @@ FaultType change_etcd_release() {
   return {.word = "change_etcd_release",
           .about = "an administrator's action: members of the cluster's own etcd change to another release, one after the other",
           .witness = "the versions that the components report",
-          .keys = {Key{etcd_release_key, Need::required, "an etcd release such as 3.5.4, or `first` for the initial one", language::etcd_version_rule()},
+          .keys = {Key{etcd_release_key, Need::required, "an etcd release such as 3.5.4, or `first` for the initial one",
+                       language::etcd_version_rule()},
                    Key{etcd_from_snapshot_key, Need::optional,
-                       "true: all members restart from a snapshot, restored by the release's own tool while API servers are stopped; needed to downgrade a minor version",
+                       "true: all members restart from a snapshot, restored by the release's own tool while API servers are stopped; "
+                       "needed to downgrade a minor version",
                        language::FlagRule{}, false}},
           .needs = driver::Capability::exchange_components,
           .effects = {history::Effect::member_hit, history::Effect::upgrade_asked},
           .object = object_to_release,
           .make = [](Order order) -> std::unique_ptr<Fault> {
-            std::string release = order.settings.text(etcd_release_key);
-            if (order.settings.flag(etcd_from_snapshot_key)) return make_etcd_rebuild(std::move(order), std::move(release));
-            return std::make_unique<EtcdReleaseFault>(order.scene, std::move(release), std::move(order.targets));
-          }};
+    std::string release = order.settings.text(etcd_release_key);
+    if (order.settings.flag(etcd_from_snapshot_key)) return make_etcd_rebuild(std::move(order), std::move(release));
+    return std::make_unique<EtcdReleaseFault>(order.scene, std::move(release), std::move(order.targets));
+  }};
 }
 
 }  // namespace types

@@ -1,8 +1,8 @@
 /// @file etcd_release_fault.hpp
-/// The owner's wish that members of the cluster's own etcd run another release. Either their static pods are rewritten, one after the other,
-/// and their data stays; or the whole cluster begins anew from a snapshot (etcd_rebuild_fault.cpp).
-/// Promise: the next member's turn comes when the one before answers again, or did not within restart_time_max.
-/// Limits: whether etcd may go that way is what a scenario finds out; nothing is refused.
+/// The owner's wish that members of the cluster's own etcd run another release. Either their static pods are rewritten, one after the
+/// other, and their data stays; or the whole cluster begins anew from a snapshot (etcd_rebuild_fault.cpp). Promise: the next member's turn
+/// comes when the one before answers again, or did not within restart_time_max. Limits: whether etcd may go that way is what a scenario
+/// finds out; nothing is refused.
 #pragma once
 
 #include <string_view>
@@ -22,7 +22,8 @@ Task<void> await_etcd_release(Scene scene, std::string release, std::vector<Targ
 /// Members of that release, or why not.
 Task<Sighting> witness_etcd_release(Scene scene, std::string release, std::vector<TargetMachine> machines);
 
-/// All of them begin anew, as another cluster, with the data that a snapshot holds. API servers rest meanwhile, as those on the machines are told to.
+/// All of them begin anew, as another cluster, with the data that a snapshot holds. API servers rest meanwhile, as those on the machines
+/// are told to.
 std::unique_ptr<Fault> make_etcd_rebuild(Order order, std::string release);
 
 }  // namespace skidpad::fault

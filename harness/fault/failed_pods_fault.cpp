@@ -13,16 +13,20 @@ namespace {
 
 class FailedPodsFault final : public LastingFault {
  public:
-  FailedPodsFault(Scene scene, Component component, std::vector<TargetMachine> targets) : scene_(scene), component_(std::move(component)), targets_(std::move(targets)) {}
+  FailedPodsFault(Scene scene, Component component, std::vector<TargetMachine> targets)
+      : scene_(scene), component_(std::move(component)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     CO_TRY(hit_, co_await pods_of(scene_, component_, targets_));
     for (const ComponentPod& pod : hit_) {
       if (!component_.program.empty() || !component_.selected.empty()) {
-        CO_TRY(co_await cluster::write_down(scene_.admin, scene_.driver.existing(), cluster::undo_of_failure(pod.namespace_name, pod.name, pod.uid)));
+        CO_TRY(co_await cluster::write_down(scene_.admin, scene_.driver.existing(),
+                                            cluster::undo_of_failure(pod.namespace_name, pod.name, pod.uid)));
       }
       const Json patch = {{"metadata", {{"uid", pod.uid}}}, {"spec", {{"activeDeadlineSeconds", 1}}}};
-      const auto ask = [&] { return scene_.admin.patch(client::types::pods, pod.namespace_name, pod.name, client::PatchType::merge, patch); };
+      const auto ask = [&] {
+        return scene_.admin.patch(client::types::pods, pod.namespace_name, pod.name, client::PatchType::merge, patch);
+      };
       const auto patched = co_await ask_until_answered(scene_.driver.runtime(), ask);
       if (!patched && patched.error().code != runtime::ErrorCode::not_found) co_return patched.error();
     }
@@ -62,13 +66,21 @@ class FailedPodsFault final : public LastingFault {
 };
 
 std::optional<Objection> check_may_fail(const Circumstances& it) {
-  const bool may_hit_own_etcd = it.self_hosted && std::any_of(it.pool.begin(), it.pool.end(), [&it](const auto& node) { return it.nodes.at(language::Role::etcd).contains(node); });
+  const bool may_hit_own_etcd = it.self_hosted && std::any_of(it.pool.begin(), it.pool.end(), [&it](const auto& node) {
+    return it.nodes.at(language::Role::etcd).contains(node);
+  });
   const std::string keeper = cluster::word_for(cluster::Duty::keeps_etcd);
   const bool is_member = it.process == "etcd" && it.controllers.contains(keeper) && !may_hit_own_etcd;
   const bool is_stock_controller = it.self_hosted && (it.process == "kube_scheduler" || it.process == "kube_controller_manager");
   // Checkpoints copy the deadline, and those of an API server or a checkpointer have to run when their parents do not.
-  if (it.process == "workload" || is_member || is_stock_controller || (it.controllers.contains(it.process) && !find_process(it.process)->self_hosted_only)) return std::nullopt;
-  return Objection{"process", std::string(it.process) + " has no pods that the API owns, or the cluster rests on their checkpoints; expected workload, one of `controllers`, etcd on workers with controllers." + keeper + ", or kube_scheduler or kube_controller_manager with topology.hosting: self_hosted"};
+  if (it.process == "workload" || is_member || is_stock_controller ||
+      (it.controllers.contains(it.process) && !find_process(it.process)->self_hosted_only)) {
+    return std::nullopt;
+  }
+  return Objection{"process", std::string(it.process) +
+                                  " has no pods that the API owns, or the cluster rests on their checkpoints; expected workload, one of "
+                                  "`controllers`, etcd on workers with controllers." +
+                                  keeper + ", or kube_scheduler or kube_controller_manager with topology.hosting: self_hosted"};
 }
 
 }  // namespace
@@ -77,7 +89,9 @@ namespace types {
 
 FaultType fail_pods() {
   return {.word = "fail_pods",
-          .about = "the kubelet terminates the pods of a selector, of a controller, of the etcd operator's cluster or of the workload; they stay in the API in phase Failed",
+          .about =
+              "the kubelet terminates the pods of a selector, of a controller, of the etcd operator's cluster or of the workload; they "
+              "stay in the API in phase Failed",
           .witness = "the object as stored in etcd",
           .takes_process = true,
           .takes_pods = true,
@@ -86,10 +100,11 @@ FaultType fail_pods() {
           .effects = {history::Effect::process_ended},
           .object = check_may_fail,
           .make = [](Order order) -> std::unique_ptr<Fault> {
-            Component component = order.program == "workload" ? Component{.namespace_name = order.workload_namespace} : Component{.program = order.program};
-            component.selected = std::move(order.pods);
-            return std::make_unique<FailedPodsFault>(order.scene, std::move(component), std::move(order.targets));
-          }};
+    Component component =
+        order.program == "workload" ? Component{.namespace_name = order.workload_namespace} : Component{.program = order.program};
+    component.selected = std::move(order.pods);
+    return std::make_unique<FailedPodsFault>(order.scene, std::move(component), std::move(order.targets));
+  }};
 }
 
 }  // namespace types

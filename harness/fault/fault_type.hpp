@@ -123,7 +123,8 @@ struct FaultType {
   std::vector<Key> keys{};               ///< its own
 
   std::optional<driver::Capability> needs{};
-  /// What has to run in the cluster, whichever home it has: "the etcd operator". For those who list faults; `object` refuses a scenario without it.
+  /// What has to run in the cluster, whichever home it has: "the etcd operator". For those who list faults; `object` refuses a scenario
+  /// without it.
   std::string_view needs_in_cluster{};
   bool self_hosted_only = false;
   bool self_hosted_by_default = false;  ///< in a scenario that does not say how its control plane is hosted

@@ -3,8 +3,9 @@
 namespace skidpad::fault {
 
 const FaultType* find_fault_type(std::string_view word) {
-  for (const FaultType& type : fault_types())
+  for (const FaultType& type : fault_types()) {
     if (type.word == word) return &type;
+  }
   return nullptr;
 }
 

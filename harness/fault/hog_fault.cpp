@@ -52,21 +52,27 @@ struct Hog {
 /// The sum of the numbers behind a label, such as "VmRSS:".
 std::int64_t sum_behind(const std::string& text, const std::string& label) {
   std::int64_t sum = 0;
-  for (std::size_t at = text.find(label); at != std::string::npos; at = text.find(label, at + 1)) sum += std::strtoll(text.c_str() + at + label.size(), nullptr, 10);
+  for (std::size_t at = text.find(label); at != std::string::npos; at = text.find(label, at + 1)) {
+    sum += std::strtoll(text.c_str() + at + label.size(), nullptr, 10);
+  }
   return sum;
 }
 
 class HogFault final : public Fault {
  public:
   HogFault(const Order& order, bool takes_memory)
-      : scene_(order.scene), takes_memory_(takes_memory), share_(order.settings.share(takes_memory ? "used" : "load").value_or(Ratio{0, 1})) {
+      : scene_(order.scene),
+        takes_memory_(takes_memory),
+        share_(order.settings.share(takes_memory ? "used" : "load").value_or(Ratio{0, 1})) {
     const std::int64_t size = client::parse_quantity(order.settings.text("size")).value_or(0);
     for (const client::ObjectPointer& pod : order.pods) {
       for (const std::string& name : order.containers.empty() ? std::vector{driver::default_container(*pod)} : order.containers) {
         Hog& hog = hogs_.emplace_back(Hog{pod, name});
         for (const Json& container : runtime::list_at(*pod, {"spec", "containers"})) {
           const Json& limit = runtime::find(container, {"resources", "limits", takes_memory ? "memory" : "cpu"});
-          if (text_at(container, {"name"}) == name) hog.limit = takes_memory ? client::quantity_units(limit) : client::quantity_milli(limit);
+          if (text_at(container, {"name"}) == name) {
+            hog.limit = takes_memory ? client::quantity_units(limit) : client::quantity_milli(limit);
+          }
         }
         hog.kib = size > 0 ? size / 1024 : hog.limit / 1024 * percent() / 100;
         hog.mark = "SKIDPAD_HOG=" + scene_.driver.runtime().random().name_suffix(12);
@@ -89,7 +95,8 @@ class HogFault final : public Fault {
     };
     for (Hog& hog : hogs_) {
       CO_TRY(hog.running, co_await driver::open_container_shell(scene_.driver, scene_.admin, hog.pod, hog.container));
-      const std::string script = "kib=" + std::to_string(hog.kib) + " milli=" + std::to_string(hog.limit) + " percent=" + std::to_string(percent()) +
+      const std::string script = "kib=" + std::to_string(hog.kib) + " milli=" + std::to_string(hog.limit) +
+                                 " percent=" + std::to_string(percent()) +
                                  std::string(takes_memory_ ? memory_hog_script : processor_hog_script);
       keeping_.spawn("hog", keep(hog, hog.mark + " exec /bin/sh -c " + runtime::shell_quoted(script)));
     }
@@ -127,19 +134,27 @@ class HogFault final : public Fault {
     if (!hog.looking) {
       CO_TRY(hog.looking, co_await driver::open_container_shell(scene_.driver, scene_.admin, hog.pod, hog.container));
     }
-    const auto ended = co_await runtime::with_timeout(scene_.driver.runtime(), hog_answer_time_max, hog.looking->run(std::move(command), hog_output_bytes_max));
+    const auto ended = co_await runtime::with_timeout(scene_.driver.runtime(), hog_answer_time_max,
+                                                      hog.looking->run(std::move(command), hog_output_bytes_max));
     if (ended) co_return ended.value().output;
     hog.looking.reset();
     co_return ended.error();
   }
 
   Task<Result<void>> check_one(Hog& hog) {
-    if (takes_memory_ && hog.kib == 0) co_return Error(ErrorCode::unsupported, "`used` needs a container with a memory limit; `size` does not");
+    if (takes_memory_ && hog.kib == 0) {
+      co_return Error(ErrorCode::unsupported, "`used` needs a container with a memory limit; `size` does not");
+    }
     const auto memory = co_await ask(hog, "command -v dd >/dev/null && grep MemAvailable: /proc/meminfo");
-    if (!memory || memory.value().empty()) co_return Error(ErrorCode::unsupported, "its container runs no shell with dd and grep" + (memory ? "" : ": " + memory.error().message));
-    const std::int64_t free_kib = sum_behind(memory.value(), "MemAvailable:"), taken_kib = hog.limit > 0 ? std::min(hog.kib, hog.limit / 1024) : hog.kib;
+    if (!memory || memory.value().empty()) {
+      co_return Error(ErrorCode::unsupported,
+                      "its container runs no shell with dd and grep" + (memory ? "" : ": " + memory.error().message));
+    }
+    const std::int64_t free_kib = sum_behind(memory.value(), "MemAvailable:"),
+                       taken_kib = hog.limit > 0 ? std::min(hog.kib, hog.limit / 1024) : hog.kib;
     if (!takes_memory_ || taken_kib * std::ssize(hogs_) <= free_kib / 2) co_return runtime::success();
-    co_return Error(ErrorCode::invalid, "that is more than half of the " + std::to_string(free_kib >> 10) + " MiB that its machine has free; expected a smaller size, or a memory limit");
+    co_return Error(ErrorCode::invalid, "that is more than half of the " + std::to_string(free_kib >> 10) +
+                                            " MiB that its machine has free; expected a smaller size, or a memory limit");
   }
 
   Task<bool> was_oom_killed(const Hog& hog) {
@@ -157,11 +172,14 @@ class HogFault final : public Fault {
 
   /// The error says what is seen instead.
   Task<Result<std::string>> look_at(Hog& hog) {
-    const std::string its_files = "for file in $(grep -ls " + hog.mark + " /proc/[0-9]*/environ); do grep -s -e ^VmRSS -e '^State:.R' \"${file%environ}status\"; done";
+    const std::string its_files = "for file in $(grep -ls " + hog.mark +
+                                  " /proc/[0-9]*/environ); do grep -s -e ^VmRSS -e '^State:.R' \"${file%environ}status\"; done";
     const auto listed = co_await ask(hog, its_files);
     const std::int64_t kib = listed ? sum_behind(listed.value(), "VmRSS:") : 0;
     const std::string held = "a program in it holds " + std::to_string(kib >> 10) + " MiB";
-    if (!takes_memory_ && listed && listed.value().find("State:") != std::string::npos) co_return std::string("a program in it keeps running");
+    if (!takes_memory_ && listed && listed.value().find("State:") != std::string::npos) {
+      co_return std::string("a program in it keeps running");
+    }
     if (!takes_memory_) co_return Error(ErrorCode::not_found, listed ? "no busy program runs in it" : listed.error().message);
     if (kib >= hog.kib) co_return held;
     const bool was_killed = co_await was_oom_killed(hog);

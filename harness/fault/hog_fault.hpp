@@ -1,6 +1,7 @@
 /// @file hog_fault.hpp
-/// A program inside a container takes memory or CPU time, which counts against the container's limits. It needs /bin/sh, grep and, for memory, dd there.
-/// Promise: the program ends with the fault, and when skidpad is killed. It is not started again in a container that has restarted.
+/// A program inside a container takes memory or CPU time, which counts against the container's limits. It needs /bin/sh, grep and, for
+/// memory, dd there. Promise: the program ends with the fault, and when skidpad is killed. It is not started again in a container that has
+/// restarted.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"

@@ -1,7 +1,6 @@
 /// No fault, but its owner's wish: nodes are cordoned and emptied, as before maintenance.
-/// Promise: daemons' pods and static pods stay; heal() uncordons what was not cordoned before. A pod whose budget forbids it is asked again until it may go, or, where the
-/// owner is careless, deleted without asking.
-/// Witness: etcd, where the pods are no longer on the node.
+/// Promise: daemons' pods and static pods stay; heal() uncordons what was not cordoned before. A pod whose budget forbids it is asked again
+/// until it may go, or, where the owner is careless, deleted without asking. Witness: etcd, where the pods are no longer on the node.
 #include "harness/client/kubernetes/daemon_pod.hpp"
 #include "harness/client/kubernetes/pod_budgets.hpp"
 #include "harness/fault/fault_type.hpp"
@@ -21,7 +20,8 @@ constexpr Duration ask_again_after = 500ms;
 
 class NodeDrainFault final : public Fault {
  public:
-  NodeDrainFault(Scene scene, bool careless, std::vector<TargetMachine> targets) : scene_(scene), cordon_(scene, cluster::cordon_setting, ""), careless_(careless), targets_(std::move(targets)) {}
+  NodeDrainFault(Scene scene, bool careless, std::vector<TargetMachine> targets)
+      : scene_(scene), cordon_(scene, cluster::cordon_setting, ""), careless_(careless), targets_(std::move(targets)) {}
   /// Only these pods, and without a cordon.
   NodeDrainFault(Scene scene, std::vector<client::ObjectPointer> pods) : NodeDrainFault(scene, false, {}) { selected_ = std::move(pods); }
 
@@ -59,7 +59,8 @@ class NodeDrainFault final : public Fault {
     std::size_t left = 0;
     for (const auto& [name, uid] : taken_) {
       auto stored = co_await read_stored(scene_, "/registry/pods/" + name);
-      const bool is_there = !stored || (stored.value() && stored.value()->value.find(uid) != std::string::npos && !stored_metadata(stored.value()->value).is_deleting);
+      const bool is_there = !stored || (stored.value() && stored.value()->value.find(uid) != std::string::npos &&
+                                        !stored_metadata(stored.value()->value).is_deleting);
       left += is_there;
     }
     sighting.confirmed = left == 0;
@@ -80,7 +81,8 @@ class NodeDrainFault final : public Fault {
       if (asked || asked.error().code == runtime::ErrorCode::not_found || asked.error().code == runtime::ErrorCode::conflict) break;
       std::string why;
       if (asked.error().http_status == 429) why = co_await client::budgets_of(scene_.admin, pod);
-      held_by_ = "pod " + client::key_of(*pod) + " cannot be evicted from " + runtime::text_at(*pod, {"spec", "nodeName"}) + ": " + (why.empty() ? asked.error().message : why);
+      held_by_ = "pod " + client::key_of(*pod) + " cannot be evicted from " + runtime::text_at(*pod, {"spec", "nodeName"}) + ": " +
+                 (why.empty() ? asked.error().message : why);
       if (!may_pass(asked.error()) || scene_.driver.runtime().now() >= due) co_return runtime::Error(asked.error().code, held_by_);
       co_await scene_.driver.runtime().sleep_for(ask_again_after);
     }
@@ -102,14 +104,15 @@ class NodeDrainFault final : public Fault {
 namespace types {
 
 FaultType evict_pods() {
-  return {.word = "evict_pods",
-          .about = "the pods of a selector are evicted, as their disruption budgets allow",
-          .witness = "the object as stored in etcd",
-          .takes_pods = true,
-          .touches = "Pod",
-          .touches_how = "evicts pods",
-          .effects = {history::Effect::pods_deleted},
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<NodeDrainFault>(order.scene, std::move(order.pods)); }};
+  return {
+      .word = "evict_pods",
+      .about = "the pods of a selector are evicted, as their disruption budgets allow",
+      .witness = "the object as stored in etcd",
+      .takes_pods = true,
+      .touches = "Pod",
+      .touches_how = "evicts pods",
+      .effects = {history::Effect::pods_deleted},
+      .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<NodeDrainFault>(order.scene, std::move(order.pods)); }};
 }
 
 FaultType drain_node() {
@@ -118,11 +121,14 @@ FaultType drain_node() {
           .witness = "the object as stored in etcd",
           .lasts = Lasts::as_long_as_asked,
           .lasts_about = "time until the node is uncordoned; it stays cordoned when absent",
-          .keys = {Key{"careless", Need::optional, "true: pods are deleted regardless of their disruption budgets", language::FlagRule{}, false}},
+          .keys = {Key{"careless", Need::optional, "true: pods are deleted regardless of their disruption budgets", language::FlagRule{},
+                       false}},
           .touches = "Pod",
           .touches_how = "evicts pods",
           .effects = {history::Effect::node_drained},
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<NodeDrainFault>(order.scene, order.settings.flag("careless"), std::move(order.targets)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+    return std::make_unique<NodeDrainFault>(order.scene, order.settings.flag("careless"), std::move(order.targets));
+  }};
 }
 
 }  // namespace types

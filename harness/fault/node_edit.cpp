@@ -53,7 +53,8 @@ Task<Result<void>> NodeEdit::take_back_on(std::string node) {
   const std::string key = key_of(node);
   const runtime::Mutex::Held held = co_await in_force.node_settings.lock(key);
   in_force.node_settings.remove(key, scene_.fault_id);
-  if (!in_force.node_settings_before[node].contains(setting_)) co_return runtime::success();  // between two tries, another fault has put it back
+  // Between two tries, another fault has put it back.
+  if (!in_force.node_settings_before[node].contains(setting_)) co_return runtime::success();
   const auto others = in_force.node_settings.on(key);
   const cluster::SettingValue wanted = others.empty() ? in_force.node_settings_before[node][setting_] : others.back().value;
   const auto written = co_await write(node, wanted);

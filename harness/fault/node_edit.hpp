@@ -11,7 +11,8 @@ namespace skidpad::fault {
 class NodeEdit {
  public:
   /// @param setting  as in node_settings.hpp
-  NodeEdit(Scene scene, std::string setting, cluster::SettingValue value) : scene_(std::move(scene)), setting_(std::move(setting)), value_(std::move(value)) {}
+  NodeEdit(Scene scene, std::string setting, cluster::SettingValue value)
+      : scene_(std::move(scene)), setting_(std::move(setting)), value_(std::move(value)) {}
 
   /// @return  the Node as it is stored afterwards
   Task<Result<Json>> apply(std::string node);

@@ -8,7 +8,10 @@ namespace {
 class NodeSettingFault final : public Fault {
  public:
   NodeSettingFault(const Order& order, const std::string& setting, const std::string& value)
-      : scene_(order.scene), edit_(order.scene, setting, value), key_(setting.substr(0, setting.find(':')).substr(setting.find(' ') + 1)), targets_(order.targets) {}
+      : scene_(order.scene),
+        edit_(order.scene, setting, value),
+        key_(setting.substr(0, setting.find(':')).substr(setting.find(' ') + 1)),
+        targets_(order.targets) {}
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) CO_TRY(co_await edit_.apply(target.name));

@@ -42,7 +42,8 @@ class Overlaps {
     return total;
   }
 
-  /// Held from changing the shares until the cluster has heard of it: otherwise the end of one fault could overtake the beginning of the next.
+  /// Held from changing the shares until the cluster has heard of it: otherwise the end of one fault could overtake the beginning of the
+  /// next.
   runtime::Task<runtime::Mutex::Held> lock(const std::string& thing) { return locks_[thing].lock(); }
 
  private:

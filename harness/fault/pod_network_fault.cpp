@@ -26,7 +26,8 @@ Task<Result<std::map<std::string, Addresses>>> read_services_by_endpoint(client:
   for (const ObjectPointer& service : services.items) cluster_ips[client::key_of(*service)] = text_at(*service, {"spec", "clusterIP"});
   std::map<std::string, Addresses> leading;
   for (const ObjectPointer& slice : slices.items) {
-    const std::string& ip = cluster_ips[client::make_key(client::namespace_of(*slice), text_at(client::labels_of(*slice), {"kubernetes.io/service-name"}))];
+    const std::string& ip =
+        cluster_ips[client::make_key(client::namespace_of(*slice), text_at(client::labels_of(*slice), {"kubernetes.io/service-name"}))];
     if (!runtime::is_ipv4(ip)) continue;
     for (const Json& endpoint : runtime::list_at(*slice, {"endpoints"})) {
       for (const Json& address : runtime::list_at(endpoint, {"addresses"})) leading[address.get<std::string>()].insert(ip);
@@ -45,8 +46,9 @@ class PodNetworkFault final : public PodTroubleFault {
     std::erase_if(pods, [](const ObjectPointer& pod) { return pod_address(*pod).empty(); });
     for (const ObjectPointer& pod : pods) {
       const bool has_one_family = runtime::is_ipv4(pod_address(*pod)) && runtime::list_at(*pod, {"status", "podIPs"}).size() <= 1;
-      const char* const why = runtime::bool_at(*pod, {"spec", "hostNetwork"}) ? " uses its node's network" : has_one_family ? nullptr
-                                                                                                                            : " uses IPv6";
+      const char* const why = runtime::bool_at(*pod, {"spec", "hostNetwork"}) ? " uses its node's network"
+                              : has_one_family                                ? nullptr
+                                                                              : " uses IPv6";
       if (why != nullptr) co_return runtime::Error(runtime::ErrorCode::unsupported, "pod " + client::key_of(*pod) + why);
     }
     if (other_end_.pods) co_return co_await wanted_with_other_end(std::move(pods));
@@ -88,7 +90,8 @@ class PodNetworkFault final : public PodTroubleFault {
   }
 
   PlacedTrouble one_way(const Json& pod, bool inbound, const Addresses& peers, const Addresses& spared) const {
-    const client::machines::PodPackets packets{pod_address(pod), inbound, {peers.begin(), peers.end()}, {spared.begin(), spared.end()}, options_.port};
+    const client::machines::PodPackets packets{
+        pod_address(pod), inbound, {peers.begin(), peers.end()}, {spared.begin(), spared.end()}, options_.port};
     return placed(pod, packets.address + (inbound ? "/in" : "/out"), {.packets = packets, .rule = options_.rule});
   }
 
@@ -104,7 +107,8 @@ class PodNetworkFault final : public PodTroubleFault {
   Task<Result<void>> follow_services() {
     runtime::Runtime& runtime = scene_.driver.runtime();
     if (services_read_ && runtime.now() < *services_read_ + std::chrono::seconds(1)) co_return runtime::success();
-    auto read = co_await runtime::with_timeout(runtime, std::chrono::seconds(services_read_ ? 2 : 60), read_services_by_endpoint(scene_.admin));
+    auto read =
+        co_await runtime::with_timeout(runtime, std::chrono::seconds(services_read_ ? 2 : 60), read_services_by_endpoint(scene_.admin));
     if (!read && !services_read_) co_return read.error();
     if (read) services_ = std::move(read.value());
     services_read_ = runtime.now();
@@ -114,7 +118,9 @@ class PodNetworkFault final : public PodTroubleFault {
   Addresses services_of(const Addresses& endpoints) const {
     Addresses found;
     for (const std::string& address : endpoints) {
-      if (const auto leading = services_.find(address); leading != services_.end()) found.insert(leading->second.begin(), leading->second.end());
+      if (const auto leading = services_.find(address); leading != services_.end()) {
+        found.insert(leading->second.begin(), leading->second.end());
+      }
     }
     return found;
   }
@@ -128,6 +134,8 @@ class PodNetworkFault final : public PodTroubleFault {
 
 }  // namespace
 
-std::unique_ptr<Fault> make_pod_network_fault(const Order& order, PodNetworkOptions options) { return std::make_unique<PodNetworkFault>(order, options); }
+std::unique_ptr<Fault> make_pod_network_fault(const Order& order, PodNetworkOptions options) {
+  return std::make_unique<PodNetworkFault>(order, options);
+}
 
 }  // namespace skidpad::fault

@@ -1,6 +1,6 @@
 /// @file pod_network_fault.hpp
-/// A rule on the packets of certain pods, at their own network interface. Their nodes and neighbours feel nothing, but the kubelet's probes of those pods do.
-/// A Service counts as the other end if any of its endpoints is there, because a pod sees only the Service's address.
+/// A rule on the packets of certain pods, at their own network interface. Their nodes and neighbours feel nothing, but the kubelet's probes
+/// of those pods do. A Service counts as the other end if any of its endpoints is there, because a pod sees only the Service's address.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"

@@ -91,7 +91,9 @@ Task<void> PodTroubleFault::uphold() {
 
 std::string PodTroubleFault::left_changed() const {
   std::vector<std::string> told;
-  if (!later_pods_.empty()) told.push_back("it also hit the new " + runtime::joined(std::vector(later_pods_.begin(), later_pods_.end()), ", "));
+  if (!later_pods_.empty()) {
+    told.push_back("it also hit the new " + runtime::joined(std::vector(later_pods_.begin(), later_pods_.end()), ", "));
+  }
   if (!last_error_.empty()) told.push_back("at its end it could not be renewed: " + last_error_);
   return runtime::joined(told, "; ");
 }
@@ -116,7 +118,8 @@ Task<Sighting> PodTroubleFault::witness() {
 }
 
 Key pod_scope() {
-  return {"scope", Need::optional, "with a `target` that selects pods: `nodes` hits their nodes instead of the pods alone", language::ChoiceRule{{"pods", "nodes"}}};
+  return {"scope", Need::optional, "with a `target` that selects pods: `nodes` hits their nodes instead of the pods alone",
+          language::ChoiceRule{{"pods", "nodes"}}};
 }
 
 bool runs_etcd(const Json& pod) {
@@ -126,9 +129,8 @@ bool runs_etcd(const Json& pod) {
 }
 
 bool has_our_kubelet(const Json& pod) {
-  return std::ranges::any_of(runtime::list_at(pod, {"status", "containerStatuses"}), [](const Json& status) {
-    return driver::is_own_container(runtime::text_at(status, {"containerID"}));
-  });
+  return std::ranges::any_of(runtime::list_at(pod, {"status", "containerStatuses"}),
+                             [](const Json& status) { return driver::is_own_container(runtime::text_at(status, {"containerID"})); });
 }
 
 }  // namespace skidpad::fault

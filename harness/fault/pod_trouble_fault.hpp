@@ -1,6 +1,6 @@
 /// @file pod_trouble_fault.hpp
-/// What the faults of single pods have in common: they ask the machine provider for troubles, and renew them when pods or containers are replaced.
-/// Limits: a new pod or container runs unharmed until its status is reported, and for up to half a second more.
+/// What the faults of single pods have in common: they ask the machine provider for troubles, and renew them when pods or containers are
+/// replaced. Limits: a new pod or container runs unharmed until its status is reported, and for up to half a second more.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"
@@ -35,7 +35,8 @@ class PodTroubleFault : public Fault {
     any
   };
   /// @param witness  who looks
-  PodTroubleFault(const Order& order, std::string witness, Proof proof) : scene_(order.scene), pods_now_(order.pods_now), witness_(std::move(witness)), proof_(proof) {}
+  PodTroubleFault(const Order& order, std::string witness, Proof proof)
+      : scene_(order.scene), pods_now_(order.pods_now), witness_(std::move(witness)), proof_(proof) {}
 
   /// For the pods as they are now. None for a pod that has nothing to hit yet.
   virtual Task<Result<PlacedTroubles>> wanted(std::vector<client::ObjectPointer> pods) = 0;

@@ -25,19 +25,24 @@ std::span<const ProcessType> process_types() {
     };
     for (const cluster::Addon* controller : cluster::addons()) {
       if (controller->word.empty()) continue;
-      types.push_back(ProcessType{controller->word, Role::control_plane, controller->self_hosted_only ? "" : controller->word, controller->self_hosted_only, controller->layer});
+      types.push_back(ProcessType{controller->word, Role::control_plane, controller->self_hosted_only ? "" : controller->word,
+                                  controller->self_hosted_only, controller->layer});
     }
     types.push_back(ProcessType{.word = bootstrapping_process(), .runs_on = Role::control_plane, .self_hosted_only = true});
-    types.push_back(ProcessType{.word = "workload", .runs_on = Role::worker, .layer = "workload"});  // every process of the workload's pods on the node
-    for (const std::string_view service : {"cluster_dns", "kube_proxy"}) types.push_back(ProcessType{.word = service, .runs_on = std::nullopt, .layer = "workload"});
+    // Every process of the workload's pods on the node.
+    types.push_back(ProcessType{.word = "workload", .runs_on = Role::worker, .layer = "workload"});
+    for (const std::string_view service : {"cluster_dns", "kube_proxy"}) {
+      types.push_back(ProcessType{.word = service, .runs_on = std::nullopt, .layer = "workload"});
+    }
     return types;
   }();
   return all;
 }
 
 const ProcessType* find_process(std::string_view word) {
-  for (const ProcessType& type : process_types())
+  for (const ProcessType& type : process_types()) {
     if (type.word == word) return &type;
+  }
   return nullptr;
 }
 

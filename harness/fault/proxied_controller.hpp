@@ -1,5 +1,6 @@
 /// @file proxied_controller.hpp
-/// What faults need of a controller that calls the API through a proxy (harness/driver/proxy). The proxy knows callers by the names of their pods.
+/// What faults need of a controller that calls the API through a proxy (harness/driver/proxy). The proxy knows callers by the names of
+/// their pods.
 #pragma once
 
 #include "harness/fault/fault.hpp"

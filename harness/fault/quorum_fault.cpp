@@ -20,7 +20,8 @@ constexpr int looks_without_answer = 3;
 
 class LostQuorum final : public Fault {
  public:
-  LostQuorum(Scene scene, std::vector<TargetMachine> targets, std::vector<TargetMachine> survivors) : scene_(scene), lost_(std::move(targets)), survivors_(std::move(survivors)) {}
+  LostQuorum(Scene scene, std::vector<TargetMachine> targets, std::vector<TargetMachine> survivors)
+      : scene_(scene), lost_(std::move(targets)), survivors_(std::move(survivors)) {}
 
   Task<Result<void>> inject() override {
     if (survivors_.empty()) co_return Error(ErrorCode::invalid, "no member would be left to restore the quorum from");
@@ -112,7 +113,8 @@ class LostQuorum final : public Fault {
     for (;;) {
       std::vector<std::string> urls{peer_url};
       auto added = co_await scene_.etcd.member_add(std::move(urls), false);
-      const bool refused = !added && (added.error().code == ErrorCode::unavailable || added.error().code == ErrorCode::conflict);  // an unknown outcome must not be repeated
+      // An unknown outcome must not be repeated.
+      const bool refused = !added && (added.error().code == ErrorCode::unavailable || added.error().code == ErrorCode::conflict);
       if (!refused || scene_.driver.runtime().now() >= due) co_return added;
       co_await scene_.driver.runtime().sleep_for(member_look_interval);
     }
@@ -125,7 +127,10 @@ class LostQuorum final : public Fault {
       auto status = co_await scene_.etcd.status(std::move(at));
       const bool leads = status && status.value().leader != client::MemberId{};
       steady = leads ? steady + 1 : 0;
-      if (!leads && scene_.driver.runtime().now() >= due) co_return Error(ErrorCode::timeout, "the etcd member on " + machine.name + " does not come back" + (status ? ": it knows no leader" : ": " + status.error().message));
+      if (!leads && scene_.driver.runtime().now() >= due) {
+        co_return Error(ErrorCode::timeout, "the etcd member on " + machine.name + " does not come back" +
+                                                (status ? ": it knows no leader" : ": " + status.error().message));
+      }
       co_await scene_.driver.runtime().sleep_for(member_look_interval);
     }
     co_return runtime::success();
@@ -139,7 +144,9 @@ class LostQuorum final : public Fault {
 
 std::optional<Objection> check_quorum(const Circumstances& it) {
   const NodeSet& members = it.nodes.at(Role::etcd);
-  if (!std::includes(members.begin(), members.end(), it.pool.begin(), it.pool.end())) return Objection{"target", "may have no member of the cluster's own etcd; expected etcd_majority"};
+  if (!std::includes(members.begin(), members.end(), it.pool.begin(), it.pool.end())) {
+    return Objection{"target", "may have no member of the cluster's own etcd; expected etcd_majority"};
+  }
   if (it.count * 2 <= members.size()) return Objection{"target", "leaves a quorum; expected etcd_majority"};
   if (it.count >= members.size()) return Objection{"target", "leaves no member to restore the quorum from; expected etcd_majority"};
   return std::nullopt;
@@ -150,23 +157,25 @@ std::optional<Objection> check_quorum(const Circumstances& it) {
 namespace types {
 
 FaultType quorum_lost() {
-  return {.word = "quorum_lost",
-          .about = "a majority of etcd members is permanently lost; then the quorum is restored by the procedure of the cluster's distribution",
-          .witness = "a request to etcd",
-          .lasts = Lasts::always_for_a_time,
-          .lasts_about = "time until the restore begins",
-          .overlap = Overlap::refused_in_the_cluster,
-          .needs = driver::Capability::restore_quorum,
-          .effects = {history::Effect::member_hit},
-          .object = check_quorum,
-          .make = [](Order order) -> std::unique_ptr<Fault> {
-            std::vector<TargetMachine> survivors;
-            for (const cluster::NodePlan* node : order.assets.plan.etcd_nodes()) {
-              const bool is_lost = std::any_of(order.targets.begin(), order.targets.end(), [node](const TargetMachine& target) { return target.name == node->name; });
-              if (!is_lost) survivors.push_back({node->name, node->address});
-            }
-            return std::make_unique<LostQuorum>(order.scene, std::move(order.targets), std::move(survivors));
-          }};
+  return {
+      .word = "quorum_lost",
+      .about = "a majority of etcd members is permanently lost; then the quorum is restored by the procedure of the cluster's distribution",
+      .witness = "a request to etcd",
+      .lasts = Lasts::always_for_a_time,
+      .lasts_about = "time until the restore begins",
+      .overlap = Overlap::refused_in_the_cluster,
+      .needs = driver::Capability::restore_quorum,
+      .effects = {history::Effect::member_hit},
+      .object = check_quorum,
+      .make = [](Order order) -> std::unique_ptr<Fault> {
+    std::vector<TargetMachine> survivors;
+    for (const cluster::NodePlan* node : order.assets.plan.etcd_nodes()) {
+      const bool is_lost = std::any_of(order.targets.begin(), order.targets.end(),
+                                       [node](const TargetMachine& target) { return target.name == node->name; });
+      if (!is_lost) survivors.push_back({node->name, node->address});
+    }
+    return std::make_unique<LostQuorum>(order.scene, std::move(order.targets), std::move(survivors));
+  }};
 }
 
 }  // namespace types

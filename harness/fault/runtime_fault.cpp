@@ -9,7 +9,9 @@ FaultType runtime_stopped() {
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::stop_container_runtime,
           .effects = {history::Effect::node_silent},
-          .make = [](Order order) { return make_shortage_fault(order.scene, {.of = client::machines::Supply::container_runtime}, std::move(order.targets)); }};
+          .make = [](Order order) {
+    return make_shortage_fault(order.scene, {.of = client::machines::Supply::container_runtime}, std::move(order.targets));
+  }};
 }
 
 }  // namespace skidpad::fault::types

@@ -13,11 +13,13 @@ constexpr Duration shortage_look_interval = 500ms;
 
 class ShortageFault final : public Fault {
  public:
-  ShortageFault(Scene scene, client::machines::Shortage shortage, std::vector<TargetMachine> targets) : scene_(scene), states_(scene), shortage_(std::move(shortage)), targets_(std::move(targets)) {}
+  ShortageFault(Scene scene, client::machines::Shortage shortage, std::vector<TargetMachine> targets)
+      : scene_(scene), states_(scene), shortage_(std::move(shortage)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) {
-      auto begun = co_await states_.begin(state_of(target), scene_.driver.machines().set_shortage(target.name, shortage_, true), SharedStates::Again::left_out);
+      auto begun = co_await states_.begin(state_of(target), scene_.driver.machines().set_shortage(target.name, shortage_, true),
+                                          SharedStates::Again::left_out);
       if (!begun) co_return begun.error();
     }
     co_return runtime::success();
@@ -46,7 +48,8 @@ class ShortageFault final : public Fault {
       for (const TargetMachine& target : targets_) {
         auto seen = co_await scene_.driver.machines().look_at_shortage(target.name, shortage_);
         sighting.confirmed = sighting.confirmed && seen && seen.value().felt;
-        sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + target.name + ": " + (seen ? seen.value().evidence : seen.error().message);
+        sighting.evidence +=
+            (sighting.evidence.empty() ? "" : "; ") + target.name + ": " + (seen ? seen.value().evidence : seen.error().message);
       }
       if (sighting.confirmed || scene_.driver.runtime().now() >= due) co_return sighting;
       co_await scene_.driver.runtime().sleep_for(shortage_look_interval);
@@ -54,7 +57,9 @@ class ShortageFault final : public Fault {
   }
 
  private:
-  std::string state_of(const TargetMachine& target) const { return target.name + " is short of " + std::string(client::machines::word_of(shortage_.of)); }
+  std::string state_of(const TargetMachine& target) const {
+    return target.name + " is short of " + std::string(client::machines::word_of(shortage_.of));
+  }
 
   Scene scene_;
   SharedStates states_;

@@ -1,4 +1,5 @@
-// A node shuts down in order, as systemd does it by default: the kubelet stops, containers get SIGTERM, and the disks are synced before the power goes.
+// A node shuts down in order, as systemd does it by default: the kubelet stops, containers get SIGTERM, and the disks are synced before the
+// power goes.
 #include "harness/fault/container_processes.hpp"
 #include "harness/fault/fault_types.hpp"
 #include "harness/fault/machine_fault.hpp"
@@ -72,7 +73,9 @@ class ShutdownFault final : public Fault {
       co_await runtime.sleep_for(100ms);
       CO_TRY(const auto running, co_await machines.processes(node));
       std::erase_if(containers, [&running](const MachineProcess& one) {
-        return std::ranges::none_of(running, [&one](const MachineProcess& now) { return now.pid == one.pid && now.start_time == one.start_time && now.state != "zombie"; });
+        return std::ranges::none_of(running, [&one](const MachineProcess& now) {
+          return now.pid == one.pid && now.start_time == one.start_time && now.state != "zombie";
+        });
       });
     }
     outlasting_ += containers.size();

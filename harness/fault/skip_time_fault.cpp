@@ -42,7 +42,9 @@ class SkipTimeFault final : public LastingFault {
       co_return sighting;
     }
     runtime::WallTime newest{};
-    for (const auto& heartbeat : heartbeats.value().items) newest = std::max(newest, client::time_at(*heartbeat, {"spec", "renewTime"}).value_or(newest));
+    for (const auto& heartbeat : heartbeats.value().items) {
+      newest = std::max(newest, client::time_at(*heartbeat, {"spec", "renewTime"}).value_or(newest));
+    }
     sighting.confirmed = newest >= ends_ - routine_;
     sighting.evidence = "the newest is of " + runtime::format_rfc3339(newest);
     co_return sighting;
@@ -68,8 +70,12 @@ FaultType skip_time() {
   return {.word = "skip_time",
           .about = "hours or days pass in an idle cluster, at next to no cost; only on `sim`",
           .details =
-              "All clocks jump forward in steps of at most a twentieth of the certificate lifetime, and the cluster runs for two `node_monitor_grace_period` after each step. Events expire, long waits end, and periodic work runs once per step. Leaders keep their Leases, nodes stay Ready, and etcd keeps leases of up to a minute."
-              " The fault must come first or have `when: recovered`, which also waits for idle controllers, and the next fault needs `when: recovered`. Skipped time does not count towards the recovery time, the deadline or the blast radius; the report draws it as one minute.",
+              "All clocks jump forward in steps of at most a twentieth of the certificate lifetime, and the cluster runs for two "
+              "`node_monitor_grace_period` after each step. Events expire, long waits end, and periodic work runs once per step. Leaders "
+              "keep their Leases, nodes stay Ready, and etcd keeps leases of up to a minute."
+              " The fault must come first or have `when: recovered`, which also waits for idle controllers, and the next fault needs "
+              "`when: recovered`. Skipped time does not count towards the recovery time, the deadline or the blast radius; the report "
+              "draws it as one minute.",
           .witness = "the timestamps of node heartbeats",
           .keys = {Key{"by", Need::required, "how much time passes", language::SpanRule{}}},
           .needs = driver::Capability::skip_time,

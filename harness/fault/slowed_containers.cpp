@@ -9,7 +9,8 @@ namespace {
 class SlowedContainers final : public PodTroubleFault {
  public:
   SlowedContainers(const Order& order, PodTrouble trouble)
-      : PodTroubleFault(order, trouble.kind == PodTrouble::Kind::throttled ? "cgroup state" : "trace of system calls", trouble.kind == PodTrouble::Kind::throttled ? Proof::each : Proof::any),
+      : PodTroubleFault(order, trouble.kind == PodTrouble::Kind::throttled ? "cgroup state" : "trace of system calls",
+                        trouble.kind == PodTrouble::Kind::throttled ? Proof::each : Proof::any),
         trouble_(std::move(trouble)),
         containers_(order.containers),
         is_for_etcd_alone_(order.settings.has("write_delay")) {}
@@ -40,7 +41,8 @@ std::unique_ptr<Fault> make_slow_syncs(Order order) {
 }
 
 std::unique_ptr<Fault> make_throttling(const Order& order) {
-  return std::make_unique<SlowedContainers>(order, PodTrouble{.kind = PodTrouble::Kind::throttled, .load = order.settings.share("load").value()});
+  return std::make_unique<SlowedContainers>(order,
+                                            PodTrouble{.kind = PodTrouble::Kind::throttled, .load = order.settings.share("load").value()});
 }
 
 }  // namespace skidpad::fault

@@ -1,5 +1,6 @@
 /// @file slowed_containers.hpp
-/// The containers of certain pods get less CPU time, or wait longer for each sync, also after they have restarted. Needs machines of this host.
+/// The containers of certain pods get less CPU time, or wait longer for each sync, also after they have restarted. Needs machines of this
+/// host.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"

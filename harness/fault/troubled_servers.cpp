@@ -19,7 +19,8 @@ std::string caller_name(const std::string& program) {
   return addon == nullptr || addon->tells_as.empty() ? program : std::string(addon->tells_as);
 }
 
-/// Until the pivot the bootstrapper calls the one that it has started itself. Its handover of the Leases goes to the others, and is not hit.
+/// Until the pivot the bootstrapper calls the one that it has started itself. Its handover of the Leases goes to the others, and is not
+/// hit.
 std::vector<std::string> temporary_servers(const std::vector<TargetMachine>& targets) {
   std::vector<std::string> servers;
   servers.reserve(targets.size());
@@ -45,11 +46,15 @@ std::vector<std::string> addresses_of_callers(const Order& fault) {
 
 std::optional<Objection> needs_a_caller(const Circumstances& it) {
   if (it.process != "etcd" && it.process != "workload" && it.process != "kube_apiserver") return std::nullopt;
-  return Objection{"process", std::string(it.process) + " does not call the API; expected a controller, kube_scheduler, kube_controller_manager or kubelet"};
+  return Objection{"process", std::string(it.process) +
+                                  " does not call the API; expected a controller, kube_scheduler, kube_controller_manager or kubelet"};
 }
 
 TroubledServers::TroubledServers(const Order& fault, Json order)
-    : runtime_(fault.scene.driver.runtime()), path_("/debug/call-trouble/" + fault.id), order_(std::move(order)), are_temporary_(fault.scene.proxied == nullptr && fault.program == program_of(bootstrapping_process())) {
+    : runtime_(fault.scene.driver.runtime()),
+      path_("/debug/call-trouble/" + fault.id),
+      order_(std::move(order)),
+      are_temporary_(fault.scene.proxied == nullptr && fault.program == program_of(bootstrapping_process())) {
   order_["program"] = caller_name(fault.program);
   order_["addresses"] = addresses_of_callers(fault);
   client::ClientOptions as_program;
@@ -113,7 +118,9 @@ Task<void> TroubledServers::release(std::string address) {
 }
 
 void TroubledServers::count(const Json& answer) {
-  if (const std::int64_t met = runtime::integer_at(answer, {"met"}); met > 0) order_["counted"] = runtime::integer_at(order_, {"counted"}) + met;
+  if (const std::int64_t met = runtime::integer_at(answer, {"met"}); met > 0) {
+    order_["counted"] = runtime::integer_at(order_, {"counted"}) + met;
+  }
   if (!answer.contains("hit")) return;
   for (const auto& [call, count] : answer["hit"].items()) hit_[call] += count.get<std::size_t>();
 }
@@ -128,7 +135,8 @@ Task<Result<void>> ServersFault::heal() {
 Task<std::string> see_refused_change(KubernetesClient& caller) {
   client::WriteOptions nothing;
   nothing.dry_run = true;
-  auto changed = co_await caller.patch(client::types::namespaces, "", "default", client::PatchType::merge, Json::object(), "", std::move(nothing));
+  auto changed =
+      co_await caller.patch(client::types::namespaces, "", "default", client::PatchType::merge, Json::object(), "", std::move(nothing));
   co_return changed ? "" : changed.error().message;
 }
 

@@ -1,13 +1,14 @@
 /// @file troubled_servers.hpp
-/// The API servers, told one by one what the calls of a program meet: see harness/calls/orders.hpp. One that is down has no calls to trouble.
-/// For a controller behind a proxy, that proxy is told instead, and the names of pods stand for addresses.
+/// The API servers, told one by one what the calls of a program meet: see harness/calls/orders.hpp. One that is down has no calls to
+/// trouble. For a controller behind a proxy, that proxy is told instead, and the names of pods stand for addresses.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"
 
 namespace skidpad::fault {
 
-inline constexpr std::string_view only_ours_troubles_calls = "errors cannot be injected into the real kube-apiserver, and this process does not call it through skidpad's proxy";
+inline constexpr std::string_view only_ours_troubles_calls =
+    "errors cannot be injected into the real kube-apiserver, and this process does not call it through skidpad's proxy";
 std::optional<Objection> needs_a_caller(const Circumstances& it);
 
 class TroubledServers {

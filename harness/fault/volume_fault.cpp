@@ -27,7 +27,10 @@ std::vector<MountedClaim> claims_mounted_by(const Json& pod, const std::string& 
   std::vector<MountedClaim> claims;
   for (const Json& volume : list_at(pod, {"spec", "volumes"})) {
     const std::string name = text_at(volume, {"name"});
-    MountedClaim found{name, volume.contains("ephemeral") ? client::name_of(pod) + "-" + name : text_at(volume, {"persistentVolumeClaim", "claimName"}), {}};
+    MountedClaim found{
+        name,
+        volume.contains("ephemeral") ? client::name_of(pod) + "-" + name : text_at(volume, {"persistentVolumeClaim", "claimName"}),
+        {}};
     bool is_chosen = choice.empty() || choice == name;
     for (const char* list : {"containers", "initContainers"}) {
       for (const Json& container : list_at(pod, {"spec", list})) {
@@ -57,7 +60,10 @@ Task<Result<std::string>> handle_of_claim(client::KubernetesClient& api, std::st
   if (bound.empty()) co_return Error(ErrorCode::not_found, "claim " + name + " is not bound");
   CO_TRY(const Json volume, co_await api.get(client::types::persistent_volumes, "", bound));
   const std::string handle = client::volume_handle(runtime::find(volume, {"spec"}));
-  if (handle.empty()) co_return Error(ErrorCode::unsupported, "the volume of claim " + name + " is not skidpad's own, and skidpad touches no other file system");
+  if (handle.empty()) {
+    co_return Error(ErrorCode::unsupported,
+                    "the volume of claim " + name + " is not skidpad's own, and skidpad touches no other file system");
+  }
   co_return handle;
 }
 
@@ -73,7 +79,9 @@ class VolumeFault : public PodTroubleFault {
   /// So that they mount their volumes anew.
   Task<Result<void>> kill_containers_of(ObjectPointer pod) {
     std::vector<std::string> names;
-    for (const MountedClaim& one : claims_mounted_by(*pod, choice_)) names.insert(names.end(), one.containers.begin(), one.containers.end());
+    for (const MountedClaim& one : claims_mounted_by(*pod, choice_)) {
+      names.insert(names.end(), one.containers.begin(), one.containers.end());
+    }
     if (names.empty()) co_return runtime::success();
     const auto running = co_await container_processes(scene_, pod, names);
     if (!running) co_return runtime::success();  // its node is gone
@@ -89,10 +97,12 @@ class VolumeFault : public PodTroubleFault {
     options.namespace_name = home;
     CO_TRY(const auto all, co_await scene_.admin.list_all(client::types::pods, options));
     for (const ObjectPointer& pod : all.items) {
-      const bool is_target = std::ranges::any_of(targets, [&pod](const ObjectPointer& one) { return client::uid_of(*one) == client::uid_of(*pod); });
+      const bool is_target =
+          std::ranges::any_of(targets, [&pod](const ObjectPointer& one) { return client::uid_of(*one) == client::uid_of(*pod); });
       if (is_target || text_at(*pod, {"status", "phase"}) != "Running" || client::is_deleting(*pod)) continue;
       if (std::ranges::count(claims_mounted_by(*pod, ""), claim, &MountedClaim::claim) == 0) continue;
-      co_return Error(ErrorCode::invalid, "pod " + client::key_of(*pod) + " mounts claim " + claim + " too; expected a target with all pods that mount it");
+      co_return Error(ErrorCode::invalid,
+                      "pod " + client::key_of(*pod) + " mounts claim " + claim + " too; expected a target with all pods that mount it");
     }
     co_return runtime::success();
   }
@@ -172,8 +182,11 @@ std::unique_ptr<Fault> make_volume_fault(Order order) {
 }  // namespace
 
 Key volume_choice() {
-  const auto fits = [](std::string_view text) { return !text.empty() && text.size() <= 1024 && std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; }); };
-  return {"volume", Need::optional, "name or mount path of one of the pods' volumes; all their claims when absent", language::TextRule{"^[ -~]{1,1024}$", fits, "the name or mount path of a volume"}};
+  const auto fits = [](std::string_view text) {
+    return !text.empty() && text.size() <= 1024 && std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
+  };
+  return {"volume", Need::optional, "name or mount path of one of the pods' volumes; all their claims when absent",
+          language::TextRule{"^[ -~]{1,1024}$", fits, "the name or mount path of a volume"}};
 }
 
 std::unique_ptr<Fault> make_full_volume(Order order) { return std::make_unique<VolumeFault>(order, PodTrouble::Kind::volume_full); }
@@ -183,7 +196,9 @@ namespace types {
 FaultType disk_failing() {
   return {.word = "disk_failing",
           .about = "reads and writes on the pods' claims fail with an I/O error",
-          .details = "What was not synced is lost, as when a real disk fails. Such a file system works again only when it is mounted anew, so the containers that use it are killed at the end.",
+          .details =
+              "What was not synced is lost, as when a real disk fails. Such a file system works again only when it is mounted anew, so the "
+              "containers that use it are killed at the end.",
           .witness = "a write to the volume",
           .takes_pods = true,
           .lasts = Lasts::always_for_a_time,
@@ -195,18 +210,19 @@ FaultType disk_failing() {
 }
 
 FaultType disk_lost() {
-  return {.word = "disk_lost",
-          .about = "the pods' claims are replaced by empty ones",
-          .details = "The pods are deleted, so that their init containers run again. A pod without an owner has its containers killed instead.",
-          .witness = "a listing of the volume",
-          .takes_pods = true,
-          .keys = {volume_choice()},
-          .needs = driver::Capability::break_volumes,
-          .touches = "Pod",
-          .touches_how = "deletes pods",
-          .effects = {history::Effect::pods_deleted},
-          .make = make_volume_fault<LostVolume>,
-          .on_pods = {.make = make_volume_fault<LostVolume>, .effects = {history::Effect::pods_deleted}}};
+  return {
+      .word = "disk_lost",
+      .about = "the pods' claims are replaced by empty ones",
+      .details = "The pods are deleted, so that their init containers run again. A pod without an owner has its containers killed instead.",
+      .witness = "a listing of the volume",
+      .takes_pods = true,
+      .keys = {volume_choice()},
+      .needs = driver::Capability::break_volumes,
+      .touches = "Pod",
+      .touches_how = "deletes pods",
+      .effects = {history::Effect::pods_deleted},
+      .make = make_volume_fault<LostVolume>,
+      .on_pods = {.make = make_volume_fault<LostVolume>, .effects = {history::Effect::pods_deleted}}};
 }
 
 }  // namespace types

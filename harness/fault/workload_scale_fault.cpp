@@ -80,8 +80,9 @@ FaultType scale_up() {
           .touches_how = "adds and deletes Pods",
           .effects = {history::Effect::workload_changed},
           .make = [](Order order) -> std::unique_ptr<Fault> {
-            return std::make_unique<ScaledWorkload>(order.scene, std::move(order.workload_namespace), order.settings.count("pods").value_or(1), order.seed);
-          }};
+    return std::make_unique<ScaledWorkload>(order.scene, std::move(order.workload_namespace), order.settings.count("pods").value_or(1),
+                                            order.seed);
+  }};
 }
 
 }  // namespace types

@@ -1,7 +1,7 @@
 /// @file write_fault.cpp
 /// A program ends, or is frozen, between two of its writes to the API: at one of them, or at each.
-/// Promise: only that program on the targets is hit. Witness: the machine's process table; where it is hit again and again, a write that the harness makes as that program.
-/// Limits: only skidpad's proxy and its own kube-apiserver hold a write back.
+/// Promise: only that program on the targets is hit. Witness: the machine's process table; where it is hit again and again, a write that
+/// the harness makes as that program. Limits: only skidpad's proxy and its own kube-apiserver hold a write back.
 #include "harness/fault/chosen_calls.hpp"
 #include "harness/fault/process_fault.hpp"
 #include "harness/fault/proxied_controller.hpp"
@@ -35,7 +35,11 @@ class WriteFault final : public Fault {
         patience_(options.patience),
         strikes_anyway_(options.strikes_anyway),
         servers_(order, {{"trouble", options.write_is_done ? "hold_after" : "hold_before"}, {"write", options.write}}),
-        signal_(make_process_fault(scene_, {.program = program_, .signal = options.signal, .pods = scene_.proxied != nullptr ? order.pods : std::vector<client::ObjectPointer>()}, order.targets)) {}
+        signal_(make_process_fault(scene_,
+                                   {.program = program_,
+                                    .signal = options.signal,
+                                    .pods = scene_.proxied != nullptr ? order.pods : std::vector<client::ObjectPointer>()},
+                                   order.targets)) {}
 
   Task<Result<void>> inject() override {
     const Instant due = runtime_.now() + patience_;
@@ -85,12 +89,18 @@ class WriteFault final : public Fault {
   bool is_hit_ = false;
 };
 
-/// Killed, whoever leads has to go on from each step with nothing but what was written down. Frozen, it comes back with what it knew before another led.
+/// Killed, whoever leads has to go on from each step with nothing but what was written down. Frozen, it comes back with what it knew before
+/// another led.
 class EachWriteFault final : public ServersFault {
  public:
   /// @param frozen_for  none: it is killed
   EachWriteFault(Order order, std::optional<Duration> frozen_for)
-      : ServersFault(TroubledServers(order, for_servers(order.settings))), scene_(order.scene), processes_(order.scene), program_(order.program), frozen_for_(frozen_for), containers_(order.containers) {
+      : ServersFault(TroubledServers(order, for_servers(order.settings))),
+        scene_(order.scene),
+        processes_(order.scene),
+        program_(order.program),
+        frozen_for_(frozen_for),
+        containers_(order.containers) {
     if (scene_.proxied != nullptr) return;
     for (const TargetMachine& target : order.targets) writers_.push_back({target.name, target.address, nullptr});
   }
@@ -136,7 +146,8 @@ class EachWriteFault final : public ServersFault {
 
  private:
   static Json for_servers(const language::Settings& settings) {
-    return with_chosen_calls({{"trouble", settings.text("write_is") == not_done ? "hold_before" : "hold_after"}, {"each_once", true}}, settings);
+    return with_chosen_calls({{"trouble", settings.text("write_is") == not_done ? "hold_before" : "hold_after"}, {"each_once", true}},
+                             settings);
   }
 
   /// The program on a node; behind a proxy, a pod.
@@ -147,11 +158,15 @@ class EachWriteFault final : public ServersFault {
 
   void add_pods(const std::set<std::string>& names) {
     for (const std::string& name : names) {
-      if (auto pod = scene_.proxied->find_pod(name); pod && std::ranges::count(writers_, name, &Writer::name) == 0) writers_.push_back({name, name, std::move(pod)});
+      if (auto pod = scene_.proxied->find_pod(name); pod && std::ranges::count(writers_, name, &Writer::name) == 0) {
+        writers_.push_back({name, name, std::move(pod)});
+      }
     }
   }
 
-  Task<void> send(const Writer& to, int signal) { return to.pod ? signal_now(scene_, processes_, to.pod, containers_, signal) : signal_now(scene_, processes_, to.name, program_, signal); }
+  Task<void> send(const Writer& to, int signal) {
+    return to.pod ? signal_now(scene_, processes_, to.pod, containers_, signal) : signal_now(scene_, processes_, to.name, program_, signal);
+  }
 
   Task<void> thaw(Instant now) {
     for (const Writer& target : writers_) {
@@ -168,29 +183,40 @@ class EachWriteFault final : public ServersFault {
   std::optional<Duration> frozen_for_;
   std::vector<std::string> containers_;
   std::vector<Writer> writers_;
-  std::set<std::string> frozen_;              ///< their names
+  std::set<std::string> frozen_;  ///< their names
   std::map<std::string, Instant> thawed_at_;  ///< by name: when it was, or will be
 };
 
 constexpr std::string_view strike = "strike", leave = "leave";
 constexpr std::string_view about_waiting =
-    "Later faults also wait for the write. For a controller of `controllers.own`, a fault without `at`, `after` or `when` counts writes from just before the previous fault. "
+    "Later faults also wait for the write. For a controller of `controllers.own`, a fault without `at`, `after` or `when` counts writes "
+    "from just before the previous fault. "
     "If it is the first fault or has such a key, a step that follows it at once is made first, and the writes that it causes count.";
 constexpr int patience_in_graces = 4;  ///< a silent node is noticed after one
 
-Key write_is_key() { return {"write_is", Need::optional, "`done`: the write takes effect, but the process does not get the response; `lost`: it never arrives", language::ChoiceRule{{done, not_done}}, std::string(done)}; }
+Key write_is_key() {
+  return {"write_is", Need::optional, "`done`: the write takes effect, but the process does not get the response; `lost`: it never arrives",
+          language::ChoiceRule{{done, not_done}}, std::string(done)};
+}
 
 std::vector<Key> keys_of_a_write() {
-  return {Key{"write", Need::optional, "which of its next writes to wait for, not counting Leases and Events", language::CountRule{1, 1000}, std::uint32_t{1}},
+  return {Key{"write", Need::optional, "which of its next writes to wait for, not counting Leases and Events", language::CountRule{1, 1000},
+              std::uint32_t{1}},
           write_is_key(),
-          Key{"if_unwritten", Need::optional, "what happens if the write does not come within four times `node_monitor_grace_period`; a controller of `controllers.own` has until the deadline, or with `strike` 1m and its `unhealthy_after` more. `leave`: nothing, and the run is unknown; `strike`: the fault is injected anyway", language::ChoiceRule{{leave, strike}}, std::string(leave)}};
+          Key{"if_unwritten", Need::optional,
+              "what happens if the write does not come within four times `node_monitor_grace_period`; a controller of `controllers.own` "
+              "has until the deadline, or with `strike` 1m and its `unhealthy_after` more. `leave`: nothing, and the run is unknown; "
+              "`strike`: the fault is injected anyway",
+              language::ChoiceRule{{leave, strike}}, std::string(leave)}};
 }
 
 WriteFaultOptions write_options(const Order& order, int signal) {
   runtime::Duration patience = patience_in_graces * order.spec.timers.node_monitor_grace_period;
   const Duration own_delay = order.scene.proxied != nullptr ? order.scene.proxied->own_delay() : Duration::zero();
-  if (own_delay > Duration::zero()) patience += order.settings.text("if_unwritten") == strike ? own_delay : Duration(1000h);  // the run's deadline ends it
-  return {signal, order.settings.count("write").value_or(1), order.settings.text("write_is") != not_done, patience, order.settings.text("if_unwritten") == strike};
+  // The run's deadline ends it.
+  if (own_delay > Duration::zero()) patience += order.settings.text("if_unwritten") == strike ? own_delay : Duration(1000h);
+  return {signal, order.settings.count("write").value_or(1), order.settings.text("write_is") != not_done, patience,
+          order.settings.text("if_unwritten") == strike};
 }
 
 }  // namespace
@@ -198,40 +224,50 @@ WriteFaultOptions write_options(const Order& order, int signal) {
 namespace types {
 
 FaultType kill_at_write() {
-  return {.word = "kill_at_write",
-          .about = "waits for a write of a process to the API, and kills the process before its next one; needs a controller of yours, or skidpad's own kube-apiserver",
-          .details = about_waiting,
-          .witness = "the API servers' own report",
-          .takes_process = true,
-          .keys = keys_of_a_write(),
-          .needs = driver::Capability::signal_processes,
-          .needs_our = "kube-apiserver",
-          .needs_our_because = only_ours_troubles_calls,
-          .effects = {history::Effect::process_ended},
-          .object = needs_a_caller,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order, write_options(order, kill_signal)); }};
+  return {
+      .word = "kill_at_write",
+      .about =
+          "waits for a write of a process to the API, and kills the process before its next one; needs a controller of yours, or skidpad's "
+          "own kube-apiserver",
+      .details = about_waiting,
+      .witness = "the API servers' own report",
+      .takes_process = true,
+      .keys = keys_of_a_write(),
+      .needs = driver::Capability::signal_processes,
+      .needs_our = "kube-apiserver",
+      .needs_our_because = only_ours_troubles_calls,
+      .effects = {history::Effect::process_ended},
+      .object = needs_a_caller,
+      .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order, write_options(order, kill_signal)); }};
 }
 
 FaultType stop_at_write() {
-  return {.word = "stop_at_write",
-          .about = "waits for a write of a process to the API, freezes the process before its next one, and later continues it; needs a controller of yours, or skidpad's own kube-apiserver",
-          .details = about_waiting,
-          .witness = "the API servers' own report",
-          .takes_process = true,
-          .lasts = Lasts::always_for_a_time,
-          .keys = keys_of_a_write(),
-          .needs = driver::Capability::signal_processes,
-          .needs_our = "kube-apiserver",
-          .needs_our_because = only_ours_troubles_calls,
-          .effects = {history::Effect::process_frozen},
-          .object = needs_a_caller,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order, write_options(order, stop_signal)); }};
+  return {
+      .word = "stop_at_write",
+      .about =
+          "waits for a write of a process to the API, freezes the process before its next one, and later continues it; needs a controller "
+          "of yours, or skidpad's own kube-apiserver",
+      .details = about_waiting,
+      .witness = "the API servers' own report",
+      .takes_process = true,
+      .lasts = Lasts::always_for_a_time,
+      .keys = keys_of_a_write(),
+      .needs = driver::Capability::signal_processes,
+      .needs_our = "kube-apiserver",
+      .needs_our_because = only_ours_troubles_calls,
+      .effects = {history::Effect::process_frozen},
+      .object = needs_a_caller,
+      .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order, write_options(order, stop_signal)); }};
 }
 
 FaultType kill_at_each_write() {
   return {.word = "kill_at_each_write",
-          .about = "kills a process at each of its different writes to the API, and lets the write through when it is repeated; needs a controller of yours, or skidpad's own kube-apiserver",
-          .details = "Each step is then taken by a new process that knows only what was persisted. If the process keeps exiting, its kubelet backs off for up to five minutes; set `topology.restart_wait_max` to prevent that.",
+          .about =
+              "kills a process at each of its different writes to the API, and lets the write through when it is repeated; needs a "
+              "controller of yours, or skidpad's own kube-apiserver",
+          .details =
+              "Each step is then taken by a new process that knows only what was persisted. If the process keeps exiting, its kubelet "
+              "backs off for up to five minutes; set `topology.restart_wait_max` to prevent that.",
           .witness = "a test call as that process",
           .takes_process = true,
           .during_creation = true,
@@ -247,7 +283,9 @@ FaultType kill_at_each_write() {
 
 FaultType stop_at_each_write() {
   return {.word = "stop_at_each_write",
-          .about = "freezes a process at each of its different writes to the API until it has lost its Lease, and lets the write through when it is repeated; needs a controller of yours, or skidpad's own kube-apiserver",
+          .about =
+              "freezes a process at each of its different writes to the API until it has lost its Lease, and lets the write through when "
+              "it is repeated; needs a controller of yours, or skidpad's own kube-apiserver",
           .details = "This tests that a process does not trust its cached state when it becomes the leader again.",
           .witness = "a test call as that process",
           .takes_process = true,
@@ -260,10 +298,10 @@ FaultType stop_at_each_write() {
           .effects = {history::Effect::process_frozen},
           .object = needs_a_caller,
           .make = [](Order order) -> std::unique_ptr<Fault> {
-            Duration frozen_for = order.spec.timers.leader_lease_duration + 3 * order.spec.timers.leader_retry_period;
-            if (order.scene.proxied != nullptr) frozen_for = std::max(frozen_for, order.scene.proxied->lease_duration() * 5 / 3);
-            return std::make_unique<EachWriteFault>(std::move(order), frozen_for);
-          }};
+    Duration frozen_for = order.spec.timers.leader_lease_duration + 3 * order.spec.timers.leader_retry_period;
+    if (order.scene.proxied != nullptr) frozen_for = std::max(frozen_for, order.scene.proxied->lease_duration() * 5 / 3);
+    return std::make_unique<EachWriteFault>(std::move(order), frozen_for);
+  }};
 }
 
 }  // namespace types

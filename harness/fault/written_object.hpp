@@ -8,11 +8,16 @@
 namespace skidpad::fault {
 
 /// @param written  as the API server answered
-inline client::Revision revision_of(const Json& written) { return client::Revision{static_cast<std::int64_t>(client::version_number(runtime::text_at(written, {"metadata", "resourceVersion"})))}; }
+inline client::Revision revision_of(const Json& written) {
+  return client::Revision{static_cast<std::int64_t>(client::version_number(runtime::text_at(written, {"metadata", "resourceVersion"})))};
+}
 
 /// Confirmed if the key was last written at that revision, or later.
-inline Sighting sighting_of_write(std::string witness, const std::string& key, const Result<std::optional<client::KeyValue>>& stored, client::Revision revision) {
-  Sighting sighting{.witness = std::move(witness), .independent = true, .confirmed = stored && stored.value() && stored.value()->mod_revision >= revision};
+inline Sighting sighting_of_write(std::string witness, const std::string& key, const Result<std::optional<client::KeyValue>>& stored,
+                                  client::Revision revision) {
+  Sighting sighting{.witness = std::move(witness),
+                    .independent = true,
+                    .confirmed = stored && stored.value() && stored.value()->mod_revision >= revision};
   sighting.evidence = key + (sighting.confirmed ? " was written" : " was not written");
   return sighting;
 }

@@ -34,7 +34,8 @@ Basis with_checked_signatures(const Basis& basis) {
 }  // namespace
 
 std::string describe(const RunKind& kind, std::size_t count, const std::string& template_release) {
-  std::string text = kind.driver == "sim" ? check::counted(count, "simulated run") : check::counted(count, "real run") + " on driver " + kind.driver;
+  std::string text =
+      kind.driver == "sim" ? check::counted(count, "simulated run") : check::counted(count, "real run") + " on driver " + kind.driver;
   text += " of Kubernetes " + kind.release + " (" + components_of(kind) + "), ";
   if (kind.signature == Signature::none) text += "not signed";
   if (kind.signature == Signature::unchecked) text += "signed, but the policy names no key to check that with";
@@ -50,7 +51,12 @@ bool is_same_basis(const Basis& one, const Basis& other) { return with_checked_s
 Json to_json(const Basis& basis) {
   Json list = Json::array();
   for (const auto& [kind, count] : basis) {
-    list.push_back({{"runs", count}, {"driver", kind.driver}, {"simulated", kind.driver == "sim"}, {"release", kind.release}, {"binaries", kind.binaries}, {"signature", signature_word(kind.signature)}});
+    list.push_back({{"runs", count},
+                    {"driver", kind.driver},
+                    {"simulated", kind.driver == "sim"},
+                    {"release", kind.release},
+                    {"binaries", kind.binaries},
+                    {"signature", signature_word(kind.signature)}});
     if (kind.is_upgrade) list.back()["upgrade"] = true;
     if (kind.lacks_services) list.back()["releaseAlone"] = true;
   }

@@ -87,20 +87,26 @@ class Staging {
 CatalogFolder::CatalogFolder(const std::string& catalog, const std::string& name, const std::string& title) {
   const fs::path templates = fs::path(catalog) / "infra-templates";
   std::error_code ignored;
-  if (!fs::is_directory(templates, ignored) && (title.empty() || !fs::is_directory(catalog, ignored)))
-    throw UsageError("--catalog: " + catalog + ": has no folder infra-templates; expected a catalog, or an existing folder to start one in");
+  if (!fs::is_directory(templates, ignored) && (title.empty() || !fs::is_directory(catalog, ignored))) {
+    throw UsageError("--catalog: " + catalog +
+                     ": has no folder infra-templates; expected a catalog, or an existing folder to start one in");
+  }
   std::vector<std::string> fitting;
-  for (const std::string& each : names_in(templates))
+  for (const std::string& each : names_in(templates)) {
     if (name.empty() ? !title.empty() && title_of(templates / each) == title : each == name) fitting.push_back(each);
+  }
   if (!title.empty() && names_in(templates).empty()) {  // in any other catalog, an unknown name is a typo
     const std::string folder = name.empty() ? folder_name_for(title) : name;
-    if (folder.empty() || folder != folder_name_for(folder)) throw UsageError("--name: is missing or no name for a new template; expected lower-case letters, digits and dashes, such as k8s");
+    if (folder.empty() || folder != folder_name_for(folder)) {
+      throw UsageError("--name: is missing or no name for a new template; expected lower-case letters, digits and dashes, such as k8s");
+    }
     fitting.push_back(folder);
   }
   if (fitting.size() != 1) {
     const std::string known = runtime::joined(names_in(templates), ", ");
     if (!name.empty()) throw UsageError("--name: " + templates.string() + " has no template " + name + "; expected one of " + known);
-    throw UsageError("--name: is missing, and " + std::to_string(fitting.size()) + " templates in " + templates.string() + " are called \"" + title + "\"; expected one of " + known);
+    throw UsageError("--name: is missing, and " + std::to_string(fitting.size()) + " templates in " + templates.string() +
+                     " are called \"" + title + "\"; expected one of " + known);
   }
   directory_ = templates / fitting.front();
 }
@@ -153,7 +159,9 @@ std::string CatalogFolder::add(const Template& subject, const std::string& state
   std::error_code unmade;
   fs::create_directories(directory_, unmade);
   const fs::path config = fs::path(directory_) / "config.yml";
-  if (!unmade && !fs::exists(config)) history::write_whole_file(config, "name: " + Json(subject.title).dump() + "\nversion: " + Json(subject.version).dump() + "\n");
+  if (!unmade && !fs::exists(config)) {
+    history::write_whole_file(config, "name: " + Json(subject.title).dump() + "\nversion: " + Json(subject.version).dump() + "\n");
+  }
   sweep(directory_);
   const Staging staging(directory_);
   for (const auto& [name, source] : subject.files) {
@@ -161,7 +169,9 @@ std::string CatalogFolder::add(const Template& subject, const std::string& state
     fs::create_directories(target.parent_path());
     fs::copy_file(source, target);
   }
-  if (read_template(staging.path()).digest != subject.digest) throw UsageError("--template: " + subject.directory + ": was changed while it was published; nothing is");
+  if (read_template(staging.path()).digest != subject.digest) {
+    throw UsageError("--template: " + subject.directory + ": was changed while it was published; nothing is");
+  }
   history::write_whole_file(staging.path() / statement_file, statement);
   const std::vector<PublishedVersion> there = versions();
   unsigned long number = there.empty() ? 0 : there.back().number + 1;
@@ -184,7 +194,9 @@ void CatalogFolder::put(const PublishedVersion& version, const char* name, const
 std::string to_file(const Withdrawal& withdrawal, const PublishedVersion& version, const PrivateKey& key) {
   const std::string date = runtime::format_rfc3339(withdrawal.date);
   const Json subjects = Json::array({{{"name", version.name}, {"digest", {{"dirHash", version.digest}}}}});
-  const Json predicate{{"result", "FAILED"}, {"configuration", Json::array()}, {"skidpad", {{"withdrawn", {{"reason", withdrawal.reason}, {"date", date}}}}}};
+  const Json predicate{{"result", "FAILED"},
+                       {"configuration", Json::array()},
+                       {"skidpad", {{"withdrawn", {{"reason", withdrawal.reason}, {"date", date}}}}}};
   nlohmann::ordered_json file;
   file["reason"] = withdrawal.reason;
   file["date"] = date;

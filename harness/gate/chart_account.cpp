@@ -71,7 +71,9 @@ class Account {
     untested_.insert(run.judged.untested.begin(), run.judged.untested.end());
     for (const auto& [name, digest] : has_failed ? std::map<std::string, std::string>() : run.header.files) {
       const std::size_t at = name.find(scenario::published_digest_infix);
-      if (name.starts_with("install[") && at != std::string::npos) origins_[name.substr(at + scenario::published_digest_infix.size())] = digest;
+      if (name.starts_with("install[") && at != std::string::npos) {
+        origins_[name.substr(at + scenario::published_digest_infix.size())] = digest;
+      }
     }
   }
 
@@ -85,7 +87,9 @@ class Account {
     }
     const auto cells_of = [&](std::map<std::string, Outcome> outcomes) {
       std::vector<std::string> cells;
-      for (const std::string& trial : trials) cells.push_back(open.contains(trial) && !outcomes[trial].has_failed ? "?" : outcomes[trial].text());
+      for (const std::string& trial : trials) {
+        cells.push_back(open.contains(trial) && !outcomes[trial].has_failed ? "?" : outcomes[trial].text());
+      }
       return cells;
     };
     Json rows = Json::array({{{"subject", "release"}, {"cells", cells_of(release_)}}});
@@ -96,7 +100,9 @@ class Account {
       if (row.is_stand_in) stand_ins.push_back(check::subject_title(id));
     }
     std::vector<std::string> untested(untested_.begin(), untested_.end());
-    if (!stand_ins.empty()) untested.insert(untested.begin(), "the programs of " + check::listed(stand_ins) + ": stand-ins ran in their place");
+    if (!stand_ins.empty()) {
+      untested.insert(untested.begin(), "the programs of " + check::listed(stand_ins) + ": stand-ins ran in their place");
+    }
     std::ranges::move(gaps_of_policy(asked, missing.empty()), std::back_inserter(untested));
     return {{"trials", trials}, {"rows", rows}, {"warnings", warnings}, {"untested", untested}, {"upgradesFrom", origins_}};
   }
@@ -114,7 +120,9 @@ class Account {
     for (auto [id, row] : rows_) {
       const bool has_controller = id.starts_with("Deployment/") || id.starts_with("StatefulSet/") || id.starts_with("DaemonSet/");
       const bool is_spared = release_.contains("pod") && !release_.at("pod").has_failed && !row.outcomes["pod"].is_tried;
-      if (is_complete && has_controller && row.replicas > 0 && is_spared) gaps.push_back(check::subject_title(id) + ": no trial lost one of its pods");
+      if (is_complete && has_controller && row.replicas > 0 && is_spared) {
+        gaps.push_back(check::subject_title(id) + ": no trial lost one of its pods");
+      }
     }
     return gaps;
   }
@@ -126,7 +134,8 @@ class Account {
       if (counts && row.outcomes[column.name].down > Duration::zero()) events.push_back(column.single_event);
     }
     if (events.empty()) return "";
-    return check::subject_title(id) + ", with " + check::counted(std::size_t(row.replicas), "replica") + ", is down after " + check::listed(events);
+    return check::subject_title(id) + ", with " + check::counted(std::size_t(row.replicas), "replica") + ", is down after " +
+           check::listed(events);
   }
 
   const PolicyScope& scope_;
@@ -164,8 +173,9 @@ std::string trial_of(const scenario::Scenario& scenario) {
   };
   const auto is_fault = [](const scenario::Fault& fault) { return !fault.kind->is_step; };
   const auto faults = std::ranges::count_if(scenario.faults, is_fault);
-  const bool changes_version = std::ranges::any_of(scenario.install, [](const auto& entry) { return entry.helm && entry.helm->published; }) ||
-                               std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) { return fault.step.chart.has_value(); });
+  const bool changes_version =
+      std::ranges::any_of(scenario.install, [](const auto& entry) { return entry.helm && entry.helm->published; }) ||
+      std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) { return fault.step.chart.has_value(); });
   if (has("helm_uninstall")) return "uninstall";
   if (faults == 0 && has("helm_upgrade")) return has("helm_rollback") ? "rollback" : (changes_version ? "upgrade" : "reapply");
   if (faults == 0) return has("helm_test") ? "install" : "other";

@@ -26,7 +26,9 @@ std::optional<std::string> open_secretbox(std::string_view key, std::string_view
   if (sealed.size() < crypto_secretbox_MACBYTES) return std::nullopt;
   const auto raw = [](std::string_view bytes) { return reinterpret_cast<const unsigned char*>(bytes.data()); };
   std::string text(sealed.size() - crypto_secretbox_MACBYTES, '\0');
-  if (crypto_secretbox_open_easy(reinterpret_cast<unsigned char*>(text.data()), raw(sealed), sealed.size(), raw(nonce), raw(key)) != 0) return std::nullopt;
+  if (crypto_secretbox_open_easy(reinterpret_cast<unsigned char*>(text.data()), raw(sealed), sealed.size(), raw(nonce), raw(key)) != 0) {
+    return std::nullopt;
+  }
   return text;
 }
 
@@ -48,7 +50,10 @@ std::optional<PemBlock> read_pem(const std::string& text) {
 
 }  // namespace
 
-bool is_cosign_key(std::string_view text) { return text.find("BEGIN ENCRYPTED COSIGN PRIVATE KEY") != std::string_view::npos || text.find("BEGIN ENCRYPTED SIGSTORE PRIVATE KEY") != std::string_view::npos; }
+bool is_cosign_key(std::string_view text) {
+  return text.find("BEGIN ENCRYPTED COSIGN PRIVATE KEY") != std::string_view::npos ||
+         text.find("BEGIN ENCRYPTED SIGSTORE PRIVATE KEY") != std::string_view::npos;
+}
 
 runtime::Result<std::string> open_cosign_key(const std::string& text, const std::string& password) {
   const auto refused = [](const std::string& why) { return Error(ErrorCode::invalid, "is no key that cosign made: " + why); };
@@ -58,14 +63,25 @@ runtime::Result<std::string> open_cosign_key(const std::string& text, const std:
   if (!parsed) return refused(parsed.error().message);
   const Json& json = parsed.value();
   const std::string kdf = runtime::text_at(json, {"kdf", "name"}), cipher = runtime::text_at(json, {"cipher", "name"});
-  if (kdf != "scrypt" || cipher != "nacl/secretbox") return refused("it is sealed with \"" + kdf + "\" and \"" + cipher + "\"; expected scrypt and nacl/secretbox");
-  const auto salt = runtime::base64_decoded(runtime::text_at(json, {"kdf", "salt"}), runtime::Base64::canonical), nonce = runtime::base64_decoded(runtime::text_at(json, {"cipher", "nonce"}), runtime::Base64::canonical), sealed = runtime::base64_decoded(runtime::text_at(json, {"ciphertext"}), runtime::Base64::canonical);
+  if (kdf != "scrypt" || cipher != "nacl/secretbox") {
+    return refused("it is sealed with \"" + kdf + "\" and \"" + cipher + "\"; expected scrypt and nacl/secretbox");
+  }
+  const auto salt = runtime::base64_decoded(runtime::text_at(json, {"kdf", "salt"}), runtime::Base64::canonical),
+             nonce = runtime::base64_decoded(runtime::text_at(json, {"cipher", "nonce"}), runtime::Base64::canonical),
+             sealed = runtime::base64_decoded(runtime::text_at(json, {"ciphertext"}), runtime::Base64::canonical);
   if (!salt || !nonce || !sealed || nonce->size() != nonce_bytes) return refused("salt, nonce or ciphertext is not whole");
-  const auto number = [&json](std::string_view name) { return static_cast<std::uint64_t>(std::max<std::int64_t>(0, runtime::integer_at(json, {"kdf", "params", name}))); };
+  const auto number = [&json](std::string_view name) {
+    return static_cast<std::uint64_t>(std::max<std::int64_t>(0, runtime::integer_at(json, {"kdf", "params", name})));
+  };
   const std::uint64_t n = number("N"), r = number("r"), p = number("p");
-  if (n == 0 || r == 0 || p == 0 || n > (1u << 24) || r > 64 || p > 64 || 128 * n * r > scrypt_memory_max) return refused("scrypt's N, r and p would take more than 1 GiB, or nothing");
+  if (n == 0 || r == 0 || p == 0 || n > (1u << 24) || r > 64 || p > 64 || 128 * n * r > scrypt_memory_max) {
+    return refused("scrypt's N, r and p would take more than 1 GiB, or nothing");
+  }
   std::string key(key_bytes, '\0');
-  if (EVP_PBE_scrypt(password.data(), password.size(), reinterpret_cast<const unsigned char*>(salt->data()), salt->size(), n, r, p, scrypt_memory_max + (1u << 20), reinterpret_cast<unsigned char*>(key.data()), key.size()) != 1) return refused("scrypt: " + runtime::openssl_failure());
+  if (EVP_PBE_scrypt(password.data(), password.size(), reinterpret_cast<const unsigned char*>(salt->data()), salt->size(), n, r, p,
+                     scrypt_memory_max + (1u << 20), reinterpret_cast<unsigned char*>(key.data()), key.size()) != 1) {
+    return refused("scrypt: " + runtime::openssl_failure());
+  }
   auto opened = open_secretbox(key, *nonce, *sealed);
   if (!opened) return Error(ErrorCode::unauthorized, "does not open with this password");
   return std::move(*opened);

@@ -21,7 +21,10 @@ UntestedList untested_by_all(const std::set<UntestedList>& runs) {
   UntestedList common;
   for (const UntestedList& run : runs) {
     for (const catalog::Untested& part : run) {
-      if (!lists_as_untested(common, part) && std::ranges::all_of(runs, [&](const UntestedList& other) { return lists_as_untested(other, part); })) common.push_back(part);
+      if (!lists_as_untested(common, part) &&
+          std::ranges::all_of(runs, [&](const UntestedList& other) { return lists_as_untested(other, part); })) {
+        common.push_back(part);
+      }
     }
   }
   return common;
@@ -36,7 +39,9 @@ struct ShownOfSet {
 std::string why_template_was_not_run(const ExpectedRuns& expected, const std::vector<Evidence>& passed) {
   const catalog::Blueprint& blueprint = expected.scope().trials()->sets.front().blueprint;
   if (!blueprint.is_run()) return blueprint.not_run;
-  if (std::ranges::none_of(expected.scope().policy().drivers, makes_its_cluster)) return "only the drivers sim and process make a cluster from a template";
+  if (std::ranges::none_of(expected.scope().policy().drivers, makes_its_cluster)) {
+    return "only the drivers sim and process make a cluster from a template";
+  }
   return passed.empty() ? "no run of the template has passed" : "none of the scenarios that passed ran on the template's cluster";
 }
 
@@ -67,21 +72,28 @@ Coverage coverage_of(const ExpectedRuns& expected, const std::vector<Evidence>& 
   for (const AnsweredTemplate& set : trials->sets) {
     if (!set.name.empty()) coverage.answers[set.name] = set.given;
     const ShownOfSet& runs = shown[trials->find_set(set.answers_digest)->name];
-    for (const catalog::Untested& part : runs.lists.empty() ? catalog::release_alone(set.blueprint, not_run).untested : untested_by_all(runs.lists)) {
+    for (const catalog::Untested& part :
+         runs.lists.empty() ? catalog::release_alone(set.blueprint, not_run).untested : untested_by_all(runs.lists)) {
       if (!runs.is_upgraded_to || !part.field.starts_with("upgrade_strategy")) sets_of[part].push_back(set.name);
     }
   }
   for (const catalog::Untested& part : trials->untested) sets_of[part];
-  for (const auto& [part, sets] : sets_of) coverage.untested.push_back({part.service, part.field, part.reason, sets.size() == trials->sets.size() ? std::vector<std::string>() : sets});
+  for (const auto& [part, sets] : sets_of) {
+    coverage.untested.push_back(
+        {part.service, part.field, part.reason, sets.size() == trials->sets.size() ? std::vector<std::string>() : sets});
+  }
   return coverage;
 }
 
 bool is_supported_by(const Coverage& claimed, const Coverage& shown) {
   const auto is_admitted = [&claimed](const UntestedPart& part) {
-    const auto is_same = [&part](const UntestedPart& other) { return other.service == part.service && other.field == part.field && other.answers == part.answers; };
+    const auto is_same = [&part](const UntestedPart& other) {
+      return other.service == part.service && other.field == part.field && other.answers == part.answers;
+    };
     return (part.service.empty() && part.field.starts_with("upgrade_from")) || std::ranges::any_of(claimed.untested, is_same);
   };
-  return claimed.not_run.empty() == shown.not_run.empty() && claimed.answers == shown.answers && claimed.upgrades_from == shown.upgrades_from && std::ranges::all_of(shown.untested, is_admitted);
+  return claimed.not_run.empty() == shown.not_run.empty() && claimed.answers == shown.answers &&
+         claimed.upgrades_from == shown.upgrades_from && std::ranges::all_of(shown.untested, is_admitted);
 }
 
 Json to_json(const Coverage& coverage) {
@@ -90,7 +102,11 @@ Json to_json(const Coverage& coverage) {
     untested.push_back({{"service", part.service}, {"field", part.field}, {"reason", part.reason}});
     if (!part.answers.empty()) untested.back()["answers"] = part.answers;
   }
-  return {{"templateRun", coverage.not_run.empty()}, {"releaseAlone", coverage.not_run}, {"answers", coverage.answers}, {"upgradesFrom", coverage.upgrades_from}, {"untested", std::move(untested)}};
+  return {{"templateRun", coverage.not_run.empty()},
+          {"releaseAlone", coverage.not_run},
+          {"answers", coverage.answers},
+          {"upgradesFrom", coverage.upgrades_from},
+          {"untested", std::move(untested)}};
 }
 
 Coverage coverage_from_json(const Json& json) {
@@ -98,8 +114,11 @@ Coverage coverage_from_json(const Json& json) {
   if (runtime::find(json, {"templateRun"}) != true) coverage.not_run = runtime::text_at(json, {"releaseAlone"});
   for (const auto& [name, answers] : runtime::find(json, {"answers"}).items()) coverage.answers[name] = texts_by_key(answers);
   for (const Json& part : runtime::list_at(json, {"untested"})) {
-    coverage.untested.push_back({runtime::text_at(part, {"service"}), runtime::text_at(part, {"field"}), runtime::text_at(part, {"reason"}), {}});
-    for (const Json& name : runtime::list_at(part, {"answers"})) coverage.untested.back().answers.push_back(name.is_string() ? name.get<std::string>() : "");
+    coverage.untested.push_back(
+        {runtime::text_at(part, {"service"}), runtime::text_at(part, {"field"}), runtime::text_at(part, {"reason"}), {}});
+    for (const Json& name : runtime::list_at(part, {"answers"})) {
+      coverage.untested.back().answers.push_back(name.is_string() ? name.get<std::string>() : "");
+    }
   }
   return coverage;
 }

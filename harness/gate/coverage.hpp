@@ -1,6 +1,6 @@
 /// @file coverage.hpp
-/// How much of a template a verdict is about: whether it was run, with which answers, from which versions, and what was not put to the test.
-/// Promise: a field counts as tested with a set of answers only if a run with those answers applied it.
+/// How much of a template a verdict is about: whether it was run, with which answers, from which versions, and what was not put to the
+/// test. Promise: a field counts as tested with a set of answers only if a run with those answers applied it.
 #pragma once
 
 #include <map>
@@ -23,7 +23,8 @@ struct UntestedPart {
 };
 
 struct Coverage {
-  std::string not_run;                                                ///< why the verdict rests on the release alone; empty if the template was run
+  /// Why the verdict rests on the release alone; empty if the template was run.
+  std::string not_run;
   std::map<std::string, std::map<std::string, std::string>> answers;  ///< by the name of the set; secrets are withheld
   std::map<std::string, std::string> upgrades_from;                   ///< the digest of each version
   std::vector<UntestedPart> untested;

@@ -54,14 +54,16 @@ class Judging {
       look_for_upgrades();
       forget_other_templates();
     }
-    std::sort(decision_.shown.begin(), decision_.shown.end(), [](const ShownRun& a, const ShownRun& b) { return std::tie(a.name, a.digest) < std::tie(b.name, b.digest); });
-    decision_.answer = !failed_.empty() ? Answer::fail : !decision_.missing.empty() || lacks_something_ ? Answer::not_enough
-                                                                                                        : Answer::pass;
+    std::sort(decision_.shown.begin(), decision_.shown.end(),
+              [](const ShownRun& a, const ShownRun& b) { return std::tie(a.name, a.digest) < std::tie(b.name, b.digest); });
+    decision_.answer = !failed_.empty() ? Answer::fail : !decision_.missing.empty() || lacks_something_ ? Answer::not_enough : Answer::pass;
     return std::move(decision_);
   }
 
  private:
-  void add(Kind kind, std::string name, std::string what, std::string directory) { decision_.findings.push_back({kind, std::move(name), std::move(what), std::move(directory)}); }
+  void add(Kind kind, std::string name, std::string what, std::string directory) {
+    decision_.findings.push_back({kind, std::move(name), std::move(what), std::move(directory)});
+  }
 
   /// By the headers, which are quickly read.
   std::vector<Counting> runs_that_count() {
@@ -86,17 +88,28 @@ class Judging {
 
   std::optional<Refusal> objection_to(const RunHeader& run) const {
     const history::Header& header = run.header;
-    if (!header.made_for) return Refusal{"no_template", "does not say which template it was made for; expected a run with --template or --chart"};
+    if (!header.made_for) {
+      return Refusal{"no_template", "does not say which template it was made for; expected a run with --template or --chart"};
+    }
     const history::Purpose& purpose = *header.made_for;
-    if (purpose.template_digest != question_.subject.digest)
-      return Refusal{other_template, "was made for " + purpose.template_name + " with other files (" + short_digest(purpose.template_digest) + "); this one is " + short_digest(question_.subject.digest)};
+    if (purpose.template_digest != question_.subject.digest) {
+      return Refusal{other_template, "was made for " + purpose.template_name + " with other files (" +
+                                         short_digest(purpose.template_digest) + "); this one is " +
+                                         short_digest(question_.subject.digest)};
+    }
     if (!question_.expected.cell_of(header)) return unwanted(header);
     WallTime made_at;
     if (!runtime::parse_rfc3339(purpose.made_at, made_at)) return Refusal{"unreadable_record", "does not say when it was made"};
-    if (made_at > question_.now + clocks_differ_by) return Refusal{"future_date", "is dated " + purpose.made_at + ", which is in the future"};
-    if (made_at > question_.judged_at + clocks_differ_by) return Refusal{"future_date", "is dated " + purpose.made_at + ", after the verdict that counts it"};
-    if (policy_.run_age_max && question_.judged_at - made_at > *policy_.run_age_max)
-      return Refusal{"too_old", "is " + age_text(question_.judged_at - made_at) + " old, made on " + purpose.made_at + "; the policy takes none older than " + age_text(*policy_.run_age_max)};
+    if (made_at > question_.now + clocks_differ_by) {
+      return Refusal{"future_date", "is dated " + purpose.made_at + ", which is in the future"};
+    }
+    if (made_at > question_.judged_at + clocks_differ_by) {
+      return Refusal{"future_date", "is dated " + purpose.made_at + ", after the verdict that counts it"};
+    }
+    if (policy_.run_age_max && question_.judged_at - made_at > *policy_.run_age_max) {
+      return Refusal{"too_old", "is " + age_text(question_.judged_at - made_at) + " old, made on " + purpose.made_at +
+                                    "; the policy takes none older than " + age_text(*policy_.run_age_max)};
+    }
     try {
       return question_.expected.objection_to(header, run.kind);
     } catch (const std::exception& error) {
@@ -106,14 +119,23 @@ class Judging {
 
   Refusal unwanted(const history::Header& header) const {
     const auto& drivers = policy_.drivers;
-    if (std::find(drivers.begin(), drivers.end(), header.driver) == drivers.end()) return {"other_driver", "ran on driver " + header.driver + ", which the policy does not ask for"};
+    if (std::find(drivers.begin(), drivers.end(), header.driver) == drivers.end()) {
+      return {"other_driver", "ran on driver " + header.driver + ", which the policy does not ask for"};
+    }
     if (auto objection = question_.expected.objection_to_trial(header)) return *objection;
     const auto release = header.versions.find("kubernetes");
     const std::string version = release == header.versions.end() ? "" : release->second;
     const std::vector<std::string>& releases = scope_.releases();
-    if (header.made_for->from_template.empty() && !releases.empty() && std::find(releases.begin(), releases.end(), version) == releases.end())
-      return {"other_release", "ran Kubernetes " + version + (policy_.releases.empty() ? "; the template is about " + releases.front() + ", and the policy names no other release" : ", which the policy does not ask for")};
-    if (std::find(policy_.seeds.begin(), policy_.seeds.end(), header.seed) != policy_.seeds.end()) return {left_out, "ran " + header.scenario + ", which its suite leaves out on this driver and release"};
+    if (header.made_for->from_template.empty() && !releases.empty() &&
+        std::find(releases.begin(), releases.end(), version) == releases.end()) {
+      return {"other_release",
+              "ran Kubernetes " + version +
+                  (policy_.releases.empty() ? "; the template is about " + releases.front() + ", and the policy names no other release"
+                                            : ", which the policy does not ask for")};
+    }
+    if (std::find(policy_.seeds.begin(), policy_.seeds.end(), header.seed) != policy_.seeds.end()) {
+      return {left_out, "ran " + header.scenario + ", which its suite leaves out on this driver and release"};
+    }
     return {"other_seed", "ran with seed " + std::to_string(header.seed) + ", which the policy does not ask for"};
   }
 
@@ -121,7 +143,8 @@ class Judging {
     std::vector<PublicKey> keys;
     for (const std::string& pem : policy_.run_keys) keys.push_back(read_public_key(pem).value());
     std::vector<runtime::Result<Evidence>> read(runs.size(), refused("unreadable_record", "was not read"));
-    question_.for_each(runs.size(), [&](std::size_t i) { read[i] = read_evidence(runs[i].directory, std::move(runs[i].header), keys, question_.before); });
+    question_.for_each(
+        runs.size(), [&](std::size_t i) { read[i] = read_evidence(runs[i].directory, std::move(runs[i].header), keys, question_.before); });
     std::vector<Evidence> evidence;
     std::set<std::string> digests;
     for (std::size_t i = 0; i < read.size(); ++i) {
@@ -143,11 +166,14 @@ class Judging {
     for (const Evidence& run : evidence) by_story[run.story].push_back(&run);
     std::set<std::string> copies;
     for (const auto& [story, runs] : by_story) {
-      const bool may_be_equal = std::all_of(runs.begin(), runs.end(), [&](const Evidence* run) { return run->header.driver == "sim" && run->header.seed == runs.front()->header.seed; });
+      const bool may_be_equal = std::all_of(runs.begin(), runs.end(), [&](const Evidence* run) {
+        return run->header.driver == "sim" && run->header.seed == runs.front()->header.seed;
+      });
       if (runs.size() < 2 || may_be_equal) continue;
       for (const Evidence* run : runs) {
         const Evidence& other = run == runs.front() ? *runs[1] : *runs.front();
-        add(Kind::refused, "same_record", "recorded the very same as " + other.directory + ", which says that it was another run", run->directory);
+        add(Kind::refused, "same_record", "recorded the very same as " + other.directory + ", which says that it was another run",
+            run->directory);
         copies.insert(run->directory);
       }
     }
@@ -160,7 +186,8 @@ class Judging {
     for (const RemovedRun& run : find_removed_runs(directories)) {
       if (!question_.expected.asks_for(run.scenario)) continue;
       lacks_something_ = true;
-      add(Kind::missing, "removed_run", run.scenario + " failed there, as the log of its night says, and that run is gone (" + run.reason + ")", run.directory);
+      add(Kind::missing, "removed_run",
+          run.scenario + " failed there, as the log of its night says, and that run is gone (" + run.reason + ")", run.directory);
     }
   }
 
@@ -172,7 +199,8 @@ class Judging {
                         (one.release.empty() || (release != header.versions.end() && one.release == release->second));
       if (!fits) continue;
       if (question_.judged_at < one.until) return &one;
-      add(Kind::refused, "expired_exception", "the exception of " + one.owner + " for " + guarantee + " in " + cell.scenario + " ended with " + one.until_text, "");
+      add(Kind::refused, "expired_exception",
+          "the exception of " + one.owner + " for " + guarantee + " in " + cell.scenario + " ended with " + one.until_text, "");
     }
     return nullptr;
   }
@@ -182,7 +210,9 @@ class Judging {
     const std::optional<Duration> limit = scope_.recovery_max_of(run.header.scenario), taken = run.judged.recovery_time;
     if (!limit) return broken;
     const std::string allowed = "; the policy allows " + check::describe(*limit);
-    if (taken && *taken > *limit) broken.push_back({std::string(recovery_word), Verdict::fail, "recovered in " + check::describe(*taken) + allowed});
+    if (taken && *taken > *limit) {
+      broken.push_back({std::string(recovery_word), Verdict::fail, "recovered in " + check::describe(*taken) + allowed});
+    }
     // An exception for what the run broke is none for this limit.
     if (!taken && !broken.empty()) broken.push_back({std::string(recovery_word), Verdict::unknown, "no recovery was seen" + allowed});
     return broken;
@@ -190,7 +220,9 @@ class Judging {
 
   /// A run that ends at a failure leaves out the faults after it.
   static bool has_failed_otherwise(const Evidence& run) {
-    const auto is_other = [](const RunVerdict::Broken& one) { return one.verdict == Verdict::fail && one.guarantee != suites::core::guarantee::faults_recorded.name; };
+    const auto is_other = [](const RunVerdict::Broken& one) {
+      return one.verdict == Verdict::fail && one.guarantee != suites::core::guarantee::faults_recorded.name;
+    };
     return std::ranges::any_of(run.judged.broken, is_other);
   }
 
@@ -213,7 +245,8 @@ class Judging {
       if (exception != nullptr) {
         is_excused = true;
         decision_.exceptions_end = std::min(decision_.exceptions_end.value_or(exception->until), exception->until);
-        add(Kind::excused, broken.guarantee, what + " (excused until " + exception->until_text + " by " + exception->owner + ": " + exception->reason + ")", run.directory);
+        add(Kind::excused, broken.guarantee,
+            what + " (excused until " + exception->until_text + " by " + exception->owner + ": " + exception->reason + ")", run.directory);
         continue;
       }
       verdict = check::combine(verdict, broken.verdict);
@@ -240,31 +273,36 @@ class Judging {
     ++decision_.basis[kind_of(run)];
     if (run.judged.recovery_time || !run.judged.broken.empty()) measured_.insert({cell.driver, cell.scenario});
     for (const std::string& guarantee : run.judged.held) held_.insert({cell.driver, guarantee});
-    if (const auto type = run.header.topology.find("type"); type != run.header.topology.end()) topologies_.insert({cell.driver, type->second});
+    if (const auto type = run.header.topology.find("type"); type != run.header.topology.end()) {
+      topologies_.insert({cell.driver, type->second});
+    }
   }
 
   /// A folder with the nights of several versions is nothing to complain of, as long as no run is missing for their sake.
   void forget_other_templates() {
-    decision_.unrelated_count += std::erase_if(decision_.findings, [](const Finding& finding) { return finding.name == other_template || finding.name == left_out; });
+    decision_.unrelated_count += std::erase_if(
+        decision_.findings, [](const Finding& finding) { return finding.name == other_template || finding.name == left_out; });
   }
 
   void look_for_guarantees() {
-    for (const std::string& driver : policy_.drivers)
+    for (const std::string& driver : policy_.drivers) {
       for (const std::string& guarantee : policy_.guarantees) {
         if (held_.contains({driver, guarantee})) continue;
         lacks_something_ = true;
         add(Kind::missing, guarantee, "no run on driver " + driver + " shows it; expected a scenario in the policy that asks for it", "");
       }
+    }
   }
 
   /// A cluster that was there has its own topology, whatever the scenario says.
   void look_for_topologies() {
-    for (const std::string& driver : policy_.drivers)
+    for (const std::string& driver : policy_.drivers) {
       for (const std::string& topology : policy_.topologies) {
         if (topologies_.contains({driver, topology})) continue;
         lacks_something_ = true;
         add(Kind::missing, "topologies", "no run on driver " + driver + " had a cluster with " + topology, "");
       }
+    }
   }
 
   void lack(std::string name, std::string what) {
@@ -284,7 +322,8 @@ class Judging {
       for (const auto& [driver, is_measured] : is_measured_on) {
         if (is_measured) continue;
         const std::string runs = limit.scenario.empty() ? "no run" : "no run of " + limit.scenario;
-        lack(std::string(recovery_word), runs + " on driver " + driver + " had a recovery to measure; expected faults that disturb the steady state");
+        lack(std::string(recovery_word),
+             runs + " on driver " + driver + " had a recovery to measure; expected faults that disturb the steady state");
       }
     }
   }

@@ -17,7 +17,8 @@ namespace {
 std::string scenario_in_name(const std::string& run_name) { return run_name.substr(0, run_name.find(',')); }
 
 /// Adds the first copy of each scenario for whose run `counts` says yes.
-void add_copies(const std::vector<std::string>& results, const std::function<bool(const std::string& directory, const history::Header&)>& counts,
+void add_copies(const std::vector<std::string>& results,
+                const std::function<bool(const std::string& directory, const history::Header&)>& counts,
                 scenario::EarlierScenarios& earlier) {
   for (const std::string& directory : find_runs(results)) {
     const auto read = read_run_header(directory);
@@ -27,7 +28,9 @@ void add_copies(const std::vector<std::string>& results, const std::function<boo
     try {
       if (!counts(directory, header)) continue;
       std::string text = scenario::read_scenario_file(file);
-      if (runtime::to_hex(runtime::sha256(text)) == header.made_for->scenario_sha256) earlier.copies[header.scenario] = {file, std::move(text)};
+      if (runtime::to_hex(runtime::sha256(text)) == header.made_for->scenario_sha256) {
+        earlier.copies[header.scenario] = {file, std::move(text)};
+      }
     } catch (const UsageError&) {  // another run may have it, or else the installed one counts
       continue;
     }
@@ -48,7 +51,8 @@ std::set<std::string> added_after(const std::set<std::string>& named, const std:
 
 }  // namespace
 
-scenario::EarlierScenarios scenarios_of_verdict(const Statement& statement, const std::vector<std::string>& results, const std::string& scenario_folder) {
+scenario::EarlierScenarios scenarios_of_verdict(const Statement& statement, const std::vector<std::string>& results,
+                                                const std::string& scenario_folder) {
   std::set<std::string> named, digests;
   for (const ShownRun& run : statement.runs) {
     named.insert(scenario_in_name(run.name));
@@ -69,7 +73,9 @@ scenario::EarlierScenarios pinned_scenarios(const Policy& policy, const std::vec
     return std::ranges::count(policy.scenarios, header.made_for->scenario_sha256, &WantedScenario::sha256) > 0;
   };
   scenario::EarlierScenarios earlier;
-  if (std::ranges::any_of(policy.scenarios, [](const WantedScenario& wanted) { return !wanted.sha256.empty(); })) add_copies(results, is_pinned, earlier);
+  if (std::ranges::any_of(policy.scenarios, [](const WantedScenario& wanted) { return !wanted.sha256.empty(); })) {
+    add_copies(results, is_pinned, earlier);
+  }
   return earlier;
 }
 

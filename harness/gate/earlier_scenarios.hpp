@@ -13,7 +13,8 @@ namespace skidpad::gate {
 inline constexpr char additions_file[] = "additions.txt";
 
 /// The copies that the statement's runs have kept, and the scenarios that the release which signed it did not have yet.
-scenario::EarlierScenarios scenarios_of_verdict(const Statement& statement, const std::vector<std::string>& results, const std::string& scenario_folder);
+scenario::EarlierScenarios scenarios_of_verdict(const Statement& statement, const std::vector<std::string>& results,
+                                                const std::string& scenario_folder);
 
 /// The copies, in any run, of the scenarios that the policy pins.
 scenario::EarlierScenarios pinned_scenarios(const Policy& policy, const std::vector<std::string>& results);

@@ -13,7 +13,8 @@ constexpr std::size_t signature_count_max = 100;
 }  // namespace
 
 std::string pre_authentication(std::string_view payload_type, std::string_view payload) {
-  std::string text = "DSSEv1 " + std::to_string(payload_type.size()) + " " + std::string(payload_type) + " " + std::to_string(payload.size()) + " ";
+  std::string text =
+      "DSSEv1 " + std::to_string(payload_type.size()) + " " + std::string(payload_type) + " " + std::to_string(payload.size()) + " ";
   return text.append(payload);
 }
 
@@ -22,7 +23,8 @@ std::string sign_statement(const Json& statement, const PrivateKey& key) {
   nlohmann::ordered_json envelope;
   envelope["payloadType"] = statement_type;
   envelope["payload"] = runtime::base64_encode(payload);
-  envelope["signatures"] = {{{"keyid", key.public_half().id()}, {"sig", runtime::base64_encode(key.sign(pre_authentication(statement_type, payload)))}}};
+  envelope["signatures"] = {
+      {{"keyid", key.public_half().id()}, {"sig", runtime::base64_encode(key.sign(pre_authentication(statement_type, payload)))}}};
   return envelope.dump(2) + "\n";
 }
 
@@ -47,7 +49,9 @@ runtime::Result<Sealed> read_envelope(std::string text) {
   const std::string type = runtime::text_at(envelope, {"payloadType"});
   auto payload = runtime::base64_decoded(runtime::text_at(envelope, {"payload"}), runtime::Base64::canonical);
   if (!payload || payload->empty()) return refused("envelope_unreadable", "is not a DSSE envelope: its payload is not base64");
-  if (type != statement_type) return refused("payload_type", "holds \"" + type + "\"; expected an in-toto statement, " + std::string(statement_type));
+  if (type != statement_type) {
+    return refused("payload_type", "holds \"" + type + "\"; expected an in-toto statement, " + std::string(statement_type));
+  }
   return Sealed{std::move(envelope), std::move(*payload)};
 }
 
@@ -63,7 +67,9 @@ runtime::Result<Opened> open_statement(std::string text, std::span<const PublicK
   const std::string signed_bytes = pre_authentication(statement_type, sealed.payload);
   const Json& signatures = runtime::list_at(sealed.envelope, {"signatures"});
   if (!signatures.is_array() || signatures.empty()) return refused("signature_missing", "has no signature");
-  if (signatures.size() > signature_count_max) return refused("envelope_unreadable", "has more than " + std::to_string(signature_count_max) + " signatures");
+  if (signatures.size() > signature_count_max) {
+    return refused("envelope_unreadable", "has more than " + std::to_string(signature_count_max) + " signatures");
+  }
   bool is_of_known_key = false;
   for (const Json& one : signatures) {
     const auto signature = runtime::base64_decoded(runtime::text_at(one, {"sig"}), runtime::Base64::canonical);

@@ -8,7 +8,11 @@ namespace {
 
 /// The same in each process, so that samples on disk stay good.
 const PrivateKey& fuzzing_key() {
-  static const PrivateKey key = read_private_key("-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYDK2VwBCIEIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f\n-----END PRIVATE KEY-----\n", [] { return std::string(); }).value();
+  static const PrivateKey key =
+      read_private_key(
+          "-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYDK2VwBCIEIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f\n-----END PRIVATE KEY-----\n", [] {
+    return std::string();
+  }).value();
   return key;
 }
 

@@ -46,8 +46,14 @@ TEST(SigningKey, OfCosignSignsForItsPublicHalf) {
 
 /// Goal: cosign and others that verify DSSE envelopes take ours. Source of the values: SHA256KeyID() of go-securesystemslib/dsse.
 TEST(SigningKey, HasTheIdThatOtherVerifiersExpect) {
-  EXPECT_EQ(read_public_key("MCowBQYDK2VwAyEA/lDwaeUmi75H8zeI149lJq11bYhz8wXzJN/O6phg82s=").value().id(), "SHA256:zC1eH56wmPwoTyaUPlANqU7fgbtNl/BsJ1HlBO4XGgs");
-  EXPECT_EQ(read_public_key("MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEe4EXwUL3/JYBgCFtSgHZG9CgPeURGaupvmfVCLPVAHuO/evuH4/TqHBcYEIcI5y8cB1d5/pkpYhxjOGb5kMDYQ==").value().id(), "SHA256:xOVI+0atX9TVJrwwFWe/OkMbplR/3Q5MdBEFxyE0rcE");
+  EXPECT_EQ(read_public_key("MCowBQYDK2VwAyEA/lDwaeUmi75H8zeI149lJq11bYhz8wXzJN/O6phg82s=").value().id(),
+            "SHA256:zC1eH56wmPwoTyaUPlANqU7fgbtNl/BsJ1HlBO4XGgs");
+  EXPECT_EQ(
+      read_public_key(
+          "MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEe4EXwUL3/JYBgCFtSgHZG9CgPeURGaupvmfVCLPVAHuO/evuH4/TqHBcYEIcI5y8cB1d5/pkpYhxjOGb5kMDYQ==")
+          .value()
+          .id(),
+      "SHA256:xOVI+0atX9TVJrwwFWe/OkMbplR/3Q5MdBEFxyE0rcE");
 }
 
 TEST(SigningKey, StaysShutForAnotherPassword) {
@@ -109,7 +115,10 @@ TEST(Envelope, IsRefusedByNameWhenItIsNotWhole) {
       {with("/signatures/0/sig"_json_pointer, good["signatures"][0]["sig"].get<std::string>().substr(0, 40)), "signature_wrong"},
       {sign_statement({{"a", 1}}, make_private_key()), "foreign_key"},
       {R"({"payloadType":"x",)" + good.dump().substr(1), "repeated_key"},
-      {Json{{"payloadType", statement_type}, {"payload", runtime::base64_encode(twice)}, {"signatures", Json::array({{{"sig", signature}}})}}.dump(), "repeated_key"},
+      {Json{
+           {"payloadType", statement_type}, {"payload", runtime::base64_encode(twice)}, {"signatures", Json::array({{{"sig", signature}}})}}
+           .dump(),
+       "repeated_key"},
   };
   for (const auto& [text, name] : cases) {
     const auto opened = open_statement(text, keys);

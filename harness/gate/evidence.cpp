@@ -31,11 +31,15 @@ RunVerdict verdict_of(const check::Judgement& judgement) {
   verdict.recovery_time = judgement.recovery.recovery_time;
   for (const check::Guarantee& guarantee : judgement.guarantees) {
     if (guarantee.verdict == check::Verdict::pass) verdict.held.insert(guarantee.name);
-    if (guarantee.verdict == check::Verdict::fail || guarantee.verdict == check::Verdict::unknown) verdict.broken.push_back({guarantee.name, guarantee.verdict, guarantee.reason});
+    if (guarantee.verdict == check::Verdict::fail || guarantee.verdict == check::Verdict::unknown) {
+      verdict.broken.push_back({guarantee.name, guarantee.verdict, guarantee.reason});
+    }
   }
   for (const history::FaultInterval& fault : judgement.faults) verdict.faults.insert(fault.kind);
   for (const check::SubjectResult& row : judgement.subjects) {
-    if (check::is_workload_id(row.id)) verdict.workloads.push_back({row.id, row.has_failed, !row.degraded.empty(), row.is_stand_in, row.wanted, check::total_of(row.down)});
+    if (check::is_workload_id(row.id)) {
+      verdict.workloads.push_back({row.id, row.has_failed, !row.degraded.empty(), row.is_stand_in, row.wanted, check::total_of(row.down)});
+    }
   }
   verdict.untested = judgement.untested;
   verdict.causes = judgement.causes;
@@ -46,7 +50,9 @@ RunVerdict verdict_of(const check::Judgement& judgement) {
 std::optional<Refusal> find_link(const std::string& directory) {
   for (const char* name : recorded_files) {
     std::error_code ignored;
-    if (fs::is_symlink(fs::path(directory) / name, ignored)) return Refusal{"link_outside", std::string(name) + " is a link; expected the recorded file itself"};
+    if (fs::is_symlink(fs::path(directory) / name, ignored)) {
+      return Refusal{"link_outside", std::string(name) + " is a link; expected the recorded file itself"};
+    }
   }
   return std::nullopt;
 }
@@ -64,7 +70,9 @@ std::vector<fs::path> recorded_in(const std::string& directory) {
 std::string text_of(std::map<std::string, std::string>& files, const char* name) {
   const auto found = files.find(name);
   std::string text = found == files.end() ? "" : std::move(found->second);
-  if (const auto bad = runtime::make_plain_text(text)) throw UsageError(std::string(name) + ":" + std::to_string(bad->line) + ": " + bad->what);
+  if (const auto bad = runtime::make_plain_text(text)) {
+    throw UsageError(std::string(name) + ":" + std::to_string(bad->line) + ": " + bad->what);
+  }
   return text;
 }
 
@@ -103,7 +111,9 @@ RunKind kind_of(const Evidence& run) {
   kind.is_upgrade = header.made_for && !header.made_for->from_template_digest.empty();
   kind.lacks_services = !runtime::bool_at(header.blueprint, {"run"}) && !runtime::list_at(header.blueprint, {"untested"}).empty();
   for (const auto& [component, binary] : header.binaries) {
-    if (header.driver == "process" && component.find("kube") != std::string::npos && binary.owner != "skidpad") kind.binaries.push_back(component);
+    if (header.driver == "process" && component.find("kube") != std::string::npos && binary.owner != "skidpad") {
+      kind.binaries.push_back(component);
+    }
   }
   return kind;
 }
@@ -113,7 +123,9 @@ std::vector<std::string> find_runs(const std::vector<std::string>& folders) {
   for (const std::string& folder : folders) {
     std::error_code error;
     const fs::path root = fs::canonical(folder, error);
-    if (error || !fs::is_directory(root)) throw UsageError("--results: " + folder + ": is not a folder; expected one with run directories below it");
+    if (error || !fs::is_directory(root)) {
+      throw UsageError("--results: " + folder + ": is not a folder; expected one with run directories below it");
+    }
     search.look_into(root);
   }
   return search.found();
@@ -149,7 +161,8 @@ runtime::Result<RunHeader> read_run_header(const std::string& directory) {
   }
 }
 
-runtime::Result<Evidence> read_evidence(const std::string& directory, RunHeader known_header, std::span<const PublicKey> keys, const JudgedBefore& before) {
+runtime::Result<Evidence> read_evidence(const std::string& directory, RunHeader known_header, std::span<const PublicKey> keys,
+                                        const JudgedBefore& before) {
   if (auto link = find_link(directory)) return refused(link->name, link->what);
   try {
     Evidence evidence;
@@ -176,7 +189,9 @@ runtime::Result<Evidence> read_evidence(const std::string& directory, RunHeader 
       evidence.judged = std::move(*known);
       evidence.is_judged_anew = false;
     } else {
-      history::RunRecord record = history::decode_run(std::move(known_header.header), {"", text_of(files, history::file_name::history), text_of(files, trace), text_of(files, metrics)}, "");
+      history::RunRecord record =
+          history::decode_run(std::move(known_header.header),
+                              {"", text_of(files, history::file_name::history), text_of(files, trace), text_of(files, metrics)}, "");
       evidence.judged = verdict_of(check::judge(record));
       evidence.header = std::move(record.header);
     }

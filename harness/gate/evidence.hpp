@@ -56,7 +56,8 @@ struct Evidence {
 
 RunKind kind_of(const Evidence& run);
 
-/// The run directories below the folders, by their real place, sorted; links to folders are followed. Throws UsageError for a folder that is none.
+/// The run directories below the folders, by their real place, sorted; links to folders are followed. Throws UsageError for a folder that
+/// is none.
 std::vector<std::string> find_runs(const std::vector<std::string>& folders);
 
 struct RunHeader {
@@ -76,7 +77,8 @@ std::string story_digest(FileDigests recorded);
 /// @param header  as read before; a run that has another one by now is refused
 /// @param keys    of which one must have signed it; none: nobody need have
 /// @param before  what the judge said of equal files
-runtime::Result<Evidence> read_evidence(const std::string& directory, RunHeader header, std::span<const PublicKey> keys, const JudgedBefore& before);
+runtime::Result<Evidence> read_evidence(const std::string& directory, RunHeader header, std::span<const PublicKey> keys,
+                                        const JudgedBefore& before);
 
 /// Does job(0) to job(count - 1), at the same time if it can. Jobs throw nothing.
 using ForEach = std::function<void(std::size_t count, const std::function<void(std::size_t)>& job)>;

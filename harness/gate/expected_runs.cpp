@@ -16,14 +16,17 @@ namespace skidpad::gate {
 namespace {
 
 scenario::DriverName driver_named(const std::string& name) {
-  for (const auto& word : words(scenario::DriverName{}))
+  for (const auto& word : words(scenario::DriverName{})) {
     if (word.text == name) return word.value;
+  }
   return scenario::DriverName::process;
 }
 
 /// Whether real binaries of Kubernetes took part, with which slower timers are right. An own controller is none.
 bool has_foreign_binaries(const history::Header& header) {
-  return std::any_of(header.binaries.begin(), header.binaries.end(), [](const auto& each) { return each.first != "etcd" && each.second.owner != "skidpad" && each.second.owner != "yours"; });
+  return std::any_of(header.binaries.begin(), header.binaries.end(), [](const auto& each) {
+    return each.first != "etcd" && each.second.owner != "skidpad" && each.second.owner != "yours";
+  });
 }
 
 bool is_same_release(const std::string& one, const std::string& other) {
@@ -35,12 +38,18 @@ bool is_same_release(const std::string& one, const std::string& other) {
 std::optional<Refusal> doubt_about_build(const history::Header& header, const std::vector<std::string>& wanted) {
   for (const std::string& component : wanted) {
     const auto binary = header.binaries.find(component);
-    if (binary == header.binaries.end() || binary->second.owner == "skidpad") return Refusal{"stand_in", "ran skidpad's own " + component + ", which stands for any release; expected that of the release, by --assets"};
+    if (binary == header.binaries.end() || binary->second.owner == "skidpad") {
+      return Refusal{"stand_in",
+                     "ran skidpad's own " + component + ", which stands for any release; expected that of the release, by --assets"};
+    }
   }
   const auto release = header.versions.find("kubernetes");
   for (const char* component : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) {
     const auto binary = header.binaries.find(component);
-    if (release == header.versions.end() || binary == header.binaries.end() || binary->second.owner == "skidpad" || is_same_release(binary->second.version, release->second)) continue;
+    if (release == header.versions.end() || binary == header.binaries.end() || binary->second.owner == "skidpad" ||
+        is_same_release(binary->second.version, release->second)) {
+      continue;
+    }
     return Refusal{"other_build", "ran " + std::string(component) + " " + binary->second.version + " as if it were " + release->second};
   }
   return std::nullopt;
@@ -49,15 +58,19 @@ std::optional<Refusal> doubt_about_build(const history::Header& header, const st
 /// Names of the expectations that differ.
 std::string differences(const Json& wanted, const Json& found) {
   std::string names;
-  for (const auto& [name, value] : wanted.items())
+  for (const auto& [name, value] : wanted.items()) {
     if (!found.contains(name) || found[name] != value) names += (names.empty() ? "" : ", ") + name;
-  for (const auto& [name, value] : found.items())
+  }
+  for (const auto& [name, value] : found.items()) {
     if (!wanted.contains(name)) names += (names.empty() ? "" : ", ") + name;
+  }
   return names;
 }
 
-/// What the files describe. Taken from the run is only what its machine decides: which images it can run, and which flags its real binaries list.
-std::shared_ptr<const catalog::Blueprint> described_blueprint(const catalog::TemplateVersion& version, const catalog::Answers& answers, const history::Header& header) {
+/// What the files describe. Taken from the run is only what its machine decides: which images it can run, and which flags its real binaries
+/// list.
+std::shared_ptr<const catalog::Blueprint> described_blueprint(const catalog::TemplateVersion& version, const catalog::Answers& answers,
+                                                              const history::Header& header) {
   catalog::BlueprintOptions options{.release = runtime::text_at(header.blueprint, {"release"})};
   std::set<std::string> images;
   for (const Json& service : runtime::list_at(header.blueprint, {"services"})) {
@@ -76,36 +89,51 @@ std::shared_ptr<const catalog::Blueprint> described_blueprint(const catalog::Tem
   return std::make_shared<catalog::Blueprint>(catalog::make_blueprint(version, answers, options, problems));
 }
 
-bool has_same_services(const Json& wanted, const Json& found) { return runtime::list_at(wanted, {"services"}).empty() ? runtime::list_at(found, {"services"}).empty() : runtime::find(wanted, {"services"}) == runtime::find(found, {"services"}); }
+bool has_same_services(const Json& wanted, const Json& found) {
+  return runtime::list_at(wanted, {"services"}).empty() ? runtime::list_at(found, {"services"}).empty()
+                                                        : runtime::find(wanted, {"services"}) == runtime::find(found, {"services"});
+}
 
 }  // namespace
 
-const Json& tested_blueprint(const history::Header& header) { return header.blueprint.contains("upgrade_to") ? header.blueprint.at("upgrade_to") : header.blueprint; }
+const Json& tested_blueprint(const history::Header& header) {
+  return header.blueprint.contains("upgrade_to") ? header.blueprint.at("upgrade_to") : header.blueprint;
+}
 
 const AnsweredTemplate* ExpectedRuns::set_of(const history::Header& header) const {
   const TemplateTrials& trials = *scope_.trials();
   if (!header.blueprint.is_null()) return trials.find_set(runtime::text_at(tested_blueprint(header), {"answers_digest"}));
   // An earlier skidpad took the release alone, which is all that a template without services has.
-  const auto bare = std::ranges::find_if(trials.sets, [](const AnsweredTemplate& set) { return set.given.empty() && !set.blueprint.is_run(); });
+  const auto bare =
+      std::ranges::find_if(trials.sets, [](const AnsweredTemplate& set) { return set.given.empty() && !set.blueprint.is_run(); });
   return bare == trials.sets.end() ? nullptr : trials.find_set(bare->answers_digest);
 }
 
 std::optional<Refusal> ExpectedRuns::objection_to_trial(const history::Header& header) const {
   const TemplateTrials* trials = scope_.trials();
   if (header.made_for && !header.made_for->from_template.empty()) {
-    const auto is_its_origin = [&](const catalog::TemplateVersion& origin) { return origin.version == header.made_for->from_template && origin.digest == header.made_for->from_template_digest; };
-    if (trials == nullptr || std::ranges::none_of(trials->origins, is_its_origin))
-      return Refusal{"other_upgrade", "upgraded from " + header.made_for->from_template + ", which the policy does not ask for, or which has other files in the catalog"};
+    const auto is_its_origin = [&](const catalog::TemplateVersion& origin) {
+      return origin.version == header.made_for->from_template && origin.digest == header.made_for->from_template_digest;
+    };
+    if (trials == nullptr || std::ranges::none_of(trials->origins, is_its_origin)) {
+      return Refusal{"other_upgrade", "upgraded from " + header.made_for->from_template +
+                                          ", which the policy does not ask for, or which has other files in the catalog"};
+    }
   }
-  if (trials == nullptr && runtime::bool_at(header.blueprint, {"run"})) return Refusal{"other_answers", "ran the template, and the verdict is about its release alone"};
+  if (trials == nullptr && runtime::bool_at(header.blueprint, {"run"})) {
+    return Refusal{"other_answers", "ran the template, and the verdict is about its release alone"};
+  }
   if (trials == nullptr || !makes_its_cluster(header.driver) || set_of(header) != nullptr) return std::nullopt;
-  if (header.blueprint.is_null()) return Refusal{"template_not_run", "was made by a skidpad that took only the release from a template; expected a new run"};
+  if (header.blueprint.is_null()) {
+    return Refusal{"template_not_run", "was made by a skidpad that took only the release from a template; expected a new run"};
+  }
   return Refusal{"other_answers", "was made with answers that the policy does not ask for"};
 }
 
 std::optional<Cell> ExpectedRuns::cell_of(const history::Header& header) const {
   const auto release = header.versions.find("kubernetes");
-  Cell cell{header.scenario, header.driver, scope_.releases().empty() || release == header.versions.end() ? "" : release->second, header.seed};
+  Cell cell{header.scenario, header.driver, scope_.releases().empty() || release == header.versions.end() ? "" : release->second,
+            header.seed};
   if (objection_to_trial(header)) return std::nullopt;
   if (scope_.trials() != nullptr && makes_its_cluster(header.driver)) cell.answers = set_of(header)->name;
   if (header.made_for) cell.from = header.made_for->from_template;
@@ -118,8 +146,9 @@ history::Header ExpectedRuns::planned(const scenario::NamedScenario& known, cons
   scenario::RunOptions options;
   options.seed = header.seed;
   if (const auto release = header.versions.find("kubernetes"); release != header.versions.end()) options.release = release->second;
-  for (const auto& word : words(scenario::ProfileName{}))
+  for (const auto& word : words(scenario::ProfileName{})) {
     if (word.text == scope_.policy().profile) options.profile = word.value;
+  }
   options.eased = has_foreign_binaries(header) || scope_.policy().profile == "eased";
   options.binaries = header.binaries;
   options.scenario_file = known.file;
@@ -128,19 +157,25 @@ history::Header ExpectedRuns::planned(const scenario::NamedScenario& known, cons
     const catalog::Answers& answers = trials->set(cell.answers).given;
     const catalog::TemplateVersion& first = cell.from.empty() ? trials->version : trials->origin(cell.from);
     options.blueprint = described_blueprint(first, catalog::answers_for(first, answers), header);
-    if (!cell.from.empty()) options.template_upgrade = std::make_shared<scenario::TemplateUpgrade>(scenario::TemplateUpgrade{.version = trials->version, .answers = answers});
+    if (!cell.from.empty()) {
+      options.template_upgrade =
+          std::make_shared<scenario::TemplateUpgrade>(scenario::TemplateUpgrade{.version = trials->version, .answers = answers});
+    }
   }
   return scenario::plan_run(known.scenario, driver_named(header.driver), std::move(options)).header;
 }
 
 std::string ExpectedRuns::note_on_absent_files() const {
   if (absent_files_.empty()) return "";
-  return "the runs used files that are not here, so they were not compared: " + check::listed({absent_files_.begin(), absent_files_.end()}, 5);
+  return "the runs used files that are not here, so they were not compared: " +
+         check::listed({absent_files_.begin(), absent_files_.end()}, 5);
 }
 
 std::optional<Refusal> ExpectedRuns::objection_to(const history::Header& header, const std::string& kind) {
   const scenario::NamedScenario& known = *scope_.find(header.scenario);
-  if (header.made_for && header.made_for->scenario_sha256 != scope_.digest_of(header.scenario)) return Refusal{"other_scenario", "ran another file named " + header.scenario + " than " + known.file};
+  if (header.made_for && header.made_for->scenario_sha256 != scope_.digest_of(header.scenario)) {
+    return Refusal{"other_scenario", "ran another file named " + header.scenario + " than " + known.file};
+  }
   const auto [changes, is_new] = changed_files_.try_emplace({header.scenario, header.files});
   if (is_new) {
     const std::filesystem::path folder = std::filesystem::absolute(known.file).lexically_normal().parent_path();
@@ -151,17 +186,22 @@ std::optional<Refusal> ExpectedRuns::objection_to(const history::Header& header,
       if (!is_rendering && !std::filesystem::exists(folder / name, ignored)) absent_files_.insert(name);
     }
   }
-  if (!changes->second.empty()) return Refusal{"other_scenario", "ran with another " + changes->second.front() + " than " + known.file + " has now"};
+  if (!changes->second.empty()) {
+    return Refusal{"other_scenario", "ran with another " + changes->second.front() + " than " + known.file + " has now"};
+  }
   if (!makes_its_cluster(header.driver)) return std::nullopt;
   if (header.driver == "process") {
     if (auto doubt = doubt_about_build(header, scope_.policy().binaries)) return doubt;
   }
   if (header.made_for && !header.made_for->from_template.empty()) {
     const catalog::TemplateVersion& origin = scope_.trials()->origin(header.made_for->from_template);
-    if (runtime::text_at(header.blueprint, {"digest"}) != origin.digest) return Refusal{"other_upgrade", "began with other files than " + origin.version + " has"};
+    if (runtime::text_at(header.blueprint, {"digest"}) != origin.digest) {
+      return Refusal{"other_upgrade", "began with other files than " + origin.version + " has"};
+    }
     const std::string release = runtime::text_at(header.blueprint, {"release"});
-    if (runtime::parse_version(origin.release()) && !origin.release().starts_with("v0.") && !is_same_release(release, origin.release()))
+    if (runtime::parse_version(origin.release()) && !origin.release().starts_with("v0.") && !is_same_release(release, origin.release())) {
       return Refusal{"other_release", "began with Kubernetes " + release + "; " + origin.version + " is about " + origin.release()};
+    }
   }
   if (const auto told = objections_.find(kind); told != objections_.end()) return told->second;
   history::Header wanted = planned(known, header);
@@ -169,10 +209,16 @@ std::optional<Refusal> ExpectedRuns::objection_to(const history::Header& header,
   if (!header.expectations.faults) wanted.expectations.faults.reset();  // by a former release; objection_to_faults() tells
   const std::string expectations = differences(history::to_json(wanted.expectations), history::to_json(header.expectations));
   std::optional<Refusal> objection;
-  if (!has_same_services(wanted.blueprint, header.blueprint)) objection = Refusal{"template_not_run", "ran other services, scales, health checks or flags than the template describes"};
-  else if (!timers.empty()) objection = Refusal{"other_timers", "ran with timers of profile " + header.timers.profile + "; expected " + wanted.timers.profile + " (they differ in " + timers + ")"};
-  else if (wanted.topology != header.topology) objection = Refusal{"other_topology", "ran on another cluster than the scenario describes"};
-  else if (!expectations.empty()) objection = Refusal{"weaker_expectations", "was judged by other expectations than the scenario has: " + expectations};
+  if (!has_same_services(wanted.blueprint, header.blueprint)) {
+    objection = Refusal{"template_not_run", "ran other services, scales, health checks or flags than the template describes"};
+  } else if (!timers.empty()) {
+    objection = Refusal{"other_timers", "ran with timers of profile " + header.timers.profile + "; expected " + wanted.timers.profile +
+                                            " (they differ in " + timers + ")"};
+  } else if (wanted.topology != header.topology) {
+    objection = Refusal{"other_topology", "ran on another cluster than the scenario describes"};
+  } else if (!expectations.empty()) {
+    objection = Refusal{"weaker_expectations", "was judged by other expectations than the scenario has: " + expectations};
+  }
   objections_.emplace(kind, objection);
   return objection;
 }
@@ -185,7 +231,8 @@ std::optional<Refusal> ExpectedRuns::objection_to_faults(const history::Header& 
   std::multiset<std::string> wanted;
   for (const scenario::Fault& fault : scenario.faults) wanted.emplace(scenario::to_word(fault.kind));
   if (wanted == made) return std::nullopt;
-  return Refusal{"missing_faults", "records " + check::counted(made.size(), "fault") + " that are not those of its scenario, which makes " + std::to_string(wanted.size())};
+  return Refusal{"missing_faults", "records " + check::counted(made.size(), "fault") + " that are not those of its scenario, which makes " +
+                                       std::to_string(wanted.size())};
 }
 
 std::string ExpectedRuns::argument_of(const std::string& scenario) const { return scope_.find(scenario)->argument; }

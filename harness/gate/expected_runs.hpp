@@ -1,7 +1,8 @@
 /// @file expected_runs.hpp
 /// What each run that a policy asks for must have been: worked out from the scenario files, never from what a run says of itself.
-/// Promise: a run with fewer expectations, faults or slower timers than its scenario has today does not count, nor one of another build than it says.
-/// Limits: clusters that were there before (kind, remote) bring timers and limits of their own; there only the scenario's file is compared.
+/// Promise: a run with fewer expectations, faults or slower timers than its scenario has today does not count, nor one of another build
+/// than it says. Limits: clusters that were there before (kind, remote) bring timers and limits of their own; there only the scenario's
+/// file is compared.
 #pragma once
 
 #include <map>
@@ -16,7 +17,8 @@
 
 namespace skidpad::gate {
 
-/// What a run recorded of the template that it is evidence for: of an upgrade, the later version. Null in records from before templates were run.
+/// What a run recorded of the template that it is evidence for: of an upgrade, the later version. Null in records from before templates
+/// were run.
 const Json& tested_blueprint(const history::Header& header);
 
 class ExpectedRuns {
@@ -29,7 +31,8 @@ class ExpectedRuns {
   std::optional<Cell> cell_of(const history::Header& header) const;
   /// other_answers, other_upgrade or template_not_run, if that is why a run has no cell.
   std::optional<Refusal> objection_to_trial(const history::Header& header) const;
-  /// What is wrong with a run of that cell, by its header: other_scenario, stand_in, other_build, template_not_run, other_timers, weaker_expectations, other_topology.
+  /// What is wrong with a run of that cell, by its header: other_scenario, stand_in, other_build, template_not_run, other_timers,
+  /// weaker_expectations, other_topology.
   /// @param kind  as RunHeader has it: equal ones are compared once
   std::optional<Refusal> objection_to(const history::Header& header, const std::string& kind);
   /// For the user, after objection_to(); "" if every file of the scenarios could be compared.
@@ -47,7 +50,8 @@ class ExpectedRuns {
   const PolicyScope& scope_;
   std::set<Cell> wanted_;
   std::map<std::string, std::optional<Refusal>> objections_;  ///< by kind
-  std::map<std::pair<std::string, std::map<std::string, std::string>>, std::vector<std::string>> changed_files_;  ///< by scenario and digests
+  /// By scenario and digests.
+  std::map<std::pair<std::string, std::map<std::string, std::string>>, std::vector<std::string>> changed_files_;
   std::set<std::string> absent_files_;
 };
 

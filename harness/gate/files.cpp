@@ -21,7 +21,8 @@ namespace {
 /// A regular file, open to be read.
 class OpenFile {
  public:
-  explicit OpenFile(const std::filesystem::path& path) : path_(path), file_(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)) {  // a pipe would wait for who writes into it
+  // A pipe would wait for who writes into it.
+  explicit OpenFile(const std::filesystem::path& path) : path_(path), file_(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)) {
     struct stat about = {};
     if (!file_ || ::fstat(file_.number(), &about) != 0) fail();
     if (!S_ISREG(about.st_mode)) throw UsageError(path.string() + ": is not a file");
@@ -65,7 +66,9 @@ runtime::Sha256 digest_of_file(const std::filesystem::path& path) {
   runtime::Sha256 digest;
   std::array<char, 65536> buffer;
   bool is_good = EVP_DigestInit_ex(context.get(), EVP_sha256(), nullptr) == 1;
-  while (const std::size_t count = file.read(buffer.data(), buffer.size())) is_good = is_good && EVP_DigestUpdate(context.get(), buffer.data(), count) == 1;
+  while (const std::size_t count = file.read(buffer.data(), buffer.size())) {
+    is_good = is_good && EVP_DigestUpdate(context.get(), buffer.data(), count) == 1;
+  }
   is_good = is_good && EVP_DigestFinal_ex(context.get(), digest.data(), nullptr) == 1;
   ASSERT(is_good);
   return digest;

@@ -18,11 +18,17 @@ constexpr std::uintmax_t cache_bytes_max = 64u << 20;
 Json to_json(const RunVerdict& verdict) {
   Json broken = Json::array();
   for (const RunVerdict::Broken& one : verdict.broken) broken.push_back({one.guarantee, check::name(one.verdict), one.reason});
-  Json json{{"verdict", check::name(verdict.verdict)}, {"summary", verdict.summary}, {"broken", std::move(broken)}, {"held", verdict.held}, {"faults", verdict.faults}};
+  Json json{{"verdict", check::name(verdict.verdict)},
+            {"summary", verdict.summary},
+            {"broken", std::move(broken)},
+            {"held", verdict.held},
+            {"faults", verdict.faults}};
   json["untested"] = verdict.untested;
   json["causes"] = verdict.causes;
   json["workloads"] = Json::array();
-  for (const RunVerdict::Workload& one : verdict.workloads) json["workloads"].push_back({one.id, one.has_failed, one.was_disturbed, one.is_stand_in, one.replicas, one.down.count()});
+  for (const RunVerdict::Workload& one : verdict.workloads) {
+    json["workloads"].push_back({one.id, one.has_failed, one.was_disturbed, one.is_stand_in, one.replicas, one.down.count()});
+  }
   if (verdict.recovery_time) json["recovery"] = verdict.recovery_time->count();
   return json;
 }
@@ -40,14 +46,19 @@ RunVerdict verdict_from(const Json& json) {
   for (const Json& kind : json["faults"]) verdict.faults.insert(kind.get<std::string>());
   verdict.untested = json["untested"].get<std::vector<std::string>>();
   verdict.causes = json["causes"].get<std::vector<std::string>>();
-  for (const Json& one : json["workloads"]) verdict.workloads.push_back({one[0], one[1], one[2], one[3], one[4], runtime::Duration(one[5].get<std::int64_t>())});
-  if (const auto recovery = json.find("recovery"); recovery != json.end()) verdict.recovery_time = runtime::Duration(recovery->get<std::int64_t>());
+  for (const Json& one : json["workloads"]) {
+    verdict.workloads.push_back({one[0], one[1], one[2], one[3], one[4], runtime::Duration(one[5].get<std::int64_t>())});
+  }
+  if (const auto recovery = json.find("recovery"); recovery != json.end()) {
+    verdict.recovery_time = runtime::Duration(recovery->get<std::int64_t>());
+  }
   return verdict;
 }
 
 }  // namespace
 
-JudgedBefore::JudgedBefore(std::string file, std::string secret, std::string program) : file_(std::move(file)), secret_(std::move(secret)), program_(std::move(program)) {
+JudgedBefore::JudgedBefore(std::string file, std::string secret, std::string program)
+    : file_(std::move(file)), secret_(std::move(secret)), program_(std::move(program)) {
   std::error_code error;
   if (file_.empty() || !std::filesystem::is_regular_file(file_, error)) return;
   if (std::filesystem::file_size(file_, error) > cache_bytes_max) {
@@ -64,7 +75,9 @@ JudgedBefore::JudgedBefore(std::string file, std::string secret, std::string pro
   }
 }
 
-std::string JudgedBefore::code_of(std::string_view line) const { return runtime::to_hex(runtime::hmac_sha256(secret_, program_ + "\n" + std::string(line))); }
+std::string JudgedBefore::code_of(std::string_view line) const {
+  return runtime::to_hex(runtime::hmac_sha256(secret_, program_ + "\n" + std::string(line)));
+}
 
 std::optional<RunVerdict> JudgedBefore::find(const std::string& digest) const {
   const auto found = known_.find(digest);

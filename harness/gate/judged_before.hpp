@@ -1,7 +1,7 @@
 /// @file judged_before.hpp
 /// What the judge said of runs before, so that a night is judged once: by the digest of their recorded files, which are read all the same.
-/// Promise: the file is not trusted. Each line is bound, by a code that only the holder of the secret can make, to the recorded files and to the
-/// very program that judged them; any other line counts for nothing.
+/// Promise: the file is not trusted. Each line is bound, by a code that only the holder of the secret can make, to the recorded files and
+/// to the very program that judged them; any other line counts for nothing.
 #pragma once
 
 #include <map>

@@ -16,7 +16,10 @@ bool is_still_there(const std::string& directory, const history::NightResult& to
   if (!run) return std::filesystem::exists(directory + "/" + history::file_name::header);  // and is refused by a name of its own
   runtime::WallTime begun, made_at;
   const auto& purpose = run.value().header.made_for;
-  if (!purpose || !told.wall_seconds || !runtime::parse_rfc3339(told.started_at, begun) || !runtime::parse_rfc3339(purpose->made_at, made_at)) return true;
+  if (!purpose || !told.wall_seconds || !runtime::parse_rfc3339(told.started_at, begun) ||
+      !runtime::parse_rfc3339(purpose->made_at, made_at)) {
+    return true;
+  }
   return made_at > begun - late_max && made_at < begun + runtime::from_seconds(*told.wall_seconds) + late_max;
 }
 

@@ -17,7 +17,8 @@
 namespace skidpad::gate {
 namespace {
 
-constexpr std::string_view components_of_kubernetes[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "kubelet"};
+constexpr std::string_view components_of_kubernetes[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy",
+                                                         "kubelet"};
 
 template <class Enum>
 std::vector<std::string_view> words_for(Enum) {
@@ -45,7 +46,9 @@ std::string guarantee_in(const PolicyValue& value, bool with_recovery) {
   const std::string name = value.text("the name of a guarantee");
   if (std::find(names.begin(), names.end(), name) != names.end()) return name;
   const std::string_view near = language::nearest(name, names);
-  value.refuse(language::in_quotes(name) + " is not a guarantee" + (near.empty() ? "" : ", did you mean " + language::in_quotes(near) + "?") + "; expected one of those in docs/reference/guarantees.md");
+  value.refuse(language::in_quotes(name) + " is not a guarantee" +
+               (near.empty() ? "" : ", did you mean " + language::in_quotes(near) + "?") +
+               "; expected one of those in docs/reference/guarantees.md");
 }
 
 std::string release_in(const PolicyValue& value) {
@@ -59,11 +62,16 @@ void add_seeds(const PolicyValue& value, std::vector<std::uint64_t>& seeds) {
   const std::string text = value.text("a seed, or several as 1-20");
   const std::size_t dash = text.find('-');
   const auto number = [&](const std::string& digits) -> std::uint64_t {
-    if (digits.empty() || digits.size() > 18 || digits.find_first_not_of("0123456789") != std::string::npos) value.refuse(language::in_quotes(text) + " is not a seed; expected a whole number, or several as 1-20");
+    if (digits.empty() || digits.size() > 18 || digits.find_first_not_of("0123456789") != std::string::npos) {
+      value.refuse(language::in_quotes(text) + " is not a seed; expected a whole number, or several as 1-20");
+    }
     return std::stoull(digits);
   };
   const std::uint64_t first = number(text.substr(0, dash)), last = dash == std::string::npos ? first : number(text.substr(dash + 1));
-  if (last < first || last - first >= run_count_max) value.refuse(language::in_quotes(text) + " is not a range; expected the lower seed first, and at most " + std::to_string(run_count_max));
+  if (last < first || last - first >= run_count_max) {
+    value.refuse(language::in_quotes(text) + " is not a range; expected the lower seed first, and at most " +
+                 std::to_string(run_count_max));
+  }
   for (std::uint64_t seed = first; seed <= last; ++seed) seeds.push_back(seed);
 }
 
@@ -77,7 +85,8 @@ WantedScenario scenario_in(const PolicyValue& value) {
   if (!value.is_map()) return {value.text("the name or file of a scenario"), "", value.place()};
   constexpr std::string_view keys[] = {"name", "sha256"};
   value.require_keys(keys);
-  return {value.at("name", "the name or file of a scenario").text("the name or file of a scenario"), value.at("sha256", "the SHA-256 of its file").sha256(), value.place()};
+  return {value.at("name", "the name or file of a scenario").text("the name or file of a scenario"),
+          value.at("sha256", "the SHA-256 of its file").sha256(), value.place()};
 }
 
 Exception exception_in(const PolicyValue& value) {
@@ -115,9 +124,13 @@ void read_recovery(const PolicyValue& value, Policy& policy) {
 }
 
 AnswerSet answer_set_in(const std::string& name, const PolicyValue& value) {
-  if (!value.is_map() && !value.is_null()) value.refuse("is not a set of answers; expected a name with its answers, such as separated: {CONSTRAINT_TYPE: required}");
+  if (!value.is_map() && !value.is_null()) {
+    value.refuse("is not a set of answers; expected a name with its answers, such as separated: {CONSTRAINT_TYPE: required}");
+  }
   const auto is_plain = [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '-' || letter == '_' || letter == '.'; };
-  if (name.empty() || name.size() > 63 || !std::ranges::all_of(name, is_plain)) value.refuse("is not a name; expected up to 63 letters, digits, dashes, dots and underscores");
+  if (name.empty() || name.size() > 63 || !std::ranges::all_of(name, is_plain)) {
+    value.refuse("is not a name; expected up to 63 letters, digits, dashes, dots and underscores");
+  }
   AnswerSet set{.name = name, .place = value.place()};
   if (value.is_null()) return set;
   for (const auto& [variable, answer] : value.entries()) {
@@ -130,8 +143,12 @@ AnswerSet answer_set_in(const std::string& name, const PolicyValue& value) {
 void read_template_demands(const PolicyValue& document, Policy& policy) {
   policy.answers.front().place = {document.place().position, "answers"};
   if (const auto answers = document.find("answers")) {
-    if (!answers->is_map() || answers->entries().empty()) answers->refuse("names no sets; expected a map such as {defaults: {}, separated: {CONSTRAINT_TYPE: required}}");
-    if (answers->entries().size() > answer_set_count_max) answers->refuse("names too many sets; expected at most " + std::to_string(answer_set_count_max));
+    if (!answers->is_map() || answers->entries().empty()) {
+      answers->refuse("names no sets; expected a map such as {defaults: {}, separated: {CONSTRAINT_TYPE: required}}");
+    }
+    if (answers->entries().size() > answer_set_count_max) {
+      answers->refuse("names too many sets; expected at most " + std::to_string(answer_set_count_max));
+    }
     policy.answers.clear();
     for (const auto& [name, set] : answers->entries()) policy.answers.push_back(answer_set_in(name, set));
   }
@@ -161,13 +178,16 @@ void read_into(const PolicyValue& document, Policy& policy) {
   const PolicyValue drivers = document.at("drivers", "where they must pass: sim, process, kind or remote");
   for (const PolicyValue& one : drivers.items()) policy.drivers.push_back(one.word(words_for(scenario::DriverName{})));
   refuse_twice(drivers, policy.drivers);
-  if (const auto topologies = document.find("topologies"))
+  if (const auto topologies = document.find("topologies")) {
     for (const PolicyValue& one : topologies->items()) {
       policy.topologies.push_back(one.word(words_for(scenario::TopologyType{})));
       policy.topology_places.push_back(one.place());
     }
+  }
   if (const auto releases = document.find("releases")) {
-    for (const PolicyValue& one : releases->items()) policy.releases.push_back(one.text("a release of Kubernetes") == own_release ? std::string(own_release) : release_in(one));
+    for (const PolicyValue& one : releases->items()) {
+      policy.releases.push_back(one.text("a release of Kubernetes") == own_release ? std::string(own_release) : release_in(one));
+    }
     refuse_twice(*releases, policy.releases);
   }
   if (const auto seeds = document.find("seeds")) {
@@ -175,7 +195,10 @@ void read_into(const PolicyValue& document, Policy& policy) {
     for (const PolicyValue& one : seeds->items()) add_seeds(one, policy.seeds);
     refuse_twice(*seeds, policy.seeds);
   }
-  if (policy.scenarios.size() * policy.drivers.size() * std::max<std::size_t>(1, policy.releases.size()) * policy.seeds.size() > run_count_max) document.refuse("asks for more than " + std::to_string(run_count_max) + " runs; expected fewer scenarios, drivers, releases or seeds");
+  if (policy.scenarios.size() * policy.drivers.size() * std::max<std::size_t>(1, policy.releases.size()) * policy.seeds.size() >
+      run_count_max) {
+    document.refuse("asks for more than " + std::to_string(run_count_max) + " runs; expected fewer scenarios, drivers, releases or seeds");
+  }
   constexpr std::string_view profiles[] = {"kubernetes", "fast", "eased", "kind"};
   if (const auto profile = document.find("profile")) {
     policy.profile = profile->word(profiles);
@@ -183,24 +206,29 @@ void read_into(const PolicyValue& document, Policy& policy) {
   }
   if (const auto binaries = document.find("binaries")) {
     for (const PolicyValue& one : binaries->items()) policy.binaries.push_back(one.word(components_of_kubernetes));
-    if (std::find(policy.drivers.begin(), policy.drivers.end(), "process") == policy.drivers.end()) binaries->refuse("are run by driver process alone, which `drivers` does not name");
+    if (std::find(policy.drivers.begin(), policy.drivers.end(), "process") == policy.drivers.end()) {
+      binaries->refuse("are run by driver process alone, which `drivers` does not name");
+    }
   }
-  if (const auto guarantees = document.find("guarantees"))
+  if (const auto guarantees = document.find("guarantees")) {
     for (const PolicyValue& one : guarantees->items()) {
       policy.guarantees.push_back(guarantee_in(one, false));
       policy.guarantee_places.push_back(one.place());
     }
+  }
   if (const auto recovery = document.find(recovery_word)) read_recovery(*recovery, policy);
   if (const auto age = document.find("run_age_max")) policy.run_age_max = age->duration();
   if (const auto valid = document.find("valid_for")) policy.valid_for = valid->duration();
-  if (const auto keys_of_runs = document.find("runs_signed_by"))
+  if (const auto keys_of_runs = document.find("runs_signed_by")) {
     for (const PolicyValue& one : keys_of_runs->items()) {
       const auto key = read_public_key(one.text("a public key"));
       if (!key) one.refuse(key.error().message);
       policy.run_keys.push_back(key.value().pem());
     }
-  if (const auto exceptions = document.find("exceptions"))
+  }
+  if (const auto exceptions = document.find("exceptions")) {
     for (const PolicyValue& one : exceptions->items()) policy.exceptions.push_back(exception_in(one));
+  }
   read_template_demands(document, policy);
 }
 

@@ -26,7 +26,8 @@ struct Place {
 };
 
 struct WantedScenario {
-  std::string name;                         ///< a name, a suite or a path (scenario/named_scenarios.hpp), as are all words for scenarios here
+  /// A name, a suite or a path (scenario/named_scenarios.hpp), as are all words for scenarios here.
+  std::string name;
   std::string sha256;                       ///< of its file; "": whatever is installed
   Place place;
 };
@@ -76,7 +77,8 @@ struct Policy {
   std::vector<std::string> releases;        ///< of Kubernetes, or own_release; empty: the template's own
   std::vector<std::uint64_t> seeds{1};
   std::string profile;                      ///< of timers; "": the scenario's or the driver's own
-  std::vector<std::string> binaries;        ///< components that must be the release's own on driver process; empty: skidpad's may stand for them
+  /// Components that must be the release's own on driver process; empty: skidpad's may stand for them.
+  std::vector<std::string> binaries;
   std::vector<std::string> guarantees;      ///< each to be judged, and held, on every driver
   std::vector<RecoveryLimit> recovery_max;
   std::optional<Duration> run_age_max;

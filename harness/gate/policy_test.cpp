@@ -52,7 +52,8 @@ TEST(GatePolicy, IsReadWithItsUnits) {
 
 TEST(GatePolicy, ReadsTheSameHoweverItWasSavedOrTyped) {
   const Policy plain = parse_policy("scenarios: [node-loss]\ndrivers: [sim]\nrun_age_max: 7d\n", "p.yaml");
-  for (const std::string text : {"\xEF\xBB\xBFscenarios: [node-loss]\r\ndrivers: [sim]\r\nrun_age_max: 7d\r\n", "Scenarios: node-loss\nDrivers: Sim\nrun-age-max: \"7d\"\n"}) {
+  for (const std::string text : {"\xEF\xBB\xBFscenarios: [node-loss]\r\ndrivers: [sim]\r\nrun_age_max: 7d\r\n",
+                                 "Scenarios: node-loss\nDrivers: Sim\nrun-age-max: \"7d\"\n"}) {
     const Policy read = parse_policy(text, "p.yaml");
     EXPECT_EQ(read.scenarios[0].name, "node-loss");
     EXPECT_EQ(read.drivers, plain.drivers);
@@ -81,12 +82,17 @@ TEST(GatePolicy, RefusesWithFilePlaceAndField) {
       {"scenarios: [a]\ndrivers: [sim]\nguarantees: [no_acknowledged_write_lst]\n", "did you mean \"no_acknowledged_write_lost\"?"},
       {"scenarios: [a]\ndrivers: [sim]\nruns_signed_by: [hello]\n", "runs_signed_by[0]: is not a public key"},
       {"scenarios: [a]\ndrivers: [sim]\nbinaries: [kubelet]\n", "binaries: are run by driver process alone"},
-      {"scenarios: [a]\ndrivers: [sim]\nexceptions: [{scenario: a, guarantee: recovery_max, reason: r, until: 2027-01-31}]\n", "exceptions[0].owner: is missing; expected whom to ask about it"},
-      {"scenarios: [a]\ndrivers: [sim]\nexceptions: [{scenario: a, guarantee: recovery_max, reason: r, owner: o}]\n", "exceptions[0].until: is missing"},
-      {"scenarios: [a]\ndrivers: [sim]\nexceptions: [{scenario: a, guarantee: recovery_max, reason: r, owner: o, until: soon}]\n", "exceptions[0].until: \"soon\" is not a date"},
+      {"scenarios: [a]\ndrivers: [sim]\nexceptions: [{scenario: a, guarantee: recovery_max, reason: r, until: 2027-01-31}]\n",
+       "exceptions[0].owner: is missing; expected whom to ask about it"},
+      {"scenarios: [a]\ndrivers: [sim]\nexceptions: [{scenario: a, guarantee: recovery_max, reason: r, owner: o}]\n",
+       "exceptions[0].until: is missing"},
+      {"scenarios: [a]\ndrivers: [sim]\nexceptions: [{scenario: a, guarantee: recovery_max, reason: r, owner: o, until: soon}]\n",
+       "exceptions[0].until: \"soon\" is not a date"},
       {"scenarios: [a]\nscenarios: [b]\ndrivers: [sim]\n", "p.yaml:2:1: scenarios: "},
   };
-  for (const auto& [text, refusal] : cases) EXPECT_NE(refusal_of_policy(text).find(refusal), std::string::npos) << text << refusal_of_policy(text);
+  for (const auto& [text, refusal] : cases) {
+    EXPECT_NE(refusal_of_policy(text).find(refusal), std::string::npos) << text << refusal_of_policy(text);
+  }
 }
 
 }  // namespace

@@ -15,7 +15,9 @@ using scenario::Value;
 
 constexpr std::string_view digits = "0123456789";
 
-std::string expected_one_of(std::span<const std::string_view> known) { return "; expected " + std::string(known.size() > 1 ? "one of " : "") + runtime::joined(known, ", "); }
+std::string expected_one_of(std::span<const std::string_view> known) {
+  return "; expected " + std::string(known.size() > 1 ? "one of " : "") + runtime::joined(known, ", ");
+}
 
 std::string did_you_mean(std::string_view text, std::span<const std::string_view> known) {
   const std::string_view near = language::nearest(text, known);
@@ -35,7 +37,8 @@ std::optional<runtime::Duration> days_of(const std::string& text) {
 }  // namespace
 
 void PolicyValue::refuse(const std::string& what) const {
-  throw scenario::ScenarioError(file_, scenario::Refusal{scenario::Stage::shape, value_.position, path_.empty() ? "document" : path_, what});
+  throw scenario::ScenarioError(file_,
+                                scenario::Refusal{scenario::Stage::shape, value_.position, path_.empty() ? "document" : path_, what});
 }
 
 std::optional<PolicyValue> PolicyValue::find(std::string_view key) const {
@@ -76,7 +79,9 @@ std::string PolicyValue::word(std::span<const std::string_view> known) const {
 
 std::string PolicyValue::answer() const {
   if (is_null()) return "";
-  if (value_.kind != Value::Kind::scalar || value_.text.find('\0') != std::string::npos) refuse("is not an answer; expected text, a number, true or false");
+  if (value_.kind != Value::Kind::scalar || value_.text.find('\0') != std::string::npos) {
+    refuse("is not an answer; expected text, a number, true or false");
+  }
   return value_.text;
 }
 
@@ -87,7 +92,9 @@ bool PolicyValue::truth() const {
 
 std::uint64_t PolicyValue::seed() const {
   const std::string given = text("a whole number");
-  if (given.size() > 18 || given.find_first_not_of(digits) != std::string::npos) refuse(in_quotes(given) + " is not a seed; expected a whole number from 0 to 999999999999999999");
+  if (given.size() > 18 || given.find_first_not_of(digits) != std::string::npos) {
+    refuse(in_quotes(given) + " is not a seed; expected a whole number from 0 to 999999999999999999");
+  }
   return std::stoull(given);
 }
 
@@ -98,7 +105,9 @@ runtime::Duration PolicyValue::duration() const {
   const auto span = language::parse_duration(given);
   if (span.value && *span.value > runtime::Duration::zero()) return *span.value;
   const auto guessed = language::guess_time_span(given);
-  if (!guessed.value || !guessed.value->multiples.empty() || guessed.value->fixed <= runtime::Duration::zero()) refuse(in_quotes(given) + " is not a duration; expected " + expected);
+  if (!guessed.value || !guessed.value->multiples.empty() || guessed.value->fixed <= runtime::Duration::zero()) {
+    refuse(in_quotes(given) + " is not a duration; expected " + expected);
+  }
   return guessed.value->fixed;
 }
 
@@ -115,7 +124,9 @@ std::string PolicyValue::sha256() const {
   std::string given = text("the SHA-256 of a file");
   if (given.starts_with("sha256:")) given.erase(0, 7);
   for (char& digit : given) digit = digit >= 'A' && digit <= 'F' ? static_cast<char>(digit - 'A' + 'a') : digit;
-  if (given.size() != 64 || given.find_first_not_of("0123456789abcdef") != std::string::npos) refuse("is no SHA-256; expected 64 hexadecimal digits, as sha256sum prints them");
+  if (given.size() != 64 || given.find_first_not_of("0123456789abcdef") != std::string::npos) {
+    refuse("is no SHA-256; expected 64 hexadecimal digits, as sha256sum prints them");
+  }
   return given;
 }
 
@@ -124,14 +135,18 @@ std::vector<PolicyValue> PolicyValue::items() const {
   if (value_.kind != Value::Kind::list) return {*this};
   if (value_.entries.empty()) refuse("is an empty list; expected at least one");
   std::vector<PolicyValue> items;
-  for (std::size_t i = 0; i < value_.entries.size(); ++i) items.emplace_back(value_.entries[i].value, file_, path_ + "[" + std::to_string(i) + "]");
+  for (std::size_t i = 0; i < value_.entries.size(); ++i) {
+    items.emplace_back(value_.entries[i].value, file_, path_ + "[" + std::to_string(i) + "]");
+  }
   return items;
 }
 
 std::vector<std::pair<std::string, PolicyValue>> PolicyValue::entries() const {
   if (!is_map()) refuse("is not a map; expected keys and values");
   std::vector<std::pair<std::string, PolicyValue>> entries;
-  for (const scenario::Entry& entry : value_.entries) entries.emplace_back(entry.key, PolicyValue(entry.value, file_, path_ + (path_.empty() ? "" : ".") + entry.key));
+  for (const scenario::Entry& entry : value_.entries) {
+    entries.emplace_back(entry.key, PolicyValue(entry.value, file_, path_ + (path_.empty() ? "" : ".") + entry.key));
+  }
   return entries;
 }
 

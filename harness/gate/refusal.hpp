@@ -16,7 +16,9 @@ struct Refusal {
 };
 
 /// The same where a Result is returned: the name is the error's `reason`.
-inline runtime::Error refused(std::string_view name, std::string what) { return {runtime::ErrorCode::corrupt, std::move(what), 0, std::string(name)}; }
+inline runtime::Error refused(std::string_view name, std::string what) {
+  return {runtime::ErrorCode::corrupt, std::move(what), 0, std::string(name)};
+}
 inline Refusal refusal_of(const runtime::Error& error) { return {error.reason, error.message}; }
 
 }  // namespace skidpad::gate

@@ -25,7 +25,9 @@ runtime::Result<Json> signed_statement(const std::string& seal, std::span<const 
 runtime::Result<void> check_seal(const std::string& seal, const FileDigests& recorded, std::span<const PublicKey> keys) {
   TRY(const Json statement, keys.empty() ? read_statement(seal) : signed_statement(seal, keys));
   std::map<std::string, std::string> sealed;
-  for (const Json& subject : runtime::list_at(statement, {"subject"})) sealed[runtime::text_at(subject, {"name"})] = runtime::text_at(subject, {"digest", "sha256"});
+  for (const Json& subject : runtime::list_at(statement, {"subject"})) {
+    sealed[runtime::text_at(subject, {"name"})] = runtime::text_at(subject, {"digest", "sha256"});
+  }
   for (const auto& [name, digest] : recorded) {
     const auto found = sealed.find(name);
     if (found == sealed.end()) return refused("altered_record", name + " was added after the run was signed");

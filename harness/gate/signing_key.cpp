@@ -27,14 +27,17 @@ bool is_ed25519(const EVP_PKEY* key) { return EVP_PKEY_is_a(key, "ED25519") == 1
 bool is_p256(const EVP_PKEY* key) {
   char group[64] = "";
   std::size_t size = 0;
-  return EVP_PKEY_is_a(key, "EC") == 1 && EVP_PKEY_get_group_name(key, group, sizeof group, &size) == 1 && (std::string_view(group) == "prime256v1" || std::string_view(group) == "P-256");
+  return EVP_PKEY_is_a(key, "EC") == 1 && EVP_PKEY_get_group_name(key, group, sizeof group, &size) == 1 &&
+         (std::string_view(group) == "prime256v1" || std::string_view(group) == "P-256");
 }
 
 /// ed25519 hashes by itself.
 const EVP_MD* digest_of(const EVP_PKEY* key) { return is_ed25519(key) ? nullptr : EVP_sha256(); }
 
 runtime::Result<KeyHandle> checked(KeyHandle key) {
-  if (!is_ed25519(key.get()) && !is_p256(key.get())) return Error(ErrorCode::invalid, "is a key of another kind; expected ed25519 or ECDSA on P-256");
+  if (!is_ed25519(key.get()) && !is_p256(key.get())) {
+    return Error(ErrorCode::invalid, "is a key of another kind; expected ed25519 or ECDSA on P-256");
+  }
   return key;
 }
 
@@ -78,10 +81,13 @@ bool PublicKey::verify(std::string_view bytes, std::string_view signature) const
 std::string PublicKey::id() const {
   unsigned char bytes[128];
   std::size_t size = sizeof bytes;
-  const bool read = is_ed25519(key_.get()) ? EVP_PKEY_get_raw_public_key(key_.get(), bytes, &size) == 1 : EVP_PKEY_get_octet_string_param(key_.get(), OSSL_PKEY_PARAM_PUB_KEY, bytes, sizeof bytes, &size) == 1;
+  const bool read = is_ed25519(key_.get())
+                        ? EVP_PKEY_get_raw_public_key(key_.get(), bytes, &size) == 1
+                        : EVP_PKEY_get_octet_string_param(key_.get(), OSSL_PKEY_PARAM_PUB_KEY, bytes, sizeof bytes, &size) == 1;
   ASSERT(read);
   const std::string own(reinterpret_cast<char*>(bytes), size);
-  const std::string blob = is_ed25519(key_.get()) ? ssh_text("ssh-ed25519") + ssh_text(own) : ssh_text("ecdsa-sha2-nistp256") + ssh_text("nistp256") + ssh_text(own);
+  const std::string blob = is_ed25519(key_.get()) ? ssh_text("ssh-ed25519") + ssh_text(own)
+                                                  : ssh_text("ecdsa-sha2-nistp256") + ssh_text("nistp256") + ssh_text(own);
   const runtime::Sha256 digest = runtime::sha256(blob);
   std::string text = runtime::base64_encode({reinterpret_cast<const char*>(digest.data()), digest.size()});
   while (text.ends_with('=')) text.pop_back();
@@ -96,12 +102,17 @@ std::string PublicKey::pem() const {
 }
 
 runtime::Result<PublicKey> read_public_key(const std::string& text) {
-  if (text.find("PRIVATE KEY-----") != std::string::npos) return Error(ErrorCode::invalid, "is a private key; expected the public one beside it, such as cosign.pub");
+  if (text.find("PRIVATE KEY-----") != std::string::npos) {
+    return Error(ErrorCode::invalid, "is a private key; expected the public one beside it, such as cosign.pub");
+  }
   const bool is_pem = text.find("-----BEGIN") != std::string::npos;
   const std::string pem = is_pem ? text : "-----BEGIN PUBLIC KEY-----\n" + text + "\n-----END PUBLIC KEY-----\n";
   const BioPointer bio = runtime::bio_over(pem);
   KeyHandle key = owned(PEM_read_bio_PUBKEY(bio.get(), nullptr, nullptr, nullptr));
-  if (!key) return Error(ErrorCode::invalid, "is not a public key (" + runtime::openssl_failure() + "); expected PEM that begins with -----BEGIN PUBLIC KEY-----");
+  if (!key) {
+    return Error(ErrorCode::invalid,
+                 "is not a public key (" + runtime::openssl_failure() + "); expected PEM that begins with -----BEGIN PUBLIC KEY-----");
+  }
   TRY(KeyHandle good, checked(std::move(key)));
   return PublicKey(std::move(good));
 }
@@ -113,7 +124,8 @@ std::string PrivateKey::sign(std::string_view bytes) const {
                      EVP_DigestSign(context.get(), nullptr, &size, bytes_at(bytes), bytes.size()) == 1;
   ASSERT(begun);
   std::string signature(size, '\0');
-  const bool is_signed = EVP_DigestSign(context.get(), reinterpret_cast<unsigned char*>(signature.data()), &size, bytes_at(bytes), bytes.size()) == 1;
+  const bool is_signed =
+      EVP_DigestSign(context.get(), reinterpret_cast<unsigned char*>(signature.data()), &size, bytes_at(bytes), bytes.size()) == 1;
   ASSERT(is_signed);
   signature.resize(size);
   return signature;
@@ -140,13 +152,20 @@ runtime::Result<PrivateKey> read_private_key(const std::string& text, const std:
     const unsigned char* at = bytes_at(der);
     key = owned(d2i_AutoPrivateKey(nullptr, &at, static_cast<long>(der.size())));
   } else {
-    if (text.find("PUBLIC KEY-----") != std::string::npos) return Error(ErrorCode::invalid, "is a public key; expected the private one beside it, such as cosign.key");
+    if (text.find("PUBLIC KEY-----") != std::string::npos) {
+      return Error(ErrorCode::invalid, "is a public key; expected the private one beside it, such as cosign.key");
+    }
     const BioPointer bio = runtime::bio_over(text);
     Password asked{password};
     key = owned(PEM_read_bio_PrivateKey(bio.get(), nullptr, give_password, &asked));
-    if (!key && asked.was_asked) return Error(ErrorCode::unauthorized, "does not open with this password (" + runtime::openssl_failure() + ")");
+    if (!key && asked.was_asked) {
+      return Error(ErrorCode::unauthorized, "does not open with this password (" + runtime::openssl_failure() + ")");
+    }
   }
-  if (!key) return Error(ErrorCode::invalid, "is not a private key (" + runtime::openssl_failure() + "); expected PEM, or a key that `cosign generate-key-pair` made");
+  if (!key) {
+    return Error(ErrorCode::invalid,
+                 "is not a private key (" + runtime::openssl_failure() + "); expected PEM, or a key that `cosign generate-key-pair` made");
+  }
   TRY(KeyHandle good, checked(std::move(key)));
   return PrivateKey(std::move(good));
 }

@@ -44,7 +44,9 @@ std::string directory_digest(const std::map<std::string, runtime::Sha256>& files
 }
 
 bool Template::has_description() const {
-  const auto describes = [](const auto& file) { return file.first.starts_with("rancher-compose.y") || file.first.starts_with("compose.y") || file.first == "template-version.yml"; };
+  const auto describes = [](const auto& file) {
+    return file.first.starts_with("rancher-compose.y") || file.first.starts_with("compose.y") || file.first == "template-version.yml";
+  };
   return std::any_of(files.begin(), files.end(), describes);
 }
 
@@ -52,9 +54,12 @@ Template read_template(const std::string& directory, std::string_view flag) {
   const auto refuse = [&](const std::string& what) { throw UsageError(std::string(flag) + ": " + directory + ": " + what); };
   std::error_code error;
   const fs::path root = fs::canonical(directory, error);
-  if (error || !fs::is_directory(root)) refuse("is not a folder; expected one with a version of a template, such as infra-templates/k8s/62");
-  if (const std::string version = newest_version_in(root); !version.empty() && fs::exists(root / "config.yml"))
+  if (error || !fs::is_directory(root)) {
+    refuse("is not a folder; expected one with a version of a template, such as infra-templates/k8s/62");
+  }
+  if (const std::string version = newest_version_in(root); !version.empty() && fs::exists(root / "config.yml")) {
     refuse("holds all versions of a template; expected one of them, such as " + (fs::path(directory) / version).string());
+  }
   Template read;
   read.directory = directory;
   std::map<std::string, runtime::Sha256> digests;
@@ -62,15 +67,21 @@ Template read_template(const std::string& directory, std::string_view flag) {
     if (error) refuse("cannot be read: " + error.message());
     const std::string name = at->path().lexically_relative(root);
     if (name == statement_file || name == withdrawal_file) continue;
-    if (name.find_first_of("\n\r\\") != std::string::npos) refuse(name + " has a line break or backslash in its name; expected plain names");
+    if (name.find_first_of("\n\r\\") != std::string::npos) {
+      refuse(name + " has a line break or backslash in its name; expected plain names");
+    }
     const fs::path file = fs::canonical(at->path(), error);
     if (error) refuse(name + " is a link to nothing; expected files");
-    if (at->is_symlink() && !is_below(file, root)) refuse(name + " is a link out of the folder, to " + file.string() + "; expected a self-contained template");
+    if (at->is_symlink() && !is_below(file, root)) {
+      refuse(name + " is a link out of the folder, to " + file.string() + "; expected a self-contained template");
+    }
     if (fs::is_directory(file) && !at->is_symlink()) continue;
     if (!fs::is_regular_file(file)) refuse(name + " is not a file; expected files and folders alone");
     read.files[name] = file;
     digests[name] = runtime::sha256(read_bytes(file));
-    if (digests.size() > template_file_count_max) refuse("holds more than " + std::to_string(template_file_count_max) + " files; expected a version of a template");
+    if (digests.size() > template_file_count_max) {
+      refuse("holds more than " + std::to_string(template_file_count_max) + " files; expected a version of a template");
+    }
   }
   if (error) refuse("cannot be read: " + error.message());
   if (digests.empty()) refuse("holds no files; expected a version of a template");

@@ -22,7 +22,8 @@ std::string directory_digest(const std::map<std::string, runtime::Sha256>& files
 
 struct Template {
   std::string directory;                      ///< as the user gave it
-  std::string name;                           ///< "Kubernetes v1.12.10-rancher1-1", for people; the folder's name where the template has none
+  /// "Kubernetes v1.12.10-rancher1-1", for people; the folder's name where the template has none.
+  std::string name;
   std::string title;                          ///< "Kubernetes"; may be empty
   std::string version;                        ///< "v1.12.10-rancher1-1"; may be empty
   std::map<std::string, std::string> files;   ///< where each file's bytes are, by its name in the template

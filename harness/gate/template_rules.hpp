@@ -1,5 +1,6 @@
 /// @file template_rules.hpp
-/// What stops a template at the gate without a run: settings that cannot work, or that do harm only in failures which the policy's scenarios may lack. Pure.
+/// What stops a template at the gate without a run: settings that cannot work, or that do harm only in failures which the policy's
+/// scenarios may lack. Pure.
 #pragma once
 
 #include "harness/catalog/blueprint.hpp"

@@ -35,11 +35,15 @@ AnsweredTemplate answer_template(const Policy& policy, const AnswerSet& set, con
 void list_untried_options(TemplateTrials& trials) {
   for (const catalog::Question& question : trials.version.questions) {
     if (question.type != catalog::QuestionType::boolean && question.type != catalog::QuestionType::enumeration) continue;
-    std::vector<std::string> options = question.type == catalog::QuestionType::boolean ? std::vector<std::string>{"true", "false"} : question.options;
+    std::vector<std::string> options =
+        question.type == catalog::QuestionType::boolean ? std::vector<std::string>{"true", "false"} : question.options;
     for (const AnsweredTemplate& set : trials.sets) {
       if (set.blueprint.answers.contains(question.variable)) std::erase(options, set.blueprint.answers.at(question.variable));
     }
-    if (!options.empty()) trials.untested.push_back({"", "answers." + question.variable + "=" + runtime::joined(options, "|"), "no set of answers in the policy has it"});
+    if (!options.empty()) {
+      trials.untested.push_back(
+          {"", "answers." + question.variable + "=" + runtime::joined(options, "|"), "no set of answers in the policy has it"});
+    }
   }
 }
 
@@ -57,7 +61,9 @@ std::string why_no_upgrade(const catalog::TemplateVersion& from, const TemplateT
     catalog::Problems problems;
     const catalog::Blueprint start = catalog::make_blueprint(from, catalog::answers_for(from, set.given), {}, problems);
     if (catalog::has_errors(problems)) return "";  // the runs are required, and will say what is wrong
-    if (!scenario::why_never_offered(start, trials.version).empty()) return "no cluster is offered the step from that Kubernetes release to this one";
+    if (!scenario::why_never_offered(start, trials.version).empty()) {
+      return "no cluster is offered the step from that Kubernetes release to this one";
+    }
     if (start.flaws.empty()) return "";
   }
   return "no working cluster can be made from that version";
@@ -97,7 +103,9 @@ void add_origins(const std::vector<catalog::TemplateVersion>& versions, Template
     if (why.empty()) trials.origins.push_back(from);
     else trials.untested.push_back({"", "upgrade_from." + from.version, why});
   }
-  if (trials.origins.empty()) trials.untested.push_back({"", "upgrade_from", "the catalog has no version from which a cluster can upgrade to it"});
+  if (trials.origins.empty()) {
+    trials.untested.push_back({"", "upgrade_from", "the catalog has no version from which a cluster can upgrade to it"});
+  }
 }
 
 }  // namespace skidpad::gate

@@ -15,13 +15,17 @@ struct ConductAsked : TypedEvent {
   std::optional<std::int64_t> unhealthy_after_ms, max_unhealthy, at_once;
 
   void fields(EventFields& f) {
-    f.sparse("writes_per_second", writes_per_second), f.sparse("rests_within_ms", rests_within_ms), f.sparse("rests_for_ms", rests_for_ms), f.sparse("steps_down_within_ms", steps_down_within_ms);
+    f.sparse("writes_per_second", writes_per_second), f.sparse("rests_within_ms", rests_within_ms), f.sparse("rests_for_ms", rests_for_ms),
+        f.sparse("steps_down_within_ms", steps_down_within_ms);
     f.sparse("without_lease", without_lease), f.sparse("periodic", periodic), f.sparse("may_be_forbidden", may_be_forbidden);
-    f.sparse("heals_nodes", heals_nodes), f.sparse("unhealthy_after_ms", unhealthy_after_ms), f.sparse("max_unhealthy", max_unhealthy), f.sparse("at_once", at_once);
+    f.sparse("heals_nodes", heals_nodes), f.sparse("unhealthy_after_ms", unhealthy_after_ms), f.sparse("max_unhealthy", max_unhealthy),
+        f.sparse("at_once", at_once);
   }
 
   /// Bounded, so that sums of times from a damaged record cannot overflow.
-  static Duration span(std::int64_t milliseconds) { return std::chrono::milliseconds(std::clamp<std::int64_t>(milliseconds, 0, 10'000'000'000)); }
+  static Duration span(std::int64_t milliseconds) {
+    return std::chrono::milliseconds(std::clamp<std::int64_t>(milliseconds, 0, 10'000'000'000));
+  }
   std::int64_t writes_per_second_max() const { return std::clamp<std::int64_t>(writes_per_second.value_or(4), 1, 10'000); }
   Duration rests_within() const { return span(rests_within_ms.value_or(30'000)); }
   Duration rests_for() const { return span(rests_for_ms.value_or(10'000)); }

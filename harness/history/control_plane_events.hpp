@@ -16,7 +16,8 @@ struct ControlPlaneLimits : TypedEvent {
   std::vector<std::string> seats;
 
   void fields(EventFields& f) {
-    f.sparse("paused", paused), f.milliseconds("unhealthy_after_ms", unhealthy_after), f.milliseconds("never_joined_after_ms", never_joined_after);
+    f.sparse("paused", paused), f.milliseconds("unhealthy_after_ms", unhealthy_after),
+        f.milliseconds("never_joined_after_ms", never_joined_after);
     f.milliseconds("handover_timeout_ms", handover_timeout), f.milliseconds("retry_period_ms", retry_period);
     f.milliseconds("min_healthy_period_ms", min_healthy_period), f.required("max_retry", max_retry), f.required("seats", seats);
   }
@@ -33,7 +34,10 @@ struct ControlPlaneLook : TypedEvent {
     bool pods_ready = false;
 
     bool is_healthy() const { return state == "Running" && node == "Ready" && pods_ready; }
-    void fields(EventFields& f) { f.required("seat", seat), f.sparse("state", state), f.sparse("node", node), f.sparse("wish", wish), f.sparse("pods_ready", pods_ready); }
+    void fields(EventFields& f) {
+      f.required("seat", seat), f.sparse("state", state), f.sparse("node", node), f.sparse("wish", wish),
+          f.sparse("pods_ready", pods_ready);
+    }
     bool operator==(const Machine&) const = default;
   };
   struct Member {
@@ -49,7 +53,9 @@ struct ControlPlaneLook : TypedEvent {
   Duration gap{};  ///< since the look before, which saw no change
 
   Machine machine(const std::string& name) const { return machines.contains(name) ? machines.at(name) : Machine(); }
-  void fields(EventFields& f) { f.required("machines", machines), f.sparse("members", members), f.sparse("leader", leader), f.milliseconds("gap_ms", gap); }
+  void fields(EventFields& f) {
+    f.required("machines", machines), f.sparse("members", members), f.sparse("leader", leader), f.milliseconds("gap_ms", gap);
+  }
 };
 
 /// Subject: a new machine that is running. From now on, targets and health checks mean it in place of the old one.

@@ -2,9 +2,13 @@
 
 namespace skidpad::history {
 
-Duration ControllerCall::sent() const { return time - std::chrono::microseconds(std::max<std::int64_t>(0, std::min<std::int64_t>(took_us, time / std::chrono::microseconds(1)))); }
+Duration ControllerCall::sent() const {
+  return time - std::chrono::microseconds(std::max<std::int64_t>(0, std::min<std::int64_t>(took_us, time / std::chrono::microseconds(1))));
+}
 
-bool ControllerCall::is_review() const { return group == "authentication.k8s.io" || group == "authorization.k8s.io" || subresource == "token"; }
+bool ControllerCall::is_review() const {
+  return group == "authentication.k8s.io" || group == "authorization.k8s.io" || subresource == "token";
+}
 
 bool ControllerCall::is_write() const {
   const bool reads = verb == "get" || verb == "list" || verb == "watch";

@@ -14,7 +14,9 @@ struct CallsBegan : TypedEvent {
   std::string namespace_name, deployment;
   std::int64_t replicas = 1;
   std::string lease;  ///< NAME, NAMESPACE/NAME or no_lease if the scenario says which; otherwise the calls show it
-  void fields(EventFields& f) { f.field("namespace", namespace_name), f.field("deployment", deployment), f.field("replicas", replicas), f.sparse("lease", lease); }
+  void fields(EventFields& f) {
+    f.field("namespace", namespace_name), f.field("deployment", deployment), f.field("replicas", replicas), f.sparse("lease", lease);
+  }
 };
 
 /// Recorded when the answer came, or could no longer come. For a watch, that is the head of the answer.
@@ -43,11 +45,14 @@ struct ControllerCall : TypedEvent {
   bool cached = false;                      ///< the read names a resource version, as those of informers do
 
   void fields(EventFields& f) {
-    f.required("pod", pod), f.sparse("node", node), f.required("verb", verb), f.sparse("group", group), f.sparse("resource", resource), f.sparse("subresource", subresource);
+    f.required("pod", pod), f.sparse("node", node), f.required("verb", verb), f.sparse("group", group), f.sparse("resource", resource),
+        f.sparse("subresource", subresource);
     f.sparse("namespace", namespace_name), f.sparse("name", name), f.sparse("selector", selector), f.sparse("dry_run", dry_run);
-    f.sparse("took_us", took_us), f.required("status", status), f.sparse("injected", injected), f.sparse("changed", changed), f.sparse("denied", denied);
+    f.sparse("took_us", took_us), f.required("status", status), f.sparse("injected", injected), f.sparse("changed", changed),
+        f.sparse("denied", denied);
     f.sparse("holder", holder), f.sparse("lease_seconds", lease_seconds), f.sparse("about_node", about_node), f.sparse("marks", marks);
-    f.sparse("generate_name", generate_name), f.sparse("changed_fields", changed_fields), f.sparse("conditional", conditional), f.sparse("cached", cached);
+    f.sparse("generate_name", generate_name), f.sparse("changed_fields", changed_fields), f.sparse("conditional", conditional),
+        f.sparse("cached", cached);
   }
 
   Duration sent() const;
@@ -74,7 +79,10 @@ struct Disturbed : TypedEvent {
   std::int64_t step = 0;
   std::string call, pod;  ///< "" if it began with the step
   std::string resource;   ///< if the view of only that one lags
-  void fields(EventFields& f) { f.required("id", id), f.required("how", how), f.field("step", step), f.sparse("call", call), f.sparse("pod", pod), f.sparse("resource", resource); }
+  void fields(EventFields& f) {
+    f.required("id", id), f.required("how", how), f.field("step", step), f.sparse("call", call), f.sparse("pod", pod),
+        f.sparse("resource", resource);
+  }
 };
 
 /// The record of calls is closed. Without this event it was cut short.

@@ -19,7 +19,8 @@ struct EtcdMembers : TypedEvent {
     bool unlearned = false;   ///< it voted from its first moment on
     void fields(EventFields& f) {
       f.field("id", id), f.field("name", name), f.field("node", node), f.field("voter", voter), f.field("healthy", healthy);
-      f.sparse("zone", zone), f.sparse("version", version), f.sparse("leader", leader), f.sparse("fragmented", fragmented), f.sparse("unlearned", unlearned);
+      f.sparse("zone", zone), f.sparse("version", version), f.sparse("leader", leader), f.sparse("fragmented", fragmented),
+          f.sparse("unlearned", unlearned);
     }
     bool serves() const { return voter && healthy; }
     const std::string& label() const { return name.empty() ? id : name; }
@@ -56,8 +57,10 @@ struct EtcdRecovery : TypedEvent {
   std::int64_t raised_to = 0;  ///< the revision at which the cluster goes on
 
   void fields(EventFields& f) {
-    f.field("id", id), f.sparse("store", store), f.sparse("member", member), f.sparse("requestedBy", requested_by), f.sparse("startedAt", started_at), f.sparse("finishedAt", finished_at);
-    f.field("fromBackup", from_backup), f.sparse("snapshotRevision", snapshot_revision), f.field("restoredRevision", restored_revision), f.field("raisedTo", raised_to);
+    f.field("id", id), f.sparse("store", store), f.sparse("member", member), f.sparse("requestedBy", requested_by),
+        f.sparse("startedAt", started_at), f.sparse("finishedAt", finished_at);
+    f.field("fromBackup", from_backup), f.sparse("snapshotRevision", snapshot_revision), f.field("restoredRevision", restored_revision),
+        f.field("raisedTo", raised_to);
     f.allow_others();
   }
   /// 0 if it was not from a backup.

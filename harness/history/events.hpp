@@ -26,8 +26,10 @@ struct ObjectSeen : TypedEvent {
   Duration held{};  ///< for so long already, if we heard of it late
 
   void fields(EventFields& f) {
-    f.required("change", change), f.field("layer", layer), f.sparse("healthy", healthy), f.sparse("deleting", deleting), f.sparse("reason", reason);
-    f.sparse("ready", ready), f.sparse("unschedulable", unschedulable), f.sparse("worker", worker), f.sparse("created", created), f.sparse("zone", zone), f.sparse("wish", wish);
+    f.required("change", change), f.field("layer", layer), f.sparse("healthy", healthy), f.sparse("deleting", deleting),
+        f.sparse("reason", reason);
+    f.sparse("ready", ready), f.sparse("unschedulable", unschedulable), f.sparse("worker", worker), f.sparse("created", created),
+        f.sparse("zone", zone), f.sparse("wish", wish);
     f.sparse("node", node), f.sparse("phase", phase), f.sparse("holder", holder), f.milliseconds("held_ms", held);
   }
   std::string name() const { return subject.substr(subject.rfind('/') + 1); }
@@ -41,7 +43,9 @@ struct KubernetesEvent : TypedEvent {
   static constexpr std::string_view kind = event_kind::kubernetes_event;
   std::string reason, message, source;
   bool warning = false;
-  void fields(EventFields& f) { f.required("reason", reason), f.field("message", message), f.field("source", source), f.sparse("warning", warning); }
+  void fields(EventFields& f) {
+    f.required("reason", reason), f.field("message", message), f.field("source", source), f.sparse("warning", warning);
+  }
 };
 
 /// Subject: a layer whose members the harness asks directly, etcd or api.
@@ -70,7 +74,9 @@ struct SteadyStateLook : TypedEvent {
     std::string name;
     bool ok = false;
     std::string observed, expected;
-    void fields(EventFields& f) { f.required("name", name), f.required("ok", ok), f.field("observed", observed), f.field("expected", expected); }
+    void fields(EventFields& f) {
+      f.required("name", name), f.required("ok", ok), f.field("observed", observed), f.field("expected", expected);
+    }
   };
   bool ok = false;
   std::vector<Condition> conditions;
@@ -95,7 +101,9 @@ struct RunEnded : TypedEvent {
   std::string outcome;  ///< completed, interrupted, not_applicable or error
   std::string reason;
   std::int64_t operations = 0, samples = 0;  ///< that had been recorded
-  void fields(EventFields& f) { f.required("outcome", outcome), f.field("reason", reason), f.sparse("operations", operations), f.sparse("samples", samples); }
+  void fields(EventFields& f) {
+    f.required("outcome", outcome), f.field("reason", reason), f.sparse("operations", operations), f.sparse("samples", samples);
+  }
 };
 
 /// Subject: the fault's ID. fault_intervals() joins it with what follows.
@@ -111,7 +119,8 @@ struct FaultInjected : TypedEvent {
   Duration lingers{};
   std::optional<Trigger> trigger;
   void fields(EventFields& f) {
-    f.field("fault_kind", fault_kind), f.field("process", process), f.sparse("layer", layer), f.field("effects", effects), f.field("targets", targets), f.field("blast_radius", blast_radius);
+    f.field("fault_kind", fault_kind), f.field("process", process), f.sparse("layer", layer), f.field("effects", effects),
+        f.field("targets", targets), f.field("blast_radius", blast_radius);
     f.milliseconds("lingers_ms", lingers), f.sparse("trigger", trigger);
   }
 };
@@ -121,7 +130,9 @@ struct FaultWitnessed : TypedEvent {
   static constexpr std::string_view kind = event_kind::fault_witness;
   std::string witness, evidence;
   bool independent = false, confirmed = false;
-  void fields(EventFields& f) { f.field("witness", witness), f.field("independent", independent), f.field("confirmed", confirmed), f.field("evidence", evidence); }
+  void fields(EventFields& f) {
+    f.field("witness", witness), f.field("independent", independent), f.field("confirmed", confirmed), f.field("evidence", evidence);
+  }
 };
 
 struct CleanupDone : TypedEvent {

@@ -164,9 +164,11 @@ Effects effects_of(const Event& event) {
     if (word.is_string()) words.push_back(word.get<std::string>());
   }
   using enum Effect;
-  effects = effects.only({calls_failing, packets_spoiled, clock_wrong, pods_deleted, provider_failing, machines_sold_out, machines_delayed, node_drained, workload_changed, upgrade_asked,
-                          scheduler_unwanted, object_asked, services_hit, etcd_fragmented});  // for which earlier releases had no word
-  if (effects.has(packets_spoiled) && event.fields.contains("layer") && !layer_of(event).empty()) effects = {};  // it hit pods, and not their nodes
+  effects = effects.only({calls_failing, packets_spoiled, clock_wrong, pods_deleted, provider_failing, machines_sold_out, machines_delayed,
+                          node_drained, workload_changed, upgrade_asked, scheduler_unwanted, object_asked, services_hit,
+                          etcd_fragmented});  // for which earlier releases had no word
+  // It hit pods, and not their nodes.
+  if (effects.has(packets_spoiled) && event.fields.contains("layer") && !layer_of(event).empty()) effects = {};
   effects.add(Effects::of_words(words));
   return effects;
 }

@@ -93,7 +93,8 @@ Effects effects_of_kind(std::string_view fault_kind, std::string_view process);
 /// Of a fault_injected event; none for other events.
 Effects effects_of(const Event& event);
 
-/// The layer of the process that the fault hits; "" for one of its node, and for no process. Runs recorded before layers were have that of its name.
+/// The layer of the process that the fault hits; "" for one of its node, and for no process. Runs recorded before layers were have that of
+/// its name.
 std::string layer_of(const Event& event);
 
 }  // namespace skidpad::history

@@ -28,7 +28,9 @@ std::string text_in(const Json& object, const char* name) {
 std::optional<double> seconds_in(const Json& object, const char* name) {
   const Json& value = member(object, name);
   if (value.is_null()) return std::nullopt;
-  if (!value.is_number() || !std::isfinite(value.get<double>()) || value.get<double>() < 0) refuse(name, "is not a time; expected seconds or null");
+  if (!value.is_number() || !std::isfinite(value.get<double>()) || value.get<double>() < 0) {
+    refuse(name, "is not a time; expected seconds or null");
+  }
   return value.get<double>();
 }
 
@@ -71,12 +73,16 @@ NightResult night_result_of(const Json& object) {
     result.seed = seed.get<std::uint64_t>();
   }
   if (const Json& attempt = member(object, "attempt"); !attempt.is_null()) {
-    if (!attempt.is_number_unsigned() || attempt.get<std::uint64_t>() < 1 || attempt.get<std::uint64_t>() > attempts_max) refuse("attempt", "is not a whole number; expected one from 1 on");
+    if (!attempt.is_number_unsigned() || attempt.get<std::uint64_t>() < 1 || attempt.get<std::uint64_t>() > attempts_max) {
+      refuse("attempt", "is not a whole number; expected one from 1 on");
+    }
     result.attempt = attempt.get<std::int64_t>();
   }
   result.verdict = text_in(object, "verdict");
   constexpr std::string_view verdicts[] = {"pass", "fail", "unknown", "not_applicable"};
-  if (std::find(std::begin(verdicts), std::end(verdicts), result.verdict) == std::end(verdicts)) refuse("verdict", "is missing or unknown; expected pass, fail, unknown or not_applicable");
+  if (std::find(std::begin(verdicts), std::end(verdicts), result.verdict) == std::end(verdicts)) {
+    refuse("verdict", "is missing or unknown; expected pass, fail, unknown or not_applicable");
+  }
   result.recovery_seconds = seconds_in(object, "recovery_seconds");
   result.recovery_limit_seconds = seconds_in(object, "recovery_limit_seconds");
   result.run_seconds = seconds_in(object, "run_seconds");
@@ -91,14 +97,18 @@ NightResult night_result_of(const Json& object) {
 
 NightResult night_result_of_run(const Json& result_json) {
   Json line = Json::object();
-  for (const char* same : {"scenario", "driver", "seed", "verdict", "recovery_seconds", "recovery_limit_seconds", "run_seconds", "wall_seconds", "repeat_command"}) line[same] = member(result_json, same);
+  for (const char* same : {"scenario", "driver", "seed", "verdict", "recovery_seconds", "recovery_limit_seconds", "run_seconds",
+                           "wall_seconds", "repeat_command"}) {
+    line[same] = member(result_json, same);
+  }
   line["release"] = runtime::text_at(result_json, {"versions", "kubernetes"});
   line["topology"] = runtime::text_at(result_json, {"topology", "type"});
   line["profile"] = runtime::text_at(result_json, {"timers", "profile"});
   line["reason"] = runtime::text_at(result_json, {"summary"});
   line["failed"] = Json::array();
-  for (const Json& guarantee : runtime::list_at(result_json, {"guarantees"}))
+  for (const Json& guarantee : runtime::list_at(result_json, {"guarantees"})) {
     if (runtime::text_at(guarantee, {"verdict"}) == "fail") line["failed"].push_back(runtime::text_at(guarantee, {"name"}));
+  }
   return night_result_of(line);
 }
 
@@ -131,14 +141,23 @@ bool holds_night(const std::string& directory) {
 }
 
 Json read_night_header(const std::string& directory) {
-  if (!holds_night(directory)) throw UsageError(directory + ": holds no " + night_file::header + "; expected the folder of a night, as `skidpad matrix` makes it");
+  if (!holds_night(directory)) {
+    throw UsageError(directory + ": holds no " + night_file::header + "; expected the folder of a night, as `skidpad matrix` makes it");
+  }
   const std::string file = directory + "/" + night_file::header;
   auto json = runtime::parse_json(read_file(file));
-  const auto refuse_field = [&file](const std::string& field, const std::string& what) { throw UsageError(file + ":1: " + field + ": " + what); };
+  const auto refuse_field = [&file](const std::string& field, const std::string& what) {
+    throw UsageError(file + ":1: " + field + ": " + what);
+  };
   if (!json) refuse_field("document", json.error().message + "; expected the header of a night");
-  if (runtime::text_at(json.value(), {"format"}) != format) refuse_field("format", std::string("is not \"") + format + "\"; expected the folder of a night");
+  if (runtime::text_at(json.value(), {"format"}) != format) {
+    refuse_field("format", std::string("is not \"") + format + "\"; expected the folder of a night");
+  }
   const std::int64_t version = runtime::integer_at(json.value(), {"format_version"});
-  if (version != night_version) refuse_field("format_version", "is " + std::to_string(version) + "; expected " + std::to_string(night_version) + ", which this release reads");
+  if (version != night_version) {
+    refuse_field("format_version",
+                 "is " + std::to_string(version) + "; expected " + std::to_string(night_version) + ", which this release reads");
+  }
   return std::move(json.value());
 }
 

@@ -1,7 +1,7 @@
 /// @file night_results.hpp
-/// The folder of a night as anybody may read it: night.json, and results.jsonl with a line for each run that has ended. docs/reference/formats.md has the format.
-/// Promise: bad input is one UsageError "FILE:LINE: field: what is wrong; expected ...". A last line that was cut off, as a killed night leaves it, is
-/// passed over. Fields that a later release adds are, too.
+/// The folder of a night as anybody may read it: night.json, and results.jsonl with a line for each run that has ended.
+/// docs/reference/formats.md has the format. Promise: bad input is one UsageError "FILE:LINE: field: what is wrong; expected ...". A last
+/// line that was cut off, as a killed night leaves it, is passed over. Fields that a later release adds are, too.
 #pragma once
 
 #include <cstdint>

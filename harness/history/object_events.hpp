@@ -14,9 +14,9 @@ inline constexpr std::string_view objects_layer = "objects";
 struct StuckObject : TypedEvent {
   static constexpr std::string_view kind = "stuck_object";
   std::string group, resource, namespace_name, name;  ///< as in the path of a call
-  std::string summary;                                ///< "StatefulSet shop/db (1 of 2 ready)"
-  std::vector<std::string> pods;                      ///< "pod shop/db-1 stays Terminating on node worker-2, which is not Ready"
-  std::vector<std::string> warnings;                  ///< the newest Events of it and of what it owns
+  std::string summary;  ///< "StatefulSet shop/db (1 of 2 ready)"
+  std::vector<std::string> pods;  ///< "pod shop/db-1 stays Terminating on node worker-2, which is not Ready"
+  std::vector<std::string> warnings;  ///< the newest Events of it and of what it owns
   void fields(EventFields& f) {
     f.sparse("group", group), f.required("resource", resource), f.sparse("namespace", namespace_name), f.required("name", name);
     f.required("summary", summary), f.sparse("pods", pods), f.sparse("warnings", warnings);
@@ -41,7 +41,10 @@ struct ExpectedObjects : TypedEvent {
   bool always = false;
   bool last = false;  ///< read from the API once more, at the end
   std::string about;  ///< the subject that keeps it from holding
-  void fields(EventFields& f) { f.sparse("holds", holds), f.sparse("about", about), f.field("observed", observed), f.milliseconds("within_ms", within), f.sparse("always", always), f.sparse("last", last); }
+  void fields(EventFields& f) {
+    f.sparse("holds", holds), f.sparse("about", about), f.field("observed", observed), f.milliseconds("within_ms", within),
+        f.sparse("always", always), f.sparse("last", last);
+  }
 };
 
 }  // namespace skidpad::history

@@ -31,7 +31,8 @@ struct ObjectLife : TypedEvent {
   std::string namespace_name, name, generate_name, uid;
   std::string owner_uid;  ///< of its controller, or else of its first owner
   void fields(EventFields& f) {
-    f.required("change", change), f.required("step", step), f.required("resource", resource), f.sparse("namespace", namespace_name), f.required("name", name);
+    f.required("change", change), f.required("step", step), f.required("resource", resource), f.sparse("namespace", namespace_name),
+        f.required("name", name);
     f.sparse("generate_name", generate_name), f.required("uid", uid), f.sparse("owner_uid", owner_uid);
   }
 };
@@ -42,7 +43,8 @@ struct ValueReplaced : TypedEvent {
   std::int64_t step = 0;
   std::string namespace_name, name, generate_name, key;
   void fields(EventFields& f) {
-    f.required("step", step), f.required("namespace", namespace_name), f.required("name", name), f.sparse("generate_name", generate_name), f.required("key", key);
+    f.required("step", step), f.required("namespace", namespace_name), f.required("name", name), f.sparse("generate_name", generate_name),
+        f.required("key", key);
   }
 };
 
@@ -70,12 +72,14 @@ using Snapshot = std::vector<ObjectState>;
 /// The kind of the event that makes a run a trial.
 inline constexpr std::string_view trial_began_kind = "trial_began";
 
-/// The wait for rest after a step is over. A trial waits after step 0, before each step with `when: at_rest` or `when: recovered`, and at its end.
+/// The wait for rest after a step is over. A trial waits after step 0, before each step with `when: at_rest` or `when: recovered`, and at
+/// its end.
 struct Rested : TypedEvent {
   static constexpr std::string_view kind = "rested";
   std::int64_t step = 0;
   bool reached = false;
-  bool last = false;         ///< the trial ends here: after its last step, or sooner if there was no rest or the state stayed unlike the undisturbed one
+  /// The trial ends here: after its last step, or sooner if there was no rest or the state stayed unlike the undisturbed one.
+  bool last = false;
   std::string unrest;        ///< why it was not reached, for people
   std::string restless;      ///< "RESOURCE [NAMESPACE/]NAME" of the object that kept changing, if that is why
   std::string down;          ///< the controller that does not run or lead, if that is why
@@ -86,7 +90,8 @@ struct Rested : TypedEvent {
   std::vector<std::string> gaps;  ///< why objects or their changes may be missing
   std::map<std::string, std::string> failing_probes;  ///< only in trials: what each such condition of the steady state observes
   void fields(EventFields& f) {
-    f.required("step", step), f.required("reached", reached), f.sparse("last", last), f.sparse("unrest", unrest), f.sparse("restless", restless), f.sparse("down", down);
+    f.required("step", step), f.required("reached", reached), f.sparse("last", last), f.sparse("unrest", unrest),
+        f.sparse("restless", restless), f.sparse("down", down);
     f.milliseconds("settled_after_ms", settled_after), f.milliseconds("longest_pause_ms", longest_pause), f.milliseconds("quiet_ms", quiet);
     f.sparse("objects", objects), f.sparse("gaps", gaps), f.sparse("failing_probes", failing_probes);
   }
@@ -99,7 +104,10 @@ struct ControllerExited : TypedEvent {
   std::int64_t instance = 0;  ///< its restartCount while it ran
   std::int64_t exit_code = 0;
   std::string reason;         ///< the kubelet's, such as OOMKilled
-  void fields(EventFields& f) { f.required("pod", pod), f.required("container", container), f.required("instance", instance), f.required("exit_code", exit_code), f.sparse("reason", reason); }
+  void fields(EventFields& f) {
+    f.required("pod", pod), f.required("container", container), f.required("instance", instance), f.required("exit_code", exit_code),
+        f.sparse("reason", reason);
+  }
 };
 
 /// What one instance of a controller's container printed. Recorded when the trial ends. Subject: the controller.
@@ -114,7 +122,10 @@ struct ControllerOutput : TypedEvent {
   std::int64_t instance = 0;
   std::vector<Line> lines;
   std::string gap;  ///< why lines are missing
-  void fields(EventFields& f) { f.required("pod", pod), f.required("container", container), f.required("instance", instance), f.sparse("lines", lines), f.sparse("gap", gap); }
+  void fields(EventFields& f) {
+    f.required("pod", pod), f.required("container", container), f.required("instance", instance), f.sparse("lines", lines),
+        f.sparse("gap", gap);
+  }
 };
 
 }  // namespace skidpad::history

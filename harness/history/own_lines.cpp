@@ -36,7 +36,9 @@ class OwnLine {
     const char* const first = at_;
     const char* digit = first;
     Duration::rep nanoseconds = 0;
-    for (; digit != end_ && *digit >= '0' && *digit <= '9' && digit - first < digits_max; ++digit) nanoseconds = nanoseconds * 10 + (*digit - '0');
+    for (; digit != end_ && *digit >= '0' && *digit <= '9' && digit - first < digits_max; ++digit) {
+      nanoseconds = nanoseconds * 10 + (*digit - '0');
+    }
     const bool goes_on = digit != end_ && *digit >= '0' && *digit <= '9';
     if (digit == first || goes_on || (*first == '0' && digit != first + 1)) return false;
     at_ = digit;

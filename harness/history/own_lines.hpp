@@ -1,7 +1,7 @@
 /// @file own_lines.hpp
-/// Reads lines of a record that look exactly as encode() writes them, without a JSON value in between: several times as quick as the strict reader
-/// in codec.cpp, and nearly all lines are such.
-/// Promise: what is taken reads as that one reads it. All else is declined, be it right or wrong, and left to that one, which says what is wrong.
+/// Reads lines of a record that look exactly as encode() writes them, without a JSON value in between: several times as quick as the strict
+/// reader in codec.cpp, and nearly all lines are such. Promise: what is taken reads as that one reads it. All else is declined, be it right
+/// or wrong, and left to that one, which says what is wrong.
 #pragma once
 
 #include <string_view>

@@ -19,7 +19,8 @@ struct TopologyWish : TypedEvent {
   std::string step, seat;
 
   void fields(EventFields& f) {
-    f.required("generation", generation), f.sparse("invalid", invalid), f.required("type", type), f.required("etcd", etcd), f.required("control_plane", control_plane);
+    f.required("generation", generation), f.sparse("invalid", invalid), f.required("type", type), f.required("etcd", etcd),
+        f.required("control_plane", control_plane);
     f.sparse("workers", workers), f.sparse("paused", paused), f.sparse("phase", phase), f.sparse("step", step), f.sparse("seat", seat);
   }
 };
@@ -38,8 +39,10 @@ struct PlanesLook : TypedEvent {
     std::int64_t pods = 0;                  ///< ordinary ones with a controller
 
     void fields(EventFields& f) {
-      f.sparse("role", role), f.sparse("address", address), f.sparse("healthy", healthy), f.sparse("added", added), f.sparse("standby", standby), f.sparse("leaving", leaving);
-      f.sparse("tainted", tainted), f.sparse("planes", planes), f.sparse("etcd_servers", etcd_servers), f.sparse("controllers", controllers), f.sparse("pods", pods);
+      f.sparse("role", role), f.sparse("address", address), f.sparse("healthy", healthy), f.sparse("added", added),
+          f.sparse("standby", standby), f.sparse("leaving", leaving);
+      f.sparse("tainted", tainted), f.sparse("planes", planes), f.sparse("etcd_servers", etcd_servers),
+          f.sparse("controllers", controllers), f.sparse("pods", pods);
     }
     bool operator==(const Machine&) const = default;
   };
@@ -48,7 +51,9 @@ struct PlanesLook : TypedEvent {
   std::string leader;                          ///< its address
   Duration gap{};                              ///< since the look before, recorded or not
 
-  void fields(EventFields& f) { f.required("machines", machines), f.sparse("members", members), f.sparse("leader", leader), f.milliseconds("gap_ms", gap); }
+  void fields(EventFields& f) {
+    f.required("machines", machines), f.sparse("members", members), f.sparse("leader", leader), f.milliseconds("gap_ms", gap);
+  }
 };
 
 }  // namespace skidpad::history

@@ -42,9 +42,15 @@ bool comes_back(std::string_view text, Decode decode) {
 
 }  // namespace
 
-SKIDPAD_FUZZ(record, {encode(small_operation()), encode(Event{.sequence = 1, .time = Duration(5), .kind = "fault_injected", .subject = "loss", .fields = {{"fault_kind", "power_off"}, {"targets", {"worker-1"}}}}),
+SKIDPAD_FUZZ(record, {encode(small_operation()),
+                      encode(Event{.sequence = 1,
+                                   .time = Duration(5),
+                                   .kind = "fault_injected",
+                                   .subject = "loss",
+                                   .fields = {{"fault_kind", "power_off"}, {"targets", {"worker-1"}}}}),
                       encode(MetricSample{.time = Duration(5), .target = "api-1", .metric = "up", .labels = {{"a", "b"}}, .value = 1.5})}) {
-  const bool is_history = comes_back(input, decode_history), is_trace = comes_back(input, decode_trace), is_metrics = comes_back(input, decode_metrics);
+  const bool is_history = comes_back(input, decode_history), is_trace = comes_back(input, decode_trace),
+             is_metrics = comes_back(input, decode_metrics);
   return is_history || is_trace || is_metrics;
 }
 

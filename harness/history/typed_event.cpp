@@ -26,7 +26,9 @@ void EventFields::refuse_others() const {
   }
 }
 
-void EventFields::refuse(std::string_view name, std::string_view what) { throw BadEvent(Json(name).dump(-1, ' ', true, Json::error_handler_t::replace) + " " + std::string(what)); }
+void EventFields::refuse(std::string_view name, std::string_view what) {
+  throw BadEvent(Json(name).dump(-1, ' ', true, Json::error_handler_t::replace) + " " + std::string(what));
+}
 
 void EventFields::decode(const char* name, const Json& json, bool& value) {
   if (!json.is_boolean()) refuse(name, "is neither true nor false");

@@ -1,6 +1,6 @@
 /// @file typed_event.hpp
-/// Events as structs. One function, `fields()`, names each field once; the watcher that writes the event and the judge that reads it both use it.
-/// Promise: a field that the struct does not name, or one of another type, is an error and never a default value.
+/// Events as structs. One function, `fields()`, names each field once; the watcher that writes the event and the judge that reads it both
+/// use it. Promise: a field that the struct does not name, or one of another type, is an error and never a default value.
 #pragma once
 
 #include <map>

@@ -83,8 +83,9 @@ ChoiceRule one_of(const Table& words) {
 /// ... and what one of them stands for.
 template <class Table>
 const auto& meaning(const Table& words, std::string_view text) {
-  for (const auto& word : words)
+  for (const auto& word : words) {
     if (word.text == text) return word.value;
+  }
   ASSERT(!"the loader takes no other word");
   return words[0].value;
 }
@@ -113,21 +114,19 @@ template <class Visitor>
 void describe_settings(Visitor& visit, std::span<const Key> keys, Settings& settings) {
   for (const Key& key : keys) {
     const Field field{key.name, key.need, key.about};
-    std::visit(
-        [&](const auto& rule) {
-          using T = decltype(detail::value_type(rule));
-          std::optional<T> value = settings.get<T>(key.name);
-          if (key.otherwise) {
-            T present = value.value_or(std::get<T>(*key.otherwise));
-            visit.field(field, present, detail::shown(rule));
-            settings.set(key.name, std::move(present));
-            return;
-          }
-          visit.field(field, value, detail::shown(rule));
-          if (value) settings.set(key.name, std::move(*value));
-          else settings.clear(key.name);
-        },
-        key.rule);
+    std::visit([&](const auto& rule) {
+      using T = decltype(detail::value_type(rule));
+      std::optional<T> value = settings.get<T>(key.name);
+      if (key.otherwise) {
+        T present = value.value_or(std::get<T>(*key.otherwise));
+        visit.field(field, present, detail::shown(rule));
+        settings.set(key.name, std::move(present));
+        return;
+      }
+      visit.field(field, value, detail::shown(rule));
+      if (value) settings.set(key.name, std::move(*value));
+      else settings.clear(key.name);
+    }, key.rule);
   }
 }
 

@@ -27,8 +27,9 @@ constexpr std::array<UnitNames, 6> unit_names{{
 
 std::string lower(std::string_view text) {
   std::string result(text);
-  for (char& c : result)
+  for (char& c : result) {
     if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  }
   return result;
 }
 
@@ -72,9 +73,11 @@ std::optional<Duration> take_unit(std::string_view& text) {
   const std::string_view name = bare_text(text.substr(0, end));
   text.remove_prefix(end);
   if (name == "M") return std::nullopt;
-  for (const UnitNames& unit : unit_names)
-    for (const std::string_view known : unit.names)
+  for (const UnitNames& unit : unit_names) {
+    for (const std::string_view known : unit.names) {
       if (!known.empty() && known == lower(name)) return unit.length;
+    }
+  }
   return std::nullopt;
 }
 
@@ -82,8 +85,9 @@ std::optional<Timer> timer_of(std::string_view name) {
   std::vector<std::string_view> known;
   for (const auto& word : words(Timer{})) known.push_back(word.text);
   const std::string_view found = guess_word(name, known);
-  for (const auto& word : words(Timer{}))
+  for (const auto& word : words(Timer{})) {
     if (word.text == found) return word.value;
+  }
   return std::nullopt;
 }
 
@@ -133,7 +137,8 @@ std::string_view bare_text(std::string_view text) {
     text = text.substr(0, text.find_last_not_of(' ') + 1);
   };
   trim();
-  constexpr std::array<std::string_view, 6> quotes{"\xE2\x80\x9C", "\xE2\x80\x9D", "\xE2\x80\x9E", "\xE2\x80\x98", "\xE2\x80\x99", "\xE2\x80\x9A"};
+  constexpr std::array<std::string_view, 6> quotes{"\xE2\x80\x9C", "\xE2\x80\x9D", "\xE2\x80\x9E",
+                                                   "\xE2\x80\x98", "\xE2\x80\x99", "\xE2\x80\x9A"};
   const auto is_quote = [&](std::string_view character) { return std::find(quotes.begin(), quotes.end(), character) != quotes.end(); };
   if (text.size() >= 6 && is_quote(text.substr(0, 3)) && is_quote(text.substr(text.size() - 3))) {
     text = text.substr(3, text.size() - 6);
@@ -155,18 +160,22 @@ std::string_view guess_word(std::string_view text, std::span<const std::string_v
 
 std::optional<bool> guess_truth(std::string_view text) {
   const std::string word = lower(bare_text(text));
-  for (const std::string_view yes : {"true", "yes", "on", "y"})
+  for (const std::string_view yes : {"true", "yes", "on", "y"}) {
     if (word == yes) return true;
-  for (const std::string_view no : {"false", "no", "off", "n"})
+  }
+  for (const std::string_view no : {"false", "no", "off", "n"}) {
     if (word == no) return false;
+  }
   return std::nullopt;
 }
 
 Parsed<std::uint32_t> guess_count(std::string_view text) {
   std::string_view number = bare_text(text);
   if (number.starts_with('+')) number.remove_prefix(1);
-  if (const std::size_t point = number.find('.'); point != std::string_view::npos && point + 1 < number.size() && number.find_first_not_of('0', point + 1) == std::string_view::npos)
+  if (const std::size_t point = number.find('.');
+      point != std::string_view::npos && point + 1 < number.size() && number.find_first_not_of('0', point + 1) == std::string_view::npos) {
     number = number.substr(0, point);  // 3.0, as spreadsheets and some writers of JSON have it
+  }
   std::string whole;
   for (std::size_t at = 0; at < number.size(); ++at) {  // 1_000
     const bool between_thousands = number[at] == '_' && at > 0 && (number.size() - at) % 4 == 0;

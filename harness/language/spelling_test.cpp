@@ -54,18 +54,48 @@ TEST(GuessTimeSpan, UnderstandsWhatMeansOneThing) {
 }
 
 TEST(GuessRatio, UnderstandsSpacesAndZeros) {
-  for (const auto& [text, expected] : {std::pair{"5 %", "5%"}, {" 5%", "5%"}, {"1 / 20", "5%"}, {"05%", "5%"}, {".5%", "1/200"}, {"0.05%", "1/2000"}, {"0.05", "?"}, {"1 000%", "?"}, {"5", "?"}, {"%", "?"}})
+  for (const auto& [text, expected] : {std::pair{"5 %", "5%"},
+                                       {" 5%", "5%"},
+                                       {"1 / 20", "5%"},
+                                       {"05%", "5%"},
+                                       {".5%", "1/200"},
+                                       {"0.05%", "1/2000"},
+                                       {"0.05", "?"},
+                                       {"1 000%", "?"},
+                                       {"5", "?"},
+                                       {"%", "?"}}) {
     EXPECT_EQ(read_as(guess_ratio(text)), expected) << text;
+  }
 }
 
 TEST(GuessCount, LeavesWhatTwoReadersReadDifferently) {
-  for (const auto& [text, expected] : {std::pair{" 3 ", "3"}, {"+3", "3"}, {"3.0", "3"}, {"1_000", "1000"}, {"1,000", "?"}, {"030", "?"}, {"1_0", "?"}, {"3.5", "?"}, {"3.", "?"}, {"-3", "?"}, {"0x3", "?"}, {"", "?"}, {"_000", "?"}})
+  for (const auto& [text, expected] : {std::pair{" 3 ", "3"},
+                                       {"+3", "3"},
+                                       {"3.0", "3"},
+                                       {"1_000", "1000"},
+                                       {"1,000", "?"},
+                                       {"030", "?"},
+                                       {"1_0", "?"},
+                                       {"3.5", "?"},
+                                       {"3.", "?"},
+                                       {"-3", "?"},
+                                       {"0x3", "?"},
+                                       {"", "?"},
+                                       {"_000", "?"}}) {
     EXPECT_EQ(read_as(guess_count(text)), expected) << text;
+  }
 }
 
 TEST(GuessTarget, IgnoresCaseAndHowWordsAreJoined) {
-  for (const auto& [text, expected] : {std::pair{"One_Worker", "one_worker"}, {"one-worker", "one_worker"}, {"2 workers", "2_workers"}, {"etcdLeader", "etcd_leader"}, {"Worker-0", "worker_0"}, {"workers", "?"}, {"one_worker?", "?"}})
+  for (const auto& [text, expected] : {std::pair{"One_Worker", "one_worker"},
+                                       {"one-worker", "one_worker"},
+                                       {"2 workers", "2_workers"},
+                                       {"etcdLeader", "etcd_leader"},
+                                       {"Worker-0", "worker_0"},
+                                       {"workers", "?"},
+                                       {"one_worker?", "?"}}) {
     EXPECT_EQ(read_as(guess_target(text)), expected) << text;
+  }
 }
 
 TEST(GuessTruth, KnowsTheWordsOfYaml) {

@@ -27,7 +27,8 @@ hold() {
 }
 )SH";
 
-constexpr const char* container_off_script = R"SH(set -- $(networks "$container" '{{.IPAddress}} {{$name}} --ip={{.IPAddress}} {{with .GlobalIPv6Address}}--ip6={{.}}{{end}} {{range .Aliases}}--alias={{.}} {{end}}' | grep "^$address ")
+constexpr const char* container_off_script =
+    R"SH(set -- $(networks "$container" '{{.IPAddress}} {{$name}} --ip={{.IPAddress}} {{with .GlobalIPv6Address}}--ip6={{.}}{{end}} {{range .Aliases}}--alias={{.}} {{end}}' | grep "^$address ")
 [ $# -gt 0 ] || { echo "$container does not run with the address $address" >&2; exit 1; }
 network=$2
 shift 2

@@ -1,8 +1,9 @@
 /// @file container_power.hpp
-/// Commands that power a node that is a container. A cluster does not survive a change of addresses, and engines reassign them at each start.
-/// Promise: the node comes back with its addresses, or the command fails. They are pinned where the engine allows it. Elsewhere silent containers,
-/// the holders, occupy them and all free addresses below. Holders have the labels skidpad.keeps-address=CONTAINER and the node's io.x-k8s.kind.cluster.
-/// Limit: an engine does not reserve the pinned address of a stopped container. Whoever adds a container meanwhile must choose its address.
+/// Commands that power a node that is a container. A cluster does not survive a change of addresses, and engines reassign them at each
+/// start. Promise: the node comes back with its addresses, or the command fails. They are pinned where the engine allows it. Elsewhere
+/// silent containers, the holders, occupy them and all free addresses below. Holders have the labels skidpad.keeps-address=CONTAINER and
+/// the node's io.x-k8s.kind.cluster. Limit: an engine does not reserve the pinned address of a stopped container. Whoever adds a container
+/// meanwhile must choose its address.
 #pragma once
 
 #include "harness/machines/inventory.hpp"

@@ -7,8 +7,8 @@
 namespace skidpad::machines {
 namespace {
 
-/// Each address is a file that names its container, and each container a file with its labels. Docker assigns the lowest free address, and Podman a
-/// new one. Docker pins addresses only if the file `subnet` exists.
+/// Each address is a file that names its container, and each container a file with its labels. Docker assigns the lowest free address, and
+/// Podman a new one. Docker pins addresses only if the file `subnet` exists.
 constexpr const char* engine_model = R"SH(words=$* free=$(seq 9 30)
 case $0 in *podman) free=$(seq 20 30) ;; esac
 for last; do :; done
@@ -45,7 +45,9 @@ esac)SH";
 /// The nodes have the addresses 11 and 12. 9 and 10 are free.
 class ContainerPower : public testing::NodesFixture<2> {
  protected:
-  std::string in_engine(const std::string& command) const { return testing::shell("cd " + machines_->directory() + "/engine && " + command); }
+  std::string in_engine(const std::string& command) const {
+    return testing::shell("cd " + machines_->directory() + "/engine && " + command);
+  }
   void use_engine(const std::string& name) {
     testing::shell("cd " + machines_->directory() + " && rm -rf engine && mkdir engine");
     const std::string engine = write_program(name, "cd " + machines_->directory() + "/engine\n" + engine_model);
@@ -57,7 +59,8 @@ class ContainerPower : public testing::NodesFixture<2> {
     in_engine("touch node-1 node-2; echo node-1 >11; echo node-2 >12");
   }
   bool step(ContainerStep step) {
-    return testing::shell(shell_line(container_command(step, std::get<ContainerAccess>(inventory_[0].access), "10.77.0.11")) + " >/dev/null 2>&1; echo $?") == "0";
+    return testing::shell(shell_line(container_command(step, std::get<ContainerAccess>(inventory_[0].access), "10.77.0.11")) +
+                          " >/dev/null 2>&1; echo $?") == "0";
   }
   /// At once, the last first.
   void switch_all(bool on) {
@@ -130,8 +133,10 @@ TEST_F(ContainerPower, LeavesNoHolderForANodeThatCannotComeBack) {
 TEST_F(ContainerPower, ReportsAndCleansForgottenHoldersButNotThoseOfOtherClusters) {
   use_engine("docker");
   const NodeSnapshot before = inspect();
-  in_engine("echo skidpad.keeps-address=node-1 >holder-a; echo skidpad.keeps-address >holder-b; echo skidpad.keeps-address=other >holder-c");
-  EXPECT_THAT(differences(before, inspect()), ::testing::ElementsAre("containers: + holder-a, which holds an address", "containers: + holder-b, which holds an address"));
+  in_engine(
+      "echo skidpad.keeps-address=node-1 >holder-a; echo skidpad.keeps-address >holder-b; echo skidpad.keeps-address=other >holder-c");
+  EXPECT_THAT(differences(before, inspect()),
+              ::testing::ElementsAre("containers: + holder-a, which holds an address", "containers: + holder-b, which holds an address"));
   EXPECT_EQ(done(clean_nodes(runtime_, inventory_, options_)).at(0).faults.size(), 2U);
   EXPECT_EQ(in_engine("ls holder-*"), "holder-c");
 }
@@ -139,8 +144,10 @@ TEST_F(ContainerPower, ReportsAndCleansForgottenHoldersButNotThoseOfOtherCluster
 using LocalContainers = testing::NodesFixture<0>;
 
 TEST_F(LocalContainers, AreNodesOnlyIfNameAndAddressAgree) {
-  const std::string engine = write_program("docker", "echo '/lab-a a 10.1.0.1 10.0.0.1\nb 0123abcd 10.0.0.2\n/c c 10.0.0.9\n/database database 10.0.0.3'");
-  const std::vector<InventoryNode> nodes{{.name = "a", .address = "10.0.0.1"}, {.name = "b", .address = "10.0.0.2"}, {.name = "c", .address = "10.0.0.3"}};
+  const std::string engine =
+      write_program("docker", "echo '/lab-a a 10.1.0.1 10.0.0.1\nb 0123abcd 10.0.0.2\n/c c 10.0.0.9\n/database database 10.0.0.3'");
+  const std::vector<InventoryNode> nodes{
+      {.name = "a", .address = "10.0.0.1"}, {.name = "b", .address = "10.0.0.2"}, {.name = "c", .address = "10.0.0.3"}};
   const auto found = done(with_local_containers(runtime_, nodes, {engine + "-missing", engine}));
   EXPECT_EQ(std::get<ContainerAccess>(found.at(0).access).container, "lab-a");
   EXPECT_EQ(std::get<ContainerAccess>(found.at(1).access).engine, engine);

@@ -18,7 +18,8 @@ struct DistributionKey {
 };
 
 constexpr std::array<DistributionKey, 13> distribution_keys{{
-    {"configuration", &Distribution::configuration, "the directory whose files are compared after a run, and which your upgrade may change"},
+    {"configuration", &Distribution::configuration,
+     "the directory whose files are compared after a run, and which your upgrade may change"},
     {"kubelet_data", &Distribution::kubelet_data, "the kubelet's root directory"},
     {"kubelet_config", &Distribution::kubelet_config, "its configuration file, for its timers"},
     {"kubelet_kubeconfig", &Distribution::kubelet_kubeconfig, "its kubeconfig, which tells a partition where the API is"},
@@ -35,7 +36,9 @@ constexpr std::array<DistributionKey, 13> distribution_keys{{
 
 /// The scripts on the nodes split their output at spaces, and match paths as patterns.
 bool is_plain_name(const std::string& text) {
-  return std::ranges::all_of(text, [](unsigned char letter) { return std::isalnum(letter) != 0 || std::string_view("/._-@+").find(static_cast<char>(letter)) != std::string_view::npos; });
+  return std::ranges::all_of(text, [](unsigned char letter) {
+    return std::isalnum(letter) != 0 || std::string_view("/._-@+").find(static_cast<char>(letter)) != std::string_view::npos;
+  });
 }
 
 }  // namespace
@@ -55,8 +58,12 @@ Distribution read_distribution(client::machines::JsonReader& inventory) {
     std::string text = reader.text(key.name, true);
     if (key.is_unit() && text.ends_with(".service")) text.resize(text.rfind('.'));
     while (text.ends_with('/')) text.pop_back();
-    const bool is_right = is_plain_name(text) && !text.empty() && (key.is_unit() ? text.front() != '-' && text.find('/') == std::string::npos : text.front() == '/');
-    if (!is_right) reader.refuse(reader.path_of(key.name), key.is_unit() ? "the name of a systemd service" : "an absolute path below /, of letters, digits and ._-@+");
+    const bool is_right = is_plain_name(text) && !text.empty() &&
+                          (key.is_unit() ? text.front() != '-' && text.find('/') == std::string::npos : text.front() == '/');
+    if (!is_right) {
+      reader.refuse(reader.path_of(key.name),
+                    key.is_unit() ? "the name of a systemd service" : "an absolute path below /, of letters, digits and ._-@+");
+    }
     distribution.*key.member = std::move(text);
   }
   distribution.api_port = static_cast<std::uint16_t>(reader.integer("api_port", distribution.api_port, 1, 65535));

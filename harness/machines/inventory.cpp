@@ -18,7 +18,8 @@ namespace {
 
 /// What stands in a command by itself: no option, no second word.
 bool is_one_word(const std::string& text) {
-  return !text.empty() && text.front() != '-' && std::all_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) > ' ' && c != '\x7f'; });
+  return !text.empty() && text.front() != '-' &&
+         std::all_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) > ' ' && c != '\x7f'; });
 }
 
 std::string word(JsonReader& reader, const std::string& key, std::string otherwise = "") {
@@ -63,7 +64,9 @@ bool yes_or_no(JsonReader& reader, const std::string& key) {
   if (value.is_null() || value.is_boolean()) return value.is_boolean() && value.get<bool>();
   std::string text = reader.text(key);
   std::transform(text.begin(), text.end(), text.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  if (text != "true" && text != "yes" && text != "on" && text != "false" && text != "no" && text != "off") reader.refuse(reader.path_of(key), "true or false");
+  if (text != "true" && text != "yes" && text != "on" && text != "false" && text != "no" && text != "off") {
+    reader.refuse(reader.path_of(key), "true or false");
+  }
   return text == "true" || text == "yes" || text == "on";
 }
 
@@ -71,11 +74,15 @@ client::RedfishAccess read_redfish(JsonReader& outer, const std::string& path) {
   JsonReader reader(outer.value("redfish"), path + ".redfish");
   client::RedfishAccess redfish;
   redfish.url = reader.text("url", true);
-  if (const auto url = client::parse_url(redfish.url); !url && !redfish.url.empty()) reader.refuse(reader.path_of("url"), "a URL such as https://cp-1-bmc");
+  if (const auto url = client::parse_url(redfish.url); !url && !redfish.url.empty()) {
+    reader.refuse(reader.path_of("url"), "a URL such as https://cp-1-bmc");
+  }
   redfish.user = reader.text("user", true);
   redfish.password_file = reader.text("password_file", true);
   redfish.system = reader.text("system");
-  if (!redfish.system.empty() && redfish.system.front() != '/') reader.refuse(reader.path_of("system"), "a path such as /redfish/v1/Systems/1");
+  if (!redfish.system.empty() && redfish.system.front() != '/') {
+    reader.refuse(reader.path_of("system"), "a path such as /redfish/v1/Systems/1");
+  }
   redfish.ca_file = reader.text("ca_file");
   redfish.insecure = yes_or_no(reader, "insecure");
   reader.finish_within(outer);
@@ -109,25 +116,39 @@ InventoryNode read_node(JsonReader& outer, const Json& json, const std::string& 
   node.address = reader.text("address", true);
   if (!runtime::is_ipv4(node.address)) reader.refuse(reader.path_of("address"), "the node's InternalIP, an IPv4 address");
   node.roles = reader.text_list("roles", true);
-  for (std::size_t i = 0; i < node.roles.size(); ++i) one_of(reader, "roles[" + std::to_string(i) + "]", node.roles[i], {"control_plane", "etcd", "worker"});
+  for (std::size_t i = 0; i < node.roles.size(); ++i) {
+    one_of(reader, "roles[" + std::to_string(i) + "]", node.roles[i], {"control_plane", "etcd", "worker"});
+  }
   node.is_node = reader.value("is_node").is_null() || yes_or_no(reader, "is_node");
   if (!node.is_node && std::ranges::count(node.roles, "worker") > 0) reader.refuse(reader.path_of("is_node"), "true for a worker");
   const bool by_ssh = !reader.value("ssh").is_null();
   const bool by_container = !reader.value("container").is_null();
-  if (is_supervised && (by_ssh || by_container)) reader.refuse(reader.path_of(by_ssh ? "ssh" : "container"), "nothing: `supervised` says how the nodes are reached");
+  if (is_supervised && (by_ssh || by_container)) {
+    reader.refuse(reader.path_of(by_ssh ? "ssh" : "container"), "nothing: `supervised` says how the nodes are reached");
+  }
   node.has_access = reader.value("access").is_null();
-  if (!node.has_access) check_no_access(reader, is_supervised);
-  else if (!is_supervised && by_ssh == by_container) reader.refuse(reader.path_of("ssh"), "either ssh or container, which say how the node is reached, or `access: none`");
+  if (!node.has_access) {
+    check_no_access(reader, is_supervised);
+  } else if (!is_supervised && by_ssh == by_container) {
+    reader.refuse(reader.path_of("ssh"), "either ssh or container, which say how the node is reached, or `access: none`");
+  }
   if (by_ssh) node.access = read_ssh(reader, path);
   else if (by_container) node.access = read_container(reader, path);
   node.power_off = reader.text_list("power_off");
   node.power_on = reader.text_list("power_on");
-  if (node.power_off.empty() != node.power_on.empty()) reader.refuse(reader.path_of(node.power_off.empty() ? "power_off" : "power_on"), "a command, since there is one for the way back");
+  if (node.power_off.empty() != node.power_on.empty()) {
+    reader.refuse(reader.path_of(node.power_off.empty() ? "power_off" : "power_on"), "a command, since there is one for the way back");
+  }
   if (!reader.value("boot_timeout").is_null()) node.boot_timeout = reader.duration("boot_timeout");
-  if (node.boot_timeout <= runtime::Duration{} || node.boot_timeout > boot_timeout_max) reader.refuse(reader.path_of("boot_timeout"), "a time above 0 and up to 30m");
+  if (node.boot_timeout <= runtime::Duration{} || node.boot_timeout > boot_timeout_max) {
+    reader.refuse(reader.path_of("boot_timeout"), "a time above 0 and up to 30m");
+  }
   const bool by_redfish = !reader.value("redfish").is_null();
   const bool by_ipmi = !reader.value("ipmi").is_null();
-  if (by_redfish + by_ipmi + !node.power_on.empty() > 1) reader.refuse(reader.path_of(by_redfish ? "redfish" : "ipmi"), "one way to switch its power, of redfish, ipmi, and power_off with power_on");
+  if (by_redfish + by_ipmi + !node.power_on.empty() > 1) {
+    reader.refuse(reader.path_of(by_redfish ? "redfish" : "ipmi"),
+                  "one way to switch its power, of redfish, ipmi, and power_off with power_on");
+  }
   if (by_redfish) node.controller = read_redfish(reader, path);
   else if (by_ipmi) node.controller = read_ipmi(reader, path);
   reader.finish_within(outer);
@@ -148,7 +169,9 @@ client::AlertSource read_alerts(JsonReader& outer) {
   JsonReader reader(outer.value("alerts"), "stop_when.alerts");
   client::AlertSource source;
   source.url = reader.text("prometheus", true);
-  if (const auto url = client::parse_url(source.url); !url) reader.refuse(reader.path_of("prometheus"), "a URL such as http://prometheus.lab:9090");
+  if (const auto url = client::parse_url(source.url); !url) {
+    reader.refuse(reader.path_of("prometheus"), "a URL such as http://prometheus.lab:9090");
+  }
   source.alerts = reader.text_list("names");
   if (const std::string severity = reader.text("severity"); !severity.empty()) source.severity = severity;
   if (!source.alerts.empty() && !reader.value("severity").is_null()) reader.refuse(reader.path_of("severity"), "either names or severity");
@@ -179,7 +202,8 @@ client::StopConditions read_stop_conditions(JsonReader& outer) {
 
 MachineCommands read_machine_commands(JsonReader& outer) {
   JsonReader reader(outer.value("machines"), "machines");
-  MachineCommands commands{.create = reader.text_list("create", true), .join = reader.text_list("join"), .remove = reader.text_list("delete", true)};
+  MachineCommands commands{
+      .create = reader.text_list("create", true), .join = reader.text_list("join"), .remove = reader.text_list("delete", true)};
   reader.finish_within(outer);
   return commands;
 }
@@ -210,7 +234,9 @@ Result<Inventory> inventory_from_json(const Json& json) {
     inventory.machines = read_machine_commands(reader);
     if (!inventory.supervised.empty()) reader.refuse("machines", "nothing: a `supervised` cluster has a machine provider of its own");
     if (inventory.controller_image.empty()) inventory.controller_image = inventory.workload_image;
-    if (inventory.controller_image.empty()) reader.refuse("machines", "`controller_image` as well: skidpad's image, for the controllers that replace machines");
+    if (inventory.controller_image.empty()) {
+      reader.refuse("machines", "`controller_image` as well: skidpad's image, for the controllers that replace machines");
+    }
   }
   inventory.replaces_nodes = yes_or_no(reader, "replaces_nodes");
   inventory.distribution = read_distribution(reader);

@@ -54,7 +54,8 @@ struct InventoryNode {
   std::vector<std::string> power_off;  ///< commands of the user's, run on this machine, never by a shell: libvirt, a cloud's own ...
   std::vector<std::string> power_on;
   std::variant<std::monostate, client::RedfishAccess, IpmiAccess> controller;
-  runtime::Duration boot_timeout = std::chrono::minutes(15);  ///< from power-on to the first login; a server's firmware alone can take ten minutes
+  /// From power-on to the first login; a server's firmware alone can take ten minutes.
+  runtime::Duration boot_timeout = std::chrono::minutes(15);
 };
 
 /// How the harness asks the cluster's etcd. Where it is not given, a control-plane node is asked for kubeadm's certificates.

@@ -65,11 +65,13 @@ Task<Result<void>> KubeadmExchange::exchange_static_pod(std::string node, std::s
   co_return runtime::success();
 }
 
-Task<Result<std::string>> KubeadmExchange::run_for_release(std::string node, std::string image, std::string script, std::string file, std::string input) {
+Task<Result<std::string>> KubeadmExchange::run_for_release(std::string node, std::string image, std::string script, std::string file,
+                                                           std::string input) {
   const std::string release = image.substr(image.rfind(':') + 1);
   const runtime::Error not_staged(runtime::ErrorCode::not_found, "node " + node + " has no image " + image);
   if (!runtime::parse_version(release) || release.find('/') != std::string::npos) co_return not_staged;
-  std::vector<std::string> command = words("/bin/sh", "-c", staged_release_prelude + script, "sh", root_, staged_releases_directory, release, file, std::to_string(input.size()));
+  std::vector<std::string> command = words("/bin/sh", "-c", staged_release_prelude + script, "sh", root_, staged_releases_directory,
+                                           release, file, std::to_string(input.size()));
   CO_TRY(CommandOutput done, co_await run_(node, std::move(command), std::move(input), std::chrono::minutes(1)));
   if (done.exit_code == exit_not_staged) co_return not_staged;
   if (done.exit_code != 0) co_return runtime::Error(runtime::ErrorCode::io, "node " + node + ": replacing " + file + ": " + done.error);

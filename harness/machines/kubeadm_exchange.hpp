@@ -14,7 +14,8 @@ inline constexpr char staged_releases_directory[] = "/opt/skidpad/releases";
 class KubeadmExchange {
  public:
   /// As NodeBackend::run().
-  using RunOnNode = std::function<Task<Result<CommandOutput>>(std::string node, std::vector<std::string> argv, std::string input, Duration timeout)>;
+  using RunOnNode =
+      std::function<Task<Result<CommandOutput>>(std::string node, std::vector<std::string> argv, std::string input, Duration timeout)>;
 
   /// @param root  of the nodes' files
   explicit KubeadmExchange(RunOnNode run, std::string root = "") : run_(std::move(run)), root_(std::move(root)) {}

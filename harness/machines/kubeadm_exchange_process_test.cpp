@@ -18,7 +18,9 @@ class KubeadmExchangeTest : public ::testing::Test {
   static constexpr const char* manifest = "/etc/kubernetes/manifests/kube-scheduler.yaml";
   static constexpr const char* settings = "/var/lib/kubelet/kubeadm-flags.env";
   static constexpr const char* first_settings = "KUBELET_KUBEADM_ARGS=\"--node-ip=10.0.0.1 --removed=yes --node-labels=\"\n";
-  static constexpr const char* first_manifest = "spec:\n  containers:\n  - name: kube-scheduler\n    image: kube-scheduler:v1.34.3\n    command:\n    - kube-scheduler\n    - --v=3\n";
+  static constexpr const char* first_manifest =
+      "spec:\n  containers:\n  - name: kube-scheduler\n    image: kube-scheduler:v1.34.3\n    command:\n    - kube-scheduler\n    - "
+      "--v=3\n";
 
   KubeadmExchangeTest() {
     put(manifest, first_manifest);
@@ -38,9 +40,14 @@ class KubeadmExchangeTest : public ::testing::Test {
     std::filesystem::permissions(file, std::filesystem::perms::owner_all);
   }
   std::string text_of(const std::string& path) { return runtime_.disk().read(root_ + path).value(); }
-  Result<void> kubelet_to(const std::string& release) { return runtime_.run_until_complete(exchange_.exchange_kubelet("node", "kubelet:" + release)); }
-  Result<void> scheduler_to(const std::string& release) { return runtime_.run_until_complete(exchange_.exchange_static_pod("node", "kube-scheduler", PodProgram("kube-scheduler:" + release))); }
-  Task<Result<CommandOutput>> run_here(const std::string& /*node*/, std::vector<std::string> argv, const std::string& input, Duration timeout) {
+  Result<void> kubelet_to(const std::string& release) {
+    return runtime_.run_until_complete(exchange_.exchange_kubelet("node", "kubelet:" + release));
+  }
+  Result<void> scheduler_to(const std::string& release) {
+    return runtime_.run_until_complete(exchange_.exchange_static_pod("node", "kube-scheduler", PodProgram("kube-scheduler:" + release)));
+  }
+  Task<Result<CommandOutput>> run_here(const std::string& /*node*/, std::vector<std::string> argv, const std::string& input,
+                                       Duration timeout) {
     argv.insert(argv.begin(), {"env", "PATH=" + root_ + "/usr/bin:/usr/bin:/bin"});
     return host_->run(std::move(argv), input.substr(0, input_bytes_max_), timeout);
   }

@@ -17,7 +17,8 @@ bool is_reached_by_ssh(const InventoryNode& node) { return std::holds_alternativ
 
 }  // namespace
 
-Task<std::vector<InventoryNode>> with_local_containers(runtime::Runtime& runtime, std::vector<InventoryNode> nodes, std::vector<std::string> engines) {
+Task<std::vector<InventoryNode>> with_local_containers(runtime::Runtime& runtime, std::vector<InventoryNode> nodes,
+                                                       std::vector<std::string> engines) {
   const std::unique_ptr<NodeAccess> host = make_host_access(runtime, "this host");
   for (const std::string& engine : engines) {
     if (std::none_of(nodes.begin(), nodes.end(), is_reached_by_ssh)) break;
@@ -29,7 +30,9 @@ Task<std::vector<InventoryNode>> with_local_containers(runtime::Runtime& runtime
       fields >> name >> host_name;
       const std::set<std::string> addresses(std::istream_iterator<std::string>(fields), {});
       for (InventoryNode& node : nodes) {
-        if (is_reached_by_ssh(node) && addresses.contains(node.address) && (node.name == name || node.name == host_name)) node.access = ContainerAccess{engine, name};
+        if (is_reached_by_ssh(node) && addresses.contains(node.address) && (node.name == name || node.name == host_name)) {
+          node.access = ContainerAccess{engine, name};
+        }
       }
     }
   }

@@ -8,6 +8,7 @@
 namespace skidpad::machines {
 
 /// Replaces the SSH access of each node whose address and name are those of a running container. The name may be the container's host name.
-runtime::Task<std::vector<InventoryNode>> with_local_containers(runtime::Runtime& runtime, std::vector<InventoryNode> nodes, std::vector<std::string> engines);
+runtime::Task<std::vector<InventoryNode>> with_local_containers(runtime::Runtime& runtime, std::vector<InventoryNode> nodes,
+                                                                std::vector<std::string> engines);
 
 }  // namespace skidpad::machines

@@ -47,7 +47,9 @@ class MachineBackend {
   virtual Task<Result<void>> write_file(std::string machine_name, MachineFile file) = 0;
   virtual Task<Result<void>> remove_file(std::string machine_name, std::string path) = 0;
   /// Like write_file(), but for repairs: it is no fault, and is never undone.
-  virtual Task<Result<void>> store_file(std::string machine_name, MachineFile file) { return write_file(std::move(machine_name), std::move(file)); }
+  virtual Task<Result<void>> store_file(std::string machine_name, MachineFile file) {
+    return write_file(std::move(machine_name), std::move(file));
+  }
   /// Renames a file or directory, and is never undone. not_found if there is nothing at `from`.
   virtual Task<Result<void>> move_path(std::string machine_name, std::string /*from*/, std::string /*to*/) {
     co_return runtime::Error(runtime::ErrorCode::unsupported, "machine " + machine_name + ": its files cannot be moved");
@@ -67,9 +69,13 @@ class MachineBackend {
   }
 
   /// Programs there are short of something, until it is ended. A backend without it has nothing to end.
-  virtual Task<Result<void>> begin_shortage(std::string machine_name, Shortage shortage) { co_return no_shortage(machine_name, shortage.of); }
+  virtual Task<Result<void>> begin_shortage(std::string machine_name, Shortage shortage) {
+    co_return no_shortage(machine_name, shortage.of);
+  }
   virtual Task<Result<void>> end_shortage(std::string /*machine_name*/, Supply /*of*/) { co_return runtime::success(); }
-  virtual Task<Result<ShortageSight>> look_at_shortage(std::string machine_name, Shortage shortage) { co_return no_shortage(machine_name, shortage.of); }
+  virtual Task<Result<ShortageSight>> look_at_shortage(std::string machine_name, Shortage shortage) {
+    co_return no_shortage(machine_name, shortage.of);
+  }
 
   /// The sight is that of PodTroubleStep::look.
   virtual Task<Result<ShortageSight>> trouble_pod(std::string /*machine_name*/, PodTroubleRequest /*request*/) {
@@ -78,7 +84,8 @@ class MachineBackend {
 
   /// See MachineProviderClient::change_member().
   virtual Task<Result<std::string>> change_member(std::string machine_name, MemberChange /*change*/) {
-    co_return runtime::Error(runtime::ErrorCode::unsupported, "machine " + machine_name + ": its etcd is not restored by a distribution's procedure");
+    co_return runtime::Error(runtime::ErrorCode::unsupported,
+                             "machine " + machine_name + ": its etcd is not restored by a distribution's procedure");
   }
 
   /// All or none, at one moment.
@@ -91,7 +98,8 @@ class MachineBackend {
 
  protected:
   static runtime::Error no_shortage(const std::string& machine_name, Supply of) {
-    return runtime::Error(runtime::ErrorCode::unsupported, "machine " + machine_name + ": a shortage of " + std::string(word_of(of)) + " cannot be made there");
+    return runtime::Error(runtime::ErrorCode::unsupported,
+                          "machine " + machine_name + ": a shortage of " + std::string(word_of(of)) + " cannot be made there");
   }
 };
 

@@ -70,14 +70,18 @@ Json MachineProvider::api_servers() const {
   Json list = {{"serving", Json::array()}, {"standby", Json::array()}};
   for (const auto& [name, entry] : machines_) {
     const Machine& machine = entry->machine;
-    if (label_of(machine, machine_label::role) == "control-plane") list[is_marked(machine, machine_label::standby) ? "standby" : "serving"].push_back(machine.spec.address);
+    if (label_of(machine, machine_label::role) == "control-plane") {
+      list[is_marked(machine, machine_label::standby) ? "standby" : "serving"].push_back(machine.spec.address);
+    }
   }
   return list;
 }
 
 Task<Result<Json>> MachineProvider::respond_configuration(const HttpRequest& request, std::string name, Json body) {
   CO_TRY(EntryPointer entry, find(name));
-  if (entry->machine.spec.files.empty() || backend_.chosen_address(name)) co_return runtime::Error(runtime::ErrorCode::unsupported, "machine " + name + ": this provider did not write its files");
+  if (entry->machine.spec.files.empty() || backend_.chosen_address(name)) {
+    co_return runtime::Error(runtime::ErrorCode::unsupported, "machine " + name + ": this provider did not write its files");
+  }
   if (request.method == "GET") co_return co_await read_program_files(backend_, name);
   Task<Result<void>> operation = configure_now(entry, std::move(body));
   CO_TRY(co_await carry_out("configure " + name, std::move(operation)));
@@ -90,7 +94,9 @@ Task<Result<void>> MachineProvider::configure_now(EntryPointer entry, Json body)
   // Labels alone do not wait for a machine that is being provisioned.
   if (!change.start_etcd.empty() || !change.etcd_servers.empty() || !change.start.empty() || !change.stop.empty()) {
     const runtime::Mutex::Held held = co_await entry->operating.lock();
-    if (entry->doomed.is_set()) co_return runtime::Error(runtime::ErrorCode::conflict, "machine " + machine.spec.name + " is being deleted");
+    if (entry->doomed.is_set()) {
+      co_return runtime::Error(runtime::ErrorCode::conflict, "machine " + machine.spec.name + " is being deleted");
+    }
     CO_TRY(co_await change_static_pods(backend_, machine, change));
   }
   for (const auto& [label, value] : change.labels) {

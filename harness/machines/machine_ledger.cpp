@@ -16,8 +16,11 @@ Result<void> MachineLedger::note(const std::string& name, const std::string& tex
 Result<void> MachineLedger::note_joined(const std::string& name, const Json& node) { return note(name, node.dump()); }
 Result<void> MachineLedger::note_deleted(const std::string& name) { return note(name, ""); }
 
-std::vector<InventoryNode> MachineLedger::updated(std::vector<InventoryNode> nodes, const std::optional<std::map<std::string, std::string>>& addresses) const {
-  const auto is_in_cluster = [&](const InventoryNode& node) { return addresses && addresses->contains(node.name) && addresses->at(node.name) == node.address; };
+std::vector<InventoryNode> MachineLedger::updated(std::vector<InventoryNode> nodes,
+                                                  const std::optional<std::map<std::string, std::string>>& addresses) const {
+  const auto is_in_cluster = [&](const InventoryNode& node) {
+    return addresses && addresses->contains(node.name) && addresses->at(node.name) == node.address;
+  };
   for (const InventoryNode& node : nodes) {
     if (is_in_cluster(node)) (void)disk_.remove(file_of(node.name));
   }

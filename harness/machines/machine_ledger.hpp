@@ -1,6 +1,6 @@
 /// @file machine_ledger.hpp
-/// The machines that runs have created and deleted in a cluster since its inventory was written: one file each, in the cluster's state directory.
-/// Promise: the inventory's own file is never changed.
+/// The machines that runs have created and deleted in a cluster since its inventory was written: one file each, in the cluster's state
+/// directory. Promise: the inventory's own file is never changed.
 #pragma once
 
 #include <map>
@@ -22,7 +22,8 @@ class MachineLedger {
 
   /// The inventory's nodes as they are now.
   /// @param addresses  of the cluster's Nodes by name, if known: a note is dropped where the cluster's owner has changed that node since
-  std::vector<InventoryNode> updated(std::vector<InventoryNode> nodes, const std::optional<std::map<std::string, std::string>>& addresses = std::nullopt) const;
+  std::vector<InventoryNode> updated(std::vector<InventoryNode> nodes,
+                                     const std::optional<std::map<std::string, std::string>>& addresses = std::nullopt) const;
 
  private:
   runtime::Result<void> note(const std::string& name, const std::string& text);

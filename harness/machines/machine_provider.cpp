@@ -41,7 +41,8 @@ HttpResponse error_response(const Error& error) {
 }
 
 HttpResponse method_not_allowed(const HttpRequest& request) {
-  return json_response(405, Json{{"error", Json{{"code", "invalid"}, {"message", request.method + " is not possible on " + std::string(request.path())}}}});
+  return json_response(
+      405, Json{{"error", Json{{"code", "invalid"}, {"message", request.method + " is not possible on " + std::string(request.path())}}}});
 }
 
 Error no_such_machine(const std::string& name) { return Error(ErrorCode::not_found, "machine " + name + ": there is none of that name"); }
@@ -110,7 +111,8 @@ Result<std::string> MachineProvider::free_address() {
   const std::size_t count = options_.network_count * machines_per_network;
   for (std::size_t tries = 0; tries < count; ++tries) {
     const std::string address = machine_address(backend_.address_prefix(), address_next_++ % count);
-    const bool taken = std::any_of(machines_.begin(), machines_.end(), [&](const auto& item) { return item.second->machine.spec.address == address; });
+    const bool taken =
+        std::any_of(machines_.begin(), machines_.end(), [&](const auto& item) { return item.second->machine.spec.address == address; });
     if (!taken) return address;
   }
   return Error(ErrorCode::forbidden, "quota: all " + std::to_string(count) + " addresses are taken");
@@ -140,9 +142,13 @@ Result<Machine> MachineProvider::create(MachineSpec spec) {
   } else if (spec.address.empty()) {
     TRY(spec.address, free_address());
   } else {
-    if (!is_in_own_networks(spec.address)) return invalid_field("address", "an address of this provider's networks, such as " + machine_address(backend_.address_prefix(), 0));
+    if (!is_in_own_networks(spec.address)) {
+      return invalid_field("address", "an address of this provider's networks, such as " + machine_address(backend_.address_prefix(), 0));
+    }
     for (const auto& [name, entry] : machines_) {
-      if (entry->machine.spec.address == spec.address) return Error(ErrorCode::already_exists, "address: machine " + name + " has it already");
+      if (entry->machine.spec.address == spec.address) {
+        return Error(ErrorCode::already_exists, "address: machine " + name + " has it already");
+      }
     }
   }
   auto entry = std::make_shared<Entry>();
@@ -274,7 +280,8 @@ Task<Result<void>> MachineProvider::remove_now(EntryPointer entry) {
     runtime_.log().info("machine_deleted", Json{{"machine", name}});
   } else {
     entry->machine.last_error = destroyed.error().message;
-    if (const ErrorCode code = destroyed.error().code; code == ErrorCode::forbidden || code == ErrorCode::unsupported) {  // nothing was done to it
+    // Nothing was done to it.
+    if (const ErrorCode code = destroyed.error().code; code == ErrorCode::forbidden || code == ErrorCode::unsupported) {
       entry->doomed.reset();
       entry->machine.state = backend_.alive(name) ? MachineState::running : MachineState::off;
     }
@@ -370,7 +377,8 @@ Task<Result<void>> MachineProvider::exchange_unit_now(EntryPointer entry, std::s
   const std::string& image = wanted.image;
   Machine& machine = entry->machine;
   const std::string& name = machine.spec.name;
-  const auto known = std::find_if(machine.spec.units.begin(), machine.spec.units.end(), [&](const MachineUnit& each) { return each.name == unit; });
+  const auto known =
+      std::find_if(machine.spec.units.begin(), machine.spec.units.end(), [&](const MachineUnit& each) { return each.name == unit; });
   if (known == machine.spec.units.end()) {
     Error error(ErrorCode::not_found, "machine " + name + " has no unit " + unit);
     co_return error;
@@ -396,7 +404,8 @@ Task<Result<void>> MachineProvider::exchange_unit_now(EntryPointer entry, std::s
   const auto processes = co_await backend_.processes(name);
   if (!processes) co_return runtime::success();  // off: it starts so next time
   for (const MachineProcess& process : processes.value()) {
-    const bool same = process.argv.size() == arguments.size() && std::is_permutation(arguments.begin() + 1, arguments.end(), process.argv.begin() + 1);
+    const bool same =
+        process.argv.size() == arguments.size() && std::is_permutation(arguments.begin() + 1, arguments.end(), process.argv.begin() + 1);
     if (same) co_return co_await backend_.signal_process(name, process.pid, process.start_time, 9);
   }
   co_return runtime::success();
@@ -415,7 +424,9 @@ Task<Result<void>> MachineProvider::exchange_static_pod_now(EntryPointer entry, 
   runtime::Mutex::Held held = co_await entry->operating.lock();
   const std::string name = entry->machine.spec.name;
   const std::string doing = "exchanging " + pod + " of machine " + name;
-  if (pod.empty() || pod.find('/') != std::string::npos) co_return invalid_field("static_pod", "the name of a file in " + std::string(static_pod_directory));
+  if (pod.empty() || pod.find('/') != std::string::npos) {
+    co_return invalid_field("static_pod", "the name of a file in " + std::string(static_pod_directory));
+  }
   if (options_.kubeadm != nullptr) co_return co_await options_.kubeadm->exchange_static_pod(name, std::move(pod), std::move(program));
   const auto table = co_await backend_.read_file(name, backend_.root(name) + image_table_path);
   if (!table) co_return table.error();
@@ -428,7 +439,8 @@ Task<Result<void>> MachineProvider::exchange_static_pod_now(EntryPointer entry, 
   if (!after) co_return wrap(after.error(), doing);
   if (after.value() == before.value()) co_return runtime::success();
   file.content = std::move(after.value());
-  runtime_.log().info("static_pod_exchanged", Json{{"machine", name}, {"pod", pod}, {"image", program.image}, {"emulated_version", program.emulated_version}});
+  runtime_.log().info("static_pod_exchanged",
+                      Json{{"machine", name}, {"pod", pod}, {"image", program.image}, {"emulated_version", program.emulated_version}});
   co_return co_await backend_.write_file(name, file);
 }
 
@@ -455,13 +467,18 @@ Task<HttpResponse> MachineProvider::respond(const HttpRequest& request) {
     healthy.body = "ok";
     co_return healthy;
   }
-  if (request.path() == "/v1/api-servers") co_return request.method == "GET" ? json_response(200, api_servers()) : method_not_allowed(request);
+  if (request.path() == "/v1/api-servers") {
+    co_return request.method == "GET" ? json_response(200, api_servers()) : method_not_allowed(request);
+  }
   if (request.path() == "/v1/moved") {
-    const bool fails = trouble_.fails_each_once ? dice_.hits_once("GET moved", "") : trouble_.fails_share > 0 && dice_.hits("GET moved", trouble_.fails_share);
+    const bool fails = trouble_.fails_each_once ? dice_.hits_once("GET moved", "")
+                                                : trouble_.fails_share > 0 && dice_.hits("GET moved", trouble_.fails_share);
     co_return fails ? error_response(Error(ErrorCode::unavailable, "the provider failed over this call")) : respond_moved(request);
   }
   const Access access = access_of(request);
-  if (access == Access::none) co_return error_response(Error(ErrorCode::unauthorized, "Authorization: expected \"Bearer TOKEN\" with a token of this provider"));
+  if (access == Access::none) {
+    co_return error_response(Error(ErrorCode::unauthorized, "Authorization: expected \"Bearer TOKEN\" with a token of this provider"));
+  }
   HttpResponse response = co_await respond_known(request, access);
   if (access == Access::user && request.method != "GET" && !request.path().starts_with("/v1/quorum")) count(request, response);
   co_return response;
@@ -470,8 +487,7 @@ Task<HttpResponse> MachineProvider::respond(const HttpRequest& request) {
 void MachineProvider::count(const HttpRequest& request, const HttpResponse& response) {
   const std::vector<std::string> parts = path_parts(request.path());
   std::string machine = parts.size() > 2 ? parts[2] : "";
-  std::string verb = parts.size() > 3 ? parts[3] : request.method == "DELETE" ? "delete"
-                                                                              : "create";
+  std::string verb = parts.size() > 3 ? parts[3] : request.method == "DELETE" ? "delete" : "create";
   if (machine.empty()) {
     const auto wanted = runtime::parse_json(request.body);
     if (wanted) machine = runtime::text_at(wanted.value(), {"name"});
@@ -492,12 +508,17 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
   const bool trouble = parts.size() == 2 && parts[0] == "v1" && parts[1] == "trouble";
   const bool requests = parts.size() == 2 && parts[0] == "v1" && parts[1] == "requests";
   const bool quorum = parts.size() >= 2 && parts[0] == "v1" && parts[1] == "quorum" && parts.size() <= 3;
-  if (!machines && !quorum && !links && !trouble && !requests) co_return error_response(Error(ErrorCode::not_found, std::string(request.path()) + ": there is nothing here; see /v1/machines"));
+  if (!machines && !quorum && !links && !trouble && !requests) {
+    co_return error_response(Error(ErrorCode::not_found, std::string(request.path()) + ": there is nothing here; see /v1/machines"));
+  }
   const std::string name = parts.size() > 2 ? parts[2] : "";
   const std::string verb = parts.size() > 3 ? parts[3] : "";
   if (verb == "exchange" && access == Access::user) tally_.exchange_asked(name, request.body, runtime_.now());
-  const bool for_admin = links || trouble || verb == "files" || verb == "processes" || verb == "signal" || verb == "pause" || verb == "disk" || verb == "clock" || verb == "shortage" || verb == "pod" || verb == "etcd";
-  if (for_admin && access != Access::admin) co_return error_response(Error(ErrorCode::forbidden, std::string(request.path()) + " needs the administrator's token"));
+  const bool for_admin = links || trouble || verb == "files" || verb == "processes" || verb == "signal" || verb == "pause" ||
+                         verb == "disk" || verb == "clock" || verb == "shortage" || verb == "pod" || verb == "etcd";
+  if (for_admin && access != Access::admin) {
+    co_return error_response(Error(ErrorCode::forbidden, std::string(request.path()) + " needs the administrator's token"));
+  }
   if (links) co_return co_await respond_links(request);
   if (trouble) co_return respond_trouble(request);
   if (requests) {
@@ -505,12 +526,21 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
     if (request.target.ends_with("?actions")) co_return json_response(200, tally_.actions(runtime_.now()));
     co_return json_response(200, Json{{"requests", tally_.told(runtime_.now())}, {"exchanges", tally_.exchanges(runtime_.now())}});
   }
-  if (trouble_.lists_nothing && machines && access == Access::user && name.empty() && request.method == "GET") co_return json_response(200, Json{{"machines", Json::array()}});
-  if (trouble_.changes_nothing && access == Access::user && request.method != "GET") co_return error_response(Error(ErrorCode::unavailable, "no machine can be changed now"));
-  if (trouble_.creates_nothing && access == Access::user && request.method == "POST" && name.empty()) co_return error_response(Error(ErrorCode::unavailable, "no further machine is to be had now"));
+  if (trouble_.lists_nothing && machines && access == Access::user && name.empty() && request.method == "GET") {
+    co_return json_response(200, Json{{"machines", Json::array()}});
+  }
+  if (trouble_.changes_nothing && access == Access::user && request.method != "GET") {
+    co_return error_response(Error(ErrorCode::unavailable, "no machine can be changed now"));
+  }
+  if (trouble_.creates_nothing && access == Access::user && request.method == "POST" && name.empty()) {
+    co_return error_response(Error(ErrorCode::unavailable, "no further machine is to be had now"));
+  }
   const std::string call = quorum ? std::string(request.path()) : request.method + (name.empty() ? " all" : " one ") + verb;
-  const ErrorCode failure = request.method == "GET" ? ErrorCode::unavailable : ErrorCode::timeout;  // a refused change is the trouble `changes_nothing`
-  if (trouble_.fails_each_once && access == Access::user && dice_.hits_once(call, "")) co_return error_response(Error(failure, "the provider failed over this call"));
+  // A refused change is the trouble `changes_nothing`.
+  const ErrorCode failure = request.method == "GET" ? ErrorCode::unavailable : ErrorCode::timeout;
+  if (trouble_.fails_each_once && access == Access::user && dice_.hits_once(call, "")) {
+    co_return error_response(Error(failure, "the provider failed over this call"));
+  }
   if (trouble_.fails_share > 0 && access == Access::user && dice_.hits(call, trouble_.fails_share)) {
     const bool takes_effect = dice_.of(call).chance({1, 2});
     if (takes_effect && quorum) co_await respond_quorum(request);
@@ -556,14 +586,18 @@ Task<HttpResponse> MachineProvider::respond_machine(const HttpRequest& request, 
     const auto answer = co_await respond_configuration(request, name, std::move(body));
     co_return answer ? json_response(200, answer.value()) : error_response(answer.error());
   }
-  if (verb != "power" && verb != "reinstall" && verb != "exchange") co_return error_response(Error(ErrorCode::not_found, std::string(request.path()) + ": there is nothing here"));
+  if (verb != "power" && verb != "reinstall" && verb != "exchange") {
+    co_return error_response(Error(ErrorCode::not_found, std::string(request.path()) + ": there is nothing here"));
+  }
   if (request.method != "POST") co_return method_not_allowed(request);
   if (verb == "power") {
     JsonReader reader(body, "");
     const std::string state = reader.text("state", true);
     if (state != "on" && state != "off") reader.refuse("state", "\"on\" or \"off\"");
     const std::string address = reader.text("address");
-    if (!address.empty() && address != "kept" && (address != "changed" || state == "off")) reader.refuse("address", state == "on" ? "\"kept\" or \"changed\"" : "\"kept\", as the machine is switched off");
+    if (!address.empty() && address != "kept" && (address != "changed" || state == "off")) {
+      reader.refuse("address", state == "on" ? "\"kept\" or \"changed\"" : "\"kept\", as the machine is switched off");
+    }
     if (auto finished = reader.finish(); !finished) co_return error_response(finished.error());
     auto machine = co_await set_power(name, state == "on", address == "changed" ? AddressAtBoot::changed : AddressAtBoot::kept);
     co_return machine_response(machine);
@@ -578,7 +612,8 @@ Task<HttpResponse> MachineProvider::respond_machine(const HttpRequest& request, 
     if (has_flags && options_.kubeadm != nullptr) reader.refuse("template_flags", "none on a node that kubeadm has set up");
     if (unit.empty() == pod.empty()) reader.refuse("unit", "the name of a unit, or of a static_pod instead");
     if (auto finished = reader.finish(); !finished) co_return error_response(finished.error());
-    auto exchanging = unit.empty() ? exchange_static_pod(name, std::move(pod), std::move(program)) : exchange_unit(name, std::move(unit), std::move(program));
+    auto exchanging = unit.empty() ? exchange_static_pod(name, std::move(pod), std::move(program))
+                                   : exchange_unit(name, std::move(unit), std::move(program));
     auto machine = co_await std::move(exchanging);
     if (machine) tally_.exchange_done(name, request.body, runtime_.now());
     co_return machine_response(machine);
@@ -628,7 +663,8 @@ Task<HttpResponse> MachineProvider::respond_shortage(const HttpRequest& request,
     if (!sight) co_return error_response(sight.error());
     co_return json_response(200, to_json(sight.value()));
   }
-  auto change = request.method == "PUT" ? backend_.begin_shortage(name, shortage.value()) : backend_.end_shortage(name, shortage.value().of);
+  auto change =
+      request.method == "PUT" ? backend_.begin_shortage(name, shortage.value()) : backend_.end_shortage(name, shortage.value().of);
   const auto done = co_await std::move(change);
   co_return done_response(done);
 }
@@ -641,7 +677,8 @@ Task<HttpResponse> MachineProvider::respond_etcd(const HttpRequest& request, std
   JsonReader reader(body.value(), "");
   const auto step = client::machines::member_step_of(reader.text("step", true));
   if (!step) reader.refuse("step", "lose, reset, join, settle, keep or give_back");
-  client::machines::MemberChange change{step.value_or(client::machines::MemberStep::keep), reader.text("initial_cluster"), reader.text("survivor")};
+  client::machines::MemberChange change{step.value_or(client::machines::MemberStep::keep), reader.text("initial_cluster"),
+                                        reader.text("survivor")};
   if (auto finished = reader.finish(); !finished) co_return error_response(finished.error());
   auto member = co_await backend_.change_member(name, std::move(change));
   if (!member) co_return error_response(member.error());
@@ -653,7 +690,9 @@ Task<HttpResponse> MachineProvider::respond_files(const HttpRequest& request, st
   if (!entry) co_return error_response(entry.error());
   MachineFile wanted;
   wanted.path = query_value(request, "path");
-  if (wanted.path.empty() || (wanted.path[0] != '/' && wanted.path.rfind("${ROOT}/", 0) != 0)) co_return error_response(invalid_field("path", "an absolute path"));
+  if (wanted.path.empty() || (wanted.path[0] != '/' && wanted.path.rfind("${ROOT}/", 0) != 0)) {
+    co_return error_response(invalid_field("path", "an absolute path"));
+  }
   auto file = expand(wanted, entry.value()->machine);
   if (!file) co_return error_response(file.error());
   if (request.method == "GET" && query_value(request, "list") == "true") {
@@ -781,7 +820,9 @@ Task<HttpResponse> MachineProvider::respond_links(const HttpRequest& request) {
     if (!read) co_return error_response(read.error());
     for (LinkChange& change : read.value()) {
       for (const std::string& end : {change.link.from, change.link.to}) {
-        if (end != provider_port_name && machines_.count(end) == 0) co_return error_response(Error(ErrorCode::not_found, field + ": there is no machine " + end));
+        if (end != provider_port_name && machines_.count(end) == 0) {
+          co_return error_response(Error(ErrorCode::not_found, field + ": there is no machine " + end));
+        }
       }
       changes.push_back(std::move(change));
     }

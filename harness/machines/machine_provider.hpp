@@ -5,14 +5,15 @@
 ///   POST   /v1/machines                      {name?, address?, role?, labels, files, units} -> 201, state Provisioning
 ///   GET    /v1/machines, /v1/machines/NAME   -> {"machines":[...]}, a machine
 ///   DELETE /v1/machines/NAME                 -> 200 when it is gone
-///   POST   /v1/machines/NAME/power           {"state":"on"|"off"} -> the machine, when done; with "address":"changed" it comes up with another one
-///   POST   /v1/machines/NAME/reinstall       {files, units}: empty disk, new files, power on -> the machine, when done
-///   POST   /v1/machines/NAME/exchange        {"unit":"kubelet","image":"registry.k8s.io/kubelet:v1.33.2"}: the unit runs that program from now on;
+///   POST   /v1/machines/NAME/power           {"state":"on"|"off"} -> the machine, when done; with "address":"changed" it comes up with
+///   another one POST   /v1/machines/NAME/reinstall       {files, units}: empty disk, new files, power on -> the machine, when done POST
+///   /v1/machines/NAME/exchange        {"unit":"kubelet","image":"registry.k8s.io/kubelet:v1.33.2"}: the unit runs that program from now
+///   on;
 ///                                            with "static_pod":"kube-apiserver" in the unit's place, the pod of that name; with
 ///                                            "emulated_version":"1.32", too, it behaves as that version until it is exchanged again;
 ///                                            "template_flags":["--v=2"] replace the last such flags, and need no image
-///   GET    /v1/requests                      -> {"requests": [...], "exchanges": [...]}: what users asked for so far, see request_tally.hpp
-///   GET, POST /v1/quorum...                  repairs the quorum of the cluster's etcd, see client/machines/quorum.hpp
+///   GET    /v1/requests                      -> {"requests": [...], "exchanges": [...]}: what users asked for so far, see
+///   request_tally.hpp GET, POST /v1/quorum...                  repairs the quorum of the cluster's etcd, see client/machines/quorum.hpp
 ///   GET, POST /v1/machines/NAME/configuration  its static pods and labels, see client/machines/configuration.hpp
 /// With no token:
 ///   GET    /v1/api-servers                   -> {"serving": [ADDRESS], "standby": [ADDRESS]}: what balancers forward to
@@ -22,17 +23,17 @@
 ///   GET    /v1/machines/NAME/files?path=P&list=true    {"modes": {PATH: mode}} of all files below P
 ///   GET    /v1/machines/NAME/processes       -> {"processes":[...]}
 ///   POST   /v1/machines/NAME/signal          {"pid":7,"start_time":N?,"signal":9}
-///   PUT    /v1/trouble                       {"lists_nothing":true|false, "boots_nothing", "boots_late", "changes_nothing", "creates_nothing", "fails_each_once", "fails_share":0..1}: what users meet from now on
-///   POST   /v1/machines/NAME/pause           {"paused":true|false}
-///   POST   /v1/machines/NAME/disk            {"full":true|false, "sync_delay":"200ms", "write_delay":"200ms"}: any of them; "0s" ends a delay
-///   POST   /v1/machines/NAME/clock           {"offset":"-1h"}: of its wall clock against the true time; with "program", of that one's alone
-///   PUT    /v1/machines/NAME/shortage        {"of":"names|processors|memory|registry|container_runtime", "share":"9/10", "registry":"HOST"}: until
+///   PUT    /v1/trouble                       {"lists_nothing":true|false, "boots_nothing", "boots_late", "changes_nothing",
+///   "creates_nothing", "fails_each_once", "fails_share":0..1}: what users meet from now on POST   /v1/machines/NAME/pause
+///   {"paused":true|false} POST   /v1/machines/NAME/disk            {"full":true|false, "sync_delay":"200ms", "write_delay":"200ms"}: any
+///   of them; "0s" ends a delay POST   /v1/machines/NAME/clock           {"offset":"-1h"}: of its wall clock against the true time; with
+///   "program", of that one's alone PUT    /v1/machines/NAME/shortage        {"of":"names|processors|memory|registry|container_runtime",
+///   "share":"9/10", "registry":"HOST"}: until
 ///                                            DELETE with the same; POST looks whether it is felt -> {"felt":true,"evidence":"..."}
-///   POST   /v1/machines/NAME/etcd            {"step":"lose|reset|join|settle|keep", "initial_cluster", "survivor"} -> {"member":"NAME=PEER_URL"}
-///   GET    /v1/links                         -> {"links":[{from,to,cut,...,"counters":{...}}]}
-///   PUT    /v1/links                         {"links":[{from,to,both?,cut,loss,...}]}: all at one moment
-///   POST   /v1/links                         the same body: changes nothing, and gets ready for that PUT
-///   DELETE /v1/links                         heals every link
+///   POST   /v1/machines/NAME/etcd            {"step":"lose|reset|join|settle|keep", "initial_cluster", "survivor"} ->
+///   {"member":"NAME=PEER_URL"} GET    /v1/links                         -> {"links":[{from,to,cut,...,"counters":{...}}]} PUT    /v1/links
+///   {"links":[{from,to,both?,cut,loss,...}]}: all at one moment POST   /v1/links                         the same body: changes nothing,
+///   and gets ready for that PUT DELETE /v1/links                         heals every link
 /// GET /healthz needs no token. Errors: {"error":{"code":"invalid","message":"units[0].argv: expected ..."}}.
 ///
 /// Promise: operations on one machine happen one after another; a request whose client goes away is still carried out.
@@ -58,10 +59,10 @@ class KubeadmExchange;
 
 struct MachineProviderOptions {
   std::string user_token;
-  std::string admin_token;            ///< also does all that the user's does
-  Duration provisioning_delay{};      ///< from the request to the machine's boot
+  std::string admin_token;  ///< also does all that the user's does
+  Duration provisioning_delay{};  ///< from the request to the machine's boot
   std::size_t machine_count_max = 250;
-  std::size_t network_count = 1;      ///< /16 networks from the backend's prefix on, as address_plan.hpp fills them
+  std::size_t network_count = 1;  ///< /16 networks from the backend's prefix on, as address_plan.hpp fills them
   KubeadmExchange* kubeadm = nullptr;  ///< exchanges the programs of real nodes; null where machines have a table of images
 };
 

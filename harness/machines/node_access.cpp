@@ -91,7 +91,9 @@ Result<std::unique_ptr<InteractiveProcess>> NodeAccess::start_here(std::vector<s
   return talking->start(std::move(spec), options);
 }
 
-Result<std::unique_ptr<InteractiveProcess>> NodeAccess::start(const std::vector<std::string>& argv) { return start_here(command_line(argv)); }
+Result<std::unique_ptr<InteractiveProcess>> NodeAccess::start(const std::vector<std::string>& argv) {
+  return start_here(command_line(argv));
+}
 
 Task<Result<CommandOutput>> NodeAccess::talk(std::vector<std::string> command, std::string input) {
   Talk talk;
@@ -140,8 +142,8 @@ std::string ssh_value(const std::string& text) {
   return value + "\"";
 }
 
-/// Prints the port and the user that the configuration gives the host $1. ssh does not say whether it fell back on the local name, unless it is
-/// asked again with another default.
+/// Prints the port and the user that the configuration gives the host $1. ssh does not say whether it fell back on the local name, unless
+/// it is asked again with another default.
 constexpr const char* configured_login_script = R"SH(settings=$(ssh -G -- "$1") || exit
 user=$(echo "$settings" | sed -n 's/^user //p')
 if [ "$user" != root ] && [ "$user" = "$(id -un)" ]; then
@@ -246,8 +248,12 @@ class SshNodeAccess final : public NodeAccess {
       return error(code, what);
     }
     if (access_.user == "root" || output.exit_code == 0) return std::nullopt;
-    const bool password = contains(output.error, "sudo: a password is required") || contains(output.error, "sudo: no tty") || contains(output.error, "sudo: sorry, you must have a tty");
-    if (password) return error(ErrorCode::unauthorized, "sudo asks " + access_.user + " for a password there; skidpad needs a rule with NOPASSWD, or root");
+    const bool password = contains(output.error, "sudo: a password is required") || contains(output.error, "sudo: no tty") ||
+                          contains(output.error, "sudo: sorry, you must have a tty");
+    if (password) {
+      return error(ErrorCode::unauthorized,
+                   "sudo asks " + access_.user + " for a password there; skidpad needs a rule with NOPASSWD, or root");
+    }
     if (contains(output.error, "is not in the sudoers file") || contains(output.error, "is not allowed to execute")) {
       return error(ErrorCode::unauthorized, access_.user + " may not use sudo there: " + last_line(output.error));
     }
@@ -259,7 +265,9 @@ class SshNodeAccess final : public NodeAccess {
 
   /// Sockets have paths of a hundred bytes at most, which a state directory may exceed: ssh runs in it, and the name alone is short.
   std::string directory() const override { return socket_directory_; }
-  std::string socket_name() const { return "ssh-" + runtime::to_hex(runtime::sha256(node() + " " + access_.user + " " + std::to_string(access_.port))).substr(0, 12); }
+  std::string socket_name() const {
+    return "ssh-" + runtime::to_hex(runtime::sha256(node() + " " + access_.user + " " + std::to_string(access_.port))).substr(0, 12);
+  }
   void make_absolute(std::string& path) const {
     if (!path.empty() && path[0] != '/' && path[0] != '~') path = runtime_.environment("PWD") + "/" + path;
   }
@@ -277,16 +285,21 @@ std::pair<ErrorCode, std::string> ssh_failure(const SshAccess& access, const std
   const std::string known = access.port == 22 ? access.host : "[" + access.host + "]:" + std::to_string(access.port);
   if (contains(printed, "IDENTIFICATION HAS CHANGED")) {
     const std::string file = access.known_hosts_file.empty() ? "" : "-f " + shell_quoted(access.known_hosts_file) + " ";
-    return {ErrorCode::unauthorized, "the host key of " + known + " has changed: this may be another machine. If it was made anew, forget the old key: ssh-keygen " +
+    return {ErrorCode::unauthorized, "the host key of " + known +
+                                         " has changed: this may be another machine. If it was made anew, forget the old key: ssh-keygen " +
                                          file + "-R " + shell_quoted(known)};
   }
   if (contains(printed, "host key is known for") || contains(printed, "Host key verification failed")) {
     const std::string port = access.port == 22 ? "" : "-p " + std::to_string(access.port) + " ";
-    return {ErrorCode::unauthorized, "the host key of " + known + " is not known. Connect once by hand and compare it: ssh " + port + shell_quoted(access.user + "@" + access.host)};
+    return {ErrorCode::unauthorized, "the host key of " + known + " is not known. Connect once by hand and compare it: ssh " + port +
+                                         shell_quoted(access.user + "@" + access.host)};
   }
-  if (contains(printed, "Permission denied")) return {ErrorCode::unauthorized, target + " accepts none of the keys that ssh offers: " + last_line(printed)};
+  if (contains(printed, "Permission denied")) {
+    return {ErrorCode::unauthorized, target + " accepts none of the keys that ssh offers: " + last_line(printed)};
+  }
   const std::string reason = printed.find_first_not_of(" \r\n") == std::string::npos ? "the connection ended" : last_line(printed);
-  for (const std::string_view early : {"connect to host", "resolve hostname", "banner exchange", "kex_exchange_identification", "Bad configuration", "Unable to negotiate", "command-line"}) {
+  for (const std::string_view early : {"connect to host", "resolve hostname", "banner exchange", "kex_exchange_identification",
+                                       "Bad configuration", "Unable to negotiate", "command-line"}) {
     if (contains(printed, early)) return {ErrorCode::refused, "ssh does not reach " + target + ": " + reason};
   }
   return {ErrorCode::connection_lost, "the connection to " + target + " was lost: " + reason};
@@ -298,7 +311,8 @@ namespace {
 
 class ContainerNodeAccess final : public NodeAccess {
  public:
-  ContainerNodeAccess(runtime::Runtime& runtime, std::string node, ContainerAccess access) : NodeAccess(runtime, std::move(node)), access_(std::move(access)) {}
+  ContainerNodeAccess(runtime::Runtime& runtime, std::string node, ContainerAccess access)
+      : NodeAccess(runtime, std::move(node)), access_(std::move(access)) {}
 
   std::vector<std::string> command_line(const std::vector<std::string>& argv) const override {
     return {access_.engine, "exec", "--interactive", "--user=0", access_.container, "/bin/sh", "-c", node_script(argv)};
@@ -310,13 +324,17 @@ class ContainerNodeAccess final : public NodeAccess {
     const std::string who = access_.engine + " container " + access_.container;
     const std::string& text = output.error;
     const std::string reason = last_line(text);
-    if (contains(text, "o such container") || contains(text, "no container with name or ID")) return error(ErrorCode::refused, who + ": there is none of that name");
+    if (contains(text, "o such container") || contains(text, "no container with name or ID")) {
+      return error(ErrorCode::refused, who + ": there is none of that name");
+    }
     if (contains(text, "is not running") || contains(text, "state improper")) return error(ErrorCode::refused, who + " does not run");
     return error(ErrorCode::refused, who + ": " + reason);
   }
   /// An exit code alone does not tell whose it is.
   static bool said_by_engine(std::string_view text) {
-    for (const std::string_view start : {"Error response from daemon", "Error: No such container", "Error: no container", "Error: can only create exec", "OCI runtime exec failed", "Cannot connect to", "permission denied while trying", "time="}) {
+    for (const std::string_view start :
+         {"Error response from daemon", "Error: No such container", "Error: no container", "Error: can only create exec",
+          "OCI runtime exec failed", "Cannot connect to", "permission denied while trying", "time="}) {
       if (text.substr(0, start.size()) == start) return true;
     }
     return false;
@@ -336,11 +354,15 @@ class HostAccess final : public NodeAccess {
 }  // namespace
 
 std::unique_ptr<NodeAccess> make_node_access(runtime::Runtime& runtime, const InventoryNode& node, std::string socket_directory) {
-  if (const auto* container = std::get_if<ContainerAccess>(&node.access)) return std::make_unique<ContainerNodeAccess>(runtime, node.name, *container);
+  if (const auto* container = std::get_if<ContainerAccess>(&node.access)) {
+    return std::make_unique<ContainerNodeAccess>(runtime, node.name, *container);
+  }
   const SshAccess& ssh = std::get<SshAccess>(node.access);
   return std::make_unique<SshNodeAccess>(runtime, node.name, ssh, std::move(socket_directory));
 }
 
-std::unique_ptr<NodeAccess> make_host_access(runtime::Runtime& runtime, std::string name) { return std::make_unique<HostAccess>(runtime, std::move(name)); }
+std::unique_ptr<NodeAccess> make_host_access(runtime::Runtime& runtime, std::string name) {
+  return std::make_unique<HostAccess>(runtime, std::move(name));
+}
 
 }  // namespace skidpad::machines

@@ -34,7 +34,9 @@ class NodeAccess {
   virtual std::optional<runtime::Error> failure(const CommandOutput& output) const = 0;
   /// Where commands run here; "" = where this program does.
   virtual std::string directory() const { return ""; }
-  runtime::Error error(runtime::ErrorCode code, const std::string& what) const { return runtime::Error(code, "node " + node_ + ": " + what); }
+  runtime::Error error(runtime::ErrorCode code, const std::string& what) const {
+    return runtime::Error(code, "node " + node_ + ": " + what);
+  }
   runtime::Runtime& runtime_;
 
  private:

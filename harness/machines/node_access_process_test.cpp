@@ -15,7 +15,8 @@ class NodeLogin : public testing::NodesFixture<1> {
     ssh.host = "alias";
     ssh.port = port;
     ssh.user = user;
-    testing::shell("mount --bind " + write_program("config", "Host alias\nHostName 10.77.0.11\nHostKeyAlias 10.77.0.11\n" + configuration) + " /etc/ssh/ssh_config");
+    testing::shell("mount --bind " + write_program("config", "Host alias\nHostName 10.77.0.11\nHostKeyAlias 10.77.0.11\n" + configuration) +
+                   " /etc/ssh/ssh_config");
     const auto access = make_node_access(runtime_, inventory_[0], machines_->directory());
     const auto seen = done(access->run({"/bin/sh", "-c", "printf %s $USER:${SSH_CONNECTION##* }"}, "", std::chrono::minutes(1)));
     runtime_.run_until_complete(access->disconnect());
@@ -25,7 +26,8 @@ class NodeLogin : public testing::NodesFixture<1> {
 };
 
 TEST_F(NodeLogin, TakesFromTheConfigurationWhatTheInventoryLeavesOut) {
-  machines_->on(1, "sed 's/sshd -f/sshd -p 2222 -f/' /usr/local/boot | sh; cp " + write_program("sudo", "shift 2; exec \"$@\"") + " /usr/local/bin; " +
+  machines_->on(1, "sed 's/sshd -f/sshd -p 2222 -f/' /usr/local/boot | sh; cp " + write_program("sudo", "shift 2; exec \"$@\"") +
+                       " /usr/local/bin; " +
                        "{ cat /etc/passwd; echo tester::1234:1234::/:/bin/sh; } >/run/passwd; mount --bind /run/passwd /etc/passwd");
   EXPECT_EQ(login("Port 2222\nUser tester"), "tester:2222");
   EXPECT_EQ(login("Port 2222\nUser tester", 22, "root"), "root:22");
@@ -48,7 +50,8 @@ TEST_F(NodeLogin, IsAwaitedAfterPowerOnAsLongAsTheInventorySays) {
 class NodeTunnelToEtcd : public testing::NodesFixture<1> {
  protected:
   void start_etcd() const {
-    machines_->on(1, "cd " + machines_->directory() + R"SH(; setsid etcd --data-dir=/var/lib/etcd --heartbeat-interval=10 --election-timeout=100 \
+    machines_->on(
+        1, "cd " + machines_->directory() + R"SH(; setsid etcd --data-dir=/var/lib/etcd --heartbeat-interval=10 --election-timeout=100 \
   --listen-client-urls=https://127.0.0.1:2382 --advertise-client-urls=https://10.77.0.11:2379 \
   --client-cert-auth --trusted-ca-file=crt --cert-file=crt --key-file=key >/run/etcd.log 2>&1 </dev/null &)SH");
   }
@@ -63,13 +66,16 @@ class NodeTunnelToEtcd : public testing::NodesFixture<1> {
 
 TEST_F(NodeTunnelToEtcd, CarriesTlsAndOutlivesARestartOfTheNode) {
   const std::string here = "cd " + machines_->directory() + " && ";
-  testing::shell(here + "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=etcd -addext subjectAltName=IP:10.77.0.11 -keyout key -out crt 2>&1");
+  testing::shell(here +
+                 "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=etcd -addext subjectAltName=IP:10.77.0.11 "
+                 "-keyout key -out crt 2>&1");
   machines_->on(1, "mount -t tmpfs -o size=300m tmpfs /var/lib/etcd");
   start_etcd();
   client::EtcdClientOptions options;
   options.endpoints = {{"10.77.0.11", 2379}};
   const std::string certificate = testing::shell(here + "cat crt");
-  options.tls = runtime::TlsClientOptions{.ca_pem = certificate, .certificate_pem = certificate, .key_pem = testing::shell(here + "cat key")};
+  options.tls =
+      runtime::TlsClientOptions{.ca_pem = certificate, .certificate_pem = certificate, .key_pem = testing::shell(here + "cat key")};
   const auto tunnel = done(NodeTunnel::open(runtime_, inventory_[0], 2382, options_.state_directory));
   ASSERT_TRUE(tunnel) << tunnel.error().message;
   runtime_.network().redirect(options.endpoints[0], tunnel.value()->entrance());

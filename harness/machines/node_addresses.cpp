@@ -5,7 +5,8 @@
 namespace skidpad::machines {
 
 // kube-ipvs0 has the addresses of all Services. Each pod's device has a link-local address, so those count only beside a global one.
-const char* const list_addresses_script = R"SH(ip -o addr show scope global 2>/dev/null | while read -r number device family address rest; do
+const char* const list_addresses_script =
+    R"SH(ip -o addr show scope global 2>/dev/null | while read -r number device family address rest; do
   [ "$device" != kube-ipvs0 ] || continue
   added=0 tunneled=0
   case "$address $rest" in *.*"/32 "* | *"/128 "* | *" secondary "*) added=1 ;; esac
@@ -24,7 +25,9 @@ std::vector<NodeAddress> parse_addresses(std::string_view printed) {
     NodeAddress one;
     words >> key >> one.address >> one.added >> one.tunneled;
     // They become part of scripts for other nodes.
-    if (words && key == "source" && one.address.find_first_not_of("0123456789abcdef.:") == std::string::npos) addresses.push_back(std::move(one));
+    if (words && key == "source" && one.address.find_first_not_of("0123456789abcdef.:") == std::string::npos) {
+      addresses.push_back(std::move(one));
+    }
   }
   return addresses;
 }

@@ -31,8 +31,12 @@ constexpr Duration member_time = 5min;  ///< a server of k3s takes a minute to r
 class AdoptedNodes final : public NodeBackend {
  public:
   AdoptedNodes(runtime::Runtime& runtime, std::vector<InventoryNode> inventory, NodeBackendOptions options)
-      : runtime_(runtime), options_(std::move(options)), directory_(options_.state_directory + "/nodes/" + options_.run_id), operations_(never_stopped_) {
-    ASSERT(!options_.run_id.empty() && options_.run_id.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-") == std::string::npos);
+      : runtime_(runtime),
+        options_(std::move(options)),
+        directory_(options_.state_directory + "/nodes/" + options_.run_id),
+        operations_(never_stopped_) {
+    ASSERT(!options_.run_id.empty() &&
+           options_.run_id.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-") == std::string::npos);
     for (InventoryNode& described : inventory) take_in(std::move(described));
     host_ = make_host_access(runtime_, "this host");
     const GuardedDirectories here{directory_ + "/host/run", directory_ + "/host/kept"};
@@ -59,7 +63,9 @@ class AdoptedNodes final : public NodeBackend {
     const NodeState& found = *nodes_.at(node);
     if (ability == NodeAbility::restore_quorum && !options_.member_script.empty()) return "";
     if (ability != NodeAbility::switch_power) return lacking(found.facts, found.neighbours, ability);
-    if (power_command(found.inventory, false, options_.skidpad).empty()) return "the inventory does not say how; expected redfish, ipmi, or power_off and power_on";
+    if (power_command(found.inventory, false, options_.skidpad).empty()) {
+      return "the inventory does not say how; expected redfish, ipmi, or power_off and power_on";
+    }
     return found.power_trouble;
   }
 
@@ -70,9 +76,15 @@ class AdoptedNodes final : public NodeBackend {
     const std::string& address = nodes_.empty() ? std::string() : nodes_.begin()->second->inventory.address;
     return address.substr(0, address.find('.', address.find('.') + 1));
   }
-  std::optional<std::string> chosen_address(const std::string& machine_name) const override { return alive(machine_name) ? nodes_.at(machine_name)->inventory.address : ""; }
-  Task<Result<void>> install(const Machine& machine, std::vector<MachineFile>) override { return carry_out("install " + machine.spec.name, install_now(machine.spec)); }
-  Task<Result<void>> destroy(const std::string& machine_name) override { return carry_out("delete " + machine_name, destroy_now(machine_name)); }
+  std::optional<std::string> chosen_address(const std::string& machine_name) const override {
+    return alive(machine_name) ? nodes_.at(machine_name)->inventory.address : "";
+  }
+  Task<Result<void>> install(const Machine& machine, std::vector<MachineFile>) override {
+    return carry_out("install " + machine.spec.name, install_now(machine.spec));
+  }
+  Task<Result<void>> destroy(const std::string& machine_name) override {
+    return carry_out("delete " + machine_name, destroy_now(machine_name));
+  }
   Task<Result<void>> give_up(std::string node) override {
     if (nodes_.contains(node) && !nodes_.at(node)->gone) co_return co_await forget(*nodes_.at(node));
     co_return success();
@@ -82,8 +94,12 @@ class AdoptedNodes final : public NodeBackend {
     const auto found = nodes_.find(machine_name);
     return found != nodes_.end() && !found->second->off;
   }
-  Task<Result<void>> power_off(const std::string& machine_name) override { return carry_out("power off " + machine_name, switch_off(machine_name)); }
-  Task<Result<void>> power_on(const Machine& machine) override { return carry_out("power on " + machine.spec.name, switch_on(machine.spec.name)); }
+  Task<Result<void>> power_off(const std::string& machine_name) override {
+    return carry_out("power off " + machine_name, switch_off(machine_name));
+  }
+  Task<Result<void>> power_on(const Machine& machine) override {
+    return carry_out("power on " + machine.spec.name, switch_on(machine.spec.name));
+  }
 
   // --- files ---
 
@@ -101,7 +117,9 @@ class AdoptedNodes final : public NodeBackend {
     std::istringstream lines(listed.value().output);
     for (std::string line; std::getline(lines, line);) {
       const std::size_t space = line.find(' ');
-      if (space != std::string::npos) files.push_back(MachineFile{line.substr(space + 1), "", static_cast<unsigned>(std::strtoul(line.c_str(), nullptr, 8))});
+      if (space != std::string::npos) {
+        files.push_back(MachineFile{line.substr(space + 1), "", static_cast<unsigned>(std::strtoul(line.c_str(), nullptr, 8))});
+      }
     }
     std::sort(files.begin(), files.end(), [](const MachineFile& a, const MachineFile& b) { return a.path < b.path; });
     co_return files;
@@ -121,7 +139,8 @@ class AdoptedNodes final : public NodeBackend {
     return change_for_good(std::move(machine_name), script.str(), std::move(file.content));
   }
   Task<Result<void>> move_path(std::string machine_name, std::string from, std::string to) override {
-    return change_for_good(std::move(machine_name), "[ -e " + shell_quoted(from) + " ] || exit 3; mv -fT -- " + shell_quoted(from) + " " + shell_quoted(to), "");
+    return change_for_good(std::move(machine_name),
+                           "[ -e " + shell_quoted(from) + " ] || exit 3; mv -fT -- " + shell_quoted(from) + " " + shell_quoted(to), "");
   }
 
   // --- processes and units ---
@@ -135,7 +154,9 @@ class AdoptedNodes final : public NodeBackend {
     constexpr int stop = 19, resume = 18;
     if (signal == stop) return change(machine_name, stopped_process_fault(pid, start_time));
     const auto found = nodes_.find(machine_name);
-    if (signal == resume && found != nodes_.end() && found->second->guardian->holds(stopped_process_name(pid))) return undo(machine_name, stopped_process_name(pid));
+    if (signal == resume && found != nodes_.end() && found->second->guardian->holds(stopped_process_name(pid))) {
+      return undo(machine_name, stopped_process_name(pid));
+    }
     return carry_out("signal on " + machine_name, send_signal(machine_name, pid, start_time, signal));
   }
   Task<Result<void>> set_paused(std::string machine_name, bool paused) override {
@@ -158,7 +179,9 @@ class AdoptedNodes final : public NodeBackend {
     if (change_wanted.flush) {
       const std::string& kubelet = options_.distribution.kubelet_data;
       const std::string volumes = kubelet + "/pods/*/volumes/*/*/";
-      co_return co_await change_for_good(name, "sync -f " + kubelet + " " + volumes + ". " + volumes + "mount " + options_.distribution.etcd_data + " /etc 2>/dev/null; :", "");
+      co_return co_await change_for_good(
+          name,
+          "sync -f " + kubelet + " " + volumes + ". " + volumes + "mount " + options_.distribution.etcd_data + " /etc 2>/dev/null; :", "");
     }
     if (change_wanted.sync_delay && *change_wanted.sync_delay > Duration{}) co_return unsupported(name, NodeAbility::slow_disk);
     if (!change_wanted.full) co_return success();
@@ -189,9 +212,12 @@ class AdoptedNodes final : public NodeBackend {
       co_return ShortageSight();
     }
     const bool looks = request.step == PodTroubleStep::look;
-    const std::string script = looks ? pod_links_look_script(node->facts.link_tool, trouble, node->inventory.address) : in_pod_network(trouble.packets.address, ":");
+    const std::string script = looks ? pod_links_look_script(node->facts.link_tool, trouble, node->inventory.address)
+                                     : in_pod_network(trouble.packets.address, ":");
     CO_TRY(const CommandOutput printed, co_await ask(machine_name, script, words()));
-    if (printed.exit_code != 0) co_return Error(ErrorCode::unsupported, "node " + machine_name + ": " + printed.error.substr(0, printed.error.find('\n')));
+    if (printed.exit_code != 0) {
+      co_return Error(ErrorCode::unsupported, "node " + machine_name + ": " + printed.error.substr(0, printed.error.find('\n')));
+    }
     co_return parse_pod_links_sight(printed.output);
   }
 
@@ -217,12 +243,18 @@ class AdoptedNodes final : public NodeBackend {
 
   // --- etcd's members ---
 
-  Task<Result<std::string>> change_member(std::string machine_name, MemberChange change) override { return carry_out("etcd of " + machine_name, change_member_now(machine_name, std::move(change))); }
+  Task<Result<std::string>> change_member(std::string machine_name, MemberChange change) override {
+    return carry_out("etcd of " + machine_name, change_member_now(machine_name, std::move(change)));
+  }
 
   // --- links ---
 
-  Task<Result<void>> change_links(std::vector<LinkChange> changes) override { return carry_out("links", network_.change(std::move(changes))); }
-  Task<Result<void>> prepare_links(std::vector<LinkChange> changes) override { return carry_out("prepare links", network_.prepare(std::move(changes))); }
+  Task<Result<void>> change_links(std::vector<LinkChange> changes) override {
+    return carry_out("links", network_.change(std::move(changes)));
+  }
+  Task<Result<void>> prepare_links(std::vector<LinkChange> changes) override {
+    return carry_out("prepare links", network_.prepare(std::move(changes)));
+  }
   Task<Result<void>> heal_all_links() override { return change_links(network_.healing()); }
   Task<Result<std::vector<LinkStatus>>> links() override { return network_.links(); }
 
@@ -283,7 +315,8 @@ class AdoptedNodes final : public NodeBackend {
     co_return co_await node->access->run(std::move(command), "", read_time);
   }
 
-  Task<Result<void>> change(std::string name, NodeFault fault, std::optional<NodeAbility> needs = std::nullopt, Duration timeout = change_time) {
+  Task<Result<void>> change(std::string name, NodeFault fault, std::optional<NodeAbility> needs = std::nullopt,
+                            Duration timeout = change_time) {
     const std::string title = fault.title;
     return carry_out(title, change_now(std::move(name), std::move(fault), needs, timeout));
   }
@@ -301,7 +334,8 @@ class AdoptedNodes final : public NodeBackend {
   }
   Task<Result<void>> undo_now(std::string name, std::string fault, Duration timeout) {
     const auto found = nodes_.find(name);
-    if (found != nodes_.end() && found->second->off && !found->second->guardian->holds(fault)) co_return success();  // it ended with the power
+    // It ended with the power.
+    if (found != nodes_.end() && found->second->off && !found->second->guardian->holds(fault)) co_return success();
     CO_TRY(NodeState * node, reachable(name));
     const runtime::Mutex::Held held = co_await node->changing.lock();
     auto undone = co_await node->guardian->undo(std::move(fault), timeout);
@@ -322,11 +356,15 @@ class AdoptedNodes final : public NodeBackend {
     if (options_.show) options_.show(name, script);
     if (options_.dry_run) co_return success();
     const auto found = nodes_.find(name);
-    if (found != nodes_.end() && found->second->off) co_return Error(ErrorCode::not_found, "node " + name + " is off, and process " + std::to_string(pid) + " ended with it");
+    if (found != nodes_.end() && found->second->off) {
+      co_return Error(ErrorCode::not_found, "node " + name + " is off, and process " + std::to_string(pid) + " ended with it");
+    }
     auto sent = co_await ask(name, script, words());
     if (!sent) co_return sent.error();
     if (sent.value().exit_code == 3) co_return Error(ErrorCode::not_found, "node " + name + ": there is no process " + std::to_string(pid));
-    if (sent.value().exit_code != 0) co_return Error(ErrorCode::io, "node " + name + ": process " + std::to_string(pid) + ": " + sent.value().error);
+    if (sent.value().exit_code != 0) {
+      co_return Error(ErrorCode::io, "node " + name + ": process " + std::to_string(pid) + ": " + sent.value().error);
+    }
     co_return success();
   }
 
@@ -376,7 +414,8 @@ NodeState& AdoptedNodes::take_in(InventoryNode described) {
   if (node) former_nodes_.push_back(std::move(node));
   node = std::make_unique<NodeState>();
   node->access = make_node_access(runtime_, described, directory_);
-  node->guardian = std::make_unique<NodeGuardian>(runtime_, *node->access, options_, guarded_directories(options_.run_id), directory_ + "/undo/" + journal_name(described.name));
+  node->guardian = std::make_unique<NodeGuardian>(runtime_, *node->access, options_, guarded_directories(options_.run_id),
+                                                  directory_ + "/undo/" + journal_name(described.name));
   node->inventory = std::move(described);
   return *node;
 }
@@ -434,9 +473,13 @@ Task<Result<void>> AdoptedNodes::look(NodeState& node) {
   if (!addresses.empty() && std::find(addresses.begin(), addresses.end(), node.inventory.address) == addresses.end()) {
     std::string seen;
     for (const std::string& address : addresses) seen += (seen.empty() ? "" : ", ") + address;
-    co_return Error(ErrorCode::invalid, "node " + name + ": the inventory gives it the address " + node.inventory.address + ", but the machine that answers has " + seen);
+    co_return Error(ErrorCode::invalid, "node " + name + ": the inventory gives it the address " + node.inventory.address +
+                                            ", but the machine that answers has " + seen);
   }
-  if (const std::string& full = facts.value().crowded_directory; !full.empty()) co_return Error(ErrorCode::unsupported, "node " + name + ": its disk is full at " + full + ", where the undo of each fault is written down before it; expected 1 MiB of room");
+  if (const std::string& full = facts.value().crowded_directory; !full.empty()) {
+    co_return Error(ErrorCode::unsupported, "node " + name + ": its disk is full at " + full +
+                                                ", where the undo of each fault is written down before it; expected 1 MiB of room");
+  }
   node.facts = std::move(facts.value());
   co_return success();
 }
@@ -445,9 +488,13 @@ Task<Result<void>> AdoptedNodes::find_neighbours() {
   const auto own_boot = runtime_.disk().read("/proc/sys/kernel/random/boot_id");
   const std::string own_kernel = own_boot ? own_boot.value().substr(0, own_boot.value().find('\n')) : "";
   std::set<std::string> own_disks;
-  const bool with_us = std::any_of(nodes_.begin(), nodes_.end(), [&](const auto& node) { return node.second->facts.is_container || node.second->facts.boot_id == own_kernel; });
+  const bool with_us = std::any_of(nodes_.begin(), nodes_.end(), [&](const auto& node) {
+    return node.second->facts.is_container || node.second->facts.boot_id == own_kernel;
+  });
   if (with_us) {
-    const std::string script = "for path in / /home /tmp /var /var/lib /var/lib/docker /var/lib/containers /var/lib/containerd \"$1\"; do stat -c 'device %d' \"$path\"; stat -f -c 'id %i' \"$path\"; done 2>/dev/null";
+    const std::string script =
+        "for path in / /home /tmp /var /var/lib /var/lib/docker /var/lib/containers /var/lib/containerd \"$1\"; do stat -c 'device %d' "
+        "\"$path\"; stat -f -c 'id %i' \"$path\"; done 2>/dev/null";
     auto printed = co_await host_->run(words("/bin/sh", "-c", script, "skidpad", directory_), "", read_time);
     if (!printed) co_return printed.error();
     std::istringstream lines(printed.value().output);
@@ -479,7 +526,9 @@ Task<Result<std::string>> AdoptedNodes::change_member_now(std::string name, Memb
   if (options_.dry_run) co_return std::string();
   auto done = co_await node->access->run(words("/bin/sh", "-c", script), "", member_time);
   if (!done) co_return done.error();
-  if (done.value().exit_code != 0) co_return Error(ErrorCode::io, "node " + name + ": etcd, " + std::string(word_of(change.step)) + ": " + done.value().error);
+  if (done.value().exit_code != 0) {
+    co_return Error(ErrorCode::io, "node " + name + ": etcd, " + std::string(word_of(change.step)) + ": " + done.value().error);
+  }
   if (change.step == MemberStep::keep) {
     CO_TRY(co_await node->guardian->undo(member_name, member_time));
   }
@@ -518,14 +567,17 @@ Task<Result<void>> AdoptedNodes::switch_off(std::string name) {
   NodeFault fault;
   fault.name = "power-" + journal_name(name);
   fault.title = name + " switched off";
-  const std::string here = "cd " + shell_quoted(runtime_.environment("PWD")) + " 2>/dev/null\numask 022\n";  // the user's commands may be relative, and start what others use
+  // The user's commands may be relative, and start what others use.
+  const std::string here = "cd " + shell_quoted(runtime_.environment("PWD")) + " 2>/dev/null\numask 022\n";
   fault.action = here + shell_line(power_command(node->inventory, false, options_.skidpad));
   fault.undo = here + shell_line(power_command(node->inventory, true, options_.skidpad));
   if (node->guardian->holds_kept()) {
     // Should this program end first: what outlives a restart goes, too, as soon as the node answers.
-    const std::string clean = shell_line(node->access->command_line(guardian_command(guarded_directories(options_.run_id), {"take-back", "5"})));
+    const std::string clean =
+        shell_line(node->access->command_line(guardian_command(guarded_directories(options_.run_id), {"take-back", "5"})));
     fault.undo += " || exit 1\n[ -e " + shell_quoted(directory_ + "/host/run/closed") + " ] || exit 0\ncd " + shell_quoted(directory_) +
-                  "\ntries=" + std::to_string(node->inventory.boot_timeout / 5s + 1) + "\nuntil " + clean + "; do\n  tries=$((tries - 1))\n  [ \"$tries\" -gt 0 ] || exit 1\n  sleep 5\ndone";
+                  "\ntries=" + std::to_string(node->inventory.boot_timeout / 5s + 1) + "\nuntil " + clean +
+                  "; do\n  tries=$((tries - 1))\n  [ \"$tries\" -gt 0 ] || exit 1\n  sleep 5\ndone";
   }
   auto applied = co_await power_->apply(std::move(fault), power_time);
   if (!applied) co_return applied.error();
@@ -561,7 +613,10 @@ Task<Result<void>> AdoptedNodes::switch_on(std::string name) {
   if (!on && on.error().code != ErrorCode::conflict) co_return on.error();
   const runtime::Instant due = runtime_.now() + node.inventory.boot_timeout;
   while (!co_await answers(node)) {
-    if (runtime_.now() >= due) co_return Error(ErrorCode::timeout, "node " + name + ": it was switched on, and does not answer after " + runtime::format_go_duration(node.inventory.boot_timeout));
+    if (runtime_.now() >= due) {
+      co_return Error(ErrorCode::timeout, "node " + name + ": it was switched on, and does not answer after " +
+                                              runtime::format_go_duration(node.inventory.boot_timeout));
+    }
     co_await runtime_.sleep_for(500ms);
   }
   node.off = false;

@@ -98,23 +98,31 @@ TEST_F(NodeBackendTest, SaysWhatANodeLacksBeforeAnythingIsDone) {
   EXPECT_EQ(nodes.lacks("node-1", NodeAbility::fill_disk), "");
   EXPECT_EQ(nodes.lacks("node-1", NodeAbility::set_clock), "it shares its clock with this host");
   EXPECT_EQ(nodes.lacks("node-1", NodeAbility::stop_units), "it does not run systemd");
-  EXPECT_EQ(nodes.lacks("node-1", NodeAbility::switch_power), "the inventory does not say how; expected redfish, ipmi, or power_off and power_on");
+  EXPECT_EQ(nodes.lacks("node-1", NodeAbility::switch_power),
+            "the inventory does not say how; expected redfish, ipmi, or power_off and power_on");
   const Result<void> clock = done(backend_->set_clock("node-1", 1h));
   ASSERT_FALSE(clock);
   EXPECT_EQ(clock.error().code, ErrorCode::unsupported);
 }
 
 TEST_F(NodeBackendTest, RefusesANodeThatItCannotUseWithTheReason) {
-  EXPECT_THAT(refusal([](SshAccess& access) { access.port = 23; }), ::testing::HasSubstr("node node-1: ssh does not reach root@10.77.0.11 (port 23): "));
+  EXPECT_THAT(refusal([](SshAccess& access) { access.port = 23; }),
+              ::testing::HasSubstr("node node-1: ssh does not reach root@10.77.0.11 (port 23): "));
   const std::string wrong_key = machines_->directory() + "/wrong", no_key = machines_->directory() + "/none";
-  testing::shell("cd " + machines_->directory() + " && ssh-keygen -q -t ed25519 -N '' -f other && echo \"10.77.0.11 $(cut -d' ' -f1,2 other.pub)\" > wrong && touch none");
-  EXPECT_THAT(refusal([&](SshAccess& access) { access.known_hosts_file = wrong_key; }), ::testing::HasSubstr("the host key of 10.77.0.11 has changed"));
-  EXPECT_THAT(refusal([&](SshAccess& access) { access.known_hosts_file = no_key; }), ::testing::HasSubstr("the host key of 10.77.0.11 is not known"));
-  EXPECT_THAT(refusal([&](SshAccess& access) { access.identity_file = machines_->directory() + "/other"; }), ::testing::HasSubstr("accepts none of the keys"));
+  testing::shell("cd " + machines_->directory() +
+                 " && ssh-keygen -q -t ed25519 -N '' -f other && echo \"10.77.0.11 $(cut -d' ' -f1,2 other.pub)\" > wrong && touch none");
+  EXPECT_THAT(refusal([&](SshAccess& access) { access.known_hosts_file = wrong_key; }),
+              ::testing::HasSubstr("the host key of 10.77.0.11 has changed"));
+  EXPECT_THAT(refusal([&](SshAccess& access) { access.known_hosts_file = no_key; }),
+              ::testing::HasSubstr("the host key of 10.77.0.11 is not known"));
+  EXPECT_THAT(refusal([&](SshAccess& access) { access.identity_file = machines_->directory() + "/other"; }),
+              ::testing::HasSubstr("accepts none of the keys"));
   // Another user, and a sudo that wants to talk.
-  machines_->on(1,
-                "sed 's/^root:/admin:/; s/:0:0:/:1000:1000:/' /etc/passwd | head -1 >/run/passwd; cat /etc/passwd >>/run/passwd; mount --bind /run/passwd /etc/passwd; "
-                "printf '#!/bin/sh\\necho sudo: a password is required >&2\\nexit 1\\n' >/usr/local/bin/sudo; chmod 755 /usr/local/bin/sudo");
+  machines_->on(
+      1,
+      "sed 's/^root:/admin:/; s/:0:0:/:1000:1000:/' /etc/passwd | head -1 >/run/passwd; cat /etc/passwd >>/run/passwd; mount --bind "
+      "/run/passwd /etc/passwd; "
+      "printf '#!/bin/sh\\necho sudo: a password is required >&2\\nexit 1\\n' >/usr/local/bin/sudo; chmod 755 /usr/local/bin/sudo");
   EXPECT_THAT(refusal([](SshAccess& access) { access.user = "admin"; }), ::testing::HasSubstr("sudo asks admin for a password there"));
   for (int machine = 1; machine <= 3; ++machine) EXPECT_EQ(machines_->on(machine, "ls /run/skidpad /var/lib/skidpad 2>/dev/null"), "");
 }
@@ -127,12 +135,16 @@ TEST_F(NodeBackendTest, RefusesAnotherMachineThanTheInventorySays) {
   const auto backend = make_node_backend(*runtime_, inventory, options_);
   const Result<void> prepared = done(backend->prepare());
   ASSERT_FALSE(prepared);
-  EXPECT_THAT(prepared.error().message, ::testing::HasSubstr("the inventory gives it the address 10.77.0.12, but the machine that answers has 127.0.0.1, 10.77.0.11"));
+  EXPECT_THAT(
+      prepared.error().message,
+      ::testing::HasSubstr("the inventory gives it the address 10.77.0.12, but the machine that answers has 127.0.0.1, 10.77.0.11"));
 }
 
 TEST_F(NodeBackendTest, PutsFilesBackAsTheyWere) {
   NodeBackend& nodes = start();
-  machines_->on(1, "mkdir /var/lib/it\\'s; echo old >/var/lib/it\\'s/a; chmod 640 /var/lib/it\\'s/a; chown 5:6 /var/lib/it\\'s/a; echo other >/var/lib/b");
+  machines_->on(1,
+                "mkdir /var/lib/it\\'s; echo old >/var/lib/it\\'s/a; chmod 640 /var/lib/it\\'s/a; chown 5:6 /var/lib/it\\'s/a; echo other "
+                ">/var/lib/b");
   before_[0] = machines_->traces(1);
   std::string bytes;
   for (int byte = 0; byte < 512; ++byte) bytes += static_cast<char>(byte);
@@ -191,7 +203,8 @@ TEST_F(NodeBackendTest, CutsOneWayOfALinkAndCountsWhatItDropped) {
     EXPECT_TRUE(reaches(3, 1));
     const auto after = done(nodes.links());
     ASSERT_EQ(after.value().size(), 2U);
-    EXPECT_GE(after.value()[0].counters.dropped_by_cut, links.value()[0].counters.dropped_by_cut) << "healing does not reset what was counted";
+    EXPECT_GE(after.value()[0].counters.dropped_by_cut, links.value()[0].counters.dropped_by_cut)
+        << "healing does not reset what was counted";
     EXPECT_TRUE(after.value()[0].rule.healthy());
     ASSERT_TRUE(done(nodes.take_back()));
     if (!with_nft) machines_->on(1, "umount /usr/sbin/nft; nft delete table ip mangle");  // an empty one, which iptables makes for itself
@@ -200,7 +213,9 @@ TEST_F(NodeBackendTest, CutsOneWayOfALinkAndCountsWhatItDropped) {
 
 /// Three machines, of which one is no node: it stands for what the worker's kubelet asks.
 TEST_F(NodeBackendTest, CutsTheApisLoadBalancerOffWithTheWholeControlPlane) {
-  machines_->on(2, "mkdir /run/etc && cp -a /etc/. /run/etc && mount --bind /run/etc /etc && mkdir -p /etc/kubernetes && echo '    server: https://10.77.0.13:6443' >/etc/kubernetes/kubelet.conf");
+  machines_->on(2,
+                "mkdir /run/etc && cp -a /etc/. /run/etc && mount --bind /run/etc /etc && mkdir -p /etc/kubernetes && echo '    server: "
+                "https://10.77.0.13:6443' >/etc/kubernetes/kubelet.conf");
   std::vector<InventoryNode> inventory = machines_->inventory();
   inventory.pop_back();
   inventory[0].roles = {"control_plane"};
@@ -311,7 +326,8 @@ TEST_F(NodeBackendTest, SetsAClockThroughTheTimeSinceBootAndBack) {
   const Result<NodeFacts> facts = parse_facts(printed + "\n");
   ASSERT_TRUE(facts) << printed;
   EXPECT_FALSE(facts.value().may_set_clock);
-  clock.ahead_centiseconds = static_cast<std::int64_t>(::time(nullptr)) * 100 - std::stoll(machines_->on(1, "cut -d. -f1 /proc/uptime")) * 100;
+  clock.ahead_centiseconds =
+      static_cast<std::int64_t>(::time(nullptr)) * 100 - std::stoll(machines_->on(1, "cut -d. -f1 /proc/uptime")) * 100;
   const std::string in_path = "PATH=/usr/local/sbin:$PATH; export PATH\n";
   machines_->on(1, in_path + clock_fault(clock, -1h).action);
   machines_->on(1, in_path + clock_fault(clock, -1h).undo);
@@ -361,7 +377,8 @@ TEST_F(NodeBackendTest, RefusesANodeThatHasNoRoomForAnUndo) {
 TEST_F(NodeBackendTest, ReachesContainersByTheirEngine) {
   // An engine that knows one container, and says what docker says.
   const std::string engine = machines_->directory() + "/docker";
-  std::ofstream(engine) << "#!/bin/sh\nshift 3\ncontainer=$1\nshift\n[ \"$container\" = kind-worker ] || { echo \"Error response from daemon: No such container: $container\" >&2; exit 1; }\nexec "
+  std::ofstream(engine) << "#!/bin/sh\nshift 3\ncontainer=$1\nshift\n[ \"$container\" = kind-worker ] || { echo \"Error response from "
+                           "daemon: No such container: $container\" >&2; exit 1; }\nexec "
                         << shell_line(machines_->entering(1)) << " \"$@\"\n";
   testing::shell("chmod 755 " + engine);
   std::vector<InventoryNode> inventory = machines_->inventory();
@@ -391,21 +408,24 @@ TEST_F(NodeBackendTest, SwitchesPowerByTheUsersCommands) {
   ASSERT_TRUE(done(nodes.write_file("node-1", MachineFile{"/var/lib/a", "x", 0644})));
   machines_->on(1, "setsid tail -f /dev/null >/dev/null 2>&1 &");
   const auto listed = done(nodes.processes("node-1"));
-  const auto frozen = std::find_if(listed.value().begin(), listed.value().end(), [](const MachineProcess& process) { return process.argv[0] == "tail"; });
+  const auto frozen =
+      std::find_if(listed.value().begin(), listed.value().end(), [](const MachineProcess& process) { return process.argv[0] == "tail"; });
   ASSERT_NE(frozen, listed.value().end());
   ASSERT_TRUE(done(nodes.signal_process("node-1", frozen->pid, frozen->start_time, 19)));
   const Result<void> off = done(nodes.power_off("node-1"));
   ASSERT_TRUE(off) << off.error().message;
   EXPECT_FALSE(nodes.alive("node-1"));
   EXPECT_EQ(done(nodes.read_file("node-1", "/x")).error().message, "node node-1 is off");
-  EXPECT_EQ(done(nodes.signal_process("node-1", frozen->pid, frozen->start_time, 18)).error().code, ErrorCode::not_found) << "a frozen process ends with the power";
+  EXPECT_EQ(done(nodes.signal_process("node-1", frozen->pid, frozen->start_time, 18)).error().code, ErrorCode::not_found)
+      << "a frozen process ends with the power";
   EXPECT_TRUE(done(nodes.set_paused("node-1", false))) << "so does a pause";
   Machine machine;
   machine.spec.name = "node-1";
   const Result<void> on = done(nodes.power_on(machine));
   ASSERT_TRUE(on) << on.error().message;
   EXPECT_TRUE(nodes.alive("node-1"));
-  EXPECT_EQ(machines_->on(1, "cat /var/lib/a; ls /run/skidpad/test-1/guardian.pid"), "x/run/skidpad/test-1/guardian.pid") << "what outlives a restart is guarded again";
+  EXPECT_EQ(machines_->on(1, "cat /var/lib/a; ls /run/skidpad/test-1/guardian.pid"), "x/run/skidpad/test-1/guardian.pid")
+      << "what outlives a restart is guarded again";
 }
 
 }  // namespace

@@ -98,15 +98,22 @@ struct Cleaning {
   /// Those that no undo knows of. A node that is still off needs them, and so does a run in progress.
   Task<void> remove_holders(InventoryNode node) {
     const auto* container = std::get_if<ContainerAccess>(&node.access);
-    if (container == nullptr || std::any_of(found.begin(), found.end(), [](const CleanedRun& run) { return run.alive || !run.problem.empty(); })) co_return;
+    if (container == nullptr ||
+        std::any_of(found.begin(), found.end(), [](const CleanedRun& run) { return run.alive || !run.problem.empty(); })) {
+      co_return;
+    }
     const std::unique_ptr<NodeAccess> host = make_host_access(runtime, node.name);
     const ContainerStep step = options.dry_run ? ContainerStep::list_holders : ContainerStep::remove_holders;
     const auto done = co_await host->run(container_command(step, *container, node.address), "", clean_time);
     CleanedRun cleaned;
     cleaned.node = node.name;
     cleaned.run_id = "unknown";
-    if (!done || done.value().exit_code != 0) cleaned.problem = "removing the containers that hold addresses: " + (done ? done.value().error : done.error().message);
-    for (const std::string& id : lines_of(done ? done.value().output : "")) cleaned.faults.push_back("the container " + id + ", which holds an address");
+    if (!done || done.value().exit_code != 0) {
+      cleaned.problem = "removing the containers that hold addresses: " + (done ? done.value().error : done.error().message);
+    }
+    for (const std::string& id : lines_of(done ? done.value().output : "")) {
+      cleaned.faults.push_back("the container " + id + ", which holds an address");
+    }
     if (!cleaned.faults.empty() || !cleaned.problem.empty()) found.push_back(std::move(cleaned));
   }
 
@@ -152,7 +159,8 @@ Task<std::vector<CleanedRun>> clean_nodes(runtime::Runtime& runtime, std::vector
   co_await looking.join();
   for (const InventoryNode& node : nodes) co_await cleaning.remove_holders(node);
   cleaning.forget_runs();
-  std::sort(cleaning.found.begin(), cleaning.found.end(), [](const CleanedRun& a, const CleanedRun& b) { return std::tie(a.node, a.run_id) < std::tie(b.node, b.run_id); });
+  std::sort(cleaning.found.begin(), cleaning.found.end(),
+            [](const CleanedRun& a, const CleanedRun& b) { return std::tie(a.node, a.run_id) < std::tie(b.node, b.run_id); });
   co_return std::move(cleaning.found);
 }
 

@@ -23,8 +23,8 @@ std::string shell_line(const std::vector<std::string>& argv);
 /// The words of such a line again.
 std::vector<std::string> words_of_line(std::string_view line);
 
-/// A command for `/bin/sh -c` that runs argv where the system's own programs are found, in the C locale. Its exit code is never 255, by which ssh
-/// tells its own failures.
+/// A command for `/bin/sh -c` that runs argv where the system's own programs are found, in the C locale. Its exit code is never 255, by
+/// which ssh tells its own failures.
 std::string node_script(const std::vector<std::string>& argv);
 /// The same for the login shell that ssh talks to, whichever it is (sh, fish, csh): nothing in it means something to only one of them.
 /// @param by_sudo  by sudo, without a password; the end of the ssh connection is passed on

@@ -9,7 +9,9 @@ namespace skidpad::machines {
 namespace {
 
 /// Arguments that went wrong somewhere once: quotes, what shells expand, line ends, a history character, options, bytes that are no ASCII.
-const std::vector<std::string> hard = {"", " ", "it's", "\"$HOME\" `id` $(id)", "a\\nb\\\\c\\", "two\nlines\n", "!!", "*", "~", "-n", "%s%%d", "{a,b}", "#", "a;b&c|d>e", "größe\t\x01\xff", "a=b", "=ls"};
+const std::vector<std::string> hard = {
+    "",      " ", "it's",      "\"$HOME\" `id` $(id)", "a\\nb\\\\c\\", "two\nlines\n", "!!", "*", "~", "-n", "%s%%d",
+    "{a,b}", "#", "a;b&c|d>e", "größe\t\x01\xff",      "a=b",          "=ls"};
 
 std::string printed_by(const std::string& command) {
   std::FILE* pipe = ::popen(command.c_str(), "r");

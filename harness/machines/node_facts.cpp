@@ -157,12 +157,16 @@ Result<NodeFacts> parse_facts(std::string_view printed) {
   return facts;
 }
 
-Neighbours neighbours_of(const NodeFacts& facts, const std::map<std::string, const NodeFacts*>& nodes, const std::string& host_boot_id, const std::set<std::string>& host_disks) {
+Neighbours neighbours_of(const NodeFacts& facts, const std::map<std::string, const NodeFacts*>& nodes, const std::string& host_boot_id,
+                         const std::set<std::string>& host_disks) {
   // Clones of one virtual machine have equal disk numbers too, so these count only where the kernel may be the same.
   const auto may_share_kernel = [&facts](const std::string& boot_id) { return facts.is_container || facts.boot_id == boot_id; };
   Neighbours found;
   if (facts.boot_id == host_boot_id) found.on_kernel = "this host";
-  if (may_share_kernel(host_boot_id) && (host_disks.contains("device " + facts.disk_device) || (!facts.disk_id.empty() && host_disks.contains("id " + facts.disk_id)))) found.on_disk = "this host";
+  if (may_share_kernel(host_boot_id) &&
+      (host_disks.contains("device " + facts.disk_device) || (!facts.disk_id.empty() && host_disks.contains("id " + facts.disk_id)))) {
+    found.on_disk = "this host";
+  }
   for (const auto& [name, other] : nodes) {
     if (other == &facts || !may_share_kernel(other->boot_id)) continue;
     if (found.on_kernel.empty() && other->boot_id == facts.boot_id) found.on_kernel = name;
@@ -175,15 +179,18 @@ Neighbours neighbours_of(const NodeFacts& facts, const std::map<std::string, con
 
 std::string lacking(const NodeFacts& facts, const Neighbours& neighbours, NodeAbility ability) {
   const auto program = [&facts](const std::string& name) { return facts.programs.contains(name) ? "" : "there is no program " + name; };
-  const bool between_nodes = ability == NodeAbility::cut_links || ability == NodeAbility::lose_frames || ability == NodeAbility::limit_links;
-  if (!facts.bypass.empty() && (ability == NodeAbility::silence_names || (between_nodes && !facts.bypass_tunneled))) return facts.bypass + " may take the packets of pods past the firewall";
+  const bool between_nodes =
+      ability == NodeAbility::cut_links || ability == NodeAbility::lose_frames || ability == NodeAbility::limit_links;
+  if (!facts.bypass.empty() && (ability == NodeAbility::silence_names || (between_nodes && !facts.bypass_tunneled))) {
+    return facts.bypass + " may take the packets of pods past the firewall";
+  }
   switch (ability) {
     case NodeAbility::signal_processes:
     case NodeAbility::pause: return program("head");
     case NodeAbility::cut_links:
     case NodeAbility::lose_frames: return facts.link_tool == LinkTool::none ? facts.link_trouble : "";
-    case NodeAbility::limit_links: return facts.link_tool == LinkTool::none ? facts.link_trouble : facts.link_tool == LinkTool::nft ? facts.limit_trouble
-                                                                                                                                    : "";
+    case NodeAbility::limit_links:
+      return facts.link_tool == LinkTool::none ? facts.link_trouble : facts.link_tool == LinkTool::nft ? facts.limit_trouble : "";
     case NodeAbility::shape_links: return facts.netem_trouble;
     case NodeAbility::fill_disk:
       if (!neighbours.on_disk.empty()) return "its disk at " + facts.disk_directory + " is also that of " + neighbours.on_disk;
@@ -195,7 +202,10 @@ std::string lacking(const NodeFacts& facts, const Neighbours& neighbours, NodeAb
     case NodeAbility::silence_names: return facts.link_tool == LinkTool::none ? facts.link_trouble : "";
     case NodeAbility::take_processors:
     case NodeAbility::take_memory:
-      if (!neighbours.on_kernel.empty()) return "it shares its " + std::string(ability == NodeAbility::take_memory ? "memory" : "processors") + " with " + neighbours.on_kernel;
+      if (!neighbours.on_kernel.empty()) {
+        return "it shares its " + std::string(ability == NodeAbility::take_memory ? "memory" : "processors") + " with " +
+               neighbours.on_kernel;
+      }
       return program(facts.programs.contains("setsid") ? "tail" : "setsid");
     case NodeAbility::hide_registry: return program("ip");
     case NodeAbility::stop_runtime: return facts.runtime_unit.empty() ? "its container runtime is no unit of systemd" : "";

@@ -15,7 +15,8 @@ struct NodeFacts {
   std::string ssh_connection;        ///< as sshd says it; "" without ssh
   std::vector<std::string> addresses;
   std::vector<NodeAddress> sources;
-  std::set<std::string> api_addresses;  ///< where the kubelet finds the API: a node's own, or a load balancer's; known for kubeadm, k3s and RKE2
+  /// Where the kubelet finds the API: a node's own, or a load balancer's; known for kubeadm, k3s and RKE2.
+  std::set<std::string> api_addresses;
   std::set<std::string> programs;    ///< of those that we use
   LinkTool link_tool = LinkTool::none;
   std::string link_trouble;          ///< why neither nft nor iptables will do
@@ -45,7 +46,8 @@ struct Neighbours {
   std::string on_disk;
 };
 /// @param host_disks  lines "device N" and "id N" of this host's file systems
-Neighbours neighbours_of(const NodeFacts& facts, const std::map<std::string, const NodeFacts*>& nodes, const std::string& host_boot_id, const std::set<std::string>& host_disks);
+Neighbours neighbours_of(const NodeFacts& facts, const std::map<std::string, const NodeFacts*>& nodes, const std::string& host_boot_id,
+                         const std::set<std::string>& host_disks);
 /// Why a node cannot do it; "" if it can. Power is not the node's own matter.
 std::string lacking(const NodeFacts& facts, const Neighbours& neighbours, NodeAbility ability);
 

@@ -54,7 +54,8 @@ TEST(NodeProcesses, AreReadWhateverTheirNamesAndArgumentsAre) {
   using namespace std::string_literals;
   const std::string stat = " 0 0 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 1 0 ";
   const auto processes = parse_processes(
-      "==> /proc/1/stat <==\n1 (init) S 0 0 0" + stat.substr(4) + "11 0\n\n==> /proc/1/cmdline <==\n/sbin/init\0\n==> /proc/x/stat <==\n\0\0"s +
+      "==> /proc/1/stat <==\n1 (init) S 0 0 0" + stat.substr(4) +
+      "11 0\n\n==> /proc/1/cmdline <==\n/sbin/init\0\n==> /proc/x/stat <==\n\0\0"s +
       "\n==> /proc/2/stat <==\n2 (kthreadd) S 0 0 0 0 -1 2129984 1 2 3 4 5 6 7 8 20 0 1 0 12 0\n\n==> /proc/2/cmdline <==\n" +
       "\n==> /proc/7/stat <==\n7 (a) T (b) Z 1 0 0 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 1 0 13 0\n\n==> /proc/7/cmdline <==\n" +
       "\n==> /proc/7/cgroup <==\n0::/kubepods/pod1/" + std::string(64, 'a') + "\n");
@@ -71,7 +72,8 @@ TEST(NodeAccess, TellsOneReasonAndWhetherTheCommandMayHaveRun) {
   access.host = "10.0.0.5";
   access.port = 2222;
   access.known_hosts_file = "/home/me/my hosts";
-  const auto changed = ssh_failure(access, "@@@@\n@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @\n...\nHost key verification failed.\n");
+  const auto changed =
+      ssh_failure(access, "@@@@\n@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @\n...\nHost key verification failed.\n");
   EXPECT_EQ(changed.first, ErrorCode::unauthorized);
   EXPECT_NE(changed.second.find("ssh-keygen -f '/home/me/my hosts' -R '[10.0.0.5]:2222'"), std::string::npos) << changed.second;
   EXPECT_EQ(ssh_failure(access, "ssh: connect to host 10.0.0.5 port 2222: No route to host\r\n").first, ErrorCode::refused);

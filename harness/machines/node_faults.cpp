@@ -107,7 +107,8 @@ NodeFault clock_fault(const NodeClock& clock, Duration offset) {
 read -r booted </proc/sys/kernel/random/boot_id
 )SH";
   const auto hundredths = std::chrono::duration_cast<std::chrono::duration<std::int64_t, std::centi>>(offset).count();
-  fault.undo = set + "[ \"$booted\" = \"$boot\" ] || exit 0  # a machine that was started since has its own time\nset_clock " + std::to_string(clock.ahead_centiseconds);
+  fault.undo = set + "[ \"$booted\" = \"$boot\" ] || exit 0  # a machine that was started since has its own time\nset_clock " +
+               std::to_string(clock.ahead_centiseconds);
   fault.action = set;
   for (const std::string& unit : clock.keepers) {
     fault.undo += "\nsystemctl start " + shell_quoted(unit);
@@ -124,7 +125,8 @@ NodeFault unit_fault(const std::string& unit) {
   fault.name = unit_fault_name(unit);
   fault.title = "the unit " + unit + " stopped";
   fault.undo = "systemctl start -- " + shell_quoted(unit);
-  fault.action = "systemctl is-active --quiet -- " + shell_quoted(unit) + " || { echo 'it does not run' >&2; exit 1; }\nsystemctl stop -- " + shell_quoted(unit);
+  fault.action = "systemctl is-active --quiet -- " + shell_quoted(unit) +
+                 " || { echo 'it does not run' >&2; exit 1; }\nsystemctl stop -- " + shell_quoted(unit);
   return fault;
 }
 
@@ -150,8 +152,8 @@ NodeFault stopped_process_fault(std::int64_t pid, std::uint64_t start_time) {
 
 namespace {
 
-/// Both kinds of change to a file: `had` is what was there, or `none` says that nothing was; `ours.N` is what we wrote, `removed` says that we removed
-/// it, `made` names the directories that were not there.
+/// Both kinds of change to a file: `had` is what was there, or `none` says that nothing was; `ours.N` is what we wrote, `removed` says that
+/// we removed it, `made` names the directories that were not there.
 NodeFault file_fault(const GuardedDirectories& directories, const std::string& path, const std::string& change) {
   NodeFault fault;
   fault.name = "5-file-" + token(path);

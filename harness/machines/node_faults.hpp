@@ -7,7 +7,8 @@
 
 namespace skidpad::machines {
 
-/// Stops every process but those that keep the node within reach: its first one, sshd and who came by it, the system's own services, our guardian.
+/// Stops every process but those that keep the node within reach: its first one, sshd and who came by it, the system's own services, our
+/// guardian.
 NodeFault pause_fault(const GuardedDirectories& directories);
 inline constexpr const char* pause_name = "1-pause";
 

@@ -22,7 +22,9 @@ std::string said(const CommandOutput& output) {
   return text.empty() ? "exit code " + std::to_string(output.exit_code) : text;
 }
 
-std::string whole_seconds(Duration duration) { return std::to_string(std::max<std::int64_t>(1, std::chrono::ceil<std::chrono::seconds>(duration).count())); }
+std::string whole_seconds(Duration duration) {
+  return std::to_string(std::max<std::int64_t>(1, std::chrono::ceil<std::chrono::seconds>(duration).count()));
+}
 
 }  // namespace
 
@@ -40,7 +42,8 @@ std::vector<std::string> guardian_command(const GuardedDirectories& directories,
   return command;
 }
 
-NodeGuardian::NodeGuardian(runtime::Runtime& runtime, NodeAccess& access, const NodeBackendOptions& options, GuardedDirectories directories, std::string journal)
+NodeGuardian::NodeGuardian(runtime::Runtime& runtime, NodeAccess& access, const NodeBackendOptions& options, GuardedDirectories directories,
+                           std::string journal)
     : runtime_(runtime), access_(access), options_(options), directories_(std::move(directories)), journal_(std::move(journal)) {}
 
 NodeGuardian::~NodeGuardian() = default;
@@ -59,12 +62,17 @@ Task<Result<void>> NodeGuardian::arm() {
   if (!deadline_) deadline_ = runtime_.now() + options_.guardian_deadline;
   const Duration left = *deadline_ - runtime_.now();
   if (left <= Duration{}) {
-    Error late(ErrorCode::conflict, "node " + access_.node() + ": the run's time for faults is up (" + runtime::format_go_duration(options_.guardian_deadline) + ")");
+    Error late(ErrorCode::conflict, "node " + access_.node() + ": the run's time for faults is up (" +
+                                        runtime::format_go_duration(options_.guardian_deadline) + ")");
     co_return late;
   }
-  auto armed = co_await access_.run(guardian_command(directories_, words("arm", whole_seconds(options_.contact_lost_after), whole_seconds(left), guardian_script)), "", answer_time);
+  auto armed = co_await access_.run(
+      guardian_command(directories_, words("arm", whole_seconds(options_.contact_lost_after), whole_seconds(left), guardian_script)), "",
+      answer_time);
   if (!armed) co_return armed.error();
-  if (armed.value().exit_code != 0) co_return Error(ErrorCode::io, "node " + access_.node() + ": no guardian can be started: " + said(armed.value()));
+  if (armed.value().exit_code != 0) {
+    co_return Error(ErrorCode::io, "node " + access_.node() + ": no guardian can be started: " + said(armed.value()));
+  }
   armed_ = true;
   if (!heart_) {
     heart_ = std::make_unique<runtime::TaskGroup>(runtime_.stop());
@@ -114,7 +122,8 @@ Task<Result<std::string>> NodeGuardian::apply(NodeFault fault, Duration timeout)
   (void)runtime_.disk().remove(journal_path(fault.name));
   if (applied.value().exit_code == run_is_over) {
     armed_ = false;
-    co_return Error(ErrorCode::conflict, "node " + access_.node() + ": its guardian has reverted all faults, because contact was lost or the time was up");
+    co_return Error(ErrorCode::conflict,
+                    "node " + access_.node() + ": its guardian has reverted all faults, because contact was lost or the time was up");
   }
   co_return Error(ErrorCode::io, "node " + access_.node() + ": " + fault.title + ": " + said(applied.value()));
 }
@@ -133,7 +142,10 @@ Task<Result<std::string>> NodeGuardian::undo(std::string name, Duration timeout)
   }
   held_.erase(name);
   (void)runtime_.disk().remove(journal_path(name));
-  if (code != 0) co_return Error(ErrorCode::conflict, "node " + access_.node() + ": " + name + " had ended before: by its guardian, which lost contact or whose time was up, or by a reboot");
+  if (code != 0) {
+    co_return Error(ErrorCode::conflict, "node " + access_.node() + ": " + name +
+                                             " had ended before: by its guardian, which lost contact or whose time was up, or by a reboot");
+  }
   co_return std::move(undone.value().output);
 }
 
@@ -146,7 +158,8 @@ Task<Result<void>> NodeGuardian::take_back() {
     if (done && done.value().exit_code == 0) break;
     if (done) co_return Error(ErrorCode::io, "node " + access_.node() + ": not everything could be reverted: " + said(done.value()));
     if (runtime_.now() >= due) {
-      co_return wrap(done.error(), "reverting the faults; its guardian does so by itself within " + runtime::format_go_duration(options_.contact_lost_after));
+      co_return wrap(done.error(), "reverting the faults; its guardian does so by itself within " +
+                                       runtime::format_go_duration(options_.contact_lost_after));
     }
     co_await runtime_.sleep_for(std::chrono::seconds(1));
   }

@@ -1,7 +1,8 @@
 /// @file node_guardian.hpp
 /// Changes to one machine that are taken back whatever happens to this program, the connection or the machine.
-/// Promise: an undo is on disk here and there before its fault begins; each is harmless when it is repeated, late, or without its fault. The
-/// guardian, a shell script of ours on the machine, runs them all when no sign of life has come for contact_lost_after, or after guardian_deadline.
+/// Promise: an undo is on disk here and there before its fault begins; each is harmless when it is repeated, late, or without its fault.
+/// The guardian, a shell script of ours on the machine, runs them all when no sign of life has come for contact_lost_after, or after
+/// guardian_deadline.
 #pragma once
 
 #include "harness/machines/node_access.hpp"
@@ -35,7 +36,8 @@ struct NodeFault {
 class NodeGuardian {
  public:
   /// @param journal  the directory here for the undos' copies; @param access must outlive it
-  NodeGuardian(runtime::Runtime& runtime, NodeAccess& access, const NodeBackendOptions& options, GuardedDirectories directories, std::string journal);
+  NodeGuardian(runtime::Runtime& runtime, NodeAccess& access, const NodeBackendOptions& options, GuardedDirectories directories,
+               std::string journal);
   /// Without take_back() the guardian soon acts by itself.
   ~NodeGuardian();
   NodeGuardian(const NodeGuardian&) = delete;
@@ -51,7 +53,8 @@ class NodeGuardian {
   const std::string& kept_directory() const { return directories_.kept; }
   /// Whether some fault would outlive a reboot.
   bool holds_kept() const;
-  /// Undoes everything and ends the guardian. Where the machine cannot be reached it waits until the guardian must have done it, and looks again.
+  /// Undoes everything and ends the guardian. Where the machine cannot be reached it waits until the guardian must have done it, and looks
+  /// again.
   Task<Result<void>> take_back();
 
   /// The machine goes off, and with it all that does not outlive a reboot.
@@ -70,7 +73,7 @@ class NodeGuardian {
   GuardedDirectories directories_;
   std::string journal_;
   std::map<std::string, bool> held_;  ///< by name: whether it is kept
-  runtime::Mutex arming_;             ///< faults that come at once must start one guardian
+  runtime::Mutex arming_;  ///< faults that come at once must start one guardian
   bool armed_ = false;
   std::optional<runtime::Instant> deadline_;
   std::unique_ptr<runtime::TaskGroup> heart_;

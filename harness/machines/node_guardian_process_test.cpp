@@ -77,7 +77,9 @@ Task<void> rage(RealRuntime& runtime, NodeBackend& nodes, std::string run_id, bo
         const auto processes = co_await nodes.processes(node);
         if (!processes) break;
         for (const MachineProcess& process : processes.value()) {
-          if (process.argv[0] == "sleep" && process.argv.back() == "4321") (void)co_await nodes.signal_process(node, process.pid, process.start_time, broken ? 19 : 18);
+          if (process.argv[0] == "sleep" && process.argv.back() == "4321") {
+            (void)co_await nodes.signal_process(node, process.pid, process.start_time, broken ? 19 : 18);
+          }
         }
         break;
       }
@@ -130,7 +132,9 @@ class NodeGuardianTest : public ::testing::Test {
     for (int machine = 1; machine <= machine_count; ++machine) before_[machine] = machines_->traces(machine);
   }
   void expect_nothing_left(int seconds_max) {
-    for (int machine = 1; machine <= machine_count; ++machine) EXPECT_EQ(left_after(*machines_, machine, before_[machine], seconds_max), "") << "node-" << machine;
+    for (int machine = 1; machine <= machine_count; ++machine) {
+      EXPECT_EQ(left_after(*machines_, machine, before_[machine], seconds_max), "") << "node-" << machine;
+    }
   }
   std::unique_ptr<TestMachines> machines_;
   std::map<int, std::string> before_;
@@ -147,7 +151,9 @@ TEST_F(NodeGuardianTest, TakesEverythingBackWhenTheHarnessIsKilled) {
       for (int run = 0; run < at_once; ++run) machines_->on(machine, "echo x >/var/lib/etcd/of-run-" + std::to_string(run));
     }
     note_traces();
-    for (int run = 0; run < at_once; ++run) children.push_back(start_raging(*machines_, "run-" + std::to_string(run), static_cast<std::uint64_t>(round * at_once + run), false));
+    for (int run = 0; run < at_once; ++run) {
+      children.push_back(start_raging(*machines_, "run-" + std::to_string(run), static_cast<std::uint64_t>(round * at_once + run), false));
+    }
     runtime::Random random(static_cast<std::uint64_t>(round));
     for (const pid_t child : children) {
       ::usleep(static_cast<useconds_t>(random.below(1'000'000)));
@@ -169,7 +175,10 @@ TEST_F(NodeGuardianTest, SwitchesOnAndCleansANodeThatWasOffWhenTheHarnessWasKill
     RealRuntime own(quiet(2));
     const auto nodes = make_node_backend(own, inventory_of(*machines_), options_of(*machines_, "run-off"));
     const MachineFile file{"/var/lib/etcd/manifest", "x", 0600};
-    if (!own.run_until_complete(nodes->prepare()) || !own.run_until_complete(nodes->write_file("node-1", file)) || !own.run_until_complete(nodes->power_off("node-1"))) ::_exit(1);
+    if (!own.run_until_complete(nodes->prepare()) || !own.run_until_complete(nodes->write_file("node-1", file)) ||
+        !own.run_until_complete(nodes->power_off("node-1"))) {
+      ::_exit(1);
+    }
     ::kill(::getpid(), SIGKILL);
   }
   int status = 0;

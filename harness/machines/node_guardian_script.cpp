@@ -3,7 +3,8 @@
 namespace skidpad::machines {
 
 // For any POSIX shell with the usual tools, busybox included. Times are of /proc/uptime: a fault may set the wall clock.
-const char* const guardian_script = R"SH(# skidpad's guardian. It keeps the undo of every fault that a run made on this machine, and takes all of them back when it hears
+const char* const guardian_script =
+    R"SH(# skidpad's guardian. It keeps the undo of every fault that a run made on this machine, and takes all of them back when it hears
 # nothing from the run any more, or when the run's time is up.   sh guardian RUN_DIRECTORY KEPT_DIRECTORY VERB [ARGUMENT...]
 # What ends with a reboot has its undo in RUN_DIRECTORY, the rest in KEPT_DIRECTORY.
 run=$1 kept=$2 verb=$3

@@ -9,7 +9,8 @@ namespace skidpad::machines {
 namespace {
 
 // "KIND TEXT" lines. What a cluster itself changes while it runs is left out: pods' mounts, scopes, devices and rules.
-constexpr const char* inspect_script = R"SH({ nft list tables 2>/dev/null; for table in raw mangle; do { iptables -w 10 -t "$table" -S; ip6tables -w 10 -t "$table" -S; } 2>/dev/null | grep -i skidpad; done; } |
+constexpr const char* inspect_script =
+    R"SH({ nft list tables 2>/dev/null; for table in raw mangle; do { iptables -w 10 -t "$table" -S; ip6tables -w 10 -t "$table" -S; } 2>/dev/null | grep -i skidpad; done; } |
   grep -v -e '^table ip6\{0,1\} \(raw\|mangle\|nat\|filter\|security\)$' | sed 's/^/rules /'
 tc qdisc show 2>/dev/null | grep -v -e ' dev \(veth\|cali\|lxc\|cni\|tap\)' -e ' 0: ' | sed 's/^/qdiscs /'
 while read -r device path type rest; do
@@ -73,8 +74,11 @@ Task<Result<std::vector<std::string>>> address_holders(runtime::Runtime& runtime
   const auto* container = std::get_if<ContainerAccess>(&node.access);
   if (container == nullptr) co_return holders;
   const std::unique_ptr<NodeAccess> host = make_host_access(runtime, node.name);
-  CO_TRY(const CommandOutput listed, co_await host->run(container_command(ContainerStep::list_holders, *container, node.address), "", std::chrono::seconds(30)));
-  if (listed.exit_code != 0) co_return runtime::Error(runtime::ErrorCode::io, "node " + node.name + ": listing containers: " + listed.error);
+  CO_TRY(const CommandOutput listed,
+         co_await host->run(container_command(ContainerStep::list_holders, *container, node.address), "", std::chrono::seconds(30)));
+  if (listed.exit_code != 0) {
+    co_return runtime::Error(runtime::ErrorCode::io, "node " + node.name + ": listing containers: " + listed.error);
+  }
   std::istringstream ids(listed.output);
   for (std::string id; ids >> id;) holders.push_back(id + ", which holds an address");
   co_return holders;
@@ -86,7 +90,8 @@ Task<Result<NodeSnapshot>> inspect_node(runtime::Runtime& runtime, InventoryNode
   const std::string directory = options.state_directory + "/nodes";
   CO_TRY(runtime.disk().make_directories(directory, 0700));
   const std::unique_ptr<NodeAccess> access = make_node_access(runtime, node, directory);
-  auto printed = co_await access->run(words("/bin/sh", "-c", options.distribution.with_variables(inspect_script)), "", std::chrono::seconds(30));
+  auto printed =
+      co_await access->run(words("/bin/sh", "-c", options.distribution.with_variables(inspect_script)), "", std::chrono::seconds(30));
   co_await access->disconnect();
   if (!printed) co_return printed.error();
   NodeSnapshot snapshot;
@@ -104,7 +109,9 @@ Task<Result<NodeSnapshot>> inspect_node(runtime::Runtime& runtime, InventoryNode
     constexpr std::int64_t noticeable = 5;
     if (std::abs(ahead) > noticeable) snapshot["clock"].push_back(ahead > 0 ? "ahead of this host's" : "behind this host's");
   }
-  if (!whole) co_return runtime::Error(runtime::ErrorCode::corrupt, "node " + node.name + ": it could not be inspected: " + printed.value().error);
+  if (!whole) {
+    co_return runtime::Error(runtime::ErrorCode::corrupt, "node " + node.name + ": it could not be inspected: " + printed.value().error);
+  }
   CO_TRY(snapshot["containers"], co_await address_holders(runtime, node));
   for (auto& [kind, texts] : snapshot) std::sort(texts.begin(), texts.end());
   co_return snapshot;

@@ -48,7 +48,8 @@ std::optional<Connection> way_in(const std::string& ssh_connection) {
 }
 
 std::string nft_rules(const std::string& table, const std::vector<IncomingLink>& links, const std::string& ssh_connection) {
-  std::string text = "table inet " + table + " {}\ndelete table inet " + table + "\ntable inet " + table + " {\n  chain incoming {\n    type filter hook prerouting priority -300; policy accept;\n";
+  std::string text = "table inet " + table + " {}\ndelete table inet " + table + "\ntable inet " + table +
+                     " {\n  chain incoming {\n    type filter hook prerouting priority -300; policy accept;\n";
   // Without neighbour discovery, a link that is cut one way would fail both ways.
   text += "    iif lo accept\n    icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept\n";
   if (const auto way = way_in(ssh_connection)) text += nft_source(way->client) + "tcp dport " + way->port + " accept\n";
@@ -64,11 +65,17 @@ std::string nft_rules(const std::string& table, const std::vector<IncomingLink>&
   return text + "    udp dport " + probe_port + " counter comment \"" + leak_comment + "\"\n  }\n}\n";
 }
 
-std::string iptables_rules(const std::string& program, const std::string& chain, const std::vector<IncomingLink>& links, const std::string& ssh_connection) {
+std::string iptables_rules(const std::string& program, const std::string& chain, const std::vector<IncomingLink>& links,
+                           const std::string& ssh_connection) {
   const bool six = program == "ip6tables";
   std::string text = "*mangle\n:" + chain + " - [0:0]\n-A " + chain + " -i lo -j RETURN\n";
-  if (six) text += "-A " + chain + " -p icmpv6 --icmpv6-type neighbour-solicitation -j RETURN\n-A " + chain + " -p icmpv6 --icmpv6-type neighbour-advertisement -j RETURN\n";
-  if (const auto way = way_in(ssh_connection); way && is_ipv6(way->client) == six) text += "-A " + chain + " -s " + way->client + " -p tcp --dport " + way->port + " -j RETURN\n";
+  if (six) {
+    text += "-A " + chain + " -p icmpv6 --icmpv6-type neighbour-solicitation -j RETURN\n-A " + chain +
+            " -p icmpv6 --icmpv6-type neighbour-advertisement -j RETURN\n";
+  }
+  if (const auto way = way_in(ssh_connection); way && is_ipv6(way->client) == six) {
+    text += "-A " + chain + " -s " + way->client + " -p tcp --dport " + way->port + " -j RETURN\n";
+  }
   for (const IncomingLink& link : links) {
     for (const std::string& address : link.addresses) {
       if (is_ipv6(address) != six) continue;
@@ -95,7 +102,8 @@ std::string nft_outgoing_rules(const std::string& table, const BalancerLink& lin
 }
 
 /// "" if the link has no address of that program's family.
-std::string iptables_outgoing_rules(const std::string& program, const std::string& chain, const BalancerLink& link, const std::string& ssh_connection) {
+std::string iptables_outgoing_rules(const std::string& program, const std::string& chain, const BalancerLink& link,
+                                    const std::string& ssh_connection) {
   const auto way = way_in(ssh_connection);
   std::string text;
   for (const std::string& address : link.addresses) {
@@ -111,12 +119,19 @@ std::string iptables_outgoing_rules(const std::string& program, const std::strin
 }  // namespace
 
 std::string nft_drops(const std::string& match, const std::string& label, const LinkRule& rule) {
-  const auto dropping = [&](const std::string& condition, const std::string& kind) { return match + condition + "counter drop comment \"" + kind + " " + label + "\"\n"; };
+  const auto dropping = [&](const std::string& condition, const std::string& kind) {
+    return match + condition + "counter drop comment \"" + kind + " " + label + "\"\n";
+  };
   std::string text = match + "counter comment \"all " + label + "\"\n";
   if (rule.cut) return text + dropping("", "cut");
-  if (rule.loss.numerator > 0) text += dropping("numgen random mod " + std::to_string(rule.loss.denominator) + " < " + std::to_string(rule.loss.numerator) + " ", "lost");
+  if (rule.loss.numerator > 0) {
+    text +=
+        dropping("numgen random mod " + std::to_string(rule.loss.denominator) + " < " + std::to_string(rule.loss.numerator) + " ", "lost");
+  }
   if (const std::uint64_t rate = rule.bytes_per_second_max; rate > 0) {
-    text += dropping("limit rate over " + std::to_string(rate) + " bytes/second burst " + std::to_string(std::max(rate / 10, burst_bytes_min)) + " bytes ", "over");
+    text += dropping("limit rate over " + std::to_string(rate) + " bytes/second burst " +
+                         std::to_string(std::max(rate / 10, burst_bytes_min)) + " bytes ",
+                     "over");
   }
   return text;
 }
@@ -130,9 +145,11 @@ std::string iptables_drops(const std::string& match, const std::string& label, c
     text += counting("lost") + " -m statistic --mode random --probability " + std::to_string(share) + " -j DROP\n";
   }
   if (rule.bytes_per_second_max > 0) {
-    const std::string kilobytes = std::to_string(std::max<std::uint64_t>(rule.bytes_per_second_max / 1024, 1)) + "kb";  // iptables takes no smaller burst than a second's
+    // Iptables takes no smaller burst than a second's.
+    const std::string kilobytes = std::to_string(std::max<std::uint64_t>(rule.bytes_per_second_max / 1024, 1)) + "kb";
     const std::string name = runtime::to_hex(runtime::sha256(match)).substr(0, 12);
-    text += counting("over") + " -m hashlimit --hashlimit-name " + name + " --hashlimit-above " + kilobytes + "/s --hashlimit-burst " + kilobytes + " -j DROP\n";
+    text += counting("over") + " -m hashlimit --hashlimit-name " + name + " --hashlimit-above " + kilobytes + "/s --hashlimit-burst " +
+            kilobytes + " -j DROP\n";
   }
   return text;
 }
@@ -140,14 +157,16 @@ std::string iptables_drops(const std::string& match, const std::string& label, c
 std::string set_chain_script(const std::string& program, const std::string& hook, const std::string& chain, const std::string& rules) {
   const std::string tables = program + " -w 10 -t mangle ";
   if (rules.empty()) {
-    return "if " + tables + "-S " + chain + " >/dev/null 2>&1; then\n  while " + tables + "-D " + hook + " -j " + chain + " 2>/dev/null; do :; done\n  " +
-           tables + "-F " + chain + " && " + tables + "-X " + chain + " || exit 1\nfi\n";
+    return "if " + tables + "-S " + chain + " >/dev/null 2>&1; then\n  while " + tables + "-D " + hook + " -j " + chain +
+           " 2>/dev/null; do :; done\n  " + tables + "-F " + chain + " && " + tables + "-X " + chain + " || exit 1\nfi\n";
   }
-  return program + "-restore -w 10 --noflush <<'RULES' || exit 1\n" + rules + "RULES\n" +
-         tables + "-C " + hook + " -j " + chain + " 2>/dev/null || " + tables + "-I " + hook + " 1 -j " + chain + " || exit 1\n";
+  return program + "-restore -w 10 --noflush <<'RULES' || exit 1\n" + rules + "RULES\n" + tables + "-C " + hook + " -j " + chain +
+         " 2>/dev/null || " + tables + "-I " + hook + " 1 -j " + chain + " || exit 1\n";
 }
 
-std::string remove_nft_table_script(const std::string& table) { return "printf 'add table inet " + table + "\\ndelete table inet " + table + "\\n' | nft -f -"; }
+std::string remove_nft_table_script(const std::string& table) {
+  return "printf 'add table inet " + table + "\\ndelete table inet " + table + "\\n' | nft -f -";
+}
 
 std::string list_links_script(LinkTool tool, const std::string& run_id) {
   if (tool == LinkTool::nft) return "nft list table inet " + table_of(run_id) + " 2>/dev/null";
@@ -173,13 +192,16 @@ NodeFault links_fault(LinkTool tool, const std::string& run_id, const std::vecto
     return fault;
   }
   const std::string chain = chain_of(run_id), outgoing_chain = outgoing_chain_of(run_id);
-  const bool has_ipv6 = std::any_of(links.begin(), links.end(), [](const IncomingLink& link) { return std::any_of(link.addresses.begin(), link.addresses.end(), is_ipv6); });
+  const bool has_ipv6 = std::any_of(links.begin(), links.end(), [](const IncomingLink& link) {
+    return std::any_of(link.addresses.begin(), link.addresses.end(), is_ipv6);
+  });
   fault.undo = fault.action = list + "\n";
   for (const std::string program : {"iptables", "ip6tables"}) {
     const bool is_needed = program == "iptables" || has_ipv6;
     fault.undo += set_chain_script(program, "PREROUTING", chain, "") + set_chain_script(program, "POSTROUTING", outgoing_chain, "");
     fault.action += set_chain_script(program, "PREROUTING", chain, is_needed ? iptables_rules(program, chain, links, ssh_connection) : "");
-    fault.action += set_chain_script(program, "POSTROUTING", outgoing_chain, iptables_outgoing_rules(program, outgoing_chain, outgoing, ssh_connection));
+    fault.action += set_chain_script(program, "POSTROUTING", outgoing_chain,
+                                     iptables_outgoing_rules(program, outgoing_chain, outgoing, ssh_connection));
   }
   return fault;
 }
@@ -245,7 +267,10 @@ bool has_leaked(std::string_view printed) {
 
 std::string list_routes_script(const std::vector<std::string>& addresses) {
   std::string script;
-  for (const std::string& address : addresses) script += "echo via " + shell_quoted(address) + (is_ipv6(address) ? "\nip -6" : "\nip -4") + " route show table all via " + shell_quoted(address) + " 2>/dev/null\n";
+  for (const std::string& address : addresses) {
+    script += "echo via " + shell_quoted(address) + (is_ipv6(address) ? "\nip -6" : "\nip -4") + " route show table all via " +
+              shell_quoted(address) + " 2>/dev/null\n";
+  }
   return script + "exit 0";
 }
 
@@ -263,7 +288,8 @@ std::map<std::string, std::vector<std::string>> parse_routes(std::string_view pr
       continue;
     }
     const std::size_t slash = first.find('/');
-    const bool network = (is_ipv6(first) || runtime::is_ipv4(first.substr(0, slash))) && (slash == std::string::npos || first.size() > slash + 2 || first[slash + 1] >= '8');
+    const bool network = (is_ipv6(first) || runtime::is_ipv4(first.substr(0, slash))) &&
+                         (slash == std::string::npos || first.size() > slash + 2 || first[slash + 1] >= '8');
     if (current != nullptr && network && std::find(current->begin(), current->end(), first) == current->end()) current->push_back(first);
   }
   return routes;

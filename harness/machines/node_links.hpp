@@ -1,7 +1,7 @@
 /// @file node_links.hpp
-/// Links between nodes, cut or made lossy where they end: the receiving node drops what comes from the sender's addresses, those of its pods
-/// included. As scripts and what their output says; nothing here runs anything.
-/// Promise: the way by which we reach the node stays open; the rules are in a table (iptables: a chain) of the run's own, and go with it.
+/// Links between nodes, cut or made lossy where they end: the receiving node drops what comes from the sender's addresses, those of its
+/// pods included. As scripts and what their output says; nothing here runs anything. Promise: the way by which we reach the node stays
+/// open; the rules are in a table (iptables: a chain) of the run's own, and go with it.
 #pragma once
 
 #include "harness/machines/node_guardian.hpp"
@@ -50,7 +50,8 @@ std::string list_links_script(LinkTool tool, const std::string& run_id);
 /// What rules counted, by sender, from the output of list_links_script(), of a fault that replaced rules, or of its undo.
 std::map<std::string, LinkCounters> parse_link_counters(std::string_view printed);
 
-/// For the sender of a cut link: sends a datagram to the receiver's main address, and to those others that it has a route to. Needs bash or nc.
+/// For the sender of a cut link: sends a datagram to the receiver's main address, and to those others that it has a route to. Needs bash or
+/// nc.
 std::string probe_links_script(const std::string& main_address, const std::vector<std::string>& addresses);
 /// Whether such a datagram got past the rules, from the output of list_links_script().
 bool has_leaked(std::string_view printed);

@@ -86,7 +86,8 @@ TEST(NodeLinks, ReadTheCountersOfBothTools) {
 }
 
 TEST(NodeLinks, MeanThePodsBehindANodeButNeverTheWholeWorld) {
-  const auto routes = parse_routes("via 10.0.0.5\ndefault dev eth0 proto static\n10.244.1.0/24 dev eth0\n0.0.0.0/1 dev eth0\nvia 10.0.0.6\n");
+  const auto routes =
+      parse_routes("via 10.0.0.5\ndefault dev eth0 proto static\n10.244.1.0/24 dev eth0\n0.0.0.0/1 dev eth0\nvia 10.0.0.6\n");
   EXPECT_EQ(routes.at("10.0.0.5"), (std::vector<std::string>{"10.0.0.5", "10.244.1.0/24"}));
   EXPECT_EQ(routes.at("10.0.0.6"), std::vector<std::string>{"10.0.0.6"});
 }

@@ -85,20 +85,25 @@ TestMachines::TestMachines(int count) {
     if (child == 0) {
       ::prctl(PR_SET_PDEATHSIG, SIGKILL);
       if (::getppid() != parent) ::_exit(1);
-      ::execl("/usr/bin/setpriv", "setpriv", "--bounding-set", "-sys_time", "--inh-caps", "-sys_time", "unshare", "--net", "--mount", "--pid", "--uts", "--fork", "--kill-child", "/bin/sh", "-c", machine_script, "machine", name.c_str(), address_of(machine).c_str(),
-              directory_.c_str(), nullptr);
+      ::execl("/usr/bin/setpriv", "setpriv", "--bounding-set", "-sys_time", "--inh-caps", "-sys_time", "unshare", "--net", "--mount",
+              "--pid", "--uts", "--fork", "--kill-child", "/bin/sh", "-c", machine_script, "machine", name.c_str(),
+              address_of(machine).c_str(), directory_.c_str(), nullptr);
       ::_exit(127);
     }
     supervisors_.push_back(child);
     const std::string number = std::to_string(child);
     // Its first process exists once it has its namespaces.
     const std::string children = "/proc/" + number + "/task/" + number + "/children";
-    machines_.push_back(std::stoi(shell("while first=$(cut -d' ' -f1 " + children + ") && [ -z \"$first\" ]; do sleep 0.01; done; echo \"${first:-0}\"")));
+    machines_.push_back(
+        std::stoi(shell("while first=$(cut -d' ' -f1 " + children + ") && [ -z \"$first\" ]; do sleep 0.01; done; echo \"${first:-0}\"")));
     const std::string cable = "cable-" + std::to_string(machine);
-    shell("ip link add " + cable + " type veth peer name eth0 netns " + std::to_string(machines_.back()) + " && ip link set " + cable + " master switch up");
+    shell("ip link add " + cable + " type veth peer name eth0 netns " + std::to_string(machines_.back()) + " && ip link set " + cable +
+          " master switch up");
     known << address_of(machine) << " " << shell(in + "cut -d' ' -f1,2 host_key.pub") << "\n";
   }
-  for (int machine = 1; machine <= count; ++machine) EXPECT_EQ(on(machine, "while [ ! -e /run/up ]; do sleep 0.02; done; hostname"), "node-" + std::to_string(machine));
+  for (int machine = 1; machine <= count; ++machine) {
+    EXPECT_EQ(on(machine, "while [ ! -e /run/up ]; do sleep 0.02; done; hostname"), "node-" + std::to_string(machine));
+  }
 }
 
 TestMachines::~TestMachines() {
@@ -128,7 +133,15 @@ std::vector<InventoryNode> TestMachines::inventory() const {
 }
 
 std::vector<std::string> TestMachines::entering(int machine) const {
-  return {"setpriv", "--bounding-set", "-sys_time", "--inh-caps", "-sys_time", "nsenter", "--all", "-t", std::to_string(machines_.at(static_cast<std::size_t>(machine - 1)))};
+  return {"setpriv",
+          "--bounding-set",
+          "-sys_time",
+          "--inh-caps",
+          "-sys_time",
+          "nsenter",
+          "--all",
+          "-t",
+          std::to_string(machines_.at(static_cast<std::size_t>(machine - 1)))};
 }
 
 std::string TestMachines::on(int machine, const std::string& command) const {
@@ -137,7 +150,8 @@ std::string TestMachines::on(int machine, const std::string& command) const {
 
 std::string TestMachines::traces(int machine) const {
   return on(machine,
-            "nft list ruleset; find /run /var/lib /usr/local -printf '%p %s %m %U\\n' | sort; df --output=used /var/lib | tail -n 1; pidof sshd >/dev/null || echo no sshd; "
+            "nft list ruleset; find /run /var/lib /usr/local -printf '%p %s %m %U\\n' | sort; df --output=used /var/lib | tail -n 1; pidof "
+            "sshd >/dev/null || echo no sshd; "
             "grep -l '[)] T ' /proc/[0-9]*/stat 2>/dev/null; grep -la '[/]guardian' /proc/[0-9]*/cmdline 2>/dev/null");
 }
 
@@ -153,6 +167,8 @@ std::vector<std::string> TestMachines::power_on(int machine) const {
   return command;
 }
 
-void TestMachines::plug(int machine, bool plugged) const { shell("ip link set cable-" + std::to_string(machine) + (plugged ? " up" : " down")); }
+void TestMachines::plug(int machine, bool plugged) const {
+  shell("ip link set cable-" + std::to_string(machine) + (plugged ? " up" : " down"));
+}
 
 }  // namespace skidpad::machines::testing

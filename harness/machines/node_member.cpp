@@ -52,8 +52,8 @@ etcd_reset() { start_with --force-new-cluster=true "--initial-cluster=$(etcd_mem
 etcd_join() { start_with "--initial-cluster=$1" --initial-cluster-state=existing; }
 )SH";
 
-// Both have the same server, by another name and port. The flags of its unit count more than any file. Who once joined a server names it there or in a file:
-// it would refuse a reset, and join nobody else. Therefore ours come last.
+// Both have the same server, by another name and port. The flags of its unit count more than any file. Who once joined a server names it
+// there or in a file: it would refuse a reset, and join nobody else. Therefore ours come last.
 const std::string rancher_functions = awaiting_functions + R"SH(etcd_data=/var/lib/rancher/$product/server/db/etcd
 dropped=/run/systemd/system/$unit.service.d/99-skidpad.conf
 own_command() {
@@ -96,7 +96,8 @@ constexpr const char* renew_api_servers = R"SH(renew_api_servers() {
 )SH";
 
 std::string beginning(const std::string& functions, const std::string& run_id) {
-  return functions + "\n" + renew_api_servers + "aside=$etcd_data.skidpad-" + run_id + " went_on=" + shell_quoted(guarded_directories(run_id).kept + "/cluster-went-on") + "\n";
+  return functions + "\n" + renew_api_servers + "aside=$etcd_data.skidpad-" + run_id +
+         " went_on=" + shell_quoted(guarded_directories(run_id).kept + "/cluster-went-on") + "\n";
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 /// @file node_member.hpp
 /// How the etcd of a distribution loses a member for good, and how its quorum comes back, as scripts; nothing here runs anything.
-/// Promise: a member's data is set aside and never changed; unless the cluster went on without it, the undo brings it back with the configuration it had.
+/// Promise: a member's data is set aside and never changed; unless the cluster went on without it, the undo brings it back with the
+/// configuration it had.
 ///
 /// A script for one more distribution defines, for any POSIX shell:
 ///   etcd_data=PATH        the directory that makes the member what it is

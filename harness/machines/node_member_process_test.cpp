@@ -1,4 +1,5 @@
-// A quorum that is lost for good and restored as a distribution has it: with real etcd for kubeadm, with programs that write down their calls for k3s.
+// A quorum that is lost for good and restored as a distribution has it: with real etcd for kubeadm, with programs that write down their
+// calls for k3s.
 #include <gtest/gtest.h>
 
 #include "harness/machines/node_machines_testing.hpp"
@@ -12,7 +13,8 @@ using namespace std::chrono_literals;
 using testing::TestMachines;
 
 /// Runs what the file says as long as it says so, as a kubelet does with a static pod.
-constexpr const char* small_kubelet = R"SH(mkdir /run/etc && cp -a /etc/. /run/etc && mount --bind /run/etc /etc && mkdir -p /etc/kubernetes/manifests
+constexpr const char* small_kubelet =
+    R"SH(mkdir /run/etc && cp -a /etc/. /run/etc && mount --bind /run/etc /etc && mkdir -p /etc/kubernetes/manifests
 mount -t tmpfs -o size=300m tmpfs /var/lib/etcd
 cat >/usr/local/kubelet <<'END'
 manifest=/etc/kubernetes/manifests/etcd.yaml last= pid=
@@ -57,7 +59,10 @@ class NodeMemberTest : public ::testing::Test {
     EXPECT_TRUE(changed) << word_of(step) << " on node-" << machine << ": " << changed.error().message;
     return changed ? changed.value() : "";
   }
-  std::string etcdctl(int machine, const std::string& command) { return machines_->on(machine, "ETCDCTL_API=3 etcdctl --endpoints=http://10.77.0.1" + std::to_string(machine) + ":2379 --command-timeout=2s " + command); }
+  std::string etcdctl(int machine, const std::string& command) {
+    return machines_->on(
+        machine, "ETCDCTL_API=3 etcdctl --endpoints=http://10.77.0.1" + std::to_string(machine) + ":2379 --command-timeout=2s " + command);
+  }
   /// Signs of life go on while we wait in the loop of events.
   std::string wait_for(int machine, const std::string& command, const std::string& wanted) {
     std::string said;
@@ -79,12 +84,21 @@ class NodeMemberTest : public ::testing::Test {
 
 TEST_F(NodeMemberTest, RestoresAQuorumAsKubeadmHasItOrBringsTheOldOneBack) {
   std::string all;
-  for (int machine = 1; machine <= 3; ++machine) all += (machine > 1 ? "," : "") + std::string("node-") + std::to_string(machine) + "=http://10.77.0.1" + std::to_string(machine) + ":2380";
+  for (int machine = 1; machine <= 3; ++machine) {
+    all +=
+        (machine > 1 ? "," : "") + std::string("node-") + std::to_string(machine) + "=http://10.77.0.1" + std::to_string(machine) + ":2380";
+  }
   for (int machine = 1; machine <= 3; ++machine) {
     const std::string name = "node-" + std::to_string(machine), address = "http://10.77.0.1" + std::to_string(machine);
     machines_->on(machine, small_kubelet);
-    machines_->on(machine, "cat >/etc/kubernetes/manifests/etcd.yaml <<'END'\nspec:\n  containers:\n  - command:\n    - etcd\n    - --advertise-client-urls=" + address + ":2379\n    - --data-dir=/var/lib/etcd\n    - --initial-advertise-peer-urls=" +
-                               address + ":2380\n    - --initial-cluster=" + all + "\n    - --listen-client-urls=" + address + ":2379\n    - --listen-peer-urls=" + address + ":2380\n    - --name=" + name + "\nEND\nsed -i 's/^  - command:$/  # command/' /etc/kubernetes/manifests/etcd.yaml; setsid sh /usr/local/kubelet >/dev/null 2>&1 &");
+    machines_->on(
+        machine,
+        "cat >/etc/kubernetes/manifests/etcd.yaml <<'END'\nspec:\n  containers:\n  - command:\n    - etcd\n    - --advertise-client-urls=" +
+            address + ":2379\n    - --data-dir=/var/lib/etcd\n    - --initial-advertise-peer-urls=" + address +
+            ":2380\n    - --initial-cluster=" + all + "\n    - --listen-client-urls=" + address +
+            ":2379\n    - --listen-peer-urls=" + address + ":2380\n    - --name=" + name +
+            "\nEND\nsed -i 's/^  - command:$/  # command/' /etc/kubernetes/manifests/etcd.yaml; setsid sh /usr/local/kubelet >/dev/null "
+            "2>&1 &");
   }
   ASSERT_NE(wait_for(1, "put key before", "OK").find("OK"), std::string::npos) << machines_->on(1, "tail -n 5 /run/etcd.log");
   wait_for(3, "get key", "before");
@@ -110,7 +124,9 @@ TEST_F(NodeMemberTest, RestoresAQuorumAsKubeadmHasItOrBringsTheOldOneBack) {
   std::string cluster = "node-1=http://10.77.0.11:2380";
   for (const int machine : {2, 3}) {
     const std::string name = "node-" + std::to_string(machine);
-    EXPECT_NE(wait_for(1, "member add " + name + " --peer-urls=http://10.77.0.1" + std::to_string(machine) + ":2380", "added").find("added"), std::string::npos);
+    EXPECT_NE(
+        wait_for(1, "member add " + name + " --peer-urls=http://10.77.0.1" + std::to_string(machine) + ":2380", "added").find("added"),
+        std::string::npos);
     cluster += "," + lost[machine];
     step(machine, MemberStep::join, cluster);
     EXPECT_NE(wait_for(machine, "get key", "after").find("after"), std::string::npos) << machines_->on(machine, "tail -n 5 /run/etcd.log");
@@ -121,7 +137,10 @@ TEST_F(NodeMemberTest, RestoresAQuorumAsKubeadmHasItOrBringsTheOldOneBack) {
   taken = done(backend_->take_back());
   EXPECT_TRUE(taken) << taken.error().message;
   EXPECT_EQ(machines_->on(2, "cat /etc/kubernetes/manifests/etcd.yaml"), manifest);
-  for (int machine = 1; machine <= 3; ++machine) EXPECT_EQ(machines_->on(machine, "ls -d /var/lib/etcd/*skidpad* /etc/kubernetes/skidpad* /run/skidpad /var/lib/skidpad 2>/dev/null"), "");
+  for (int machine = 1; machine <= 3; ++machine) {
+    EXPECT_EQ(machines_->on(machine, "ls -d /var/lib/etcd/*skidpad* /etc/kubernetes/skidpad* /run/skidpad /var/lib/skidpad 2>/dev/null"),
+              "");
+  }
   EXPECT_EQ(etcdctl(3, "member list | grep -c started"), "3");
 }
 
@@ -158,7 +177,8 @@ TEST_F(NodeMemberTest, ResetsAServerOfK3sThatOnceJoinedAndTellsAnotherWhereToJoi
   EXPECT_EQ(step(2, MemberStep::lose), "");
   EXPECT_EQ(machines_->on(2, "ls /var/lib/rancher/k3s/server/db; cat /run/calls"), "etcd.skidpad-test-1\nsnapshots\nsystemctl stop k3s");
   step(1, MemberStep::reset);
-  EXPECT_EQ(machines_->on(1, "cat /run/calls"), "systemctl stop k3s\n" + unit + "[--cluster-reset][--server=]\nsystemctl start --no-block k3s");
+  EXPECT_EQ(machines_->on(1, "cat /run/calls"),
+            "systemctl stop k3s\n" + unit + "[--cluster-reset][--server=]\nsystemctl start --no-block k3s");
   machines_->on(2, ": >/run/calls");
   step(2, MemberStep::join);
   EXPECT_EQ(machines_->on(2, "cat /run/calls"), "systemctl daemon-reload\nsystemctl start --no-block k3s");

@@ -29,7 +29,8 @@ Error lacks(const std::string& node, NodeAbility ability, const std::string& rea
 }
 
 Result<void> check_can_drop(const NodeState& node, const LinkRule& rule) {
-  for (const auto& [ability, is_needed] : {std::pair(NodeAbility::cut_links, drops(rule)), std::pair(NodeAbility::limit_links, rule.bytes_per_second_max > 0)}) {
+  for (const auto& [ability, is_needed] :
+       {std::pair(NodeAbility::cut_links, drops(rule)), std::pair(NodeAbility::limit_links, rule.bytes_per_second_max > 0)}) {
     const std::string reason = lacking(node.facts, node.neighbours, ability);
     if (is_needed && !reason.empty()) return lacks(node.inventory.name, ability, reason);
   }
@@ -52,7 +53,11 @@ Task<Result<std::string>> ask(NodeState& node, std::string script) {
   auto printed = co_await node.access->run(words("/bin/sh", "-c", script), "", question_time);
   if (!printed) co_return printed.error();
   // What is asked here always answers, except for rules that are there no more.
-  if (printed.value().exit_code != 0) co_return Error(ErrorCode::conflict, "node " + node.inventory.name + ": its links' rules are gone: its guardian lost contact or its time was up, or it was started anew");
+  if (printed.value().exit_code != 0) {
+    co_return Error(ErrorCode::conflict,
+                    "node " + node.inventory.name +
+                        ": its links' rules are gone: its guardian lost contact or its time was up, or it was started anew");
+  }
   co_return std::move(printed.value().output);
 }
 
@@ -62,16 +67,22 @@ Result<void> NodeNetwork::check(const LinkChange& change) const {
   const auto& [from, to] = change.link;
   const LinkRule& rule = change.rule;
   for (const std::string& end : {from, to}) {
-    if (end == provider_port_name) return Error(ErrorCode::unsupported, "the links between nodes and the harness are what it reaches them by");
+    if (end == provider_port_name) {
+      return Error(ErrorCode::unsupported, "the links between nodes and the harness are what it reaches them by");
+    }
     const auto node = nodes_.find(end);
     if (node == nodes_.end()) return Error(ErrorCode::not_found, "node " + end + ": the inventory has none of that name");
     if (node->second->off && !rule.healthy()) return Error(ErrorCode::conflict, "node " + end + " is off");
   }
   const NodeState& sender = *nodes_.at(from);
   const NodeState& receiver = *nodes_.at(to);
-  if (rule.duplicate.numerator > 0 || rule.reorder.numerator > 0) return lacks(from, NodeAbility::shape_links, "packets that are repeated or reordered are not counted by any node");
+  if (rule.duplicate.numerator > 0 || rule.reorder.numerator > 0) {
+    return lacks(from, NodeAbility::shape_links, "packets that are repeated or reordered are not counted by any node");
+  }
   TRY(check_can_drop(receiver, rule));
-  if (const std::string reason = lacking(sender.facts, sender.neighbours, NodeAbility::shape_links); delays(rule) && !reason.empty()) return lacks(from, NodeAbility::shape_links, reason);
+  if (const std::string reason = lacking(sender.facts, sender.neighbours, NodeAbility::shape_links); delays(rule) && !reason.empty()) {
+    return lacks(from, NodeAbility::shape_links, reason);
+  }
   return success();
 }
 
@@ -198,7 +209,8 @@ std::vector<std::string> NodeNetwork::addresses_of(const NodeState& node, const 
       if (other.second->gone) return false;
       const NodeFacts& facts = other.second->facts;
       if (own.added && facts.api_addresses.contains(own.address)) return true;
-      return other.second.get() != &node && std::any_of(facts.sources.begin(), facts.sources.end(), [&](const NodeAddress& one) { return one.address == own.address; });
+      return other.second.get() != &node &&
+             std::any_of(facts.sources.begin(), facts.sources.end(), [&](const NodeAddress& one) { return one.address == own.address; });
     };
     const bool is_new = std::find(addresses.begin(), addresses.end(), own.address) == addresses.end();
     if (is_new && std::none_of(nodes_.begin(), nodes_.end(), shares)) addresses.push_back(own.address);
@@ -221,7 +233,8 @@ Task<Result<void>> NodeNetwork::check_cuts(NodeState& node, Rules rules) {
   co_await probing.join();
   CO_TRY(const std::string printed, co_await ask(node, list_links_script(node.facts.link_tool, options_.run_id)));
   if (!has_leaked(printed)) co_return success();
-  co_return lacks(node.inventory.name, NodeAbility::cut_links, "packets from " + senders + " still arrive, from an address that is translated or shared");
+  co_return lacks(node.inventory.name, NodeAbility::cut_links,
+                  "packets from " + senders + " still arrive, from an address that is translated or shared");
 }
 
 /// Of the API's load balancer, where that is no node.
@@ -279,7 +292,9 @@ Task<Result<std::vector<IncomingLink>>> NodeNetwork::incoming_links(NodeState& n
   const auto routes = parse_routes(printed_routes);
   for (IncomingLink& link : links) {
     for (const std::string& address : std::vector(link.addresses)) {
-      if (const auto behind = routes.find(address); behind != routes.end()) link.addresses.insert(link.addresses.end(), behind->second.begin() + 1, behind->second.end());
+      if (const auto behind = routes.find(address); behind != routes.end()) {
+        link.addresses.insert(link.addresses.end(), behind->second.begin() + 1, behind->second.end());
+      }
     }
   }
   co_return links;
@@ -297,7 +312,8 @@ Task<Result<void>> NodeNetwork::drop(NodeState& node, Rules rules, BalancerLink 
     CO_TRY(std::vector<IncomingLink> links, co_await incoming_links(node, rules));
     incoming_[part.node] = std::move(links);
   }
-  NodeFault fault = links_fault(node.facts.link_tool, options_.run_id, incoming_.extract(part.node).mapped(), node.facts.ssh_connection, outgoing);
+  NodeFault fault =
+      links_fault(node.facts.link_tool, options_.run_id, incoming_.extract(part.node).mapped(), node.facts.ssh_connection, outgoing);
   CO_TRY(const std::string printed, co_await node.guardian->apply(std::move(fault)));
   if (outgoing.addresses.empty()) outgoing_.erase(part.node);
   else outgoing_[part.node] = std::move(outgoing);
@@ -312,7 +328,9 @@ Task<Result<void>> NodeNetwork::send(NodeState& node, Rules rules) {
   if (rules.empty()) {
     CO_TRY(printed, co_await node.guardian->undo(shaping_name));
   } else {
-    if (rules.size() > shaped_links_max) co_return lacks(part.node, NodeAbility::shape_links, "at most " + std::to_string(shaped_links_max) + " at once");
+    if (rules.size() > shaped_links_max) {
+      co_return lacks(part.node, NodeAbility::shape_links, "at most " + std::to_string(shaped_links_max) + " at once");
+    }
     std::vector<OutgoingLink> links;
     for (const auto& [link, rule] : rules) {
       links.push_back(OutgoingLink{link.to, nodes_.at(link.to)->inventory.address, rule});
@@ -335,7 +353,9 @@ void NodeNetwork::count(const Part& part, std::string_view printed, std::map<Lin
   }
   const auto order = delayed_.find(part.node);
   const std::vector<std::uint64_t> packets = parse_shaped_packets(printed);
-  for (std::size_t i = 0; order != delayed_.end() && i < std::min(packets.size(), order->second.size()); ++i) counted[order->second[i]].delayed += packets[i];
+  for (std::size_t i = 0; order != delayed_.end() && i < std::min(packets.size(), order->second.size()); ++i) {
+    counted[order->second[i]].delayed += packets[i];
+  }
 }
 
 std::vector<LinkChange> NodeNetwork::healing() const {
@@ -384,7 +404,9 @@ Task<void> NodeNetwork::remove(std::string node) {
 }
 
 void NodeNetwork::forget(const std::string& node) {
-  std::erase_if(rules_, [&node](const auto& rule) { return (rule.first.to == node && drops(rule.second)) || (rule.first.from == node && delays(rule.second)); });
+  std::erase_if(rules_, [&node](const auto& rule) {
+    return (rule.first.to == node && drops(rule.second)) || (rule.first.from == node && delays(rule.second));
+  });
   delayed_.erase(node);
   outgoing_.erase(node);
   ready_for_.reset();

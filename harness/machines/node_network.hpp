@@ -1,6 +1,7 @@
 /// @file node_network.hpp
 /// The links between adopted nodes: what is wrong with each, and what that did to its packets.
-/// Promise: changes take effect on all nodes at about the same time, or on none; counters only grow. A cut that lets a probe through is an error.
+/// Promise: changes take effect on all nodes at about the same time, or on none; counters only grow. A cut that lets a probe through is an
+/// error.
 #pragma once
 
 #include "harness/machines/node_links.hpp"

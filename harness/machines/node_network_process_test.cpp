@@ -23,7 +23,8 @@ class NodePartitionByTool : public NodePartition, public ::testing::WithParamInt
     if (GetParam() == "iptables") machines_->on(1, "mount --bind /dev/null /usr/sbin/nft");
     start();
     for (const int machine : {1, 2, 3}) {
-      const std::string add = "; ip addr add fd77::$n/64 dev eth0 nodad; ip addr add 10.78.0.$n/24 dev eth0; ip addr add 172.17.0.1/32 dev lo";
+      const std::string add =
+          "; ip addr add fd77::$n/64 dev eth0 nodad; ip addr add 10.78.0.$n/24 dev eth0; ip addr add 172.17.0.1/32 dev lo";
       ASSERT_EQ(machines_->on(machine, "n=" + std::to_string(machine) + add), "");
     }
   }
@@ -47,7 +48,10 @@ TEST_P(NodePartitionByTool, CutsEveryAddressOfBothFamiliesOneWay) {
   EXPECT_TRUE(arrives(2, 1, "fd77::1"));
 
   // The sender now hides behind an address that it does not have.
-  ASSERT_EQ(machines_->on(2, "nft 'table ip6 disguise { chain out { type filter hook output priority 0; meta l4proto udp ip6 saddr set fd77::99; }; }'"), "");
+  ASSERT_EQ(
+      machines_->on(
+          2, "nft 'table ip6 disguise { chain out { type filter hook output priority 0; meta l4proto udp ip6 saddr set fd77::99; }; }'"),
+      "");
   EXPECT_THAT(cut_second_from_first(), ::testing::HasSubstr("packets from node-2 still arrive"));
   EXPECT_EQ(machines_->on(1, "{ " + list + "; } 2>&1 | grep -i skidpad"), "");
 }
@@ -65,7 +69,8 @@ TEST_P(NodePartitionByTool, CutsOnePodFromItsPeersAndLeavesItsNodeAlone) {
     return machines_->on(1, count) != before;
   };
   using client::machines::PodTroubleStep;
-  const client::machines::PodTrouble trouble{.id = "cut", .packets = {.address = "10.79.0.2", .peers = {"10.79.0.1"}}, .rule = {.cut = true}};
+  const client::machines::PodTrouble trouble{
+      .id = "cut", .packets = {.address = "10.79.0.2", .peers = {"10.79.0.1"}}, .rule = {.cut = true}};
   const auto take = [&](PodTroubleStep step) { return done(backend_->trouble_pod("node-1", {step, trouble})); };
   ASSERT_TRUE(reaches("10.79.0.1"));
   ASSERT_TRUE(take(PodTroubleStep::begin));
@@ -136,7 +141,8 @@ echo '  "ServerURL": "https://10.77.0.13:9345",' >/var/lib/rancher/rke2/agent/et
 TEST_F(NodePartition, IsRefusedWhereEbpfMayBypassTheFirewall) {
   machines_->on(1, "ip link add cilium_host type veth peer name cilium_net");
   machines_->on(2, "ip link add cilium_host type veth peer name cilium_vxlan");
-  const bool has_filter = machines_->on(3, "tc qdisc add dev eth0 clsact && tc filter add dev eth0 ingress bpf bytecode '1,6 0 0 0,'").empty();
+  const bool has_filter =
+      machines_->on(3, "tc qdisc add dev eth0 clsact && tc filter add dev eth0 ingress bpf bytecode '1,6 0 0 0,'").empty();
   const NodeBackend& nodes = start();
   EXPECT_THAT(cut_second_from_first(), ::testing::HasSubstr("Cilium may take the packets of pods past the firewall"));
   EXPECT_EQ(nodes.lacks("node-2", NodeAbility::cut_links), "");

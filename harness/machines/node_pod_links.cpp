@@ -7,7 +7,8 @@
 namespace skidpad::machines {
 namespace {
 
-// Each network namespace lists its own addresses in fib_trie. The node's is passed over. Descriptor 9 holds the one that is found, since its process may end.
+// Each network namespace lists its own addresses in fib_trie. The node's is passed over. Descriptor 9 holds the one that is found, since
+// its process may end.
 constexpr const char* find_pod_network = R"SH(
 seen=$(readlink /proc/self/ns/net) found=
 for process in $(grep -lsF -e "-- $address" /proc/[0-9]*/net/fib_trie | cut -d/ -f3 | sort -n); do
@@ -28,7 +29,8 @@ std::string nft_pod_script(const PodTrouble& trouble) {
   const std::string peer = it.inbound ? "ip saddr { " : "ip daddr { ", table = "table inet " + pod_table_of(trouble);
   std::string match = it.peers.empty() ? "" : peer + runtime::joined(it.peers, ", ") + " } ";
   if (it.port != 0) match += "meta l4proto { tcp, udp } th dport " + std::to_string(it.port) + " ";
-  std::string rules = it.inbound ? "type filter hook prerouting priority -300;\niif lo accept\n" : "type filter hook postrouting priority -300;\noif lo accept\n";
+  std::string rules = it.inbound ? "type filter hook prerouting priority -300;\niif lo accept\n"
+                                 : "type filter hook postrouting priority -300;\noif lo accept\n";
   if (!it.spared.empty()) rules += peer + runtime::joined(it.spared, ", ") + " } accept\n";
   rules += nft_drops(match, "pod", trouble.rule);
   return "nft -f - <<'RULES'\n" + table + " {}\ndelete " + table + "\n" + table + " {\nchain packets {\n" + rules + "}\n}\nRULES";
@@ -41,7 +43,9 @@ std::string iptables_pod_rules(const PodTrouble& trouble) {
   if (!it.spared.empty()) rules += add + peer + runtime::joined(it.spared, ",") + " -j RETURN\n";
   const std::string match = it.peers.empty() ? add : add + peer + runtime::joined(it.peers, ",");
   if (it.port == 0) return rules + iptables_drops(match, "pod", trouble.rule) + "COMMIT\n";
-  for (const char* protocol : {" -p tcp --dport ", " -p udp --dport "}) rules += iptables_drops(match + protocol + std::to_string(it.port), "pod", trouble.rule);
+  for (const char* protocol : {" -p tcp --dport ", " -p udp --dport "}) {
+    rules += iptables_drops(match + protocol + std::to_string(it.port), "pod", trouble.rule);
+  }
   return rules + "COMMIT\n";
 }
 
@@ -55,18 +59,21 @@ std::string why_not_on_real_pod(const PodTrouble& trouble) {
 }
 
 std::string in_pod_network(const std::string& address, const std::string& script) {
-  return "address=" + runtime::shell_quoted(address) + find_pod_network + "nsenter --net=/proc/self/fd/9 /bin/sh -c " + runtime::shell_quoted(script) + "\n";
+  return "address=" + runtime::shell_quoted(address) + find_pod_network + "nsenter --net=/proc/self/fd/9 /bin/sh -c " +
+         runtime::shell_quoted(script) + "\n";
 }
 
 std::string pod_links_name(const PodTrouble& trouble) { return "2-pod-" + short_hash_of(trouble); }
 
 NodeFault pod_links_fault(LinkTool tool, const PodTrouble& trouble) {
-  const std::string &address = trouble.packets.address, table = pod_table_of(trouble), hook = trouble.packets.inbound ? "PREROUTING" : "POSTROUTING";
+  const std::string &address = trouble.packets.address, table = pod_table_of(trouble),
+                    hook = trouble.packets.inbound ? "PREROUTING" : "POSTROUTING";
   const bool has_nft = tool == LinkTool::nft;
   NodeFault fault;
   fault.name = pod_links_name(trouble);
   fault.title = "the network of the pod at " + address;
-  fault.action = in_pod_network(address, has_nft ? nft_pod_script(trouble) : set_chain_script("iptables", hook, table, iptables_pod_rules(trouble)));
+  fault.action =
+      in_pod_network(address, has_nft ? nft_pod_script(trouble) : set_chain_script("iptables", hook, table, iptables_pod_rules(trouble)));
   const std::string removal = has_nft ? remove_nft_table_script(table) : set_chain_script("iptables", hook, table, "");
   fault.undo = "(\n" + in_pod_network(address, removal) + ") || [ $? = 3 ]\n";
   return fault;
@@ -74,10 +81,11 @@ NodeFault pod_links_fault(LinkTool tool, const PodTrouble& trouble) {
 
 std::string pod_links_look_script(LinkTool tool, const PodTrouble& trouble, const std::string& node_address) {
   const PodPackets& it = trouble.packets;
-  const std::string to = it.inbound ? it.address : it.peers.empty() ? node_address
-                                                                    : it.peers.front();
-  const std::string send = "bash -c 'for _ in {1..20}; do echo >/dev/udp/" + to + "/" + std::to_string(it.port == 0 ? 9 : it.port) + "; done' 2>/dev/null\n";
-  const std::string list = tool == LinkTool::nft ? "nft list table inet " + pod_table_of(trouble) : "iptables -w 10 -t mangle -v -x -n -L " + pod_table_of(trouble);
+  const std::string to = it.inbound ? it.address : it.peers.empty() ? node_address : it.peers.front();
+  const std::string send =
+      "bash -c 'for _ in {1..20}; do echo >/dev/udp/" + to + "/" + std::to_string(it.port == 0 ? 9 : it.port) + "; done' 2>/dev/null\n";
+  const std::string list = tool == LinkTool::nft ? "nft list table inet " + pod_table_of(trouble)
+                                                 : "iptables -w 10 -t mangle -v -x -n -L " + pod_table_of(trouble);
   return (it.inbound && it.peers.empty() ? send : "") + in_pod_network(it.address, (it.inbound ? "" : send) + list);
 }
 

@@ -38,7 +38,8 @@ std::vector<std::string> power_command(const InventoryNode& node, bool on, const
   if (const auto* ipmi = std::get_if<IpmiAccess>(&node.controller)) return by_ipmi(*ipmi, on ? "on" : "off");
   if (const auto* redfish = std::get_if<RedfishAccess>(&node.controller)) return by_redfish(*redfish, on ? "on" : "off", skidpad);
   const auto* container = std::get_if<ContainerAccess>(&node.access);
-  return container == nullptr ? std::vector<std::string>() : container_command(on ? ContainerStep::power_on : ContainerStep::power_off, *container, node.address);
+  return container == nullptr ? std::vector<std::string>()
+                              : container_command(on ? ContainerStep::power_on : ContainerStep::power_off, *container, node.address);
 }
 
 std::vector<std::string> power_question(const InventoryNode& node, const std::string& skidpad) {

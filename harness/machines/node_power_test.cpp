@@ -22,7 +22,8 @@ TEST(NodePower, IsSwitchedAsTheInventorySaysAndWithNoPasswordInTheCommand) {
   ipmi.user = "admin";
   ipmi.password_file = "/a b";
   node.controller = ipmi;
-  EXPECT_EQ(power_command(node, true, "skidpad"), (Words{"ipmitool", "-I", "lanplus", "-H", "bmc", "-p", "6230", "-U", "admin", "-f", "/a b", "chassis", "power", "on"}));
+  EXPECT_EQ(power_command(node, true, "skidpad"),
+            (Words{"ipmitool", "-I", "lanplus", "-H", "bmc", "-p", "6230", "-U", "admin", "-f", "/a b", "chassis", "power", "on"}));
   EXPECT_EQ(power_question(node, "skidpad").back(), "status");
   client::RedfishAccess redfish;
   redfish.url = "https://bmc";
@@ -30,7 +31,8 @@ TEST(NodePower, IsSwitchedAsTheInventorySaysAndWithNoPasswordInTheCommand) {
   redfish.password_file = "/p";
   redfish.insecure = true;
   node.controller = redfish;
-  EXPECT_EQ(power_command(node, false, "/bin/skidpad"), (Words{"/bin/skidpad", "power", "off", "--redfish=https://bmc", "--user=admin", "--password-file=/p", "--insecure"}));
+  EXPECT_EQ(power_command(node, false, "/bin/skidpad"),
+            (Words{"/bin/skidpad", "power", "off", "--redfish=https://bmc", "--user=admin", "--password-file=/p", "--insecure"}));
   node.power_off = {"mine"};
   EXPECT_EQ(power_command(node, false, "skidpad"), Words{"mine"});
 }

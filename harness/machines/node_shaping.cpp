@@ -11,7 +11,9 @@ namespace {
 /// By which our queues are known again: nothing else uses the handle.
 constexpr const char* handle = "5c1d:";
 
-std::string microseconds(Duration duration) { return std::to_string(std::chrono::ceil<std::chrono::microseconds>(duration).count()) + "us"; }
+std::string microseconds(Duration duration) {
+  return std::to_string(std::chrono::ceil<std::chrono::microseconds>(duration).count()) + "us";
+}
 
 std::string netem(const LinkRule& rule) {
   // netem's jitter goes both ways from the middle.
@@ -26,7 +28,8 @@ const char* const list_shaping_script = "tc -s qdisc show 2>/dev/null";
 
 NodeFault shaping_fault(const std::vector<OutgoingLink>& links) {
   ASSERT(!links.empty() && links.size() <= shaped_links_max);
-  const std::string ours = std::string("tc qdisc show | sed -n 's/^qdisc prio ") + handle + " dev \\([^ ]*\\) root.*/\\1/p' | while read -r device; do tc qdisc del dev \"$device\" root || exit 1; done";
+  const std::string ours = std::string("tc qdisc show | sed -n 's/^qdisc prio ") + handle +
+                           " dev \\([^ ]*\\) root.*/\\1/p' | while read -r device; do tc qdisc del dev \"$device\" root || exit 1; done";
   NodeFault fault;
   fault.name = shaping_name;
   fault.title = "slow links to";

@@ -1,8 +1,9 @@
 /// @file node_shaping.hpp
-/// Links between nodes that delay packets: netem where they begin, on the sending node, for the receiver's address alone. As scripts and what their
-/// output says; nothing here runs anything.
-/// Limits: no repeated or reordered packets, since netem does not count them, and a fault without a witness proves nothing; only a network device with the kernel's own queue is changed, since a queue that somebody configured could not be restored; 15 receivers a
-/// sender; pods' packets are met where they travel inside the nodes' (VXLAN, Geneve, IP in IP).
+/// Links between nodes that delay packets: netem where they begin, on the sending node, for the receiver's address alone. As scripts and
+/// what their output says; nothing here runs anything. Limits: no repeated or reordered packets, since netem does not count them, and a
+/// fault without a witness proves nothing; only a network device with the kernel's own queue is changed, since a queue that somebody
+/// configured could not be restored; 15 receivers a sender; pods' packets are met where they travel inside the nodes' (VXLAN, Geneve, IP in
+/// IP).
 #pragma once
 
 #include "harness/machines/node_guardian.hpp"

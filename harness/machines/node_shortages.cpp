@@ -20,8 +20,10 @@ std::string names_table(const std::string& run_id) {
   return table;
 }
 
-/// Each name server that a program on the node uses, pods' included. Questions to others are forwarded ones: this node's servers answer them for others.
-constexpr const char* list_name_servers = R"SH(servers=$(cat /etc/resolv.conf /proc/[0-9]*/root/etc/resolv.conf 2>/dev/null | while read -r key address rest; do
+/// Each name server that a program on the node uses, pods' included. Questions to others are forwarded ones: this node's servers answer
+/// them for others.
+constexpr const char* list_name_servers =
+    R"SH(servers=$(cat /etc/resolv.conf /proc/[0-9]*/root/etc/resolv.conf 2>/dev/null | while read -r key address rest; do
   [ "$key" != nameserver ] || echo "${address%%%*}"
 done | sort -u)
 )SH";
@@ -50,17 +52,22 @@ NodeFault silent_names_by_nft(NodeFault fault, const std::string& table) {
 
 NodeFault silent_names_by_iptables(NodeFault fault, const std::string& run_id) {
   const std::string chain = "SKIDPAD-NS-" + run_id.substr(0, 16);
-  fault.undo = "tables='iptables -w 10 -t mangle'\nfor from in OUTPUT PREROUTING; do\n  while rule=$($tables -S \"$from\" | grep -- '-j " + chain +
-               "$' | head -n 1) && [ -n \"$rule\" ]; do\n    $tables -D ${rule#-A } || exit 1\n  done\ndone\n! $tables -S " + chain + " >/dev/null 2>&1 || { $tables -F " + chain + " && $tables -X " + chain + "; }";
-  fault.action = list_name_servers + std::string("tables='iptables -w 10 -t mangle'\n$tables -N ") + chain + " && $tables -A " + chain + " -p udp --dport 53 -j DROP && $tables -A " + chain +
-                 " -p tcp -m multiport --dports 53,853 -j DROP && $tables -I OUTPUT 1 -j " + chain + " || exit 1\nfor server in $servers; do\n  case $server in *:*) continue ;; esac\n  $tables -I PREROUTING 1 -d \"$server\" -j " +
-                 chain + " || exit 1\ndone";
+  fault.undo = "tables='iptables -w 10 -t mangle'\nfor from in OUTPUT PREROUTING; do\n  while rule=$($tables -S \"$from\" | grep -- '-j " +
+               chain + "$' | head -n 1) && [ -n \"$rule\" ]; do\n    $tables -D ${rule#-A } || exit 1\n  done\ndone\n! $tables -S " +
+               chain + " >/dev/null 2>&1 || { $tables -F " + chain + " && $tables -X " + chain + "; }";
+  fault.action =
+      list_name_servers + std::string("tables='iptables -w 10 -t mangle'\n$tables -N ") + chain + " && $tables -A " + chain +
+      " -p udp --dport 53 -j DROP && $tables -A " + chain + " -p tcp -m multiport --dports 53,853 -j DROP && $tables -I OUTPUT 1 -j " +
+      chain +
+      " || exit 1\nfor server in $servers; do\n  case $server in *:*) continue ;; esac\n  $tables -I PREROUTING 1 -d \"$server\" -j " +
+      chain + " || exit 1\ndone";
   return fault;
 }
 
 // --- processors and memory ---
 
-/// Programs that last until the undo: `begin COMMAND` starts one in a session of its own, outside the group of processes that ends with our connection.
+/// Programs that last until the undo: `begin COMMAND` starts one in a session of its own, outside the group of processes that ends with our
+/// connection.
 std::string starting(const std::string& list) {
   return "list=" + shell_quoted(list) + "\n" + R"SH(begin() {
   setsid sh -c "$1" skidpad-strain </dev/null >/dev/null 2>&1 &
@@ -99,9 +106,13 @@ NodeFault registry_fault(NodeFault fault, const std::string& host, const std::st
   const bool by_address = runtime::is_ipv4(host);
   const std::string mark = "# skidpad " + run_id;
   const std::string list = shell_quoted(guarded_directories(run_id).kept + "/registry");
-  fault.undo = "if grep -q " + shell_quoted(mark + "$") + " /etc/hosts; then\n  hosts=$(sed " + shell_quoted("/" + mark + "$/d") + " /etc/hosts; echo .) && printf '%s' \"${hosts%.}\" >/etc/hosts || exit 1\nfi\n" +
-               "[ -f " + list + " ] || exit 0\nwhile read -r address; do\n  ! ip route show type unreachable \"$address\" | grep -q . || ip route del unreachable \"$address\" || exit 1\ndone <" + list + "\nrm -f " + list;
-  fault.action = "host=" + shell_quoted(host) + "\nclient=" + shell_quoted(ssh_connection.substr(0, ssh_connection.find(' '))) + "\naddresses=" + (by_address ? shell_quoted(host) : nowhere) + "\n";
+  fault.undo = "if grep -q " + shell_quoted(mark + "$") + " /etc/hosts; then\n  hosts=$(sed " + shell_quoted("/" + mark + "$/d") +
+               " /etc/hosts; echo .) && printf '%s' \"${hosts%.}\" >/etc/hosts || exit 1\nfi\n" + "[ -f " + list +
+               " ] || exit 0\nwhile read -r address; do\n  ! ip route show type unreachable \"$address\" | grep -q . || ip route del "
+               "unreachable \"$address\" || exit 1\ndone <" +
+               list + "\nrm -f " + list;
+  fault.action = "host=" + shell_quoted(host) + "\nclient=" + shell_quoted(ssh_connection.substr(0, ssh_connection.find(' '))) +
+                 "\naddresses=" + (by_address ? shell_quoted(host) : nowhere) + "\n";
   if (!by_address) {
     fault.action += R"SH(while read -r address names; do
   for name in ${names%%#*}; do
@@ -115,7 +126,10 @@ done </etc/hosts
   case $address in *:*) continue ;; esac
   echo "$address" >>)SH" +
                   list + "\n  ip route replace unreachable \"$address\" || exit 1\ndone";
-  if (!by_address) fault.action += "\nhosts=$(cat /etc/hosts; echo .) && printf '%s' \"" + std::string(nowhere) + " $host " + mark + "\n${hosts%.}\" >/etc/hosts";
+  if (!by_address) {
+    fault.action +=
+        "\nhosts=$(cat /etc/hosts; echo .) && printf '%s' \"" + std::string(nowhere) + " $host " + mark + "\n${hosts%.}\" >/etc/hosts";
+  }
   return fault;
 }
 
@@ -130,13 +144,15 @@ NodeFault shortage_fault(const Shortage& shortage, const NodeFacts& facts, const
     case Supply::names:
       fault.title = "name servers silent";
       ASSERT(facts.link_tool != LinkTool::none);
-      fault = facts.link_tool == LinkTool::nft ? silent_names_by_nft(std::move(fault), names_table(run_id)) : silent_names_by_iptables(std::move(fault), run_id);
+      fault = facts.link_tool == LinkTool::nft ? silent_names_by_nft(std::move(fault), names_table(run_id))
+                                               : silent_names_by_iptables(std::move(fault), run_id);
       break;
     case Supply::processors:
       fault.title = "processors busy to " + percent(shortage.share) + "%";
       fault.undo = ending(list);
       fault.action = starting(list) + "count=$((($(grep -c '^processor' /proc/cpuinfo) * " + percent(shortage.share) +
-                     " + 50) / 100))\n[ \"$count\" -gt 0 ] || count=1\nwhile [ \"$count\" -gt 0 ]; do\n  begin 'while :; do :; done' || exit 1\n  count=$((count - 1))\ndone";
+                     " + 50) / 100))\n[ \"$count\" -gt 0 ] || count=1\nwhile [ \"$count\" -gt 0 ]; do\n  begin 'while :; do :; done' || "
+                     "exit 1\n  count=$((count - 1))\ndone";
       break;
     case Supply::memory:
       fault.title = percent(shortage.share) + "% of the memory in use";
@@ -150,9 +166,7 @@ begin "echo 1000 >/proc/self/oom_score_adj; { head -c ${kilobytes}K /dev/zero; e
       fault.title = "the registry " + shortage.registry + " out of reach";
       fault = registry_fault(std::move(fault), shortage.registry, facts.ssh_connection, run_id);
       break;
-    case Supply::container_runtime:
-      fault = unit_fault(facts.runtime_unit);
-      break;
+    case Supply::container_runtime: fault = unit_fault(facts.runtime_unit); break;
   }
   fault.name = shortage_name(shortage.of);
   return fault;
@@ -162,9 +176,12 @@ std::string shortage_look_script(const Shortage& shortage, const NodeFacts& fact
   const std::string answer = "yes=no\n";
   switch (shortage.of) {
     case Supply::names: {
-      const std::string rules = facts.link_tool == LinkTool::nft ? "nft list table inet " + names_table(run_id) + " | grep -c 'packets [1-9]'"
-                                                                 : "iptables -w 10 -t mangle -L SKIDPAD-NS-" + run_id.substr(0, 16) + " -v -x -n | grep -c '^ *[1-9][0-9]* .*DROP'";
-      return answer + "timeout 3 getent hosts name-that-nobody-has.example >/dev/null\ndropped=$(" + rules + ")\n[ \"$dropped\" -eq 0 ] || yes=yes\necho \"$yes questions to name servers $([ $yes = yes ] || echo 'do not ')get lost\"";
+      const std::string rules =
+          facts.link_tool == LinkTool::nft
+              ? "nft list table inet " + names_table(run_id) + " | grep -c 'packets [1-9]'"
+              : "iptables -w 10 -t mangle -L SKIDPAD-NS-" + run_id.substr(0, 16) + " -v -x -n | grep -c '^ *[1-9][0-9]* .*DROP'";
+      return answer + "timeout 3 getent hosts name-that-nobody-has.example >/dev/null\ndropped=$(" + rules +
+             ")\n[ \"$dropped\" -eq 0 ] || yes=yes\necho \"$yes questions to name servers $([ $yes = yes ] || echo 'do not ')get lost\"";
     }
     case Supply::processors:
       // The sums of all processors: user nice system idle iowait ...
@@ -174,9 +191,12 @@ read -r name user2 nice2 system2 idle2 rest </proc/stat
 busy=$((user2 + nice2 + system2 - user - nice - system)) all=$((user2 + nice2 + system2 + idle2 - user - nice - system - idle))
 [ "$all" -gt 0 ] || all=1
 [ $((busy * 100 / all)) -lt )SH" +
-             std::to_string(shortage.share.numerator * 90 / shortage.share.denominator) + " ] || yes=yes\necho \"$yes its processors are busy for $((busy * 100 / all))% of the time\"";
+             std::to_string(shortage.share.numerator * 90 / shortage.share.denominator) +
+             " ] || yes=yes\necho \"$yes its processors are busy for $((busy * 100 / all))% of the time\"";
     case Supply::memory:
-      return answer + read_memory + "used=$(((total - available) * 100 / total))\n[ \"$used\" -lt " + std::to_string(shortage.share.numerator * 97 / shortage.share.denominator) + " ] || yes=yes\necho \"$yes $used% of its memory are in use\"";
+      return answer + read_memory + "used=$(((total - available) * 100 / total))\n[ \"$used\" -lt " +
+             std::to_string(shortage.share.numerator * 97 / shortage.share.denominator) +
+             " ] || yes=yes\necho \"$yes $used% of its memory are in use\"";
     case Supply::registry:
       return answer + "host=" + shell_quoted(shortage.registry) + R"SH(
 address=$(getent ahostsv4 "$host" | head -n 1)
@@ -184,7 +204,8 @@ address=${address%% *}
 [ -n "$address" ] && ip route get "$address" >/dev/null 2>&1 || yes=yes
 echo "$yes $host (${address:-no address}) is $([ $yes = no ] || echo 'not ')within reach")SH";
     case Supply::container_runtime:
-      return answer + "unit=" + shell_quoted(facts.runtime_unit) + "\nstate=$(systemctl is-active -- \"$unit\")\n[ \"$state\" = active ] || yes=yes\necho \"$yes systemd says of $unit: $state\"";
+      return answer + "unit=" + shell_quoted(facts.runtime_unit) +
+             "\nstate=$(systemctl is-active -- \"$unit\")\n[ \"$state\" = active ] || yes=yes\necho \"$yes systemd says of $unit: $state\"";
   }
   return "";
 }

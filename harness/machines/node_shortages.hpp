@@ -1,8 +1,8 @@
 /// @file node_shortages.hpp
 /// What programs on a node can be short of, as scripts and what their output says; nothing here runs anything.
-/// Promise: each undo ends what its own fault began; the way by which we reach the node stays open; who takes memory is the first that the kernel
-/// ends when there is none left.
-/// Limits: whole processors; a name server that speaks only HTTPS is still heard; with iptables, IPv4 only.
+/// Promise: each undo ends what its own fault began; the way by which we reach the node stays open; who takes memory is the first that the
+/// kernel ends when there is none left. Limits: whole processors; a name server that speaks only HTTPS is still heard; with iptables, IPv4
+/// only.
 #pragma once
 
 #include "harness/machines/node_facts.hpp"

@@ -18,7 +18,9 @@ class NodeShortagesTest : public ::testing::Test {
     if (!reason.empty()) GTEST_SKIP() << reason;
     machines_ = std::make_unique<TestMachines>(2);
     // The machine sees this host's files: what is written there must be its own. A node that is a container has it mounted, too.
-    machines_->on(1, "printf '10.77.0.12 registry.lab\\n127.0.0.1 localhost' >/run/hosts; mount --bind /run/hosts /etc/hosts; ip route add default via 10.77.0.1");
+    machines_->on(1,
+                  "printf '10.77.0.12 registry.lab\\n127.0.0.1 localhost' >/run/hosts; mount --bind /run/hosts /etc/hosts; ip route add "
+                  "default via 10.77.0.1");
     runtime::RealRuntimeOptions quiet;
     quiet.log_level = runtime::LogLevel::error;
     runtime_ = std::make_unique<runtime::RealRuntime>(quiet);
@@ -36,7 +38,9 @@ class NodeShortagesTest : public ::testing::Test {
     EXPECT_TRUE(prepared) << prepared.error().message;
     return *backend_;
   }
-  std::string traces() const { return machines_->traces(1) + machines_->on(1, "cat /etc/hosts; echo; ip route; pgrep -f '[s]kidpad-strain'"); }
+  std::string traces() const {
+    return machines_->traces(1) + machines_->on(1, "cat /etc/hosts; echo; ip route; pgrep -f '[s]kidpad-strain'");
+  }
   void end() {
     const Result<void> taken = done(backend_->take_back());
     EXPECT_TRUE(taken) << taken.error().message;
@@ -87,7 +91,9 @@ TEST_F(NodeShortagesTest, PutsARegistryOutOfReachAndTheFileOfHostsBackToTheByte)
     ASSERT_TRUE(begun) << host << ": " << begun.error().message;
     const ShortageSight seen = look(registry);
     EXPECT_TRUE(seen.felt) << seen.evidence;
-    if (host != std::string_view("registry.example")) EXPECT_EQ(machines_->on(1, "ssh-keyscan -T 1 -t ed25519 10.77.0.12 2>/dev/null"), "") << host;
+    if (host != std::string_view("registry.example")) {
+      EXPECT_EQ(machines_->on(1, "ssh-keyscan -T 1 -t ed25519 10.77.0.12 2>/dev/null"), "") << host;
+    }
     end();
     EXPECT_NE(machines_->on(1, "ssh-keyscan -T 1 -t ed25519 10.77.0.12 2>/dev/null"), "") << host;
   }
@@ -98,14 +104,16 @@ TEST_F(NodeShortagesTest, PutsARegistryOutOfReachAndTheFileOfHostsBackToTheByte)
   end();
 }
 
-// The machines of this test share processors and memory with this host, which the backend refuses: the scripts alone are tried, with little.
+// The machines of this test share processors and memory with this host, which the backend refuses: the scripts alone are tried, with
+// little.
 TEST_F(NodeShortagesTest, TakesProcessorsAndMemoryAndGivesThemBack) {
   NodeBackend& nodes = start();
   EXPECT_EQ(nodes.lacks("node-1", NodeAbility::take_memory), "it shares its memory with this host");
   EXPECT_EQ(nodes.lacks("node-1", NodeAbility::take_processors), "it shares its processors with this host");
   end();
   machines_->on(1, "mkdir -p /run/skidpad/test-1");
-  const auto used = static_cast<std::uint64_t>(std::stoi(machines_->on(1, "awk '/MemTotal/{t=$2} /MemAvailable/{a=$2} END{print int((t-a)*100/t)}' /proc/meminfo")));
+  const auto used = static_cast<std::uint64_t>(
+      std::stoi(machines_->on(1, "awk '/MemTotal/{t=$2} /MemAvailable/{a=$2} END{print int((t-a)*100/t)}' /proc/meminfo")));
   const Shortage memory{.of = Supply::memory, .share = {used + 3, 100}};
   const Shortage processors{.of = Supply::processors, .share = {1, 100}};
   for (const Shortage& shortage : {memory, processors}) {
@@ -113,11 +121,14 @@ TEST_F(NodeShortagesTest, TakesProcessorsAndMemoryAndGivesThemBack) {
     EXPECT_EQ(machines_->on(1, fault.action), "");
     EXPECT_NE(machines_->on(1, "pgrep -f '[s]kidpad-strain'"), "");
     ShortageSight seen;
-    for (int tries = 0; tries < 20 && !seen.felt; ++tries) seen = parse_shortage_sight(machines_->on(1, "sleep 0.2; " + shortage_look_script(shortage, NodeFacts(), "test-1")));
+    for (int tries = 0; tries < 20 && !seen.felt; ++tries) {
+      seen = parse_shortage_sight(machines_->on(1, "sleep 0.2; " + shortage_look_script(shortage, NodeFacts(), "test-1")));
+    }
     EXPECT_TRUE(seen.felt) << seen.evidence;
     EXPECT_EQ(machines_->on(1, fault.undo), "");
     // One that ends gives its memory back first; afterwards nobody there waits for it.
-    EXPECT_EQ(machines_->on(1, "sleep 1; pgrep -f '[s]kidpad-strain'; grep -l '^State:.[^Z]' $(grep -l '^Name:.tail$' /proc/[0-9]*/status)"), "");
+    EXPECT_EQ(
+        machines_->on(1, "sleep 1; pgrep -f '[s]kidpad-strain'; grep -l '^State:.[^Z]' $(grep -l '^Name:.tail$' /proc/[0-9]*/status)"), "");
     EXPECT_EQ(machines_->on(1, fault.undo), "") << "again does no harm";
   }
   const NodeFault all = shortage_fault({.of = Supply::memory, .share = {1, 100}}, NodeFacts(), "test-1");

@@ -17,7 +17,9 @@ std::string creation_name(const std::string& machine) { return "machine-" + jour
 /// What `create` printed, completed to a node of an inventory.
 Result<Json> printed_node(const std::string& printed, const std::string& name, const std::string& role) {
   TRY(Json node, runtime::parse_yaml(printed));
-  if (!node.is_object()) return runtime::Error(runtime::ErrorCode::invalid, "expected YAML or JSON with `address`, and `ssh` or `container`");
+  if (!node.is_object()) {
+    return runtime::Error(runtime::ErrorCode::invalid, "expected YAML or JSON with `address`, and `ssh` or `container`");
+  }
   node["name"] = name;
   if (!node.contains("roles")) node["roles"] = role == "control-plane" ? Json::array({"control_plane", "etcd"}) : Json::array({role});
   TRY(inventory_node_from_json(node));
@@ -31,9 +33,11 @@ std::string machine_role(const InventoryNode& node) {
   return std::ranges::count(node.roles, "etcd") > 0 ? "etcd" : "worker";
 }
 
-std::string NodeSupply::script(std::vector<std::string> command, const std::string& name, const std::string& role, const std::string& kubeconfig) const {
+std::string NodeSupply::script(std::vector<std::string> command, const std::string& name, const std::string& role,
+                               const std::string& kubeconfig) const {
   command.insert(command.end(), {name, role});
-  return "cd " + shell_quoted(runtime_.environment("PWD")) + " 2>/dev/null\numask 022\nKUBECONFIG=" + shell_quoted(kubeconfig) + " " + shell_line(command);
+  return "cd " + shell_quoted(runtime_.environment("PWD")) + " 2>/dev/null\numask 022\nKUBECONFIG=" + shell_quoted(kubeconfig) + " " +
+         shell_line(command);
 }
 
 Task<Result<void>> NodeSupply::run(std::string key, std::string script) {
@@ -42,11 +46,14 @@ Task<Result<void>> NodeSupply::run(std::string key, std::string script) {
   CO_TRY(const CommandOutput done, co_await host_.run(words("/bin/sh", "-c", script), "", machine_command_max));
   if (done.exit_code == 0) co_return runtime::success();
   const std::string end = done.error.substr(done.error.size() - std::min(done.error.size(), told_error_bytes_max));
-  co_return runtime::Error(runtime::ErrorCode::io, "machines." + key + " ended with exit code " + std::to_string(done.exit_code) + ": " + end);
+  co_return runtime::Error(runtime::ErrorCode::io,
+                           "machines." + key + " ended with exit code " + std::to_string(done.exit_code) + ": " + end);
 }
 
 Task<Result<InventoryNode>> NodeSupply::create(std::string name, std::string role) {
-  if (role != "worker" && role != "control-plane" && role != "etcd") co_return runtime::Error(runtime::ErrorCode::invalid, "labels.role: expected worker, control-plane or etcd");
+  if (role != "worker" && role != "control-plane" && role != "etcd") {
+    co_return runtime::Error(runtime::ErrorCode::invalid, "labels.role: expected worker, control-plane or etcd");
+  }
   CO_TRY(ledger_.note_deleted(name));
   NodeFault creation;
   creation.name = creation_name(name);
@@ -56,7 +63,8 @@ Task<Result<InventoryNode>> NodeSupply::create(std::string name, std::string rol
   const std::string copy = guardian_.kept_directory() + "/kubeconfig-" + journal_name(name);
   creation.action = shell_line(words("cp", options_.kubeconfig, copy)) + " || exit\n" + script(options_.machines.create, name, role, copy) +
                     "\ncode=$?\n[ $code -ne 17 ] || { echo 'the name is taken' >&2; rm " + shell_quoted(copy) + "; }\nexit $code";
-  creation.undo = "[ -e " + shell_quoted(copy) + " ] && [ ! -s " + shell_quoted(ledger_.file_of(name)) + " ] || exit 0\n" + script(options_.machines.remove, name, role, copy);
+  creation.undo = "[ -e " + shell_quoted(copy) + " ] && [ ! -s " + shell_quoted(ledger_.file_of(name)) + " ] || exit 0\n" +
+                  script(options_.machines.remove, name, role, copy);
   CO_TRY(const std::string printed, co_await guardian_.apply(std::move(creation), machine_command_max));
   auto node = printed_node(printed, name, role);
   if (!node) {
@@ -81,7 +89,10 @@ Task<void> NodeSupply::join(std::string name, std::string role, Json node) {
 
 Task<Result<void>> NodeSupply::remove(InventoryNode node) {
   if (!created_.contains(node.name) && !deleted_.contains(node.name) && !options_.dry_run) {
-    if (deleted_.size() >= options_.deleted_max) co_return runtime::Error(runtime::ErrorCode::forbidden, "machine " + node.name + " is not deleted: the inventory's nodes_max is " + std::to_string(options_.deleted_max));
+    if (deleted_.size() >= options_.deleted_max) {
+      co_return runtime::Error(runtime::ErrorCode::forbidden, "machine " + node.name + " is not deleted: the inventory's nodes_max is " +
+                                                                  std::to_string(options_.deleted_max));
+    }
     deleted_.insert(node.name);
   }
   joins_.erase(node.name);

@@ -27,7 +27,8 @@ class NodeSupply {
   Task<void> finish();
 
  private:
-  std::string script(std::vector<std::string> command, const std::string& name, const std::string& role, const std::string& kubeconfig) const;
+  std::string script(std::vector<std::string> command, const std::string& name, const std::string& role,
+                     const std::string& kubeconfig) const;
   Task<Result<void>> run(std::string key, std::string script);
   Task<void> join(std::string name, std::string role, Json node);
 

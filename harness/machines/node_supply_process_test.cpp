@@ -38,7 +38,9 @@ class NodeSupplyTest : public ::testing::Test {
   static InventoryNode old_worker(const std::string& name) { return {.name = name, .address = "10.0.0.1", .roles = {"worker"}}; }
   std::vector<std::string> names_now(const std::optional<std::map<std::string, std::string>>& in_cluster = std::nullopt) {
     std::vector<std::string> names;
-    for (const InventoryNode& node : MachineLedger(runtime_.disk(), options_.state_directory).updated({old_worker("old")}, in_cluster)) names.push_back(node.name);
+    for (const InventoryNode& node : MachineLedger(runtime_.disk(), options_.state_directory).updated({old_worker("old")}, in_cluster)) {
+      names.push_back(node.name);
+    }
     return names;
   }
 
@@ -59,7 +61,8 @@ TEST_F(NodeSupplyTest, KeepsAReplacementAndTellsTheNextRunOfIt) {
   end_run();
   EXPECT_EQ(runtime_.disk().read(folder_ + "/new").value(), "control-plane only-this\n");
   EXPECT_EQ(names_now(), std::vector<std::string>{"new"});
-  EXPECT_EQ(names_now(std::map<std::string, std::string>{{"old", "10.0.0.1"}}), std::vector<std::string>{"old"}) << "the owner has put the cluster back";
+  EXPECT_EQ(names_now(std::map<std::string, std::string>{{"old", "10.0.0.1"}}), std::vector<std::string>{"old"})
+      << "the owner has put the cluster back";
   EXPECT_EQ(names_now().front(), "old") << "and `clean` looks at it again";
 }
 
@@ -74,7 +77,8 @@ TEST_F(NodeSupplyTest, DeletesAMachineThatNeverJoined) {
 }
 
 TEST_F(NodeSupplyTest, DeletesAMachineWhoseCreationFailsOrPrintsNoNode) {
-  for (const auto& [end, told] : {std::pair("echo no quota >&2; exit 1", "no quota"), std::pair("echo done", "expected YAML or JSON"), std::pair("echo 'ssh: {host: new}'", "node.address")}) {
+  for (const auto& [end, told] : {std::pair("echo no quota >&2; exit 1", "no quota"), std::pair("echo done", "expected YAML or JSON"),
+                                  std::pair("echo 'ssh: {host: new}'", "node.address")}) {
     options_.machines.create = command(std::string("touch \"$1\"; ") + end);
     const auto node = done(supply_.create("new", "worker"));
     ASSERT_FALSE(node);
@@ -96,7 +100,8 @@ TEST_F(NodeSupplyTest, DeletesNoMoreOfTheOwnersMachinesThanAllowed) {
   const auto second = done(supply_.remove(old_worker("second")));
   ASSERT_FALSE(second);
   EXPECT_EQ(second.error().code, runtime::ErrorCode::forbidden);
-  EXPECT_TRUE(done(supply_.remove(done(supply_.create("new", "worker")).value()))) << "the run's own do not count, and their join is not awaited";
+  EXPECT_TRUE(done(supply_.remove(done(supply_.create("new", "worker")).value())))
+      << "the run's own do not count, and their join is not awaited";
   EXPECT_FALSE(exists("new"));
 }
 

@@ -10,11 +10,14 @@ namespace {
 constexpr Duration relay_end_time = std::chrono::seconds(10);
 constexpr Duration relay_search_time = std::chrono::seconds(20);
 
-constexpr const char* find_relay_script = R"SH(for program in socat bash nc; do ! command -v "$program" >/dev/null || exec printf %s "$program"; done)SH";
+constexpr const char* find_relay_script =
+    R"SH(for program in socat bash nc; do ! command -v "$program" >/dev/null || exec printf %s "$program"; done)SH";
 
 std::vector<std::string> relay_command(const std::string& program, const std::string& port) {
   if (program == "socat") return {"socat", "-", "TCP:127.0.0.1:" + port + ",nodelay"};
-  if (program == "bash") return {"bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/" + port + " 4<&0 || exit; cat <&3 & cat <&4 >&3 & wait -n; kill $(jobs -p)"};
+  if (program == "bash") {
+    return {"bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/" + port + " 4<&0 || exit; cat <&3 & cat <&4 >&3 & wait -n; kill $(jobs -p)"};
+  }
   if (program == "nc") return {"nc", "127.0.0.1", port};
   return {};
 }
@@ -32,14 +35,18 @@ Task<void> copy_to_client(runtime::InteractiveProcess& relay, runtime::Connectio
 
 }  // namespace
 
-Task<Result<std::unique_ptr<NodeTunnel>>> NodeTunnel::open(runtime::Runtime& runtime, InventoryNode node, std::uint16_t port, std::string state_directory) {
+Task<Result<std::unique_ptr<NodeTunnel>>> NodeTunnel::open(runtime::Runtime& runtime, InventoryNode node, std::uint16_t port,
+                                                           std::string state_directory) {
   const std::string sockets = state_directory + "/tunnels";
   CO_TRY(runtime.disk().make_directories(sockets, 0700));
   std::unique_ptr<NodeTunnel> tunnel(new NodeTunnel(runtime));
   tunnel->access_ = make_node_access(runtime, node, sockets);
   CO_TRY(const CommandOutput found, co_await tunnel->access_->run(words("/bin/sh", "-c", find_relay_script), "", relay_search_time));
   tunnel->relay_ = relay_command(found.output, std::to_string(port));
-  if (tunnel->relay_.empty()) co_return runtime::Error(runtime::ErrorCode::unsupported, "node " + node.name + ": a tunnel to its port " + std::to_string(port) + " needs socat, bash or nc there");
+  if (tunnel->relay_.empty()) {
+    co_return runtime::Error(runtime::ErrorCode::unsupported,
+                             "node " + node.name + ": a tunnel to its port " + std::to_string(port) + " needs socat, bash or nc there");
+  }
   runtime::ListenOptions listen;
   listen.at.address = "127.0.0.1";
   CO_TRY(tunnel->listener_, runtime.network().listen(std::move(listen)));

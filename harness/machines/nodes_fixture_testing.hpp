@@ -28,7 +28,9 @@ class NodesFixture : public ::testing::Test {
   }
 
   template <class T>
-  T done(Task<T> task) { return runtime_.run_until_complete(std::move(task)); }
+  T done(Task<T> task) {
+    return runtime_.run_until_complete(std::move(task));
+  }
   /// "" if it succeeds.
   template <class T>
   std::string error_of(Task<Result<T>> task) {

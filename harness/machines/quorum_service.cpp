@@ -25,7 +25,9 @@ Result<EtcdSnapshot> snapshot_in(const runtime::HttpRequest& request) {
   if (read.ptr != digits.data() + digits.size() || revision <= 0) return invalid_field("revision", "a positive number");
   const auto version = runtime::parse_version(query["version"]);
   if (!version) return invalid_field("version", "etcd's, such as 3.5.21");
-  if (const auto verified = client::check_snapshot(request.body); !verified) return Error(ErrorCode::invalid, "body: " + verified.error().message);
+  if (const auto verified = client::check_snapshot(request.body); !verified) {
+    return Error(ErrorCode::invalid, "body: " + verified.error().message);
+  }
   return EtcdSnapshot{request.body, revision, version.value()};
 }
 
@@ -48,7 +50,9 @@ Task<Result<void>> QuorumService::change(const runtime::HttpRequest& request) {
   const auto is = [&request](const std::string& verb) { return request.method == "POST" && request.path() == "/v1/quorum/" + verb; };
   if (is("snapshot")) co_return store_snapshot(request);
   if (is("advance")) co_return co_await advance();
-  if (!is("voters") && !is("begin") && !is("finish")) co_return Error(ErrorCode::not_found, request.method + " " + std::string(request.path()) + ": there is nothing here");
+  if (!is("voters") && !is("begin") && !is("finish")) {
+    co_return Error(ErrorCode::not_found, request.method + " " + std::string(request.path()) + ": there is nothing here");
+  }
   const auto body = runtime::parse_json(request.body);
   if (!body) co_return Error(ErrorCode::invalid, "body: " + body.error().message);
   if (is("finish")) {
@@ -88,7 +92,9 @@ Result<void> QuorumService::store_snapshot(const runtime::HttpRequest& request) 
 Task<Result<void>> QuorumService::begin(QuorumReport report) {
   CO_TRY(expect(RepairStage::none, report.attempt));
   if (report.revision < state_.revision) co_return Error(ErrorCode::conflict, "a newer revision has been reported");
-  if (const std::string reason = why_no_repair(report.voters, machines_()); !reason.empty()) co_return Error(ErrorCode::forbidden, "no repair: " + reason);
+  if (const std::string reason = why_no_repair(report.voters, machines_()); !reason.empty()) {
+    co_return Error(ErrorCode::forbidden, "no repair: " + reason);
+  }
   std::vector<std::string> left;
   for (const Machine& machine : machines_()) {
     if (std::ranges::count(report.voters, machine.spec.name) > 0) left.push_back(machine.spec.name);

@@ -1,8 +1,7 @@
 /// @file quorum_service.hpp
-/// The machine provider's side of client/machines/quorum.hpp. It holds what controllers cannot keep in a cluster without a quorum: the voters,
-/// snapshots, and the progress of a repair.
-/// Promise: one repair at a time, and only if why_no_repair() agrees. A member starts alone only after all others have stopped.
-/// Limit: all of it is in memory, and ends with the provider.
+/// The machine provider's side of client/machines/quorum.hpp. It holds what controllers cannot keep in a cluster without a quorum: the
+/// voters, snapshots, and the progress of a repair. Promise: one repair at a time, and only if why_no_repair() agrees. A member starts
+/// alone only after all others have stopped. Limit: all of it is in memory, and ends with the provider.
 #pragma once
 
 #include <deque>

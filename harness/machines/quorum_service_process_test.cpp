@@ -12,7 +12,8 @@ namespace {
 using namespace std::chrono_literals;
 
 /// The kubelet is a script that reads commands from YAML or indented JSON, runs a restore first, and names logs by restarts.
-constexpr const char* node_with_static_etcd = R"SH(mkdir /run/etc && cp -a /etc/. /run/etc && mount --bind /run/etc /etc && mkdir -p /etc/kubernetes/manifests &&
+constexpr const char* node_with_static_etcd =
+    R"SH(mkdir /run/etc && cp -a /etc/. /run/etc && mount --bind /run/etc /etc && mkdir -p /etc/kubernetes/manifests &&
 mount -t tmpfs -o size=500m tmpfs /var/lib/etcd || exit
 echo 'kind: Pod' >/etc/kubernetes/manifests/kube-apiserver.yaml
 cat >/etc/kubernetes/manifests/etcd.yaml <<'END'
@@ -77,7 +78,9 @@ class QuorumServiceTest : public ::testing::Test {
     if (answer) state_ = answer.value();
     return answer ? "ok" : std::string(runtime::name(answer.error().code));
   }
-  std::string begin(std::vector<std::string> voters) { return post("begin", to_json(QuorumReport{state_.attempt, std::move(voters), state_.revision, {"node-1"}}).dump()); }
+  std::string begin(std::vector<std::string> voters) {
+    return post("begin", to_json(QuorumReport{state_.attempt, std::move(voters), state_.revision, {"node-1"}}).dump());
+  }
   void advance_to(RepairStage stage, bool from_snapshot) {
     for (int tries = 0; state_.stage != stage || state_.from_snapshot != from_snapshot; ++tries) {
       ASSERT_EQ(post("advance"), "ok");
@@ -86,7 +89,8 @@ class QuorumServiceTest : public ::testing::Test {
   }
   /// Repeats the command until it succeeds.
   std::string etcdctl(const std::string& command, int port = 2379) {
-    return nodes_->on(1, "for try in $(seq 100); do etcdctl --endpoints=10.77.0.11:" + std::to_string(port) + " --command-timeout=300ms " + command + " 2>/dev/null && break; sleep 0.1; done");
+    return nodes_->on(1, "for try in $(seq 100); do etcdctl --endpoints=10.77.0.11:" + std::to_string(port) + " --command-timeout=300ms " +
+                             command + " 2>/dev/null && break; sleep 0.1; done");
   }
   std::string manifests() { return nodes_->on(1, "find /etc/kubernetes -type f -exec cksum {} + | sort"); }
 
@@ -116,7 +120,8 @@ TEST_F(QuorumServiceTest, RepairsFromTheSurvivorAndThenFromASnapshot) {
   EXPECT_EQ(etcdctl(read, repair_client_port), "new");
   EXPECT_EQ(nodes_->on(1, "ls /etc/kubernetes/manifests"), "etcd.yaml");
   const Json isolated = Json::parse(nodes_->on(1, "cat /etc/kubernetes/manifests/etcd.yaml"));
-  EXPECT_EQ(runtime::text_at(isolated, {"metadata", "name"}), "quorum-repair-2-1") << "a kubelet delays a pod that has its predecessor's name";
+  EXPECT_EQ(runtime::text_at(isolated, {"metadata", "name"}), "quorum-repair-2-1")
+      << "a kubelet delays a pod that has its predecessor's name";
   ASSERT_EQ(post("finish", R"({"attempt":1,"restored_revision":3,"raised_to":4})"), "ok");
   ASSERT_NO_FATAL_FAILURE(advance_to(RepairStage::none, false));
   EXPECT_EQ(etcdctl(read), "new");

@@ -15,18 +15,23 @@ void RequestTally::note(const std::string& machine, const std::string& verb, boo
   if (!asked.failing) asked.current.begin = now;
   asked.failing = true;
   asked.current.end = now;
-  if (asked.failures == 1 || asked.current.end - asked.current.begin > asked.longest.end - asked.longest.begin) asked.longest = asked.current;
+  if (asked.failures == 1 || asked.current.end - asked.current.begin > asked.longest.end - asked.longest.begin) {
+    asked.longest = asked.current;
+  }
 }
 
 void RequestTally::acted(const std::string& machine, const std::string& what, runtime::Instant now) {
-  const bool is_retry = !actions_.empty() && actions_.back().machine == machine && actions_.back().what == what && now - actions_.back().asked < std::chrono::seconds(1);
+  const bool is_retry = !actions_.empty() && actions_.back().machine == machine && actions_.back().what == what &&
+                        now - actions_.back().asked < std::chrono::seconds(1);
   if (!is_retry && actions_.size() < actions_max) actions_.push_back({machine, what, now});
 }
 
 Json RequestTally::actions(runtime::Instant now) const {
   if (actions_.size() == actions_max) return {};
   Json list = Json::array();
-  for (const Action& action : actions_) list.push_back({{"machine", action.machine}, {"what", action.what}, {"ago_ms", (now - action.asked) / std::chrono::milliseconds(1)}});
+  for (const Action& action : actions_) {
+    list.push_back({{"machine", action.machine}, {"what", action.what}, {"ago_ms", (now - action.asked) / std::chrono::milliseconds(1)}});
+  }
   return list;
 }
 
@@ -46,11 +51,15 @@ Json RequestTally::told(runtime::Instant now) const {
 RequestTally::Exchange RequestTally::exchange_in(const std::string& machine, const std::string& body) {
   const auto parsed = runtime::parse_json(body);
   const Json wanted = parsed ? parsed.value() : Json();
-  return {.machine = machine, .program = runtime::text_at(wanted, {"unit"}) + runtime::text_at(wanted, {"static_pod"}), .image = runtime::text_at(wanted, {"image"})};
+  return {.machine = machine,
+          .program = runtime::text_at(wanted, {"unit"}) + runtime::text_at(wanted, {"static_pod"}),
+          .image = runtime::text_at(wanted, {"image"})};
 }
 
 RequestTally::Exchange* RequestTally::repeated_by(const Exchange& exchange) {
-  const auto last = std::find_if(exchanges_.rbegin(), exchanges_.rend(), [&](const Exchange& other) { return other.machine == exchange.machine && other.program == exchange.program; });
+  const auto last = std::find_if(exchanges_.rbegin(), exchanges_.rend(), [&](const Exchange& other) {
+    return other.machine == exchange.machine && other.program == exchange.program;
+  });
   return last != exchanges_.rend() && last->image == exchange.image ? &*last : nullptr;
 }
 
@@ -68,7 +77,10 @@ void RequestTally::exchange_done(const std::string& machine, const std::string& 
 Json RequestTally::exchanges(runtime::Instant now) const {
   Json list = Json::array();
   for (const Exchange& exchange : exchanges_) {
-    list.push_back({{"machine", exchange.machine}, {"program", exchange.program}, {"image", exchange.image}, {"asked_ago", runtime::seconds(now - exchange.asked)}});
+    list.push_back({{"machine", exchange.machine},
+                    {"program", exchange.program},
+                    {"image", exchange.image},
+                    {"asked_ago", runtime::seconds(now - exchange.asked)}});
     if (exchange.done) list.back()["done_ago"] = runtime::seconds(now - *exchange.done);
   }
   return list;

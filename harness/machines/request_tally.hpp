@@ -16,8 +16,8 @@ class RequestTally {
  public:
   /// @param verb  create, delete, power, reinstall or exchange
   void note(const std::string& machine, const std::string& verb, bool done, runtime::Instant now);
-  /// A list of machine, verb, tries, failures; and of the longest unbroken row of failures how many seconds ago it began and ended: failing_since and
-  /// failing_until.
+  /// A list of machine, verb, tries, failures; and of the longest unbroken row of failures how many seconds ago it began and ended:
+  /// failing_since and failing_until.
   Json told(runtime::Instant now) const;
 
   /// @param body  of the request. One that repeats the last for the same program on that machine is no new exchange.

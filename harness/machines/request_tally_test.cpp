@@ -17,7 +17,8 @@ TEST(RequestTally, KnowsTheLongestRowOfFailuresOfEachRequest) {
   tally.note("a", "delete", false, start + 80s);
   tally.note("b", "create", true, start + 90s);
   const Json told = tally.told(start + 100s);
-  const Json deletions = {{"machine", "a"}, {"verb", "delete"}, {"tries", 8}, {"failures", 6}, {"failing_since", 60.0}, {"failing_until", 35.0}};
+  const Json deletions = {{"machine", "a"}, {"verb", "delete"},      {"tries", 8},
+                          {"failures", 6},  {"failing_since", 60.0}, {"failing_until", 35.0}};
   const Json creations = {{"machine", "b"}, {"verb", "create"}, {"tries", 1}, {"failures", 0}};
   EXPECT_EQ(told, Json::array({deletions, creations}));
 }

@@ -59,8 +59,15 @@ Json restoring_container(const Json& pod, const std::string& repair_name, const 
   Json container = isolated_container(pod, "restore-" + repair_name);
   container.erase("args");
   container["image"] = tool.image;
-  container["command"] = {tool.program, "snapshot", "restore", directory + ".db", "--data-dir=" + directory, "--name=" + name,
-                          "--initial-cluster=" + name + "=" + peer_url, "--initial-advertise-peer-urls=" + peer_url, "--initial-cluster-token=" + repair_name};
+  container["command"] = {tool.program,
+                          "snapshot",
+                          "restore",
+                          directory + ".db",
+                          "--data-dir=" + directory,
+                          "--name=" + name,
+                          "--initial-cluster=" + name + "=" + peer_url,
+                          "--initial-advertise-peer-urls=" + peer_url,
+                          "--initial-cluster-token=" + repair_name};
   return container;
 }
 
@@ -127,7 +134,8 @@ Task<Result<void>> StaticMember::start_alone(const EtcdSnapshot* snapshot) {
 Task<Result<bool>> StaticMember::has_failed() {
   // Without the API, only the names of the logs show restarts: POD/CONTAINER/RESTARTS.log.
   const auto shows_crash_loop = [this](const MachineFile& log) {
-    return runtime::parent_path(log.path).ends_with(repair_name_) && std::strtol(runtime::file_name(log.path).c_str(), nullptr, 10) >= repair_restarts_max;
+    return runtime::parent_path(log.path).ends_with(repair_name_) &&
+           std::strtol(runtime::file_name(log.path).c_str(), nullptr, 10) >= repair_restarts_max;
   };
   for (const char* directory : pod_log_directories) {
     CO_TRY(const auto logs, co_await backend_.list_files(machine_, root_ + directory));
@@ -168,7 +176,9 @@ Task<Result<void>> StaticMember::restart_api_server() {
 
 std::string StaticMember::manifest(const std::string& pod) const { return root_ + static_pod_directory + "/" + pod + ".yaml"; }
 std::string StaticMember::set_aside(const std::string& pod) const { return root_ + "/etc/kubernetes/" + pod + ".yaml.before-repair"; }
-std::string StaticMember::work_path(const Json& pod, const std::string& suffix) const { return etcd_flag(pod, "data-dir") + "/" + repair_name_ + suffix; }
+std::string StaticMember::work_path(const Json& pod, const std::string& suffix) const {
+  return etcd_flag(pod, "data-dir") + "/" + repair_name_ + suffix;
+}
 
 Task<Result<Json>> StaticMember::own_pod() {
   const std::string where = "etcd's manifest on machine " + machine_;
@@ -180,7 +190,9 @@ Task<Result<Json>> StaticMember::own_pod() {
   for (const char* flag : {"name", "data-dir", "advertise-client-urls", "initial-advertise-peer-urls"}) {
     if (etcd_flag(pod.value(), flag).empty()) co_return Error(ErrorCode::unsupported, where + " has no --" + flag);
   }
-  if (!etcd_flag(pod.value(), "wal-dir").empty()) co_return Error(ErrorCode::unsupported, where + " has --wal-dir; expected all data in one directory");
+  if (!etcd_flag(pod.value(), "wal-dir").empty()) {
+    co_return Error(ErrorCode::unsupported, where + " has --wal-dir; expected all data in one directory");
+  }
   co_return pod;
 }
 
@@ -223,7 +235,8 @@ Task<Result<void>> StaticMember::kill_api_server() {
   CO_TRY(const auto processes, co_await backend_.processes(machine_));
   for (const MachineProcess& process : processes) {
     if (process.name() != "kube-apiserver") continue;
-    const auto killed = co_await backend_.signal_process(machine_, process.pid, process.start_time, static_cast<int>(runtime::Signal::kill));
+    const auto killed =
+        co_await backend_.signal_process(machine_, process.pid, process.start_time, static_cast<int>(runtime::Signal::kill));
     if (!killed && killed.error().code != ErrorCode::not_found) co_return killed;
   }
   co_return runtime::success();

@@ -1,8 +1,8 @@
 /// @file static_member.hpp
 /// An etcd member that a kubelet runs from kubeadm's static pod, and the steps that restart it as a cluster of its own.
-/// Promise: every step may be repeated. The member's manifest is set aside and comes back unchanged. A snapshot replaces the member's data only in
-/// resume(), and that data is kept. Nothing waits: a step that returns false has to be called again.
-/// Limit: the data directory has the same path on the machine as in the pod.
+/// Promise: every step may be repeated. The member's manifest is set aside and comes back unchanged. A snapshot replaces the member's data
+/// only in resume(), and that data is kept. Nothing waits: a step that returns false has to be called again. Limit: the data directory has
+/// the same path on the machine as in the pod.
 #pragma once
 
 #include "harness/machines/machine_backend.hpp"

@@ -18,7 +18,9 @@ const MeasuredRun* run_in(const RunSet& set, const std::string& scenario) {
   return found == set.runs.end() || !found->second ? nullptr : &*found->second;
 }
 
-bool is_clearly_longer(double seconds, double other) { return seconds > other * agreeing_ratio_max && seconds - other > resolution_seconds; }
+bool is_clearly_longer(double seconds, double other) {
+  return seconds > other * agreeing_ratio_max && seconds - other > resolution_seconds;
+}
 
 /// Drivers have different timers, so times are scaled by their floors where both runs have one.
 bool recovers_slower(const MeasuredRun& run, const MeasuredRun& other) {
@@ -31,7 +33,9 @@ bool recovers_slower(const MeasuredRun& run, const MeasuredRun& other) {
 std::optional<double> shared_downtime(const MeasuredRun& run, const ComparedRuns& all) {
   std::optional<double> longest;
   for (const auto& probe : run.downtime_seconds) {
-    const auto lacks_it = [&probe](const MeasuredRun* other) { return !other->downtime_seconds.empty() && !other->downtime_seconds.contains(probe.first); };
+    const auto lacks_it = [&probe](const MeasuredRun* other) {
+      return !other->downtime_seconds.empty() && !other->downtime_seconds.contains(probe.first);
+    };
     if (std::ranges::none_of(all, lacks_it)) longest = std::max(longest.value_or(0), probe.second);
   }
   return longest;
@@ -60,7 +64,8 @@ std::string compared_time(std::optional<double> seconds) { return seconds ? repo
 
 std::string recovery_over_floor(const MeasuredRun& run) {
   if (!run.recovery_seconds || run.floor_seconds == 0) return compared_time(run.recovery_seconds);
-  return compared_time(run.recovery_seconds) + " / " + compared_time(run.floor_seconds) + " = " + reports::decimal(*run.recovery_seconds / run.floor_seconds, 2);
+  return compared_time(run.recovery_seconds) + " / " + compared_time(run.floor_seconds) + " = " +
+         reports::decimal(*run.recovery_seconds / run.floor_seconds, 2);
 }
 
 /// From the timers to the end of the row.
@@ -68,8 +73,8 @@ std::string agreement_cells(const MeasuredRun* run, const ComparedRuns& all, con
   if (run == nullptr) return "| missing | | |";
   if (run->verdict == check::Verdict::not_applicable) return "| n/a | | |";
   const auto cell = [](const std::string& text, bool is_marked) { return is_marked ? " **" + text + "** |" : " " + text + " |"; };
-  return reports::escape_markdown(run->timer_profile) + " |" + cell(std::string(check::name(run->verdict)), differs.verdict) + cell(recovery_over_floor(*run), differs.recovery) +
-         cell(compared_time(shared_downtime(*run, all)), differs.downtime);
+  return reports::escape_markdown(run->timer_profile) + " |" + cell(std::string(check::name(run->verdict)), differs.verdict) +
+         cell(recovery_over_floor(*run), differs.recovery) + cell(compared_time(shared_downtime(*run, all)), differs.downtime);
 }
 
 }  // namespace
@@ -94,8 +99,9 @@ Agreement compare_runs(const std::vector<RunSet>& sets) {
       table += " | " + reports::escape_markdown(set.name) + " | " + agreement_cells(run_in(set, scenario), compared, differs) + "\n";
     }
   }
-  const std::string summary = "Scenarios with runs to compare: " + std::to_string(compared_count) + " of " + std::to_string(scenarios.size()) + ". Verdicts differ in " +
-                              std::to_string(verdict_count) + ", and times in " + std::to_string(time_count) + ".\n";
+  const std::string summary = "Scenarios with runs to compare: " + std::to_string(compared_count) + " of " +
+                              std::to_string(scenarios.size()) + ". Verdicts differ in " + std::to_string(verdict_count) +
+                              ", and times in " + std::to_string(time_count) + ".\n";
   const std::string legend =
       "Bold marks verdicts that differ, and times that differ by more than a quarter and more than a second.\n"
       "Recovery times are compared relative to their floors. Downtime is the longest among the probes that the runs share.\n\n";

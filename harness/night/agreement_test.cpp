@@ -7,7 +7,9 @@ namespace {
 
 using check::Verdict;
 
-MeasuredRun passed(std::optional<double> recovery, double floor, double downtime) { return {Verdict::pass, "fast", recovery, floor, {{"api", downtime}}}; }
+MeasuredRun passed(std::optional<double> recovery, double floor, double downtime) {
+  return {Verdict::pass, "fast", recovery, floor, {{"api", downtime}}};
+}
 
 TEST(Agreement, MarksExactlyWhatDiffers) {
   const struct {
@@ -17,7 +19,8 @@ TEST(Agreement, MarksExactlyWhatDiffers) {
     const char* cells;
     const char* summary;
   } cases[] = {
-      {"a quarter", passed(100, 100, 8), passed(125, 100, 10), "pass | 125 s / 100 s = 1.25 | 10 s |", "1 of 1. Verdicts differ in 0, and times in 0"},
+      {"a quarter", passed(100, 100, 8), passed(125, 100, 10), "pass | 125 s / 100 s = 1.25 | 10 s |",
+       "1 of 1. Verdicts differ in 0, and times in 0"},
       {"slower", passed(100, 100, 8), passed(126, 100, 8), "pass | **126 s / 100 s = 1.26** | 8 s |", "times in 1"},
       {"faster", passed(100, 100, 8), passed(50, 100, 0), "pass | **50 s / 100 s = 0.5** | **0 s** |", "times in 1"},
       {"other timers", passed(110, 100, 0), passed(22, 20, 0), "pass | 22 s / 20 s = 1.1 | 0 s |", "times in 0"},
@@ -31,10 +34,8 @@ TEST(Agreement, MarksExactlyWhatDiffers) {
   };
   for (const auto& one : cases) {
     const std::string table = compare_runs({{"sim", {{"loss", one.sim}}}, {"kind", {{"loss", one.kind}}}}).markdown;
-    EXPECT_TRUE(table.ends_with("| " + std::string(one.cells) + "\n")) << one.name << "\n"
-                                                                       << table;
-    EXPECT_NE(table.find(one.summary), std::string::npos) << one.name << "\n"
-                                                          << table;
+    EXPECT_TRUE(table.ends_with("| " + std::string(one.cells) + "\n")) << one.name << "\n" << table;
+    EXPECT_NE(table.find(one.summary), std::string::npos) << one.name << "\n" << table;
   }
 }
 

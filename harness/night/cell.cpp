@@ -42,12 +42,18 @@ std::string describe(const Cell& cell) {
 }
 
 Json to_json(const Cell& cell) {
-  return {{"scenario", cell.scenario}, {"driver", cell.driver}, {"release", text_or_null(cell.release)}, {"topology", text_or_null(cell.topology)}, {"profile", text_or_null(cell.profile)}, {"seed", cell.seed}};
+  return {{"scenario", cell.scenario},
+          {"driver", cell.driver},
+          {"release", text_or_null(cell.release)},
+          {"topology", text_or_null(cell.topology)},
+          {"profile", text_or_null(cell.profile)},
+          {"seed", cell.seed}};
 }
 
 Cell cell_from(const Json& object) {
   if (!object.is_object()) throw UsageError("is not an object; expected a cell");
-  Cell cell{text_of(object, "scenario"), text_of(object, "driver"), text_of(object, "release"), text_of(object, "topology"), text_of(object, "profile"), 0};
+  Cell cell{text_of(object, "scenario"), text_of(object, "driver"),  text_of(object, "release"),
+            text_of(object, "topology"), text_of(object, "profile"), 0};
   if (cell.scenario.empty()) throw UsageError("scenario: is missing; expected a name");
   if (cell.driver.empty()) throw UsageError("driver: is missing; expected a driver");
   const auto seed = object.find("seed");
@@ -72,7 +78,9 @@ Shard parse_shard(std::string_view text) {
   const std::size_t slash = text.find('/');
   if (slash != std::string_view::npos) {
     const auto index = language::parse_count(text.substr(0, slash)), count = language::parse_count(text.substr(slash + 1));
-    if (index.value && count.value && *index.value >= 1 && *index.value <= *count.value && *count.value <= shards_max) return {*index.value, *count.value};
+    if (index.value && count.value && *index.value >= 1 && *index.value <= *count.value && *count.value <= shards_max) {
+      return {*index.value, *count.value};
+    }
   }
   throw UsageError("--shard: " + language::in_quotes(text) + " is not a shard; expected one such as 2/8, from 1/8 to 8/8");
 }

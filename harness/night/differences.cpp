@@ -17,7 +17,10 @@ Names values_in(const NightHeader& header, std::string Cell::* field) {
   for (const Cell& cell : header.cells) values.insert(cell.*field);
   for (const Cell& cell : header.cells_elsewhere) values.insert(cell.*field);
   values.erase("");
-  if (const std::string release = runtime::text_at(header.matrix, {"release"}); field == &Cell::release && !release.empty()) values.insert(release);  // of a cluster that was there
+  // Of a cluster that was there.
+  if (const std::string release = runtime::text_at(header.matrix, {"release"}); field == &Cell::release && !release.empty()) {
+    values.insert(release);
+  }
   return values;
 }
 
@@ -27,7 +30,9 @@ std::vector<std::string> only_in(const Names& these, const Names& others) {
   return names;
 }
 
-std::string scenario_digest(const NightHeader& header, const std::string& scenario) { return runtime::text_at(header.matrix, {"scenario_sha256", scenario}); }
+std::string scenario_digest(const NightHeader& header, const std::string& scenario) {
+  return runtime::text_at(header.matrix, {"scenario_sha256", scenario});
+}
 
 bool was_edited(const NightHeader& before, const NightHeader& now, const std::string& scenario) {
   const std::string then = scenario_digest(before, scenario), today = scenario_digest(now, scenario);
@@ -38,7 +43,9 @@ bool was_rebuilt(const NightHeader& before, const NightHeader& now, const std::s
   return before.programs.contains(program) && now.programs.contains(program) && before.programs.at(program) != now.programs.at(program);
 }
 
-bool is_other_skidpad(const NightHeader& before, const NightHeader& now) { return before.skidpad_version != now.skidpad_version || was_rebuilt(before, now, "skidpad"); }
+bool is_other_skidpad(const NightHeader& before, const NightHeader& now) {
+  return before.skidpad_version != now.skidpad_version || was_rebuilt(before, now, "skidpad");
+}
 
 std::string builds_text(const Names& digests) {
   std::vector<std::string> short_ones;
@@ -46,7 +53,10 @@ std::string builds_text(const Names& digests) {
   return runtime::joined(short_ones, " and ");
 }
 
-std::string skidpad_of(const NightHeader& header) { return header.skidpad_version + (header.programs.contains("skidpad") ? " (build " + builds_text(header.programs.at("skidpad")) + ")" : ""); }
+std::string skidpad_of(const NightHeader& header) {
+  return header.skidpad_version +
+         (header.programs.contains("skidpad") ? " (build " + builds_text(header.programs.at("skidpad")) + ")" : "");
+}
 
 /// Real binaries whose names begin so.
 std::vector<std::string> rebuilt_binaries(const NightHeader& before, const NightHeader& now, const std::string& prefix) {
@@ -69,7 +79,11 @@ std::vector<std::string> differences_between(const NightHeader& before, const Ni
     if (was_edited(before, now, scenario)) edited.push_back(scenario);
   }
   add("scenarios edited", edited);
-  const std::pair<std::string, std::string Cell::*> fields[] = {{"scenarios", &Cell::scenario}, {"releases", &Cell::release}, {"topologies", &Cell::topology}, {"drivers", &Cell::driver}, {"timers", &Cell::profile}};
+  const std::pair<std::string, std::string Cell::*> fields[] = {{"scenarios", &Cell::scenario},
+                                                                {"releases", &Cell::release},
+                                                                {"topologies", &Cell::topology},
+                                                                {"drivers", &Cell::driver},
+                                                                {"timers", &Cell::profile}};
   for (const auto& [what, field] : fields) {
     const Names then = values_in(before, field), today = values_in(now, field);
     add(what + " added", only_in(today, then));
@@ -77,13 +91,19 @@ std::vector<std::string> differences_between(const NightHeader& before, const Ni
   }
   add("binaries of a release changed", rebuilt_binaries(before, now, ""));
   std::vector<std::string> keys;
-  for (const char* key : {"topologies", "seeds", "exclude", "retries", "stop_early", "assets", "inventory", "workload_image", "template", "cluster", "cluster_commands"}) {
+  for (const char* key : {"topologies", "seeds", "exclude", "retries", "stop_early", "assets", "inventory", "workload_image", "template",
+                          "cluster", "cluster_commands"}) {
     if (runtime::find(before.matrix, {key}) != runtime::find(now.matrix, {key})) keys.emplace_back(key);
   }
   add("the matrix differs in", keys);
-  if (is_other_skidpad(before, now)) lines.push_back("skidpad itself changed: " + skidpad_of(before) + " then, " + skidpad_of(now) + " now");
-  else if (!before.programs.contains("skidpad") || !now.programs.contains("skidpad")) lines.emplace_back("whether skidpad itself changed is unknown: one of the nights did not record its build");
-  if (runtime::find(before.matrix, {"scenario_sha256"}).empty() || runtime::find(now.matrix, {"scenario_sha256"}).empty()) lines.emplace_back("whether scenarios were edited is unknown: one of the nights did not record them");
+  if (is_other_skidpad(before, now)) {
+    lines.push_back("skidpad itself changed: " + skidpad_of(before) + " then, " + skidpad_of(now) + " now");
+  } else if (!before.programs.contains("skidpad") || !now.programs.contains("skidpad")) {
+    lines.emplace_back("whether skidpad itself changed is unknown: one of the nights did not record its build");
+  }
+  if (runtime::find(before.matrix, {"scenario_sha256"}).empty() || runtime::find(now.matrix, {"scenario_sha256"}).empty()) {
+    lines.emplace_back("whether scenarios were edited is unknown: one of the nights did not record them");
+  }
   return lines;
 }
 
@@ -91,7 +111,9 @@ std::vector<std::string> differences_for(const NightHeader& before, const Cell& 
   std::vector<std::string> causes;
   if (was_edited(before, now, cell.scenario)) causes.emplace_back("the scenario was edited");
   if (then.release != cell.release) causes.push_back("the release was " + then.release);
-  if (cell.driver == "process" && !rebuilt_binaries(before, now, cell.release + "/").empty()) causes.emplace_back("the release's binaries changed");
+  if (cell.driver == "process" && !rebuilt_binaries(before, now, cell.release + "/").empty()) {
+    causes.emplace_back("the release's binaries changed");
+  }
   if (is_other_skidpad(before, now)) causes.emplace_back("skidpad itself changed");
   return causes;
 }

@@ -10,8 +10,11 @@ std::size_t least_cell_count(const Json& matrix) {
   if (!runtime::find(matrix, {"exclude"}).empty()) return 0;
   const auto size_of = [&matrix](const char* key) { return std::max<std::size_t>(1, runtime::find(matrix, {key}).size()); };
   const Json& topologies = runtime::list_at(matrix, {"topologies"});
-  const auto named = std::count_if(topologies.begin(), topologies.end(), [](const Json& one) { return runtime::text_at(one, {"type"}) != "own"; });  // a scenario's own may be one of them
-  return runtime::find(matrix, {"scenario_sha256"}).size() * size_of("releases") * size_of("drivers") * size_of("profiles") * size_of("seeds") * std::max<std::size_t>(1, named);
+  // A scenario's own may be one of them.
+  const auto named =
+      std::count_if(topologies.begin(), topologies.end(), [](const Json& one) { return runtime::text_at(one, {"type"}) != "own"; });
+  return runtime::find(matrix, {"scenario_sha256"}).size() * size_of("releases") * size_of("drivers") * size_of("profiles") *
+         size_of("seeds") * std::max<std::size_t>(1, named);
 }
 
 /// Of the division that lacks the fewest: a night may have been divided in two ways.
@@ -31,14 +34,18 @@ std::vector<Shard> missing_parts(const std::set<Shard>& parts) {
 
 }  // namespace
 
-bool is_undivided(const NightHeader& header) { return !header.shard && header.parts.empty() && header.cells.size() >= least_cell_count(header.matrix); }
+bool is_undivided(const NightHeader& header) {
+  return !header.shard && header.parts.empty() && header.cells.size() >= least_cell_count(header.matrix);
+}
 
 std::vector<std::string> gaps_of(const NightHeader& header, const std::vector<Cell>& not_run) {
   if (header.shard) return {};
   std::vector<std::string> gaps;
   for (const Shard& part : missing_parts(header.parts)) gaps.push_back("part " + part.text() + " is missing");
-  if (const std::size_t least = least_cell_count(header.matrix); gaps.empty() && header.cells.size() < least)
-    gaps.push_back("a part is missing: the night lists " + std::to_string(header.cells.size()) + " runs, and its matrix has at least " + std::to_string(least));
+  if (const std::size_t least = least_cell_count(header.matrix); gaps.empty() && header.cells.size() < least) {
+    gaps.push_back("a part is missing: the night lists " + std::to_string(header.cells.size()) + " runs, and its matrix has at least " +
+                   std::to_string(least));
+  }
   std::set<std::uint32_t> counts;
   for (const Shard& part : header.parts) counts.insert(part.count);
   std::set<Shard> unfinished;

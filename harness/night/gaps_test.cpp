@@ -40,14 +40,19 @@ void expect_unknown(const std::vector<Night>& parts, const Gaps& gaps) {
   const reports::NightPicture picture = picture_of(merged_night(parts));
   EXPECT_EQ(reports::verdict_of(picture), Verdict::unknown);
   ASSERT_EQ(picture.gaps, gaps);
-  for (const auto report : {reports::night_summary, reports::night_html, reports::night_markdown, reports::night_junit, reports::night_annotations, reports::night_code_quality})
+  for (const auto report : {reports::night_summary, reports::night_html, reports::night_markdown, reports::night_junit,
+                            reports::night_annotations, reports::night_code_quality}) {
     EXPECT_NE(report(picture).find(gaps.front()), std::string::npos) << report(picture);
+  }
 }
 
 TEST(NightGaps, AllPartsPassAndSoDoesAShardByItself) {
   EXPECT_EQ(reports::verdict_of(picture_of(passed_shard({1, 2}))), Verdict::pass);
-  EXPECT_EQ(reports::verdict_of(picture_of(merged_night({merged_night({passed_shard({2, 2})}), passed_shard({1, 2})}))), Verdict::pass) << "as they arrive";
-  EXPECT_EQ(reports::verdict_of(picture_of(merged_night({passed_shard({1, 3}), passed_shard({2, 2}), passed_shard({1, 2})}))), Verdict::pass) << "one division is whole";
+  EXPECT_EQ(reports::verdict_of(picture_of(merged_night({merged_night({passed_shard({2, 2})}), passed_shard({1, 2})}))), Verdict::pass)
+      << "as they arrive";
+  EXPECT_EQ(reports::verdict_of(picture_of(merged_night({passed_shard({1, 3}), passed_shard({2, 2}), passed_shard({1, 2})}))),
+            Verdict::pass)
+      << "one division is whole";
 }
 
 TEST(NightGaps, AMissingPartIsNamed) {
@@ -68,14 +73,20 @@ TEST(NightGaps, ShowInFilesThatDoNotListTheOtherParts) {
   part.header.cells_elsewhere.clear();
   expect_unknown({part}, {"part 2/2 is missing"});
   part.header.shard.reset();
-  expect_unknown({part}, {"a part is missing: the night lists " + std::to_string(part.results.size()) + " runs, and its matrix has at least 12"});
+  expect_unknown({part},
+                 {"a part is missing: the night lists " + std::to_string(part.results.size()) + " runs, and its matrix has at least 12"});
 }
 
 TEST(NightGaps, JunitHasAnErrorForEachRunThatWasNotMade) {
   const Night part = passed_shard({1, 2});
   const std::string junit = reports::night_junit(picture_of(merged_night({part})));
-  EXPECT_NE(junit.find("tests=\"13\" failures=\"0\" errors=\"" + std::to_string(part.header.cells_elsewhere.size() + 1) + "\""), std::string::npos) << junit;
-  for (const Cell& cell : part.header.cells_elsewhere) EXPECT_NE(junit.find("name=\"a seed " + std::to_string(cell.seed) + "\" time=\"0\"><error type=\"not_run\""), std::string::npos) << junit;
+  EXPECT_NE(junit.find("tests=\"13\" failures=\"0\" errors=\"" + std::to_string(part.header.cells_elsewhere.size() + 1) + "\""),
+            std::string::npos)
+      << junit;
+  for (const Cell& cell : part.header.cells_elsewhere) {
+    EXPECT_NE(junit.find("name=\"a seed " + std::to_string(cell.seed) + "\" time=\"0\"><error type=\"not_run\""), std::string::npos)
+        << junit;
+  }
 }
 
 TEST(NightGaps, APartThatIsMadeAgainHidesNoFailure) {
@@ -88,7 +99,8 @@ TEST(NightGaps, APartThatIsMadeAgainHidesNoFailure) {
 TEST(NightGaps, APartOfAnEarlierNightIsRefused) {
   Night other = passed_shard({2, 2});
   other.header.programs["skidpad"] = {"bbbb"};
-  EXPECT_EQ(picture_of(merged_night({passed_shard({1, 2}), other})).notes, Gaps{"the parts were made with different builds of skidpad: aaaa and bbbb"});
+  EXPECT_EQ(picture_of(merged_night({passed_shard({1, 2}), other})).notes,
+            Gaps{"the parts were made with different builds of skidpad: aaaa and bbbb"});
   other.header.started_at = "2026-12-20T01:00:00Z";
   EXPECT_THROW((void)merge({passed_shard({1, 2}), other}), UsageError);
   other.header.programs["skidpad"] = {"aaaa"};

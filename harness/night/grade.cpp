@@ -13,7 +13,9 @@ namespace {
 bool lost_writes(const reports::NightCell& cell) {
   constexpr std::string_view about_writes[] = {"no_acknowledged_write_lost", "linearizable"};
   return std::any_of(cell.runs.begin(), cell.runs.end(), [&](const reports::NightRun& run) {
-    return std::any_of(run.failed.begin(), run.failed.end(), [&](const std::string& name) { return std::find(std::begin(about_writes), std::end(about_writes), name) != std::end(about_writes); });
+    return std::any_of(run.failed.begin(), run.failed.end(), [&](const std::string& name) {
+      return std::find(std::begin(about_writes), std::end(about_writes), name) != std::end(about_writes);
+    });
   });
 }
 
@@ -43,7 +45,8 @@ Grade grade_of(const std::vector<reports::NightCell>& cells) {
     grade.text = not_run > 0 ? "no grade yet" : "no grade: no scenario applied";
   } else {
     grade.letter = loses ? 'F' : letter_of(passed, applied);
-    grade.text = std::string("grade ") + grade.letter + ": " + std::to_string(passed) + " of " + check::counted(applied, "scenario") + " that apply passed";
+    grade.text = std::string("grade ") + grade.letter + ": " + std::to_string(passed) + " of " + check::counted(applied, "scenario") +
+                 " that apply passed";
     if (failed > 0) grade.text += ", " + std::to_string(failed) + " failed";
     if (unknown > 0) grade.text += ", " + std::to_string(unknown) + " unknown";
     if (loses) grade.text += "; acknowledged writes were lost";

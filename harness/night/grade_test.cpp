@@ -7,7 +7,8 @@ namespace {
 
 using check::Verdict;
 
-std::vector<reports::NightCell> cells(std::size_t passed, std::size_t failed, std::size_t unknown = 0, const std::string& guarantee = "recovery_within_limit") {
+std::vector<reports::NightCell> cells(std::size_t passed, std::size_t failed, std::size_t unknown = 0,
+                                      const std::string& guarantee = "recovery_within_limit") {
   std::vector<reports::NightCell> all;
   const auto add = [&all](std::size_t count, Verdict verdict, std::vector<std::string> broken) {
     for (std::size_t i = 0; i < count; ++i) {

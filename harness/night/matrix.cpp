@@ -21,11 +21,10 @@ constexpr std::size_t seeds_max = 10'000;
 
 /// A path, a name of a cluster, an image: the one that uses it knows better.
 TextRule free_text(std::string_view expected) {
-  return {"^[^\\x00-\\x1f\\x7f]{1,1000}$",
-          [](std::string_view text) {
-            return !text.empty() && text.size() <= 1000 && std::none_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; });
-          },
-          expected};
+  return {"^[^\\x00-\\x1f\\x7f]{1,1000}$", [](std::string_view text) {
+    return !text.empty() && text.size() <= 1000 &&
+           std::none_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; });
+  }, expected};
 }
 
 ChoiceRule topology_rule() {
@@ -40,7 +39,8 @@ constexpr std::size_t many = 1000;
 
 template <class Visitor>
 void describe(Visitor& visit, MatrixTopology& it) {
-  visit.field(Field{"type", Need::required, "how the planes share machines; `own` keeps the scenario's topology"}, it.type, topology_rule());
+  visit.field(Field{"type", Need::required, "how the planes share machines; `own` keeps the scenario's topology"}, it.type,
+              topology_rule());
   visit.field(Field{"name", Need::optional, "name in reports; the type when absent"}, it.name, name_rule());
   visit.field(Field{"etcd", Need::optional, "voting etcd members"}, it.etcd, CountRule{1, 7});
   visit.field(Field{"control_plane", Need::optional, "control-plane nodes"}, it.control_plane, CountRule{1, 9});
@@ -50,20 +50,28 @@ void describe(Visitor& visit, MatrixTopology& it) {
 
 template <class Visitor>
 void describe(Visitor& visit, Exclusion& it) {
-  visit.field(Field{"releases", Need::optional, "matches runs with one of these"}, it.releases, ListRule<TextRule>{cluster::release_rule(), 1, many, true});
-  visit.field(Field{"topologies", Need::optional, "matches runs with one of these"}, it.topologies, ListRule<TextRule>{name_rule(), 1, many, true});
-  visit.field(Field{"scenarios", Need::optional, "matches runs with one of these"}, it.scenarios, ListRule<TextRule>{free_text("a name, a group or a file, as in `scenarios`"), 1, many, true});
+  visit.field(Field{"releases", Need::optional, "matches runs with one of these"}, it.releases,
+              ListRule<TextRule>{cluster::release_rule(), 1, many, true});
+  visit.field(Field{"topologies", Need::optional, "matches runs with one of these"}, it.topologies,
+              ListRule<TextRule>{name_rule(), 1, many, true});
+  visit.field(Field{"scenarios", Need::optional, "matches runs with one of these"}, it.scenarios,
+              ListRule<TextRule>{free_text("a name, a group or a file, as in `scenarios`"), 1, many, true});
   visit.field(Field{"drivers", Need::optional, "matches runs with one of these"}, it.drivers, ListRule<Plain>{{}, 1, 4, true});
   visit.field(Field{"profiles", Need::optional, "matches runs with one of these"}, it.profiles, ListRule<Plain>{{}, 1, 2, true});
-  visit.field(Field{"seeds", Need::optional, "matches runs with one of these"}, it.seeds, ListRule<CountRule>{{0, seed_max}, 1, seeds_max, false});
+  visit.field(Field{"seeds", Need::optional, "matches runs with one of these"}, it.seeds,
+              ListRule<CountRule>{{0, seed_max}, 1, seeds_max, false});
   visit.field(Field{"reason", Need::optional, "a comment for readers"}, it.reason, free_text("text"));
 }
 
 template <class Visitor>
 void describe(Visitor& visit, ClusterCommands& it) {
   const TextRule line = language::shell_command_rule();
-  visit.field(Field{"create", Need::required, "creates a cluster of `{release}`, and prints only its kubeconfig or inventory, at most 1 MiB, or the path of one"}, it.create, line);
-  visit.field(Field{"upgrade", Need::optional, "upgrades it to `{release}`, which is the next one of `releases`; for the fault `owner_upgrade`"}, it.upgrade, line);
+  visit.field(Field{"create", Need::required,
+                    "creates a cluster of `{release}`, and prints only its kubeconfig or inventory, at most 1 MiB, or the path of one"},
+              it.create, line);
+  visit.field(
+      Field{"upgrade", Need::optional, "upgrades it to `{release}`, which is the next one of `releases`; for the fault `owner_upgrade`"},
+      it.upgrade, line);
   visit.field(Field{"rollback", Need::optional, "takes it back to `{release}`, with which it was created"}, it.rollback, line);
   visit.field(Field{"delete", Need::required, "deletes it, also if `create` has failed or skidpad was killed"}, it.remove, line);
   visit.field(Field{"timeout", Need::optional, "for `create` and for `delete`; 30m when absent"}, it.timeout, SpanRule{});
@@ -71,21 +79,40 @@ void describe(Visitor& visit, ClusterCommands& it) {
 
 template <class Visitor>
 void describe(Visitor& visit, Matrix& it) {
-  visit.field(Field{"releases", Need::optional, "Kubernetes releases; the scenario's own when absent"}, it.releases, ListRule<TextRule>{cluster::release_rule(), 1, many, true});
-  visit.field(Field{"topologies", Need::optional, "replace the scenarios' topologies; an entry may be just a type. A scenario that does not fit one is not applicable"}, it.topologies, ListRule<Plain>{{}, 1, 50, true});
-  visit.field(Field{"scenarios", Need::required, "names, groups such as `conformance`, or files relative to the matrix file"}, it.scenarios, ListRule<TextRule>{free_text("a name that `skidpad list` shows, a group such as conformance, or a file"), 1, many, true});
+  visit.field(Field{"releases", Need::optional, "Kubernetes releases; the scenario's own when absent"}, it.releases,
+              ListRule<TextRule>{cluster::release_rule(), 1, many, true});
+  visit.field(Field{"topologies", Need::optional,
+                    "replace the scenarios' topologies; an entry may be just a type. A scenario that does not fit one is not applicable"},
+              it.topologies, ListRule<Plain>{{}, 1, 50, true});
+  visit.field(Field{"scenarios", Need::required, "names, groups such as `conformance`, or files relative to the matrix file"}, it.scenarios,
+              ListRule<TextRule>{free_text("a name that `skidpad list` shows, a group such as conformance, or a file"), 1, many, true});
   visit.field(Field{scenario::controller_tests_key, Need::optional, scenario::controller_tests_about}, it.controller_tests, Plain{});
-  visit.field(Field{"drivers", Need::optional, "`sim` when absent. Simulated runs use all cores; the others run one at a time"}, it.drivers, ListRule<Plain>{{}, 1, 4, true});
-  visit.field(Field{"profiles", Need::optional, "timer profiles; the scenario's or the driver's when absent"}, it.profiles, ListRule<Plain>{{}, 1, 2, true});
-  visit.field(Field{"seeds", Need::optional, "a range such as `1-20`, or a list such as `[1, 7, 30-39]`; 1 when absent"}, it.seeds, ListRule<CountRule>{{0, seed_max}, 1, seeds_max, false});
-  visit.field(Field{"exclude", Need::optional, "leaves out the runs that match every key of an entry. An entry or a value that matches no run is an error"}, it.exclude, ListRule<Plain>{{}, 0, many, false});
-  visit.field(Field{"retries", Need::optional, "further attempts after a run that did not pass; if one passes, the run is a flake. On `sim`, only a run that crashed is retried"}, it.retries, CountRule{0, 9});
-  visit.field(Field{"stop_early", Need::optional, "whether the remaining seeds are skipped once one has failed all its attempts"}, it.stop_early, Plain{});
-  visit.field(Field{"assets", Need::optional, "folder with real binaries for driver `process`, as for `--assets`"}, it.assets, free_text("a folder, as for --assets"));
-  visit.field(Field{"inventory", Need::optional, "inventory file for driver `remote`"}, it.inventory, free_text("a file that `skidpad discover` wrote"));
-  visit.field(Field{"allow_clusters", Need::optional, "existing clusters that may be disrupted, as for `--allow-cluster`"}, it.allow_clusters, ListRule<TextRule>{free_text("a cluster's name"), 1, 50, true});
+  visit.field(Field{"drivers", Need::optional, "`sim` when absent. Simulated runs use all cores; the others run one at a time"}, it.drivers,
+              ListRule<Plain>{{}, 1, 4, true});
+  visit.field(Field{"profiles", Need::optional, "timer profiles; the scenario's or the driver's when absent"}, it.profiles,
+              ListRule<Plain>{{}, 1, 2, true});
+  visit.field(Field{"seeds", Need::optional, "a range such as `1-20`, or a list such as `[1, 7, 30-39]`; 1 when absent"}, it.seeds,
+              ListRule<CountRule>{{0, seed_max}, 1, seeds_max, false});
+  visit.field(Field{"exclude", Need::optional,
+                    "leaves out the runs that match every key of an entry. An entry or a value that matches no run is an error"},
+              it.exclude, ListRule<Plain>{{}, 0, many, false});
+  visit.field(Field{"retries", Need::optional,
+                    "further attempts after a run that did not pass; if one passes, the run is a flake. On `sim`, only a run that crashed "
+                    "is retried"},
+              it.retries, CountRule{0, 9});
+  visit.field(Field{"stop_early", Need::optional, "whether the remaining seeds are skipped once one has failed all its attempts"},
+              it.stop_early, Plain{});
+  visit.field(Field{"assets", Need::optional, "folder with real binaries for driver `process`, as for `--assets`"}, it.assets,
+              free_text("a folder, as for --assets"));
+  visit.field(Field{"inventory", Need::optional, "inventory file for driver `remote`"}, it.inventory,
+              free_text("a file that `skidpad discover` wrote"));
+  visit.field(Field{"allow_clusters", Need::optional, "existing clusters that may be disrupted, as for `--allow-cluster`"},
+              it.allow_clusters, ListRule<TextRule>{free_text("a cluster's name"), 1, 50, true});
   visit.field(Field{"workload_image", Need::optional, "workload image on existing clusters"}, it.workload_image, free_text("an image"));
-  visit.field(Field{"cluster", Need::optional, "your commands that make a cluster of each release, for driver `remote`, which is then the default. They run in `/bin/sh`, in the matrix file's folder"}, it.cluster, Plain{});
+  visit.field(Field{"cluster", Need::optional,
+                    "your commands that make a cluster of each release, for driver `remote`, which is then the default. They run in "
+                    "`/bin/sh`, in the matrix file's folder"},
+              it.cluster, Plain{});
 }
 
 namespace {
@@ -123,8 +150,9 @@ std::optional<std::pair<std::uint32_t, std::uint32_t>> seeds_between(std::string
 /// Writes spans of seeds out. A number alone could be one seed, or so many, unless it is to be left out.
 void write_seeds_out(Value& value, const std::string& path) {
   constexpr std::string_view want = "; expected a span such as 1-20, or a list such as [1, 7, 30-39]";
-  if (path == "seeds" && value.kind == Value::Kind::scalar && !seeds_between(value.text) && parse_count(value.text).value)
+  if (path == "seeds" && value.kind == Value::Kind::scalar && !seeds_between(value.text) && parse_count(value.text).value) {
     throw Refusal{Stage::sense, value.position, path, in_quotes(value.text) + " could be one seed, or so many of them" + std::string(want)};
+  }
   make_list(value);
   std::vector<Entry> seeds;
   for (std::size_t i = 0; i < value.entries.size(); ++i) {
@@ -135,9 +163,11 @@ void write_seeds_out(Value& value, const std::string& path) {
       continue;
     }
     const auto [first, last] = *span;
-    if (last < first || last - first >= seeds_max || seeds.size() + (last - first) >= seeds_max)
+    if (last < first || last - first >= seeds_max || seeds.size() + (last - first) >= seeds_max) {
       throw Refusal{Stage::sense, item.position, path + "[" + std::to_string(i) + "]",
-                    in_quotes(item.text) + (last < first ? " goes backwards" : " is too many") + "; expected at most " + std::to_string(seeds_max) + " seeds, the lowest first"};
+                    in_quotes(item.text) + (last < first ? " goes backwards" : " is too many") + "; expected at most " +
+                        std::to_string(seeds_max) + " seeds, the lowest first"};
+    }
     for (std::uint32_t seed = first; seed <= last; ++seed) seeds.push_back(item_of(item, std::to_string(seed), false));
   }
   value.entries = std::move(seeds);
@@ -152,7 +182,9 @@ void loosen(Value& map, const std::string& path) {
     if (key == "seeds") write_seeds_out(entry.value, path + "seeds");
     make_list(entry.value);
     if (key == "exclude") {
-      for (std::size_t i = 0; i < entry.value.entries.size(); ++i) loosen(entry.value.entries[i].value, path + "exclude[" + std::to_string(i) + "].");
+      for (std::size_t i = 0; i < entry.value.entries.size(); ++i) {
+        loosen(entry.value.entries[i].value, path + "exclude[" + std::to_string(i) + "].");
+      }
     }
     if (key != "topologies" || !path.empty()) continue;
     for (Entry& item : entry.value.entries) {  // a type alone
@@ -166,11 +198,14 @@ void loosen(Value& map, const std::string& path) {
   }
 }
 
-[[noreturn]] void refuse(const Value& document, const std::string& path, std::string what) { throw Refusal{Stage::sense, scenario::locate(document, path), path, std::move(what)}; }
+[[noreturn]] void refuse(const Value& document, const std::string& path, std::string what) {
+  throw Refusal{Stage::sense, scenario::locate(document, path), path, std::move(what)};
+}
 
 /// An exclusion that names what the matrix does not have is a slip of the pen, and would leave nothing out.
 template <class T, class Spell>
-void check_known(const Value& document, const std::string& path, const std::vector<T>& named, const std::vector<T>& known, const Spell& spell) {
+void check_known(const Value& document, const std::string& path, const std::vector<T>& named, const std::vector<T>& known,
+                 const Spell& spell) {
   for (std::size_t i = 0; i < named.size(); ++i) {
     if (std::find(known.begin(), known.end(), named[i]) != known.end()) continue;
     std::vector<std::string> spelled;
@@ -178,14 +213,19 @@ void check_known(const Value& document, const std::string& path, const std::vect
     const std::vector<std::string_view> choices(spelled.begin(), spelled.end());
     const std::string_view near = nearest(spell(named[i]), choices);
     refuse(document, path + "[" + std::to_string(i) + "]",
-           in_quotes(spell(named[i])) + " is not in this matrix" + (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?") + "; expected one of its values");
+           in_quotes(spell(named[i])) + " is not in this matrix" +
+               (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?") + "; expected one of its values");
   }
 }
 
 /// Whoever names real binaries or a cluster believes that they are tested.
 void check_keys_of_drivers(const Value& document, const Matrix& matrix) {
-  const auto has = [&](DriverName driver) { return std::find(matrix.drivers.begin(), matrix.drivers.end(), driver) != matrix.drivers.end(); };
-  const auto idle = [&](const char* key, const std::string& drivers) { refuse(document, key, "is for driver " + drivers + ", and applies to no run; expected that driver in `drivers`"); };
+  const auto has = [&](DriverName driver) {
+    return std::find(matrix.drivers.begin(), matrix.drivers.end(), driver) != matrix.drivers.end();
+  };
+  const auto idle = [&](const char* key, const std::string& drivers) {
+    refuse(document, key, "is for driver " + drivers + ", and applies to no run; expected that driver in `drivers`");
+  };
   if (matrix.assets && !has(DriverName::process)) idle("assets", "process");
   if (matrix.inventory && !has(DriverName::remote)) idle("inventory", "remote");
   if (!matrix.allow_clusters.empty() && !has(DriverName::remote)) idle("allow_clusters", "remote");
@@ -194,12 +234,18 @@ void check_keys_of_drivers(const Value& document, const Matrix& matrix) {
 
 void check_cluster_commands(const Value& document, const Matrix& matrix) {
   const ClusterCommands& commands = *matrix.cluster;
-  if (matrix.drivers != std::vector{DriverName::remote}) refuse(document, "drivers", "are not those of `cluster`; expected only remote, or a matrix for each");
+  if (matrix.drivers != std::vector{DriverName::remote}) {
+    refuse(document, "drivers", "are not those of `cluster`; expected only remote, or a matrix for each");
+  }
   if (matrix.inventory) refuse(document, "inventory", "is given beside `cluster`; expected `create` to print it");
   if (matrix.releases.empty()) refuse(document, "cluster", "has no release to create; expected `releases`");
   if (commands.rollback && !commands.upgrade) refuse(document, "cluster.rollback", "has nothing to take back; expected `upgrade` too");
-  if (commands.upgrade && matrix.releases.size() < 2) refuse(document, "cluster.upgrade", "has no release to go to; expected at least two `releases`, the oldest first");
-  if (commands.timeout && !commands.timeout->multiples.empty()) refuse(document, "cluster.timeout", "counts in timers of a cluster; expected a duration such as 30m");
+  if (commands.upgrade && matrix.releases.size() < 2) {
+    refuse(document, "cluster.upgrade", "has no release to go to; expected at least two `releases`, the oldest first");
+  }
+  if (commands.timeout && !commands.timeout->multiples.empty()) {
+    refuse(document, "cluster.timeout", "counts in timers of a cluster; expected a duration such as 30m");
+  }
 }
 
 void check(const Value& document, const Matrix& matrix) {
@@ -212,8 +258,12 @@ void check(const Value& document, const Matrix& matrix) {
     const MatrixTopology& topology = matrix.topologies[i];
     const std::string path = "topologies[" + std::to_string(i) + "]";
     const bool is_own = topology.type == own_topology;
-    if (is_own && !(topology == MatrixTopology{})) refuse(document, path, "is the scenario's own, and changes it; expected a type, such as overlapping-planes");
-    if (std::find(titles.begin(), titles.end(), topology.title()) != titles.end()) refuse(document, path, "has the name " + in_quotes(topology.title()) + ", which another has; expected a `name` of its own");
+    if (is_own && !(topology == MatrixTopology{})) {
+      refuse(document, path, "is the scenario's own, and changes it; expected a type, such as overlapping-planes");
+    }
+    if (std::find(titles.begin(), titles.end(), topology.title()) != titles.end()) {
+      refuse(document, path, "has the name " + in_quotes(topology.title()) + ", which another has; expected a `name` of its own");
+    }
     titles.push_back(topology.title());
   }
   check_keys_of_drivers(document, matrix);
@@ -222,7 +272,10 @@ void check(const Value& document, const Matrix& matrix) {
     const std::string path = "exclude[" + std::to_string(i) + "]";
     Exclusion nothing;
     nothing.reason = exclusion.reason;
-    if (exclusion == nothing) refuse(document, path, "names nothing, and would leave out everything; expected releases, topologies, scenarios, drivers, profiles or seeds");
+    if (exclusion == nothing) {
+      refuse(document, path,
+             "names nothing, and would leave out everything; expected releases, topologies, scenarios, drivers, profiles or seeds");
+    }
     if (!matrix.releases.empty()) check_known(document, path + ".releases", exclusion.releases, matrix.releases, as_it_is);
     if (!matrix.topologies.empty()) check_known(document, path + ".topologies", exclusion.topologies, titles, as_it_is);
     if (!matrix.drivers.empty()) check_known(document, path + ".drivers", exclusion.drivers, matrix.drivers, as_word);
@@ -279,7 +332,9 @@ Matrix parse_matrix(std::string_view text, std::string_view file) {
 std::vector<KeyReference> matrix_keys() { return KeyDescriber::keys_of(Matrix()); }
 
 Json to_json(const Matrix& matrix) {
-  Json object = {{"releases", matrix.releases}, {"scenarios", matrix.scenarios}, {"drivers", words_of(matrix.drivers)}, {"profiles", words_of(matrix.profiles)}, {"seeds", matrix.seeds}, {"retries", matrix.retries}, {"stop_early", matrix.stop_early}, {"topologies", Json::array()}, {"exclude", Json::array()}};
+  Json object = {{"releases", matrix.releases},           {"scenarios", matrix.scenarios}, {"drivers", words_of(matrix.drivers)},
+                 {"profiles", words_of(matrix.profiles)}, {"seeds", matrix.seeds},         {"retries", matrix.retries},
+                 {"stop_early", matrix.stop_early},       {"topologies", Json::array()},   {"exclude", Json::array()}};
   for (const MatrixTopology& topology : matrix.topologies) {
     Json item = {{"type", topology.type}};
     put(item, "name", topology.name);
@@ -303,7 +358,8 @@ Json to_json(const Matrix& matrix) {
   if (matrix.controller_tests == true) object[scenario::controller_tests_key] = true;  // false changes no run
   if (matrix.cluster) {  // by their digest, since a command line may hold a token
     const ClusterCommands& it = *matrix.cluster;
-    object["cluster_commands"] = runtime::to_hex(runtime::sha256(it.create + "\n" + it.upgrade.value_or("") + "\n" + it.rollback.value_or("")));
+    object["cluster_commands"] =
+        runtime::to_hex(runtime::sha256(it.create + "\n" + it.upgrade.value_or("") + "\n" + it.rollback.value_or("")));
   }
   put(object, "assets", matrix.assets);
   put(object, "inventory", matrix.inventory);

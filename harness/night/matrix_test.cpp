@@ -21,10 +21,12 @@ std::string error_of(const std::string& text) {
 }
 
 TEST(MatrixFile, ReadsHoweverItWasSaved) {
-  const Matrix clean = parse_matrix("scenarios: [node-loss]\ndrivers: [sim]\nseeds: [1, 2, 3]\nstop_early: true\nretries: 2\n", "nightly.yaml");
+  const Matrix clean =
+      parse_matrix("scenarios: [node-loss]\ndrivers: [sim]\nseeds: [1, 2, 3]\nstop_early: true\nretries: 2\n", "nightly.yaml");
   EXPECT_EQ(clean.seeds, (std::vector<std::uint32_t>{1, 2, 3}));
   for (const char* text : {"\xEF\xBB\xBFscenarios: [node-loss]\r\ndrivers: [sim]\r\nseeds: 1-3\r\nstop_early: True\r\nretries: 2\r\n",
-                           "Scenarios: node-loss\nDrivers: Sim\nseeds: [1, 2-3]\nstopEarly: yes\nretries: \"2\"\n", "scenarios: node-loss\nseeds: 1..3\nretries: 2\n"}) {
+                           "Scenarios: node-loss\nDrivers: Sim\nseeds: [1, 2-3]\nstopEarly: yes\nretries: \"2\"\n",
+                           "scenarios: node-loss\nseeds: 1..3\nretries: 2\n"}) {
     EXPECT_TRUE(parse_matrix(text, "nightly.yaml") == clean) << text;
   }
 }
@@ -38,14 +40,18 @@ TEST(MatrixFile, SaysOnceWhereItIsWrong) {
       {"", "nightly.yaml:1:1: document: is empty; expected a matrix"},
       {"seeds: 1-3\n", "nightly.yaml:1:1: scenarios: is missing; expected a list"},
       {"scenarios: node-loss\nsedes: 1-3\n", "nightly.yaml:2:1: sedes: is not a key here, did you mean \"seeds\"?"},
-      {"scenarios: node-loss\nseeds: 20\n", "nightly.yaml:2:8: seeds: \"20\" could be one seed, or so many of them; expected a span such as 1-20"},
+      {"scenarios: node-loss\nseeds: 20\n",
+       "nightly.yaml:2:8: seeds: \"20\" could be one seed, or so many of them; expected a span such as 1-20"},
       {"scenarios: node-loss\nseeds: [1, 9-3]\n", "nightly.yaml:2:12: seeds[1]: \"9-3\" goes backwards"},
       {"scenarios: node-loss\nseeds: 1-999999\n", "nightly.yaml:2:8: seeds[0]: \"1-999999\" is too many"},
       {"scenarios: node-loss\nreleases: [v1.32.13, 1.33]\n", "nightly.yaml:2:22: releases[1]: \"1.33\" is a bare number"},
-      {"scenarios: node-loss\ndrivers: [sim, procces]\n", "nightly.yaml:2:16: drivers[1]: \"procces\" is unknown, did you mean \"process\"?"},
-      {"scenarios: node-loss\ntopologies: [standalone, {type: standalone, workers: 2}]\n", "nightly.yaml:2:26: topologies[1]: has the name \"standalone\", which another has"},
+      {"scenarios: node-loss\ndrivers: [sim, procces]\n",
+       "nightly.yaml:2:16: drivers[1]: \"procces\" is unknown, did you mean \"process\"?"},
+      {"scenarios: node-loss\ntopologies: [standalone, {type: standalone, workers: 2}]\n",
+       "nightly.yaml:2:26: topologies[1]: has the name \"standalone\", which another has"},
       {"scenarios: node-loss\nseeds: 1-3\nexclude: [{seeds: 4}]\n", "nightly.yaml:3:19: exclude[0].seeds[0]: \"4\" is not in this matrix"},
-      {"scenarios: node-loss\nseeds: 1-3\nexclude: [{seeds: [4]}]\n", "nightly.yaml:3:20: exclude[0].seeds[0]: \"4\" is not in this matrix"},
+      {"scenarios: node-loss\nseeds: 1-3\nexclude: [{seeds: [4]}]\n",
+       "nightly.yaml:3:20: exclude[0].seeds[0]: \"4\" is not in this matrix"},
       {"scenarios: node-loss\nexclude: [{reason: slow}]\n", "nightly.yaml:2:11: exclude[0]: names nothing, and would leave out everything"},
   };
   for (const Case& one : cases) EXPECT_TRUE(error_of(one.text).starts_with(one.error)) << one.text << "\nsays " << error_of(one.text);
@@ -88,7 +94,9 @@ TEST(Shards, HoldEachCellOnceAndForGood) {
   EXPECT_GT(*std::min_element(sizes.begin(), sizes.end()), 25);
   // Another release of skidpad must find the same: parts that were made by both would overlap, or leave gaps.
   EXPECT_TRUE((Shard{1, 8}.has({"node-loss", "sim", "v1.32.13", "standalone", "fast", 7})));
-  for (const char* text : {"", "2", "0/8", "9/8", "2/", "/8", "2/8/9", "-1/8", "1/99999999999"}) EXPECT_THROW(parse_shard(text), UsageError) << text;
+  for (const char* text : {"", "2", "0/8", "9/8", "2/", "/8", "2/8/9", "-1/8", "1/99999999999"}) {
+    EXPECT_THROW(parse_shard(text), UsageError) << text;
+  }
   EXPECT_EQ(parse_shard("2/8"), (Shard{2, 8}));
 }
 

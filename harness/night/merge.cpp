@@ -13,12 +13,20 @@ namespace skidpad::night {
 namespace {
 
 /// By what a run is known again, wherever its directory lies and whichever attempt it was taken for.
-auto identity(const RunResult& result) { return std::tie(result.started_at, result.verdict, result.wall_seconds, result.run_seconds, result.recovery_seconds, result.reason); }
+auto identity(const RunResult& result) {
+  return std::tie(result.started_at, result.verdict, result.wall_seconds, result.run_seconds, result.recovery_seconds, result.reason);
+}
 
 /// Of a run's directory: the same whatever else is merged, so that one that is there already is the right one.
 std::string merged_folder_name(const RunResult& result) {
-  const Json key = {result.started_at, check::name(result.verdict), result.wall_seconds.value_or(-1), result.run_seconds.value_or(-1), result.recovery_seconds.value_or(-1), result.reason};
-  return folder_name(result.cell, 1) + "_" + runtime::to_hex(runtime::sha256(key.dump(-1, ' ', false, Json::error_handler_t::replace))).substr(0, 12);
+  const Json key = {result.started_at,
+                    check::name(result.verdict),
+                    result.wall_seconds.value_or(-1),
+                    result.run_seconds.value_or(-1),
+                    result.recovery_seconds.value_or(-1),
+                    result.reason};
+  return folder_name(result.cell, 1) + "_" +
+         runtime::to_hex(runtime::sha256(key.dump(-1, ' ', false, Json::error_handler_t::replace))).substr(0, 12);
 }
 
 std::string file_of(const Night& night) { return night.directory + "/" + history::night_file::header; }
@@ -34,19 +42,28 @@ void check_same_night(const Night& first, const Night& other) {
     }
     throw UsageError(file_of(other) + ":1: " + field + ": differs from that of " + file_of(first) + "; expected parts of one night");
   }
-  if (other.header.skidpad_version != first.header.skidpad_version)
-    throw UsageError(file_of(other) + ":1: skidpad_version: is " + other.header.skidpad_version + ", and " + first.header.skidpad_version + " in " + file_of(first) + "; expected parts of one night");
+  if (other.header.skidpad_version != first.header.skidpad_version) {
+    throw UsageError(file_of(other) + ":1: skidpad_version: is " + other.header.skidpad_version + ", and " + first.header.skidpad_version +
+                     " in " + file_of(first) + "; expected parts of one night");
+  }
 }
 
-/// Machines may have built skidpad each for itself, and a lost part may be made again the next day. Both at once is a part that an earlier night left.
+/// Machines may have built skidpad each for itself, and a lost part may be made again the next day. Both at once is a part that an earlier
+/// night left.
 void check_same_programs(const Night& one, const Night& other) {
   constexpr std::chrono::hours apart_max(12);
   runtime::WallTime earlier, later;
-  if (!runtime::parse_rfc3339(one.header.started_at, earlier) || !runtime::parse_rfc3339(other.header.started_at, later) || later - earlier <= apart_max) return;
+  if (!runtime::parse_rfc3339(one.header.started_at, earlier) || !runtime::parse_rfc3339(other.header.started_at, later) ||
+      later - earlier <= apart_max) {
+    return;
+  }
   for (const auto& [name, digests] : other.header.programs) {
     const auto then = one.header.programs.find(name);
-    if (then == one.header.programs.end() || std::includes(then->second.begin(), then->second.end(), digests.begin(), digests.end())) continue;
-    throw UsageError(file_of(one) + ":1: programs: it was begun on " + one.header.started_at + " with another build of " + name + " than " + file_of(other) + " on " + other.header.started_at + "; expected parts of one night");
+    if (then == one.header.programs.end() || std::includes(then->second.begin(), then->second.end(), digests.begin(), digests.end())) {
+      continue;
+    }
+    throw UsageError(file_of(one) + ":1: programs: it was begun on " + one.header.started_at + " with another build of " + name + " than " +
+                     file_of(other) + " on " + other.header.started_at + "; expected parts of one night");
   }
 }
 
@@ -70,7 +87,9 @@ std::vector<Candidate> distinct(std::vector<Candidate> runs) {
     const auto key = [](const RunResult& result) { return std::tuple(identity(result), result.attempt, result.directory.empty()); };
     return key(*one.result) < key(*other.result);
   });
-  runs.erase(std::unique(runs.begin(), runs.end(), [](const Candidate& one, const Candidate& other) { return identity(*one.result) == identity(*other.result); }), runs.end());
+  runs.erase(std::unique(runs.begin(), runs.end(),
+                         [](const Candidate& one, const Candidate& other) { return identity(*one.result) == identity(*other.result); }),
+             runs.end());
   // Two parts that ran the same cell and saw the same have one run to show.
   std::set<std::pair<unsigned, check::Verdict>> seen;
   std::erase_if(runs, [&](const Candidate& run) { return !seen.emplace(run.result->attempt, run.result->verdict).second; });
@@ -85,7 +104,10 @@ MergedNight merge(const std::vector<Night>& parts) {
   merged.header = parts.front().header;
   merged.header.shard.reset();
   merged.header.cells_elsewhere.clear();
-  const Night& earliest = *std::min_element(parts.begin(), parts.end(), [](const Night& one, const Night& other) { return std::pair(one.header.programs.empty(), one.header.started_at) < std::pair(other.header.programs.empty(), other.header.started_at); });
+  const Night& earliest = *std::min_element(parts.begin(), parts.end(), [](const Night& one, const Night& other) {
+    return std::pair(one.header.programs.empty(), one.header.started_at) <
+           std::pair(other.header.programs.empty(), other.header.started_at);
+  });
   std::set<Cell> wanted;
   std::map<Cell, std::vector<Candidate>> by_cell;
   std::map<std::string, std::string> files;
@@ -110,7 +132,9 @@ MergedNight merge(const std::vector<Night>& parts) {
       MergedRun one{*run.result, run.part->directory};
       one.result.attempt = ++attempt;
       merged.sources.push_back(one.result.directory);
-      if (!one.result.directory.empty()) one.result.directory = std::string(history::night_file::runs) + "/" + merged_folder_name(one.result);
+      if (!one.result.directory.empty()) {
+        one.result.directory = std::string(history::night_file::runs) + "/" + merged_folder_name(one.result);
+      }
       merged.runs.push_back(std::move(one));
     }
   }

@@ -42,7 +42,8 @@ std::vector<RunResult> results_in(const MergedNight& merged) {
 }
 
 TEST(Merge, TheSameAgainChangesNothing) {
-  const std::vector<Night> parts = {part_of("one", {merged_result(1, 1, Verdict::fail, 1), merged_result(1, 2, Verdict::pass, 2)}), part_of("two", {merged_result(2, 1, Verdict::pass, 1)})};
+  const std::vector<Night> parts = {part_of("one", {merged_result(1, 1, Verdict::fail, 1), merged_result(1, 2, Verdict::pass, 2)}),
+                                    part_of("two", {merged_result(2, 1, Verdict::pass, 1)})};
   const std::vector<RunResult> once = results_in(merge(parts));
   ASSERT_EQ(once.size(), 3u);
   EXPECT_TRUE(results_in(merge({parts[1], parts[0], parts[1]})) == once) << "neither order nor repetition count";
@@ -50,7 +51,8 @@ TEST(Merge, TheSameAgainChangesNothing) {
 }
 
 TEST(Merge, ACellThatTwoPartsRanIsOneAndKeepsEveryFailure) {
-  const Night one = part_of("one", {merged_result(1, 1, Verdict::pass, 1)}), two = part_of("two", {merged_result(1, 1, Verdict::pass, 5)}), three = part_of("three", {merged_result(1, 1, Verdict::fail, 3)});
+  const Night one = part_of("one", {merged_result(1, 1, Verdict::pass, 1)}), two = part_of("two", {merged_result(1, 1, Verdict::pass, 5)}),
+              three = part_of("three", {merged_result(1, 1, Verdict::fail, 3)});
   EXPECT_EQ(merge({one, two}).runs.size(), 1u);
   const std::vector<RunResult> all = results_in(merge({two, three, one}));
   ASSERT_EQ(all.size(), 2u);

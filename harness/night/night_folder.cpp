@@ -61,7 +61,9 @@ void add_cells_of(const Json& entry, std::vector<Cell>& cells) {
 
 NightHeader read_header(const std::string& directory) {
   const Json object = history::read_night_header(directory);
-  const auto refuse = [&directory](const std::string& field, const std::string& what) { throw UsageError(directory + "/" + history::night_file::header + ":1: " + field + ": " + what); };
+  const auto refuse = [&directory](const std::string& field, const std::string& what) {
+    throw UsageError(directory + "/" + history::night_file::header + ":1: " + field + ": " + what);
+  };
   NightHeader header;
   header.name = runtime::text_at(object, {"name"}, "night");
   header.started_at = runtime::text_at(object, {"started_at"});
@@ -70,7 +72,9 @@ NightHeader read_header(const std::string& directory) {
   for (const Json& name : runtime::list_at(object, {"named_scenarios"})) header.named_scenarios.push_back(runtime::text_at(name, {}));
   const Json& files = runtime::find(object, {"scenario_files"});
   if (files.is_object()) {
-    for (const auto& [name, path] : files.items()) header.scenario_files.emplace_back(name, path.is_string() ? path.get<std::string>() : "");
+    for (const auto& [name, path] : files.items()) {
+      header.scenario_files.emplace_back(name, path.is_string() ? path.get<std::string>() : "");
+    }
   }
   const auto shard_in = [&](const std::string& field, const Json& text) {
     try {
@@ -140,12 +144,16 @@ std::string to_text(const NightHeader& header) {
   return object.dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
-void write_header(const std::string& directory, const NightHeader& header) { history::write_whole_file(directory + "/" + history::night_file::header, to_text(header)); }
+void write_header(const std::string& directory, const NightHeader& header) {
+  history::write_whole_file(directory + "/" + history::night_file::header, to_text(header));
+}
 
 ResultWriter::ResultWriter(const std::string& directory) : file_(mended(directory)) {}
 
 void ResultWriter::add(const RunResult& result) {
-  if (const auto added = file_.append(to_line(result)); !added) throw UsageError(std::string(history::night_file::results) + ": " + added.error().message);
+  if (const auto added = file_.append(to_line(result)); !added) {
+    throw UsageError(std::string(history::night_file::results) + ": " + added.error().message);
+  }
 }
 
 }  // namespace skidpad::night

@@ -1,6 +1,7 @@
 /// @file night_folder.hpp
-/// The folder of a night: night.json says what was wanted, results.jsonl what each finished run showed, runs/ holds the runs. docs/reference/formats.md has the format.
-/// Promise: a result that was added outlives a SIGKILL. What a killed night left, a cut-off last line, is taken for a run that has to be made again.
+/// The folder of a night: night.json says what was wanted, results.jsonl what each finished run showed, runs/ holds the runs.
+/// docs/reference/formats.md has the format. Promise: a result that was added outlives a SIGKILL. What a killed night left, a cut-off last
+/// line, is taken for a run that has to be made again.
 #pragma once
 
 #include <map>
@@ -23,9 +24,11 @@ struct NightHeader {
   std::vector<std::string> named_scenarios;  ///< by a word of their own, and not only as part of a group
   std::optional<Shard> shard;
   std::vector<Cell> cells;              ///< wanted
-  std::vector<Cell> cells_elsewhere;    ///< of a shard: those of the others, so that a merge can name what it lacks; parts of former releases have none
+  /// Of a shard: those of the others, so that a merge can name what it lacks; parts of former releases have none.
+  std::vector<Cell> cells_elsewhere;
   std::set<Shard> parts;                ///< of a merged night: those that are in it
-  /// The SHA-256 of "skidpad" and of real binaries, such as "v1.33.12/kube-apiserver"; several where parts differ. A version is the same for many builds.
+  /// The SHA-256 of "skidpad" and of real binaries, such as "v1.33.12/kube-apiserver"; several where parts differ. A version is the same
+  /// for many builds.
   std::map<std::string, std::set<std::string>> programs;
 };
 

@@ -1,5 +1,6 @@
 // Whatever the bytes, a matrix file is read or refused by one line, and a result that is read is written back as it was.
-// Instrumented: harness/night/matrix.cpp harness/night/run_result.cpp harness/history/night_results.cpp harness/night/cell.cpp harness/scenario/document.cpp harness/runtime/yaml_tree.cpp
+// Instrumented: harness/night/matrix.cpp harness/night/run_result.cpp harness/history/night_results.cpp harness/night/cell.cpp
+// harness/scenario/document.cpp harness/runtime/yaml_tree.cpp
 #include "harness/night/matrix.hpp"
 #include "harness/night/run_result.hpp"
 #include "harness/runtime/fuzz_testing.hpp"
@@ -19,7 +20,10 @@ retries: 1
 exclude: [{scenarios: node-loss, seeds: [42], reason: takes an hour}]
 )";
 constexpr char good_line[] =
-    R"({"attempt":1,"directory":"runs/a","driver":"sim","failed":["quorum"],"profile":null,"reason":"no \"leader\"","recovery_limit_seconds":165.0,"recovery_seconds":null,"release":"v1.32.13","repeat_command":"skidpad run a","run_seconds":1.5,"scenario":"a","seed":1,"started_at":"2026-12-21T01:00:00Z","topology":"own","verdict":"fail","wall_seconds":2.0})";
+    R"({"attempt":1,"directory":"runs/a","driver":"sim","failed":["quorum"],"profile":null,"reason":"no \"leader\"",)"
+    R"("recovery_limit_seconds":165.0,"recovery_seconds":null,"release":"v1.32.13","repeat_command":"skidpad run a",)"
+    R"("run_seconds":1.5,"scenario":"a","seed":1,"started_at":"2026-12-21T01:00:00Z","topology":"own","verdict":"fail",)"
+    R"("wall_seconds":2.0})";
 
 }  // namespace
 
@@ -35,11 +39,13 @@ SKIDPAD_FUZZ(night, {good_matrix, good_line}) {
     fuzzing::expect(read(std::string_view(line).substr(0, line.size() - 1)) == result, "the result does not come back from " + line);
     return true;
   } catch (const UsageError& error) {
-    fuzzing::expect(std::string_view(error.what()).find("; expected ") != std::string_view::npos, std::string("says not what is expected: ") + error.what());
+    fuzzing::expect(std::string_view(error.what()).find("; expected ") != std::string_view::npos,
+                    std::string("says not what is expected: ") + error.what());
   }
   try {
     const Matrix matrix = parse_matrix(input, "nightly.yaml");
-    fuzzing::expect(!matrix.scenarios.empty() && !matrix.drivers.empty() && !matrix.seeds.empty() && !matrix.topologies.empty(), "a matrix without cells");
+    fuzzing::expect(!matrix.scenarios.empty() && !matrix.drivers.empty() && !matrix.seeds.empty() && !matrix.topologies.empty(),
+                    "a matrix without cells");
     return true;
   } catch (const UsageError& error) {
     const std::string line = error.what();

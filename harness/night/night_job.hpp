@@ -1,7 +1,8 @@
 /// @file night_job.hpp
-/// A night as objects of Kubernetes: an Indexed Job with a shard for each index, and a ConfigMap with the matrix and the scenarios that come with it.
-/// Promise: pure text to objects; the same night has the same names, so that a second look finds the Job that the first one made.
-/// Limits: a night has only driver `sim`, which asks nothing of its node. A pod that ends early is made again by the Job and goes on where the first was cut off.
+/// A night as objects of Kubernetes: an Indexed Job with a shard for each index, and a ConfigMap with the matrix and the scenarios that
+/// come with it. Promise: pure text to objects; the same night has the same names, so that a second look finds the Job that the first one
+/// made. Limits: a night has only driver `sim`, which asks nothing of its node. A pod that ends early is made again by the Job and goes on
+/// where the first was cut off.
 #pragma once
 
 #include "harness/night/night_plan.hpp"

@@ -57,10 +57,15 @@ TEST_F(NightJob, IsPrivilegedOnlyWhereItMakesClusters) {
 }
 
 TEST_F(NightJob, SaysWhyAPodWaits) {
-  const auto obstacle_in = [](const std::string& status) { return obstacle_of(runtime::parse_json("{\"status\": " + status + "}").value()); };
-  EXPECT_EQ(obstacle_in(R"({"containerStatuses": [{"state": {"waiting": {"reason": "CreateContainerConfigError", "message": "secret \"s3\" not found"}}}]})"), "CreateContainerConfigError: secret \"s3\" not found");
+  const auto obstacle_in = [](const std::string& status) {
+    return obstacle_of(runtime::parse_json("{\"status\": " + status + "}").value());
+  };
+  EXPECT_EQ(obstacle_in(R"({"containerStatuses": [{"state": {"waiting": {"reason": "CreateContainerConfigError", )"
+                        R"("message": "secret \"s3\" not found"}}}]})"),
+            "CreateContainerConfigError: secret \"s3\" not found");
   EXPECT_EQ(obstacle_in(R"({"containerStatuses": [{"state": {"waiting": {"reason": "ContainerCreating"}}}]})"), "");
-  EXPECT_EQ(obstacle_in(R"({"conditions": [{"type": "PodScheduled", "reason": "Unschedulable", "message": "0/2 nodes are available"}]})"), "Unschedulable: 0/2 nodes are available");
+  EXPECT_EQ(obstacle_in(R"({"conditions": [{"type": "PodScheduled", "reason": "Unschedulable", "message": "0/2 nodes are available"}]})"),
+            "Unschedulable: 0/2 nodes are available");
   EXPECT_EQ(obstacle_in("{}"), "");
 }
 
@@ -69,7 +74,8 @@ TEST_F(NightJob, RefusesWhatPodsCannotDo) {
   options.night = "nightly";
   options.results = "/srv/nights";
   EXPECT_THROW((void)job_objects(plan_of("scenarios: node-loss\ndrivers: [sim, process]\n"), options), UsageError);
-  EXPECT_THROW((void)job_objects(plan_of("scenarios: " SKIDPAD_SOURCE_DIR "/scenarios/conformance/node-loss.yaml\n"), options), UsageError) << "a file that no pod would find";
+  EXPECT_THROW((void)job_objects(plan_of("scenarios: " SKIDPAD_SOURCE_DIR "/scenarios/conformance/node-loss.yaml\n"), options), UsageError)
+      << "a file that no pod would find";
   options.results = "nights";
   EXPECT_THROW((void)job_objects(plan_of("scenarios: node-loss\n"), options), UsageError);
 }

@@ -37,7 +37,9 @@ scenario::Value document_of(const std::string& text) {
 }
 
 /// Paths in a matrix are meant from its own folder, whoever calls it from where.
-std::string from_folder_of(const fs::path& matrix, const std::string& path) { return fs::path(path).is_absolute() ? path : (matrix.parent_path() / path).lexically_normal().string(); }
+std::string from_folder_of(const fs::path& matrix, const std::string& path) {
+  return fs::path(path).is_absolute() ? path : (matrix.parent_path() / path).lexically_normal().string();
+}
 
 bool belongs_to_cluster(DriverName driver) { return driver == DriverName::kind || driver == DriverName::remote; }
 
@@ -52,12 +54,15 @@ bool fits_word(const std::vector<Enum>& named, const std::string& word) {
 }
 
 bool leaves_out(const Exclusion& exclusion, const Cell& cell) {
-  return fits(exclusion.releases, cell.release) && fits(exclusion.topologies, cell.topology) && fits(exclusion.scenarios, cell.scenario) && fits_word(exclusion.drivers, cell.driver) &&
-         fits_word(exclusion.profiles, cell.profile) && fits(exclusion.seeds, static_cast<std::uint32_t>(cell.seed));
+  return fits(exclusion.releases, cell.release) && fits(exclusion.topologies, cell.topology) && fits(exclusion.scenarios, cell.scenario) &&
+         fits_word(exclusion.drivers, cell.driver) && fits_word(exclusion.profiles, cell.profile) &&
+         fits(exclusion.seeds, static_cast<std::uint32_t>(cell.seed));
 }
 
 /// What the run will say of itself, where the matrix leaves it to the scenario.
-std::string release_of(const scenario::Scenario& scenario, DriverName driver) { return belongs_to_cluster(driver) ? "" : scenario.topology.release.value_or(runtime::release_default); }
+std::string release_of(const scenario::Scenario& scenario, DriverName driver) {
+  return belongs_to_cluster(driver) ? "" : scenario.topology.release.value_or(runtime::release_default);
+}
 std::string profile_of(const scenario::Scenario& scenario, const Matrix& matrix, DriverName driver) {
   if (belongs_to_cluster(driver) || (driver == DriverName::process && matrix.assets)) return "";
   return std::string(scenario::to_word(scenario.profile.value_or(scenario::default_profile(driver))));
@@ -71,18 +76,23 @@ std::string title_of(const MatrixTopology& topology, const scenario::Scenario& s
 /// The only node, and with it whatever could replace it.
 bool loses_everything(const scenario::Scenario& scenario) {
   return scenario.topology.type == TopologyType::standalone &&
-         std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const scenario::Fault& fault) { return fault.effects().has_any({history::Effect::power_lost, history::Effect::machine_gone}) && !fault.duration; });
+         std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const scenario::Fault& fault) {
+    return fault.effects().has_any({history::Effect::power_lost, history::Effect::machine_gone}) && !fault.duration;
+  });
 }
 
 /// Links lead from one node to another.
 bool cuts_off_nobody(const scenario::Scenario& scenario) {
-  return scenario::node_count(scenario.topology) == 1 && std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const scenario::Fault& fault) { return fault.kind.type->takes_links; });
+  return scenario::node_count(scenario.topology) == 1 &&
+         std::any_of(scenario.faults.begin(), scenario.faults.end(),
+                     [](const scenario::Fault& fault) { return fault.kind.type->takes_links; });
 }
 
 class CellMaker {
  public:
   /// @param exclusions  those of the matrix, with scenarios by their names
-  CellMaker(NightPlan& plan, const scenario::Value& document, std::vector<Exclusion> exclusions) : plan_(plan), document_(document), exclusions_(std::move(exclusions)), used_(exclusions_.size()) {}
+  CellMaker(NightPlan& plan, const scenario::Value& document, std::vector<Exclusion> exclusions)
+      : plan_(plan), document_(document), exclusions_(std::move(exclusions)), used_(exclusions_.size()) {}
 
   void make() {
     for (const std::uint32_t seed : plan_.matrix.seeds) {
@@ -114,8 +124,14 @@ class CellMaker {
     if (profiles.empty()) profiles = {profile_of(scenario, matrix, place.driver)};
     for (const std::string& release : releases) {
       for (const std::string& profile : profiles) {
-        Cell cell{scenario.name, std::string(scenario::to_word(place.driver)), release, title_of(matrix.topologies[place.topology], scenario, place.driver), profile, place.seed};
-        values_.insert({{"releases", cell.release}, {"topologies", cell.topology}, {"drivers", cell.driver}, {"profiles", cell.profile}, {"seeds", std::to_string(cell.seed)}});
+        Cell cell{scenario.name, std::string(scenario::to_word(place.driver)),
+                  release,       title_of(matrix.topologies[place.topology], scenario, place.driver),
+                  profile,       place.seed};
+        values_.insert({{"releases", cell.release},
+                        {"topologies", cell.topology},
+                        {"drivers", cell.driver},
+                        {"profiles", cell.profile},
+                        {"seeds", std::to_string(cell.seed)}});
         if (is_left_out(cell, matrix.topologies[place.topology])) ++plan_.excluded;
         else if (is_new(cell, place)) plan_.cells.push_back({std::move(cell), place.scenario, place.topology});
       }
@@ -129,7 +145,8 @@ class CellMaker {
     const std::vector<Variant>& variants = plan_.variants[place.scenario];
     if (variants[first->second].is_own && variants[place.topology].is_own) return false;
     refuse_at(document_, plan_.file, "topologies[" + std::to_string(variants[place.topology].is_own ? first->second : place.topology) + "]",
-              "has the name " + language::in_quotes(cell.topology) + ", as has the own topology of " + cell.scenario + ", which is another; expected a `name` of its own");
+              "has the name " + language::in_quotes(cell.topology) + ", as has the own topology of " + cell.scenario +
+                  ", which is another; expected a `name` of its own");
   }
 
   bool is_left_out(const Cell& cell, const MatrixTopology& topology) {
@@ -153,7 +170,10 @@ class CellMaker {
     const auto check = [&](const std::string& key, const auto& named, const auto& spell) {
       for (std::size_t i = 0; i < named.size(); ++i) {
         const std::string value(spell(named[i]));
-        if (!values_.contains({key, value})) refuse_at(document_, plan_.file, path + "." + key + "[" + std::to_string(i) + "]", language::in_quotes(value) + " is not in this matrix; expected one of its values");
+        if (!values_.contains({key, value})) {
+          refuse_at(document_, plan_.file, path + "." + key + "[" + std::to_string(i) + "]",
+                    language::in_quotes(value) + " is not in this matrix; expected one of its values");
+        }
       }
     };
     const auto as_word = [](auto value) { return scenario::to_word(value); };
@@ -183,24 +203,32 @@ void load_files_of(WantedScenario& wanted) {
 scenario::NamedScenarios read_scenarios(NightPlan& plan, const scenario::Value& document, const fs::path& scenario_folder) {
   scenario::NamedScenarios scenarios(plan.file, scenario_folder);
   for (std::size_t i = 0; i < plan.matrix.scenarios.size(); ++i) {
-    if (const std::string wrong = scenarios.add(plan.matrix.scenarios[i]); !wrong.empty()) refuse_at(document, plan.file, "scenarios[" + std::to_string(i) + "]", wrong);
+    if (const std::string wrong = scenarios.add(plan.matrix.scenarios[i]); !wrong.empty()) {
+      refuse_at(document, plan.file, "scenarios[" + std::to_string(i) + "]", wrong);
+    }
   }
   if (!plan.matrix.controller_tests) plan.note_on_profile = scenarios.note_on_profile();
-  if (const std::string wrong = plan.matrix.controller_tests == true ? scenarios.add_controller_tests() : ""; !wrong.empty())
+  if (const std::string wrong = plan.matrix.controller_tests == true ? scenarios.add_controller_tests() : ""; !wrong.empty()) {
     refuse_at(document, plan.file, scenario::controller_tests_key, wrong);
+  }
   for (const Exclusion& exclusion : plan.matrix.exclude) {
     for (const std::string& word : exclusion.scenarios) scenarios.keep_in_profile(word);
   }
   return scenarios;
 }
 
-std::vector<Exclusion> exclusions_by_name(const NightPlan& plan, const scenario::Value& document, const scenario::NamedScenarios& scenarios) {
+std::vector<Exclusion> exclusions_by_name(const NightPlan& plan, const scenario::Value& document,
+                                          const scenario::NamedScenarios& scenarios) {
   std::vector<Exclusion> exclusions = plan.matrix.exclude;
   for (std::size_t i = 0; i < exclusions.size(); ++i) {
     const std::vector<std::string> words = std::exchange(exclusions[i].scenarios, {});
     for (std::size_t at = 0; at < words.size(); ++at) {
       const std::vector<std::string> names = scenarios.meant_by(words[at]);
-      if (names.empty()) refuse_at(document, plan.file, "exclude[" + std::to_string(i) + "].scenarios[" + std::to_string(at) + "]", language::in_quotes(words[at]) + " is not in this matrix" + scenarios.hint_for(words[at]) + "; expected one of its values");
+      if (names.empty()) {
+        refuse_at(
+            document, plan.file, "exclude[" + std::to_string(i) + "].scenarios[" + std::to_string(at) + "]",
+            language::in_quotes(words[at]) + " is not in this matrix" + scenarios.hint_for(words[at]) + "; expected one of its values");
+      }
       exclusions[i].scenarios.insert(exclusions[i].scenarios.end(), names.begin(), names.end());
     }
   }
@@ -212,28 +240,45 @@ void check_drivers(const NightPlan& plan, const scenario::Value& document) {
   for (std::size_t i = 0; i < matrix.drivers.size(); ++i) {
     const std::string path = "drivers[" + std::to_string(i) + "]";
     const DriverName driver = matrix.drivers[i];
-    if (driver == DriverName::remote && !matrix.inventory && !matrix.cluster) refuse_at(document, plan.file, path, "remote needs to know the cluster; expected `inventory` and `allow_clusters`, too");
+    if (driver == DriverName::remote && !matrix.inventory && !matrix.cluster) {
+      refuse_at(document, plan.file, path, "remote needs to know the cluster; expected `inventory` and `allow_clusters`, too");
+    }
     if (!belongs_to_cluster(driver)) continue;
-    if (!matrix.profiles.empty()) refuse_at(document, plan.file, "profiles", "are for clusters that are made, and those of driver " + std::string(scenario::to_word(driver)) + " have timers of their own; expected a matrix for each");
-    if (driver == DriverName::remote && !matrix.cluster && !matrix.releases.empty()) refuse_at(document, plan.file, "releases", "are for clusters that are made, and that of driver remote has its own; expected a matrix for each");
-    if (matrix.topologies.size() > 1 || matrix.topologies.front().type != own_topology)
-      refuse_at(document, plan.file, "topologies", "are for clusters that are made, and those of driver " + std::string(scenario::to_word(driver)) + " have their own; expected a matrix for each");
+    if (!matrix.profiles.empty()) {
+      refuse_at(document, plan.file, "profiles",
+                "are for clusters that are made, and those of driver " + std::string(scenario::to_word(driver)) +
+                    " have timers of their own; expected a matrix for each");
+    }
+    if (driver == DriverName::remote && !matrix.cluster && !matrix.releases.empty()) {
+      refuse_at(document, plan.file, "releases",
+                "are for clusters that are made, and that of driver remote has its own; expected a matrix for each");
+    }
+    if (matrix.topologies.size() > 1 || matrix.topologies.front().type != own_topology) {
+      refuse_at(document, plan.file, "topologies",
+                "are for clusters that are made, and those of driver " + std::string(scenario::to_word(driver)) +
+                    " have their own; expected a matrix for each");
+    }
   }
 }
 
 /// One cluster serves all runs of its release, and an upgrade uses it up.
 void order_by_cluster(NightPlan& plan, const scenario::Value& document) {
   const auto upgrades = [&plan](const WantedCell& wanted) { return plan.upgrades_cluster(wanted); };
-  if (plan.matrix.cluster->upgrade && std::ranges::none_of(plan.cells, upgrades))
-    refuse_at(document, plan.file, "cluster.upgrade", "applies to no run; expected a scenario with owner_upgrade, such as upgraded-by-its-owner");
+  if (plan.matrix.cluster->upgrade && std::ranges::none_of(plan.cells, upgrades)) {
+    refuse_at(document, plan.file, "cluster.upgrade",
+              "applies to no run; expected a scenario with owner_upgrade, such as upgraded-by-its-owner");
+  }
   const std::vector<std::string>& releases = plan.matrix.releases;
-  std::ranges::stable_sort(plan.cells, {}, [&](const WantedCell& wanted) { return std::pair(std::ranges::find(releases, wanted.cell.release), upgrades(wanted)); });
+  std::ranges::stable_sort(plan.cells, {}, [&](const WantedCell& wanted) {
+    return std::pair(std::ranges::find(releases, wanted.cell.release), upgrades(wanted));
+  });
 }
 
 }  // namespace
 
 bool NightPlan::upgrades_cluster(const WantedCell& cell) const {
-  return std::ranges::any_of(variant_of(cell).scenario.faults, [](const scenario::Fault& fault) { return fault.kind->needs == driver::Capability::owner_upgrade; });
+  return std::ranges::any_of(variant_of(cell).scenario.faults,
+                             [](const scenario::Fault& fault) { return fault.kind->needs == driver::Capability::owner_upgrade; });
 }
 
 std::string NightPlan::release_after(const std::string& release) const {
@@ -264,8 +309,7 @@ Variant variant_on(const scenario::Scenario& scenario, const MatrixTopology& wan
   const bool is_alone = type == TopologyType::standalone;
   if (type != topology.type) {  // as `skidpad up` makes them
     topology.etcd = is_alone ? 1 : 3;
-    topology.control_plane = is_alone ? 1 : type == TopologyType::separated_planes ? 2
-                                                                                   : 3;
+    topology.control_plane = is_alone ? 1 : type == TopologyType::separated_planes ? 2 : 3;
     if (is_alone) topology.workers = topology.zones = 0;
     if (!is_alone && topology.workers == 0) topology.workers = 3;
     topology.type = type;
@@ -278,9 +322,14 @@ Variant variant_on(const scenario::Scenario& scenario, const MatrixTopology& wan
   variant.is_own = false;
   if (scenario.defaults.has("blast_radius")) variant.scenario.blast_radius = scenario::radius_of_faults(variant.scenario);
   (void)scenario::drop_unjudgeable(variant.scenario);
-  if (loses_everything(variant.scenario)) variant.misfit = "the scenario loses a node for good, and here there is no other";
-  else if (cuts_off_nobody(variant.scenario)) variant.misfit = "the scenario disturbs the links between nodes, and here there is one node";
-  else if (const auto problem = scenario::find_contradiction(variant.scenario)) variant.misfit = "the scenario does not fit this topology: " + problem->path + ": " + problem->what.substr(0, problem->what.find("; expected"));
+  if (loses_everything(variant.scenario)) {
+    variant.misfit = "the scenario loses a node for good, and here there is no other";
+  } else if (cuts_off_nobody(variant.scenario)) {
+    variant.misfit = "the scenario disturbs the links between nodes, and here there is one node";
+  } else if (const auto problem = scenario::find_contradiction(variant.scenario)) {
+    variant.misfit =
+        "the scenario does not fit this topology: " + problem->path + ": " + problem->what.substr(0, problem->what.find("; expected"));
+  }
   return variant;
 }
 
@@ -303,8 +352,12 @@ NightPlan read_night_plan(const fs::path& file, const fs::path& scenario_folder,
     for (const MatrixTopology& topology : plan.matrix.topologies) variants.push_back(variant_on(wanted.scenario, topology));
   }
   const Matrix& matrix = plan.matrix;
-  const std::size_t count = matrix.seeds.size() * matrix.drivers.size() * plan.scenarios.size() * matrix.topologies.size() * std::max<std::size_t>(1, matrix.releases.size()) * std::max<std::size_t>(1, matrix.profiles.size());
-  if (count > cells_max) refuse_at(document, plan.file, "document", "asks for " + std::to_string(count) + " runs; expected at most " + std::to_string(cells_max));
+  const std::size_t count = matrix.seeds.size() * matrix.drivers.size() * plan.scenarios.size() * matrix.topologies.size() *
+                            std::max<std::size_t>(1, matrix.releases.size()) * std::max<std::size_t>(1, matrix.profiles.size());
+  if (count > cells_max) {
+    refuse_at(document, plan.file, "document",
+              "asks for " + std::to_string(count) + " runs; expected at most " + std::to_string(cells_max));
+  }
   CellMaker(plan, document, exclusions_by_name(plan, document, scenarios)).make();
   if (plan.cells.empty()) refuse_at(document, plan.file, "exclude", "leaves nothing to run; expected it to spare something");
   if (matrix.cluster) order_by_cluster(plan, document);
@@ -316,7 +369,8 @@ NightPlan read_night_plan(const fs::path& file, const fs::path& scenario_folder,
 }
 
 std::vector<Cell> keep_shard(NightPlan& plan, Shard shard) {
-  const auto elsewhere = std::stable_partition(plan.cells.begin(), plan.cells.end(), [&](const WantedCell& wanted) { return shard.has(wanted.cell); });
+  const auto elsewhere =
+      std::stable_partition(plan.cells.begin(), plan.cells.end(), [&](const WantedCell& wanted) { return shard.has(wanted.cell); });
   std::vector<Cell> others;
   for (auto at = elsewhere; at != plan.cells.end(); ++at) others.push_back(at->cell);
   plan.cells.erase(elsewhere, plan.cells.end());

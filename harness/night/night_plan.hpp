@@ -55,7 +55,8 @@ struct NightPlan {
 };
 
 /// Throws UsageError.
-NightPlan read_night_plan(const std::filesystem::path& file, const std::filesystem::path& scenario_folder, TemplateReleases template_releases = {});
+NightPlan read_night_plan(const std::filesystem::path& file, const std::filesystem::path& scenario_folder,
+                          TemplateReleases template_releases = {});
 /// Returns the cells of the other shards.
 std::vector<Cell> keep_shard(NightPlan& plan, Shard shard);
 

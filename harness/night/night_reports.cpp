@@ -22,14 +22,16 @@ using reports::NightRun;
 /// A recovery that differs by less is the same: heartbeats and polls fall as they like.
 constexpr double other_pace_factor = 1.25, other_pace_seconds = 2;
 
-/// Of one cell. A pass outweighs only as many failures as the matrix has retries, and none on `sim`, where a seed has one outcome: a part that is
-/// made twice is no way to further attempts.
+/// Of one cell. A pass outweighs only as many failures as the matrix has retries, and none on `sim`, where a seed has one outcome: a part
+/// that is made twice is no way to further attempts.
 const RunResult& deciding_attempt(const std::vector<const RunResult*>& attempts, std::uint32_t retries) {
   const auto last_with = [&](Verdict verdict) {
-    const auto found = std::find_if(attempts.rbegin(), attempts.rend(), [verdict](const RunResult* result) { return result->verdict == verdict; });
+    const auto found =
+        std::find_if(attempts.rbegin(), attempts.rend(), [verdict](const RunResult* result) { return result->verdict == verdict; });
     return found == attempts.rend() ? nullptr : *found;
   };
-  const auto failures = std::count_if(attempts.begin(), attempts.end(), [](const RunResult* result) { return result->verdict == Verdict::fail; });
+  const auto failures =
+      std::count_if(attempts.begin(), attempts.end(), [](const RunResult* result) { return result->verdict == Verdict::fail; });
   const bool are_forgiven = failures <= (attempts.front()->cell.driver == "sim" ? 0 : retries);
   if (const RunResult* passed = last_with(Verdict::pass); passed != nullptr && are_forgiven) return *passed;
   if (const RunResult* failed = last_with(Verdict::fail)) return *failed;
@@ -52,7 +54,8 @@ NightRun decide(const std::vector<const RunResult*>& attempts, std::uint32_t ret
     if (other->wall_seconds) run.wall_seconds = run.wall_seconds.value_or(0) + *other->wall_seconds;
     if (result.verdict != Verdict::pass || other->verdict == Verdict::pass || run.is_flake) continue;
     run.is_flake = true;
-    run.other_reason = std::string(check::name(other->verdict)) + ": " + (other->failed.empty() ? "" : other->failed.front() + ": ") + other->reason;
+    run.other_reason =
+        std::string(check::name(other->verdict)) + ": " + (other->failed.empty() ? "" : other->failed.front() + ": ") + other->reason;
   }
   return run;
 }
@@ -80,7 +83,8 @@ std::vector<NightCell> cells_of(const Night& night) {
       (schedule.is_spared(i) ? cell.spared : cell.not_run).push_back(wanted.seed);
       continue;
     }
-    std::stable_sort(found->second.begin(), found->second.end(), [](const RunResult* one, const RunResult* other) { return one->attempt < other->attempt; });
+    std::stable_sort(found->second.begin(), found->second.end(),
+                     [](const RunResult* one, const RunResult* other) { return one->attempt < other->attempt; });
     cell.runs.push_back(decide(found->second, retries));
     cell.verdict = check::combine(cell.verdict, cell.runs.back().verdict);
   }
@@ -119,18 +123,25 @@ std::vector<std::string> failures_of(const NightCell& cell) {
   return failures;
 }
 
-int badness(Verdict verdict) { return verdict == Verdict::fail ? 2 : verdict == Verdict::unknown ? 1
-                                                                                                 : 0; }
+int badness(Verdict verdict) { return verdict == Verdict::fail ? 2 : verdict == Verdict::unknown ? 1 : 0; }
 
 std::optional<NightChange> change_of(const NightCell* before, const NightCell& now) {
   using Kind = NightChange::Kind;
   if (!now.is_known()) return std::nullopt;
-  if (before == nullptr || !before->is_known()) return badness(now.verdict) > 0 ? std::optional(NightChange{Kind::unseen, 0, ""}) : std::nullopt;
-  const auto was_not_tried_again = [&now](const NightRun& run) { return badness(run.verdict) > 0 && std::find(now.not_run.begin(), now.not_run.end(), run.seed) != now.not_run.end(); };
-  if (badness(now.verdict) < badness(before->verdict) && std::any_of(before->runs.begin(), before->runs.end(), was_not_tried_again)) return std::nullopt;
+  if (before == nullptr || !before->is_known()) {
+    return badness(now.verdict) > 0 ? std::optional(NightChange{Kind::unseen, 0, ""}) : std::nullopt;
+  }
+  const auto was_not_tried_again = [&now](const NightRun& run) {
+    return badness(run.verdict) > 0 && std::find(now.not_run.begin(), now.not_run.end(), run.seed) != now.not_run.end();
+  };
+  if (badness(now.verdict) < badness(before->verdict) && std::any_of(before->runs.begin(), before->runs.end(), was_not_tried_again)) {
+    return std::nullopt;
+  }
   const std::string said = std::string("was ") + std::string(check::name(before->verdict));
   if (badness(now.verdict) > badness(before->verdict)) return NightChange{Kind::worse, 0, said};
-  if (badness(now.verdict) < badness(before->verdict)) return NightChange{now.verdict == Verdict::fail || now.verdict == Verdict::unknown ? Kind::otherwise : Kind::mended, 0, said};
+  if (badness(now.verdict) < badness(before->verdict)) {
+    return NightChange{now.verdict == Verdict::fail || now.verdict == Verdict::unknown ? Kind::otherwise : Kind::mended, 0, said};
+  }
   if (now.verdict == Verdict::fail) {
     const std::vector<std::string> old = failures_of(*before), failures = failures_of(now);
     const bool is_new = !std::includes(old.begin(), old.end(), failures.begin(), failures.end());
@@ -145,7 +156,9 @@ std::optional<NightChange> change_of(const NightCell* before, const NightCell& n
   return std::nullopt;
 }
 
-Cell cell_of(const NightCell& cell, std::uint64_t seed = 0) { return {cell.scenario, cell.setting.driver, cell.setting.release, cell.setting.topology, cell.setting.profile, seed}; }
+Cell cell_of(const NightCell& cell, std::uint64_t seed = 0) {
+  return {cell.scenario, cell.setting.driver, cell.setting.release, cell.setting.topology, cell.setting.profile, seed};
+}
 
 /// What each cell of a night is compared with: the same one or, for a release that is new, that of the nearest release before it.
 class EarlierCells {
@@ -220,7 +233,8 @@ reports::NightPicture picture_of(const Night& night, const Night* before) {
     if (then != nullptr) change->beside = differences_for(before->header, cell_of(*then), night.header, cell_of(now));
     picture.changes.push_back(std::move(*change));
   }
-  std::stable_sort(picture.changes.begin(), picture.changes.end(), [](const NightChange& one, const NightChange& other) { return one.kind < other.kind; });
+  std::stable_sort(picture.changes.begin(), picture.changes.end(),
+                   [](const NightChange& one, const NightChange& other) { return one.kind < other.kind; });
   return picture;
 }
 

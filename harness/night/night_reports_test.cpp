@@ -39,7 +39,9 @@ Night night_of(std::vector<RunResult> results) {
 }
 
 TEST(NightPicture, CountsFlakesAndSparedSeeds) {
-  const reports::NightPicture picture = picture_of(night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, Verdict::fail), told_result("b", 1, 1, Verdict::fail), told_result("b", 1, 2, Verdict::pass)}));
+  const reports::NightPicture picture =
+      picture_of(night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, Verdict::fail),
+                           told_result("b", 1, 1, Verdict::fail), told_result("b", 1, 2, Verdict::pass)}));
   const reports::NightCounts counts = reports::count(picture);
   EXPECT_EQ(counts.runs, 2u);
   EXPECT_EQ(counts.fail, 1u);
@@ -60,8 +62,10 @@ TEST(NightPicture, DoesNotPassIfANamedScenarioAppliedNowhere) {
 }
 
 TEST(NightPicture, SaysWhatIsNewSinceAnEarlierNight) {
-  const Night before = night_of({told_result("a", 1, 1, Verdict::pass), told_result("b", 1, 1, Verdict::fail), told_result("b", 1, 2, Verdict::fail), told_result("c", 1, 1, Verdict::pass, 10)});
-  const Night now = night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, Verdict::fail), told_result("b", 1, 1, Verdict::pass), told_result("c", 1, 1, Verdict::pass, 20)});
+  const Night before = night_of({told_result("a", 1, 1, Verdict::pass), told_result("b", 1, 1, Verdict::fail),
+                                 told_result("b", 1, 2, Verdict::fail), told_result("c", 1, 1, Verdict::pass, 10)});
+  const Night now = night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, Verdict::fail),
+                              told_result("b", 1, 1, Verdict::pass), told_result("c", 1, 1, Verdict::pass, 20)});
   const reports::NightPicture picture = picture_of(now, &before);
   ASSERT_EQ(picture.changes.size(), 3u);
   EXPECT_EQ(picture.changes[0].kind, NightChange::Kind::worse);
@@ -72,7 +76,8 @@ TEST(NightPicture, SaysWhatIsNewSinceAnEarlierNight) {
 }
 
 TEST(NightReports, HaveTablesThatFitAPhoneOrKeepTheirFirstColumn) {
-  const std::string html = reports::night_html(picture_of(night_of({told_result("a", 1, 1, Verdict::fail), told_result("b", 1, 1, Verdict::pass)})));
+  const std::string html =
+      reports::night_html(picture_of(night_of({told_result("a", 1, 1, Verdict::fail), told_result("b", 1, 1, Verdict::pass)})));
   std::size_t count = 0;
   for (std::size_t at = html.find("<table"); at != std::string::npos; at = html.find("<table", at + 1), ++count) {
     const std::string tag = html.substr(at, html.find('>', at) - at);
@@ -88,9 +93,16 @@ TEST(NightReports, SayOfANightWithoutRunsWhatIsMissing) {
 }
 
 TEST(NightPicture, NoLaterAttemptButAPassHidesAFailure) {
-  for (const Verdict later : {Verdict::unknown, Verdict::not_applicable})
-    EXPECT_EQ(reports::verdict_of(picture_of(night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, later)}))), Verdict::fail);
-  EXPECT_EQ(picture_of(night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, Verdict::fail), told_result("a", 1, 3, Verdict::pass)})).cells[0].verdict, Verdict::fail) << "there is one retry";
+  for (const Verdict later : {Verdict::unknown, Verdict::not_applicable}) {
+    EXPECT_EQ(reports::verdict_of(picture_of(night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, later)}))),
+              Verdict::fail);
+  }
+  EXPECT_EQ(picture_of(night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, Verdict::fail),
+                                 told_result("a", 1, 3, Verdict::pass)}))
+                .cells[0]
+                .verdict,
+            Verdict::fail)
+      << "there is one retry";
 }
 
 TEST(NightPicture, SparesNoSeedsOfACellThatPasses) {
@@ -105,29 +117,38 @@ TEST(NightPicture, SaysWhatChangedBesideTheVerdict) {
   using Lines = std::vector<std::string>;
   Night before = night_of({told_result("a", 1, 1, Verdict::pass)}), now = night_of({told_result("a", 1, 1, Verdict::fail)});
   before.header.matrix["scenario_sha256"] = now.header.matrix["scenario_sha256"] = {{"a", "1"}, {"b", "1"}};
-  EXPECT_EQ(picture_of(now, &before).differences, Lines{"whether skidpad itself changed is unknown: one of the nights did not record its build"});
+  EXPECT_EQ(picture_of(now, &before).differences,
+            Lines{"whether skidpad itself changed is unknown: one of the nights did not record its build"});
   before.header.programs = now.header.programs = {{"skidpad", {"1"}}, {"v1.32.13/kube-apiserver", {"1"}}};
   EXPECT_NE(reports::night_html(picture_of(now, &before)).find("scenarios, releases and skidpad itself are the same"), std::string::npos);
   now.header.matrix["scenario_sha256"]["b"] = "2";
   EXPECT_EQ(picture_of(now, &before).changes.at(0).beside, Lines()) << "another scenario";
   now.header.matrix["scenario_sha256"]["a"] = "2";
   now.header.programs = {{"skidpad", {"2"}}, {"v1.32.13/kube-apiserver", {"2"}}};
-  EXPECT_EQ(picture_of(now, &before).changes.at(0).beside, (Lines{"the scenario was edited", "the release's binaries changed", "skidpad itself changed"}));
+  EXPECT_EQ(picture_of(now, &before).changes.at(0).beside,
+            (Lines{"the scenario was edited", "the release's binaries changed", "skidpad itself changed"}));
   for (Cell& cell : now.header.cells) cell.release = "v1.33.12";
   now.results.front().cell.release = "v1.33.12";
   const reports::NightPicture picture = picture_of(now, &before);
   EXPECT_EQ(picture.changes.at(0).kind, NightChange::Kind::worse);
   for (const auto report : {reports::night_summary, reports::night_html, reports::night_markdown}) {
-    for (const char* said : {"the release was v1.32.13", "scenarios edited: a", "releases added: v1.33.12", "releases no longer run: v1.32.13", "skidpad itself changed:"}) EXPECT_NE(report(picture).find(said), std::string::npos) << said;
+    for (const char* said : {"the release was v1.32.13", "scenarios edited: a", "releases added: v1.33.12",
+                             "releases no longer run: v1.32.13", "skidpad itself changed:"}) {
+      EXPECT_NE(report(picture).find(said), std::string::npos) << said;
+    }
   }
 }
 
 TEST(NightReports, PutFailuresFirst) {
   const Night before = night_of({told_result("a", 1, 1, Verdict::fail)});
-  const reports::NightPicture picture = picture_of(night_of({told_result("a", 1, 1, Verdict::pass), told_result("b", 1, 1, Verdict::unknown), told_result("c", 1, 1, Verdict::fail)}), &before);
+  const reports::NightPicture picture = picture_of(
+      night_of({told_result("a", 1, 1, Verdict::pass), told_result("b", 1, 1, Verdict::unknown), told_result("c", 1, 1, Verdict::fail)}),
+      &before);
   const std::string html = reports::night_html(picture);
   EXPECT_EQ(html.find("id=\"failures\""), html.find("id=\"", html.find("<section")));
-  for (const char* section : {"id=\"failures\"", "id=\"runs\""}) EXPECT_EQ(html.find("./runs/c/", html.find(section)), html.find("./runs/", html.find(section))) << section;
+  for (const char* section : {"id=\"failures\"", "id=\"runs\""}) {
+    EXPECT_EQ(html.find("./runs/c/", html.find(section)), html.find("./runs/", html.find(section))) << section;
+  }
   EXPECT_NE(html.find("<tbody><tr data-verdict=\"fail\"><th scope=\"row\">c<"), std::string::npos);
   EXPECT_TRUE(reports::night_summary(picture).starts_with("FAIL     c "));
   EXPECT_LT(reports::night_markdown(picture).find("What did not pass"), reports::night_markdown(picture).find("New since"));
@@ -149,7 +170,8 @@ TEST(NightReports, NameEveryCellInTheAnnotationsThatGitHubShows) {
 }
 
 TEST(NightReports, KeepRecordedTextText) {
-  const reports::NightPicture picture = picture_of(night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, Verdict::fail)}));
+  const reports::NightPicture picture =
+      picture_of(night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, Verdict::fail)}));
   EXPECT_EQ(reports::night_html(picture).find("<b>lost"), std::string::npos);
   EXPECT_NE(reports::night_html(picture).find("&lt;b&gt;lost"), std::string::npos);
   const std::string markdown = reports::night_markdown(picture);

@@ -62,7 +62,8 @@ std::optional<JudgedRun> read_judged_run(std::string_view result_json) {
   run.result.reason.clear();
   const std::string verdict(check::name(run.result.verdict));
   for (const Json& guarantee : runtime::list_at(object, {"guarantees"})) {
-    const std::string name = runtime::text_at(guarantee, {"name"}), said = runtime::text_at(guarantee, {"verdict"}), reason = runtime::text_at(guarantee, {"reason"});
+    const std::string name = runtime::text_at(guarantee, {"name"}), said = runtime::text_at(guarantee, {"verdict"}),
+                      reason = runtime::text_at(guarantee, {"reason"});
     if (name == "record_complete") run.is_whole = said == "pass";
     const bool decides = said == verdict && verdict != "pass" && verdict != "not_applicable";
     if (decides && run.result.reason.empty()) run.result.reason = said == "fail" ? reason : name + ": " + reason;

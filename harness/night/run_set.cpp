@@ -33,8 +33,12 @@ std::pair<std::string, MeasuredRun> read_measured_run(const fs::path& directory)
   try {
     const RunResult result = run_result_of(history::night_result_of_run(json));
     MeasuredRun run{.verdict = result.verdict, .timer_profile = result.cell.profile, .recovery_seconds = result.recovery_seconds};
-    if (const Json& floor = runtime::find(json, {"floor"}); !floor.is_null()) run.floor_seconds = measured_seconds(floor, "shortest_seconds");
-    for (const Json& probe : runtime::list_at(json, {"probes"})) run.downtime_seconds[runtime::text_at(probe, {"probe"})] = measured_seconds(probe, "downtime_seconds");
+    if (const Json& floor = runtime::find(json, {"floor"}); !floor.is_null()) {
+      run.floor_seconds = measured_seconds(floor, "shortest_seconds");
+    }
+    for (const Json& probe : runtime::list_at(json, {"probes"})) {
+      run.downtime_seconds[runtime::text_at(probe, {"probe"})] = measured_seconds(probe, "downtime_seconds");
+    }
     return {result.cell.scenario, std::move(run)};
   } catch (const UsageError& error) {
     throw UsageError(file + ": " + error.what());
@@ -82,7 +86,9 @@ std::vector<RunSet> read_run_sets(const std::vector<std::string>& directories) {
     sets.push_back(read_run_set(directory));
     if (std::ranges::count(directories, last_part_of(directory), last_part_of) == 1) sets.back().name = last_part_of(directory);
   }
-  if (std::ranges::all_of(sets, [](const RunSet& set) { return set.runs.empty(); })) throw UsageError("directory: none has a run; expected what `skidpad run --out` wrote");
+  if (std::ranges::all_of(sets, [](const RunSet& set) { return set.runs.empty(); })) {
+    throw UsageError("directory: none has a run; expected what `skidpad run --out` wrote");
+  }
   return sets;
 }
 

@@ -20,9 +20,10 @@ class RunSets : public ::testing::Test {
 
   void write_result(const std::string& directory, const std::string& downtime = "3") const {
     std::filesystem::create_directories(at(directory));
-    std::ofstream(at(directory) + "/result.json") << "\xef\xbb\xbf" << R"({"scenario": "loss", "driver": "sim", "seed": 1, "verdict": "fail", "recovery_seconds": 12,
+    std::ofstream(at(directory) + "/result.json")
+        << "\xef\xbb\xbf" << R"({"scenario": "loss", "driver": "sim", "seed": 1, "verdict": "fail", "recovery_seconds": 12,
         "floor": {"shortest_seconds": 10}, "probes": [{"probe": "api", "downtime_seconds": )"
-                                                  << downtime << "}]}\r\n";
+        << downtime << "}]}\r\n";
   }
 
   std::string error_of(const std::string& directory) const {
@@ -56,7 +57,11 @@ TEST_F(RunSets, AreSingleRunsOrDirectoriesOfRuns) {
 TEST_F(RunSets, KnowWhatAStoppedNightLeftOut) {
   write_result("kind/loss");
   const Cell loss{"loss", "kind"}, misfit{"misfit", "kind"}, late{"late", "kind"};
-  write_header(at("kind"), {.name = "lab", .started_at = "2025-01-01T00:00:00Z", .skidpad_version = "0.1.0", .matrix = Json::object(), .cells = {loss, misfit, late}});
+  write_header(at("kind"), {.name = "lab",
+                            .started_at = "2025-01-01T00:00:00Z",
+                            .skidpad_version = "0.1.0",
+                            .matrix = Json::object(),
+                            .cells = {loss, misfit, late}});
   ResultWriter writer(at("kind"));
   writer.add({.cell = misfit, .verdict = check::Verdict::not_applicable});
   writer.add({.cell = loss, .verdict = check::Verdict::fail, .directory = "loss"});

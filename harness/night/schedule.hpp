@@ -1,8 +1,9 @@
 /// @file schedule.hpp
 /// What a night runs next, given what its runs have shown so far. Pure: it starts nothing and knows no clock.
 /// Promise: the same results lead to the same next run, whether they are new or were read from a night that was killed.
-/// A cell is done when an attempt passed or does not apply, or when its retries are used up. On `sim` a verdict is final: the same seed gives the same run.
-/// Cells that differ only in their seed share one verdict. Once one of them has failed for good, or none so far applies, no other is begun.
+/// A cell is done when an attempt passed or does not apply, or when its retries are used up. On `sim` a verdict is final: the same seed
+/// gives the same run. Cells that differ only in their seed share one verdict. Once one of them has failed for good, or none so far
+/// applies, no other is begun.
 #pragma once
 
 #include <map>

@@ -9,7 +9,9 @@ namespace {
 
 using check::Verdict;
 
-Cell cell_on(const std::string& driver, std::uint64_t seed, const std::string& scenario = "node-loss") { return {scenario, driver, "v1.32.13", "standalone", "fast", seed}; }
+Cell cell_on(const std::string& driver, std::uint64_t seed, const std::string& scenario = "node-loss") {
+  return {scenario, driver, "v1.32.13", "standalone", "fast", seed};
+}
 
 RunResult end_of_run(const Cell& cell, unsigned attempt, Verdict verdict, bool was_judged = true) {
   RunResult result;
@@ -36,7 +38,8 @@ std::vector<RunResult> run_all(Schedule& schedule, const Show& show) {
 TEST(Schedule, TriesAgainUntilARunPassesOrRetriesAreUsedUp) {
   const std::vector<Cell> cells = {cell_on("process", 1), cell_on("process", 2, "kubelet-crash")};
   Schedule schedule(cells, {.retries = 2});
-  const auto results = run_all(schedule, [](const Cell& cell, unsigned attempt) { return cell.seed == 1 && attempt == 2 ? Verdict::pass : Verdict::fail; });
+  const auto results =
+      run_all(schedule, [](const Cell& cell, unsigned attempt) { return cell.seed == 1 && attempt == 2 ? Verdict::pass : Verdict::fail; });
   ASSERT_EQ(results.size(), 5u) << "two attempts of the first cell, three of the second";
   EXPECT_EQ(results[1].attempt, 2u);
   EXPECT_EQ(results[1].verdict, Verdict::pass);
@@ -69,7 +72,9 @@ TEST(Schedule, SparesOtherSeedsOnceOneHasFailed) {
 TEST(Schedule, GoesOnFromAnyPointWhereItWasCutOff) {
   std::vector<Cell> cells;
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
-    for (const char* scenario : {"node-loss", "kubelet-crash", "mass-loss"}) cells.push_back(cell_on(seed % 2 ? "sim" : "process", seed, scenario));
+    for (const char* scenario : {"node-loss", "kubelet-crash", "mass-loss"}) {
+      cells.push_back(cell_on(seed % 2 ? "sim" : "process", seed, scenario));
+    }
   }
   runtime::Random random(7);
   std::map<std::pair<Cell, unsigned>, Verdict> fate;

@@ -24,7 +24,9 @@ constexpr int gzip_window = 15 + 16;  ///< zlib's way to say: with gzip's head a
 
 std::string compressed(std::string_view bytes) {
   z_stream stream{};
-  if (::deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, gzip_window, 8, Z_DEFAULT_STRATEGY) != Z_OK) throw std::runtime_error("zlib cannot compress: out of memory");
+  if (::deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, gzip_window, 8, Z_DEFAULT_STRATEGY) != Z_OK) {
+    throw std::runtime_error("zlib cannot compress: out of memory");
+  }
   std::string packed(::deflateBound(&stream, bytes.size()), '\0');
   stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
   stream.avail_in = static_cast<uInt>(bytes.size());
@@ -39,7 +41,9 @@ std::string compressed(std::string_view bytes) {
 
 /// Not by libarchive's gzip filter, which does not verify the checksum.
 std::string decompressed(std::string_view packed, std::uint64_t bytes_max) {
-  const auto refuse_size = [bytes_max] { throw Damage{"holds more than " + std::to_string(bytes_max >> 20) + " MiB, and was not unpacked"}; };
+  const auto refuse_size = [bytes_max] {
+    throw Damage{"holds more than " + std::to_string(bytes_max >> 20) + " MiB, and was not unpacked"};
+  };
   if (packed.size() > bytes_max) refuse_size();
   z_stream stream{};
   if (::inflateInit2(&stream, gzip_window) != Z_OK) throw std::runtime_error("zlib cannot decompress: out of memory");
@@ -56,7 +60,9 @@ std::string decompressed(std::string_view packed, std::uint64_t bytes_max) {
   }
   ::inflateEnd(&stream);
   if (bytes.size() > bytes_max) refuse_size();
-  if (result != Z_STREAM_END) throw Damage{std::string("is damaged: ") + (result == Z_BUF_ERROR ? "its end is missing" : "its bytes were altered")};
+  if (result != Z_STREAM_END) {
+    throw Damage{std::string("is damaged: ") + (result == Z_BUF_ERROR ? "its end is missing" : "its bytes were altered")};
+  }
   return bytes;
 }
 
@@ -65,7 +71,9 @@ class ArchiveReader {
  public:
   ArchiveReader(std::string_view bytes, const ArchiveRules& rules) : bytes_(bytes), rules_(rules) {
     if (!tar_ || ::archive_read_support_format_tar(tar_.get()) != ARCHIVE_OK) throw std::bad_alloc();
-    if (::archive_read_open_memory(tar_.get(), bytes.data(), bytes.size()) != ARCHIVE_OK) refuse("is not a tar archive, or its first entry is damaged");
+    if (::archive_read_open_memory(tar_.get(), bytes.data(), bytes.size()) != ARCHIVE_OK) {
+      refuse("is not a tar archive, or its first entry is damaged");
+    }
   }
 
   ArchivedFiles read() {
@@ -124,7 +132,9 @@ class ArchiveReader {
       return;
     }
     check_path(path);
-    if (!content) refuse("holds \"" + printable(path) + "\", which is no ordinary file but a link, a device or a sparse file; expected only files");
+    if (!content) {
+      refuse("holds \"" + printable(path) + "\", which is no ordinary file but a link, a device or a sparse file; expected only files");
+    }
     if (!files.emplace(path, std::move(*content)).second) refuse("holds \"" + printable(path) + "\" twice");
   }
 

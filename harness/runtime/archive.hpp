@@ -1,8 +1,7 @@
 /// @file archive.hpp
 /// Files in one tar archive, packed with gzip or not, as `tar` and every file manager open it.
-/// Promise: equal files give equal bytes. Reading writes nothing, and memory stays within the limits whatever an archive says of itself; no path that is
-/// read leads out of the archive's folder.
-/// Not here: owners, times and permissions.
+/// Promise: equal files give equal bytes. Reading writes nothing, and memory stays within the limits whatever an archive says of itself; no
+/// path that is read leads out of the archive's folder. Not here: owners, times and permissions.
 #pragma once
 
 #include <cstdint>

@@ -12,7 +12,10 @@ SKIDPAD_FUZZ(archive, {write_tar({{"x/a", "text"}, {"x/b", ""}}), write_tar({{"y
     is_read = true;
     const auto again = read_archive(write_tar(files.value()));
     fuzzing::expect(odd == OddEntries::left_out || (again && again.value() == files.value()), "the files do not come back");
-    for (const auto& [path, bytes] : files.value()) fuzzing::expect(!path.starts_with('/') && !path.starts_with("../") && path.find("/../") == std::string::npos, "a name that leads out: " + path);
+    for (const auto& [path, bytes] : files.value()) {
+      fuzzing::expect(!path.starts_with('/') && !path.starts_with("../") && path.find("/../") == std::string::npos,
+                      "a name that leads out: " + path);
+    }
   }
   return is_read;
 }

@@ -36,7 +36,13 @@ std::string refusal(std::string_view bytes, ArchiveRules rules = {}) {
 }
 
 TEST(Archive, BringsBackWhatItWasGiven) {
-  const ArchivedFiles files{{"a", ""}, {"grün", "UTF-8"}, {"gr\xFCn", "Latin-1"}, {"b/c", std::string(512, 'x')}, {"b/d", std::string(700'000, '\0') + "end"}, {std::string(100, 'n'), "just"}, {std::string(200, 'p') + "/" + std::string(200, 'n'), "long"}};
+  const ArchivedFiles files{{"a", ""},
+                            {"grün", "UTF-8"},
+                            {"gr\xFCn", "Latin-1"},
+                            {"b/c", std::string(512, 'x')},
+                            {"b/d", std::string(700'000, '\0') + "end"},
+                            {std::string(100, 'n'), "just"},
+                            {std::string(200, 'p') + "/" + std::string(200, 'n'), "long"}};
   EXPECT_EQ(read_archive(pack_archive(files)).value(), files);
   EXPECT_EQ(read_archive(write_tar(files)).value(), files);
   EXPECT_EQ(pack_archive(files), pack_archive(files));
@@ -44,12 +50,16 @@ TEST(Archive, BringsBackWhatItWasGiven) {
 
 TEST(Archive, RefusesOrLeavesOutWhatCouldDoHarm) {
   const ArchiveRules lenient{.odd_entries = OddEntries::left_out};
-  for (const char* name : {"../x", "a/../../x", "/etc/x", "a//b", "a/", "a\nb"}) EXPECT_NE(refusal(pack_archive({{name, "x"}})).find("leads out of its folder"), std::string::npos) << name;
-  EXPECT_EQ(read_archive(write_tar({{"./a//one", "1"}, {"../two", "2"}, {"/etc/three", "3"}}), lenient).value(), (ArchivedFiles{{"a/one", "1"}, {"etc/three", "3"}}));
+  for (const char* name : {"../x", "a/../../x", "/etc/x", "a//b", "a/", "a\nb"}) {
+    EXPECT_NE(refusal(pack_archive({{name, "x"}})).find("leads out of its folder"), std::string::npos) << name;
+  }
+  EXPECT_EQ(read_archive(write_tar({{"./a//one", "1"}, {"../two", "2"}, {"/etc/three", "3"}}), lenient).value(),
+            (ArchivedFiles{{"a/one", "1"}, {"etc/three", "3"}}));
 }
 
 TEST(Archive, RefusesWhatIsDamagedOrTooLarge) {
-  const std::string tar = write_tar({{"a", std::string(3 << 20, '\0')}, {"b", ""}}), packed = pack_archive({{"a", std::string(3 << 20, '\0')}});
+  const std::string tar = write_tar({{"a", std::string(3 << 20, '\0')}, {"b", ""}}),
+                    packed = pack_archive({{"a", std::string(3 << 20, '\0')}});
   EXPECT_LT(packed.size(), 10'000u);
   EXPECT_NE(refusal(packed, {.bytes_max = 1 << 20}).find("more than 1 MiB"), std::string::npos);
   EXPECT_NE(refusal(tar, {.files_max = 1}).find("more than 1 files"), std::string::npos);
@@ -79,7 +89,9 @@ TEST(Archive, ReadsWhatTarWrites) {
     std::ifstream file(folder.path("t.tgz"), std::ios::binary);
     return std::string(std::istreambuf_iterator<char>(file), {});
   };
-  for (const char* format : {"--format=gnu", "--format=ustar", "--format=posix"}) EXPECT_EQ(read_archive(packed(format)).value(), (ArchivedFiles{{"x/plain.txt", "text"}})) << format;
+  for (const char* format : {"--format=gnu", "--format=ustar", "--format=posix"}) {
+    EXPECT_EQ(read_archive(packed(format)).value(), (ArchivedFiles{{"x/plain.txt", "text"}})) << format;
+  }
   folder.write("in/x/" + long_name, "long");
   const ArchivedFiles both{{"x/plain.txt", "text"}, {"x/" + long_name, "long"}};
   for (const char* format : {"--format=gnu", "--format=posix"}) EXPECT_EQ(read_archive(packed(format)).value(), both) << format;
@@ -91,7 +103,9 @@ TEST(Archive, ReadsWhatTarWrites) {
   }
   fs::remove(folder.path("in/x/odd"));
   fs::create_hard_link(folder.path("in/x/plain.txt"), folder.path("in/x/odd"));
-  for (const char* format : {"--format=gnu", "--format=posix"}) EXPECT_NE(refusal(packed(format)).find("which is no ordinary file"), std::string::npos) << format;
+  for (const char* format : {"--format=gnu", "--format=posix"}) {
+    EXPECT_NE(refusal(packed(format)).find("which is no ordinary file"), std::string::npos) << format;
+  }
   fs::remove(folder.path("in/x/odd"));
   fs::create_symlink("/etc/passwd", folder.path("in/x/link"));
   EXPECT_NE(refusal(packed("")).find("\"x/link\", which is no ordinary file"), std::string::npos);

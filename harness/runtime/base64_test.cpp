@@ -8,7 +8,8 @@ namespace skidpad::runtime {
 namespace {
 
 TEST(Base64Encoding, AgreesWithRfc4648) {
-  const std::pair<const char*, const char*> cases[] = {{"", ""}, {"f", "Zg=="}, {"fo", "Zm8="}, {"foo", "Zm9v"}, {"foob", "Zm9vYg=="}, {"fooba", "Zm9vYmE="}, {"\xFB\xFF\xFE", "+//+"}};
+  const std::pair<const char*, const char*> cases[] = {
+      {"", ""}, {"f", "Zg=="}, {"fo", "Zm8="}, {"foo", "Zm9v"}, {"foob", "Zm9vYg=="}, {"fooba", "Zm9vYmE="}, {"\xFB\xFF\xFE", "+//+"}};
   for (const auto& [bytes, text] : cases) EXPECT_EQ(base64_encode(bytes), text);
   EXPECT_EQ(base64_url_encode("\xFB\xFF"), "-_8");
 }
@@ -48,7 +49,8 @@ TEST(Base64Decoding, IsAsStrictAsTheFormSays) {
 }
 
 TEST(Base64Fault, IsWhereTheFirstWrongByteIs) {
-  const std::pair<const char*, std::optional<std::size_t>> cases[] = {{"YQ==", {}}, {"YWJj", {}}, {"YQ==\n", {}}, {"YQ", 0}, {"YQ=", 3}, {"Y Q==", 1}, {"a-_b", 1}, {"AAAA=", 4}};
+  const std::pair<const char*, std::optional<std::size_t>> cases[] = {{"YQ==", {}}, {"YWJj", {}}, {"YQ==\n", {}}, {"YQ", 0},
+                                                                      {"YQ=", 3},   {"Y Q==", 1}, {"a-_b", 1},    {"AAAA=", 4}};
   for (const auto& [text, expected] : cases) EXPECT_EQ(base64_fault(text, false), expected) << text;
   EXPECT_EQ(base64_fault("YQ", true), std::nullopt);
   EXPECT_EQ(base64_fault("YWJjZ", true), 4U);

@@ -1,7 +1,7 @@
 /// @file call_dice.hpp
 /// Chance for faults that hit some calls and spare others.
-/// Promise: what the n-th call of a kind draws depends on the seed alone, and not on when it comes or which other calls came before. So a schedule still
-/// fails when faults around this one are left out.
+/// Promise: what the n-th call of a kind draws depends on the seed alone, and not on when it comes or which other calls came before. So a
+/// schedule still fails when faults around this one are left out.
 #pragma once
 
 #include <map>

@@ -33,7 +33,9 @@ Result<MinorVersion> minor_version(const std::string& component, std::string_vie
     rest.remove_prefix(1);
   }
   if (numbers.size() < 2) return refusal;
-  if (numbers.size() == 3 && numbers[2] != 0) return Error(ErrorCode::invalid, "patch version not allowed, got: " + component + "=" + std::string(text));
+  if (numbers.size() == 3 && numbers[2] != 0) {
+    return Error(ErrorCode::invalid, "patch version not allowed, got: " + component + "=" + std::string(text));
+  }
   return MinorVersion{numbers[0], numbers[1]};
 }
 
@@ -49,13 +51,16 @@ Result<EffectiveVersion> effective_version(const std::string& release, const std
     const std::string component = equals == each.npos ? "kube" : each.substr(0, equals);
     TRY(const MinorVersion version, minor_version(component, std::string_view(each).substr(equals == each.npos ? 0 : equals + 1)));
     if (component != "kube") return Error(ErrorCode::invalid, "component not registered: " + component);
-    if (is_given) return Error(ErrorCode::invalid, "duplicate version flag, kube=" + effective.emulation.text() + " and kube=" + version.text());
+    if (is_given) {
+      return Error(ErrorCode::invalid, "duplicate version flag, kube=" + effective.emulation.text() + " and kube=" + version.text());
+    }
     effective.emulation = version;
     is_given = true;
   }
   const MinorVersion floor = std::max(oldest_emulated, MinorVersion{program.major, program.minor - minors_back_max});
   if (is_given && (effective.emulation > effective.binary || effective.emulation < floor)) {
-    return Error(ErrorCode::invalid, "emulation version " + effective.emulation.text() + " is not between [" + floor.text() + ", " + effective.binary.text() + "]");
+    return Error(ErrorCode::invalid, "emulation version " + effective.emulation.text() + " is not between [" + floor.text() + ", " +
+                                         effective.binary.text() + "]");
   }
   effective.compatibility_min = std::max(floor, MinorVersion{effective.emulation.major, effective.emulation.minor - 1});
   return effective;

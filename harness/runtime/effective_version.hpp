@@ -1,7 +1,6 @@
 /// @file effective_version.hpp
-/// As which minor version a component of Kubernetes behaves: what the flags --emulated-version and --emulation-forward-compatible say, read and
-/// refused as the real components do.
-/// Source: KEP 4330; k8s.io/component-base/compatibility of 1.34.
+/// As which minor version a component of Kubernetes behaves: what the flags --emulated-version and --emulation-forward-compatible say, read
+/// and refused as the real components do. Source: KEP 4330; k8s.io/component-base/compatibility of 1.34.
 #pragma once
 
 #include <string>
@@ -21,7 +20,7 @@ struct MinorVersion {
 
 struct EffectiveVersion {
   MinorVersion binary;
-  MinorVersion emulation;          ///< whose APIs, features and storage formats it keeps to
+  MinorVersion emulation;  ///< whose APIs, features and storage formats it keeps to
   MinorVersion compatibility_min;  ///< the oldest that can work beside it
   bool emulates() const { return emulation < binary; }
   /// Releases before 1.33 tell nobody as which version they behave.

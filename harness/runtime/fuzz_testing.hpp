@@ -69,8 +69,32 @@ namespace skidpad::fuzzing {
 
 /// One to four edits: bytes changed, pieces cut, doubled, moved in from another sample, and what parsers stumble over put in.
 inline std::string edited(const Samples& samples, runtime::Random& random) {
-  static const std::array<std::string, 26> stumbling_blocks{
-      "\n", "\r\n", "\t", " ", ",", ":", "=", "\"", "'", "\\", "#", "-", "[", "]", "{", "}", "(", ")", "0", "-1", "1e999", "9223372036854775808", std::string(1, '\0'), "\xEF\xBB\xBF", "\xFF", std::string(300, '[')};
+  static const std::array<std::string, 26> stumbling_blocks{"\n",
+                                                            "\r\n",
+                                                            "\t",
+                                                            " ",
+                                                            ",",
+                                                            ":",
+                                                            "=",
+                                                            "\"",
+                                                            "'",
+                                                            "\\",
+                                                            "#",
+                                                            "-",
+                                                            "[",
+                                                            "]",
+                                                            "{",
+                                                            "}",
+                                                            "(",
+                                                            ")",
+                                                            "0",
+                                                            "-1",
+                                                            "1e999",
+                                                            "9223372036854775808",
+                                                            std::string(1, '\0'),
+                                                            "\xEF\xBB\xBF",
+                                                            "\xFF",
+                                                            std::string(300, '[')};
   std::string text = samples[random.below(samples.size())];
   for (std::uint64_t edits = 1 + random.below(4); edits > 0; --edits) {
     const std::size_t at = random.below(text.size() + 1);

@@ -1,8 +1,8 @@
 /// @file json_members.hpp
-/// The members of a JSON object, in the order of their keys. A simulated cluster spends a fifth of its time reading, copying and freeing small objects,
-/// and mostly waits for memory then. So members that come together lie side by side in one allocation, where std::map makes one for each.
-/// Promise: as with std::map, references and iterators last until their member is erased, and a lookup in a large object takes logarithmic time.
-/// The flat maps of libraries do not keep the first promise, on which `object["a"] = object["b"]` relies.
+/// The members of a JSON object, in the order of their keys. A simulated cluster spends a fifth of its time reading, copying and freeing
+/// small objects, and mostly waits for memory then. So members that come together lie side by side in one allocation, where std::map makes
+/// one for each. Promise: as with std::map, references and iterators last until their member is erased, and a lookup in a large object
+/// takes logarithmic time. The flat maps of libraries do not keep the first promise, on which `object["a"] = object["b"]` relies.
 #pragma once
 
 #include <algorithm>
@@ -139,7 +139,9 @@ class Members {
   }
 
   bool operator==(const Members& other) const { return size_ == other.size_ && std::equal(begin(), end(), other.begin()); }
-  std::partial_ordering operator<=>(const Members& other) const { return std::lexicographical_compare_three_way(begin(), end(), other.begin(), other.end()); }
+  std::partial_ordering operator<=>(const Members& other) const {
+    return std::lexicographical_compare_three_way(begin(), end(), other.begin(), other.end());
+  }
 
  private:
   static constexpr std::size_t unindexed_max = 32;
@@ -161,7 +163,10 @@ class Members {
       return indexed_node_of(key);
     }
     Node* node = first_;
-    while (node != nullptr && (node->key().size() != key.size() || (!key.empty() && node->key().front() != key.front()) || node->key() != key)) node = node->next;
+    while (node != nullptr &&
+           (node->key().size() != key.size() || (!key.empty() && node->key().front() != key.front()) || node->key() != key)) {
+      node = node->next;
+    }
     return node;
   }
   [[gnu::noinline]] Node* indexed_node_of(std::string_view key) const {
@@ -207,7 +212,8 @@ class Members {
         continue;
       }
       Node* const before = is_last ? last : last_before(member.first);
-      Node* const node = link(before, ::new (block_ + size_) Node{nullptr, value_type(member.first, std::forward<decltype(member)>(member).second)});
+      Node* const node =
+          link(before, ::new (block_ + size_) Node{nullptr, value_type(member.first, std::forward<decltype(member)>(member).second)});
       if (is_last) last = node;
     }
   }

@@ -49,10 +49,13 @@ TEST(JsonMembers, BehaveLikeThoseOfTheLibraryInSmallAndLargeObjects) {
       const std::uint64_t how = random.below(10);
       change(ours, how, key, other);
       change(theirs, how, key, other);
-      ASSERT_TRUE((ours <=> ours_before) == (theirs <=> theirs_before) && (ours == ours_before) == (theirs == theirs_before)) << "seed " << seed << ", step " << step;
+      ASSERT_TRUE((ours <=> ours_before) == (theirs <=> theirs_before) && (ours == ours_before) == (theirs == theirs_before))
+          << "seed " << seed << ", step " << step;
     }
     auto expected = theirs.rbegin();
-    for (auto member = ours.rbegin(); member != ours.rend(); ++member, ++expected) ASSERT_EQ(member.key(), expected.key()) << "seed " << seed;
+    for (auto member = ours.rbegin(); member != ours.rend(); ++member, ++expected) {
+      ASSERT_EQ(member.key(), expected.key()) << "seed " << seed;
+    }
   }
 }
 

@@ -97,7 +97,8 @@ void remove_colours(std::string& text) {
 void remove_fence(std::string& text) {
   const auto blank_line_at = [&text](std::size_t at) {
     if (at == std::string::npos || text.compare(at, 3, "```") != 0) return false;
-    std::fill(text.begin() + static_cast<std::ptrdiff_t>(at), text.begin() + static_cast<std::ptrdiff_t>(std::min(text.find('\n', at), text.size())), ' ');
+    std::fill(text.begin() + static_cast<std::ptrdiff_t>(at),
+              text.begin() + static_cast<std::ptrdiff_t>(std::min(text.find('\n', at), text.size())), ' ');
     return true;
   };
   if (!blank_line_at(text.find_first_not_of(" \n"))) return;
@@ -112,15 +113,16 @@ void append_character(std::string& text, std::uint32_t character) {
     text += static_cast<char>(character);
     return;
   }
-  int following = character < 0x800 ? 1 : character < 0x10000 ? 2
-                                                              : 3;
+  int following = character < 0x800 ? 1 : character < 0x10000 ? 2 : 3;
   constexpr unsigned char leads[] = {0, 0xC0, 0xE0, 0xF0};
   text += static_cast<char>(leads[following] | (character >> (6 * following)));
   while (following-- > 0) text += static_cast<char>(0x80 | ((character >> (6 * following)) & 0x3F));
 }
 
 std::size_t utf8_length(std::string_view text, std::size_t at) {
-  const auto byte = [&](std::size_t offset) -> unsigned { return at + offset < text.size() ? static_cast<unsigned char>(text[at + offset]) : 0u; };
+  const auto byte = [&](std::size_t offset) -> unsigned {
+    return at + offset < text.size() ? static_cast<unsigned char>(text[at + offset]) : 0u;
+  };
   const auto follows = [&](std::size_t offset) { return (byte(offset) & 0xC0) == 0x80; };
   const unsigned first = byte(0), second = byte(1);
   if (first < 0x80) return 1;
@@ -167,7 +169,8 @@ std::optional<BadText> find_bad_utf8(std::string_view text) {
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t length = utf8_length(text, at);
     if (length == 0) {
-      return bad_after(text.substr(0, at), "has the byte 0x" + to_hex(text.substr(at, 1)) + ", which is not UTF-8 here; expected a file saved as UTF-8");
+      return bad_after(text.substr(0, at),
+                       "has the byte 0x" + to_hex(text.substr(at, 1)) + ", which is not UTF-8 here; expected a file saved as UTF-8");
     }
     at += length;
   }
@@ -180,6 +183,8 @@ std::optional<BadText> find_zero_byte(std::string_view text) {
   return bad_after(text.substr(0, at), "has a zero byte, as a file does that was not written to its end; expected text");
 }
 
-std::string to_text(const BadText& bad) { return "line " + std::to_string(bad.line) + ", column " + std::to_string(bad.column) + ": " + bad.what; }
+std::string to_text(const BadText& bad) {
+  return "line " + std::to_string(bad.line) + ", column " + std::to_string(bad.column) + ": " + bad.what;
+}
 
 }  // namespace skidpad::runtime

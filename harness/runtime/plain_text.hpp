@@ -1,9 +1,9 @@
 /// @file plain_text.hpp
 /// The one place that turns the bytes of a user's file into text: UTF-8 without a byte order mark, whose lines end in "\n".
-/// Editors, Windows and its shells save files with a mark, in UTF-16 or with lines that end in "\r\n"; all of them read as the plain file does.
-/// So does a text that was copied with the fence (```) that Markdown has around it, or with the colours of a terminal.
-/// Promise: time and memory in proportion to the bytes; text that is plain already is not copied.
-/// Not here: code pages such as Windows-1252, which no reader can tell for certain: find_bad_utf8() names their first byte.
+/// Editors, Windows and its shells save files with a mark, in UTF-16 or with lines that end in "\r\n"; all of them read as the plain file
+/// does. So does a text that was copied with the fence (```) that Markdown has around it, or with the colours of a terminal. Promise: time
+/// and memory in proportion to the bytes; text that is plain already is not copied. Not here: code pages such as Windows-1252, which no
+/// reader can tell for certain: find_bad_utf8() names their first byte.
 #pragma once
 
 #include <cstddef>

@@ -58,18 +58,25 @@ TEST(PlainText, HoldsOneWordHoweverItWasWritten) {
   for (const std::string& bytes : {"abc"s, "abc\n"s, "\r\n abc \t\r\n"s,
                                    "\xEF\xBB\xBF"
                                    "abc\n"s,
-                                   utf16(u"\uFEFFabc\r\n", true)}) EXPECT_EQ(word_of(bytes), "abc");
+                                   utf16(u"\uFEFFabc\r\n", true)}) {
+    EXPECT_EQ(word_of(bytes), "abc");
+  }
   EXPECT_EQ(word_of(" \n"), "");
 }
 
 TEST(PlainText, SaysWhereBytesAreNone) {
-  EXPECT_EQ(plain(utf16(u"a\nbc", true) + "\x3D\xD8"), "bad: line 2, column 3: has half a UTF-16 character; expected a file saved as UTF-8");
+  EXPECT_EQ(plain(utf16(u"a\nbc", true) + "\x3D\xD8"),
+            "bad: line 2, column 3: has half a UTF-16 character; expected a file saved as UTF-8");
   EXPECT_EQ(plain("\xFF\xFE\x3D\xD8"s + "a\0"s), "bad: line 1, column 1: has half a UTF-16 character; expected a file saved as UTF-8");
   EXPECT_EQ(plain(utf16(u"a\nbc", true) + "d"), "bad: line 2, column 3: ends within a UTF-16 character; expected a file saved as UTF-8");
-  for (const std::string& utf32 : {"\xFF\xFE\0\0a\0\0\0"s, "\0\0\xFE\xFF\0\0\0a"s, "a\0\0\0"s, "\0\0\0a"s})
+  for (const std::string& utf32 : {"\xFF\xFE\0\0a\0\0\0"s, "\0\0\xFE\xFF\0\0\0a"s, "a\0\0\0"s, "\0\0\0a"s}) {
     EXPECT_EQ(plain(utf32), "bad: line 1, column 1: is UTF-32; expected a file saved as UTF-8");
-  EXPECT_EQ(to_text(find_bad_utf8("a\nü\xFC\n").value()), "line 2, column 2: has the byte 0xfc, which is not UTF-8 here; expected a file saved as UTF-8");
-  for (const std::string& bad : {"\xC0\xAF"s, "\xED\xA0\x80"s, "\xF4\x90\x80\x80"s, "\xE2\x82"s, "\x80"s}) EXPECT_TRUE(find_bad_utf8(bad)) << bad;
+  }
+  EXPECT_EQ(to_text(find_bad_utf8("a\nü\xFC\n").value()),
+            "line 2, column 2: has the byte 0xfc, which is not UTF-8 here; expected a file saved as UTF-8");
+  for (const std::string& bad : {"\xC0\xAF"s, "\xED\xA0\x80"s, "\xF4\x90\x80\x80"s, "\xE2\x82"s, "\x80"s}) {
+    EXPECT_TRUE(find_bad_utf8(bad)) << bad;
+  }
   EXPECT_FALSE(find_bad_utf8("ü€😀\x7f"));
 }
 

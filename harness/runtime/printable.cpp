@@ -18,12 +18,13 @@ std::uint32_t code_point_in(std::string_view sequence) {
 bool steers_a_terminal(std::uint32_t code_point) {
   const auto within = [code_point](std::uint32_t first, std::uint32_t last) { return code_point >= first && code_point <= last; };
   const bool is_control = code_point < 0x20 || within(0x7F, 0x9F) || within(0x2028, 0x2029);
-  const bool reorders = code_point == 0x061C || within(0x200E, 0x200F) || within(0x202A, 0x202E) || within(0x2066, 0x2069);  // Unicode's Bidi_Control
+  // Unicode's Bidi_Control.
+  const bool reorders = code_point == 0x061C || within(0x200E, 0x200F) || within(0x202A, 0x202E) || within(0x2066, 0x2069);
   return is_control || reorders;
 }
 
-/// GitHub Actions reads "::NAME" at the start of a line, after any kind of space, and wrapping can put any word there. It reads "##[" anywhere, as
-/// Azure Pipelines does "##vso[" and TeamCity "##teamcity[".
+/// GitHub Actions reads "::NAME" at the start of a line, after any kind of space, and wrapping can put any word there. It reads "##["
+/// anywhere, as Azure Pipelines does "##vso[" and TeamCity "##teamcity[".
 bool begins_ci_command(std::string_view before, std::string_view text) {
   if (text.starts_with("##[") || text.starts_with("##vso[") || text.starts_with("##teamcity[")) return true;
   if (!text.starts_with("::") || text.size() == 2 || text.starts_with("::ffff:")) return false;  // the last is an IPv6 address

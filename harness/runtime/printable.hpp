@@ -1,7 +1,7 @@
 /// @file printable.hpp
-/// The one way in which text that is not skidpad's own reaches a terminal or the log of a CI job: names, reasons, owners, paths, what a file holds.
-/// Promise: the result is one line of valid UTF-8 that neither steers a terminal nor gives a command to a CI runner, wherever in a line it stands.
-/// Ordinary text, in any script, stays as it is, and so does text that has been through here.
+/// The one way in which text that is not skidpad's own reaches a terminal or the log of a CI job: names, reasons, owners, paths, what a
+/// file holds. Promise: the result is one line of valid UTF-8 that neither steers a terminal nor gives a command to a CI runner, wherever
+/// in a line it stands. Ordinary text, in any script, stays as it is, and so does text that has been through here.
 #pragma once
 
 #include <iosfwd>

@@ -27,7 +27,10 @@ TEST(Printable, TakesOutWhatSteersATerminalOrACiRunner) {
 }
 
 TEST(Printable, KeepsOrdinaryText) {
-  for (const char* text : {"", "::", "Größe 集群 שלום ✓ 🙂", "std::string", "[::1]:80 ::1 ::ffff:10.0.0.1 fe80::a", "## Title", "C:\\path 'x' \"y\""}) EXPECT_EQ(printable(text), text);
+  for (const char* text :
+       {"", "::", "Größe 集群 שלום ✓ 🙂", "std::string", "[::1]:80 ::1 ::ffff:10.0.0.1 fe80::a", "## Title", "C:\\path 'x' \"y\""}) {
+    EXPECT_EQ(printable(text), text);
+  }
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 /// @file release.hpp
-/// Which release of Kubernetes a program of ours stands for. Its image or its unit says so; every answer that names a version then names that one.
+/// Which release of Kubernetes a program of ours stands for. Its image or its unit says so; every answer that names a version then names
+/// that one.
 #pragma once
 
 #include <string>

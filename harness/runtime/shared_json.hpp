@@ -1,6 +1,6 @@
 /// @file shared_json.hpp
-/// Equal texts give one shared value while somebody still holds it. An object goes to many readers, and in the simulator they live in its writer's thread.
-/// Promise: a reader gets a value only for the very bytes that it has received.
+/// Equal texts give one shared value while somebody still holds it. An object goes to many readers, and in the simulator they live in its
+/// writer's thread. Promise: a reader gets a value only for the very bytes that it has received.
 #pragma once
 
 #include <memory>

@@ -6,7 +6,8 @@ namespace skidpad::runtime {
 
 std::string shell_quoted(std::string_view text) {
   const auto is_plain = [](char character) {
-    return (character >= 'a' && character <= 'z') || (character >= 'A' && character <= 'Z') || (character >= '0' && character <= '9') || std::string_view("_-+=./:,@%").find(character) != std::string_view::npos;
+    return (character >= 'a' && character <= 'z') || (character >= 'A' && character <= 'Z') || (character >= '0' && character <= '9') ||
+           std::string_view("_-+=./:,@%").find(character) != std::string_view::npos;
   };
   // "=" first would be a word of zsh's own, "-" and others mean nothing to the shell itself.
   if (!text.empty() && text[0] != '=' && std::all_of(text.begin(), text.end(), is_plain)) return std::string(text);

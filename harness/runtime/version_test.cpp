@@ -8,7 +8,9 @@ namespace skidpad::runtime {
 namespace {
 
 TEST(Version, IsOrderedByItsNumbersAndNotByItsText) {
-  const auto order_of = [](const char* one, const char* other) { return compare(parse_version(one).value(), parse_version(other).value()); };
+  const auto order_of = [](const char* one, const char* other) {
+    return compare(parse_version(one).value(), parse_version(other).value());
+  };
   EXPECT_EQ(order_of("v1.9.0", "v1.10.0"), std::strong_ordering::less);
   EXPECT_EQ(order_of("v1.33.2", "v1.33.12"), std::strong_ordering::less);
   EXPECT_EQ(order_of("v2.0.0", "v1.33.12"), std::strong_ordering::greater);
@@ -33,7 +35,8 @@ TEST(EffectiveVersion, IsWhatRealComponentsTakeAndRefuse) {
   };
   for (const auto& each : cases) {
     const auto effective = effective_version(each.release, each.flag);
-    EXPECT_EQ(effective ? effective.value().emulation.text() + " " + effective.value().compatibility_min.text() : effective.error().message, each.outcome);
+    EXPECT_EQ(effective ? effective.value().emulation.text() + " " + effective.value().compatibility_min.text() : effective.error().message,
+              each.outcome);
   }
 }
 

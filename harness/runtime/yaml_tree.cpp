@@ -54,7 +54,9 @@ class YamlPlaces {
  private:
   // yaml-cpp counts from 0, and gives -1 where it does not know.
   std::size_t line_of(const YAML::Mark& mark) const { return std::min<std::size_t>(std::max(mark.line, 0), line_begins_.size() - 1); }
-  std::size_t offset_of(const YAML::Mark& mark) const { return std::min(line_begins_[line_of(mark)] + std::max(mark.column, 0), text_.size()); }
+  std::size_t offset_of(const YAML::Mark& mark) const {
+    return std::min(line_begins_[line_of(mark)] + std::max(mark.column, 0), text_.size());
+  }
   bool begins_character(std::size_t offset) const { return (static_cast<unsigned char>(text_[offset]) & 0xC0) != 0x80; }
 
   std::string_view text_;
@@ -82,7 +84,9 @@ class YamlSyntaxReader : public YAML::EventHandler {
   void OnDocumentStart(const YAML::Mark& mark) override {
     document_position_ = places_.at(mark);
     // At a stray comma or question mark yaml-cpp finds one empty document after the other, without end.
-    if (std::exchange(document_offset_, mark.pos) == mark.pos) throw YamlError{YamlError::Cause::stray_sign, document_position_, "unexpected sign between documents"};
+    if (std::exchange(document_offset_, mark.pos) == mark.pos) {
+      throw YamlError{YamlError::Cause::stray_sign, document_position_, "unexpected sign between documents"};
+    }
   }
   void OnDocumentEnd() override {}
   void OnNull(const YAML::Mark&, YAML::anchor_t) override {}
@@ -105,16 +109,23 @@ class YamlSyntaxReader : public YAML::EventHandler {
 /// Builds trees from the parser's events. Throwing from here stops the parser before it recurses into a document that is too deep.
 class YamlTreeBuilder final : public YamlSyntaxReader {
  public:
-  YamlTreeBuilder(const std::string& text, std::size_t values_max, const YamlCheck& check) : YamlSyntaxReader(text), values_left_(values_max), check_(check) {}
+  YamlTreeBuilder(const std::string& text, std::size_t values_max, const YamlCheck& check)
+      : YamlSyntaxReader(text), values_left_(values_max), check_(check) {}
 
   std::vector<YamlValue> take() { return std::move(documents_); }
 
   void OnDocumentEnd() override { anchored_.clear(); }
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override { finish(begin(mark, Kind::null, "", anchor), anchor); }
-  void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, const std::string& text) override { finish(begin(mark, Kind::scalar, tag, anchor, text), anchor); }
-  void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, YAML::EmitterStyle::value) override { open(begin(mark, Kind::list, tag, anchor), anchor); }
+  void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, const std::string& text) override {
+    finish(begin(mark, Kind::scalar, tag, anchor, text), anchor);
+  }
+  void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, YAML::EmitterStyle::value) override {
+    open(begin(mark, Kind::list, tag, anchor), anchor);
+  }
   void OnSequenceEnd() override { close(); }
-  void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, YAML::EmitterStyle::value) override { open(begin(mark, Kind::map, tag, anchor), anchor); }
+  void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, YAML::EmitterStyle::value) override {
+    open(begin(mark, Kind::map, tag, anchor), anchor);
+  }
   void OnMapEnd() override { close(); }
 
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
@@ -147,7 +158,9 @@ class YamlTreeBuilder final : public YamlSyntaxReader {
     YamlValue value{.kind = kind, .position = position_, .text = scalar_as_utf8(text)};
     value.is_quoted = value.is_scalar() && (tag == "!" || tag == "tag:yaml.org,2002:str");
     if (tag != "?" && tag != "!") value.tag = tag;
-    if (check_) check_({value, open_, places_.text_from(mark), documents_.size(), document_position_, expects_key_, anchor != YAML::NullAnchor});
+    if (check_) {
+      check_({value, open_, places_.text_from(mark), documents_.size(), document_position_, expects_key_, anchor != YAML::NullAnchor});
+    }
     admit(value);
     return value;
   }
@@ -193,10 +206,14 @@ class YamlTreeBuilder final : public YamlSyntaxReader {
   }
 
   void finish(YamlValue value, YAML::anchor_t anchor) {
-    if (anchor != YAML::NullAnchor) anchored_[anchor] = {{value.kind, value.position, value.text, value.is_quoted, {}, value.tag}, value.entries};
+    if (anchor != YAML::NullAnchor) {
+      anchored_[anchor] = {{value.kind, value.position, value.text, value.is_quoted, {}, value.tag}, value.entries};
+    }
     if (open_.empty()) return documents_.push_back(std::move(value));
     YamlValue& parent = open_.back();
-    if (std::exchange(expects_key_, false)) return parent.entries.push_back({.key = std::move(value.text), .key_position = value.position, .is_key_quoted = value.is_quoted});
+    if (std::exchange(expects_key_, false)) {
+      return parent.entries.push_back({.key = std::move(value.text), .key_position = value.position, .is_key_quoted = value.is_quoted});
+    }
     YamlEntry& entry = parent.entries.back();
     // A value left out is marked at the next token, maybe lines below; its key is where a reader looks.
     if (value.kind == Kind::null && parent.is_map() && value.position.line != entry.key_position.line) value.position = entry.key_position;

@@ -1,6 +1,7 @@
 /// @file yaml_tree.hpp
-/// Reads YAML into trees of texts, each with its place in the file. Manifests, templates and scenarios are all read by this. Hides yaml-cpp.
-/// Promise: nothing is converted, so 1.10, `off` and repeated keys stay as written. Depth and size are bounded, also after aliases are followed.
+/// Reads YAML into trees of texts, each with its place in the file. Manifests, templates and scenarios are all read by this. Hides
+/// yaml-cpp. Promise: nothing is converted, so 1.10, `off` and repeated keys stay as written. Depth and size are bounded, also after
+/// aliases are followed.
 #pragma once
 
 #include <functional>

@@ -10,7 +10,8 @@ namespace skidpad::scenario {
 class ChangeLog {
  public:
   /// Runtime and recorder outlive it. Run time is counted from `start`.
-  ChangeLog(runtime::Runtime& runtime, history::Recorder& recorder, runtime::Instant start) : runtime_(runtime), recorder_(recorder), start_(start) {}
+  ChangeLog(runtime::Runtime& runtime, history::Recorder& recorder, runtime::Instant start)
+      : runtime_(runtime), recorder_(recorder), start_(start) {}
 
   /// Records the event unless the last one of its kind and subject was the same.
   template <class T>

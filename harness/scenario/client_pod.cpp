@@ -39,11 +39,14 @@ std::vector<const cluster::NodePlan*> safest_nodes_first(const cluster::ClusterP
   for (const cluster::NodePlan& node : plan.nodes) {
     if (node.is_node) nodes.push_back(&node);
   }
-  std::stable_partition(nodes.begin(), nodes.end(), [&radius](const cluster::NodePlan* node) { return std::none_of(radius.roles.begin(), radius.roles.end(), [node](Role role) { return plays(*node, role); }); });
+  std::stable_partition(nodes.begin(), nodes.end(), [&radius](const cluster::NodePlan* node) {
+    return std::none_of(radius.roles.begin(), radius.roles.end(), [node](Role role) { return plays(*node, role); });
+  });
   return nodes;
 }
 
-std::vector<Json> client_pod_objects(const std::vector<std::string>& arguments, const std::string& node, const history::Timers& timers, const std::string& namespace_name, const std::string& image) {
+std::vector<Json> client_pod_objects(const std::vector<std::string>& arguments, const std::string& node, const history::Timers& timers,
+                                     const std::string& namespace_name, const std::string& image) {
   Workload alone;
   alone.deployments.push_back({.name = client_pod_name, .service = client_pod_name});
   std::vector<Json> objects = workload_objects(alone, timers, namespace_name, image, 0);

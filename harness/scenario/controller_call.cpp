@@ -16,7 +16,8 @@ constexpr std::string_view methods[] = {"GET", "HEAD", "POST", "PUT", "PATCH", "
 constexpr std::size_t path_size_max = 500;  ///< after its first slash
 
 bool begins_with_one_of(std::span<const std::string_view> verbs, std::string_view text) {
-  return std::ranges::any_of(verbs, [text](std::string_view verb) { return text.starts_with(verb) && text.substr(verb.size()).starts_with(' '); });
+  return std::ranges::any_of(verbs,
+                             [text](std::string_view verb) { return text.starts_with(verb) && text.substr(verb.size()).starts_with(' '); });
 }
 
 Callee callee_of(const runtime::HttpRequest& request) {
@@ -35,7 +36,8 @@ bool only_asks_etcd(const runtime::HttpRequest& request) {
 bool is_call_pattern(std::string_view text) {
   if (!is_file_call(text) && !begins_with_one_of(methods, text)) return false;
   text.remove_prefix(text.find(' ') + 1);
-  return text.starts_with('/') && text.size() - 1 <= path_size_max && text.find_first_not_of("-ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._~/%:*") == std::string_view::npos;
+  return text.starts_with('/') && text.size() - 1 <= path_size_max &&
+         text.find_first_not_of("-ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._~/%:*") == std::string_view::npos;
 }
 
 }  // namespace
@@ -43,11 +45,15 @@ bool is_call_pattern(std::string_view text) {
 ControllerCall describe_call(std::string process, const runtime::HttpRequest& request) {
   const Callee callee = callee_of(request);
   const bool is_read = request.method == "GET" || request.method == "HEAD" || (callee == Callee::etcd && only_asks_etcd(request));
-  return {.process = std::move(process), .text = request.method + " " + std::string(request.path()), .callee = callee, .is_write = !is_read};
+  return {
+      .process = std::move(process), .text = request.method + " " + std::string(request.path()), .callee = callee, .is_write = !is_read};
 }
 
 ControllerCall describe_call(std::string process, runtime::FileCall call, const std::string& path) {
-  return {.process = std::move(process), .text = std::string(file_verbs[static_cast<std::size_t>(call)]) + " " + path, .callee = Callee::disk, .is_write = call != runtime::FileCall::read};
+  return {.process = std::move(process),
+          .text = std::string(file_verbs[static_cast<std::size_t>(call)]) + " " + path,
+          .callee = Callee::disk,
+          .is_write = call != runtime::FileCall::read};
 }
 
 bool is_file_call(std::string_view text) { return begins_with_one_of(file_verbs, text); }
@@ -55,7 +61,9 @@ bool is_file_call(std::string_view text) { return begins_with_one_of(file_verbs,
 std::string site_of_file(const std::string& path) {
   constexpr int folders_max = 3;  // deeper ones are named after pods and members
   std::size_t slash = 0;
-  for (int folders = 0; folders < folders_max && path.find('/', slash + 1) != std::string::npos; ++folders) slash = path.find('/', slash + 1);
+  for (int folders = 0; folders < folders_max && path.find('/', slash + 1) != std::string::npos; ++folders) {
+    slash = path.find('/', slash + 1);
+  }
   const std::string name = runtime::file_name(path);
   return path.substr(0, slash) + "/*" + name.substr(std::min(name.rfind('.'), name.size()));
 }
@@ -71,8 +79,11 @@ std::string site_of(const runtime::PromiseBase& awaited_by) {
 }
 
 language::TextRule call_pattern_rule() {
-  static const std::string pattern = "^(?:" + runtime::joined(methods, "|") + "|" + runtime::joined(file_verbs, "|") + ") /[-A-Za-z0-9._~/%:*]{0," + std::to_string(path_size_max) + "}$";
-  return {pattern, is_call_pattern, "an HTTP method in capitals and a path without a query, such as \"PATCH /api/v1/nodes/*\"; or READ, WRITE, RENAME or REMOVE and a file"};
+  static const std::string pattern = "^(?:" + runtime::joined(methods, "|") + "|" + runtime::joined(file_verbs, "|") +
+                                     ") /[-A-Za-z0-9._~/%:*]{0," + std::to_string(path_size_max) + "}$";
+  return {pattern, is_call_pattern,
+          "an HTTP method in capitals and a path without a query, such as \"PATCH /api/v1/nodes/*\"; or READ, WRITE, RENAME or REMOVE and "
+          "a file"};
 }
 
 bool is_bundled_controller(std::string_view process) {

@@ -1,5 +1,6 @@
 /// @file controller_call.hpp
-/// One request of a simulated controller, or one use of a file: what a scenario calls it, whom it asks, and where in its source it comes from.
+/// One request of a simulated controller, or one use of a file: what a scenario calls it, whom it asks, and where in its source it comes
+/// from.
 #pragma once
 
 #include <string>
@@ -31,7 +32,8 @@ ControllerCall describe_call(std::string process, runtime::FileCall call, const 
 /// Of a call's text, or of a pattern.
 bool is_file_call(std::string_view text);
 
-/// The lines that wait for a call, innermost first: "healer_steps.cpp:214 < healer.cpp:142". "" for one that a client library makes by itself.
+/// The lines that wait for a call, innermost first: "healer_steps.cpp:214 < healer.cpp:142". "" for one that a client library makes by
+/// itself.
 std::string site_of(const runtime::PromiseBase& awaited_by);
 /// No line waits for a disk. Files of one kind stand for a site: "/etc/kubernetes/pki/*.key".
 std::string site_of_file(const std::string& path);

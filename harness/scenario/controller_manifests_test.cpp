@@ -59,7 +59,8 @@ TEST(ControllerManifests, AreWhatARunInstalls) {
     for (const Json& object : installed_with(*addon)) {
       if (text_at(object, {"kind"}) == "ConfigMap") continue;  // the releases of one cluster
       if (text_at(object, {"kind"}) == "Secret") {
-        head += "# First create the Secret kube-system/" + std::string(addon->program) + " with these keys, which kustomization.yaml explains:\n";
+        head += "# First create the Secret kube-system/" + std::string(addon->program) +
+                " with these keys, which kustomization.yaml explains:\n";
         for (const auto& file : object["data"].items()) head += "#   " + file.key() + "\n";
         continue;
       }
@@ -90,7 +91,9 @@ TEST(ControllerManifests, MeetPodSecurityRestricted) {
       ++pods;
       EXPECT_TRUE(runtime::bool_at(pod, {"securityContext", "runAsNonRoot"}));
       EXPECT_EQ(text_at(pod, {"securityContext", "seccompProfile", "type"}), "RuntimeDefault");
-      for (const char* forbidden : {"hostPath", "hostNetwork", "hostPID", "hostPort", "privileged"}) EXPECT_EQ(pod.dump().find(forbidden), std::string::npos) << forbidden;
+      for (const char* forbidden : {"hostPath", "hostNetwork", "hostPID", "hostPort", "privileged"}) {
+        EXPECT_EQ(pod.dump().find(forbidden), std::string::npos) << forbidden;
+      }
       for (const Json& container : pod["containers"]) {
         EXPECT_EQ(runtime::find(container, {"securityContext", "allowPrivilegeEscalation"}), false);
         EXPECT_EQ(runtime::find(container, {"securityContext", "capabilities", "drop"}), Json::array({"ALL"}));

@@ -36,12 +36,15 @@ TimeSpan covering(TimeSpan one, const TimeSpan& other) {
 
 /// The processes that a fault hits or waits for.
 std::vector<const fault::ProcessType*> processes_in(const Fault& fault) {
-  std::vector processes{fault::find_process(fault.process.value_or("")), fault::find_process(fault.when ? find_trigger(*fault.when)->process : "")};
+  std::vector processes{fault::find_process(fault.process.value_or("")),
+                        fault::find_process(fault.when ? find_trigger(*fault.when)->process : "")};
   std::erase(processes, nullptr);
   return processes;
 }
 
-bool has_condition(const SteadyState& state) { return state != SteadyState{.hold = state.hold, .within = state.within, .objects = state.objects}; }
+bool has_condition(const SteadyState& state) {
+  return state != SteadyState{.hold = state.hold, .within = state.within, .objects = state.objects};
+}
 
 bool restores_cluster(const Fault& fault) { return fault.settings.has("snapshot_before"); }
 
@@ -49,7 +52,8 @@ bool needs_self_hosting(const Fault& fault) {
   const fault::ProcessType* process = fault::find_process(fault.process.value_or(""));
   const bool hits_control_plane = process != nullptr && process->runs_on == Role::control_plane && process->controller.empty();
   if (hits_control_plane && fault.effects().has(history::Effect::pods_deleted)) return true;  // the API cannot delete static pods
-  return fault.kind->self_hosted_only || fault.kind->self_hosted_by_default || fault.during || restores_cluster(fault) || std::ranges::any_of(processes_in(fault), &fault::ProcessType::self_hosted_only);
+  return fault.kind->self_hosted_only || fault.kind->self_hosted_by_default || fault.during || restores_cluster(fault) ||
+         std::ranges::any_of(processes_in(fault), &fault::ProcessType::self_hosted_only);
 }
 
 bool needs_controller(const Fault& fault, const cluster::Addon& controller) {
@@ -62,8 +66,8 @@ bool needs_controller(const Fault& fault, const cluster::Addon& controller) {
 
 std::string default_hypothesis(const Scenario& it) {
   const Fault& first = it.faults.front();
-  return "The cluster recovers from " + std::string(first.kind->word) + (first.process ? " (" + *first.process + ")" : "") + " on " + to_text(first.target) +
-         (it.faults.size() > 1 ? " and the faults that follow." : ".");
+  return "The cluster recovers from " + std::string(first.kind->word) + (first.process ? " (" + *first.process + ")" : "") + " on " +
+         to_text(first.target) + (it.faults.size() > 1 ? " and the faults that follow." : ".");
 }
 
 /// A machine that is not just a worker is destroyed, and the default steady state wants it back.
@@ -86,35 +90,43 @@ bool refers_to_default_workload(const Scenario& it) {
     return means_its_pods || fault.target.choice == Target::Choice::worker_with_workload || fault.kind->word == "scale_up";
   };
   const bool limits_its_probe = it.probes.empty() && (it.expect.downtime_max.contains("web") || it.expect.gap_max.contains("web"));
-  if (!it.install.empty()) return limits_its_probe || std::ranges::any_of(it.faults, [](const Fault& fault) { return fault.kind->word == "scale_up"; });
+  if (!it.install.empty()) {
+    return limits_its_probe || std::ranges::any_of(it.faults, [](const Fault& fault) { return fault.kind->word == "scale_up"; });
+  }
   return limits_its_probe || it.steady_state.pods_ready || it.stop_when.pods_ready_below || std::ranges::any_of(it.faults, hits_it);
 }
 
 Controllers default_controllers(const Scenario& it) {
   // Whatever repairs nodes has to stay up (controllers_up), which it cannot while the whole cluster is restored.
   const bool is_repair_welcome = !is_about_own_things(it) || it.expect.nodes_replaced;
-  const bool wants_repair = !it.redfish && is_repair_welcome && largest_topology(it).workers > 0 && std::ranges::none_of(it.faults, restores_cluster);
+  const bool wants_repair =
+      !it.redfish && is_repair_welcome && largest_topology(it).workers > 0 && std::ranges::none_of(it.faults, restores_cluster);
   Controllers controllers;
   for (const cluster::Addon* controller : cluster::addons()) {
     if (controller->word.empty() || controller->self_hosted_only || controller->main == nullptr) continue;
     const bool repairs_workers = controller->duty == cluster::Duty::replaces_nodes && wants_repair;
     const bool repairs_control_plane = controller->duty == cluster::Duty::replaces_control_plane && needs_new_control_plane_machine(it);
-    if (repairs_workers || repairs_control_plane || std::ranges::any_of(it.faults, [&](const Fault& fault) { return needs_controller(fault, *controller); }))
+    if (repairs_workers || repairs_control_plane ||
+        std::ranges::any_of(it.faults, [&](const Fault& fault) { return needs_controller(fault, *controller); })) {
       controllers.settings.emplace(controller->word, default_settings(controller->keys));
+    }
   }
   return controllers;
 }
 
 /// Many trials run at once, so they go without the traffic and the probe that nothing in the scenario asks about.
 bool needs_no_load(const Scenario& it) {
-  const bool limits_probes = it.steady_state.probe_success || std::ranges::any_of(it.expect.probe_limits(), [](const auto& limits) { return !limits.second->empty(); });
+  const bool limits_probes = it.steady_state.probe_success ||
+                             std::ranges::any_of(it.expect.probe_limits(), [](const auto& limits) { return !limits.second->empty(); });
   return is_trial_of_steps(it) && it.expect.guarantees.empty() && !limits_probes && !refers_to_default_workload(it);
 }
 
 Workload default_workload(const Scenario& it) {
   Workload workload;
-  if (const std::uint32_t workers = node_count(it.topology, Role::worker); workers > 0 && (!is_about_own_things(it) || refers_to_default_workload(it)))
+  if (const std::uint32_t workers = node_count(it.topology, Role::worker);
+      workers > 0 && (!is_about_own_things(it) || refers_to_default_workload(it))) {
     workload.deployments.push_back({.name = "web", .replicas = std::max(workers, 2U), .service = "web"});
+  }
   if (needs_no_load(it)) return workload;
   const TrafficKind store = it.controllers.have(cluster::Duty::keeps_etcd) ? TrafficKind::etcd : TrafficKind::api;
   workload.traffic.push_back({.kind = store, .keys = 8, .clients = 4, .watchers = 1, .every = span_from("0.1x node_monitor_grace_period")});
@@ -139,7 +151,9 @@ std::vector<std::string> default_guarantees(Scenario it) {
   if (std::ranges::any_of(it.faults, restores)) guarantees = {"only_writes_since_snapshot_lost"};
   else guarantees = {"no_acknowledged_write_lost", "linearizable"};
   // A cluster that refuses an upgrade is healthy, but has shown nothing.
-  if (asks_for_upgrade(it) && std::ranges::none_of(it.releases, [](const OfferedRelease& release) { return release.flaw.has_value(); })) guarantees.emplace_back("upgrade_completes");
+  if (asks_for_upgrade(it) && std::ranges::none_of(it.releases, [](const OfferedRelease& release) { return release.flaw.has_value(); })) {
+    guarantees.emplace_back("upgrade_completes");
+  }
   guarantees.emplace_back("nothing_left_behind");
   (void)drop_unjudgeable(it);
   return guarantees;
@@ -149,7 +163,8 @@ std::vector<std::string> default_guarantees(Scenario it) {
 std::optional<std::uint32_t> default_nodes_replaced(const Scenario& it) {
   const Fault& fault = it.faults.front();
   const auto repair = it.controllers.node_repair();
-  const bool is_for_good = fault.effects().has_any({history::Effect::machine_gone, history::Effect::power_lost}) && !fault.duration && !fault.is_optional.value_or(false);
+  const bool is_for_good = fault.effects().has_any({history::Effect::machine_gone, history::Effect::power_lost}) && !fault.duration &&
+                           !fault.is_optional.value_or(false);
   const BlastRadius radius = radius_of_faults(it);
   if (it.faults.size() > 1 || !is_for_good || !repair || !repair->acts || radius.roles != std::vector{Role::worker}) return std::nullopt;
   return radius.nodes;
@@ -158,7 +173,9 @@ std::optional<std::uint32_t> default_nodes_replaced(const Scenario& it) {
 /// Enough to give up on a node, replace it, and sit out the longest restart backoff: 15.5 minutes with the timers of Kubernetes.
 TimeSpan time_to_recover(const Scenario& it) {
   TimeSpan time = span_from("2x toleration + 1x healer_unhealthy_after + 30s") + time_to_move(it);
-  if (it.controllers.have(cluster::Duty::upgrades_cluster)) time = time + span_from(std::to_string(node_count(it.topology)) + "x toleration + 5m");
+  if (it.controllers.have(cluster::Duty::upgrades_cluster)) {
+    time = time + span_from(std::to_string(node_count(it.topology)) + "x toleration + 5m");
+  }
   if (const auto etcd = it.controllers.kept_etcd(); etcd && etcd->auto_recover) time = time + etcd->grace.value_or(span_from("10m"));
   return time;
 }
@@ -176,8 +193,10 @@ TimeSpan default_deadline(const Scenario& it) {
   TimeSpan deadline = end + recovery;
   if (it.trial) deadline = deadline + span_from("3m");  // for its disturbances, on a busy host
   const Expect& expect = it.expect;
-  for (const auto& limit : {expect.detected_within, expect.decided_within, expect.acted_within, expect.converged_within, expect.redundancy_within, expect.recovered_within})
+  for (const auto& limit : {expect.detected_within, expect.decided_within, expect.acted_within, expect.converged_within,
+                            expect.redundancy_within, expect.recovered_within}) {
     deadline = covering(deadline, limit.value_or(TimeSpan{}));
+  }
   for (const auto& [key, limits] : expect.probe_limits()) {
     for (const auto& [probe, limit] : *limits) deadline = covering(deadline, limit);
   }
@@ -226,7 +245,8 @@ class DefaultsFiller {
   /// A sum of valid spans may exceed the limits of the language.
   TimeSpan writable(TimeSpan span, const std::string& path) const {
     if (parse_time_span(to_text(span)).value) return span;
-    throw Refusal{Stage::sense, locate(document_, path), path, "is missing, and the other times are too long or too varied for a default; expected a duration such as \"30m\""};
+    throw Refusal{Stage::sense, locate(document_, path), path,
+                  "is missing, and the other times are too long or too varied for a default; expected a duration such as \"30m\""};
   }
 
   void fill_topology() {
@@ -281,7 +301,9 @@ std::string name_from_file(std::string_view file) {
 
 void require_written_blast_radius(const Scenario& scenario, std::string_view file) {
   if (!scenario.defaults.has("blast_radius")) return;
-  const std::string what = "is missing, and has no default on a cluster that skidpad did not create; expected a line that says what may break, such as `" + write_key(scenario, "blast_radius") + "`";
+  const std::string what =
+      "is missing, and has no default on a cluster that skidpad did not create; expected a line that says what may break, such as `" +
+      write_key(scenario, "blast_radius") + "`";
   throw ScenarioError(file, Refusal{Stage::sense, {}, "blast_radius", what});
 }
 

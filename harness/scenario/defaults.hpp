@@ -1,7 +1,7 @@
 /// @file defaults.hpp
 /// What a scenario gets for the keys that its file leaves out. Only `faults` has no default.
-/// Promise: a written value is never changed, and a file with both `topology` and a condition in `steady_state` gets no controller, workload or probe
-/// that it does not name. Apart from the name, defaults depend on the file's text alone.
+/// Promise: a written value is never changed, and a file with both `topology` and a condition in `steady_state` gets no controller,
+/// workload or probe that it does not name. Apart from the name, defaults depend on the file's text alone.
 #pragma once
 
 #include "harness/scenario/document.hpp"

@@ -16,7 +16,9 @@ constexpr char worker_destroyed[] = "faults: [{kind: destroy_machine, target: on
 Scenario worker_destroyed_with(const std::string& more) { return parse_scenario(worker_destroyed + more, "mine.yaml"); }
 
 TEST(NameFromFile, KeepsTheWordsOfTheFileName) {
-  const std::pair<const char*, const char*> cases[] = {{"a/b.c/My Test.YML", "my-test"}, {"plain", "plain"}, {"etcd-3.5.yaml", "etcd-3-5"}, {"01_first.yaml", "scenario-01-first"}, {"...yaml", "scenario"}, {"--x (2).yaml", "x-2"}};
+  const std::pair<const char*, const char*> cases[] = {{"a/b.c/My Test.YML", "my-test"}, {"plain", "plain"},
+                                                       {"etcd-3.5.yaml", "etcd-3-5"},    {"01_first.yaml", "scenario-01-first"},
+                                                       {"...yaml", "scenario"},          {"--x (2).yaml", "x-2"}};
   for (const auto& [file, name] : cases) EXPECT_EQ(name_from_file(file), name);
   EXPECT_NE(name_from_file("узел.yaml"), name_from_file("сеть.yaml"));
   EXPECT_NE(name_from_file(std::string(70, 'a')), name_from_file(std::string(71, 'a')));

@@ -20,7 +20,9 @@ Task<Objects> list_briefly(RunContext& run, client::ResourceType type) {
   co_return listed ? std::move(listed.value().items) : Objects();
 }
 
-void record(RunContext& run, const std::string& subject, std::string why) { run.recorder.event(run.now(), subject, history::Diagnosis{.why = std::move(why)}); }
+void record(RunContext& run, const std::string& subject, std::string why) {
+  run.recorder.event(run.now(), subject, history::Diagnosis{.why = std::move(why)});
+}
 
 /// A pod that is still on a cordoned node, and that its budget cannot spare.
 void record_held_drains(RunContext& run, const Objects& nodes, const Objects& pods, const Objects& budgets) {
@@ -34,9 +36,14 @@ void record_held_drains(RunContext& run, const Objects& nodes, const Objects& po
     if (!selector || integer_at(*budget, {"status", "disruptionsAllowed"}) > 0) continue;
     for (const auto& pod : pods) {
       const std::string node = text_at(*pod, {"spec", "nodeName"});
-      const bool is_held = cordoned.contains(node) && !client::is_deleting(*pod) && client::namespace_of(*pod) == client::namespace_of(*budget) && selector.value().matches(client::labels_of(*pod));
-      if (is_held && ++count <= diagnoses_max)
-        record(run, "Node/" + node, "cannot be drained: PodDisruptionBudget " + client::key_of(*budget) + " does not allow the eviction of pod " + client::key_of(*pod) + " (" + std::to_string(integer_at(*budget, {"status", "currentHealthy"})) + " healthy, " + std::to_string(integer_at(*budget, {"status", "desiredHealthy"})) + " required)");
+      const bool is_held = cordoned.contains(node) && !client::is_deleting(*pod) &&
+                           client::namespace_of(*pod) == client::namespace_of(*budget) && selector.value().matches(client::labels_of(*pod));
+      if (is_held && ++count <= diagnoses_max) {
+        record(run, "Node/" + node,
+               "cannot be drained: PodDisruptionBudget " + client::key_of(*budget) + " does not allow the eviction of pod " +
+                   client::key_of(*pod) + " (" + std::to_string(integer_at(*budget, {"status", "currentHealthy"})) + " healthy, " +
+                   std::to_string(integer_at(*budget, {"status", "desiredHealthy"})) + " required)");
+      }
     }
   }
 }
@@ -45,7 +52,10 @@ void record_held_drains(RunContext& run, const Objects& nodes, const Objects& po
 void record_refused_pods(RunContext& run, const Objects& replica_sets) {
   int count = 0;
   for (const auto& set : replica_sets) {
-    if (client::condition_status(*set, "ReplicaFailure") == "True" && ++count <= diagnoses_max) record(run, "ReplicaSet/" + client::key_of(*set), "cannot create pods: " + text_at(client::condition_of(*set, "ReplicaFailure"), {"message"}));
+    if (client::condition_status(*set, "ReplicaFailure") == "True" && ++count <= diagnoses_max) {
+      record(run, "ReplicaSet/" + client::key_of(*set),
+             "cannot create pods: " + text_at(client::condition_of(*set, "ReplicaFailure"), {"message"}));
+    }
   }
 }
 
@@ -53,9 +63,13 @@ void record_refused_pods(RunContext& run, const Objects& replica_sets) {
 void record_unready_pods(RunContext& run, const Objects& nodes, const Objects& pods) {
   int count = 0;
   for (const auto& pod : pods) {
-    const auto is_its_lost_node = [name = text_at(*pod, {"spec", "nodeName"})](const auto& node) { return client::name_of(*node) == name && !client::is_node_ready(*node); };
+    const auto is_its_lost_node = [name = text_at(*pod, {"spec", "nodeName"})](const auto& node) {
+      return client::name_of(*node) == name && !client::is_node_ready(*node);
+    };
     if (client::is_pod_ready(*pod) || client::is_pod_finished(*pod) || std::ranges::any_of(nodes, is_its_lost_node)) continue;
-    if (const std::string trouble = client::pod_trouble(*pod); !trouble.empty() && ++count <= diagnoses_max) record(run, "Pod/" + client::key_of(*pod), "is not Ready: " + trouble);
+    if (const std::string trouble = client::pod_trouble(*pod); !trouble.empty() && ++count <= diagnoses_max) {
+      record(run, "Pod/" + client::key_of(*pod), "is not Ready: " + trouble);
+    }
   }
 }
 

@@ -6,7 +6,8 @@
 
 namespace skidpad::scenario {
 
-/// Looks for drains that a disruption budget holds, workloads that cannot create pods, and pods that are not Ready. Only reads, and takes at most a few seconds.
+/// Looks for drains that a disruption budget holds, workloads that cannot create pods, and pods that are not Ready. Only reads, and takes
+/// at most a few seconds.
 Task<void> record_diagnosis(RunContext& run);
 
 }  // namespace skidpad::scenario

@@ -1,7 +1,7 @@
 /// @file document_reader.hpp
-/// From a tree of texts to plain records, by what their describe() functions say of each key: the reading of scenario files, and of other files
-/// that are written as scenarios are.
-/// Promise: a record is whole, or there is one Refusal that names the place, the key and what is expected there.
+/// From a tree of texts to plain records, by what their describe() functions say of each key: the reading of scenario files, and of other
+/// files that are written as scenarios are. Promise: a record is whole, or there is one Refusal that names the place, the key and what is
+/// expected there.
 #pragma once
 
 #include <algorithm>
@@ -65,8 +65,8 @@ inline std::string did_you_mean(std::string_view text, const std::vector<std::st
 
 inline std::string key_in_path(std::string_view key) {
   const bool plain = key.size() <= 60 && std::all_of(key.begin(), key.end(), [](char c) {
-                       return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-';
-                     });
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-';
+  });
   return plain ? std::string(key) : in_quotes(key);
 }
 
@@ -80,8 +80,7 @@ class DocumentReader {
     if constexpr (is_tagged<T>) {
       respell_keys(value, {"kind"}, path);
       Entry* kind = value.find("kind");
-      if (kind == nullptr)
-        refuse(value.position, join(path, "kind"), "is missing; expected " + list_of(all_words(it.kind)));
+      if (kind == nullptr) refuse(value.position, join(path, "kind"), "is missing; expected " + list_of(all_words(it.kind)));
       read(kind->value, it.kind, Plain{}, join(path, "kind"));
     }
     KeyCollector known;
@@ -109,11 +108,11 @@ class DocumentReader {
     void field(const Field& field, T& member, const Rule& rule) {
       const std::string own_path = reader.join(path, field.name);
       Entry* entry = map.find(field.name);
-      if (entry != nullptr)
+      if (entry != nullptr) {
         reader.read(entry->value, member, rule, own_path);
-      else if (field.need == Need::required)
-        reader.refuse(map.position, own_path,
-                      "is missing; expected " + expected_for(member, rule) + " (" + std::string(field.about) + ")");
+      } else if (field.need == Need::required) {
+        reader.refuse(map.position, own_path, "is missing; expected " + expected_for(member, rule) + " (" + std::string(field.about) + ")");
+      }
     }
   };
 
@@ -127,8 +126,10 @@ class DocumentReader {
       if (std::find(known.begin(), known.end(), entry.key) != known.end()) continue;
       const std::string_view meant = guess_word(entry.key, known);
       if (meant.empty()) continue;
-      if (const Entry* same = map.find(meant))
-        refuse(entry.key_position, join(path, meant), "is given twice, also on line " + std::to_string(same->key_position.line) + "; expected each key once");
+      if (const Entry* same = map.find(meant)) {
+        refuse(entry.key_position, join(path, meant),
+               "is given twice, also on line " + std::to_string(same->key_position.line) + "; expected each key once");
+      }
       entry.key = meant;
     }
   }
@@ -156,16 +157,11 @@ class DocumentReader {
   /// What a key accepts, for when it is not there.
   template <class T, class Rule>
   static std::string expected_for(const T& member, const Rule& rule) {
-    if constexpr (!std::is_same_v<Rule, Plain>)
-      return expected(rule);
-    else if constexpr (Worded<T>)
-      return list_of(all_words(member));
-    else if constexpr (std::is_same_v<T, Target>)
-      return std::string(expected_target);
-    else if constexpr (requires { member.has_value(); })
-      return expected_for(typename T::value_type{}, rule);
-    else
-      return "a map of keys";
+    if constexpr (!std::is_same_v<Rule, Plain>) return expected(rule);
+    else if constexpr (Worded<T>) return list_of(all_words(member));
+    else if constexpr (std::is_same_v<T, Target>) return std::string(expected_target);
+    else if constexpr (requires { member.has_value(); }) return expected_for(typename T::value_type{}, rule);
+    else return "a map of keys";
   }
 
   template <class Enum>
@@ -190,8 +186,9 @@ class DocumentReader {
     if (!value.is_quoted) {
       const PlainType type = plain_type(value.text);
       if (type == PlainType::number) refuse(value.position, path, in_quotes(value.text) + " is a bare number; expected " + expected);
-      if (type == PlainType::boolean)  // to YAML 1.1 only, where it is not true or false: a schema sees text then
+      if (type == PlainType::boolean) {  // to YAML 1.1 only, where it is not true or false: a schema sees text then
         refuse(value.position, path, in_quotes(value.text) + " without quotes is a boolean to YAML; expected " + expected, Stage::sense);
+      }
       if (type == PlainType::null) refuse(value.position, path, "is null to YAML; expected " + expected);
     }
     return value.text;
@@ -199,8 +196,9 @@ class DocumentReader {
 
   template <class T>
   T take(const Value& value, Parsed<T> parsed, const std::string& path, const std::string& expected) const {
-    if (!parsed.value)
+    if (!parsed.value) {
       refuse(value.position, path, parsed.wrong + "; expected " + expected, parsed.beyond_form ? Stage::sense : Stage::shape);
+    }
     return std::move(*parsed.value);
   }
 
@@ -208,16 +206,20 @@ class DocumentReader {
   std::uint32_t count_of(Value& value, const std::string& path, const std::string& expected) const {
     Parsed<std::uint32_t> parsed = understood(value, parse_count(value.text), guess_count);
     if (parsed.value) value.is_quoted = false;
-    if (!parsed.value && plain_type(value.text) == PlainType::number && value.text.find_first_not_of("-0123456789") != std::string::npos)
+    if (!parsed.value && plain_type(value.text) == PlainType::number && value.text.find_first_not_of("-0123456789") != std::string::npos) {
       parsed.beyond_form = true;
+    }
     return take(value, std::move(parsed), path, expected);
   }
 
-  std::string_view word_of(Value& value, const std::vector<std::string_view>& choices, const std::string& path, const std::string& expected) const {
+  std::string_view word_of(Value& value, const std::vector<std::string_view>& choices, const std::string& path,
+                           const std::string& expected) const {
     const std::string& text = text_of(value, path, expected);
     const auto exact = std::find(choices.begin(), choices.end(), text);
     const std::string_view word = exact != choices.end() ? *exact : guess_word(text, choices);
-    if (word.empty()) refuse(value.position, path, in_quotes(text) + " is unknown" + did_you_mean(text, choices) + "; expected " + expected);
+    if (word.empty()) {
+      refuse(value.position, path, in_quotes(text) + " is unknown" + did_you_mean(text, choices) + "; expected " + expected);
+    }
     respell(value, std::string(word), true);
     return word;
   }
@@ -233,32 +235,34 @@ class DocumentReader {
   void read(Value& value, std::uint32_t& member, const CountRule& rule, const std::string& path) const {
     require(value, Value::Kind::scalar, path, expected(rule));
     member = count_of(value, path, expected(rule));
-    if (member < rule.min || member > rule.max)
+    if (member < rule.min || member > rule.max) {
       refuse(value.position, path, std::to_string(member) + " is out of range; expected " + expected(rule));
+    }
   }
 
   void read(Value& value, TimeSpan& member, const SpanRule& rule, const std::string& path) const {
     const std::string what = expected(rule);
     require(value, Value::Kind::scalar, path, what);
-    if (!value.is_quoted && plain_type(value.text) == PlainType::number)
+    if (!value.is_quoted && plain_type(value.text) == PlainType::number) {
       refuse(value.position, path,
              in_quotes(value.text) + (value.text.front() == '-' ? " is negative" : " has no unit") + "; expected " + what);
+    }
     member = take(value, understood(value, parse_time_span(text_of(value, path, what)), guess_time_span), path, what);
-    if (!rule.floor_allowed && member.uses(Timer::floor))
+    if (!rule.floor_allowed && member.uses(Timer::floor)) {
       refuse(value.position, path, "counts in the floor, which only `expect` and `deadline` may; expected " + what);
-    if (!rule.zero_allowed && member.is_zero())
-      refuse(value.position, path, "is zero; expected " + what, Stage::sense);
+    }
+    if (!rule.zero_allowed && member.is_zero()) refuse(value.position, path, "is zero; expected " + what, Stage::sense);
   }
 
   void read(Value& value, Ratio& member, const ShareRule& rule, const std::string& path) const {
     const std::string what = expected(rule);
     require(value, Value::Kind::scalar, path, what);
-    if (!value.is_quoted && plain_type(value.text) == PlainType::number)
+    if (!value.is_quoted && plain_type(value.text) == PlainType::number) {
       refuse(value.position, path,
              in_quotes(value.text) + (value.text.front() == '-' ? " is negative" : " has neither % nor /") + "; expected " + what);
+    }
     member = take(value, understood(value, parse_ratio(text_of(value, path, what)), guess_ratio), path, what);
-    if (!rule.zero_allowed && member.numerator == 0)
-      refuse(value.position, path, "is zero; expected " + what, Stage::sense);
+    if (!rule.zero_allowed && member.numerator == 0) refuse(value.position, path, "is zero; expected " + what, Stage::sense);
   }
 
   void read(Value& value, Amount& member, const AmountRule& rule, const std::string& path) const {
@@ -274,8 +278,9 @@ class DocumentReader {
     if (is_count || !rule.share_allowed) {
       if (!is_count) refuse(value.position, path, in_quotes(value.text) + " is not an amount; expected " + what);
       const std::uint32_t count = count_of(value, path, what);
-      if (count < rule.count.min || count > rule.count.max)
+      if (count < rule.count.min || count > rule.count.max) {
         refuse(value.position, path, std::to_string(count) + " is out of range; expected " + what);
+      }
       member = Amount(count);
       return;
     }
@@ -308,7 +313,8 @@ class DocumentReader {
   }
 
   void read(Value& value, std::string& member, const TextRule& rule, const std::string& path) const {
-    const std::string text(rule.verbatim && value.is_scalar() ? std::string_view(value.text) : bare_text(text_of(value, path, expected(rule))));
+    const std::string text(rule.verbatim && value.is_scalar() ? std::string_view(value.text)
+                                                              : bare_text(text_of(value, path, expected(rule))));
     if (!rule.matches(text)) refuse(value.position, path, in_quotes(text) + " does not fit; expected " + expected(rule));
     member = text;
     respell(value, text, true);
@@ -334,8 +340,9 @@ class DocumentReader {
   void read(Value& value, Enum& member, Plain, const std::string& path) const {
     const auto texts = all_words(member);
     const std::string_view text = word_of(value, texts, path, list_of(texts));
-    for (const auto& word : words(Enum{}))
+    for (const auto& word : words(Enum{})) {
       if (word.text == text) member = word.value;
+    }
   }
 
   template <class T, class Rule>
@@ -350,15 +357,16 @@ class DocumentReader {
     if (rule.single_allowed && value.is_scalar()) return read(value, member.emplace_back(), rule.item, path);
     require(value, Value::Kind::list, path, expected(rule));
     const std::size_t count = value.entries.size();
-    if (count < rule.items_min || count > rule.items_max)
-      refuse(value.position, path,
-             "has " + std::to_string(count) + " items; expected " + expected(rule));
+    if (count < rule.items_min || count > rule.items_max) {
+      refuse(value.position, path, "has " + std::to_string(count) + " items; expected " + expected(rule));
+    }
     for (std::size_t i = 0; i < count; ++i) {
       const std::string item_path = path + "[" + std::to_string(i) + "]";
       T item{};
       read(value.entries[i].value, item, rule.item, item_path);
-      if (rule.distinct && std::find(member.begin(), member.end(), item) != member.end())
+      if (rule.distinct && std::find(member.begin(), member.end(), item) != member.end()) {
         refuse(value.entries[i].value.position, item_path, "is given twice; expected each once");
+      }
       member.push_back(std::move(item));
     }
   }
@@ -367,8 +375,9 @@ class DocumentReader {
   void read(Value& value, std::map<std::string, T>& member, const MapRule<ItemRule>& rule, const std::string& path) {
     require(value, Value::Kind::map, path, "a map of keys");
     for (Entry& entry : value.entries) {
-      if (!rule.key.matches(entry.key))
+      if (!rule.key.matches(entry.key)) {
         refuse(entry.key_position, join(path, key_in_path(entry.key)), "is not a key here; expected " + expected(rule.key));
+      }
       read(entry.value, member[entry.key], rule.item, join(path, key_in_path(entry.key)));
     }
   }
@@ -381,7 +390,9 @@ class DocumentReader {
   void read(Value& value, ImageSource& member, ImageSourceRule, const std::string& path) {
     if (value.kind == Value::Kind::map) {
       record(value, member, path);
-      if (member.runs_programs() == member.archive.has_value()) refuse(value.position, path, "does not name one thing to run; expected either program or archive", Stage::sense);
+      if (member.runs_programs() == member.archive.has_value()) {
+        refuse(value.position, path, "does not name one thing to run; expected either program or archive", Stage::sense);
+      }
       return;
     }
     std::string text;

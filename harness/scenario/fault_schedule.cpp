@@ -34,10 +34,14 @@ constexpr Duration uphold_every = 100ms;
 constexpr int heal_tries_max = 30;
 
 /// The default one, which the written form of a scenario spells out, sets its faults no limit.
-bool has_chosen_radius(const Scenario& scenario) { return !scenario.defaults.has("blast_radius") && scenario.blast_radius != radius_of_faults(scenario); }
+bool has_chosen_radius(const Scenario& scenario) {
+  return !scenario.defaults.has("blast_radius") && scenario.blast_radius != radius_of_faults(scenario);
+}
 
-/// Where a fault between calls may hit a later leader: on all nodes that the blast radius allows, if it has room for them together; otherwise only where the fault began.
-std::vector<fault::TargetMachine> nodes_for_later_leaders(const RunContext& run, const Aimer& aimer, const Aim& aim, const std::string& id) {
+/// Where a fault between calls may hit a later leader: on all nodes that the blast radius allows, if it has room for them together;
+/// otherwise only where the fault began.
+std::vector<fault::TargetMachine> nodes_for_later_leaders(const RunContext& run, const Aimer& aimer, const Aim& aim,
+                                                          const std::string& id) {
   std::set<std::string> names;
   for (const fault::TargetMachine& node : aim.nodes) names.insert(node.name);
   for (const cluster::NodePlan& node : run.assets.plan.nodes) names.insert(node.name);
@@ -64,9 +68,12 @@ history::Effects effects_of_strength(const Fault& fault, const RunPlan& plan) {
 
 }  // namespace
 
-FaultSchedule::FaultSchedule(RunContext& run, SteadyStateWatch& steady_state) : run_(run), steady_state_(steady_state), rest_(RestWatch::add_to(run, steady_state)), healers_(run.background) {
+FaultSchedule::FaultSchedule(RunContext& run, SteadyStateWatch& steady_state)
+    : run_(run), steady_state_(steady_state), rest_(RestWatch::add_to(run, steady_state)), healers_(run.background) {
   const auto& faults = run_.plan.scenario.faults;
-  if (run_.change_faults || std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.when.has_value(); })) triggers_.emplace(run_.recorder);
+  if (run_.change_faults || std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.when.has_value(); })) {
+    triggers_.emplace(run_.recorder);
+  }
   if (run_.own != nullptr) run_.own->follow_links(in_force_.links);
 }
 
@@ -111,7 +118,8 @@ Task<void> FaultSchedule::make_all() {
   const auto& faults = run_.plan.scenario.faults;  // the later ones may change while an earlier one is waited for
   const Instant steady = run_.runtime.now();
   cluster_was_whole_ = true;
-  const auto first = static_cast<std::size_t>(std::find_if(faults.begin(), faults.end(), [](const Fault& fault) { return !fault.during; }) - faults.begin());
+  const auto first = static_cast<std::size_t>(std::find_if(faults.begin(), faults.end(), [](const Fault& fault) { return !fault.during; }) -
+                                              faults.begin());
   Instant begun = steady;
   felt_until_ = std::max(felt_until_, steady);
   look_for_trigger_of(first);
@@ -123,7 +131,8 @@ Task<void> FaultSchedule::make_all() {
       const Instant since = run_.runtime.now();
       const Instant recovered_by = awaits_recovery ? begun + run_.plan.resolved(run_.plan.scenario.deadline) : since;
       (void)co_await await_rest(recovered_by);
-      if (!awaits_recovery || steady_state_.missing().empty()) begun += run_.runtime.now() - since;  // the deadline is for the cluster, and its judge has the record
+      // The deadline is for the cluster, and its judge has the record.
+      if (!awaits_recovery || steady_state_.missing().empty()) begun += run_.runtime.now() - since;
     }
     if (rest_ != nullptr && !rest_->given_up().empty()) co_return leave_out_from(index, rest_->given_up());
     if (waits_for_rest(wanted) || (awaits_recovery && rest_->is_hidden())) {
@@ -160,7 +169,9 @@ Task<void> FaultSchedule::make_all() {
 
 Task<bool> FaultSchedule::await_rest(Instant recovered_by) {
   if (rest_ == nullptr) co_return true;
-  std::function<bool()> is_recovering = [this, due = std::min(recovered_by, given_up_at())] { return run_.runtime.now() < due && (!steady_state_.missing().empty() || !end_with_recovery() || is_at_work()); };
+  std::function<bool()> is_recovering = [this, due = std::min(recovered_by, given_up_at())] {
+    return run_.runtime.now() < due && (!steady_state_.missing().empty() || !end_with_recovery() || is_at_work());
+  };
   co_await rest_->await_rest(std::max(noticed_by_, controllers_caught_up_), std::move(is_recovering));
   co_return rest_->given_up().empty();
 }
@@ -197,7 +208,9 @@ Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::siz
   if (wanted.awaited) co_await begin_to_await(index);
   if (*wanted.when == recovered) {
     const bool must_be_idle = wanted.skips_time();
-    std::function<bool()> all_healed = [this, must_be_idle] { return end_with_recovery() && !(must_be_idle && (is_at_work() || run_.runtime.now() < controllers_caught_up_)); };
+    std::function<bool()> all_healed = [this, must_be_idle] {
+      return end_with_recovery() && !(must_be_idle && (is_at_work() || run_.runtime.now() < controllers_caught_up_));
+    };
     const bool regained = co_await steady_state_.regain(due, std::move(all_healed), given_up_at());
     if (!regained) co_return std::nullopt;
     const history::Event steady = *triggers_->newest();
@@ -221,8 +234,8 @@ Task<void> FaultSchedule::begin_to_await(std::size_t index) {
   objects().awaited.accept_present_state();
 }
 
-/// After a recovery, until the fault is due. Who changes faults may do so at further moments: all timers are set at once, so that events keep the order that
-/// they have in a run with the change from the start.
+/// After a recovery, until the fault is due. Who changes faults may do so at further moments: all timers are set at once, so that events
+/// keep the order that they have in a run with the change from the start.
 Task<void> FaultSchedule::stay_calm(std::size_t index) {
   struct Alarm final : runtime::TimerNode {
     void fire() override { rung.set(); }
@@ -248,7 +261,8 @@ Task<void> FaultSchedule::stay_calm(std::size_t index) {
 void FaultSchedule::leave_out_from(std::size_t index, bool is_given_up) {
   const std::string deadline = is_given_up ? "give_up_after" : to_text(run_.plan.resolved(run_.plan.scenario.deadline));
   const Fault& waiting = run_.plan.scenario.faults[index];
-  leave_out_from(index, (waiting.awaited ? awaited_in_words(*waiting.awaited) : *waiting.when) + " did not come by the deadline of " + deadline);
+  leave_out_from(index,
+                 (waiting.awaited ? awaited_in_words(*waiting.awaited) : *waiting.when) + " did not come by the deadline of " + deadline);
 }
 
 void FaultSchedule::leave_out_from(std::size_t index, std::string reason) {
@@ -291,7 +305,8 @@ Task<void> FaultSchedule::heal_all() {
   co_await healers_.stop_and_join();
   if (!being_made_.empty()) {
     const std::string waited_for = lasting_.at(being_made_)->waits_for();
-    run_.recorder.event(run_.now(), history::event_kind::fault_not_made, being_made_, {{"reason", "the run ended while it was being made" + (waited_for.empty() ? "" : ": " + waited_for)}});
+    run_.recorder.event(run_.now(), history::event_kind::fault_not_made, being_made_,
+                        {{"reason", "the run ended while it was being made" + (waited_for.empty() ? "" : ": " + waited_for)}});
   }
   const auto lasting = std::exchange(lasting_, {});
   for (const auto& [id, fault] : lasting) {
@@ -311,7 +326,8 @@ Task<void> FaultSchedule::look_at_restored_etcd() {
   auto now_there = co_await run_.view->etcd_client().range(client::RangeRequest::one(then.key));
   auto there_then = co_await run_.view->etcd_client().range(std::move(then));
   if (!now_there || (!there_then && there_then.error().code != runtime::ErrorCode::gone)) co_return;
-  run_.recorder.event(run_.now(), history::EtcdRestored::kind, "cluster", {{"same_cluster", now_there.value().header.cluster_id == lost_etcd_->cluster_id}, {"compacted", !there_then}});
+  run_.recorder.event(run_.now(), history::EtcdRestored::kind, "cluster",
+                      {{"same_cluster", now_there.value().header.cluster_id == lost_etcd_->cluster_id}, {"compacted", !there_then}});
 }
 
 Task<bool> FaultSchedule::has_reached(Creation step) {
@@ -345,11 +361,14 @@ Situation FaultSchedule::situation() const {
   situation.gone = gone();
   const std::vector<std::string> workers = run_.view->worker_names();
   // A replacement whose Node a fault has just deleted is there all the same.
-  const auto has_no_node = [&](const fault::TargetMachine& machine) { return std::find(workers.begin(), workers.end(), machine.name) == workers.end() && !gone_.contains(machine.name); };
+  const auto has_no_node = [&](const fault::TargetMachine& machine) {
+    return std::find(workers.begin(), workers.end(), machine.name) == workers.end() && !gone_.contains(machine.name);
+  };
   std::copy_if(last_without_node_.begin(), last_without_node_.end(), std::back_inserter(situation.replacements), has_no_node);
   for (const std::string& name : workers) {
     const auto has_name = [&name](const auto& machine) { return machine.name == name; };
-    const bool is_known = std::any_of(run_.assets.machines.begin(), run_.assets.machines.end(), has_name) || std::any_of(new_workers_.begin(), new_workers_.end(), has_name);
+    const bool is_known = std::any_of(run_.assets.machines.begin(), run_.assets.machines.end(), has_name) ||
+                          std::any_of(new_workers_.begin(), new_workers_.end(), has_name);
     if (!is_known) situation.replacements.push_back({name, run_.view->node_address(name)});
   }
   return situation;
@@ -363,7 +382,10 @@ std::set<std::string> FaultSchedule::gone() const {
   for (const cluster::NodePlan& node : run_.assets.plan.nodes) {
     const bool is_worker_alone = node.worker && !node.control_plane && !node.etcd;
     if (is_worker_alone && std::find(workers.begin(), workers.end(), node.name) == workers.end()) gone.insert(node.name);
-    if (!is_worker_alone && run_.plan.scenario.controllers.have(cluster::Duty::replaces_control_plane) && !run_.view->node_informer().store().find(node.name)) gone.insert(node.name);
+    if (!is_worker_alone && run_.plan.scenario.controllers.have(cluster::Duty::replaces_control_plane) &&
+        !run_.view->node_informer().store().find(node.name)) {
+      gone.insert(node.name);
+    }
   }
   return gone;
 }
@@ -387,16 +409,21 @@ Task<bool> FaultSchedule::take_aim(std::size_t index, Aim& target, Aim& from) {
   const auto take = [&](runtime::Result<Aim> found, Aim& aim, const char* key) {
     // A selector that matched before the faults is no mistake of the scenario's.
     const bool is_untried = may_appear_later(run_.plan.scenario, index) && !wanted.is_optional.value_or(false);
-    if (found) aim = found.value();
-    else if (is_untried && found.error().code == runtime::ErrorCode::invalid) run_.refuse("faults[" + std::to_string(index) + "]." + key, found.error().message);
-    else go_without(index, ": ", found.error().message);
+    if (found) {
+      aim = found.value();
+    } else if (is_untried && found.error().code == runtime::ErrorCode::invalid) {
+      run_.refuse("faults[" + std::to_string(index) + "]." + key, found.error().message);
+    } else {
+      go_without(index, ": ", found.error().message);
+    }
     return found.has_value();
   };
   runtime::Random random = run_.random.split(name_for_draws(wanted, id_of(index)));
   auto found = co_await objects().aimer.aim(wanted, situation(), random);
   if (!take(std::move(found), target, "target")) co_return false;
   from.nodes = machines_but(target.nodes);
-  if (!wanted.from && !target.pods.empty()) from.nodes.insert(from.nodes.end(), target.nodes.begin(), target.nodes.end());  // pods are cut off from each other, too
+  // Pods are cut off from each other, too.
+  if (!wanted.from && !target.pods.empty()) from.nodes.insert(from.nodes.end(), target.nodes.begin(), target.nodes.end());
   if (!wanted.from) co_return true;
   auto other = co_await objects().aimer.other_end(wanted, target, situation(), random);
   co_return take(std::move(other), from, "from");
@@ -413,7 +440,9 @@ void FaultSchedule::tell_limits(std::size_t index, const Aim& target, const Aim&
   if (!scoped.why_on_nodes.empty()) tell("it hits the nodes of its pods: " + scoped.why_on_nodes);
   if (!wanted.kind->takes_links || target.pods.empty() || scoped.is_on_pods) return;
   if (!wanted.from) tell("traffic between pods on the same node is not affected");
-  if (std::string missed = pods_without_link(target, from); !missed.empty()) record_sighting(id_of(index), {.witness = "skidpad", .independent = true, .evidence = std::move(missed)});
+  if (std::string missed = pods_without_link(target, from); !missed.empty()) {
+    record_sighting(id_of(index), {.witness = "skidpad", .independent = true, .evidence = std::move(missed)});
+  }
 }
 
 Task<void> FaultSchedule::make(std::size_t index, std::optional<history::TriggerSight> trigger) {
@@ -422,7 +451,8 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   const std::string kind(to_word(wanted.kind));
   if (wanted.target.choice == Target::Choice::new_worker) {
     const Duration deadline = run_.plan.resolved(run_.plan.scenario.deadline);
-    const Duration patience = wanted.is_optional.value_or(false) ? std::min(deadline, 3 * run_.plan.timers.healer_never_joined_after) : deadline;
+    const Duration patience =
+        wanted.is_optional.value_or(false) ? std::min(deadline, 3 * run_.plan.timers.healer_never_joined_after) : deadline;
     const Instant due = std::min({run_.runtime.now() + patience, given_up_at(), deadline_.value_or(Instant::max())});
     const bool came = co_await await_new_worker(id, due);
     if (!came) co_return go_without(index, ": ", "no new worker was made");
@@ -477,15 +507,22 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   fault::Scene scene = this->scene();
   if (run_.own != nullptr && wanted.process) scene.proxied = run_.own->find(*wanted.process);
   scene.follows_leader = wanted.process == wanted.target.controller;
-  const bool is_confined = scene.follows_leader && wanted.kind->needs_our == "kube-apiserver" && (objects().aimer.cluster_outlives_run() || has_chosen_radius(run_.plan.scenario));
+  const bool is_confined = scene.follows_leader && wanted.kind->needs_our == "kube-apiserver" &&
+                           (objects().aimer.cluster_outlives_run() || has_chosen_radius(run_.plan.scenario));
   if (is_confined) from.nodes = nodes_for_later_leaders(run_, objects().aimer, aim, id);
   std::unique_ptr<fault::Fault> fault = std::move(scoped.fault);
   if (wanted.is_helm_step()) fault = run_.charts->prepare_step(index);
-  if (!fault) fault = wanted.kind->is_step ? objects().steps.prepare(index) : wanted.kind->make(order_in_run(run_, index, scene, aim, from));
+  if (!fault) {
+    fault = wanted.kind->is_step ? objects().steps.prepare(index) : wanted.kind->make(order_in_run(run_, index, scene, aim, from));
+  }
   const Duration lasts = wanted.duration ? run_.plan.resolved(*wanted.duration) : Duration::zero();
   const auto control_plane = run_.assets.plan.control_plane_nodes();
-  const bool hits_control_plane = std::any_of(control_plane.begin(), control_plane.end(), [&](const cluster::NodePlan* node) { return std::count(interval.targets.begin(), interval.targets.end(), node->name) > 0; });
-  if (hits_control_plane) interval.lingers = fault->lingers(run_.driver.existing() == nullptr ? std::optional(run_.now() + lasts) : std::nullopt);
+  const bool hits_control_plane = std::any_of(control_plane.begin(), control_plane.end(), [&](const cluster::NodePlan* node) {
+    return std::count(interval.targets.begin(), interval.targets.end(), node->name) > 0;
+  });
+  if (hits_control_plane) {
+    interval.lingers = fault->lingers(run_.driver.existing() == nullptr ? std::optional(run_.now() + lasts) : std::nullopt);
+  }
   co_await fault->prepare();
   // Written down before it is made: what was about to be done is known even if this process dies in the middle.
   run_.recorder.fault_injected(run_.now(), interval);
@@ -494,8 +531,11 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
     run_.observer.first_fault_begins();
   }
   look_for_trigger_of(index + 1);
-  const std::string why = interval.trigger && !waits_for_rest(wanted) ? ", at " + interval.trigger->when + " (" + interval.trigger->seen + ")" : "";
-  run_.observer.note("fault " + id + ": " + (wanted.kind->is_step ? fault_in_words(wanted) : interval.kind) + (interval.targets.empty() ? "" : " on ") + runtime::joined(interval.targets, ", ") + (aim.pods.empty() ? "" : " (" + pods_in_words(aim.pods) + ")") + why);
+  const std::string why =
+      interval.trigger && !waits_for_rest(wanted) ? ", at " + interval.trigger->when + " (" + interval.trigger->seen + ")" : "";
+  run_.observer.note("fault " + id + ": " + (wanted.kind->is_step ? fault_in_words(wanted) : interval.kind) +
+                     (interval.targets.empty() ? "" : " on ") + runtime::joined(interval.targets, ", ") +
+                     (aim.pods.empty() ? "" : " (" + pods_in_words(aim.pods) + ")") + why);
   tell_limits(index, aim, from, scoped);
   const std::shared_ptr<fault::Fault> made = std::move(fault);
   lasting_[id] = made;  // from now on whoever ends the run takes it back
@@ -514,8 +554,10 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   if (snapshot) co_await hand_out(*snapshot);
   if (std::string why = made->without_effect(); why.empty()) {
     const auto witnessed = std::make_shared<runtime::Event>();
-    const auto other = std::ranges::find_if(from.nodes, [&aim](const fault::TargetMachine& node) { return !aim.nodes.empty() && node.name != aim.nodes.front().name; });
-    const bool may_be_silent = wanted.kind->takes_links && !scoped.is_on_pods && run_.driver.existing() == nullptr && aim.pods.size() + from.pods.size() > 0 && other != from.nodes.end();
+    const auto other = std::ranges::find_if(
+        from.nodes, [&aim](const fault::TargetMachine& node) { return !aim.nodes.empty() && node.name != aim.nodes.front().name; });
+    const bool may_be_silent = wanted.kind->takes_links && !scoped.is_on_pods && run_.driver.existing() == nullptr &&
+                               aim.pods.size() + from.pods.size() > 0 && other != from.nodes.end();
     if (may_be_silent) healers_.spawn("traffic " + id, send_over_link(run_, aim.nodes.front(), *other, witnessed));
     co_await have_witnessed(id, made);
     witnessed->set();
@@ -541,7 +583,8 @@ Task<void> FaultSchedule::begin_in_background(std::size_t index, std::shared_ptr
     is_under_way = co_await fault->is_under_way();
   }
   if (in_background_.contains(id) || index + 1 == run_.plan.scenario.faults.size()) co_return;
-  run_.recorder.event(run_.now(), history::event_kind::fault_not_made, id, {{"reason", "it was over before the next fault could come in its middle"}});
+  run_.recorder.event(run_.now(), history::event_kind::fault_not_made, id,
+                      {{"reason", "it was over before the next fault could come in its middle"}});
 }
 
 Task<void> FaultSchedule::finish_in_background(std::size_t index, std::shared_ptr<fault::Fault> fault) {
@@ -557,7 +600,8 @@ Task<void> FaultSchedule::finish_in_background(std::size_t index, std::shared_pt
   in_background_.erase(id);
 }
 
-/// Of a kind that cannot overlap. One whose time is up may last a moment longer, as its witness took time. @return  one that stays; "" if none does
+/// Of a kind that cannot overlap. One whose time is up may last a moment longer, as its witness took time. @return  one that stays; "" if
+/// none does
 Task<std::string> FaultSchedule::await_end_of_rivals(std::size_t index, std::vector<fault::TargetMachine> targets) {
   const auto& faults = run_.plan.scenario.faults;
   const fault::Overlap overlap = faults[index].kind->overlap;
@@ -573,7 +617,8 @@ Task<std::string> FaultSchedule::await_end_of_rivals(std::size_t index, std::vec
   co_return "";
 }
 
-/// It is given up when its duration and the steady state's `hold` would no longer fit before the deadline; one that is late anyway gets a minute, if that is left.
+/// It is given up when its duration and the steady state's `hold` would no longer fit before the deadline; one that is late anyway gets a
+/// minute, if that is left.
 Task<runtime::Result<void>> FaultSchedule::inject(std::size_t index, fault::Fault& fault) {
   const Scenario& scenario = run_.plan.scenario;
   if (scenario.faults[index].skips_time()) co_return co_await fault.inject();
@@ -583,16 +628,21 @@ Task<runtime::Result<void>> FaultSchedule::inject(std::size_t index, fault::Faul
   auto injected = co_await runtime::with_deadline<void>(run_.runtime, due, fault.inject());
   if (injected || run_.runtime.now() < due) co_return injected;
   const std::string waited_for = fault.waits_for();
-  co_return runtime::Error(runtime::ErrorCode::timeout, (waited_for.empty() ? "it was not finished" : waited_for) + "; given up after " + to_text(std::chrono::floor<std::chrono::seconds>(due - now)) + ", to keep the deadline of " + to_text(scenario.deadline));
+  co_return runtime::Error(runtime::ErrorCode::timeout, (waited_for.empty() ? "it was not finished" : waited_for) + "; given up after " +
+                                                            to_text(std::chrono::floor<std::chrono::seconds>(due - now)) +
+                                                            ", to keep the deadline of " + to_text(scenario.deadline));
 }
 
 void FaultSchedule::await_controllers_after(const Fault& fault, Instant end, Duration failed_for) {
   using enum history::Effect;
-  const bool fails_calls = fault.duration && (fault.effects().has_any({calls_failing, provider_failing, machines_delayed, steps_unsure}) || (fault.process && fault.effects().has(clock_wrong)));
+  const bool fails_calls = fault.duration && (fault.effects().has_any({calls_failing, provider_failing, machines_delayed, steps_unsure}) ||
+                                              (fault.process && fault.effects().has(clock_wrong)));
   const bool holds_healer_back = fault.duration && fault.effects().has(history::Effect::node_marked);
-  // A steady state may hold all along, and the end of the fault has to be seen. A kubelet that goes on tells of its Node only at its next turn.
+  // A steady state may hold all along, and the end of the fault has to be seen. A kubelet that goes on tells of its Node only at its next
+  // turn.
   const bool is_told_by_kubelet = fault.process == "kubelet" || fault.effects().has(history::Effect::node_silent);
-  const Duration seen_within = is_told_by_kubelet ? run_.plan.timers.node_status_update_frequency + std::chrono::seconds(1) : std::chrono::milliseconds(100);
+  const Duration seen_within =
+      is_told_by_kubelet ? run_.plan.timers.node_status_update_frequency + std::chrono::seconds(1) : std::chrono::milliseconds(100);
   if (fault.duration) controllers_caught_up_ = std::max(controllers_caught_up_, end + seen_within);
   if (fault.layer() != "controllers" && !fails_calls && !holds_healer_back) return;
   const history::Timers& timers = run_.plan.timers;
@@ -605,7 +655,8 @@ Task<void> FaultSchedule::heal_with_recovery(std::size_t index, std::shared_ptr<
   const std::shared_ptr<runtime::Event> recovery = recovered_;
   const Fault wanted = run_.plan.scenario.faults[index];
   co_await heal_later(id_of(index), std::move(fault), latest, recovery);
-  await_controllers_after(wanted, run_.runtime.now(), recovery->is_set() ? failed_looks_in_a_recovery * run_.plan.timers.healer_poll_interval : latest);
+  await_controllers_after(wanted, run_.runtime.now(),
+                          recovery->is_set() ? failed_looks_in_a_recovery * run_.plan.timers.healer_poll_interval : latest);
 }
 
 Task<void> FaultSchedule::have_witnessed(std::string id, std::shared_ptr<fault::Fault> fault) {
@@ -623,7 +674,9 @@ void FaultSchedule::witness_those_felt_now() {
 }
 
 void FaultSchedule::deny_if_never_felt(const std::string& id) {
-  if (const auto never = without_effect_.extract(id)) record_sighting(id, {.witness = "skidpad", .independent = true, .evidence = "it had no effect: " + never.mapped()});
+  if (const auto never = without_effect_.extract(id)) {
+    record_sighting(id, {.witness = "skidpad", .independent = true, .evidence = "it had no effect: " + never.mapped()});
+  }
 }
 
 void FaultSchedule::record_sighting(const std::string& id, const fault::Sighting& sighting) {
@@ -640,15 +693,18 @@ void FaultSchedule::record_sighting(const std::string& id, const fault::Sighting
 Task<bool> FaultSchedule::await_new_worker(std::string id, Instant due) {
   const auto is_known = [this](const std::string& name) {
     const auto has_name = [&name](const auto& machine) { return machine.name == name; };
-    return std::any_of(run_.assets.machines.begin(), run_.assets.machines.end(), has_name) || std::any_of(new_workers_.begin(), new_workers_.end(), has_name);
+    return std::any_of(run_.assets.machines.begin(), run_.assets.machines.end(), has_name) ||
+           std::any_of(new_workers_.begin(), new_workers_.end(), has_name);
   };
   for (;;) {
     auto machines = co_await run_.driver.machines().list();
     if (!machines) run_.abort("fault " + id + ": the machines could not be listed: " + machines.error().message);
     std::erase_if(machines.value(), [&](const auto& machine) {
-      return !is_worker_machine(machine.spec.labels) || is_known(machine.spec.name) || machine.spec.address.empty() || machine.state == client::machines::MachineState::deleting;
+      return !is_worker_machine(machine.spec.labels) || is_known(machine.spec.name) || machine.spec.address.empty() ||
+             machine.state == client::machines::MachineState::deleting;
     });
-    const auto newest = std::max_element(machines.value().begin(), machines.value().end(), [](const auto& a, const auto& b) { return a.created < b.created; });
+    const auto newest = std::max_element(machines.value().begin(), machines.value().end(),
+                                         [](const auto& a, const auto& b) { return a.created < b.created; });
     if (newest != machines.value().end()) {
       new_workers_.push_back({newest->spec.name, newest->spec.address});
       co_return true;
@@ -664,7 +720,8 @@ Task<StoredSnapshot> FaultSchedule::store_snapshot(std::string id) {
   const runtime::Endpoint member{run_.assets.plan.etcd_nodes().front()->address, 2379};
   auto snapshot = co_await take_snapshot(run_.runtime, run_.view->etcd_client(), member);
   if (!snapshot) run_.abort("fault " + id + ": a snapshot could not be taken: " + snapshot.error().message);
-  run_.observer.note("snapshot of revision " + std::to_string(snapshot.value().revision) + ", " + std::to_string(snapshot.value().bytes.size()) + " bytes");
+  run_.observer.note("snapshot of revision " + std::to_string(snapshot.value().revision) + ", " +
+                     std::to_string(snapshot.value().bytes.size()) + " bytes");
   co_return std::move(snapshot.value());
 }
 
@@ -672,7 +729,9 @@ Task<StoredSnapshot> FaultSchedule::store_snapshot(std::string id) {
 Task<void> FaultSchedule::hand_out(const StoredSnapshot& snapshot) {
   const std::int64_t lost = std::max(snapshot.revision, run_.workload->revision_max());
   lost_etcd_ = {snapshot.cluster_id, lost};
-  run_.recorder.event(run_.now(), history::EtcdRecovery::kind, "cluster", {{"id", "snapshot"}, {"store", "api"}, {"fromBackup", true}, {"restoredRevision", snapshot.revision}, {"raisedTo", lost}});
+  run_.recorder.event(
+      run_.now(), history::EtcdRecovery::kind, "cluster",
+      {{"id", "snapshot"}, {"store", "api"}, {"fromBackup", true}, {"restoredRevision", snapshot.revision}, {"raisedTo", lost}});
   for (const cluster::MachineSpec& machine : run_.assets.snapshot_machines) {
     client::machines::MachineFile file{cluster::snapshot_path, snapshot.bytes, 0600};
     auto laid = co_await run_.driver.machines().write_file(machine.name, std::move(file));
@@ -680,7 +739,8 @@ Task<void> FaultSchedule::hand_out(const StoredSnapshot& snapshot) {
   }
 }
 
-Task<void> FaultSchedule::heal_later(std::string id, std::shared_ptr<fault::Fault> fault, Duration after, std::shared_ptr<runtime::Event> sooner) {
+Task<void> FaultSchedule::heal_later(std::string id, std::shared_ptr<fault::Fault> fault, Duration after,
+                                     std::shared_ptr<runtime::Event> sooner) {
   const Instant due = run_.runtime.now() + after;
   while (fault->wears_off() && run_.runtime.now() + uphold_every < due && !(sooner && sooner->is_set())) {
     co_await run_.runtime.sleep_for(uphold_every);
@@ -724,7 +784,9 @@ void FaultSchedule::record_healing(const std::string& id, const fault::Fault& fa
     for (const fault::Harm& harm : *harms) bystanders.harmed.push_back({harm.machine, harm.what});
     run_.recorder.event(run_.now(), id, std::move(bystanders));
   }
-  if (Json outcome = fault.outcome(); healed && !outcome.is_null()) run_.recorder.event(run_.now(), history::event_kind::outcome, id, std::move(outcome));
+  if (Json outcome = fault.outcome(); healed && !outcome.is_null()) {
+    run_.recorder.event(run_.now(), history::event_kind::outcome, id, std::move(outcome));
+  }
   if (const std::string why = fault.nothing_to_heal(); healed && !why.empty()) {
     run_.recorder.event(run_.now(), history::event_kind::note, id, {{"text", why}});
     run_.observer.note("fault " + id + ": " + why);

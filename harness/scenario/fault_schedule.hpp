@@ -1,8 +1,9 @@
 /// @file fault_schedule.hpp
 /// Makes a scenario's faults one after the other, each at its time and on the nodes that its target means then; has them witnessed, and
 /// takes back those that end.
-/// Promise: a fault is recorded before it is made, and stays within the blast radius. One that cannot be made, at the latest by the deadline,
-/// aborts the run unless it is optional, and what there is of it is taken back; one whose moment does not come is recorded as such, and the run goes on without it and those after it.
+/// Promise: a fault is recorded before it is made, and stays within the blast radius. One that cannot be made, at the latest by the
+/// deadline, aborts the run unless it is optional, and what there is of it is taken back; one whose moment does not come is recorded as
+/// such, and the run goes on without it and those after it.
 #pragma once
 
 #include "harness/check/patience.hpp"
@@ -18,7 +19,9 @@ namespace skidpad::scenario {
 /// What a controller that runs again needs to take the lead and finish a step.
 inline Duration time_to_catch_up(const history::Timers& timers) { return timers.leader_lease_duration + 2 * timers.healer_poll_interval; }
 /// Beyond that, for one whose calls have failed: its backoff, and the time after which a judge may call it late.
-inline Duration time_until_late(Duration failed_for, const history::Timers& timers) { return check::rest_after_errors(failed_for, timers) + timers.leader_lease_duration + std::chrono::seconds(6); }
+inline Duration time_until_late(Duration failed_for, const history::Timers& timers) {
+  return check::rest_after_errors(failed_for, timers) + timers.leader_lease_duration + std::chrono::seconds(6);
+}
 
 struct Aim;
 struct ObjectAccess;
@@ -42,7 +45,8 @@ class FaultSchedule {
   /// @param recovered_by  until then there is no rest without the steady state
   Task<bool> await_rest(Instant recovered_by);
   std::size_t made() const { return earlier_.size(); }
-  /// The steady state holds: faults that last until then are ended, once all others are. @return  whether no fault with an end still waits for it
+  /// The steady state holds: faults that last until then are ended, once all others are. @return  whether no fault with an end still waits
+  /// for it
   bool end_with_recovery();
   /// Controllers that were hindered a moment ago may have something to finish until then, though the cluster is whole.
   Instant controllers_caught_up() const { return controllers_caught_up_; }
@@ -50,7 +54,8 @@ class FaultSchedule {
   Instant given_up_at() const;
   /// Takes back whatever still lasts, is half made or half healed; never throws but for a stop.
   Task<void> heal_all();
-  /// After a snapshot was all that was left of etcd: members of the lost etcd must not find themselves in the new one, and who watched it must be told to list anew.
+  /// After a snapshot was all that was left of etcd: members of the lost etcd must not find themselves in the new one, and who watched it
+  /// must be told to list anew.
   Task<void> look_at_restored_etcd();
 
  private:
@@ -86,33 +91,34 @@ class FaultSchedule {
   Task<void> hand_out(const StoredSnapshot& snapshot);
   void await_controllers_after(const Fault& fault, Instant end, Duration failed_for);
   /// @param sooner  ends the wait; may be null
-  Task<void> heal_later(std::string id, std::shared_ptr<fault::Fault> fault, Duration after, std::shared_ptr<runtime::Event> sooner = nullptr);
+  Task<void> heal_later(std::string id, std::shared_ptr<fault::Fault> fault, Duration after,
+                        std::shared_ptr<runtime::Event> sooner = nullptr);
   Task<void> heal_with_recovery(std::size_t index, std::shared_ptr<fault::Fault> fault, Duration latest);
   void record_healing(const std::string& id, const fault::Fault& fault, const runtime::Result<void>& healed);
 
   RunContext& run_;
   SteadyStateWatch& steady_state_;
-  RestWatch* rest_;        ///< one of the run's watchers; null if it never waits for rest
-  Instant noticed_by_{};   ///< a node that the faults so far have silenced
+  RestWatch* rest_;  ///< one of the run's watchers; null if it never waits for rest
+  Instant noticed_by_{};  ///< a node that the faults so far have silenced
   std::optional<TriggerWatch> triggers_;  ///< only where a fault waits for one
   std::unique_ptr<ObjectAccess> objects_;  ///< once the run has its cluster
   fault::InForce in_force_;
   std::map<std::string, std::shared_ptr<fault::Fault>> lasting_;  ///< from before their injection until they are taken back
-  std::set<std::string> unfinished_;                  ///< those whose injection failed, or that are being injected or healed
+  std::set<std::string> unfinished_;  ///< those whose injection failed, or that are being injected or healed
   std::string being_made_;
   std::set<std::string> in_background_;
   std::map<std::string, std::string> without_effect_;  ///< those that have had none yet, and why
-  std::map<std::string, Instant> asked_until_;         ///< their duration, from their injection
-  std::optional<Instant> deadline_;                    ///< from the first fault on the whole cluster on
+  std::map<std::string, Instant> asked_until_;  ///< their duration, from their injection
+  std::optional<Instant> deadline_;  ///< from the first fault on the whole cluster on
   std::shared_ptr<runtime::Event> recovered_ = std::make_shared<runtime::Event>();  ///< another one for each recovery
-  std::vector<fault::TargetMachine> new_workers_;            ///< that were targets
+  std::vector<fault::TargetMachine> new_workers_;  ///< that were targets
   std::map<std::string, std::vector<std::string>> earlier_;  ///< nodes of the faults made so far
-  std::set<std::string> gone_;                               ///< those whose machines are destroyed
+  std::set<std::string> gone_;  ///< those whose machines are destroyed
   std::vector<fault::TargetMachine> last_without_node_;  ///< whose Node the last such fault deleted
   int healings_ = 0;  ///< under way, of faults that end with a recovery
   Instant controllers_caught_up_{};
   Instant felt_until_{};  ///< the faults so far
-  bool cluster_was_whole_ = false;                         ///< before, workers may not have joined yet
+  bool cluster_was_whole_ = false;  ///< before, workers may not have joined yet
   struct LostEtcd {
     std::uint64_t cluster_id;
     client::Revision revision;  ///< the newest that anybody saw

@@ -27,15 +27,18 @@ std::set<std::string> folders_in(const fs::path& folder) {
 
 [[noreturn]] void refuse_unknown(const std::string& word, const fs::path& folder, const fs::path& from) {
   for (const char* ending : {".yaml", ".yml"}) {
-    if (std::error_code error; fs::exists(from / (word + ending), error))
-      throw UsageError("scenario: " + in_quotes(word) + " is not a name that `skidpad list` shows; for the file in this folder, expected " + word + ending);
+    if (std::error_code error; fs::exists(from / (word + ending), error)) {
+      throw UsageError("scenario: " + in_quotes(word) + " is not a name that `skidpad list` shows; for the file in this folder, expected " +
+                       word + ending);
+    }
   }
   if (!find_group(word, folder).empty()) throw UsageError("scenario: " + in_quotes(word) + " is a group; expected a single scenario");
   std::vector<std::string> names = group_names(folder);
   for (const std::string& file : find_scenarios(folder)) names.push_back(bundled_name(file));
   const std::vector<std::string_view> known(names.begin(), names.end());
   const std::string_view near = nearest(word, known);
-  throw UsageError("scenario: " + in_quotes(word) + " is unknown" + (near.empty() ? "" : ", did you mean " + in_quotes(near) + "?") + "; expected a name that `skidpad list` shows, or a file");
+  throw UsageError("scenario: " + in_quotes(word) + " is unknown" + (near.empty() ? "" : ", did you mean " + in_quotes(near) + "?") +
+                   "; expected a name that `skidpad list` shows, or a file");
 }
 
 }  // namespace
@@ -97,7 +100,9 @@ std::string find_scenario(const std::string& argument, const fs::path& folder, c
   const std::vector<std::string> files = find_scenarios(folder);
   const auto bundled = std::ranges::find(files, bundled_name(argument), bundled_name);
   if (is_path(argument)) {
-    if (bundled != files.end()) throw UsageError("scenario: there is no file " + argument + "; for the bundled scenario, expected " + bundled_name(argument));
+    if (bundled != files.end()) {
+      throw UsageError("scenario: there is no file " + argument + "; for the bundled scenario, expected " + bundled_name(argument));
+    }
     return argument;
   }
   if (bundled != files.end()) return *bundled;
@@ -124,7 +129,10 @@ void require_distinct_names(std::span<const FoundScenario> scenarios) {
   std::map<std::string, std::string> files;
   for (const FoundScenario& one : scenarios) {
     const std::string& first = files.emplace(one.scenario.name, one.file).first->second;
-    if (first != one.file) throw UsageError(one.file + ": name: " + in_quotes(one.scenario.name) + " is also the name of " + first + "; expected another `name` in one of them, since results are stored by name");
+    if (first != one.file) {
+      throw UsageError(one.file + ": name: " + in_quotes(one.scenario.name) + " is also the name of " + first +
+                       "; expected another `name` in one of them, since results are stored by name");
+    }
   }
 }
 

@@ -34,17 +34,21 @@ TEST(TreeScenarios, ShareNoNameWithEachOtherOrAGroup) {
 
 TEST(FindGroup, KnowsFoldersControllersAndAll) {
   const ScenarioFolder folder;
-  const std::pair<const char*, std::size_t> cases[] = {{"conformance", 5}, {"regression", 1}, {"controllers", 2}, {"my_healer", 2}, {"my-healer", 2}, {"controllers/my_healer", 2}, {"all", 8}, {"", 0}, {"..", 0}, {"controllers/..", 0}, {"first", 0}};
+  const std::pair<const char*, std::size_t> cases[] = {
+      {"conformance", 5}, {"regression", 1}, {"controllers", 2}, {"my_healer", 2},      {"my-healer", 2}, {"controllers/my_healer", 2},
+      {"all", 8},         {"", 0},           {"..", 0},          {"controllers/..", 0}, {"first", 0}};
   for (const auto& [word, count] : cases) EXPECT_EQ(find_group(word, folder.path("bundled")).size(), count) << word;
   EXPECT_EQ(find_passing_scenarios(folder.path("bundled")).size(), 7U);
 }
 
 TEST(FindScenario, FollowsAScenarioThatLeftTheProfile) {
   const ScenarioFolder folder;
-  for (const std::string& word : {std::string("moved"), folder.path("bundled/conformance/moved.yaml")})
+  for (const std::string& word : {std::string("moved"), folder.path("bundled/conformance/moved.yaml")}) {
     EXPECT_TRUE(find_scenario(word, folder.path("bundled")).ends_with("/controllers/my_healer/moved.yaml")) << word;
+  }
   folder.add("own/conformance", "other");
-  EXPECT_THROW(find_scenario(folder.path("own/conformance/moved.yaml"), folder.path("bundled")), UsageError) << "a user's missing file is not ours";
+  EXPECT_THROW(find_scenario(folder.path("own/conformance/moved.yaml"), folder.path("bundled")), UsageError)
+      << "a user's missing file is not ours";
 }
 
 TEST(LoadScenarios, TakesEachOnceWhereGroupsOverlap) {
@@ -55,7 +59,8 @@ TEST(LoadScenarios, TakesEachOnceWhereGroupsOverlap) {
 
 TEST(LoadScenarios, NoticesTwoFilesWithOneName) {
   const ScenarioFolder folder;
-  const std::string files[] = {folder.path("own/mine.yaml"), folder.write("own/MINE.yml", "faults: [{kind: power_off, target: one_worker}]")};
+  const std::string files[] = {folder.path("own/mine.yaml"),
+                               folder.write("own/MINE.yml", "faults: [{kind: power_off, target: one_worker}]")};
   const std::vector<FoundScenario> found = load_scenarios(files, folder.path("bundled"));
   EXPECT_THROW(require_distinct_names(found), UsageError);
 }

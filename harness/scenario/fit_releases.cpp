@@ -12,7 +12,9 @@ namespace {
 runtime::Version numbers_of(std::string_view release) { return runtime::parse_version(release).value(); }
 
 /// Such a release is a broken build of the running one, and needs no node image.
-bool never_serves(const OfferedRelease& release) { return release.flaw == cluster::ReleaseFlaw::ends_at_start || release.flaw == cluster::ReleaseFlaw::never_ready; }
+bool never_serves(const OfferedRelease& release) {
+  return release.flaw == cluster::ReleaseFlaw::ends_at_start || release.flaw == cluster::ReleaseFlaw::never_ready;
+}
 
 /// Its versions only say how far apart its releases are.
 bool counts_from_default(const Scenario& scenario) { return scenario.topology.release == runtime::release_default; }
@@ -38,8 +40,11 @@ void apply_upgrade_to(Scenario& scenario, const std::string& to, Fit& fit) {
   else next->version = to;
   if (!never_serves(*next)) return;
   std::vector<std::string>& asked = scenario.expect.guarantees;
-  for (const char* needs_new_instances : {"releases_in_order", "only_differences_exchanged", "api_served_through_upgrades", "upgrade_completes"}) {
-    if (std::erase(asked, needs_new_instances) > 0) fit.left_out.push_back(std::string(needs_new_instances) + " is not required, since the release never serves; upgrade_taken_back is");
+  for (const char* needs_new_instances :
+       {"releases_in_order", "only_differences_exchanged", "api_served_through_upgrades", "upgrade_completes"}) {
+    if (std::erase(asked, needs_new_instances) > 0) {
+      fit.left_out.push_back(std::string(needs_new_instances) + " is not required, since the release never serves; upgrade_taken_back is");
+    }
   }
   if (std::ranges::count(asked, "upgrade_taken_back") == 0) asked.emplace_back("upgrade_taken_back");
 }
@@ -47,19 +52,24 @@ void apply_upgrade_to(Scenario& scenario, const std::string& to, Fit& fit) {
 std::string why_no_real_upgrade(const Scenario& scenario, const cluster::ExistingCluster& cluster) {
   for (const OfferedRelease& release : scenario.releases) {
     if (!release.etcd.empty()) return "the scenario needs certain releases of etcd, and node images bring their own";
-    if (never_serves(release) && cluster.spec.control_plane_count < 2) return "the only API server is a static pod, and without it the version operator cannot roll back";
+    if (never_serves(release) && cluster.spec.control_plane_count < 2) {
+      return "the only API server is a static pod, and without it the version operator cannot roll back";
+    }
     if (release.flaw && !never_serves(release) && release.flaw != cluster::ReleaseFlaw::newer_storage) {
-      return "only skidpad's own API server can have the flaw " + std::string(language::to_word(*release.flaw)) + "; a real one can have ends_at_start or never_ready";
+      return "only skidpad's own API server can have the flaw " + std::string(language::to_word(*release.flaw)) +
+             "; a real one can have ends_at_start or never_ready";
     }
   }
-  const bool makes_machines = std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->needs == driver::Capability::replace_machines; });
+  const bool makes_machines =
+      std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->needs == driver::Capability::replace_machines; });
   return makes_machines ? "the scenario replaces a machine during an upgrade, and new machines do not get the releases" : "";
 }
 
 /// Gives each release of a scenario a version of its own, for a cluster that starts with `from`.
 class VersionChoice {
  public:
-  VersionChoice(const std::vector<cluster::KubernetesRelease>& images, const std::string& from) : images_(images), from_(numbers_of(from)), taken_{from} {}
+  VersionChoice(const std::vector<cluster::KubernetesRelease>& images, const std::string& from)
+      : images_(images), from_(numbers_of(from)), taken_{from} {}
 
   Fit apply_to(Scenario& scenario) {
     Fit fit;
@@ -69,7 +79,10 @@ class VersionChoice {
       for (OfferedRelease& release : scenario.releases) {
         if (never_serves(release) != broken) continue;
         const std::string version = choose(release, is_relative);
-        if (version.empty()) return {.misfit = "there is no node image for an upgrade from " + from_.text + " to " + release.version + "; pull one, or name two releases with --from and --to"};
+        if (version.empty()) {
+          return {.misfit = "there is no node image for an upgrade from " + from_.text + " to " + release.version +
+                            "; pull one, or name two releases with --from and --to"};
+        }
         taken_.insert(version);
         renamed[std::exchange(release.version, version)] = version;
       }
@@ -90,12 +103,17 @@ class VersionChoice {
       const int minors = release.version == cluster::next_minor ? 1 : 0;
       return never_serves(release) ? unused(minors) : with_image(minors);
     }
-    if (!is_relative) return never_serves(release) || std::ranges::count(images_, release.version, &cluster::KubernetesRelease::version) > 0 ? release.version : "";
+    if (!is_relative) {
+      return never_serves(release) || std::ranges::count(images_, release.version, &cluster::KubernetesRelease::version) > 0
+                 ? release.version
+                 : "";
+    }
     const runtime::Version written = numbers_of(release.version), first = numbers_of(runtime::release_default);
     const int minors = written.minor - first.minor;
     if (compare(written, first) <= 0) return "";
     // One that skips a minor version is there to be refused.
-    const bool skips = std::ranges::none_of(taken_, [&](const std::string& other) { return numbers_of(other).minor + 1 >= from_.minor + minors; });
+    const bool skips =
+        std::ranges::none_of(taken_, [&](const std::string& other) { return numbers_of(other).minor + 1 >= from_.minor + minors; });
     if (never_serves(release) || skips) return unused(minors);
     const std::string alike = with_image(minors);
     return alike.empty() && minors == 0 ? with_image(1) : alike;  // few patches have a node image
@@ -104,7 +122,9 @@ class VersionChoice {
   std::string with_image(int minors_ahead) const {
     for (const cluster::KubernetesRelease& image : images_) {
       const runtime::Version version = numbers_of(image.version);
-      if (version.minor == from_.minor + minors_ahead && compare(version, from_) > 0 && !taken_.contains(image.version)) return image.version;
+      if (version.minor == from_.minor + minors_ahead && compare(version, from_) > 0 && !taken_.contains(image.version)) {
+        return image.version;
+      }
     }
     return "";
   }

@@ -8,8 +8,10 @@
 
 namespace skidpad::scenario {
 
-/// Chooses the release that the cluster starts with, and turns `next_minor`, `--to` and the like into versions. Call it before fit_to_cluster().
-/// @param options  `kubernetes_releases` are those that have a node image, the preferred ones first. Sets `release`, and uses up `upgrade_to`.
+/// Chooses the release that the cluster starts with, and turns `next_minor`, `--to` and the like into versions. Call it before
+/// fit_to_cluster().
+/// @param options  `kubernetes_releases` are those that have a node image, the preferred ones first. Sets `release`, and uses up
+/// `upgrade_to`.
 Fit fit_releases(Scenario& scenario, RunOptions& options);
 
 }  // namespace skidpad::scenario

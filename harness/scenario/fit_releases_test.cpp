@@ -59,7 +59,9 @@ TEST(FitReleases, ChoosesAmongNodeImagesOrSaysWhyNot) {
       {{"upgrade-with-etcd", two}, "the scenario needs certain releases of etcd"},
       {{"upgrade-and-back", two, "", "", 3, false}, "the scenario is about the controller version_operator"},
   };
-  for (const auto& [asked, expected] : cases) EXPECT_EQ(requested_releases(plan_on_kind(asked)).substr(0, expected.size()), expected) << asked.scenario;
+  for (const auto& [asked, expected] : cases) {
+    EXPECT_EQ(requested_releases(plan_on_kind(asked)).substr(0, expected.size()), expected) << asked.scenario;
+  }
 }
 
 TEST(FitReleases, NamesEachReleaseThatStandsInForAnother) {

@@ -11,7 +11,8 @@ namespace {
 
 /// One letter for each node: C is of the control plane and W a worker; in lower case it has no access. No etcd can be seen.
 cluster::ExistingCluster cluster_of_nodes(std::string_view letters) {
-  cluster::ExistingCluster there{.workload_image = "registry.example/skidpad:1", .touched_max = 9, .lacks_etcd = "its etcd cannot be asked"};
+  cluster::ExistingCluster there{
+      .workload_image = "registry.example/skidpad:1", .touched_max = 9, .lacks_etcd = "its etcd cannot be asked"};
   there.spec.etcd_count = there.spec.control_plane_count = there.spec.worker_count = 0;
   there.spec.topology = letters.size() == 1 ? TopologyType::standalone : TopologyType::separated_planes;
   for (const char letter : letters) {
@@ -50,13 +51,16 @@ TEST(FitToAccess, AppliesAScenarioOnlyIfEveryFaultCanBeMade) {
   };
   for (const auto& one : cases) {
     const std::string misfit = fit_of(one.scenario, one.nodes).misfit;
-    EXPECT_TRUE(one.misfit.empty() ? misfit.empty() : misfit.find(one.misfit) != std::string::npos) << one.scenario << " on " << one.nodes << ": " << misfit;
+    EXPECT_TRUE(one.misfit.empty() ? misfit.empty() : misfit.find(one.misfit) != std::string::npos)
+        << one.scenario << " on " << one.nodes << ": " << misfit;
   }
 }
 
 TEST(FitToAccess, SaysWhatIsLeftOut) {
   const std::string told = runtime::joined(fit_of("worker-drained", "ww").left_out, "\n");
-  for (const char* what : {"etcd as a witness", "node ports", "left behind", "machines are replaced"}) EXPECT_NE(told.find(what), std::string::npos) << told;
+  for (const char* what : {"etcd as a witness", "node ports", "left behind", "machines are replaced"}) {
+    EXPECT_NE(told.find(what), std::string::npos) << told;
+  }
   EXPECT_EQ(runtime::joined(fit_of("worker-drained", "cWW").left_out, "\n").find("node ports"), std::string::npos);
 }
 

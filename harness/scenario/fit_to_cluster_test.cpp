@@ -32,7 +32,9 @@ TEST(FitToCluster, PutsTheClusterThatIsThereInTheScenariosPlace) {
 
 TEST(FitToCluster, KeepsTheQuestionAndDropsWhatOnlyASelfHostedControlPlaneAnswers) {
   Scenario scenario = bundled("one-control-plane-node-lost");
-  const auto asked = [&](const char* name) { return std::count(scenario.expect.guarantees.begin(), scenario.expect.guarantees.end(), name) > 0; };
+  const auto asked = [&](const char* name) {
+    return std::count(scenario.expect.guarantees.begin(), scenario.expect.guarantees.end(), name) > 0;
+  };
   ASSERT_TRUE(asked("checkpoints_follow"));
   EXPECT_EQ(fit_to_cluster(scenario, lab()).misfit, "");
   EXPECT_FALSE(asked("checkpoints_follow"));
@@ -160,7 +162,8 @@ TEST(FitToCluster, SaysWhyAScenarioSaysNothing) {
       {"eviction-changes-hands", [](auto& cluster) { cluster.spec.worker_count = 1; }, "no other worker for them"},
       {"control-plane-power-cycle", [](auto& cluster) { cluster.touched_max = 1; }, "nodes_max"},
       {"etcd-member-loss", [](auto& cluster) { cluster.lacks_etcd = "no certificate"; }, "no certificate"},
-      {"kubelet-crash", [](auto& cluster) { cluster.spec.topology = cluster::TopologyType::separated_planes, cluster.spec.worker_count = 0; }, "no worker"},
+      {"kubelet-crash",
+       [](auto& cluster) { cluster.spec.topology = cluster::TopologyType::separated_planes, cluster.spec.worker_count = 0; }, "no worker"},
   };
   for (const Case& one : cases) {
     cluster::ExistingCluster cluster = lab();

@@ -10,7 +10,9 @@ namespace skidpad::scenario {
 namespace {
 
 /// As many may be missing as before, but never all.
-std::uint32_t shifted_count(std::uint32_t count, std::uint32_t before, std::uint32_t now) { return std::max(count + now, before + 1) - before; }
+std::uint32_t shifted_count(std::uint32_t count, std::uint32_t before, std::uint32_t now) {
+  return std::max(count + now, before + 1) - before;
+}
 
 void shift_conditions(Scenario& scenario, const Topology& before) {
   const auto shift = [](std::optional<Amount>& amount, std::uint32_t from, std::uint32_t to) {
@@ -33,7 +35,9 @@ void refit_radius(Scenario& scenario, const Scenario& before) {
   for (const Role role : radius.roles) allowed.merge(nodes_with(before.topology, role));
   for (const Role role : {Role::control_plane, Role::etcd, Role::worker}) {
     const NodeSet nodes = nodes_with(before.topology, role);
-    if (!nodes.empty() && std::ranges::includes(allowed, nodes) && std::ranges::count(radius.roles, role) == 0) radius.roles.push_back(role);
+    if (!nodes.empty() && std::ranges::includes(allowed, nodes) && std::ranges::count(radius.roles, role) == 0) {
+      radius.roles.push_back(role);
+    }
   }
 }
 
@@ -41,21 +45,31 @@ std::string conflict_with_template(const Scenario& scenario, const catalog::Blue
   if (scenario.topology.etcd_in_pods) return "the scenario moves etcd into pods of the API, and a template's etcd runs as static pods";
   const auto mover = scenario.controllers.settings.find(cluster::word_for(cluster::Duty::moves_planes));
   const bool scales_etcd = mover != scenario.controllers.settings.end() && mover->second.has("etcd_max");
-  if (scales_etcd || std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->word == "move_planes"; })) return "the scenario changes planes and scales, which the template sets";
+  if (scales_etcd || std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->word == "move_planes"; })) {
+    return "the scenario changes planes and scales, which the template sets";
+  }
   const std::size_t seats = scenario.topology.control_plane;
-  if (std::max(blueprint.scale_of("kube-scheduler", 0), blueprint.scale_of("kube-controller-manager", 0)) > seats) return "the scenario has too few control-plane nodes for the template's schedulers or controller-managers";
-  const bool are_seats_alike = blueprint.scale_of("kube-scheduler", seats) >= seats && blueprint.scale_of("kube-controller-manager", seats) >= seats;
-  if (!are_seats_alike && scenario.controllers.have(cluster::Duty::replaces_control_plane)) return "the scenario replaces control-plane nodes, and the template does not run the same components on each";
+  if (std::max(blueprint.scale_of("kube-scheduler", 0), blueprint.scale_of("kube-controller-manager", 0)) > seats) {
+    return "the scenario has too few control-plane nodes for the template's schedulers or controller-managers";
+  }
+  const bool are_seats_alike =
+      blueprint.scale_of("kube-scheduler", seats) >= seats && blueprint.scale_of("kube-controller-manager", seats) >= seats;
+  if (!are_seats_alike && scenario.controllers.have(cluster::Duty::replaces_control_plane)) {
+    return "the scenario replaces control-plane nodes, and the template does not run the same components on each";
+  }
   return "";
 }
 
 std::string planned_service_in_words(const catalog::PlannedService& service) {
-  std::string text = service.name + ": " + (service.component.empty() ? service.image : service.component) + (service.is_stand_in ? " as a stand-in" : "");
+  std::string text =
+      service.name + ": " + (service.component.empty() ? service.image : service.component) + (service.is_stand_in ? " as a stand-in" : "");
   text += service.is_global ? ", global" : ", scale " + std::to_string(service.scale);
   for (const std::string& flag : service.flags) text += " " + flag;
   if (!service.running_check || !service.health_check) return text;
   text += "; " + catalog::describe(*service.health_check);
-  return service.running_check->port == service.health_check->port ? text : text + " (here at port " + std::to_string(service.running_check->port.value_or(0)) + ")";
+  return service.running_check->port == service.health_check->port
+             ? text
+             : text + " (here at port " + std::to_string(service.running_check->port.value_or(0)) + ")";
 }
 
 }  // namespace
@@ -66,13 +80,15 @@ std::string fit_to_template(RunPlan& plan, DriverName driver) {
   if (!runs_template(plan)) return "";
   const catalog::Blueprint& blueprint = *plan.options.blueprint;
   if (plan.options.existing || driver == DriverName::kind || driver == DriverName::remote) {
-    plan.options.blueprint = std::make_shared<catalog::Blueprint>(catalog::release_alone(blueprint, "only the drivers sim and process make a cluster from a template"));
+    plan.options.blueprint = std::make_shared<catalog::Blueprint>(
+        catalog::release_alone(blueprint, "only the drivers sim and process make a cluster from a template"));
     return "";
   }
   if (plan.options.release.empty()) plan.options.release = blueprint.release;
   const Scenario before = plan.scenario;
   Topology& topology = plan.scenario.topology;
-  const cluster::PlaneLayout layout = cluster::layout_for(blueprint, {topology.type, topology.etcd, topology.control_plane, topology.workers});
+  const cluster::PlaneLayout layout =
+      cluster::layout_for(blueprint, {topology.type, topology.etcd, topology.control_plane, topology.workers});
   topology.type = layout.type;
   topology.etcd = static_cast<std::uint32_t>(layout.etcd);
   topology.control_plane = static_cast<std::uint32_t>(layout.control_plane);
@@ -98,9 +114,13 @@ std::string describe_template(const RunPlan& plan) {
   if (!plan.options.blueprint) return "";
   const history::TemplateAccount account = history::account_of_template(plan.header.blueprint);
   std::string text = "  template  " + runtime::printable(account.headline) + "\n";
-  for (const catalog::PlannedService& service : plan.options.blueprint->services) text += "  service   " + runtime::printable(planned_service_in_words(service)) + "\n";
+  for (const catalog::PlannedService& service : plan.options.blueprint->services) {
+    text += "  service   " + runtime::printable(planned_service_in_words(service)) + "\n";
+  }
   for (const auto& [what, reason] : account.untested) text += "  untested  " + runtime::printable(what + " (" + reason + ")") + "\n";
-  for (const catalog::Flaw& flaw : plan.options.blueprint->flaws) text += "  will fail " + runtime::printable(catalog::to_text(flaw.problem)) + "\n";
+  for (const catalog::Flaw& flaw : plan.options.blueprint->flaws) {
+    text += "  will fail " + runtime::printable(catalog::to_text(flaw.problem)) + "\n";
+  }
   return text;
 }
 

@@ -1,6 +1,6 @@
 /// @file fit_to_template.hpp
-/// Fits a scenario to the cluster that a template describes. The template gives etcd, the control plane and the planes; the scenario gives the workers.
-/// Promise: no scenario runs on more members or API servers than the template has, and none of its expectations is dropped.
+/// Fits a scenario to the cluster that a template describes. The template gives etcd, the control plane and the planes; the scenario gives
+/// the workers. Promise: no scenario runs on more members or API servers than the template has, and none of its expectations is dropped.
 #pragma once
 
 #include "harness/scenario/run_plan.hpp"

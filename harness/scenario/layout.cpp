@@ -49,10 +49,16 @@ bool opens_block(const Line& line) {
 }
 
 /// Plain words, which are a value in the wrong place or a key without its colon.
-bool lacks_colon(const Line& line) { return !has_key(line) && line.begins.size() == 1 && line.content.find_first_of("[]{},\"'|>") == std::string_view::npos; }
+bool lacks_colon(const Line& line) {
+  return !has_key(line) && line.begins.size() == 1 && line.content.find_first_of("[]{},\"'|>") == std::string_view::npos;
+}
 
-Refusal refuse_line(const Line& line, std::string what) { return Refusal{Stage::text, {line.number, line.begins.front()}, "document", std::move(what)}; }
-Refusal refuse_without_colon(const Line& line) { return refuse_line(line, language::in_quotes(line.content) + " has no colon; expected KEY: VALUE"); }
+Refusal refuse_line(const Line& line, std::string what) {
+  return Refusal{Stage::text, {line.number, line.begins.front()}, "document", std::move(what)};
+}
+Refusal refuse_without_colon(const Line& line) {
+  return refuse_line(line, language::in_quotes(line.content) + " has no colon; expected KEY: VALUE");
+}
 
 }  // namespace
 
@@ -67,15 +73,19 @@ std::optional<Refusal> find_layout_trouble(std::string_view text, std::size_t li
     const std::size_t column = line.begins.front();
     if (opens_block(before) && column > (has_key(before) ? before.begins.back() : before.begins.front())) continue;
     const bool is_deeper = !levels.empty() && column > levels.back().column;
-    if (is_deeper && has_key(before) && !before.content.ends_with(':') && has_key(line))
-      return refuse_line(line, "is indented deeper than line " + std::to_string(before.number) + ", which has a value already; expected both to begin in the same column");
+    if (is_deeper && has_key(before) && !before.content.ends_with(':') && has_key(line)) {
+      return refuse_line(line, "is indented deeper than line " + std::to_string(before.number) +
+                                   ", which has a value already; expected both to begin in the same column");
+    }
     std::optional<Level> deeper;
     while (!levels.empty() && levels.back().column > column) {
       deeper = levels.back();
       levels.pop_back();
     }
-    if (deeper && (levels.empty() || levels.back().column != column))
-      return refuse_line(line, "begins in column " + std::to_string(column) + ", where nothing above it does; expected column " + std::to_string(deeper->column) + ", as line " + std::to_string(deeper->line) + " does");
+    if (deeper && (levels.empty() || levels.back().column != column)) {
+      return refuse_line(line, "begins in column " + std::to_string(column) + ", where nothing above it does; expected column " +
+                                   std::to_string(deeper->column) + ", as line " + std::to_string(deeper->line) + " does");
+    }
     // Below a key, words may be its value; not if a key follows them.
     if (lacks_colon(line) && !is_deeper) return refuse_without_colon(line);
     if (!before.begins.empty() && before.begins.front() == column && lacks_colon(before)) return refuse_without_colon(before);

@@ -18,7 +18,10 @@ Duration answer_awaited_max(Callee callee) { return std::chrono::seconds(callee 
 
 runtime::HttpResponse rejection_by(Callee callee) {
   if (callee == Callee::etcd) return {.status = 503, .body = R"({"code":14,"message":"etcdserver: no leader"})"};
-  if (callee == Callee::api) return {.status = 500, .body = R"({"kind":"Status","status":"Failure","reason":"InternalError","message":"Internal error occurred","code":500})"};
+  if (callee == Callee::api) {
+    return {.status = 500,
+            .body = R"({"kind":"Status","status":"Failure","reason":"InternalError","message":"Internal error occurred","code":500})"};
+  }
   return {.status = 503, .body = "service unavailable"};
 }
 
@@ -60,11 +63,13 @@ std::function<void()> afflict(SimProcess& process, MishapKind how) {
 
 }  // namespace
 
-MishapSchedule::MishapSchedule(RunContext& run, CallListener* listener) : run_(run), listener_(listener), world_(run.driver.simulated_world()), interceptor_(run.runtime) {
+MishapSchedule::MishapSchedule(RunContext& run, CallListener* listener)
+    : run_(run), listener_(listener), world_(run.driver.simulated_world()), interceptor_(run.runtime) {
   for (const Mishap& mishap : run_.plan.scenario.mishaps) plan(mishap);
   for (const fault::ProcessType& process : fault::process_types()) {
     if (process.self_hosted_only && !run_.plan.cluster.self_hosted) continue;
-    if (!process.controller.empty() && !run_.plan.scenario.controllers.runs(process.controller)) continue;  // its program may serve as somebody else's tool
+    // Its program may serve as somebody else's tool.
+    if (!process.controller.empty() && !run_.plan.scenario.controllers.runs(process.controller)) continue;
     if (is_bundled_controller(process.word)) processes_[fault::program_of(process.word)] = process.word;
   }
   if (world_ != nullptr && (listener_ != nullptr || !planned_.empty())) world_->call_interceptor = this;
@@ -79,7 +84,10 @@ void MishapSchedule::end() {
   if (!std::exchange(*is_open_, false) || world_ == nullptr) return;
   for (const Planned& planned : planned_) {
     if (planned.has_happened) continue;
-    const std::string reason = planned.mishap.process + " made " + check::counted(static_cast<std::size_t>(planned.rule->choice.drawn()), "call") + " like " + planned.mishap.call + (planned.mishap.at ? " after " + to_text(*planned.mishap.at) : "") + ", and " + std::to_string(planned.mishap.skip) + " were to be skipped";
+    const std::string reason = planned.mishap.process + " made " +
+                               check::counted(static_cast<std::size_t>(planned.rule->choice.drawn()), "call") + " like " +
+                               planned.mishap.call + (planned.mishap.at ? " after " + to_text(*planned.mishap.at) : "") + ", and " +
+                               std::to_string(planned.mishap.skip) + " were to be skipped";
     run_.recorder.event(run_.now(), history::event_kind::fault_not_made, planned.id, {{"reason", reason}});
     run_.observer.note(planned.id + " did not happen: " + reason);
   }
@@ -148,8 +156,10 @@ void MishapSchedule::begin(Planned& planned, SimProcess& process, const Controll
   fault.effects = effects_of_mishap(how, call.callee);
   fault.targets = {process.host_name()};
   run_.recorder.fault_injected(run_.now(), fault);
-  run_.recorder.fault_witness(run_.now(), fault.id, {.name = "simulator", .independent = false, .confirmed = true, .evidence = call.text, .time = run_.now()});
-  run_.observer.note(fault.id + ": " + std::string(to_word(how)) + " at " + call.text + " of " + call.process + " on " + process.host_name());
+  run_.recorder.fault_witness(run_.now(), fault.id,
+                              {.name = "simulator", .independent = false, .confirmed = true, .evidence = call.text, .time = run_.now()});
+  run_.observer.note(fault.id + ": " + std::string(to_word(how)) + " at " + call.text + " of " + call.process + " on " +
+                     process.host_name());
   const Instant over = until + (how == MishapKind::timed_out ? answer_awaited_max(call.callee) : Duration(std::chrono::milliseconds(10)));
   Duration rest = spoils_calls(how) ? time_until_late(lasts, run_.plan.timers) : Duration::zero();
   // On a worker it is a step of a member's start, which may have failed before, and whose restart nobody else waits for.

@@ -36,9 +36,13 @@ TimeSpan time_to_move(const Scenario& it) {
 std::optional<Problem> find_problem_with_moves(const Scenario& it) {
   if (!it.controllers.have(cluster::Duty::moves_planes)) return std::nullopt;
   const std::string word = cluster::word_for(cluster::Duty::moves_planes), path = "controllers." + word;
-  if (it.topology.hosting == Hosting::self_hosted) return Problem{path, "cannot move a self-hosted control plane; expected topology.hosting to be static_pods"};
+  if (it.topology.hosting == Hosting::self_hosted) {
+    return Problem{path, "cannot move a self-hosted control plane; expected topology.hosting to be static_pods"};
+  }
   Json spec = {{"type", language::to_word(it.topology.type)}, {"controlPlane", it.topology.control_plane}};
-  if (Json policy = cluster::etcd_scale_policy_of(it.controllers.settings.at(word)); !policy.is_null()) spec["etcdScalePolicy"] = std::move(policy);
+  if (Json policy = cluster::etcd_scale_policy_of(it.controllers.settings.at(word)); !policy.is_null()) {
+    spec["etcdScalePolicy"] = std::move(policy);
+  }
   if (it.topology.type == TopologyType::overlapping_planes && it.topology.etcd > it.topology.control_plane) spec["etcd"] = it.topology.etcd;
   if (const auto goal = client::topology_goal(spec); !goal) return Problem{path, "would be refused: " + goal.error().message};
   return std::nullopt;

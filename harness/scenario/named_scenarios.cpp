@@ -19,7 +19,11 @@ std::filesystem::path real_place_of(const std::filesystem::path& file) {
 
 }  // namespace
 
-NamedScenarios::NamedScenarios(const std::filesystem::path& naming_file, std::filesystem::path bundled_folder, EarlierScenarios earlier) : folder_(naming_file.parent_path()), bundled_folder_(std::move(bundled_folder)), controller_tests_(find_group(controllers_group, bundled_folder_)), earlier_(std::move(earlier)) {}
+NamedScenarios::NamedScenarios(const std::filesystem::path& naming_file, std::filesystem::path bundled_folder, EarlierScenarios earlier)
+    : folder_(naming_file.parent_path()),
+      bundled_folder_(std::move(bundled_folder)),
+      controller_tests_(find_group(controllers_group, bundled_folder_)),
+      earlier_(std::move(earlier)) {}
 
 std::string NamedScenarios::file_of_path(const std::string& path) const {
   const std::filesystem::path given = folder_ / path, shorter = given.lexically_normal();
@@ -30,7 +34,9 @@ std::string NamedScenarios::file_of_path(const std::string& path) const {
 std::string NamedScenarios::controller_test(const std::string& word) const {
   const std::filesystem::path place = is_path(word) ? real_place_of(file_of_path(word)) : std::filesystem::path(word + ".yaml");
   const std::string ending = "/" + place.filename().string();
-  const auto found = std::ranges::find_if(controller_tests_, [&](const std::string& file) { return file.ends_with(ending) && (!is_path(word) || real_place_of(file) == place); });
+  const auto found = std::ranges::find_if(controller_tests_, [&](const std::string& file) {
+    return file.ends_with(ending) && (!is_path(word) || real_place_of(file) == place);
+  });
   return found == controller_tests_.end() ? "" : *found;
 }
 
@@ -60,19 +66,22 @@ std::string NamedScenarios::add_controller_tests() {
 
 std::string NamedScenarios::note_on_profile() const {
   if (!has_profile_ || has_controller_group_ || controller_tests_.empty()) return "";
-  return std::string(profile_group) + " is " + std::to_string(find_group(profile_group, bundled_folder_).size()) + " scenarios, and no longer includes the " + std::to_string(controller_tests_.size()) +
-         " tests of the bundled controllers; set " + controller_tests_key + " to true to include them, or to false to silence this note";
+  return std::string(profile_group) + " is " + std::to_string(find_group(profile_group, bundled_folder_).size()) +
+         " scenarios, and no longer includes the " + std::to_string(controller_tests_.size()) + " tests of the bundled controllers; set " +
+         controller_tests_key + " to true to include them, or to false to silence this note";
 }
 
 bool NamedScenarios::is_bundled(const std::string& file) const {
   std::error_code ignored;
-  return !bundled_folder_.empty() && std::filesystem::weakly_canonical(file, ignored).string().starts_with((real_place_of(bundled_folder_) / "").string());
+  return !bundled_folder_.empty() &&
+         std::filesystem::weakly_canonical(file, ignored).string().starts_with((real_place_of(bundled_folder_) / "").string());
 }
 
 std::string NamedScenarios::place_of_removed(const std::string& word) const {
   if (is_path(word) || !earlier_.copies.contains(word) || !real_place_of(folder_ / word).empty()) return "";
   const auto has_its_name = [&word](const std::string& file) { return std::filesystem::path(file).stem() == word; };
-  return std::ranges::any_of(find_scenarios(bundled_folder_), has_its_name) ? "" : (bundled_folder_ / profile_group / (word + ".yaml")).string();
+  return std::ranges::any_of(find_scenarios(bundled_folder_), has_its_name) ? ""
+                                                                            : (bundled_folder_ / profile_group / (word + ".yaml")).string();
 }
 
 std::string NamedScenarios::add(const std::string& word) {
@@ -113,18 +122,23 @@ std::string NamedScenarios::add_file(NamedScenario added) {
   }
   added.sha256 = runtime::to_hex(runtime::sha256(text));
   added.scenario = parse_scenario_with_faults(text, added.file);
-  const auto same = std::find_if(all_.begin(), all_.end(), [&](const NamedScenario& other) { return other.scenario.name == added.scenario.name; });
+  const auto same =
+      std::find_if(all_.begin(), all_.end(), [&](const NamedScenario& other) { return other.scenario.name == added.scenario.name; });
   if (same == all_.end()) {
     all_.push_back(std::move(added));
     return "";
   }
-  if (same->sha256 != added.sha256 || (same->is_named && added.is_named)) return "is another " + in_quotes(added.scenario.name) + ", beside " + same->file + "; expected each scenario once, and a `name` of its own in each file";
+  if (same->sha256 != added.sha256 || (same->is_named && added.is_named)) {
+    return "is another " + in_quotes(added.scenario.name) + ", beside " + same->file +
+           "; expected each scenario once, and a `name` of its own in each file";
+  }
   if (added.is_named) *same = std::move(added);
   return "";
 }
 
 bool NamedScenarios::is_suite(const std::string& word) const {
-  return std::none_of(all_.begin(), all_.end(), [&](const NamedScenario& one) { return one.scenario.name == word; }) && !find_group(word, bundled_folder_).empty();
+  return std::none_of(all_.begin(), all_.end(), [&](const NamedScenario& one) { return one.scenario.name == word; }) &&
+         !find_group(word, bundled_folder_).empty();
 }
 
 std::vector<std::string> NamedScenarios::meant_by(const std::string& word) const {
@@ -136,7 +150,9 @@ std::vector<std::string> NamedScenarios::meant_by(const std::string& word) const
   }
   std::vector<std::string> names;
   for (const NamedScenario& one : all_) {
-    if (files.empty() ? one.scenario.name == word || one.file == folder_ / word : files.contains(real_place_of(one.file))) names.push_back(one.scenario.name);
+    if (files.empty() ? one.scenario.name == word || one.file == folder_ / word : files.contains(real_place_of(one.file))) {
+      names.push_back(one.scenario.name);
+    }
   }
   return names;
 }

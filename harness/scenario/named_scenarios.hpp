@@ -1,7 +1,8 @@
 /// @file named_scenarios.hpp
 /// Scenarios as a policy or a matrix names them: by name, by suite (conformance), or by a path that begins at the folder of that file.
 /// Promise: a word means the same scenarios in every key, however the list of scenarios spells them.
-/// The controllers' tests were once part of `conformance`. One that a file names singly still is, for that file: no limit loses its scenario.
+/// The controllers' tests were once part of `conformance`. One that a file names singly still is, for that file: no limit loses its
+/// scenario.
 #pragma once
 
 #include <filesystem>
@@ -37,7 +38,9 @@ struct EarlierScenarios {
 
 /// The key of policies and matrices that says whether `conformance` also means the controllers' tests, as it once did.
 inline constexpr char controller_tests_key[] = "controller_tests";
-inline constexpr char controller_tests_about[] = "`true`: `conformance` includes the group `controllers`, as in earlier releases. `false`: it does not. When absent it does not, and a note says so";
+inline constexpr char controller_tests_about[] =
+    "`true`: `conformance` includes the group `controllers`, as in earlier releases. `false`: it does not. When absent it does not, and a "
+    "note says so";
 
 class NamedScenarios {
  public:

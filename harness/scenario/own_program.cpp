@@ -28,20 +28,27 @@ std::string file_word(const std::string& command) {
 
 std::optional<Problem> look_for_program(const Settings& settings) {
   std::error_code error;
-  if (const std::string folder = settings.text(cluster::folder_key); !std::filesystem::is_directory(folder, error)) return Problem{folder_path, folder + " is not a folder; expected that of your controller"};
+  if (const std::string folder = settings.text(cluster::folder_key); !std::filesystem::is_directory(folder, error)) {
+    return Problem{folder_path, folder + " is not a folder; expected that of your controller"};
+  }
   const std::filesystem::path program = own_program_file(settings);
   if (program.empty()) return std::nullopt;
-  if (!std::filesystem::is_regular_file(program, error)) return Problem{command_path, program.string() + " does not exist; expected your controller's program"};
+  if (!std::filesystem::is_regular_file(program, error)) {
+    return Problem{command_path, program.string() + " does not exist; expected your controller's program"};
+  }
   const std::string command = settings.text(cluster::command_key);
-  if (command.starts_with(file_word(command)) && ::access(program.c_str(), X_OK) != 0)
-    return Problem{command_path, program.string() + " is not executable; expected a program, or after chmod +x a script that begins with #!"};
+  if (command.starts_with(file_word(command)) && ::access(program.c_str(), X_OK) != 0) {
+    return Problem{command_path,
+                   program.string() + " is not executable; expected a program, or after chmod +x a script that begins with #!"};
+  }
   return std::nullopt;
 }
 
 /// What a fault does to our healer it does to the other.
 void aim_at_own(Scenario& scenario) {
   const auto& targets = language::target_words();
-  const auto leader = std::find_if(targets.begin(), targets.end(), [](const auto& word) { return word.target.lease == cluster::own_controller().program; });
+  const auto leader =
+      std::find_if(targets.begin(), targets.end(), [](const auto& word) { return word.target.lease == cluster::own_controller().program; });
   ASSERT(leader != targets.end());
   for (Fault& fault : scenario.faults) {
     if (fault.process == cluster::word_for(cluster::Duty::replaces_nodes)) fault.process = cluster::own_controller_word;
@@ -58,14 +65,17 @@ const Settings* own_controller_of(const Scenario& scenario) {
 
 std::filesystem::path own_program_file(const Settings& own_controller) {
   const std::string word = file_word(own_controller.text(cluster::command_key));
-  return word.empty() ? std::filesystem::path() : (std::filesystem::path(own_controller.text(cluster::folder_key)) / word).lexically_normal();
+  return word.empty() ? std::filesystem::path()
+                      : (std::filesystem::path(own_controller.text(cluster::folder_key)) / word).lexically_normal();
 }
 
 std::optional<Problem> find_own_program(Scenario& scenario, const std::filesystem::path& file) {
   const auto named = scenario.controllers.settings.find(cluster::own_controller_word);
   if (named == scenario.controllers.settings.end()) return std::nullopt;
   Settings& settings = named->second;
-  if (!settings.has(cluster::folder_key)) settings.set(cluster::folder_key, std::filesystem::absolute(file).lexically_normal().parent_path().string());
+  if (!settings.has(cluster::folder_key)) {
+    settings.set(cluster::folder_key, std::filesystem::absolute(file).lexically_normal().parent_path().string());
+  }
   return look_for_program(settings);
 }
 
@@ -74,7 +84,9 @@ Settings own_controller_by(const std::string& command, const std::filesystem::pa
   settings.set(cluster::command_key, command);
   settings.set(cluster::folder_key, folder.string());
   if (const auto problem = look_for_program(settings)) throw UsageError("--own-controller: " + problem->what);
-  if (const std::string word = file_word(command); !word.empty()) settings.set(cluster::command_key, std::string(command).replace(command.find(word), word.size(), own_program_file(settings).string()));
+  if (const std::string word = file_word(command); !word.empty()) {
+    settings.set(cluster::command_key, std::string(command).replace(command.find(word), word.size(), own_program_file(settings).string()));
+  }
   return settings;
 }
 
@@ -88,7 +100,9 @@ void put_own_controller(Scenario& scenario, const Settings& own_controller) {
   Settings settings = own_controller;
   // A scenario that loses more than half of its workers has raised the fuse for whoever heals them.
   const std::size_t workers = node_count(scenario.topology, Role::worker);
-  if (const auto healer = scenario.controllers.node_repair(); healer && resolve(healer->max_unhealthy, workers) > workers / 2) settings.set("max_unhealthy", healer->max_unhealthy);
+  if (const auto healer = scenario.controllers.node_repair(); healer && resolve(healer->max_unhealthy, workers) > workers / 2) {
+    settings.set("max_unhealthy", healer->max_unhealthy);
+  }
   controllers.erase(cluster::word_for(cluster::Duty::replaces_nodes));
   controllers.emplace(cluster::own_controller_word, std::move(settings));
   aim_at_own(scenario);

@@ -17,8 +17,8 @@ std::optional<Problem> find_own_program(Scenario& scenario, const std::filesyste
 
 /// The settings of a controller that is started so in this folder, with the path of its program from the root. Throws UsageError.
 Settings own_controller_by(const std::string& command, const std::filesystem::path& folder);
-/// Another command for the scenario's own controller. Where it had none, that takes the node healer's place, also as a target of faults, and what only ours
-/// can be judged by is left out.
+/// Another command for the scenario's own controller. Where it had none, that takes the node healer's place, also as a target of faults,
+/// and what only ours can be judged by is left out.
 void put_own_controller(Scenario& scenario, const Settings& own_controller);
 
 /// The file that the user wrote: the program, or the script behind an interpreter. Empty if the command names none.

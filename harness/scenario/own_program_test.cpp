@@ -24,9 +24,13 @@ class OwnProgram : public ::testing::Test {
   void TearDown() override { fs::remove_all(folder_); }
 
   Scenario load(const std::string& command) const {
-    std::ofstream(folder_ / "mine.yaml") << "# It heals.\nname: mine\ntopology: {type: standalone, etcd: 1, control_plane: 1, workers: 0}\ncontrollers:\n  own_controller:\n    command: " << command
-                                         << "\nsteady_state: {hold: 1s, within: 1m, nodes_ready: all}\nfaults: [{kind: kill_process, process: own_controller, target: own_controller_leader}]\n"
-                                            "blast_radius: {nodes: 1, roles: [control_plane, etcd, worker]}\nexpect: {recovered_within: 30s}\ndeadline: 1m\n";
+    std::ofstream(folder_ / "mine.yaml")
+        << "# It heals.\nname: mine\ntopology: {type: standalone, etcd: 1, control_plane: 1, workers: 0}\ncontrollers:\n  "
+           "own_controller:\n    command: "
+        << command
+        << "\nsteady_state: {hold: 1s, within: 1m, nodes_ready: all}\nfaults: [{kind: kill_process, process: own_controller, target: "
+           "own_controller_leader}]\n"
+           "blast_radius: {nodes: 1, roles: [control_plane, etcd, worker]}\nexpect: {recovered_within: 30s}\ndeadline: 1m\n";
     return load_scenario(folder_ / "mine.yaml");
   }
   std::string error_of(const std::string& command) const {
@@ -44,7 +48,8 @@ class OwnProgram : public ::testing::Test {
 TEST_F(OwnProgram, MustBeThere) {
   const std::string place = (folder_ / "mine.yaml").string() + ":6:14: controllers.own_controller.command: " + folder_.string();
   EXPECT_EQ(error_of("./heeler.sh --after=5s"), place + "/heeler.sh does not exist; expected your controller's program");
-  EXPECT_EQ(error_of("./healer.sh"), place + "/healer.sh is not executable; expected a program, or after chmod +x a script that begins with #!");
+  EXPECT_EQ(error_of("./healer.sh"),
+            place + "/healer.sh is not executable; expected a program, or after chmod +x a script that begins with #!");
   EXPECT_EQ(error_of("sh ./healer.sh"), "");
   EXPECT_EQ(error_of("sleep 10"), "");
   fs::permissions(folder_ / "healer.sh", fs::perms::owner_all);
@@ -62,7 +67,9 @@ TEST_F(OwnProgram, TakesThePlaceOfOurHealerInAnyScenario) {
   put_own_controller(scenario, own_controller_by("sh ./healer.sh --after=5s", folder_));
   EXPECT_FALSE(scenario.controllers.runs("node_healer"));
   EXPECT_EQ(own_controller_of(scenario)->text(cluster::command_key), "sh " + folder_.string() + "/healer.sh --after=5s");
-  EXPECT_TRUE(std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.process == cluster::own_controller_word && to_text(fault.target) == "own_controller_leader"; }));
+  EXPECT_TRUE(std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) {
+    return fault.process == cluster::own_controller_word && to_text(fault.target) == "own_controller_leader";
+  }));
   EXPECT_EQ(std::count(scenario.expect.guarantees.begin(), scenario.expect.guarantees.end(), "one_leader_acts"), 0);
   const auto contradiction = find_contradiction(scenario);
   EXPECT_FALSE(contradiction.has_value()) << contradiction->path << " " << contradiction->what;

@@ -14,7 +14,9 @@ namespace {
 using cluster::KubernetesRelease;
 using runtime::Version;
 
-std::string text_of(int major, int minor, int patch) { return "v" + std::to_string(major) + "." + std::to_string(minor) + "." + std::to_string(patch); }
+std::string text_of(int major, int minor, int patch) {
+  return "v" + std::to_string(major) + "." + std::to_string(minor) + "." + std::to_string(patch);
+}
 
 /// Of those that others built: the nearest patch, or the newest patch of the next minor version. Null if there is none.
 const KubernetesRelease* find_built(const std::vector<KubernetesRelease>& built, const Version& from, bool minor) {
@@ -31,18 +33,27 @@ const KubernetesRelease* find_built(const std::vector<KubernetesRelease>& built,
 /// What the scenario asks for, out of what there is.
 class ReleaseFinder {
  public:
-  ReleaseFinder(const RunPlan& plan, Version from) : built_(plan.options.kubernetes_releases), is_fitted_(plan.options.existing != nullptr), from_(std::move(from)) {}
+  ReleaseFinder(const RunPlan& plan, Version from)
+      : built_(plan.options.kubernetes_releases), is_fitted_(plan.options.existing != nullptr), from_(std::move(from)) {}
 
   /// Null if it cannot be had; missing() then says why.
   std::optional<KubernetesRelease> find(const OfferedRelease& wanted) {
     const bool minor = wanted.version == cluster::next_minor;
     const bool is_open = minor || wanted.version == cluster::next_patch;
-    if (built_.empty() || is_fitted_) return KubernetesRelease{.version = is_open ? following(minor) : wanted.version, .flaw = wanted.flaw, .etcd = wanted.etcd};
-    if (wanted.flaw && wanted.flaw != cluster::ReleaseFlaw::newer_storage) return refuse("a release that is flawed on purpose is made of skidpad's own programs; run without --assets");
-    const auto named = std::find_if(built_.begin(), built_.end(), [&](const KubernetesRelease& release) { return release.version == wanted.version; });
-    const KubernetesRelease* found = is_open ? find_built(built_, from_, minor) : named == built_.end() ? nullptr
-                                                                                                        : &*named;
-    if (found == nullptr) return refuse("--assets has no " + (is_open ? std::string(minor ? "release of the next minor version" : "later patch") + " after " + from_.text : "release " + wanted.version));
+    if (built_.empty() || is_fitted_) {
+      return KubernetesRelease{.version = is_open ? following(minor) : wanted.version, .flaw = wanted.flaw, .etcd = wanted.etcd};
+    }
+    if (wanted.flaw && wanted.flaw != cluster::ReleaseFlaw::newer_storage) {
+      return refuse("a release that is flawed on purpose is made of skidpad's own programs; run without --assets");
+    }
+    const auto named =
+        std::find_if(built_.begin(), built_.end(), [&](const KubernetesRelease& release) { return release.version == wanted.version; });
+    const KubernetesRelease* found = is_open ? find_built(built_, from_, minor) : named == built_.end() ? nullptr : &*named;
+    if (found == nullptr) {
+      return refuse("--assets has no " +
+                    (is_open ? std::string(minor ? "release of the next minor version" : "later patch") + " after " + from_.text
+                             : "release " + wanted.version));
+    }
     KubernetesRelease release = *found;
     release.flaw = wanted.flaw;
     release.etcd = wanted.etcd;
@@ -51,7 +62,9 @@ class ReleaseFinder {
   const std::string& missing() const { return missing_; }
 
  private:
-  std::string following(bool minor) const { return minor ? cluster::next_minor_after(from_) : text_of(from_.major, from_.minor, from_.patch + ++patches_); }
+  std::string following(bool minor) const {
+    return minor ? cluster::next_minor_after(from_) : text_of(from_.major, from_.minor, from_.patch + ++patches_);
+  }
   std::optional<KubernetesRelease> refuse(std::string why) {
     missing_ = std::move(why);
     return std::nullopt;
@@ -99,7 +112,9 @@ std::string find_releases(RunPlan& plan) {
     wanted.insert(wanted.begin(), release_asked_for(asked, sound));
     if (!sound.empty()) wanted.front().objects = sound.front().objects, wanted.front().migration = sound.front().migration;
   }
-  if (wanted.empty() && plan.options.kubernetes_releases.empty()) wanted = {{std::string(cluster::next_patch), {}}, {std::string(cluster::next_minor), {}}};
+  if (wanted.empty() && plan.options.kubernetes_releases.empty()) {
+    wanted = {{std::string(cluster::next_patch), {}}, {std::string(cluster::next_minor), {}}};
+  }
   if (wanted.empty()) plan.releases = plan.options.kubernetes_releases;
   for (const OfferedRelease& each : wanted) {
     auto found = finder.find(each);

@@ -60,7 +60,8 @@ TEST(PlannedReleases, OfferNoVersionBothWithAndWithoutAFlaw) {
 
 TEST(PlannedReleases, AreThoseThatOthersBuiltWhereTheirsRun) {
   EXPECT_EQ(way_of(upgrade_scenario(), with_built({"v1.32.13", "v1.33.2", "v1.33.12", "v1.34.9"})), "v1.32.13 to v1.33.12");
-  EXPECT_NE(way_of(upgrade_scenario(), with_built({"v1.32.13", "v1.34.9"})).find("no release of the next minor version"), std::string::npos);
+  EXPECT_NE(way_of(upgrade_scenario(), with_built({"v1.32.13", "v1.34.9"})).find("no release of the next minor version"),
+            std::string::npos);
   Scenario flawed = upgrade_scenario();
   flawed.releases.front().flaw = cluster::ReleaseFlaw::never_ready;
   flawed.faults.back().settings.set("to", std::string("never_ready"));

@@ -11,8 +11,13 @@ constexpr runtime::Duration service_account_wait_max = 30s;
 
 Json with_restricted_pods(Json deployment) {
   Json& pod = deployment["spec"]["template"]["spec"];
-  pod["securityContext"] = {{"runAsNonRoot", true}, {"runAsUser", unprivileged_user_id}, {"runAsGroup", unprivileged_user_id}, {"seccompProfile", {{"type", "RuntimeDefault"}}}};
-  for (Json& container : pod["containers"]) container["securityContext"] = {{"allowPrivilegeEscalation", false}, {"capabilities", {{"drop", Json::array({"ALL"})}}}};
+  pod["securityContext"] = {{"runAsNonRoot", true},
+                            {"runAsUser", unprivileged_user_id},
+                            {"runAsGroup", unprivileged_user_id},
+                            {"seccompProfile", {{"type", "RuntimeDefault"}}}};
+  for (Json& container : pod["containers"]) {
+    container["securityContext"] = {{"allowPrivilegeEscalation", false}, {"capabilities", {{"drop", Json::array({"ALL"})}}}};
+  }
   return deployment;
 }
 
@@ -28,7 +33,8 @@ runtime::Task<std::string> refusal_of_pod(client::KubernetesClient& api, Json de
     if (created) co_return "";
     // A new namespace refuses every pod until it has its ServiceAccount, and a server error says nothing about the pod.
     const runtime::Error& error = created.error();
-    const bool is_final = (error.code == runtime::ErrorCode::forbidden || error.code == runtime::ErrorCode::invalid) && error.message.find("error looking up service account") == std::string::npos;
+    const bool is_final = (error.code == runtime::ErrorCode::forbidden || error.code == runtime::ErrorCode::invalid) &&
+                          error.message.find("error looking up service account") == std::string::npos;
     if (is_final || api.runtime().now() >= due) co_return error.message;
     co_await api.runtime().sleep_for(100ms);
   }

@@ -21,7 +21,9 @@ struct Reach {
 /// @param managed  members of the managed etcd cluster
 Reach reach(const Topology& topology, const Target& target, std::uint32_t managed = 7);
 
-inline bool means_managed_etcd(const Target& target) { return target.choice >= Target::Choice::managed_etcd_leader && target.choice <= Target::Choice::managed_etcd_all; }
+inline bool means_managed_etcd(const Target& target) {
+  return target.choice >= Target::Choice::managed_etcd_leader && target.choice <= Target::Choice::managed_etcd_all;
+}
 
 /// The most distinct nodes that the faults may touch: draws from one pool add up until the pool is used up.
 std::uint32_t nodes_touched_max(const Scenario& it);

@@ -22,13 +22,23 @@ struct NoSink final : history::Sink {
 class Rehearsal {
  public:
   Rehearsal(driver::Driver& driver, RunPlan plan, std::function<void(const std::string&)> tell)
-      : driver_(driver), plan_(std::move(plan)), tell_(std::move(tell)), existing_(*driver.existing()), assets_(existing_.assets), admin_(driver.runtime(), assets_.admin), recorder_(nowhere_, nowhere_, nowhere_), view_(driver.runtime(), admin_, assets_, recorder_, driver.runtime().now(), view_options()), looks_(driver.runtime().stop()) {}
+      : driver_(driver),
+        plan_(std::move(plan)),
+        tell_(std::move(tell)),
+        existing_(*driver.existing()),
+        assets_(existing_.assets),
+        admin_(driver.runtime(), assets_.admin),
+        recorder_(nowhere_, nowhere_, nowhere_),
+        view_(driver.runtime(), admin_, assets_, recorder_, driver.runtime().now(), view_options()),
+        looks_(driver.runtime().stop()) {}
 
   Task<void> run() {
     looks_.spawn("view", view_.run());
     co_await view_.wait_until_synced();
     const runtime::Instant due = driver_.runtime().now() + 5s;
-    while (!assets_.plan.etcd_nodes().empty() && !view_.etcd_leader() && driver_.runtime().now() < due) co_await driver_.runtime().sleep_for(100ms);
+    while (!assets_.plan.etcd_nodes().empty() && !view_.etcd_leader() && driver_.runtime().now() < due) {
+      co_await driver_.runtime().sleep_for(100ms);
+    }
     for (std::size_t index = 0; index < plan_.scenario.faults.size(); ++index) co_await rehearse_fault(index);
     co_await looks_.stop_and_join();
   }
@@ -59,11 +69,15 @@ class Rehearsal {
     runtime::Random random = runtime::Random(plan_.options.seed).split("runner").split(name_for_draws(wanted, id));
     if (wanted.kind->is_step) co_return tell_("fault " + id + ": " + fault_in_words(wanted) + ", in the API");
     auto aim = co_await aimer_.aim(wanted, situation(), random);
-    if (!aim) co_return tell_("fault " + id + ": " + aim.error().message + (wanted.target.selection.pods ? " (a dry run installs and starts no pods)" : ""));
+    if (!aim) {
+      co_return tell_("fault " + id + ": " + aim.error().message +
+                      (wanted.target.selection.pods ? " (a dry run installs and starts no pods)" : ""));
+    }
     aimer_.note_hit(id, aim.value());
     std::vector<std::string> names;
     for (const fault::TargetMachine& target : aim.value().nodes) names.push_back(target.name);
-    tell_("fault " + id + ": " + std::string(to_word(wanted.kind)) + (wanted.process ? " " + *wanted.process : "") + " on " + runtime::joined(names, ", "));
+    tell_("fault " + id + ": " + std::string(to_word(wanted.kind)) + (wanted.process ? " " + *wanted.process : "") + " on " +
+          runtime::joined(names, ", "));
     if (!aim.value().pods.empty()) tell_("  for " + pods_in_words(aim.value().pods));
     earlier_[id] = names;
     if (!wanted.kind->touches.empty()) co_return tell_("  in the API: " + std::string(wanted.kind->touches_how));
@@ -82,7 +96,8 @@ class Rehearsal {
       others = from.value().nodes;
     }
     const fault::Scene scene{driver_, admin_, view_.etcd_client(), in_force_};
-    const std::unique_ptr<fault::Fault> fault = wanted.kind->make(order_of_fault(wanted, id, plan_, assets_, scene, aim.value().nodes, std::move(others), aim.value().pods));
+    const std::unique_ptr<fault::Fault> fault =
+        wanted.kind->make(order_of_fault(wanted, id, plan_, assets_, scene, aim.value().nodes, std::move(others), aim.value().pods));
     auto injected = co_await fault->inject();
     if (!injected) co_return tell_("  could not be injected: " + injected.error().message);
     if (!fault->can_heal()) co_return;

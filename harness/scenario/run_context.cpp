@@ -3,8 +3,12 @@
 
 namespace skidpad::scenario {
 
-void RunContext::refuse(const std::string& field, const std::string& what) const { throw RunAborted{"error", scenario_error(plan.scenario, field, what), true}; }
+void RunContext::refuse(const std::string& field, const std::string& what) const {
+  throw RunAborted{"error", scenario_error(plan.scenario, field, what), true};
+}
 
-void RunContext::refuse(const Manifest& manifest, const std::string& what) const { throw RunAborted{"error", manifest_error(manifest, what), true}; }
+void RunContext::refuse(const Manifest& manifest, const std::string& what) const {
+  throw RunAborted{"error", manifest_error(manifest, what), true};
+}
 
 }  // namespace skidpad::scenario

@@ -32,8 +32,17 @@ class SteadyObjects;
 class SubjectBoard;
 
 struct RunContext {
-  RunContext(driver::Driver& driver, const RunPlan& plan, history::Recorder& recorder, RunObserver& observer, Instant start, std::function<std::vector<Duration>(std::size_t made)> change_faults)
-      : change_faults(std::move(change_faults)), driver(driver), runtime(driver.runtime()), plan(plan), recorder(recorder), observer(observer), start(start), random(runtime::Random(plan.options.seed).split("runner")), tasks(background) {
+  RunContext(driver::Driver& driver, const RunPlan& plan, history::Recorder& recorder, RunObserver& observer, Instant start,
+             std::function<std::vector<Duration>(std::size_t made)> change_faults)
+      : change_faults(std::move(change_faults)),
+        driver(driver),
+        runtime(driver.runtime()),
+        plan(plan),
+        recorder(recorder),
+        observer(observer),
+        start(start),
+        random(runtime::Random(plan.options.seed).split("runner")),
+        tasks(background) {
     background.gate = nullptr;
     watchers = watchers_for(*this);
   }
@@ -88,7 +97,9 @@ struct RunContext {
 };
 
 /// Of the controllers' metrics.
-inline Duration scrape_interval(const history::Timers& timers) { return std::max<Duration>(timers.healer_poll_interval, std::chrono::milliseconds(500)); }
+inline Duration scrape_interval(const history::Timers& timers) {
+  return std::max<Duration>(timers.healer_poll_interval, std::chrono::milliseconds(500));
+}
 
 inline bool is_worker_machine(const std::map<std::string, std::string>& labels) {
   const auto role = labels.find("role");

@@ -21,12 +21,15 @@ RunLength length_of(const RunPlan& plan) {
   const auto& faults = plan.scenario.faults;
   if (!faults.empty() && faults.front().at) calm += plan.resolved(*faults.front().at);
   const Duration deadline = plan.resolved(plan.scenario.deadline);
-  const Duration upgrade = plan.scenario.controllers.have(cluster::Duty::upgrades_cluster) ? upgrade_of_node * node_count(plan.scenario.topology) : 0s;
+  const Duration upgrade =
+      plan.scenario.controllers.have(cluster::Duty::upgrades_cluster) ? upgrade_of_node * node_count(plan.scenario.topology) : 0s;
   return {calm + std::min(std::max(plan.faults_last, upgrade), deadline), calm + deadline};
 }
 
 std::string in_minutes(Duration duration) { return check::describe(std::chrono::ceil<std::chrono::minutes>(duration)); }
 
-std::string in_words(const RunLength& length) { return "about " + in_minutes(length.usual) + ", and " + in_minutes(length.hopeless) + " if the cluster does not recover"; }
+std::string in_words(const RunLength& length) {
+  return "about " + in_minutes(length.usual) + ", and " + in_minutes(length.hopeless) + " if the cluster does not recover";
+}
 
 }  // namespace skidpad::scenario

@@ -1,5 +1,6 @@
 // Goal: a scenario reads the same however it was saved, pasted or typed.
-// Method: the scenarios of the tree are written again with seeded slips, each of which leaves one meaning, and compared with the clean ones.
+// Method: the scenarios of the tree are written again with seeded slips, each of which leaves one meaning, and compared with the clean
+// ones.
 #include <gtest/gtest.h>
 
 #include <map>
@@ -43,15 +44,18 @@ struct Slip {
 
 /// Of one line. Names of the user's own and what is in a comment stay as they are.
 const Slip slips[] = {
-    {"number in quotes", [](const std::string& line) { return replaced(line, "^( *(?:etcd|workers|clients|replicas|keys): )([0-9]+)$", "$1\"$2\""); }},
-    {"number of a spreadsheet", [](const std::string& line) { return replaced(line, "^( *(?:etcd|workers|clients|replicas|keys): )([0-9]+)$", "$1$2.0"); }},
+    {"number in quotes",
+     [](const std::string& line) { return replaced(line, "^( *(?:etcd|workers|clients|replicas|keys): )([0-9]+)$", "$1\"$2\""); }},
+    {"number of a spreadsheet",
+     [](const std::string& line) { return replaced(line, "^( *(?:etcd|workers|clients|replicas|keys): )([0-9]+)$", "$1$2.0"); }},
     {"Yes and OFF", [](const std::string& line) { return replaced(replaced(line, ": true$", ": Yes"), ": false$", ": \"OFF\""); }},
     {"time without quotes", [](const std::string& line) { return replaced(line, ": \"([0-9]+m?s)\"$", ": $1"); }},
     {"space before the unit", [](const std::string& line) { return replaced(line, "\"([0-9]+)(m?s)\"$", "\"$1 $2\""); }},
     {"seconds in words", [](const std::string& line) { return replaced(line, "\"([0-9]+)s\"$", "\"$1 Seconds\""); }},
     {"star for x", [](const std::string& line) { return replaced(line, "([0-9])x ([a-z])", "$1 * $2"); }},
     {"typographic quotes", [](const std::string& line) { return replaced(line, ": \"([^\"]*)\"$", ": “$1”"); }},
-    {"capital key", [](const std::string& line) { return replaced(replaced(line, "^( *(?:- )?)kind:", "$1Kind:"), "^deadline:", "DEADLINE:"); }},
+    {"capital key",
+     [](const std::string& line) { return replaced(replaced(line, "^( *(?:- )?)kind:", "$1Kind:"), "^deadline:", "DEADLINE:"); }},
     {"hyphen in a key", [](const std::string& line) { return replaced(line, "^(steady|blast)_", "$1-"); }},
     {"hyphen in a word", [](const std::string& line) { return replaced(line, "((?:kind|target): [a-z]+)_", "$1-"); }},
     {"tab at the end", [](const std::string& line) { return line.starts_with('#') ? line : line + " \t"; }},
@@ -88,14 +92,15 @@ TEST(LoadScenario, ReadsAlikeHoweverItWasSavedOrTyped) {
     std::size_t block_key = std::string::npos;  // its column; blocks of text and Kubernetes objects are taken as written
     for (std::string line; std::getline(lines, line);) {
       const std::size_t column = line.find_first_not_of(' ');
-      if (column <= block_key) block_key = line.ends_with(": |") || line.ends_with(" object:") || line.ends_with("- objects:") ? column : std::string::npos;
+      if (column <= block_key) {
+        block_key = line.ends_with(": |") || line.ends_with(" object:") || line.ends_with("- objects:") ? column : std::string::npos;
+      }
       if (block_key != std::string::npos) {
         text += line + "\n";
         continue;
       }
       const bool is_truth = line.ends_with(": true") || line.ends_with(": false");  // so few that chance would miss them
-      const std::size_t chosen = is_truth ? truth_slip : random.below(3) == 0 ? random.below(std::size(slips))
-                                                                              : slip;
+      const std::size_t chosen = is_truth ? truth_slip : random.below(3) == 0 ? random.below(std::size(slips)) : slip;
       const std::string slipped = slips[chosen].make(line);
       made[chosen] += slipped != line ? 1 : 0;
       text += slipped + "\n";
@@ -105,8 +110,7 @@ TEST(LoadScenario, ReadsAlikeHoweverItWasSavedOrTyped) {
     try {
       EXPECT_EQ(parse_scenario(save(text), file.string()), expected) << text;
     } catch (const ScenarioError& refused) {
-      ADD_FAILURE() << refused.what() << "\n"
-                    << text;
+      ADD_FAILURE() << refused.what() << "\n" << text;
     }
   }
   for (std::size_t slip = 0; slip < std::size(slips); ++slip) EXPECT_GT(made[slip], 0) << slips[slip].name << " was never made";

@@ -1,7 +1,7 @@
 /// @file scenario_folder_testing.hpp
 /// For tests of files that name scenarios: a folder with bundled suites and a scenario of one's own, which goes with its owner.
-///     bundled/conformance: first, second, real-only (driver process), pinned (v1.31.14), frozen (stop_process); bundled/regression: old; own/mine.yaml
-///     bundled/controllers/my_healer: moved, unnamed
+///     bundled/conformance: first, second, real-only (driver process), pinned (v1.31.14), frozen (stop_process); bundled/regression: old;
+///     own/mine.yaml bundled/controllers/my_healer: moved, unnamed
 #pragma once
 
 #include <stdlib.h>
@@ -36,9 +36,13 @@ class ScenarioFolder {
     std::ofstream(path(name)) << text;
     return path(name);
   }
-  void add(const std::string& folder, const std::string& name, const std::string& more = "", const std::string& topology = "", const std::string& fault = "{kind: kill_process, target: one_worker, process: kubelet}") const {
-    write(folder + "/" + name + ".yaml", "# It comes back.\nname: " + name + "\n" + more + "topology: {type: standalone, etcd: 1, control_plane: 1, workers: 0" + topology + "}\nsteady_state: {hold: 5s, within: 5m, nodes_ready: all}\nfaults: [" + fault +
-                                             "]\nblast_radius: {nodes: 1, roles: [control_plane, etcd, worker]}\nexpect: {guarantees: [nothing_left_behind]}\ndeadline: 5m\n");
+  void add(const std::string& folder, const std::string& name, const std::string& more = "", const std::string& topology = "",
+           const std::string& fault = "{kind: kill_process, target: one_worker, process: kubelet}") const {
+    write(folder + "/" + name + ".yaml", "# It comes back.\nname: " + name + "\n" + more +
+                                             "topology: {type: standalone, etcd: 1, control_plane: 1, workers: 0" + topology +
+                                             "}\nsteady_state: {hold: 5s, within: 5m, nodes_ready: all}\nfaults: [" + fault +
+                                             "]\nblast_radius: {nodes: 1, roles: [control_plane, etcd, worker]}\nexpect: {guarantees: "
+                                             "[nothing_left_behind]}\ndeadline: 5m\n");
   }
 
  private:

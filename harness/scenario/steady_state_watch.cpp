@@ -14,7 +14,8 @@ constexpr char controller_manager[] = "kube-controller-manager";
 
 }  // namespace
 
-void SteadyStateWatch::require(std::vector<Condition>& conditions, const char* name, const std::optional<Amount>& wanted, Health health, std::size_t given_up) {
+void SteadyStateWatch::require(std::vector<Condition>& conditions, const char* name, const std::optional<Amount>& wanted, Health health,
+                               std::size_t given_up) {
   if (!wanted) return;
   std::size_t least = resolve(*wanted, health.wanted);
   if (given_up > 0) least = std::min(least, health.wanted - given_up);
@@ -51,7 +52,8 @@ Condition SteadyStateWatch::look_at_probes(Ratio least) const {
   condition.name = "probe_success";
   condition.ok = count.answered * least.denominator >= count.sent * least.numerator;
   condition.observed = std::to_string(count.answered) + " of " + std::to_string(count.sent);
-  const bool have_own_conditions = std::ranges::none_of(scenario.probes, [&scenario](const Probe& probe) { return is_basic(scenario, probe); });
+  const bool have_own_conditions =
+      std::ranges::none_of(scenario.probes, [&scenario](const Probe& probe) { return is_basic(scenario, probe); });
   if (count.sent == 0 && have_own_conditions) condition.observed = "see the condition of each probe";
   condition.expected = "at least " + to_text(least);
   return condition;
@@ -59,7 +61,10 @@ Condition SteadyStateWatch::look_at_probes(Ratio least) const {
 
 Json SteadyStateWatch::status() const {
   const auto text = [](Health health) { return std::to_string(health.healthy) + "/" + std::to_string(health.wanted); };
-  return {{"nodes", text(run_.view->nodes())}, {"pods", text(workload_pods(run_))}, {"etcd", text(run_.view->etcd())}, {"api", text(run_.view->api_servers())}};
+  return {{"nodes", text(run_.view->nodes())},
+          {"pods", text(workload_pods(run_))},
+          {"etcd", text(run_.view->etcd())},
+          {"api", text(run_.view->api_servers())}};
 }
 
 bool SteadyStateWatch::all_hold(const std::vector<Condition>& conditions) {
@@ -89,7 +94,9 @@ void SteadyStateWatch::tell(const char* stage, const std::vector<Condition>& con
 /// Without an API, nodes and pods are only as they were last heard of; and without a controller-manager a dead node stays Ready.
 Task<void> SteadyStateWatch::require_fresh_view(std::vector<Condition>& conditions) {
   const history::Timers& timers = run_.plan.timers;
-  if (run_.runtime.now() - api_seen_at_ > timers.node_monitor_grace_period) co_return require(conditions, "api_servers_ready", Amount(1U), run_.view->api_servers());
+  if (run_.runtime.now() - api_seen_at_ > timers.node_monitor_grace_period) {
+    co_return require(conditions, "api_servers_ready", Amount(1U), run_.view->api_servers());
+  }
   const Duration patience = timers.node_monitor_grace_period + timers.leader_lease_duration;
   if (std::min(run_.view->unrenewed_for(controller_manager), run_.runtime.now() - api_back_at_) <= patience) co_return;
   // It may be our watch that hears nothing; and one that elects no leader may have left its Lease long before the run.
@@ -130,13 +137,16 @@ Task<bool> SteadyStateWatch::regain(Instant due, std::function<bool()> healed, I
   noticed_from_ = run_.runtime.now();
   nodes_given_up_ = run_.plan.nodes_given_up;
   // A trial has let its faults be felt before it came to rest.
-  std::function<bool()> enough = [this, healed = std::move(healed)] { return (run_.plan.scenario.trial || run_.runtime.now() >= noticed_from_ + felt_within()) && healed(); };
+  std::function<bool()> enough = [this, healed = std::move(healed)] {
+    return (run_.plan.scenario.trial || run_.runtime.now() >= noticed_from_ + felt_within()) && healed();
+  };
   return hold("after", due, std::move(enough), given_up);
 }
 
 Task<bool> SteadyStateWatch::regain_for_good(Instant due, std::function<bool()> healed, Instant given_up) {
   const history::Timers& timers = run_.plan.timers;
-  confirmed_by_ = due + run_.plan.resolved(run_.plan.scenario.steady_state.hold) + felt_within() + 2 * timers.leader_lease_duration + check::rest_after_errors_max(timers);
+  confirmed_by_ = due + run_.plan.resolved(run_.plan.scenario.steady_state.hold) + felt_within() + 2 * timers.leader_lease_duration +
+                  check::rest_after_errors_max(timers);
   return regain(due, std::move(healed), given_up);
 }
 
@@ -145,15 +155,19 @@ Task<void> SteadyStateWatch::look_on() {
   co_await regain(Instant::max(), std::move(never), Instant::max());
 }
 
-/// Without an API nobody notices any silence, nor while nobody leads those who would: when a server comes back, controllers elect a leader first, and its
-/// patience begins anew.
+/// Without an API nobody notices any silence, nor while nobody leads those who would: when a server comes back, controllers elect a leader
+/// first, and its patience begins anew.
 void SteadyStateWatch::watch_for_outage() {
   const history::Timers& timers = run_.plan.timers;
   const std::size_t before = std::exchange(api_servers_, run_.view->api_servers().healthy);
   if (api_servers_ > 0) api_seen_at_ = run_.runtime.now();
   if (api_servers_ == 0 || before == 0) api_back_at_ = run_.runtime.now();
-  if (api_servers_ == 0 || api_servers_ > before) noticed_from_ = run_.runtime.now() + timers.leader_lease_duration + timers.leader_retry_period;
-  if (run_.view->unrenewed_for(controller_manager) > timers.leader_renew_deadline) noticed_from_ = std::max(noticed_from_, run_.runtime.now());
+  if (api_servers_ == 0 || api_servers_ > before) {
+    noticed_from_ = run_.runtime.now() + timers.leader_lease_duration + timers.leader_retry_period;
+  }
+  if (run_.view->unrenewed_for(controller_manager) > timers.leader_renew_deadline) {
+    noticed_from_ = std::max(noticed_from_, run_.runtime.now());
+  }
 }
 
 /// The longest that a node's silence can stay unnoticed.

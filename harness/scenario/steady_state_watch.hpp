@@ -15,7 +15,8 @@ class SteadyStateWatch {
   /// The same after the faults, but not before these had time to be felt and `healed` says that none is still to be taken back.
   /// @param given_up  from then on, a look at which it does not hold is the last
   Task<bool> regain(Instant due, std::function<bool()> healed, Instant given_up);
-  /// The same for the last time. `due` is for the steady state to come back; the watch goes on beyond it for as long as it takes to confirm that.
+  /// The same for the last time. `due` is for the steady state to come back; the watch goes on beyond it for as long as it takes to confirm
+  /// that.
   Task<bool> regain_for_good(Instant due, std::function<bool()> healed, Instant given_up);
   /// Records how it is after a fault until stopped, while the next one waits.
   Task<void> look_on();
@@ -27,7 +28,8 @@ class SteadyStateWatch {
 
  private:
   static bool all_hold(const std::vector<Condition>& conditions);
-  static void require(std::vector<Condition>& conditions, const char* name, const std::optional<Amount>& wanted, Health health, std::size_t given_up = 0);
+  static void require(std::vector<Condition>& conditions, const char* name, const std::optional<Amount>& wanted, Health health,
+                      std::size_t given_up = 0);
   std::vector<Condition> look() const;
   Condition look_at_probes(Ratio least) const;
   Task<void> require_fresh_view(std::vector<Condition>& conditions);
@@ -39,10 +41,10 @@ class SteadyStateWatch {
   RunContext& run_;
   std::size_t nodes_given_up_ = 0;  ///< none before the faults
   std::size_t api_servers_ = 0;  ///< that were ready at the last look
-  Instant api_seen_at_{};        ///< the last look at which one was
-  Instant api_back_at_{};        ///< since when one has been
-  Instant confirmed_by_{};       ///< until then a steady state that holds is watched beyond its due time
-  Instant noticed_from_{};       ///< since when somebody can have noticed what is silent
+  Instant api_seen_at_{};  ///< the last look at which one was
+  Instant api_back_at_{};  ///< since when one has been
+  Instant confirmed_by_{};  ///< until then a steady state that holds is watched beyond its due time
+  Instant noticed_from_{};  ///< since when somebody can have noticed what is silent
 };
 
 }  // namespace skidpad::scenario

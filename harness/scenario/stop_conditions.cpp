@@ -28,9 +28,12 @@ client::StopConditions stop_conditions_of(const RunPlan& plan) {
 std::optional<Problem> check_stop_conditions(const Scenario& scenario) {
   std::uint32_t pods = 0;
   for (const WorkloadDeployment& deployment : scenario.workload.deployments) pods += deployment.replicas;
-  const auto beyond = [](std::string_view key, const std::optional<std::uint32_t>& floor, std::uint32_t all, std::string_view what) -> std::optional<Problem> {
+  const auto beyond = [](std::string_view key, const std::optional<std::uint32_t>& floor, std::uint32_t all,
+                         std::string_view what) -> std::optional<Problem> {
     if (!floor || *floor <= all) return std::nullopt;
-    return Problem{"stop_when." + std::string(key), "is " + std::to_string(*floor) + ", and there are never more than " + std::to_string(all) + " " + std::string(what) + "; expected at most " + std::to_string(all)};
+    return Problem{"stop_when." + std::string(key), "is " + std::to_string(*floor) + ", and there are never more than " +
+                                                        std::to_string(all) + " " + std::string(what) + "; expected at most " +
+                                                        std::to_string(all)};
   };
   if (auto found = beyond("nodes_ready_below", scenario.stop_when.nodes_ready_below, node_count(scenario.topology), "nodes")) return found;
   if (auto found = beyond("etcd_healthy_below", scenario.stop_when.etcd_healthy_below, scenario.topology.etcd, "members")) return found;

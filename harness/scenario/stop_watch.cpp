@@ -29,22 +29,29 @@ std::vector<std::string> StopWatch::texts() const {
   below(wanted_.nodes_ready_below, "nodes ready");
   below(wanted_.etcd_healthy_below, "etcd members healthy");
   below(wanted_.pods_ready_below, "pods ready");
-  if (wanted_.alerts) all.push_back(wanted_.alerts->alerts.empty() ? "a " + wanted_.alerts->severity + " alert" : "an alert " + runtime::joined(wanted_.alerts->alerts, " or "));
+  if (wanted_.alerts) {
+    all.push_back(wanted_.alerts->alerts.empty() ? "a " + wanted_.alerts->severity + " alert"
+                                                 : "an alert " + runtime::joined(wanted_.alerts->alerts, " or "));
+  }
   return all;
 }
 
 std::optional<StopWatch::Met> StopWatch::look() {
   const Instant now = run_.runtime.now();
   if (!api_seen_ || run_.view->api_servers().healthy > 0) api_seen_ = now;
-  if (wanted_.api_down && now - *api_seen_ >= *wanted_.api_down) return Met{"api_down", "no API server has been ready for " + to_text(*wanted_.api_down)};
-  const auto below = [&](const char* condition, const std::optional<std::size_t>& floor, Health health, const char* what) -> std::optional<Met> {
+  if (wanted_.api_down && now - *api_seen_ >= *wanted_.api_down) {
+    return Met{"api_down", "no API server has been ready for " + to_text(*wanted_.api_down)};
+  }
+  const auto below = [&](const char* condition, const std::optional<std::size_t>& floor, Health health,
+                         const char* what) -> std::optional<Met> {
     if (!floor || health.healthy >= *floor) {
       below_since_.erase(condition);
       return std::nullopt;
     }
     const Instant since = below_since_.emplace(condition, now).first->second;
     if (now - since < below_for) return std::nullopt;
-    return Met{condition, std::to_string(health.healthy) + " of " + std::to_string(health.wanted) + " " + what + ", and fewer than " + std::to_string(*floor) + " end the run"};
+    return Met{condition, std::to_string(health.healthy) + " of " + std::to_string(health.wanted) + " " + what + ", and fewer than " +
+                              std::to_string(*floor) + " end the run"};
   };
   if (auto met = below("nodes_ready_below", wanted_.nodes_ready_below, run_.view->nodes(), "nodes are ready")) return met;
   if (auto met = below("etcd_healthy_below", wanted_.etcd_healthy_below, run_.view->etcd(), "etcd members are healthy")) return met;
@@ -62,7 +69,9 @@ std::optional<StopWatch::Met> StopWatch::met_by(const std::vector<std::string>& 
 Task<void> StopWatch::begin(std::function<void()> end_run) {
   if (!wanted_.any()) co_return;
   end_run_ = std::move(end_run);
-  if (wanted_.etcd_healthy_below && run_.assets.plan.etcd_nodes().empty()) run_.abort("a stop condition (etcd_healthy_below) needs an etcd that can be asked, and no fault was made");
+  if (wanted_.etcd_healthy_below && run_.assets.plan.etcd_nodes().empty()) {
+    run_.abort("a stop condition (etcd_healthy_below) needs an etcd that can be asked, and no fault was made");
+  }
   std::optional<Met> met;
   if (wanted_.alerts) {
     auto firing = co_await client::firing_alerts(run_.runtime, *wanted_.alerts);

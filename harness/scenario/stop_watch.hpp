@@ -1,7 +1,7 @@
 /// @file stop_watch.hpp
 /// Looks, while faults are made and the cluster recovers, whether one of the stop conditions holds, and then ends the run.
-/// Promise: one that holds before the first fault ends the run before it. Faults are taken back by whoever owns them, as after every other end.
-/// Limits: while a Prometheus does not answer, nobody knows what fires; that is recorded.
+/// Promise: one that holds before the first fault ends the run before it. Faults are taken back by whoever owns them, as after every other
+/// end. Limits: while a Prometheus does not answer, nobody knows what fires; that is recorded.
 #pragma once
 
 #include "harness/scenario/run_context.hpp"

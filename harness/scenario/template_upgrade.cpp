@@ -13,8 +13,13 @@ namespace {
 
 catalog::TemplateVersion version_in_scenario(const RunPlan& plan, const char* key, const std::string& name) {
   const std::string services = plan.scenario.controllers.settings.at("catalog").text(key);
-  if (services.empty()) throw UsageError(plan.options.scenario_file + ": controllers.catalog." + key + ": is missing; expected both from_template and to_template");
-  return {.folder = key, .version = name, .files = {{"docker-compose.yml", services}, {"rancher-compose.yml", ".catalog: {name: Kubernetes, version: " + name + "}\n"}}};
+  if (services.empty()) {
+    throw UsageError(plan.options.scenario_file + ": controllers.catalog." + key +
+                     ": is missing; expected both from_template and to_template");
+  }
+  return {.folder = key,
+          .version = name,
+          .files = {{"docker-compose.yml", services}, {"rancher-compose.yml", ".catalog: {name: Kubernetes, version: " + name + "}\n"}}};
 }
 
 catalog::Blueprint upgraded_blueprint(const RunPlan& plan, const catalog::Blueprint& from, const TemplateUpgrade& upgrade) {
@@ -24,7 +29,8 @@ catalog::Blueprint upgraded_blueprint(const RunPlan& plan, const catalog::Bluepr
   }
   catalog::Blueprint next = next_blueprint(from, upgrade.version, upgrade.answers, images);
   if (next.flaws.empty() || next.flaws.front().rule != "invalid") return next;
-  throw UsageError((plan.options.template_upgrade ? "" : plan.options.scenario_file + ": controllers.catalog.") + to_text(next.flaws.front().problem));
+  throw UsageError((plan.options.template_upgrade ? "" : plan.options.scenario_file + ": controllers.catalog.") +
+                   to_text(next.flaws.front().problem));
 }
 
 /// They have the scenario's first release, and the first of its `releases` if it lists any.
@@ -34,7 +40,8 @@ TemplateUpgrade take_versions_of_scenario(RunPlan& plan) {
   const bool keeps_release = (plan.scenario.releases.empty() && plan.options.upgrade_to.empty()) || found.releases.empty();
   const TemplateUpgrade first{version_in_scenario(plan, from_template_setting, found.release + "-1")};
   plan.options.blueprint = std::make_shared<catalog::Blueprint>(upgraded_blueprint(plan, {}, first));
-  TemplateUpgrade upgrade{version_in_scenario(plan, to_template_setting, (keeps_release ? found.release : found.releases.front().version) + "-2")};
+  TemplateUpgrade upgrade{
+      version_in_scenario(plan, to_template_setting, (keeps_release ? found.release : found.releases.front().version) + "-2")};
   for (const catalog::TemplateFile& file : upgrade.version.files) upgrade.files[file.name] = file.text;
   return upgrade;
 }
@@ -52,7 +59,9 @@ std::string why_never_offered(const catalog::Blueprint& from, const catalog::Tem
   source.versions.front().verdict.clear();
   source.versions.front().withdrawn.reset();
   const std::string prefix = "a cluster of " + from.version + " is not offered " + to.version + ": ";
-  if (const catalog::Offer offer = find_offers(source, {.running = from.version}).front(); !offer.is_offered()) return prefix + "it " + offer.why;
+  if (const catalog::Offer offer = find_offers(source, {.running = from.version}).front(); !offer.is_offered()) {
+    return prefix + "it " + offer.why;
+  }
   const auto before = cluster::parse_version(from.release), after = cluster::parse_version(to.release());
   if (!before || !after) return prefix + "one of them names no Kubernetes release";
   const std::string refusal = from.release == to.release() ? "" : cluster::refusal_between(before.value(), after.value());
@@ -62,12 +71,19 @@ std::string why_never_offered(const catalog::Blueprint& from, const catalog::Tem
 std::string choose_template_versions(RunPlan& plan) {
   if (!upgrades_template(plan.scenario)) {
     const auto asks_for_next = [](const Fault& fault) { return fault.kind->word == "change_template" && fault.settings.has("template"); };
-    if (std::ranges::any_of(plan.scenario.faults, asks_for_next)) throw UsageError(plan.options.scenario_file + ": controllers.catalog: has no next template for a fault to ask for; expected from_template and to_template");
-    if (plan.options.template_upgrade) throw UsageError("--from-template: " + plan.scenario.name + " upgrades to no template; expected a scenario such as template-upgrade");
+    if (std::ranges::any_of(plan.scenario.faults, asks_for_next)) {
+      throw UsageError(plan.options.scenario_file +
+                       ": controllers.catalog: has no next template for a fault to ask for; expected from_template and to_template");
+    }
+    if (plan.options.template_upgrade) {
+      throw UsageError("--from-template: " + plan.scenario.name + " upgrades to no template; expected a scenario such as template-upgrade");
+    }
     return "";
   }
   const bool is_given = plan.options.template_upgrade && plan.options.template_upgrade->version.folder != to_template_setting;
-  if (!is_given && plan.options.blueprint && !plan.options.blueprint->digest.empty()) return "the scenario upgrades to a template; --from-template gives the version to start from";
+  if (!is_given && plan.options.blueprint && !plan.options.blueprint->digest.empty()) {
+    return "the scenario upgrades to a template; --from-template gives the version to start from";
+  }
   TemplateUpgrade upgrade = is_given ? *plan.options.template_upgrade : take_versions_of_scenario(plan);
   catalog::Blueprint from = *plan.options.blueprint;
   from.not_run.clear();  // a version without services describes the usual cluster of its release
@@ -79,13 +95,17 @@ std::string choose_template_versions(RunPlan& plan) {
   if (is_given && upgrade.blueprint.release != from.release) plan.scenario.releases.push_back({upgrade.blueprint.release, {}});
   std::vector<const cluster::Addon*> needed{cluster::find_addon("health-checker")};
   if (!has_same_planes(from, upgrade.blueprint)) needed.push_back(cluster::find_addon(cluster::program_for(cluster::Duty::moves_planes)));
-  for (const cluster::Addon* addon : needed) plan.scenario.controllers.settings.emplace(addon->key(), language::default_settings(addon->keys));
+  for (const cluster::Addon* addon : needed) {
+    plan.scenario.controllers.settings.emplace(addon->key(), language::default_settings(addon->keys));
+  }
   return "";
 }
 
 catalog::Blueprint with_next_services(const RunPlan& plan) {
   catalog::Blueprint both = *plan.options.blueprint;
-  if (plan.options.template_upgrade) std::ranges::copy(plan.options.template_upgrade->blueprint.services, std::back_inserter(both.services));
+  if (plan.options.template_upgrade) {
+    std::ranges::copy(plan.options.template_upgrade->blueprint.services, std::back_inserter(both.services));
+  }
   return both;
 }
 

@@ -24,19 +24,26 @@ std::string words_of_reason(std::string_view reason) {
   return words;
 }
 
-bool is_object(const Event& event, std::string_view kind) { return event.kind == history::event_kind::object && event.subject.starts_with(kind); }
+bool is_object(const Event& event, std::string_view kind) {
+  return event.kind == history::event_kind::object && event.subject.starts_with(kind);
+}
 
 /// Nodes that join are not Ready at first: that is no loss.
 bool node_not_ready(const Event& event, const Event* before) {
-  return is_object(event, "Node/") && before != nullptr && text_at(before->fields, {"ready"}) == "True" && text_at(event.fields, {"ready"}) != "True";
+  return is_object(event, "Node/") && before != nullptr && text_at(before->fields, {"ready"}) == "True" &&
+         text_at(event.fields, {"ready"}) != "True";
 }
 
 bool pod_terminating(const Event& event, const Event* before) {
-  const auto goes = [](const Event& seen) { return runtime::bool_at(seen.fields, {"deleting"}) || text_at(seen.fields, {"change"}) == "deleted"; };
+  const auto goes = [](const Event& seen) {
+    return runtime::bool_at(seen.fields, {"deleting"}) || text_at(seen.fields, {"change"}) == "deleted";
+  };
   return is_object(event, "Pod/") && goes(event) && (before == nullptr || !goes(*before));
 }
 
-bool steady_again(const Event& event, const Event*) { return event.kind == history::event_kind::steady_state && event.subject == "after" && runtime::bool_at(event.fields, {"ok"}); }
+bool steady_again(const Event& event, const Event*) {
+  return event.kind == history::event_kind::steady_state && event.subject == "after" && runtime::bool_at(event.fields, {"ok"});
+}
 
 bool wait_for_rest_ended(const Event& event, const Event*) { return event.kind == history::Rested::kind; }
 
@@ -49,8 +56,11 @@ bool leader_changed(const Event& event, const Event* before) {
 }
 
 Trigger leader_of(std::string_view controller, std::string_view lease) {
-  Trigger trigger{"leader_changed:" + std::string(controller), "another " + std::string(lease) + " became the leader", std::string(controller), {}};
-  trigger.is_in = [subject = "Lease/kube-system/" + std::string(lease)](const Event& event, const Event* before) { return event.subject == subject && leader_changed(event, before); };
+  Trigger trigger{
+      "leader_changed:" + std::string(controller), "another " + std::string(lease) + " became the leader", std::string(controller), {}};
+  trigger.is_in = [subject = "Lease/kube-system/" + std::string(lease)](const Event& event, const Event* before) {
+    return event.subject == subject && leader_changed(event, before);
+  };
   return trigger;
 }
 
@@ -58,29 +68,36 @@ Trigger leader_of(std::string_view controller, std::string_view lease) {
 Trigger step(std::string_view controller, std::string_view source, std::string_view reason, std::string_view about) {
   Trigger trigger{std::string(controller) + ":" + words_of_reason(reason), std::string(about), std::string(controller), {}};
   trigger.is_in = [source, reason](const Event& event, const Event*) {
-    return event.kind == history::event_kind::kubernetes_event && text_at(event.fields, {"reason"}) == reason && text_at(event.fields, {"source"}) == source;
+    return event.kind == history::event_kind::kubernetes_event && text_at(event.fields, {"reason"}) == reason &&
+           text_at(event.fields, {"source"}) == source;
   };
   return trigger;
 }
 
-/// For steps that a controller tells by Events of one reason: a trigger for those whose message fits. None where that controller is not built in.
-void add_narrower(std::vector<Trigger>& found, std::string_view wider, const std::string& word, std::string about, std::function<bool(const std::string&)> fits) {
+/// For steps that a controller tells by Events of one reason: a trigger for those whose message fits. None where that controller is not
+/// built in.
+void add_narrower(std::vector<Trigger>& found, std::string_view wider, const std::string& word, std::string about,
+                  std::function<bool(const std::string&)> fits) {
   const auto any = std::find_if(found.begin(), found.end(), [wider](const Trigger& trigger) { return trigger.text == wider; });
   if (any == found.end()) return;
   Trigger trigger{any->text + ":" + word, std::move(about), any->process, {}};
-  trigger.is_in = [is_any = any->is_in, fits = std::move(fits)](const Event& event, const Event* before) { return is_any(event, before) && fits(text_at(event.fields, {"message"})); };
+  trigger.is_in = [is_any = any->is_in, fits = std::move(fits)](const Event& event, const Event* before) {
+    return is_any(event, before) && fits(text_at(event.fields, {"message"}));
+  };
   found.push_back(std::move(trigger));
 }
 
 void add_component_start(std::vector<Trigger>& found, std::string_view component) {
   std::string word(component);
   std::replace(word.begin(), word.end(), '-', '_');
-  add_narrower(found, cluster::word_for(cluster::Duty::upgrades_cluster) + ":component_started", word, "the first " + std::string(component) + " is being replaced",
+  add_narrower(found, cluster::word_for(cluster::Duty::upgrades_cluster) + ":component_started", word,
+               "the first " + std::string(component) + " is being replaced",
                [begin = std::string(component) + " "](const std::string& message) { return message.starts_with(begin); });
 }
 
 void add_recovery_step(std::vector<Trigger>& found, std::string_view name, std::string about) {
-  add_narrower(found, cluster::word_for(cluster::Duty::keeps_etcd) + ":recovery_step", words_of_reason(name), std::move(about), [name](const std::string& message) { return message.ends_with(name); });
+  add_narrower(found, cluster::word_for(cluster::Duty::keeps_etcd) + ":recovery_step", words_of_reason(name), std::move(about),
+               [name](const std::string& message) { return message.ends_with(name); });
 }
 
 }  // namespace
@@ -93,8 +110,10 @@ const std::vector<Trigger>& triggers() {
         {"leader_changed", "another instance of a controller became the leader", "", leader_changed},
         {std::string(recovered), "the cluster has recovered from the faults so far: the steady state holds again", "", steady_again},
         {std::string(history::when_at_rest),
-         "your controllers run and lead, and no object has changed for 6s, or for 30s while a pod is starting, an object is being deleted or the steady state does not hold. "
-         "Ticking times and counters outside of `spec` are no change. The objects of the step before it, and of the last step, need not become ready. The first step then waits for rest, too",
+         "your controllers run and lead, and no object has changed for 6s, or for 30s while a pod is starting, an object is being deleted "
+         "or the steady state does not hold. "
+         "Ticking times and counters outside of `spec` are no change. The objects of the step before it, and of the last step, need not "
+         "become ready. The first step then waits for rest, too",
          "", wait_for_rest_ended},
         leader_of("kube_scheduler", "kube-scheduler"),
         leader_of("kube_controller_manager", "kube-controller-manager"),
@@ -113,14 +132,18 @@ const std::vector<Trigger>& triggers() {
     add_recovery_step(found, "Restore", "the old members have stopped, and one is about to start the new cluster");
     add_recovery_step(found, "Bump", "that member serves only the operator, and its revision is about to be raised");
     add_recovery_step(found, "Restart", "that member is about to restart and serve clients");
-    found.push_back({"control_plane_machine_booted", "a new control-plane or etcd machine is running; the index of the old one now means it", cluster::word_for(cluster::Duty::replaces_control_plane), seat_taken});
+    found.push_back({"control_plane_machine_booted",
+                     "a new control-plane or etcd machine is running; the index of the old one now means it",
+                     cluster::word_for(cluster::Duty::replaces_control_plane), seat_taken});
     return found;
   }();
   return all;
 }
 
 const Trigger* find_trigger(std::string_view word) {
-  static const Trigger of_map{"", "", "", [](const Event& event, const Event*) { return event.kind == history::event_kind::note && event.subject.starts_with(awaited_prefix); }};
+  static const Trigger of_map{"", "", "", [](const Event& event, const Event*) {
+    return event.kind == history::event_kind::note && event.subject.starts_with(awaited_prefix);
+  }};
   if (word == "object" || word == "event") return &of_map;
   const auto found = std::find_if(triggers().begin(), triggers().end(), [word](const Trigger& trigger) { return trigger.text == word; });
   return found == triggers().end() ? nullptr : &*found;

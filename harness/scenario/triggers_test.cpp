@@ -12,10 +12,16 @@ namespace {
 
 using history::Event;
 
-Event object(std::string subject, Json fields) { return {1, {}, std::string(history::event_kind::object), std::move(subject), std::move(fields)}; }
+Event object(std::string subject, Json fields) {
+  return {1, {}, std::string(history::event_kind::object), std::move(subject), std::move(fields)};
+}
 
 Event told(const char* source, const char* reason) {
-  return {1, {}, std::string(history::event_kind::kubernetes_event), "Node/worker-1", {{"source", source}, {"reason", reason}, {"message", "why"}}};
+  return {1,
+          {},
+          std::string(history::event_kind::kubernetes_event),
+          "Node/worker-1",
+          {{"source", source}, {"reason", reason}, {"message", "why"}}};
 }
 
 Event component_started(const char* message) {
@@ -29,7 +35,9 @@ const Event silent = object("Node/worker-1", {{"change", "modified"}, {"ready", 
 const Event runs = object("Pod/default/web-1", {{"change", "modified"}});
 const Event ends = object("Pod/default/web-1", {{"change", "modified"}, {"deleting", true}});
 const Event gone = object("Pod/default/web-1", {{"change", "deleted"}});
-Event held(const char* lease, const char* holder) { return object(std::string("Lease/kube-system/") + lease, {{"change", "modified"}, {"holder", holder}}); }
+Event held(const char* lease, const char* holder) {
+  return object(std::string("Lease/kube-system/") + lease, {{"change", "modified"}, {"holder", holder}});
+}
 
 TEST(Trigger, IsSeenInTheEventThatBringsIt) {
   const struct {
@@ -54,8 +62,10 @@ TEST(Trigger, IsSeenInTheEventThatBringsIt) {
       {"a Lease that is given back", "leader_changed", held("kube-scheduler", "a"), held("kube-scheduler", ""), false},
       {"a step", "node_healer:remediation_started", std::nullopt, told("node-healer", "RemediationStarted"), true},
       {"another step", "node_healer:remediation_started", std::nullopt, told("node-healer", "MachineCreated"), false},
-      {"a component whose upgrade begins", "version_operator:component_started:kube_apiserver", std::nullopt, component_started("kube-apiserver goes to v1.33.12"), true},
-      {"another component", "version_operator:component_started:kube_apiserver", std::nullopt, component_started("kube-scheduler goes to v1.33.12"), false},
+      {"a component whose upgrade begins", "version_operator:component_started:kube_apiserver", std::nullopt,
+       component_started("kube-apiserver goes to v1.33.12"), true},
+      {"another component", "version_operator:component_started:kube_apiserver", std::nullopt,
+       component_started("kube-scheduler goes to v1.33.12"), false},
       {"a step of somebody else", "node_healer:remediation_started", std::nullopt, told("etcd-operator", "RemediationStarted"), false},
   };
   for (const auto& each : cases) {
@@ -83,7 +93,8 @@ TEST(Trigger, ThereIsOneForEachStepOfOurControllers) {
       const bool known = std::any_of(triggers().begin(), triggers().end(), [&](const Trigger& trigger) {
         std::string source = trigger.process;
         std::replace(source.begin(), source.end(), '_', '-');
-        return trigger.is_in(told(source.c_str(), told_reason.c_str()), nullptr) || trigger.is_in(told(("pod-" + source).c_str(), told_reason.c_str()), nullptr);
+        return trigger.is_in(told(source.c_str(), told_reason.c_str()), nullptr) ||
+               trigger.is_in(told(("pod-" + source).c_str(), told_reason.c_str()), nullptr);
       });
       EXPECT_TRUE(known) << file << " tells " << told_reason << ": name it among the steps of its addon.cpp";
     }

@@ -33,7 +33,8 @@ void add_healer(Scenario& scenario) {
 const Trigger* step_in(const history::Event& event) {
   const Trigger* found = nullptr;
   for (const Trigger& trigger : triggers()) {
-    const bool is_step = trigger.text.starts_with(cluster::word_for(cluster::Duty::upgrades_cluster) + ":") && trigger.is_in(event, nullptr);
+    const bool is_step =
+        trigger.text.starts_with(cluster::word_for(cluster::Duty::upgrades_cluster) + ":") && trigger.is_in(event, nullptr);
     if (is_step && (found == nullptr || trigger.text.size() > found->text.size())) found = &trigger;
   }
   return found;
@@ -44,20 +45,59 @@ const Trigger* step_in(const history::Event& event) {
 std::span<const Interruption> upgrade_interruptions() {
   static const std::string process = cluster::word_for(cluster::Duty::upgrades_cluster), leader = process + "_leader";
   static const Interruption all[] = {
-      {.word = "operator_killed", .title = "Operator killed", .about = "every version operator ends at once", .kind = "kill_process", .target = "all_control_planes", .process = process},
-      {.word = "worker_lost", .title = "Worker lost", .about = "a worker's machine is destroyed, and the node healer creates another", .kind = "destroy_machine", .target = "one_worker"},
-      {.word = "control_plane_away", .title = "Control-plane node away", .about = "a control-plane node has no power until long after it was given up", .kind = "power_off", .target = "one_control_plane", .duration = "1x node_monitor_grace_period + 2m"},
-      {.word = "partition", .title = "Partition", .about = "the node of the version operator's leader is cut off for a while", .kind = "partition", .target = leader, .duration = "2x node_monitor_grace_period"},
-      {.word = "power_cut", .title = "Power cut", .about = "all nodes lose power for 10 s", .kind = "power_off", .target = "all_nodes", .duration = "10s"},
-      {.word = "quorum_away", .title = "Quorum away", .about = "most etcd members have no power for a minute", .kind = "power_off", .target = "etcd_majority", .duration = "1m"},
-      {.word = "etcd_lost", .title = "etcd lost", .about = "the control plane loses its disks; a snapshot of etcd is left, and the machines are installed anew", .kind = "reinstall_machine", .target = "all_control_planes", .needs_self_hosted = true},
-      {.word = "turned_back", .title = "Rollback requested", .about = "the administrator requests the previous release", .kind = fault::upgrade_word, .target = "all_nodes"},
+      {.word = "operator_killed",
+       .title = "Operator killed",
+       .about = "every version operator ends at once",
+       .kind = "kill_process",
+       .target = "all_control_planes",
+       .process = process},
+      {.word = "worker_lost",
+       .title = "Worker lost",
+       .about = "a worker's machine is destroyed, and the node healer creates another",
+       .kind = "destroy_machine",
+       .target = "one_worker"},
+      {.word = "control_plane_away",
+       .title = "Control-plane node away",
+       .about = "a control-plane node has no power until long after it was given up",
+       .kind = "power_off",
+       .target = "one_control_plane",
+       .duration = "1x node_monitor_grace_period + 2m"},
+      {.word = "partition",
+       .title = "Partition",
+       .about = "the node of the version operator's leader is cut off for a while",
+       .kind = "partition",
+       .target = leader,
+       .duration = "2x node_monitor_grace_period"},
+      {.word = "power_cut",
+       .title = "Power cut",
+       .about = "all nodes lose power for 10 s",
+       .kind = "power_off",
+       .target = "all_nodes",
+       .duration = "10s"},
+      {.word = "quorum_away",
+       .title = "Quorum away",
+       .about = "most etcd members have no power for a minute",
+       .kind = "power_off",
+       .target = "etcd_majority",
+       .duration = "1m"},
+      {.word = "etcd_lost",
+       .title = "etcd lost",
+       .about = "the control plane loses its disks; a snapshot of etcd is left, and the machines are installed anew",
+       .kind = "reinstall_machine",
+       .target = "all_control_planes",
+       .needs_self_hosted = true},
+      {.word = "turned_back",
+       .title = "Rollback requested",
+       .about = "the administrator requests the previous release",
+       .kind = fault::upgrade_word,
+       .target = "all_nodes"},
   };
   return all;
 }
 
 const Interruption* find_interruption(std::string_view word) {
-  const auto found = std::find_if(upgrade_interruptions().begin(), upgrade_interruptions().end(), [word](const Interruption& each) { return each.word == word; });
+  const auto found = std::find_if(upgrade_interruptions().begin(), upgrade_interruptions().end(),
+                                  [word](const Interruption& each) { return each.word == word; });
   return found == upgrade_interruptions().end() ? nullptr : &*found;
 }
 
@@ -67,7 +107,8 @@ std::vector<std::string> upgrade_steps(const history::RunRecord& record) {
   for (const history::Event& event : record.events) {
     if (event.kind != history::event_kind::kubernetes_event) continue;
     const Trigger* const step = step_in(event);
-    const bool is_new = step != nullptr && !step->text.ends_with("_completed") && std::find(steps.begin(), steps.end(), step->text) == steps.end();
+    const bool is_new =
+        step != nullptr && !step->text.ends_with("_completed") && std::find(steps.begin(), steps.end(), step->text) == steps.end();
     if (!is_new) continue;
     // Told with the one before, it is the same moment.
     if (last && event.time - *last < same_moment_max) steps.pop_back();
@@ -113,7 +154,8 @@ Scenario undisturbed_upgrade(Scenario scenario) {
   // A node that joins last has to be seen by the operator, too.
   scenario.steady_state.hold = parse_time_span("2x healer_poll_interval + 5s").value.value();
   scenario.expect = Expect{};
-  scenario.expect.guarantees = {"releases_in_order", "release_status_truthful", "upgrades_whole", "no_acknowledged_write_lost", "nothing_left_behind"};
+  scenario.expect.guarantees = {"releases_in_order", "release_status_truthful", "upgrades_whole", "no_acknowledged_write_lost",
+                                "nothing_left_behind"};
   return scenario;
 }
 
@@ -130,11 +172,13 @@ Scenario interrupted_upgrade(Scenario upgrade, const std::string& step, const In
   if (interruption.word == "worker_lost") add_healer(upgrade);
   if (interruption.word == "etcd_lost") {
     fault.settings.set("snapshot_before", TimeSpan(std::chrono::seconds(1)));
-    std::replace(upgrade.expect.guarantees.begin(), upgrade.expect.guarantees.end(), std::string("no_acknowledged_write_lost"), std::string("only_writes_since_snapshot_lost"));
+    std::replace(upgrade.expect.guarantees.begin(), upgrade.expect.guarantees.end(), std::string("no_acknowledged_write_lost"),
+                 std::string("only_writes_since_snapshot_lost"));
   }
   upgrade.faults.push_back(std::move(fault));
   upgrade.name = in_a_name(step) + "-" + in_a_name(interruption.word);
-  upgrade.hypothesis = "An upgrade of Kubernetes is interrupted when " + std::string(meaning_of_step(step)) + ": " + std::string(interruption.about) + ".";
+  upgrade.hypothesis =
+      "An upgrade of Kubernetes is interrupted when " + std::string(meaning_of_step(step)) + ": " + std::string(interruption.about) + ".";
   return upgrade;
 }
 

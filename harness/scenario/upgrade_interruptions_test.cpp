@@ -31,7 +31,8 @@ TEST(UpgradeSteps, AreThoseThatWereTold) {
                    told(12, "ApiServerReplaced", "2 of 3"),
                    told(15, "ComponentCompleted", "kube-apiserver: 3 of 3"),
                    told(16, "NodeDrained", "nothing runs there")};
-  const std::vector<std::string> steps = {"version_operator:component_started:version_operator", "version_operator:component_started:kube_apiserver", "version_operator:api_server_replaced",
+  const std::vector<std::string> steps = {"version_operator:component_started:version_operator",
+                                          "version_operator:component_started:kube_apiserver", "version_operator:api_server_replaced",
                                           "version_operator:node_drained"};
   EXPECT_EQ(upgrade_steps(record), steps);
   EXPECT_EQ(title_of_step(steps[1]), "kube-apiserver begins");

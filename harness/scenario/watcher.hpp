@@ -26,7 +26,8 @@ class Watcher {
   virtual Task<bool> has_reached(Creation /*step*/) { co_return false; }
   /// The cluster is there. Comes also if the scenario installs nothing.
   virtual Task<void> before_install() { co_return; }
-  /// Just before an object of the user's is applied; its namespace is filled in. May come more than once for an object, each time with a fresh copy.
+  /// Just before an object of the user's is applied; its namespace is filled in. May come more than once for an object, each time with a
+  /// fresh copy.
   virtual void adjust_manifest(Json& /*object*/) {}
   /// All of `install` is applied and awaited. Comes also if the scenario installs nothing.
   virtual Task<void> after_install() { co_return; }

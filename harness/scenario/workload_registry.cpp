@@ -18,7 +18,8 @@ std::string registry_host(const std::string& image) {
 
 bool can_hide(const std::string& host, const cluster::ExistingCluster& cluster) {
   const auto is_there = [&host](const cluster::NodePlan& node) { return node.name == host || node.address == host; };
-  return client::machines::is_host(host) && host != "localhost" && !host.starts_with("127.") && std::ranges::none_of(cluster.assets.plan.nodes, is_there);
+  return client::machines::is_host(host) && host != "localhost" && !host.starts_with("127.") &&
+         std::ranges::none_of(cluster.assets.plan.nodes, is_there);
 }
 
 }  // namespace
@@ -32,7 +33,9 @@ std::string hide_workload_registry(Scenario& scenario, const cluster::ExistingCl
   if (hit != std::set<std::string>{"workload"} || host == "registry.k8s.io") return "";
   for (Fault& fault : scenario.faults) {
     if (fault.kind->word != "registry_away" || fault.settings.text("registry") != "registry.k8s.io") continue;
-    if (!can_hide(host, cluster)) return "the scenario hides the registry of the workload's image, and " + host + " cannot be hidden from a node without other damage";
+    if (!can_hide(host, cluster)) {
+      return "the scenario hides the registry of the workload's image, and " + host + " cannot be hidden from a node without other damage";
+    }
     fault.settings.set("registry", host);
     fit.left_out.push_back("registry.k8s.io stays reachable: the workload's registry, " + host + ", is hidden instead");
   }

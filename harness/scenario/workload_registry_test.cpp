@@ -21,12 +21,16 @@ std::string hidden_registry(const std::string& image, const std::string& named =
 
 TEST(WorkloadRegistry, IsHiddenUnlessTheScenarioChoseAnother) {
   EXPECT_EQ(hidden_registry("registry.example:5000/team/skidpad:1"), "registry.example");
-  for (const char* image : {"skidpad:0.1.0", "team/skidpad", "docker.io/team/skidpad@sha256:00"}) EXPECT_EQ(hidden_registry(image), "registry-1.docker.io") << image;
+  for (const char* image : {"skidpad:0.1.0", "team/skidpad", "docker.io/team/skidpad@sha256:00"}) {
+    EXPECT_EQ(hidden_registry(image), "registry-1.docker.io") << image;
+  }
   EXPECT_EQ(hidden_registry("skidpad:0.1.0", "mirror.example"), "mirror.example");
 }
 
 TEST(WorkloadRegistry, CannotBeHiddenWhereItIsANode) {
-  for (const char* image : {"localhost:5001/skidpad", "127.0.0.1/skidpad", "10.0.0.1:30500/skidpad"}) EXPECT_EQ(hidden_registry(image), "") << image;
+  for (const char* image : {"localhost:5001/skidpad", "127.0.0.1/skidpad", "10.0.0.1:30500/skidpad"}) {
+    EXPECT_EQ(hidden_registry(image), "") << image;
+  }
 }
 
 }  // namespace

@@ -6,11 +6,17 @@ namespace skidpad::suites::edits {
 namespace {
 
 TEST(Edits, EveryGuaranteeHasOne) {
-  for (const GuaranteeType* const type : guarantee_types()) EXPECT_GT(std::ranges::count(all_edits, type, &Edit::guarantee), 0) << type->name << " needs an EDIT in edits_sim_test.cpp of its suite";
+  for (const GuaranteeType* const type : guarantee_types()) {
+    EXPECT_GT(std::ranges::count(all_edits, type, &Edit::guarantee), 0)
+        << type->name << " needs an EDIT in edits_sim_test.cpp of its suite";
+  }
 }
 
 struct Tally final : ::testing::Environment {
-  void TearDown() override { std::cout << all_edits.size() << " edits of " << guarantee_types().size() << " guarantees; " << edited_count << " edited records were judged\n"; }
+  void TearDown() override {
+    std::cout << all_edits.size() << " edits of " << guarantee_types().size() << " guarantees; " << edited_count
+              << " edited records were judged\n";
+  }
 };
 const ::testing::Environment* const tally = ::testing::AddGlobalTestEnvironment(new Tally);
 
@@ -25,22 +31,29 @@ EDIT_ANY(a_node_is_gone) { e.delete_node(e.bystander(), e.within({e.run.period()
 EDIT_ANY(no_pod_of_the_workload_is_ready) {
   const Interval time = e.calm(30s);
   std::set<std::string> pods;
-  for (const ObjectSeen& pod : e.all<ObjectSeen>([&](auto& it) { return it.layer == "workload" && it.time < time.begin; })) pods.insert(pod.subject);
+  for (const ObjectSeen& pod : e.all<ObjectSeen>([&](auto& it) { return it.layer == "workload" && it.time < time.begin; })) {
+    pods.insert(pod.subject);
+  }
   for (const std::string& pod : pods) e.spell<ObjectSeen>(pod, time, [](auto& it) { it.healthy = false; });
   if (std::ranges::any_of(e.run.probes, [](const ProbeSummary& probe) { return !probe.asks_api; })) e.fail_probes(time, "Service/");
 }
 EDIT_ANY(etcd_or_the_api_goes_while_only_workers_are_hit) {
-  if (std::ranges::any_of(e.run.faults, [&](const FaultInterval& fault) { return e.run.hits_control_plane(fault); })) throw Unfit("the control plane is hit");
+  if (std::ranges::any_of(e.run.faults, [&](const FaultInterval& fault) { return e.run.hits_control_plane(fault); })) {
+    throw Unfit("the control plane is hit");
+  }
   e.outage(e.pick(std::vector<std::string>{"etcd", "api"}), e.within({e.run.faults.front().injected, e.run.end}, 20s));
 }
 
 EDIT_ANY(the_last_write_of_a_key_is_dropped) { e.drop_write(e.is_final_read()); }
 EDIT_ANY(an_earlier_write_is_dropped) {
-  if (std::ranges::count(e.run.expected.guarantees, "only_writes_since_snapshot_lost") > 0) throw Unfit("the scenario asks only what its restore loses");
+  if (std::ranges::count(e.run.expected.guarantees, "only_writes_since_snapshot_lost") > 0) {
+    throw Unfit("the scenario asks only what its restore loses");
+  }
   e.drop_write([&](const Operation& read) { return read.call < e.run.faults.front().injected; });
 }
 EDIT_ANY(a_hash_differs) {
-  e.change_one(e.any<core::EtcdData>([](auto& it) { return it.members.size() > 1; }), [&](auto& it) { it.members[e.random.below(it.members.size())].hash = 4711; });
+  e.change_one(e.any<core::EtcdData>([](auto& it) { return it.members.size() > 1; }),
+               [&](auto& it) { it.members[e.random.below(it.members.size())].hash = 4711; });
 }
 
 EDIT_ANY(a_second_instance_acts) {

@@ -55,7 +55,8 @@ std::span<const check::Waiver> check::waivers() {
 std::vector<check::SuiteReference> check::suite_references() {
   std::vector<SuiteReference> references;
   for (const suites::Suite* const suite : suites::all()) {
-    references.push_back({suite->name, suite->guarantees, suite->event_formats != nullptr ? suite->event_formats() : std::vector<EventFormat>(), suite->end_facts});
+    references.push_back({suite->name, suite->guarantees,
+                          suite->event_formats != nullptr ? suite->event_formats() : std::vector<EventFormat>(), suite->end_facts});
   }
   return references;
 }

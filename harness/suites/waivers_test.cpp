@@ -24,7 +24,9 @@ class WaiverCase : public ::testing::TestWithParam<Case> {
  protected:
   const Case& one = GetParam();
 
-  Spot spot(Duration time, bool ends_there = false) const { return {onset + time, ends_there, one.where, std::nullopt, one.lasts.value_or(0s)}; }
+  Spot spot(Duration time, bool ends_there = false) const {
+    return {onset + time, ends_there, one.where, std::nullopt, one.lasts.value_or(0s)};
+  }
   /// Just before the end; long after the beginning if there is none.
   Spot inside() const { return spot(one.until.value_or(1h) - margin); }
 
@@ -38,7 +40,9 @@ class WaiverCase : public ::testing::TestWithParam<Case> {
 
   void expect_failure(const check::Guarantee& result, std::string_view when) const {
     EXPECT_EQ(name(result.verdict), "fail"sv) << when << ": " << result.reason;
-    for (const check::Violation& violation : result.violations) EXPECT_EQ(violation.charge.rule, one.offence.rule) << when << ": " << violation.evidence;
+    for (const check::Violation& violation : result.violations) {
+      EXPECT_EQ(violation.charge.rule, one.offence.rule) << when << ": " << violation.evidence;
+    }
   }
 
   /// It is waived there, and it takes this waiver.
@@ -61,8 +65,12 @@ TEST_P(WaiverCase, IsNeededJustInsideItsBounds) {
 TEST_P(WaiverCase, ExcusesNothingJustOutsideThem) {
   if (one.until) expect_failure(judged(spot(*one.until + margin)), "after its end");
   if (one.from) expect_failure(judged(spot(*one.from - margin, true)), "before its beginning");
-  if (one.longest) expect_failure(judged({onset + one.from.value() + margin, false, one.where, *one.longest + margin}), "beyond its longest");
-  if (!one.elsewhere.empty()) expect_failure(judged({inside().at, false, one.elsewhere, std::nullopt, one.lasts.value_or(0s)}), "on " + one.elsewhere);
+  if (one.longest) {
+    expect_failure(judged({onset + one.from.value() + margin, false, one.where, *one.longest + margin}), "beyond its longest");
+  }
+  if (!one.elsewhere.empty()) {
+    expect_failure(judged({inside().at, false, one.elsewhere, std::nullopt, one.lasts.value_or(0s)}), "on " + one.elsewhere);
+  }
   expect_failure(judged(inside(), check::waivers(), false), "without the impairment");
 }
 
@@ -94,7 +102,9 @@ std::string source_of(const check::GuaranteeType& guarantee) {
   static const auto judges = [] {
     std::map<std::filesystem::path, std::string> texts;
     for (const auto& file : std::filesystem::recursive_directory_iterator(SKIDPAD_SOURCE_DIR "/harness")) {
-      if (file.path().parent_path().filename() != "judges" || !file.is_regular_file() || file.path().string().ends_with("_test.cpp")) continue;
+      if (file.path().parent_path().filename() != "judges" || !file.is_regular_file() || file.path().string().ends_with("_test.cpp")) {
+        continue;
+      }
       std::ifstream in(file.path());
       std::getline(in, texts[file.path()], '\0');
     }
@@ -102,7 +112,8 @@ std::string source_of(const check::GuaranteeType& guarantee) {
   }();
   constexpr std::string_view definition = "const GuaranteeType guarantee::";
   const auto has = [](const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; };
-  const auto own = std::ranges::find_if(judges, [&](const auto& file) { return has(file.second, std::string(definition) + std::string(guarantee.name) + "{"); });
+  const auto own = std::ranges::find_if(
+      judges, [&](const auto& file) { return has(file.second, std::string(definition) + std::string(guarantee.name) + "{"); });
   if (own == judges.end()) return "";
   std::string source = own->second;
   for (const auto& [path, text] : judges) source += path.parent_path() == own->first.parent_path() && !has(text, definition) ? text : "";
@@ -113,8 +124,10 @@ std::string source_of(const check::GuaranteeType& guarantee) {
 TEST(WaiverTable, NamesOnlyRulesThatTheJudgesHave) {
   for (const Waiver& waiver : check::waivers()) {
     for (const auto& [guarantee, rule] : waiver.covers) {
-      EXPECT_THAT(check::guarantee_types(), ::testing::Contains(guarantee)) << waiver.name << " covers " << guarantee->name << ", which no suite lists";
-      EXPECT_TRUE(rule.empty() || source_of(*guarantee).find('"' + std::string(rule) + '"') != std::string::npos) << waiver.name << " covers " << guarantee->name << "/" << rule;
+      EXPECT_THAT(check::guarantee_types(), ::testing::Contains(guarantee))
+          << waiver.name << " covers " << guarantee->name << ", which no suite lists";
+      EXPECT_TRUE(rule.empty() || source_of(*guarantee).find('"' + std::string(rule) + '"') != std::string::npos)
+          << waiver.name << " covers " << guarantee->name << "/" << rule;
     }
   }
 }

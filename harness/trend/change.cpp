@@ -14,8 +14,8 @@ constexpr std::size_t detour_nights_max = 45;  ///< a longer one shows as two st
 constexpr double outlier = 5;                  ///< farther from the middle, in units of the usual distance, a value weighs no more
 constexpr double rounding = 1e-9;              ///< equal sums in another order
 
-/// One night: how far it is from what all nights have in common, and how much it counts. Told in two ways, since distances show a large change
-/// soon, and ranks a small one under noise with many outliers.
+/// One night: how far it is from what all nights have in common, and how much it counts. Told in two ways, since distances show a large
+/// change soon, and ranks a small one under noise with many outliers.
 struct Point {
   double excess = 0;
   double rank = 0;
@@ -100,7 +100,8 @@ std::vector<Value> part_of(const std::vector<Value>& values, std::size_t begin, 
 }
 
 template <class Value>
-void find_edges(const std::vector<Value>& values, std::size_t begin, std::size_t end, MakePoints<Value> make_points, FalseCalls allowed, std::vector<Edge>& edges) {
+void find_edges(const std::vector<Value>& values, std::size_t begin, std::size_t end, MakePoints<Value> make_points, FalseCalls allowed,
+                std::vector<Edge>& edges) {
   if (end - begin < 4) return;
   const Points points = make_points(part_of(values, begin, end));
   std::vector<Edge> found;
@@ -132,7 +133,8 @@ void sharpen(const std::vector<Value>& values, MakePoints<Value> make_points, st
 }
 
 template <class Value>
-std::vector<Change> changes_of(const std::vector<Value>& values, FalseCalls allowed, MakePoints<Value> make_points, double (*typical)(std::vector<Value>)) {
+std::vector<Change> changes_of(const std::vector<Value>& values, FalseCalls allowed, MakePoints<Value> make_points,
+                               double (*typical)(std::vector<Value>)) {
   std::vector<Edge> edges;
   find_edges(values, 0, values.size(), make_points, allowed, edges);
   sharpen(values, make_points, edges);
@@ -202,7 +204,11 @@ double median_of(std::vector<double> values) {
   return (*std::max_element(values.begin(), middle) + *middle) / 2;
 }
 
-std::vector<Change> find_changes(const std::vector<double>& values, FalseCalls false_calls) { return changes_of<double>(values, false_calls, points_of_values, median_of); }
-std::vector<Change> find_changes(const std::vector<Share>& shares, FalseCalls false_calls) { return changes_of<Share>(shares, false_calls, points_of_shares, share_of); }
+std::vector<Change> find_changes(const std::vector<double>& values, FalseCalls false_calls) {
+  return changes_of<double>(values, false_calls, points_of_values, median_of);
+}
+std::vector<Change> find_changes(const std::vector<Share>& shares, FalseCalls false_calls) {
+  return changes_of<Share>(shares, false_calls, points_of_shares, share_of);
+}
 
 }  // namespace skidpad::trend

@@ -1,10 +1,11 @@
 /// @file change.hpp
 /// Did a number move from one night on, or is it noise? A permutation test, so nothing is assumed about the shape of the noise.
-/// Promise: on nights that differ by chance alone, at most one series in a hundred is said to have moved, whatever its length, outliers, ties
-/// and gaps, with all places at which it could have moved accounted for. Equal input gives equal answers.
-/// Assumed: without a change any order of the nights is as likely as any other. A number that drifts, or follows the day of the week, moves.
-/// The price: few nights prove little. A lasting move shows when it is 3 nights old in 30, or 5 in 11.
-/// @par Source  permutation of the maximal standardised difference of means, as in Bai and Perron's binary segmentation; a move that was taken
+/// Promise: on nights that differ by chance alone, at most one series in a hundred is said to have moved, whatever its length, outliers,
+/// ties and gaps, with all places at which it could have moved accounted for. Equal input gives equal answers. Assumed: without a change
+/// any order of the nights is as likely as any other. A number that drifts, or follows the day of the week, moves. The price: few nights
+/// prove little. A lasting move shows when it is 3 nights old in 30, or 5 in 11.
+/// @par Source  permutation of the maximal standardised difference of means, as in Bai and Perron's binary segmentation; a move that was
+/// taken
 ///              back later is looked for as in Olshen et al. 2004 (circular binary segmentation).
 #pragma once
 

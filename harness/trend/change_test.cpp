@@ -1,5 +1,6 @@
-// Goal: a change is called where there is one, on its night, and hardly ever where there is only noise. Method: seeded histories whose truth is
-// known; rates over many of them, with bounds that a sound test passes almost surely and one without correction for its many looks does not.
+// Goal: a change is called where there is one, on its night, and hardly ever where there is only noise. Method: seeded histories whose
+// truth is known; rates over many of them, with bounds that a sound test passes almost surely and one without correction for its many looks
+// does not.
 #include <gtest/gtest.h>
 
 #include <cmath>
@@ -90,13 +91,17 @@ struct Known {
   const char* name;
   std::size_t length;
   std::size_t at;
-  double size;        ///< in units of ordinary noise
-  double found_min;   ///< share of histories in which it must be found
-  double exact_min;   ///< on the very night
+  double size;  ///< in units of ordinary noise
+  double found_min;  ///< share of histories in which it must be found
+  double exact_min;  ///< on the very night
 };
 
 TEST(KnownChange, IsFoundOnItsNight) {
-  constexpr Known cases[] = {{"in the middle", 30, 15, 3, 0.99, 0.75}, {"better", 30, 20, -3, 0.95, 0.75}, {"three nights ago", 30, 27, 6, 0.9, 0.85}, {"few nights", 14, 7, 5, 0.9, 0.85}, {"small, in a long series", 90, 45, 1.5, 0.95, 0.3}};
+  constexpr Known cases[] = {{"in the middle", 30, 15, 3, 0.99, 0.75},
+                             {"better", 30, 20, -3, 0.95, 0.75},
+                             {"three nights ago", 30, 27, 6, 0.9, 0.85},
+                             {"few nights", 14, 7, 5, 0.9, 0.85},
+                             {"small, in a long series", 90, 45, 1.5, 0.95, 0.3}};
   const int series = runtime::run_count(100, 1000);
   for (const Known& known : cases) {
     runtime::Random random(7);
@@ -107,7 +112,9 @@ TEST(KnownChange, IsFoundOnItsNight) {
       const std::vector<Change> changes = find_changes(values);
       found += changes.empty() ? 0 : 1;
       exact += changes.size() == 1 && changes[0].at == known.at ? 1 : 0;
-      if (changes.size() == 1 && changes[0].at == known.at) EXPECT_NEAR(changes[0].after - changes[0].before, known.size, 2.5) << known.name;
+      if (changes.size() == 1 && changes[0].at == known.at) {
+        EXPECT_NEAR(changes[0].after - changes[0].before, known.size, 2.5) << known.name;
+      }
     }
     EXPECT_GE(found, known.found_min * series) << known.name;
     EXPECT_GE(exact, known.exact_min * series) << known.name;

@@ -23,7 +23,9 @@ Json parse(const std::string& text, const std::string& where) {
 
 WallTime time_of(const std::string& text, const std::string& where) {
   WallTime time;
-  if (!runtime::parse_rfc3339(text, time)) throw UsageError(where + ": started_at: \"" + text + "\" is not a time; expected one such as 2026-12-20T01:00:00Z");
+  if (!runtime::parse_rfc3339(text, time)) {
+    throw UsageError(where + ": started_at: \"" + text + "\" is not a time; expected one such as 2026-12-20T01:00:00Z");
+  }
   return time;
 }
 
@@ -40,8 +42,9 @@ bool is_file(const fs::path& path) {
 
 /// From there on each run's directory can be opened from here.
 void place(std::vector<Result>& results, const std::string& directory) {
-  for (Result& result : results)
+  for (Result& result : results) {
     if (!result.directory.empty()) result.directory = directory + "/" + result.directory;
+  }
 }
 
 std::vector<fs::path> folders_in(const fs::path& directory) {
@@ -68,7 +71,8 @@ Night read_night(const fs::path& directory) {
   night.results = history::read_night_results(night.directory);
   place(night.results, night.directory);
   if (const std::string shard = runtime::text_at(header, {"shard"}); !shard.empty()) {
-    night.matrix = runtime::text_at(header, {"skidpad_version"}) + runtime::find(header, {"matrix"}).dump(-1, ' ', false, Json::error_handler_t::replace);
+    night.matrix = runtime::text_at(header, {"skidpad_version"}) +
+                   runtime::find(header, {"matrix"}).dump(-1, ' ', false, Json::error_handler_t::replace);
     night.shards = {shard};
   }
   return night;
@@ -81,7 +85,8 @@ struct TimedResult {
 
 /// What result.json says, in the words of results.jsonl.
 TimedResult read_run(const fs::path& directory) {
-  const std::string file = (directory / history::file_name::result).string(), header_file = (directory / history::file_name::header).string();
+  const std::string file = (directory / history::file_name::result).string(),
+                    header_file = (directory / history::file_name::header).string();
   const Json json = parse(history::read_file(file), file);
   TimedResult run{time_of_file(file), {}};
   try {
@@ -100,7 +105,10 @@ TimedResult read_run(const fs::path& directory) {
 /// A cell that was run several times has as many attempts.
 void count_attempts(std::vector<Result>& results) {
   std::map<std::vector<std::string>, std::int64_t> attempts;
-  for (Result& result : results) result.attempt = ++attempts[{result.scenario, result.driver, result.release, result.topology, result.profile, std::to_string(result.seed)}];
+  for (Result& result : results) {
+    result.attempt =
+        ++attempts[{result.scenario, result.driver, result.release, result.topology, result.profile, std::to_string(result.seed)}];
+  }
 }
 
 std::string day_of(WallTime time) { return runtime::format_rfc3339(time).substr(0, 10); }
@@ -113,7 +121,9 @@ std::vector<Night> read_runs(const fs::path& directory, bool by_day) {
   std::stable_sort(runs.begin(), runs.end(), [](const TimedResult& a, const TimedResult& b) { return a.begun < b.begun; });
   std::vector<Night> nights;
   for (TimedResult& run : runs) {
-    if (nights.empty() || (by_day && day_of(run.begun) != day_of(nights.back().begun))) nights.push_back({"", directory.string(), run.begun, {}});
+    if (nights.empty() || (by_day && day_of(run.begun) != day_of(nights.back().begun))) {
+      nights.push_back({"", directory.string(), run.begun, {}});
+    }
     nights.back().results.push_back(std::move(run.result));
   }
   for (Night& night : nights) count_attempts(night.results);
@@ -124,27 +134,40 @@ void add(std::vector<Night>& nights, std::vector<Night> more) { std::move(more.b
 
 void read_folder(const std::string& directory, bool alone, std::vector<Night>& nights, std::vector<std::string>& notes) {
   std::error_code error;
-  if (!fs::is_directory(directory, error)) throw UsageError(directory + ": no such folder; expected one with a night or with run directories");
+  if (!fs::is_directory(directory, error)) {
+    throw UsageError(directory + ": no such folder; expected one with a night or with run directories");
+  }
   if (history::holds_night(directory)) return nights.push_back(read_night(directory));
-  if (is_file(fs::path(directory) / history::file_name::result)) throw UsageError(directory + ": is a single run; expected the folder that it is in");
+  if (is_file(fs::path(directory) / history::file_name::result)) {
+    throw UsageError(directory + ": is a single run; expected the folder that it is in");
+  }
   const std::vector<fs::path> folders = folders_in(directory);
-  const bool holds_nights = std::any_of(folders.begin(), folders.end(), [](const fs::path& folder) { return history::holds_night(folder.string()); });
+  const bool holds_nights =
+      std::any_of(folders.begin(), folders.end(), [](const fs::path& folder) { return history::holds_night(folder.string()); });
   if (!holds_nights && holds_runs(directory)) return add(nights, read_runs(directory, alone));
   const std::size_t before = nights.size();
   for (const fs::path& folder : folders) {
-    if (history::holds_night(folder.string())) nights.push_back(read_night(folder));
-    else if (holds_runs(folder)) add(nights, read_runs(folder, false));
-    else if (is_file(folder / history::file_name::result)) notes.push_back(folder.string() + ": is a single run beside nights, and was passed over");
-    else notes.push_back(folder.string() + ": holds neither a night nor runs, and was passed over");
+    if (history::holds_night(folder.string())) {
+      nights.push_back(read_night(folder));
+    } else if (holds_runs(folder)) {
+      add(nights, read_runs(folder, false));
+    } else if (is_file(folder / history::file_name::result)) {
+      notes.push_back(folder.string() + ": is a single run beside nights, and was passed over");
+    } else {
+      notes.push_back(folder.string() + ": holds neither a night nor runs, and was passed over");
+    }
   }
-  if (nights.size() == before) throw UsageError(directory + ": holds neither a night nor runs; expected night.json, or folders with result.json");
+  if (nights.size() == before) {
+    throw UsageError(directory + ": holds neither a night nor runs; expected night.json, or folders with result.json");
+  }
 }
 
 /// Whether `part` was made by another machine in the same night.
 bool belongs_to(const Night& night, const Night& part) {
   constexpr std::chrono::hours apart_max(12);
   const auto count_of = [](const std::string& shard) { return shard.substr(shard.find('/')); };
-  return !part.shards.empty() && !night.shards.empty() && night.matrix == part.matrix && part.begun - night.begun < apart_max && count_of(night.shards.front()) == count_of(part.shards.front()) &&
+  return !part.shards.empty() && !night.shards.empty() && night.matrix == part.matrix && part.begun - night.begun < apart_max &&
+         count_of(night.shards.front()) == count_of(part.shards.front()) &&
          std::find(night.shards.begin(), night.shards.end(), part.shards.front()) == night.shards.end();
 }
 

@@ -1,7 +1,7 @@
 /// @file night.hpp
 /// What the runs of a night came to, read from the folder that `skidpad matrix` writes, or from any folder with run directories.
-/// Promise: bad input is one UsageError "FILE:LINE: field: what is wrong". A last line that was cut off, as a killed matrix leaves it, is passed
-/// over. Fields that a later release adds are, too.
+/// Promise: bad input is one UsageError "FILE:LINE: field: what is wrong". A last line that was cut off, as a killed matrix leaves it, is
+/// passed over. Fields that a later release adds are, too.
 #pragma once
 
 #include <cstdint>

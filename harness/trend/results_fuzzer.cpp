@@ -5,7 +5,10 @@
 
 namespace skidpad::trend {
 
-SKIDPAD_FUZZ(results, {"{\"scenario\":\"a\",\"driver\":\"sim\",\"release\":\"v1\",\"seed\":1,\"attempt\":1,\"verdict\":\"pass\",\"recovery_seconds\":3.5,\"failed\":[]}\n", "{\"scenario\":\"b\",\"verdict\":\"fail\",\"failed\":[\"x\"],\"seed\":null}\n\n{\"scenario\":\"b\",\"verdict\":\"fail\"}"}) {
+SKIDPAD_FUZZ(results,
+             {"{\"scenario\":\"a\",\"driver\":\"sim\",\"release\":\"v1\",\"seed\":1,\"attempt\":1,\"verdict\":\"pass\",\"recovery_"
+              "seconds\":3.5,\"failed\":[]}\n",
+              "{\"scenario\":\"b\",\"verdict\":\"fail\",\"failed\":[\"x\"],\"seed\":null}\n\n{\"scenario\":\"b\",\"verdict\":\"fail\"}"}) {
   try {
     std::vector<Night> nights(1);
     nights[0].results = history::decode_night_results(input, "f");

@@ -80,7 +80,9 @@ void find_moves(Series& series) {
 }
 
 void find_failing_since(Series& series) {
-  for (auto night = series.nights.rbegin(); night != series.nights.rend() && night->passed < night->cells; ++night) series.failing_since = night->night;
+  for (auto night = series.nights.rbegin(); night != series.nights.rend() && night->passed < night->cells; ++night) {
+    series.failing_since = night->night;
+  }
 }
 
 }  // namespace
@@ -96,7 +98,8 @@ Trend make_trend(std::vector<Night> nights) {
     for (auto& [key, of_series] : cells) all[key].nights.push_back(summary_of(index, of_series));
   }
   for (auto& [key, series] : all) {
-    std::tie(series.scenario, series.driver, series.release, series.topology, series.profile) = std::tie(key[0], key[1], key[2], key[3], key[4]);
+    std::tie(series.scenario, series.driver, series.release, series.topology, series.profile) =
+        std::tie(key[0], key[1], key[2], key[3], key[4]);
     find_moves(series);
     find_failing_since(series);
     trend.series.push_back(std::move(series));

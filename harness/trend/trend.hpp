@@ -1,7 +1,7 @@
 /// @file trend.hpp
 /// Nights as series: one for each scenario, driver, release, topology and profile, with the nights on which its numbers moved.
-/// Promise: pure functions of the results. A cell is one seed in one night; one whose attempts end differently is a flake, and its last attempt
-/// is its verdict. What is not applicable counts nowhere.
+/// Promise: pure functions of the results. A cell is one seed in one night; one whose attempts end differently is a flake, and its last
+/// attempt is its verdict. What is not applicable counts nowhere.
 #pragma once
 
 #include <optional>
@@ -57,7 +57,7 @@ struct Series {
 
 struct Trend {
   std::vector<Night> nights;
-  std::vector<Series> series;              ///< by scenario, driver, release, ...
+  std::vector<Series> series;  ///< by scenario, driver, release, ...
 };
 
 Trend make_trend(std::vector<Night> nights);

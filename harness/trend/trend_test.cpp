@@ -26,7 +26,8 @@ class Folder {
     std::ofstream(path(name), std::ios::binary) << bytes;
   }
   void night(const std::string& name, const std::string& started_at, const std::string& results) const {
-    write(name + "/night.json", R"({"format": "skidpad-night", "format_version": 1, "started_at": ")" + started_at + R"(", "skidpad_version": "0.1.0", "matrix": {}, "cells": 3})");
+    write(name + "/night.json", R"({"format": "skidpad-night", "format_version": 1, "started_at": ")" + started_at +
+                                    R"(", "skidpad_version": "0.1.0", "matrix": {}, "cells": 3})");
     write(name + "/results.jsonl", results);
   }
 
@@ -34,9 +35,12 @@ class Folder {
   std::string path_;
 };
 
-std::string line(const std::string& verdict, int seed = 1, int attempt = 1, const std::string& recovery = "3.5", const std::string& release = "v1.33.1") {
-  return R"({"scenario":"node-loss","driver":"process","release":")" + release + R"(","topology":"standalone","profile":"fast","seed":)" + std::to_string(seed) + R"(,"attempt":)" + std::to_string(attempt) + R"(,"verdict":")" + verdict +
-         R"(","recovery_seconds":)" + recovery + R"(,"recovery_limit_seconds":null,"failed":)" + (verdict == "fail" ? R"(["recovery_within_limit"])" : "[]") + R"(,"reason":null,"directory":"runs/x","later":{"a":1}})" + "\n";
+std::string line(const std::string& verdict, int seed = 1, int attempt = 1, const std::string& recovery = "3.5",
+                 const std::string& release = "v1.33.1") {
+  return R"({"scenario":"node-loss","driver":"process","release":")" + release + R"(","topology":"standalone","profile":"fast","seed":)" +
+         std::to_string(seed) + R"(,"attempt":)" + std::to_string(attempt) + R"(,"verdict":")" + verdict + R"(","recovery_seconds":)" +
+         recovery + R"(,"recovery_limit_seconds":null,"failed":)" + (verdict == "fail" ? R"(["recovery_within_limit"])" : "[]") +
+         R"(,"reason":null,"directory":"runs/x","later":{"a":1}})" + "\n";
 }
 
 std::string error_of(const std::vector<std::string>& directories) {
@@ -52,7 +56,8 @@ std::string error_of(const std::vector<std::string>& directories) {
 TEST(Nights, OfSeveralMachinesAreOne) {
   const Folder folder;
   const auto part = [&folder](const std::string& name, const std::string& started_at, const std::string& shard, int seed) {
-    folder.write(name + "/night.json", R"({"format": "skidpad-night", "format_version": 1, "started_at": ")" + started_at + R"(", "skidpad_version": "0.1.0", "matrix": {"seeds": "1-2"}, "shard": ")" + shard + "\"}");
+    folder.write(name + "/night.json", R"({"format": "skidpad-night", "format_version": 1, "started_at": ")" + started_at +
+                                           R"(", "skidpad_version": "0.1.0", "matrix": {"seeds": "1-2"}, "shard": ")" + shard + "\"}");
     folder.write(name + "/results.jsonl", line("pass", seed));
   };
   part("monday-1", "2026-12-07T01:00:00Z", "1/2", 1);
@@ -103,7 +108,9 @@ TEST(Nights, AreMadeOfRunDirectoriesByDay) {
     static int number = 0;
     const std::string run = "run" + std::to_string(++number);
     folder.write(run + "/run.json", std::string(R"({"started_at": "2026-12-)") + day + R"(T10:00:00Z"})");
-    folder.write(run + "/result.json", R"({"verdict": "fail", "scenario": "s", "driver": "process", "seed": 4, "recovery_seconds": 2, "versions": {"kubernetes": "v1.32.13"}, "topology": {"type": "standalone"},
+    folder.write(
+        run + "/result.json",
+        R"({"verdict": "fail", "scenario": "s", "driver": "process", "seed": 4, "recovery_seconds": 2, "versions": {"kubernetes": "v1.32.13"}, "topology": {"type": "standalone"},
       "timers": {"profile": "fast"}, "guarantees": [{"name": "a", "verdict": "pass"}, {"name": "b", "verdict": "fail"}]})");
   }
   std::vector<std::string> notes;
@@ -118,7 +125,8 @@ TEST(Nights, AreMadeOfRunDirectoriesByDay) {
 TEST(Nights, ThatCannotBeReadAreOneErrorWithItsPlace) {
   const Folder folder;
   folder.night("n", "2026-12-02T01:00:00Z", line("pass") + line("passed"));
-  EXPECT_EQ(error_of({folder.path("n")}), folder.path("n") + "/results.jsonl:2: verdict: is missing or unknown; expected pass, fail, unknown or not_applicable");
+  EXPECT_EQ(error_of({folder.path("n")}),
+            folder.path("n") + "/results.jsonl:2: verdict: is missing or unknown; expected pass, fail, unknown or not_applicable");
   folder.night("n", "2026-12-02T01:00:00Z", "{\"scenario\":\n" + line("pass"));
   EXPECT_TRUE(error_of({folder.path("n")}).starts_with(folder.path("n") + "/results.jsonl:1: line: ")) << error_of({folder.path("n")});
   folder.night("n", "2026-12-02T01:00:00Z", line("pass", 1, 1, "\"fast\""));
@@ -144,7 +152,8 @@ Trend trend_of(const std::vector<std::string>& results) {
 }
 
 TEST(Series, CountCellsNotAttempts) {
-  const Trend trend = trend_of({line("fail", 1, 1) + line("pass", 1, 2, "4.5") + line("pass", 2) + line("fail", 3, 1) + line("fail", 3, 2) + line("not_applicable", 4) + line("pass", 1, 1, "1", "v1.34.0")});
+  const Trend trend = trend_of({line("fail", 1, 1) + line("pass", 1, 2, "4.5") + line("pass", 2) + line("fail", 3, 1) + line("fail", 3, 2) +
+                                line("not_applicable", 4) + line("pass", 1, 1, "1", "v1.34.0")});
   ASSERT_EQ(trend.series.size(), 2u);
   const SeriesNight& night = trend.series[0].nights.at(0);
   EXPECT_EQ(night.cells, 3u);
@@ -165,7 +174,8 @@ TEST(Series, SayOnWhichNightEachNumberMovedThoughNightsAreMissing) {
       continue;
     }
     const bool is_late = night >= 15;
-    results.push_back(line(night >= 18 ? "fail" : "pass", 1, 1, std::to_string((is_late ? 5.0 : 3.0) + 0.01 * (night * 7 % 5))) + line(night >= 18 ? "fail" : "pass", 2, 1, is_late ? "5" : "3"));
+    results.push_back(line(night >= 18 ? "fail" : "pass", 1, 1, std::to_string((is_late ? 5.0 : 3.0) + 0.01 * (night * 7 % 5))) +
+                      line(night >= 18 ? "fail" : "pass", 2, 1, is_late ? "5" : "3"));
   }
   const Trend trend = trend_of(results);
   ASSERT_EQ(trend.series.size(), 1u);

@@ -11,7 +11,9 @@ SKIDPAD_FUZZ(metrics_text, {"# TYPE a counter\na_total{x=\"1\",y=\"q\\\"\\n\\\\\
     fuzzing::expect(metrics.error().message.starts_with("f:"), "an error without a place: " + metrics.error().message);
     return false;
   }
-  for (const MetricLine& metric : metrics.value()) fuzzing::expect(!metric.name.empty() && !metric.labels.contains(""), "a metric or label without a name");
+  for (const MetricLine& metric : metrics.value()) {
+    fuzzing::expect(!metric.name.empty() && !metric.labels.contains(""), "a metric or label without a name");
+  }
   return true;
 }
 

@@ -22,7 +22,8 @@ Result<void> check_promql_sample(const Json& sample, bool zero_fails, const Json
   double value = std::nan("");
   std::from_chars(text.data() + (text.starts_with('+') ? 1 : 0), text.data() + text.size(), value);
   if (!std::isnan(value) && !(zero_fails && value == 0)) return runtime::success();
-  return Error(ErrorCode::unavailable, "the query returned " + text + (labels.empty() ? "" : " for " + labels.dump(-1, ' ', false, Json::error_handler_t::replace)));
+  return Error(ErrorCode::unavailable, "the query returned " + text +
+                                           (labels.empty() ? "" : " for " + labels.dump(-1, ' ', false, Json::error_handler_t::replace)));
 }
 
 }  // namespace
@@ -57,13 +58,20 @@ Result<void> check_promql_answer(std::string_view query, int status, std::string
   const Json answer = parsed ? std::move(parsed.value()) : Json();
   const std::string error = runtime::text_at(answer, {"error"}), type = runtime::text_at(answer, {"data", "resultType"});
   if (runtime::text_at(answer, {"errorType"}) == "bad_data") return Error(ErrorCode::invalid, "Prometheus refuses the query: " + error);
-  if (status != 200 || !error.empty()) return Error(ErrorCode::unavailable, "Prometheus answered " + std::to_string(status) + (error.empty() ? "" : ": " + error));
-  if (runtime::text_at(answer, {"status"}) != "success" || type.empty()) return Error(ErrorCode::corrupt, "the answer is not that of Prometheus");
+  if (status != 200 || !error.empty()) {
+    return Error(ErrorCode::unavailable, "Prometheus answered " + std::to_string(status) + (error.empty() ? "" : ": " + error));
+  }
+  if (runtime::text_at(answer, {"status"}) != "success" || type.empty()) {
+    return Error(ErrorCode::corrupt, "the answer is not that of Prometheus");
+  }
   const Json& result = runtime::list_at(answer, {"data", "result"});
   if (type == "scalar") return check_promql_sample(result, true, Json());
   if (type != "vector") return Error(ErrorCode::invalid, "the query returns a " + type + "; expected an instant vector or a scalar");
   const bool is_filter = is_promql_filter(query);
-  if (result.empty()) return Error(ErrorCode::unavailable, is_filter ? "the query returned nothing: the comparison is false, or the series is missing" : "the query returned nothing");
+  if (result.empty()) {
+    return Error(ErrorCode::unavailable, is_filter ? "the query returned nothing: the comparison is false, or the series is missing"
+                                                   : "the query returned nothing");
+  }
   for (const Json& series : result) {
     TRY(check_promql_sample(runtime::find(series, {"value"}), !is_filter, runtime::find(series, {"metric"})));
   }

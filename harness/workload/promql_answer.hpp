@@ -8,7 +8,8 @@
 
 namespace skidpad::workload {
 
-/// Whether the query compares without `bool`, outside every function. It then returns the series that pass with their own values, which may be 0.
+/// Whether the query compares without `bool`, outside every function. It then returns the series that pass with their own values, which may
+/// be 0.
 bool is_promql_filter(std::string_view query);
 
 /// Fails on an error, an empty result, NaN, and a 0 unless the query is a filter. The code is `invalid` if the query itself is wrong.

@@ -21,7 +21,10 @@ client::ClientOptions watcher_options() {
 class WatchedConfigMaps final : public Watched {
  public:
   WatchedConfigMaps(Runtime& runtime, client::Kubeconfig config, std::string namespace_name, Duration silence_max)
-      : runtime_(runtime), client_(runtime, std::move(config), watcher_options()), namespace_(std::move(namespace_name)), silence_max_(silence_max) {}
+      : runtime_(runtime),
+        client_(runtime, std::move(config), watcher_options()),
+        namespace_(std::move(namespace_name)),
+        silence_max_(silence_max) {}
   std::string target() const override { return "ConfigMap/" + namespace_; }
 
   Task<Result<std::int64_t>> list() override {
@@ -44,7 +47,8 @@ class WatchedConfigMaps final : public Watched {
   }
 
   Task<Result<std::vector<Told>>> next() override {
-    auto event = co_await runtime::with_timeout<std::optional<client::WatchEvent>>(runtime_, silence_max_, watch_->next(), "an event of a watch");
+    auto event =
+        co_await runtime::with_timeout<std::optional<client::WatchEvent>>(runtime_, silence_max_, watch_->next(), "an event of a watch");
     if (!event || !event.value()) watch_.reset();
     if (!event) co_return event.error();
     std::vector<Told> told;
@@ -71,7 +75,8 @@ class WatchedConfigMaps final : public Watched {
 
 }  // namespace
 
-std::unique_ptr<Watched> make_watched_config_maps(Runtime& runtime, client::Kubeconfig config, std::string namespace_name, Duration silence_max) {
+std::unique_ptr<Watched> make_watched_config_maps(Runtime& runtime, client::Kubeconfig config, std::string namespace_name,
+                                                  Duration silence_max) {
   return std::make_unique<WatchedConfigMaps>(runtime, std::move(config), std::move(namespace_name), silence_max);
 }
 

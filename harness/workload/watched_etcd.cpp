@@ -62,6 +62,8 @@ class WatchedEtcd final : public Watched {
 
 }  // namespace
 
-std::unique_ptr<Watched> make_watched_etcd(Runtime& runtime, client::EtcdClientOptions options) { return std::make_unique<WatchedEtcd>(runtime, std::move(options)); }
+std::unique_ptr<Watched> make_watched_etcd(Runtime& runtime, client::EtcdClientOptions options) {
+  return std::make_unique<WatchedEtcd>(runtime, std::move(options));
+}
 
 }  // namespace skidpad::workload

@@ -11,7 +11,9 @@ using runtime::text_at;
 
 namespace {
 
-std::string stored_text(const templates::Blueprint& blueprint) { return Json{{"blueprint", to_json(blueprint)}, {"helpFlags", blueprint.help_flags}}.dump(-1, ' ', false, Json::error_handler_t::replace); }
+std::string stored_text(const templates::Blueprint& blueprint) {
+  return Json{{"blueprint", to_json(blueprint)}, {"helpFlags", blueprint.help_flags}}.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
 
 Result<templates::Blueprint> stored_blueprint(const std::string& text) {
   TRY(const Json json, runtime::parse_json(text));
@@ -26,7 +28,10 @@ Result<templates::Blueprint> stored_blueprint(const std::string& text) {
 
 Json blueprint_store_object(const templates::Blueprint& first, const std::vector<std::string>& images) {
   const Json data = {{"running", first.version}, {"from.json", stored_text(first)}, {"images.json", Json(images).dump()}};
-  return {{"apiVersion", "v1"}, {"kind", "ConfigMap"}, {"metadata", {{"name", blueprint_store_name}, {"namespace", "kube-system"}}}, {"data", data}};
+  return {{"apiVersion", "v1"},
+          {"kind", "ConfigMap"},
+          {"metadata", {{"name", blueprint_store_name}, {"namespace", "kube-system"}}},
+          {"data", data}};
 }
 
 Task<Result<void>> BlueprintStore::load() {
@@ -42,7 +47,9 @@ Result<void> BlueprintStore::take(Json object) {
     TRY(const templates::Blueprint blueprint, stored_blueprint(text_at(object, {"data", key})));
     layouts[blueprint.version] = layout_of(blueprint);
   }
-  if (!layouts.contains(text_at(object, {"data", "running"}))) return runtime::Error(runtime::ErrorCode::invalid, "ConfigMap " + client::key_of(object) + " lacks the version that runs");
+  if (!layouts.contains(text_at(object, {"data", "running"}))) {
+    return runtime::Error(runtime::ErrorCode::invalid, "ConfigMap " + client::key_of(object) + " lacks the version that runs");
+  }
   layouts_ = std::move(layouts);
   object_ = std::move(object);
   return runtime::success();
@@ -56,7 +63,8 @@ Task<Result<void>> BlueprintStore::add(const templates::TemplateVersion& next, t
   const auto images = runtime::parse_json(text_at(object_, {"data", "images.json"}));
   Json object = object_;
   object["data"]["from.json"] = stored_text(from);
-  object["data"]["to.json"] = stored_text(next_blueprint(from, next, answers, client::machines::flags_in(images ? images.value() : Json())));
+  object["data"]["to.json"] =
+      stored_text(next_blueprint(from, next, answers, client::machines::flags_in(images ? images.value() : Json())));
   CO_TRY(Json saved, co_await client_.update(client::types::config_maps, std::move(object)));
   co_return take(std::move(saved));
 }

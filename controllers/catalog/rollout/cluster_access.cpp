@@ -17,7 +17,9 @@ namespace {
 /// Pods come after the statuses that speak of them.
 const std::vector<client::ResourceType>& rollout_types() {
   static const client::ResourceType policies{"skidpad.dev", "v1", "scalepolicies", "ScalePolicy", client::Scope::namespaced};
-  static const std::vector<client::ResourceType> all{client::cluster_topologies, types::cluster_versions, policies, health::health_checks, client::types::deployments, client::types::daemon_sets, client::types::pods, client::types::nodes};
+  static const std::vector<client::ResourceType> all{client::cluster_topologies, types::cluster_versions,    policies,
+                                                     health::health_checks,      client::types::deployments, client::types::daemon_sets,
+                                                     client::types::pods,        client::types::nodes};
   return all;
 }
 
@@ -29,7 +31,8 @@ Task<Result<ClusterSight>> ClusterAccess::look() {
     client::ListOptions options;
     if (type.scope == client::Scope::namespaced) options.namespace_name = "kube-system";
     const auto listed = co_await client_.list(type, std::move(options));
-    if (!listed && listed.error().code == runtime::ErrorCode::not_found && type == client::cluster_topologies) continue;  // there is no plane mover
+    // There is no plane mover.
+    if (!listed && listed.error().code == runtime::ErrorCode::not_found && type == client::cluster_topologies) continue;
     if (!listed) co_return listed.error();
     for (const client::ObjectPointer& object : listed.value().items) sight.objects[type.kind][client::name_of(*object)] = object;
   }
@@ -44,7 +47,9 @@ Task<Result<void>> ClusterAccess::look_at_kubelets(ClusterSight& sight) {
   of_nodes.namespace_name = "kube-node-lease";
   CO_TRY(const auto leases, co_await client_.list(client::types::leases, std::move(of_nodes)));
   std::map<std::string, std::string> renewed;
-  for (const client::ObjectPointer& lease : leases.items) renewed[client::name_of(*lease)] = runtime::text_at(*lease, {"spec", "renewTime"});
+  for (const client::ObjectPointer& lease : leases.items) {
+    renewed[client::name_of(*lease)] = runtime::text_at(*lease, {"spec", "renewTime"});
+  }
   const auto before = std::exchange(kubelets_, {});
   for (const client::machines::Machine& machine : machines) {
     const std::string& name = machine.spec.name;
@@ -52,7 +57,9 @@ Task<Result<void>> ClusterAccess::look_at_kubelets(ClusterSight& sight) {
     if (unit == machine.spec.units.end() || sight.find("Node", name).is_null()) continue;
     FirstSight& first = kubelets_[name] = {template_flags_of(*unit), renewed[name]};
     if (before.contains(name) && before.at(name).flags == first.flags) first = before.at(name);
-    sight.kubelets[name] = {.flags = first.flags, .is_off = machine.state != client::machines::MachineState::running, .has_reported = renewed[name] != first.renewed};
+    sight.kubelets[name] = {.flags = first.flags,
+                            .is_off = machine.state != client::machines::MachineState::running,
+                            .has_reported = renewed[name] != first.renewed};
   }
   co_return runtime::success();
 }

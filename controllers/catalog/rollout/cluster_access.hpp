@@ -10,7 +10,8 @@ namespace skidpad::controllers::catalog {
 
 class ClusterAccess {
  public:
-  ClusterAccess(client::KubernetesClient& client, client::machines::MachineProviderClient& provider) : client_(client), provider_(provider) {}
+  ClusterAccess(client::KubernetesClient& client, client::machines::MachineProviderClient& provider)
+      : client_(client), provider_(provider) {}
 
   /// From the API itself: a cache could show a pod as healthy that is gone.
   runtime::Task<runtime::Result<ClusterSight>> look();

@@ -18,7 +18,9 @@ constexpr Duration delegated_patience = std::chrono::hours(1);
 
 /// The fields of a ClusterTopology that a template may change, without defaults that depend on the type.
 Json with_counts(const Json& spec, const ClusterSight& cluster) {
-  Json planes = {{"type", text_at(spec, {"type"})}, {"etcd", cluster.nodes_of(Plane::etcd).size()}, {"controlPlane", cluster.nodes_of(Plane::orchestration).size()}};
+  Json planes = {{"type", text_at(spec, {"type"})},
+                 {"etcd", cluster.nodes_of(Plane::etcd).size()},
+                 {"controlPlane", cluster.nodes_of(Plane::orchestration).size()}};
   if (spec.contains("etcdScalePolicy")) planes["etcdScalePolicy"] = spec.at("etcdScalePolicy");
   return planes;
 }
@@ -28,7 +30,9 @@ Json topology_for(const RolloutInput& in, Json spec) {
   const templates::Blueprint& goal = in.goal.blueprint;
   const std::size_t etcd = goal.scale_of("etcd", static_cast<std::size_t>(runtime::integer_at(spec, {"etcd"})));
   const std::size_t control_plane = goal.scale_of("kube-apiserver", static_cast<std::size_t>(runtime::integer_at(spec, {"controlPlane"})));
-  if (in.other.blueprint.separates_planes || (text_at(spec, {"type"}) == "standalone" && etcd + control_plane > 2)) spec["type"] = "overlapping-planes";
+  if (in.other.blueprint.separates_planes || (text_at(spec, {"type"}) == "standalone" && etcd + control_plane > 2)) {
+    spec["type"] = "overlapping-planes";
+  }
   if (goal.separates_planes) spec["type"] = "separated-planes";
   spec["etcd"] = etcd;
   spec["controlPlane"] = control_plane;
@@ -52,8 +56,11 @@ Outcome place_component(const RolloutInput& in, const Part& part) {
     const auto instance = std::ranges::find(instances, nodes[at], &PartInstance::node);
     const bool is_there = instance != instances.end(), is_wanted = at < scale;
     if (is_wanted ? is_there && (instance->is_ready || instances.size() <= scale) : !is_there) continue;
-    Outcome outcome{.waits_for = part.service + (is_wanted ? " starts on " : " leaves ") + nodes[at], .is_held = !client::is_node_ready(in.cluster.find("Node", nodes[at]))};
-    if (is_there != is_wanted && model != instances.end()) outcome.placements.push_back({nodes[at], part.name, is_wanted ? model->node : ""});
+    Outcome outcome{.waits_for = part.service + (is_wanted ? " starts on " : " leaves ") + nodes[at],
+                    .is_held = !client::is_node_ready(in.cluster.find("Node", nodes[at]))};
+    if (is_there != is_wanted && model != instances.end()) {
+      outcome.placements.push_back({nodes[at], part.name, is_wanted ? model->node : ""});
+    }
     return outcome;
   }
   return {};
@@ -71,14 +78,18 @@ Outcome label_nodes(const RolloutInput& in) {
     for (const auto& [plane, wanted] : in.goal.blueprint.host_labels) {
       if (labels.contains(role_label_of(plane))) labels.update(Json(wanted));
     }
-    if (labelled != *node) return {.waits_for = client::name_of(*node) + " gets the labels of its planes", .objects = {{ObjectWrite::Verb::update, "Node", std::move(labelled)}}};
+    if (labelled != *node) {
+      return {.waits_for = client::name_of(*node) + " gets the labels of its planes",
+              .objects = {{ObjectWrite::Verb::update, "Node", std::move(labelled)}}};
+    }
   }
   return {};
 }
 
 Outcome give_order(Json cluster_version, const TemplateOrder& order) {
   cluster_version["metadata"]["annotations"][template_order_annotation] = to_annotation(order);
-  return {.waits_for = "the version operator gets its order", .objects = {{ObjectWrite::Verb::update, "ClusterVersion", std::move(cluster_version)}}};
+  return {.waits_for = "the version operator gets its order",
+          .objects = {{ObjectWrite::Verb::update, "ClusterVersion", std::move(cluster_version)}}};
 }
 
 /// With the gates of both releases, since the version operator may turn back by itself.
@@ -99,7 +110,9 @@ Outcome order_release(const RolloutInput& in, Json cluster_version) {
 Outcome move_planes(const RolloutInput& in, RolloutProgress& progress) {
   Json topology = in.cluster.find("ClusterTopology", "cluster");
   if (in.direction == Direction::forward && !has_same_planes(in.goal.blueprint, in.other.blueprint)) {
-    if (topology.is_null()) return {.waits_for = "the planes", .failure = "it changes planes or their scale, and the cluster has no plane mover"};
+    if (topology.is_null()) {
+      return {.waits_for = "the planes", .failure = "it changes planes or their scale, and the cluster has no plane mover"};
+    }
     if (progress.topology.is_null()) progress.topology = with_counts(topology.at("spec"), in.cluster);
   }
   if (topology.is_null()) return {};
@@ -107,11 +120,18 @@ Outcome move_planes(const RolloutInput& in, RolloutProgress& progress) {
     Json spec = topology.at("spec");
     spec.erase("etcdScalePolicy");
     spec.update(in.direction == Direction::forward ? topology_for(in, progress.topology) : progress.topology);
-    if (std::exchange(topology["spec"], spec) != spec) return {.waits_for = "the plane mover gets its order", .objects = {{ObjectWrite::Verb::update, "ClusterTopology", std::move(topology)}}};
+    if (std::exchange(topology["spec"], spec) != spec) {
+      return {.waits_for = "the plane mover gets its order",
+              .objects = {{ObjectWrite::Verb::update, "ClusterTopology", std::move(topology)}}};
+    }
   }
   const std::string refusal = client::topology_refusal(topology), step = text_at(topology, {"status", "message"});
-  if (client::is_topology_settled(topology) || (progress.topology.is_null() && runtime::find(topology, {"status", "step"}).is_null())) return {};
-  if (!refusal.empty()) return {.waits_for = "the planes: " + refusal, .failure = "the plane mover refuses: " + refusal, .may_be_left = true};
+  if (client::is_topology_settled(topology) || (progress.topology.is_null() && runtime::find(topology, {"status", "step"}).is_null())) {
+    return {};
+  }
+  if (!refusal.empty()) {
+    return {.waits_for = "the planes: " + refusal, .failure = "the plane mover refuses: " + refusal, .may_be_left = true};
+  }
   return {.waits_for = "the planes move" + (step.empty() ? "" : ": " + step), .is_held = true, .patience = delegated_patience};
 }
 
@@ -139,9 +159,12 @@ Outcome take_release(const RolloutInput& in, RolloutProgress& progress) {
   if (template_order_of(object).version != in.goal.blueprint.version) return order_release(in, object);
   if (has_arrived) return {};
   const bool has_failed = runtime::bool_at(object, {"status", "upgrade", "back"}) || (cluster.is_settled && cluster.failed == release);
-  if (has_failed && in.direction == Direction::forward) return {.waits_for = release, .failure = cluster.failure.empty() ? release + " was rolled back" : cluster.failure};
+  if (has_failed && in.direction == Direction::forward) {
+    return {.waits_for = release, .failure = cluster.failure.empty() ? release + " was rolled back" : cluster.failure};
+  }
   const bool is_stuck = !cluster.failure.empty() && (cluster.is_settled || cluster.failure.starts_with("A person"));
-  std::string state = is_stuck ? cluster.failure : cluster.progress + ", " + text_at(client::condition_of(object, "Progressing"), {"message"});
+  std::string state =
+      is_stuck ? cluster.failure : cluster.progress + ", " + text_at(client::condition_of(object, "Progressing"), {"message"});
   if (cluster.desired != release) state = "the ClusterVersion was told to go to " + cluster.desired;
   return {.waits_for = "Kubernetes " + release + ": " + state, .is_held = true, .patience = is_stuck ? Duration() : delegated_patience};
 }

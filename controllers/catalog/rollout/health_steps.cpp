@@ -11,7 +11,9 @@ constexpr char checked_kubelets_annotation[] = "skidpad.dev/checked-kubelets";
 
 std::string digest_of_kubelets(const ClusterSight& cluster) {
   Json all;
-  for (const auto& [node, kubelet] : cluster.kubelets) all[node] = Json::array({runtime::text_at(cluster.find("Node", node), {"status", "nodeInfo", "kubeletVersion"}), kubelet.flags});
+  for (const auto& [node, kubelet] : cluster.kubelets) {
+    all[node] = Json::array({runtime::text_at(cluster.find("Node", node), {"status", "nodeInfo", "kubeletVersion"}), kubelet.flags});
+  }
   return runtime::to_hex(runtime::sha256(all.dump())).substr(0, 16);
 }
 
@@ -19,7 +21,9 @@ Outcome keep_check(const ClusterSight& cluster, const Json& manifest) {
   const Json& check = cluster.find(manifest);
   const std::string title = "HealthCheck/" + client::name_of(manifest);
   const auto wanted = health::spec_from_json(manifest.at("spec")), present = health::spec_from_json(runtime::find(check, {"spec"}));
-  if (!wanted) return {.waits_for = title + " is invalid", .failure = title + " is invalid: " + wanted.error().message, .may_be_left = true};
+  if (!wanted) {
+    return {.waits_for = title + " is invalid", .failure = title + " is invalid: " + wanted.error().message, .may_be_left = true};
+  }
   if (!present || present.value() != wanted.value()) return write_object(cluster, manifest);
   return {.waits_for = is_observed(check) ? "" : "the health checker has not read " + title};
 }
@@ -60,7 +64,9 @@ Outcome await_health(const PartSight& sight) {
     outcome = {.waits_for = instance.name + " " + instance.trouble, .is_held = instance.is_lost};
     if (!instance.is_lost) break;
   }
-  if (!outcome.is_open() && sight.instances.size() < sight.wanted) outcome.waits_for = std::to_string(sight.instances.size()) + " of " + std::to_string(sight.wanted) + " instances exist";
+  if (!outcome.is_open() && sight.instances.size() < sight.wanted) {
+    outcome.waits_for = std::to_string(sight.instances.size()) + " of " + std::to_string(sight.wanted) + " instances exist";
+  }
   return outcome;
 }
 

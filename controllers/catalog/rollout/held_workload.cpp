@@ -16,13 +16,18 @@ void give_pod_template(Json& workload, const Part& part) {
   else pod = runtime::find(part.workload(), {"spec", "template"});
 }
 
-Json rolling_strategy(std::size_t unavailable, std::size_t surge) { return {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxUnavailable", unavailable}, {"maxSurge", surge}}}}; }
+Json rolling_strategy(std::size_t unavailable, std::size_t surge) {
+  return {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxUnavailable", unavailable}, {"maxSurge", surge}}}};
+}
 
-/// A rollback in the middle of a rollout returns to pods that count as available until their ReplicaSet has read minReadySeconds. Room for the
-/// batch would count them twice.
+/// A rollback in the middle of a rollout returns to pods that count as available until their ReplicaSet has read minReadySeconds. Room for
+/// the batch would count them twice.
 bool counts_new_pods_as_available(const Json& workload, const Part& part) {
-  if (!is_pod_of_version(runtime::find(workload, {"spec", "template"}), part)) return client::annotations_of(workload).contains(own_pace_annotation);
-  return runtime::find(workload, {"spec", "strategy"}) == rolling_strategy(0, 1) && (!is_observed(workload) || runtime::integer_at(workload, {"status", "availableReplicas"}) > 0);
+  if (!is_pod_of_version(runtime::find(workload, {"spec", "template"}), part)) {
+    return client::annotations_of(workload).contains(own_pace_annotation);
+  }
+  return runtime::find(workload, {"spec", "strategy"}) == rolling_strategy(0, 1) &&
+         (!is_observed(workload) || runtime::integer_at(workload, {"status", "availableReplicas"}) > 0);
 }
 
 }  // namespace
@@ -56,7 +61,9 @@ Json released_workload(Json workload, const Part& part) {
     }
     workload["metadata"]["annotations"].erase(own_pace_annotation);
   }
-  if (const Json& replicas = runtime::find(part.workload(), {"spec", "replicas"}); !replicas.is_null()) workload["spec"]["replicas"] = replicas;
+  if (const Json& replicas = runtime::find(part.workload(), {"spec", "replicas"}); !replicas.is_null()) {
+    workload["spec"]["replicas"] = replicas;
+  }
   return workload;
 }
 

@@ -1,8 +1,8 @@
 /// @file held_workload.hpp
 /// How a Deployment or DaemonSet is kept from rolling out at its own pace, which knows no HealthCheck. Pure.
 ///
-/// A DaemonSet gets the strategy OnDelete. A Deployment gets a minReadySeconds that no pod reaches. Its new pods are then Ready, and serve, but
-/// never count as available, so it removes exactly maxUnavailable old pods and starts maxUnavailable + maxSurge new ones.
+/// A DaemonSet gets the strategy OnDelete. A Deployment gets a minReadySeconds that no pod reaches. Its new pods are then Ready, and serve,
+/// but never count as available, so it removes exactly maxUnavailable old pods and starts maxUnavailable + maxSurge new ones.
 #pragma once
 
 #include "controllers/catalog/rollout/progress.hpp"

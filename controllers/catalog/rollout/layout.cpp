@@ -12,7 +12,9 @@ namespace {
 Batches batches_of(const templates::UpgradeStrategy& strategy) {
   Batches batches;
   if (strategy.batch_size > 0) batches.size = static_cast<std::size_t>(*strategy.batch_size);
-  if (strategy.interval_millis) batches.interval = std::chrono::milliseconds(std::clamp<std::int64_t>(*strategy.interval_millis, 0, INT32_MAX));
+  if (strategy.interval_millis) {
+    batches.interval = std::chrono::milliseconds(std::clamp<std::int64_t>(*strategy.interval_millis, 0, INT32_MAX));
+  }
   batches.starts_first = strategy.start_first;
   return batches;
 }
@@ -57,7 +59,9 @@ const Json& Part::object(std::string_view kind) const {
 
 const Json& Part::workload() const { return object(object("Deployment").is_null() ? "DaemonSet" : "Deployment"); }
 
-const ComponentGate& Part::gate_on(const Json& node) const { return selects_labels(gates.front().nodes, node) ? gates.front() : gates.back(); }
+const ComponentGate& Part::gate_on(const Json& node) const {
+  return selects_labels(gates.front().nodes, node) ? gates.front() : gates.back();
+}
 
 Part Layout::part(const std::string& name) const {
   const auto found = std::ranges::find(parts, name, &Part::name);
@@ -69,7 +73,9 @@ Layout layout_of(templates::Blueprint blueprint) {
   for (const char* component : released_parts) layout.parts.push_back(component_part(blueprint, component));
   layout.parts.push_back(component_part(blueprint, "etcd"));
   for (const templates::PlannedService& service : blueprint.services) {
-    if (service.component.empty()) add_service(layout.parts.emplace_back(Part{.name = templates::object_name(service)}), &service, Json::object());
+    if (service.component.empty()) {
+      add_service(layout.parts.emplace_back(Part{.name = templates::object_name(service)}), &service, Json::object());
+    }
   }
   layout.blueprint = std::move(blueprint);
   return layout;
@@ -79,19 +85,28 @@ std::vector<std::string> not_taken_of(const Layout& layout, const templates::Ans
   const templates::Blueprint& blueprint = layout.blueprint;
   std::vector<templates::Untested> all = blueprint.untested;
   for (const Part& part : layout.parts) {
-    if (part.batches.starts_first && part.object("Deployment").is_null()) all.push_back({part.service, "upgrade_strategy.start_first", "a node runs only one at a time"});
-    if (part.batches.size > 1 && part.goes_one_by_one()) all.push_back({part.service, "upgrade_strategy.batch_size", "its instances change one at a time"});
+    if (part.batches.starts_first && part.object("Deployment").is_null()) {
+      all.push_back({part.service, "upgrade_strategy.start_first", "a node runs only one at a time"});
+    }
+    if (part.batches.size > 1 && part.goes_one_by_one()) {
+      all.push_back({part.service, "upgrade_strategy.batch_size", "its instances change one at a time"});
+    }
   }
   for (const auto& [variable, answer] : answers) {
     const auto used = blueprint.answers.find(variable);
-    if (used == blueprint.answers.end()) all.push_back({"", "spec.answers." + variable, "this version does not ask for it"});
-    else if (used->second != answer && used->second != templates::withheld_answer) all.push_back({"", "spec.answers." + variable, "a new answer counts from the next upgrade on"});
+    if (used == blueprint.answers.end()) {
+      all.push_back({"", "spec.answers." + variable, "this version does not ask for it"});
+    } else if (used->second != answer && used->second != templates::withheld_answer) {
+      all.push_back({"", "spec.answers." + variable, "a new answer counts from the next upgrade on"});
+    }
   }
   if (!release.empty() && release != blueprint.release) all.push_back({"", "release", "the ClusterVersion was told to go to " + release});
   std::map<std::pair<std::string, std::string>, std::vector<std::string>> fields;
   for (const templates::Untested& each : all) fields[{each.service, each.reason}].push_back(each.field);
   std::vector<std::string> lines;
-  for (const auto& [key, names] : fields) lines.push_back(key.first + (key.first.empty() ? "" : ": ") + runtime::joined(names, ", ") + " (" + key.second + ")");
+  for (const auto& [key, names] : fields) {
+    lines.push_back(key.first + (key.first.empty() ? "" : ": ") + runtime::joined(names, ", ") + " (" + key.second + ")");
+  }
   return lines;
 }
 

@@ -8,7 +8,9 @@ namespace {
 
 using runtime::text_at;
 
-bool is_note_of(const Json& note, const RolloutProgress& progress) { return text_at(note, {"goal"}) == progress.goal && text_at(note, {"step"}) == progress.step; }
+bool is_note_of(const Json& note, const RolloutProgress& progress) {
+  return text_at(note, {"goal"}) == progress.goal && text_at(note, {"step"}) == progress.step;
+}
 
 }  // namespace
 
@@ -20,11 +22,17 @@ Json Lifeline::read() const {
 
 Result<void> Lifeline::prepare(const RolloutInput& in, const RolloutProgress& progress) {
   const bool is_etcd = progress.step == "roll etcd";
-  if (in.direction != Direction::forward || (!is_etcd && progress.step != "release" && progress.step != "roll kube-apiserver") || is_note_of(read(), progress)) return runtime::success();
+  if (in.direction != Direction::forward || (!is_etcd && progress.step != "release" && progress.step != "roll kube-apiserver") ||
+      is_note_of(read(), progress)) {
+    return runtime::success();
+  }
   const Part before = in.other.part(is_etcd ? "etcd" : "kube-apiserver");
   const std::vector<std::string> nodes = in.cluster.nodes_of(is_etcd ? templates::Plane::etcd : templates::Plane::orchestration);
-  if (nodes.size() > (is_etcd ? 2 : 1) || before.gates.front().flags == in.goal.part(before.name).gates.front().flags) return runtime::success();
-  const Json note = {{"goal", progress.goal}, {"step", progress.step}, {"service", before.service}, {"component", before.name}, {"nodes", nodes}, {"flags", before.gates.front().flags}};
+  if (nodes.size() > (is_etcd ? 2 : 1) || before.gates.front().flags == in.goal.part(before.name).gates.front().flags) {
+    return runtime::success();
+  }
+  const Json note = {{"goal", progress.goal},    {"step", progress.step}, {"service", before.service},
+                     {"component", before.name}, {"nodes", nodes},        {"flags", before.gates.front().flags}};
   return client_.runtime().disk().write_atomically(path_, note.dump());
 }
 
@@ -46,10 +54,13 @@ runtime::Task<void> Lifeline::run() {
     const auto object = co_await client_.get(types::cluster_templates, "", object_name);
     if (object) {
       answered = runtime.now();
-      if (!is_note_of(note, status_of(object.value()).rollout.value_or(RolloutProgress())) && read() == note) (void)runtime.disk().remove(path_);
+      if (!is_note_of(note, status_of(object.value()).rollout.value_or(RolloutProgress())) && read() == note) {
+        (void)runtime.disk().remove(path_);
+      }
     } else if (runtime.now() - answered >= patience_) {
       const auto pulled = co_await pull(note);
-      runtime.log().warning("flags_taken_back", {{"component", text_at(note, {"component"})}, {"error", pulled ? "" : pulled.error().message}});
+      runtime.log().warning("flags_taken_back",
+                            {{"component", text_at(note, {"component"})}, {"error", pulled ? "" : pulled.error().message}});
       if (pulled) answered = runtime.now();
     }
   }

@@ -1,7 +1,7 @@
 /// @file lifeline.hpp
-/// Takes back flags with which the only API server or etcd member does not start. No leader can do that, since there is none without an API.
-/// Promise: the flags to return to are on the node's disk before any is changed. They are used only after the API has been away for the whole
-/// patience, and only if the upgrade was still at that step when the API last answered.
+/// Takes back flags with which the only API server or etcd member does not start. No leader can do that, since there is none without an
+/// API. Promise: the flags to return to are on the node's disk before any is changed. They are used only after the API has been away for
+/// the whole patience, and only if the upgrade was still at that step when the API last answered.
 #pragma once
 
 #include "controllers/catalog/rollout/step.hpp"
@@ -12,7 +12,8 @@ namespace skidpad::controllers::catalog {
 
 class Lifeline {
  public:
-  Lifeline(client::KubernetesClient& client, client::machines::MachineProviderClientOptions provider, const std::string& directory, runtime::Duration patience)
+  Lifeline(client::KubernetesClient& client, client::machines::MachineProviderClientOptions provider, const std::string& directory,
+           runtime::Duration patience)
       : client_(client), provider_(client.runtime(), std::move(provider)), path_(directory + "/lifeline.json"), patience_(patience) {}
 
   /// Notes the way back if the step changes the flags of a component that has too few instances to lose one.

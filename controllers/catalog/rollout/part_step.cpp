@@ -9,7 +9,8 @@ namespace {
 
 bool is_deployment(const PartSight& sight) { return runtime::text_at(sight.workload, {"kind"}) == "Deployment"; }
 
-/// A rollback goes at the pace of the upgrade that it takes back. Whatever a template says, etcd keeps its quorum and the control plane an instance.
+/// A rollback goes at the pace of the upgrade that it takes back. Whatever a template says, etcd keeps its quorum and the control plane an
+/// instance.
 Batches pace_of(const RolloutInput& in, const Part& part, const PartSight& sight) {
   Batches batches = in.direction == Direction::back ? in.other.part(part.name).batches : part.batches;
   const bool is_control_plane = part.is_component && part.name != "kubelet" && part.name != "kube-proxy";
@@ -23,7 +24,8 @@ Batches pace_of(const RolloutInput& in, const Part& part, const PartSight& sight
 std::set<std::string> nodes_of_next_batch(const PartSight& sight, std::size_t size) {
   std::vector<PartInstance> old = sight.instances;
   std::erase_if(old, [](const PartInstance& instance) { return instance.is_new; });
-  std::ranges::stable_sort(old, {}, [](const PartInstance& instance) { return std::tuple(instance.is_ready, instance.is_lost, instance.trouble.empty()); });
+  std::ranges::stable_sort(
+      old, {}, [](const PartInstance& instance) { return std::tuple(instance.is_ready, instance.is_lost, instance.trouble.empty()); });
   old.resize(std::min(old.size(), size));
   std::set<std::string> nodes;
   for (const PartInstance& instance : old) {
@@ -35,10 +37,13 @@ std::set<std::string> nodes_of_next_batch(const PartSight& sight, std::size_t si
 Outcome update_workload(const PartSight& sight, Json wanted) {
   if (wanted == sight.workload) return {};
   const std::string kind = runtime::text_at(wanted, {"kind"});
-  return {.waits_for = kind + "/" + client::name_of(wanted) + " is being updated", .objects = {{ObjectWrite::Verb::update, kind, std::move(wanted)}}};
+  return {.waits_for = kind + "/" + client::name_of(wanted) + " is being updated",
+          .objects = {{ObjectWrite::Verb::update, kind, std::move(wanted)}}};
 }
 
-FlagWrite flags_on(const std::string& node, const RolloutInput& in, const Part& part) { return {node, part.name, part.gate_on(in.cluster.find("Node", node)).flags}; }
+FlagWrite flags_on(const std::string& node, const RolloutInput& in, const Part& part) {
+  return {node, part.name, part.gate_on(in.cluster.find("Node", node)).flags};
+}
 
 /// Open until the batch's new instances exist.
 Outcome replace_batch(const RolloutInput& in, const Part& part, const PartSight& sight, const Batches& batches, const Batch& batch) {
@@ -47,7 +52,9 @@ Outcome replace_batch(const RolloutInput& in, const Part& part, const PartSight&
     if (!is_observed(sight.workload)) return await_health(sight);  // a new pod would be like the old one
   }
   Outcome outcome;
-  if (is_deployment(sight) && sight.new_count() < std::min(sight.wanted, batch.passed + batches.size)) outcome.waits_for = "its new pods are being created";
+  if (is_deployment(sight) && sight.new_count() < std::min(sight.wanted, batch.passed + batches.size)) {
+    outcome.waits_for = "its new pods are being created";
+  }
   for (const std::string& node : batch.nodes) {
     const auto instance = std::ranges::find(sight.instances, node, &PartInstance::node);
     const bool is_there = instance != sight.instances.end();
@@ -61,7 +68,8 @@ Outcome replace_batch(const RolloutInput& in, const Part& part, const PartSight&
 }
 
 std::string crash_in_batch(const PartSight& sight) {
-  const auto crashing = std::ranges::find_if(sight.instances, [](const PartInstance& instance) { return instance.is_new && instance.keeps_crashing && !instance.is_lost; });
+  const auto crashing = std::ranges::find_if(
+      sight.instances, [](const PartInstance& instance) { return instance.is_new && instance.keeps_crashing && !instance.is_lost; });
   return crashing == sight.instances.end() ? "" : crashing->name + " " + crashing->trouble;
 }
 
@@ -79,10 +87,15 @@ Outcome roll_batches(const RolloutInput& in, const Part& part, const PartSight& 
     return health;
   }
   const runtime::Duration rest = has_more ? std::max(batches.interval, in.settle_time) : in.settle_time;
-  if (batch.number > 0 && in.resting_for < rest) return {.waits_for = "batch " + std::to_string(batch.number) + " has to stay healthy for " + runtime::format_go_duration(rest), .is_resting = true};
+  if (batch.number > 0 && in.resting_for < rest) {
+    return {.waits_for = "batch " + std::to_string(batch.number) + " has to stay healthy for " + runtime::format_go_duration(rest),
+            .is_resting = true};
+  }
   if (!has_more) return {};
   const std::set<std::string> nodes = is_deployment(sight) ? std::set<std::string>() : nodes_of_next_batch(sight, batches.size);
-  if (const auto lost = std::ranges::find(sight.instances, true, &PartInstance::is_lost); nodes.empty() && lost != sight.instances.end()) return {.waits_for = lost->name + " " + lost->trouble, .is_held = true};
+  if (const auto lost = std::ranges::find(sight.instances, true, &PartInstance::is_lost); nodes.empty() && lost != sight.instances.end()) {
+    return {.waits_for = lost->name + " " + lost->trouble, .is_held = true};
+  }
   batch = {batch.number + 1, nodes, sight.new_count()};
   return {.waits_for = "batch " + std::to_string(batch.number) + " begins"};
 }
@@ -111,7 +124,9 @@ Outcome scale_part(const RolloutInput& in, const Part& part) {
   const Json& policy = part.object("ScalePolicy");
   if (!policy.is_null() && runtime::find(in.cluster.find(policy), {"spec"}) != policy.at("spec")) return write_object(in.cluster, policy);
   Outcome health = await_health(sight);
-  if (!health.is_open() && !sight.workload.is_null() && (sight.has_old() || sight.instances.size() > sight.wanted)) health.waits_for = "its old pods are being removed";
+  if (!health.is_open() && !sight.workload.is_null() && (sight.has_old() || sight.instances.size() > sight.wanted)) {
+    health.waits_for = "its old pods are being removed";
+  }
   health.may_be_left = true;
   return health;
 }

@@ -25,7 +25,9 @@ RolloutProgress progress_from_json(const Json& json) {
 
 Json to_json(const RolloutProgress& progress) {
   Json json = {{"goal", progress.goal}, {"step", progress.step}, {"touched", progress.touched}};
-  if (progress.batch.number > 0) json["batch"] = {{"number", progress.batch.number}, {"nodes", progress.batch.nodes}, {"passed", progress.batch.passed}};
+  if (progress.batch.number > 0) {
+    json["batch"] = {{"number", progress.batch.number}, {"nodes", progress.batch.nodes}, {"passed", progress.batch.passed}};
+  }
   if (!progress.topology.is_null()) json["topologyBefore"] = progress.topology;
   if (!progress.stall.empty()) json["stall"] = progress.stall;
   return json;

@@ -48,12 +48,16 @@ Outcome verify_parts(const RolloutInput& in) {
 }
 
 bool has_stray_instances(const Part& part, const ClusterSight& cluster) {
-  return part.is_component && std::ranges::any_of(sight_of(part, cluster).instances, [](const PartInstance& instance) { return !instance.is_new; });
+  return part.is_component &&
+         std::ranges::any_of(sight_of(part, cluster).instances, [](const PartInstance& instance) { return !instance.is_new; });
 }
 
 bool needs_change(const RolloutInput& in, const Part& part) {
   const auto is_missing = [&in](const Json& manifest) { return in.cluster.find(manifest).is_null(); };
-  if (in.direction == Direction::forward && (part.objects != in.other.part(part.name).objects || std::ranges::any_of(part.objects, is_missing))) return true;
+  if (in.direction == Direction::forward &&
+      (part.objects != in.other.part(part.name).objects || std::ranges::any_of(part.objects, is_missing))) {
+    return true;
+  }
   return has_stray_instances(part, in.cluster);
 }
 
@@ -81,11 +85,14 @@ Outcome take_step(const RolloutInput& in, const RolloutStep& step, RolloutProgre
   return take_part_step(in, step, progress);
 }
 
-/// A stall is reported, and ends an upgrade if the version may be its cause. A rollback has nowhere else to go: it leaves a step that lacks only health.
+/// A stall is reported, and ends an upgrade if the version may be its cause. A rollback has nowhere else to go: it leaves a step that lacks
+/// only health.
 void judge_stall(const RolloutInput& in, RolloutDecision& decision) {
   Outcome& outcome = decision.outcome;
   const runtime::Duration allowed = in.deadline + outcome.patience;
-  if (outcome.failure.empty() && !outcome.is_resting && (outcome.is_held ? in.held_for : in.stuck_for) >= allowed) outcome.failure = outcome.waits_for + "; no progress for " + runtime::format_go_duration(allowed);
+  if (outcome.failure.empty() && !outcome.is_resting && (outcome.is_held ? in.held_for : in.stuck_for) >= allowed) {
+    outcome.failure = outcome.waits_for + "; no progress for " + runtime::format_go_duration(allowed);
+  }
   if (outcome.failure.empty()) return;
   const bool was_reported = !decision.progress.stall.empty();
   if (!was_reported) decision.progress.stall = outcome.failure;

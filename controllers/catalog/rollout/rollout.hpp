@@ -1,6 +1,7 @@
 /// @file rollout.hpp
-/// Takes a cluster to a version of its template, step by step: planes, release, components, other services. A rollback goes the other way. Pure.
-/// Promise: only what differs is changed; a part is noted as touched before it is changed, and a rollback restores all that were touched.
+/// Takes a cluster to a version of its template, step by step: planes, release, components, other services. A rollback goes the other way.
+/// Pure. Promise: only what differs is changed; a part is noted as touched before it is changed, and a rollback restores all that were
+/// touched.
 #pragma once
 
 #include "controllers/catalog/rollout/step.hpp"

@@ -8,7 +8,9 @@ using runtime::Task;
 
 namespace {
 
-bool is_same_batch(const RolloutProgress& one, const RolloutProgress& other) { return one.goal == other.goal && one.step == other.step && one.batch == other.batch; }
+bool is_same_batch(const RolloutProgress& one, const RolloutProgress& other) {
+  return one.goal == other.goal && one.step == other.step && one.batch == other.batch;
+}
 
 /// At rest, only a cluster that has upgraded can have instances of another version. They wait for the controllers that replace machines.
 bool may_have_strays(const BlueprintStore& store, const Observation& seen) { return store.layouts().size() > 1 && seen.cluster.is_settled; }
@@ -38,15 +40,20 @@ Task<Result<void>> RolloutRunner::look(Observation& seen) {
   WholeView& view = seen.whole.emplace();
   view.running = store_.running().blueprint.version;
   const bool is_back = status.state == State::rolling_back, is_at_rest = !is_back && status.state != State::upgrading;
-  auto goal = store_.layouts().find(is_at_rest ? view.running : status.target), other = store_.layouts().find(is_at_rest ? view.running : status.previous);
+  auto goal = store_.layouts().find(is_at_rest ? view.running : status.target),
+       other = store_.layouts().find(is_at_rest ? view.running : status.previous);
   if (is_back) std::swap(goal, other);
-  if (goal == store_.layouts().end() || other == store_.layouts().end()) co_return runtime::Error(runtime::ErrorCode::invalid, std::string("ConfigMap ") + blueprint_store_name + " lacks a version of this upgrade");
+  if (goal == store_.layouts().end() || other == store_.layouts().end()) {
+    co_return runtime::Error(runtime::ErrorCode::invalid,
+                             std::string("ConfigMap ") + blueprint_store_name + " lacks a version of this upgrade");
+  }
   view.not_taken = not_taken_of(goal->second, seen.wish.answers, is_at_rest ? seen.cluster.version : goal->second.blueprint.release);
   if (seen.cluster.version.empty() || (is_at_rest && !may_have_strays(store_, seen))) co_return runtime::success();
   CO_TRY(const ClusterSight cluster, co_await cluster_.look());
   if (is_at_rest && !runtime::find(cluster.find("ClusterTopology", "cluster"), {"status", "step"}).is_null()) co_return runtime::success();
   const Direction way = is_back ? Direction::back : Direction::forward;
-  const RolloutInput in{goal->second, other->second, cluster, is_at_rest ? Direction::staying : way, settings_.deadline, settings_.settle_time};
+  const RolloutInput in{goal->second,       other->second,        cluster, is_at_rest ? Direction::staying : way,
+                        settings_.deadline, settings_.settle_time};
   co_return decide_step(in, (is_at_rest ? status.repair : status.rollout).value_or(RolloutProgress{.goal = goal->first}), view);
 }
 

@@ -1,7 +1,7 @@
 /// @file rollout_runner.hpp
 /// The catalog controller's work in a cluster that was made from a template: it looks, lets decide_rollout() decide, and carries that out.
-/// Promise: nothing is written before the status says which batch it belongs to. Intervals and deadlines count only time in which this leader
-/// saw the cluster, by its own steady clock, so a new leader may wait longer but never less.
+/// Promise: nothing is written before the status says which batch it belongs to. Intervals and deadlines count only time in which this
+/// leader saw the cluster, by its own steady clock, so a new leader may wait longer but never less.
 #pragma once
 
 #include "controllers/catalog/decision.hpp"

@@ -16,7 +16,9 @@ using client::machines::set_template_flags;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 
-Layout version(const std::string& name, const std::string& services) { return layout_of(templates::next_blueprint({}, {.version = name, .files = {{"docker-compose.yml", services}}}, {}, {})); }
+Layout version(const std::string& name, const std::string& services) {
+  return layout_of(templates::next_blueprint({}, {.version = name, .files = {{"docker-compose.yml", services}}}, {}, {}));
+}
 
 Json ready(bool is_ready) { return {{"conditions", Json::array({{{"type", "Ready"}, {"status", is_ready ? "True" : "False"}}})}}; }
 
@@ -27,7 +29,8 @@ class EtcdFlags : public ::testing::Test {
   }
 
   void put_member(const std::string& node, const Layout& layout, bool is_ready, bool is_node_ready = true) {
-    Json pod = Json::parse(R"({"metadata": {"labels": {"component": "etcd"}, "annotations": {"kubernetes.io/config.mirror": "1"}}, "spec": {"containers": [{"command": ["etcd"]}]}})");
+    Json pod = Json::parse(R"({"metadata": {"labels": {"component": "etcd"}, "annotations": {"kubernetes.io/config.mirror": "1"}}, )"
+                           R"("spec": {"containers": [{"command": ["etcd"]}]}})");
     pod["metadata"]["name"] = "etcd-" + node;
     pod["spec"]["nodeName"] = node;
     pod["status"] = ready(is_ready);
@@ -38,7 +41,8 @@ class EtcdFlags : public ::testing::Test {
 
   RolloutDecision after(runtime::Duration time, Batch batch = {}, Direction direction = Direction::forward) {
     const bool is_back = direction == Direction::back;
-    return decide_rollout({is_back ? from_ : to_, is_back ? to_ : from_, cluster_, direction, 1min, 2s, time, time, time}, {.step = "roll etcd", .batch = std::move(batch), .touched = {"etcd"}});
+    return decide_rollout({is_back ? from_ : to_, is_back ? to_ : from_, cluster_, direction, 1min, 2s, time, time, time},
+                          {.step = "roll etcd", .batch = std::move(batch), .touched = {"etcd"}});
   }
 
   const Layout from_ = version("v1.33.4-1", "etcd: {image: etcd, command: [etcd]}");
@@ -70,7 +74,8 @@ TEST_F(EtcdFlags, FailByNameAtTheDeadlineAndAreTakenFromTheBrokenMemberFirst) {
 }
 
 TEST(BatchGate, TakesNoStatusThatIsAboutSomethingElse) {
-  Json check = Json::parse(R"({"metadata": {"generation": 2}, "status": {"observedGeneration": 2, "members": [{"name": "web", "uid": "1", "instance": "c1", "state": "healthy"}]}})");
+  Json check = Json::parse(R"({"metadata": {"generation": 2}, "status": {"observedGeneration": 2, "members": [{"name": "web", "uid": "1", )"
+                           R"("instance": "c1", "state": "healthy"}]}})");
   const auto containers = [](const char* id) { return Json::array({{{"containerID", id}}}); };
   EXPECT_EQ(why_not_healthy(check, "web", "1", containers("c1")), "");
   EXPECT_THAT(why_not_healthy(check, "web", "2", containers("c1")), HasSubstr("has not been checked"));
@@ -97,8 +102,11 @@ TEST(TemplateFlags, LeaveTheCommandAsItWasAfterAnySeriesOfVersions) {
 }
 
 TEST(HeldDeployment, TurnsBackWithoutRoomUntilNoPodCountsAsAvailable) {
-  const Part old_web = version("v1.33.4-1", "web: {image: 'web:1', scale: 4}").part("template-web"), new_web = version("v1.33.4-2", "web: {image: 'web:2', scale: 4}").part("template-web");
-  const auto room = [](const Json& workload) { return runtime::integer_at(workload, {"spec", "strategy", "rollingUpdate", "maxUnavailable"}); };
+  const Part old_web = version("v1.33.4-1", "web: {image: 'web:1', scale: 4}").part("template-web"),
+             new_web = version("v1.33.4-2", "web: {image: 'web:2', scale: 4}").part("template-web");
+  const auto room = [](const Json& workload) {
+    return runtime::integer_at(workload, {"spec", "strategy", "rollingUpdate", "maxUnavailable"});
+  };
   Json web = held_workload(old_web.workload(), new_web, {}, {2, {}, 1});
   EXPECT_EQ(room(web), 2);
   web["status"]["availableReplicas"] = 2;

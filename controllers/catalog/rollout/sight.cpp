@@ -29,7 +29,9 @@ PartInstance instance_of_pod(const Part& part, const ClusterSight& cluster, cons
   for (const Json& container : containers) {
     if (runtime::find(container, {"state"}).contains("running")) continue;
     instance.keeps_crashing = integer_at(container, {"restartCount"}) > instance_restarts_max;
-    instance.trouble = integer_at(container, {"restartCount"}) > 0 ? "keeps restarting" : "does not run (" + text_at(container, {"state", "waiting", "reason"}, "ended") + ")";
+    instance.trouble = integer_at(container, {"restartCount"}) > 0
+                           ? "keeps restarting"
+                           : "does not run (" + text_at(container, {"state", "waiting", "reason"}, "ended") + ")";
   }
   if (instance.node.empty()) instance.trouble = "is not scheduled";
   if (instance.is_lost) instance.trouble = "is on " + instance.node + ", a node that is not Ready";
@@ -46,12 +48,17 @@ PartSight sight_of_kubelets(const Part& part, const ClusterSight& cluster) {
     sight.instances.push_back(std::move(instance));
   }
   // A kubelet that does not start does less harm on a worker.
-  std::ranges::stable_partition(sight.instances, [&](const PartInstance& instance) { return selects_labels(part.gates.front().nodes, cluster.find("Node", instance.node)); });
+  std::ranges::stable_partition(sight.instances, [&](const PartInstance& instance) {
+    return selects_labels(part.gates.front().nodes, cluster.find("Node", instance.node));
+  });
   return sight;
 }
 
 bool is_pod_of_part(const Json& pod, const Part& part, const Json& workload) {
-  if (workload.is_null()) return part.is_component && text_at(client::labels_of(pod), {"component"}) == part.name && client::annotations_of(pod).contains("kubernetes.io/config.mirror");
+  if (workload.is_null()) {
+    return part.is_component && text_at(client::labels_of(pod), {"component"}) == part.name &&
+           client::annotations_of(pod).contains("kubernetes.io/config.mirror");
+  }
   const char* const owner = text_at(workload, {"kind"}) == "Deployment" ? "ReplicaSet" : "DaemonSet";
   return text_at(client::controller_of(pod), {"kind"}) == owner && selects_labels(runtime::find(workload, {"spec", "selector"}), pod);
 }
@@ -80,11 +87,14 @@ std::vector<std::string> ClusterSight::nodes_of(templates::Plane plane) const {
 
 std::size_t PartSight::new_count() const { return static_cast<std::size_t>(std::ranges::count(instances, true, &PartInstance::is_new)); }
 
-bool is_observed(const Json& object) { return integer_at(object, {"status", "observedGeneration"}) >= integer_at(object, {"metadata", "generation"}); }
+bool is_observed(const Json& object) {
+  return integer_at(object, {"status", "observedGeneration"}) >= integer_at(object, {"metadata", "generation"});
+}
 
 bool is_pod_of_version(const Json& pod, const Part& part) {
   if (part.is_component) return client::machines::template_flags_of(pod) == part.gates.front().flags;
-  return client::annotation(pod, templates::service_digest_annotation) == client::annotation(runtime::find(part.workload(), {"spec", "template"}), templates::service_digest_annotation);
+  return client::annotation(pod, templates::service_digest_annotation) ==
+         client::annotation(runtime::find(part.workload(), {"spec", "template"}), templates::service_digest_annotation);
 }
 
 PartSight sight_of(const Part& part, const ClusterSight& cluster) {
@@ -96,10 +106,13 @@ PartSight sight_of(const Part& part, const ClusterSight& cluster) {
     if (cluster.find(kind, part.name).is_null() || (!part.is_component && part.object(kind).is_null())) continue;
     sight.workload = cluster.find(kind, part.name);
     sight.workload["kind"] = kind;
-    sight.wanted = static_cast<std::size_t>(kind == "Deployment" ? integer_at(sight.workload, {"spec", "replicas"}) : integer_at(sight.workload, {"status", "desiredNumberScheduled"}));
+    sight.wanted = static_cast<std::size_t>(kind == "Deployment" ? integer_at(sight.workload, {"spec", "replicas"})
+                                                                 : integer_at(sight.workload, {"status", "desiredNumberScheduled"}));
   }
   for (const client::ObjectPointer& pod : cluster.all("Pod")) {
-    if (client::is_pod_active(*pod) && is_pod_of_part(*pod, part, sight.workload)) sight.instances.push_back(instance_of_pod(part, cluster, *pod));
+    if (client::is_pod_active(*pod) && is_pod_of_part(*pod, part, sight.workload)) {
+      sight.instances.push_back(instance_of_pod(part, cluster, *pod));
+    }
   }
   return sight;
 }

@@ -30,27 +30,40 @@ struct SpecField {
 constexpr std::int64_t day_in_milliseconds = 86'400'000;
 constexpr char spec_time_pattern[] = R"(^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$)";
 constexpr SpecField spec_fields[] = {
-    {"workload", "", SpecField::text, "Selects the annotated pods of this workload. Set by the controller.", 0, 320, "^[A-Za-z0-9]+/[!-~]+$", "KIND/NAME"},
-    {"hostService", "", SpecField::text, "Checks this service of the Nodes that the selector selects. Only in kube-system.", 0, 16, "^kubelet$", "kubelet"},
-    {"container", "container", SpecField::text, "The container to recreate. By default the one that declares the port, or else the first.", 0, 63, "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$", "the name of a container"},
+    {"workload", "", SpecField::text, "Selects the annotated pods of this workload. Set by the controller.", 0, 320,
+     "^[A-Za-z0-9]+/[!-~]+$", "KIND/NAME"},
+    {"hostService", "", SpecField::text, "Checks this service of the Nodes that the selector selects. Only in kube-system.", 0, 16,
+     "^kubelet$", "kubelet"},
+    {"container", "container", SpecField::text, "The container to recreate. By default the one that declares the port, or else the first.",
+     0, 63, "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$", "the name of a container"},
     {"port", "port", SpecField::integer, "The port to check.", 1, 65535},
-    {"requestLine", "request-line", SpecField::text, "Such as GET /healthz HTTP/1.0. Without it, the check only opens a TCP connection.", 0, 2048, R"(^([A-Z]{1,20} +"?[/*][!#-~]{0,1000}"?( +"?HTTP/1\.[01]"?)?)?$)",
+    {"requestLine", "request-line", SpecField::text, "Such as GET /healthz HTTP/1.0. Without it, the check only opens a TCP connection.", 0,
+     2048, R"(^([A-Z]{1,20} +"?[/*][!#-~]{0,1000}"?( +"?HTTP/1\.[01]"?)?)?$)",
      "a line such as GET /healthz HTTP/1.0, without control characters, and with a path of up to 1000 characters"},
     {"tls", "tls", SpecField::flag, "Connects with TLS, without verifying the certificate."},
     {"loopback", "loopback", SpecField::flag, "Checks 127.0.0.1, from the member's own host alone. Only in kube-system."},
     {"interval", "interval", SpecField::time, "Milliseconds between checks; 2000 by default.", 100, day_in_milliseconds},
-    {"responseTimeout", "response-timeout", SpecField::time, "Milliseconds after which a check fails; 2000 by default.", 1, day_in_milliseconds},
-    {"healthyThreshold", "healthy-threshold", SpecField::integer, "Successes in a row after which a reporter says up; 2 by default.", 1, 1000},
-    {"unhealthyThreshold", "unhealthy-threshold", SpecField::integer, "Failures in a row after which a reporter says down; 3 by default.", 1, 1000},
-    {"initializingTimeout", "initializing-timeout", SpecField::time, "Milliseconds for which a new member may fail; 60000 by default.", 0, day_in_milliseconds},
-    {"reinitializingTimeout", "reinitializing-timeout", SpecField::time, "Milliseconds for which a restarted member may fail; 60000 by default.", 0, day_in_milliseconds},
-    {"strategy", "strategy", SpecField::text, "What happens to an unhealthy member: none, recreate (the default) or recreateOnQuorum.", 0, 32, "^(none|recreate|recreateOnQuorum)$", "none, recreate or recreateOnQuorum"},
-    {"quorum", "quorum", SpecField::integer, "With recreateOnQuorum, how many other members must be healthy. By default a majority of the scale.", 1, 100'000},
+    {"responseTimeout", "response-timeout", SpecField::time, "Milliseconds after which a check fails; 2000 by default.", 1,
+     day_in_milliseconds},
+    {"healthyThreshold", "healthy-threshold", SpecField::integer, "Successes in a row after which a reporter says up; 2 by default.", 1,
+     1000},
+    {"unhealthyThreshold", "unhealthy-threshold", SpecField::integer, "Failures in a row after which a reporter says down; 3 by default.",
+     1, 1000},
+    {"initializingTimeout", "initializing-timeout", SpecField::time, "Milliseconds for which a new member may fail; 60000 by default.", 0,
+     day_in_milliseconds},
+    {"reinitializingTimeout", "reinitializing-timeout", SpecField::time,
+     "Milliseconds for which a restarted member may fail; 60000 by default.", 0, day_in_milliseconds},
+    {"strategy", "strategy", SpecField::text, "What happens to an unhealthy member: none, recreate (the default) or recreateOnQuorum.", 0,
+     32, "^(none|recreate|recreateOnQuorum)$", "none, recreate or recreateOnQuorum"},
+    {"quorum", "quorum", SpecField::integer,
+     "With recreateOnQuorum, how many other members must be healthy. By default a majority of the scale.", 1, 100'000},
     {"scale", "scale", SpecField::integer, "How many members there should be. By default what their workloads request.", 1, 100'000},
     {"retainIP", "retain-ip", SpecField::flag, "Never replaces a member by a new pod while its Node is Ready."},
 };
 
-runtime::Error refuse_spec_field(std::string_view field, const std::string& why) { return {runtime::ErrorCode::invalid, std::string(field) + ": " + why}; }
+runtime::Error refuse_spec_field(std::string_view field, const std::string& why) {
+  return {runtime::ErrorCode::invalid, std::string(field) + ": " + why};
+}
 
 /// An integer, or for a time also a duration such as "2s", in milliseconds.
 std::optional<std::int64_t> spec_number(const Json& value, SpecField::Type type) {
@@ -61,7 +74,8 @@ std::optional<std::int64_t> spec_number(const Json& value, SpecField::Type type)
 }
 
 std::string spec_range(const SpecField& field) {
-  return "must be from " + std::to_string(field.least) + " to " + std::to_string(field.most) + (field.type == SpecField::time ? " milliseconds" : "");
+  return "must be from " + std::to_string(field.least) + " to " + std::to_string(field.most) +
+         (field.type == SpecField::time ? " milliseconds" : "");
 }
 
 /// "" if the value is good. It is never quoted, since it may hold anything.
@@ -130,23 +144,33 @@ Json schema_of_spec_field(const SpecField& field) {
     case SpecField::integer: return {{"type", "integer"}, {"minimum", field.least}, {"maximum", field.most}};
     case SpecField::time: break;
   }
-  const std::string rule = "type(self) == int || (duration(self) >= duration('" + std::to_string(field.least) + "ms') && duration(self) <= duration('" + std::to_string(field.most) + "ms'))";
-  return {{"x-kubernetes-int-or-string", true}, {"minimum", field.least}, {"maximum", field.most}, {"pattern", spec_time_pattern}, {"x-kubernetes-validations", Json::array({spec_rule(rule, spec_range(field))})}};
+  const std::string rule = "type(self) == int || (duration(self) >= duration('" + std::to_string(field.least) +
+                           "ms') && duration(self) <= duration('" + std::to_string(field.most) + "ms'))";
+  return {{"x-kubernetes-int-or-string", true},
+          {"minimum", field.least},
+          {"maximum", field.most},
+          {"pattern", spec_time_pattern},
+          {"x-kubernetes-validations", Json::array({spec_rule(rule, spec_range(field))})}};
 }
 
 Json label_selector_schema() {
   const Json text = {{"type", "string"}};
   Json expression = {{"type", "object"}, {"required", Json::array({"key", "operator"})}};
-  expression["properties"] = {{"key", text}, {"operator", {{"type", "string"}, {"enum", {"In", "NotIn", "Exists", "DoesNotExist"}}}}, {"values", {{"type", "array"}, {"items", text}}}};
+  expression["properties"] = {{"key", text},
+                              {"operator", {{"type", "string"}, {"enum", {"In", "NotIn", "Exists", "DoesNotExist"}}}},
+                              {"values", {{"type", "array"}, {"items", text}}}};
   // Were unknown fields dropped, the slip `selector: {app: web}` would select every pod.
   Json selector = {{"type", "object"}, {"description", "The pods to check."}, {"x-kubernetes-preserve-unknown-fields", true}};
-  selector["properties"] = {{"matchLabels", {{"type", "object"}, {"additionalProperties", text}}}, {"matchExpressions", {{"type", "array"}, {"items", expression}}}};
+  selector["properties"] = {{"matchLabels", {{"type", "object"}, {"additionalProperties", text}}},
+                            {"matchExpressions", {{"type", "array"}, {"items", expression}}}};
   return selector;
 }
 
 std::string flaw_of_selector(const Json& selector) {
   if (selector.is_null()) return "";
-  if (!selector.is_object() || selector.size() != selector.count("matchLabels") + selector.count("matchExpressions")) return "may have only matchLabels and matchExpressions";
+  if (!selector.is_object() || selector.size() != selector.count("matchLabels") + selector.count("matchExpressions")) {
+    return "may have only matchLabels and matchExpressions";
+  }
   const auto parsed = client::Selector::from_label_selector(selector);
   return parsed ? "" : parsed.error().message;
 }
@@ -169,7 +193,9 @@ runtime::Result<Spec> spec_from_json(const Json& json) {
   if (spec.selector.is_null() == spec.workload.empty()) return refuse_spec_field("selector", "either it or workload is required");
   if (const std::string flaw = flaw_of_selector(spec.selector); !flaw.empty()) return refuse_spec_field("selector", flaw);
   if (spec.quorum && spec.strategy == Strategy::recreate) return refuse_spec_field("quorum", "needs the strategy recreateOnQuorum");
-  if (spec.quorum && spec.scale && *spec.quorum > *spec.scale) return refuse_spec_field("quorum", "must not be above the scale of " + std::to_string(*spec.scale));
+  if (spec.quorum && spec.scale && *spec.quorum > *spec.scale) {
+    return refuse_spec_field("quorum", "must not be above the scale of " + std::to_string(*spec.scale));
+  }
   return spec;
 }
 
@@ -209,7 +235,9 @@ runtime::Result<Spec> spec_from_annotations(const Json& annotations, const std::
     const std::string name = each.key();
     if (!is_spec_annotation(name)) continue;
     const auto field = std::ranges::find(spec_fields, std::string_view(name).substr(annotation_prefix.size()), &SpecField::annotation);
-    if (field == std::end(spec_fields) || field->annotation.empty()) return refuse_spec_field(name, "is not an annotation of health checks");
+    if (field == std::end(spec_fields) || field->annotation.empty()) {
+      return refuse_spec_field(name, "is not an annotation of health checks");
+    }
     json[field->name] = spec_value_of_annotation(*field, runtime::text_at(each.value(), {}));
     if (const std::string flaw = flaw_of_spec_value(*field, json[field->name]); !flaw.empty()) return refuse_spec_field(name, flaw);
   }
@@ -226,9 +254,10 @@ Json spec_schema() {
     schema["properties"][field.name]["description"] = field.about;
   }
   schema["properties"]["strategy"]["default"] = to_text(Spec().strategy);
-  schema["x-kubernetes-validations"] = Json::array({spec_rule("has(self.selector) != has(self.workload)", "either selector or workload is required"),
-                                                    spec_rule("!has(self.quorum) || self.strategy != 'recreate'", "quorum needs the strategy recreateOnQuorum"),
-                                                    spec_rule("!has(self.quorum) || !has(self.scale) || self.quorum <= self.scale", "quorum must not be above the scale")});
+  schema["x-kubernetes-validations"] =
+      Json::array({spec_rule("has(self.selector) != has(self.workload)", "either selector or workload is required"),
+                   spec_rule("!has(self.quorum) || self.strategy != 'recreate'", "quorum needs the strategy recreateOnQuorum"),
+                   spec_rule("!has(self.quorum) || !has(self.scale) || self.quorum <= self.scale", "quorum must not be above the scale")});
   return schema;
 }
 

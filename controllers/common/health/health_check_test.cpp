@@ -37,15 +37,19 @@ TEST(HealthCheckSpec, IsRefusedByTheNameOfItsField) {
 }
 
 TEST(HealthCheckSpec, TakesRanchersFormsOfARequestLine) {
-  for (const char* line : {"GET /a HTTP/1.0", R"(GET "/a"  "HTTP/1.0")", "GET /a"}) EXPECT_EQ(spec_with({{"requestLine", line}}).value().request_line, "GET /a HTTP/1.0");
+  for (const char* line : {"GET /a HTTP/1.0", R"(GET "/a"  "HTTP/1.0")", "GET /a"}) {
+    EXPECT_EQ(spec_with({{"requestLine", line}}).value().request_line, "GET /a HTTP/1.0");
+  }
   EXPECT_EQ(spec_with({{"requestLine", nullptr}}).value().request_line, "");
 }
 
 TEST(HealthCheckSpec, ComesFromAnnotations) {
   Json annotations = {{recovering_until_annotation, "2030-01-01T00:00:00Z"}};
   EXPECT_FALSE(asks_for_check(annotations));
-  annotations.update({{"health.skidpad.dev/port", "81"}, {"health.skidpad.dev/interval", "1.5s"}, {"health.skidpad.dev/retain-ip", "true"}});
-  EXPECT_EQ(spec_from_annotations(annotations, "Pod/a").value(), spec_from_json({{"workload", "Pod/a"}, {"port", 81}, {"interval", 1500}, {"retainIP", true}}).value());
+  annotations.update(
+      {{"health.skidpad.dev/port", "81"}, {"health.skidpad.dev/interval", "1.5s"}, {"health.skidpad.dev/retain-ip", "true"}});
+  EXPECT_EQ(spec_from_annotations(annotations, "Pod/a").value(),
+            spec_from_json({{"workload", "Pod/a"}, {"port", 81}, {"interval", 1500}, {"retainIP", true}}).value());
   annotations["health.skidpad.dev/stratgy"] = "none";
   EXPECT_TRUE(spec_from_annotations(annotations, "Pod/a").error().message.starts_with("health.skidpad.dev/stratgy:"));
 }

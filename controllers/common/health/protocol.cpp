@@ -17,7 +17,9 @@ constexpr std::size_t wire_depth_max = 8;
 
 runtime::Error wire_error(const std::string& message) { return runtime::Error(runtime::ErrorCode::invalid, message); }
 
-std::int64_t wire_milliseconds(runtime::Duration duration) { return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count(); }
+std::int64_t wire_milliseconds(runtime::Duration duration) {
+  return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
+}
 
 /// At most a year, so that sums of times cannot overflow.
 runtime::Duration wire_duration(const Json& object, std::string_view key) {
@@ -31,7 +33,8 @@ std::vector<std::string> wire_texts(const Json& object, std::string_view key) {
 }
 
 Json write_assigned_target(const AssignedTarget& it) {
-  Json json = {{"name", it.name}, {"container", it.container}, {"instance", it.instance}, {"host", it.host}, {"address", it.address}, {"reporters", it.reporters}};
+  Json json = {{"name", it.name}, {"container", it.container}, {"instance", it.instance},
+               {"host", it.host}, {"address", it.address},     {"reporters", it.reporters}};
   if (it.recreate) json["recreate"] = true;
   if (it.in_recovery) json["inRecovery"] = true;
   return json;
@@ -62,7 +65,8 @@ Json write_assigned_check(const AssignedCheck& it) {
                {"loopback", it.probe.loopback}};
   for (const AssignedTarget& target : it.targets) json["targets"].push_back(write_assigned_target(target));
   if (!it.outage) return json;
-  Json& rule = json["outage"] = {{"scale", it.outage->scale}, {"quorum", it.outage->quorum}, {"stormInterval", wire_milliseconds(it.outage->storm_interval)}};
+  Json& rule = json["outage"] = {
+      {"scale", it.outage->scale}, {"quorum", it.outage->quorum}, {"stormInterval", wire_milliseconds(it.outage->storm_interval)}};
   if (it.outage->initializing_timeout) rule["initializingTimeout"] = wire_milliseconds(*it.outage->initializing_timeout);
   if (it.outage->reinitializing_timeout) rule["reinitializingTimeout"] = wire_milliseconds(*it.outage->reinitializing_timeout);
   return json;
@@ -74,7 +78,9 @@ runtime::Result<ProbeSettings> read_probe_settings(const Json& json) {
   }
   if (integer_at(json, {"port"}) > 65535) return wire_error("port must be at most 65535");
   const std::string line = text_at(json, {"requestLine"});
-  if (std::ranges::any_of(line, [](unsigned char letter) { return letter < ' ' || letter == 0x7f; })) return wire_error("requestLine has a control character");
+  if (std::ranges::any_of(line, [](unsigned char letter) { return letter < ' ' || letter == 0x7f; })) {
+    return wire_error("requestLine has a control character");
+  }
   return ProbeSettings{.port = static_cast<std::uint16_t>(integer_at(json, {"port"})),
                        .request_line = line,
                        .interval = wire_duration(json, "interval"),
@@ -118,7 +124,8 @@ TargetKey read_target_key(const Json& json) { return {text_at(json, {"check"}), 
 }  // namespace
 
 std::int64_t fingerprint(const ProbeSettings& settings) {
-  const std::string question = std::to_string(settings.port) + (settings.tls ? "s" : "") + (settings.loopback ? "l " : " ") + settings.request_line;
+  const std::string question =
+      std::to_string(settings.port) + (settings.tls ? "s" : "") + (settings.loopback ? "l " : " ") + settings.request_line;
   return std::stoll(runtime::to_hex(runtime::sha256(question)).substr(0, 8), nullptr, 16);
 }
 
@@ -150,20 +157,28 @@ runtime::Result<Assignment> read_assignment(const Json& config_map) {
   return assignment;
 }
 
-std::string_view to_text(ProbeStatus status) { return status == ProbeStatus::up ? "UP" : status == ProbeStatus::down ? "DOWN"
-                                                                                                                     : "INIT"; }
+std::string_view to_text(ProbeStatus status) { return status == ProbeStatus::up ? "UP" : status == ProbeStatus::down ? "DOWN" : "INIT"; }
 
 std::string write_report(const AgentReport& report) {
-  Json json = {{"host", report.host}, {"epoch", report.epoch}, {"sequence", report.sequence}, {"nonce", report.nonce}, {"apiAway", report.api_away}, {"busy", report.busy}};
+  Json json = {{"host", report.host},   {"epoch", report.epoch},      {"sequence", report.sequence},
+               {"nonce", report.nonce}, {"apiAway", report.api_away}, {"busy", report.busy}};
   for (const auto& [key, finding] : report.findings) {
-    Json one = {{"check", key.first}, {"target", key.second}, {"instance", finding.instance}, {"status", to_text(finding.status)}, {"settings", finding.settings}};
+    Json one = {{"check", key.first},
+                {"target", key.second},
+                {"instance", finding.instance},
+                {"status", to_text(finding.status)},
+                {"settings", finding.settings}};
     if (!finding.reason.empty()) one["reason"] = finding.reason;
     if (finding.failing) one["failing"] = true;
     json["findings"].push_back(std::move(one));
   }
   for (const Recreation& it : report.recreations) {
-    json["recreations"].push_back(
-        {{"check", it.target.first}, {"target", it.target.second}, {"instance", it.instance}, {"ordered", it.ordered}, {"error", it.error}, {"age", wire_milliseconds(it.age)}});
+    json["recreations"].push_back({{"check", it.target.first},
+                                   {"target", it.target.second},
+                                   {"instance", it.instance},
+                                   {"ordered", it.ordered},
+                                   {"error", it.error},
+                                   {"age", wire_milliseconds(it.age)}});
   }
   return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
@@ -180,10 +195,12 @@ runtime::Result<AgentReport> read_report(std::string_view text) {
   report.busy = wire_texts(json, "busy");
   for (const Json& one : list_at(json, {"findings"})) {
     TRY(const ProbeStatus status, read_probe_status(text_at(one, {"status"})));
-    report.findings[read_target_key(one)] = {text_at(one, {"instance"}), status, text_at(one, {"reason"}), bool_at(one, {"failing"}), integer_at(one, {"settings"})};
+    report.findings[read_target_key(one)] = {text_at(one, {"instance"}), status, text_at(one, {"reason"}), bool_at(one, {"failing"}),
+                                             integer_at(one, {"settings"})};
   }
   for (const Json& one : list_at(json, {"recreations"})) {
-    report.recreations.push_back({read_target_key(one), text_at(one, {"instance"}), bool_at(one, {"ordered"}), text_at(one, {"error"}), wire_duration(one, "age")});
+    report.recreations.push_back(
+        {read_target_key(one), text_at(one, {"instance"}), bool_at(one, {"ordered"}), text_at(one, {"error"}), wire_duration(one, "age")});
   }
   return report;
 }

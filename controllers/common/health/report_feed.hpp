@@ -1,7 +1,7 @@
 /// @file report_feed.hpp
 /// Pulls the reports of one agent, and refuses those that are replayed or speak for another host (behaviour H5).
-/// Promise: neither clocks nor disks take part. Sequence numbers order the reports of one epoch, and a new epoch must repeat the request's nonce.
-/// Limit: plain HTTP. The sender is whoever listens at the Node's address.
+/// Promise: neither clocks nor disks take part. Sequence numbers order the reports of one epoch, and a new epoch must repeat the request's
+/// nonce. Limit: plain HTTP. The sender is whoever listens at the Node's address.
 #pragma once
 
 #include "controllers/common/health/protocol.hpp"

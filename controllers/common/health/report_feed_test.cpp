@@ -62,7 +62,8 @@ TEST(AgentReports, EndTheSameInAnyOrderAndWithReplays) {
 }
 
 TEST(Assignments, AreRefusedByField) {
-  const std::pair<ProbeSettings, std::string> cases[] = {{{0, "", 1s, 1s}, "port"}, {{80, "GET / HTTP/1.0\r\nA: b", 1s, 1s}, "requestLine"}, {{80, "", 0s, 1s}, "interval"}};
+  const std::pair<ProbeSettings, std::string> cases[] = {
+      {{0, "", 1s, 1s}, "port"}, {{80, "GET / HTTP/1.0\r\nA: b", 1s, 1s}, "requestLine"}, {{80, "", 0s, 1s}, "interval"}};
   for (const auto& [probe, field] : cases) {
     Assignment assignment;
     assignment.checks.emplace_back().probe = probe;

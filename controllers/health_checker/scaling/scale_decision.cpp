@@ -41,7 +41,9 @@ class CheckedPods {
     const auto member = members_.find(client::uid_of(pod));
     if (!is_current_ || member == members_.end() || text_at(*member->second, {"state"}) != "healthy") return false;
     const Json& containers = list_at(pod, {"status", "containerStatuses"});
-    return std::any_of(containers.begin(), containers.end(), [&](const Json& container) { return text_at(container, {"containerID"}) == text_at(*member->second, {"instance"}); });
+    return std::any_of(containers.begin(), containers.end(), [&](const Json& container) {
+      return text_at(container, {"containerID"}) == text_at(*member->second, {"instance"});
+    });
   }
 
  private:
@@ -64,7 +66,9 @@ bool is_healthy(const Json& pod, const std::vector<CheckedPods>& checks) {
 std::string why_unschedulable(const Json& pod) {
   const Json& scheduled = client::condition_of(pod, "PodScheduled");
   const std::string message = text_at(scheduled, {"message"});
-  if (text_at(scheduled, {"reason"}) != "Unschedulable" || message.find("unbound immediate PersistentVolumeClaims") != std::string::npos) return "";
+  if (text_at(scheduled, {"reason"}) != "Unschedulable" || message.find("unbound immediate PersistentVolumeClaims") != std::string::npos) {
+    return "";
+  }
   return client::name_of(pod) + ": " + message;
 }
 
@@ -80,12 +84,16 @@ std::optional<Attempt> follow_attempt(const ScaleSight& seen) {
     if (attempt->locked) attempt->from = std::clamp(seen.placed, attempt->from, seen.rule.max);
     return attempt;
   }
-  const bool stays_locked = attempt->locked && attempt->placement == seen.placement && (!seen.has_pod_ended || seen.locked_for < lock_time_max);
+  const bool stays_locked =
+      attempt->locked && attempt->placement == seen.placement && (!seen.has_pod_ended || seen.locked_for < lock_time_max);
   return stays_locked && seen.replicas == attempt->from ? attempt : std::nullopt;
 }
 
 Json common_status(const Json& policy, std::string_view state) {
-  return {{"observedGeneration", integer_at(policy, {"metadata", "generation"})}, {"target", target_title_of(policy)}, {"state", state}, {"conditions", list_at(policy, {"status", "conditions"})}};
+  return {{"observedGeneration", integer_at(policy, {"metadata", "generation"})},
+          {"target", target_title_of(policy)},
+          {"state", state},
+          {"conditions", list_at(policy, {"status", "conditions"})}};
 }
 
 }  // namespace
@@ -94,12 +102,14 @@ std::string digest_of_hosts(const std::vector<ObjectPointer>& nodes) {
   Json hosts = Json::array();
   for (const ObjectPointer& node : nodes) {
     if (!client::is_node_ready(*node) || runtime::bool_at(*node, {"spec", "unschedulable"})) continue;
-    hosts.push_back(Json::array({client::uid_of(*node), client::labels_of(*node), list_at(*node, {"spec", "taints"}), find(*node, {"status", "allocatable"})}));
+    hosts.push_back(Json::array(
+        {client::uid_of(*node), client::labels_of(*node), list_at(*node, {"spec", "taints"}), find(*node, {"status", "allocatable"})}));
   }
   return short_digest(hosts);
 }
 
-ScaleSight sight_of(const Json& policy, const Json& target, const std::vector<ObjectPointer>& pods, const std::vector<ObjectPointer>& checks, const std::string& hosts) {
+ScaleSight sight_of(const Json& policy, const Json& target, const std::vector<ObjectPointer>& pods,
+                    const std::vector<ObjectPointer>& checks, const std::string& hosts) {
   ScaleSight seen;
   seen.rule = rule_of(policy);
   seen.attempt = attempt_of(policy);
@@ -129,7 +139,9 @@ ScaleDecision decide_scale(const ScaleSight& seen) {
   const std::int64_t unhealthy = std::ssize(seen.pods) - seen.healthy;
   decision.step = next_scale(seen.rule, {.size = seen.replicas, .healthy = std::min(seen.healthy, seen.replicas - unhealthy)});
   if (decision.step.reason == ScaleReason::growing) decision.attempt = Attempt{seen.replicas, decision.step.size, seen.placement};
-  if (decision.step.reason == ScaleReason::waiting_for_health && seen.unschedulable_for >= lock_after) decision.step.reason = ScaleReason::no_eligible_host;
+  if (decision.step.reason == ScaleReason::waiting_for_health && seen.unschedulable_for >= lock_after) {
+    decision.step.reason = ScaleReason::no_eligible_host;
+  }
   return decision;
 }
 
@@ -143,7 +155,8 @@ std::string deletion_cost_of(const Json& pod) {
 std::vector<ObjectPointer> pods_to_mark(std::vector<ObjectPointer> pods, std::int64_t size) {
   std::ranges::stable_sort(pods, std::ranges::less(), [](const ObjectPointer& pod) { return client::created_at(*pod); });
   pods.erase(pods.begin(), pods.begin() + std::min<std::int64_t>(size, std::ssize(pods)));
-  std::erase_if(pods, [](const ObjectPointer& pod) { return client::annotation(*pod, deletion_cost_annotation) == deletion_cost_of(*pod); });
+  std::erase_if(pods,
+                [](const ObjectPointer& pod) { return client::annotation(*pod, deletion_cost_annotation) == deletion_cost_of(*pod); });
   return pods;
 }
 
@@ -155,8 +168,10 @@ Json status_for(const Json& policy, const ScaleSight& seen, const ScaleDecision&
   status["healthy"] = seen.healthy;
   if (decision.attempt) status["attempt"] = to_json(*decision.attempt);
   const bool is_locked = step.reason == ScaleReason::no_eligible_host;
-  const bool rests = (is_locked || step.reason == ScaleReason::at_maximum) && step.size == seen.replicas && seen.healthy == step.size && std::ssize(seen.pods) == step.size;
-  client::set_condition(status["conditions"], "Ready", rests ? "True" : "False", reason, std::to_string(seen.healthy) + " of " + std::to_string(step.size) + " pods are healthy", now);
+  const bool rests = (is_locked || step.reason == ScaleReason::at_maximum) && step.size == seen.replicas && seen.healthy == step.size &&
+                     std::ssize(seen.pods) == step.size;
+  client::set_condition(status["conditions"], "Ready", rests ? "True" : "False", reason,
+                        std::to_string(seen.healthy) + " of " + std::to_string(step.size) + " pods are healthy", now);
   // The scheduler's words outlive the pod that they were about.
   const std::string why = seen.unschedulable.empty() ? text_at(client::condition_of(policy, "Locked"), {"message"}) : seen.unschedulable;
   client::set_condition(status["conditions"], "Locked", is_locked ? "True" : "False", reason, is_locked ? why : "", now);

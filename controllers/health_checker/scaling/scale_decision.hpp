@@ -1,7 +1,7 @@
 /// @file scale_decision.hpp
 /// How many pods a workload under a ScalePolicy gets next. Pure.
-/// Promise (behaviour P4): only the scheduler says whether a host is eligible. Pods of the last step for which it finds none are taken back, and
-/// the policy is locked until something changes where pods can go. Losing a host later never shrinks the workload.
+/// Promise (behaviour P4): only the scheduler says whether a host is eligible. Pods of the last step for which it finds none are taken
+/// back, and the policy is locked until something changes where pods can go. Losing a host later never shrinks the workload.
 #pragma once
 
 #include "controllers/health_checker/scaling/scale_policy.hpp"
@@ -40,9 +40,11 @@ struct ScaleDecision {
 
 /// Changes whenever a node may have become eligible for a pod.
 std::string digest_of_hosts(const std::vector<ObjectPointer>& nodes);
-/// Without its times. A pod is healthy if it is Ready, and its current container is healthy by every HealthCheck that selects it or that it asks for.
+/// Without its times. A pod is healthy if it is Ready, and its current container is healthy by every HealthCheck that selects it or that it
+/// asks for.
 /// @param pods, checks  of the policy's namespace
-ScaleSight sight_of(const Json& policy, const Json& target, const std::vector<ObjectPointer>& pods, const std::vector<ObjectPointer>& checks, const std::string& hosts);
+ScaleSight sight_of(const Json& policy, const Json& target, const std::vector<ObjectPointer>& pods,
+                    const std::vector<ObjectPointer>& checks, const std::string& hosts);
 
 ScaleDecision decide_scale(const ScaleSight& seen);
 

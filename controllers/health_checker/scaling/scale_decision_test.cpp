@@ -7,7 +7,9 @@ namespace skidpad::controllers::scaling::scale_decision_test {
 using enum ScaleReason;
 
 TEST(ScaleRule, GrowsByItsIncrementWithinItsBounds) {
-  const std::pair<ScaleFacts, ScaleStep> cases[] = {{{0, 0, 0}, {2, below_minimum}}, {{9, 0}, {7, above_maximum}}, {{2, 1}, {2, waiting_for_health}}, {{2, 2}, {5, growing}}, {{5, 5}, {7, growing}}, {{2, 2, 1}, {3, growing}}, {{2, 2, 0}, {2, no_eligible_host}}, {{7, 7}, {7, at_maximum}}};
+  const std::pair<ScaleFacts, ScaleStep> cases[] = {
+      {{0, 0, 0}, {2, below_minimum}}, {{9, 0}, {7, above_maximum}}, {{2, 1}, {2, waiting_for_health}},  {{2, 2}, {5, growing}},
+      {{5, 5}, {7, growing}},          {{2, 2, 1}, {3, growing}},    {{2, 2, 0}, {2, no_eligible_host}}, {{7, 7}, {7, at_maximum}}};
   for (const auto& [facts, step] : cases) EXPECT_EQ(next_scale({2, 7, 3}, facts), step) << facts.size << " with " << facts.healthy;
 }
 
@@ -50,7 +52,10 @@ TEST(ScaleDecision, LocksWithoutHostsAndResumesWithThem) {
   } cases[] = {
       {"takes back the pod without a host", crowded(), [](auto&) {}, {2, no_eligible_host}},
       {"but not at once", crowded(), [](auto& it) { it.unschedulable_for = {}; }, {3, waiting_for_health}},
-      {"a new leader finishes that", crowded(), [](auto& it) { it.attempt = locked().attempt, it.unschedulable_for = {}; }, {2, no_eligible_host}},
+      {"a new leader finishes that",
+       crowded(),
+       [](auto& it) { it.attempt = locked().attempt, it.unschedulable_for = {}; },
+       {2, no_eligible_host}},
       {"a lost host shrinks nothing", crowded(), [](auto& it) { it.attempt.reset(); }, {3, no_eligible_host}},
       {"never below the minimum", crowded(), [](auto& it) { it.rule.min = 3; }, {3, no_eligible_host}},
       {"stays locked", locked(), [](auto&) {}, {2, no_eligible_host}},
@@ -69,7 +74,8 @@ TEST(ScaleDecision, LocksWithoutHostsAndResumesWithThem) {
 bool is_healthy_with(const char* pod_patch, const char* check_patch) {
   Json pod = Json::parse(R"({"metadata": {"uid": "p", "labels": {"app": "db"}, "ownerReferences": [{"uid": "w", "controller": true}]},
                              "status": {"conditions": [{"type": "Ready", "status": "True"}], "containerStatuses": [{"containerID": "c"}]}})");
-  Json check = Json::parse(R"({"spec": {"selector": {"matchLabels": {"app": "db"}}}, "status": {"members": [{"uid": "p", "instance": "c", "state": "healthy"}]}})");
+  Json check = Json::parse(R"({"spec": {"selector": {"matchLabels": {"app": "db"}}}, "status": {"members": [{"uid": "p", "instance": "c", )"
+                           R"("state": "healthy"}]}})");
   pod.merge_patch(Json::parse(pod_patch));
   check.merge_patch(Json::parse(check_patch));
   return sight_of({}, {{"metadata", {{"uid", "w"}}}}, {std::make_shared<Json>(pod)}, {std::make_shared<Json>(check)}, "").healthy == 1;
@@ -81,7 +87,9 @@ TEST(ScaleDecision, CountsAPodOnlyOnTheCurrentWordOfItsChecks) {
   EXPECT_FALSE(is_healthy_with("{}", R"({"status": null})")) << "not listed yet";
   EXPECT_FALSE(is_healthy_with("{}", R"({"metadata": {"generation": 2}})")) << "the check has changed";
   EXPECT_FALSE(is_healthy_with(R"({"status": {"containerStatuses": [{"containerID": "d"}]}})", "{}")) << "it has restarted";
-  EXPECT_FALSE(is_healthy_with(R"({"metadata": {"labels": null, "annotations": {"health.skidpad.dev/port": "80"}}})", R"({"status": null})")) << "its check is yet to be made";
+  EXPECT_FALSE(
+      is_healthy_with(R"({"metadata": {"labels": null, "annotations": {"health.skidpad.dev/port": "80"}}})", R"({"status": null})"))
+      << "its check is yet to be made";
 }
 
 }  // namespace skidpad::controllers::scaling::scale_decision_test

@@ -52,7 +52,8 @@ Scaler::Scaler(client::ControllerHost& host, client::InformerSet& informers, con
   host.metrics().describe(errors_total, "Failed reconciles of a ScalePolicy.");
   host.metrics().describe(locked_policies, "ScalePolicies that lack an eligible host.");
   host.metrics().add_collector([this](client::Metrics& metrics) {
-    metrics.set(locked_policies, double(std::ranges::count_if(policies_.store().objects(), [](const auto& policy) { return is_locked(*policy.second); })));
+    metrics.set(locked_policies,
+                double(std::ranges::count_if(policies_.store().objects(), [](const auto& policy) { return is_locked(*policy.second); })));
   });
 }
 
@@ -74,7 +75,9 @@ Task<void> Scaler::pass() {
   std::map<std::string, std::string> in_charge;  // by target
   for (const ObjectPointer& policy : policies) {
     if (client::is_deleting(*policy)) continue;
-    const std::string oldest = in_charge.try_emplace(client::make_key(client::namespace_of(*policy), target_title_of(*policy)), client::name_of(*policy)).first->second;
+    const std::string oldest =
+        in_charge.try_emplace(client::make_key(client::namespace_of(*policy), target_title_of(*policy)), client::name_of(*policy))
+            .first->second;
     Memory& memory = memories_[client::key_of(*policy)];
     if (runtime_.now() < memory.retry_at) continue;
     const auto done = co_await run_reconcile(runtime_, host_.metrics(), "scaler", reconcile(policy, oldest, hosts));
@@ -84,17 +87,26 @@ Task<void> Scaler::pass() {
     memory.retry_at = runtime_.now() + runtime_.random().between(backoff - backoff / 4, backoff);
     host_.metrics().count(errors_total);
     runtime_.log().warning("scaling_failed", {{"policy", client::key_of(*policy)}, {"error", done.error().message}});
-    if (memory.failures == doublings_max) host_.events().record(*policy, scale_policies, EventType::warning, "ScalingFailed", done.error().message);
+    if (memory.failures == doublings_max) {
+      host_.events().record(*policy, scale_policies, EventType::warning, "ScalingFailed", done.error().message);
+    }
   }
 }
 
 Task<Result<void>> Scaler::reconcile(ObjectPointer policy, std::string in_charge, std::string hosts) {
   const std::string &home = client::namespace_of(*policy), title = target_title_of(*policy);
   const bool is_deployment = target_type_of(*policy) == client::types::deployments;
-  const ObjectPointer target = (is_deployment ? deployments_ : stateful_sets_).store().find(home, text_at(*policy, {"spec", "target", "name"}));
-  if (const std::string problem = rule_of(*policy).problem(); !problem.empty()) co_return co_await refuse(policy, "InvalidSpec", "spec." + problem);
-  if (in_charge != client::name_of(*policy)) co_return co_await refuse(policy, "TargetTaken", "ScalePolicy " + in_charge + " already scales " + title);
-  if (target == nullptr || client::is_deleting(*target)) co_return co_await refuse(policy, "TargetNotFound", "there is no " + title + " in namespace " + home);
+  const ObjectPointer target =
+      (is_deployment ? deployments_ : stateful_sets_).store().find(home, text_at(*policy, {"spec", "target", "name"}));
+  if (const std::string problem = rule_of(*policy).problem(); !problem.empty()) {
+    co_return co_await refuse(policy, "InvalidSpec", "spec." + problem);
+  }
+  if (in_charge != client::name_of(*policy)) {
+    co_return co_await refuse(policy, "TargetTaken", "ScalePolicy " + in_charge + " already scales " + title);
+  }
+  if (target == nullptr || client::is_deleting(*target)) {
+    co_return co_await refuse(policy, "TargetNotFound", "there is no " + title + " in namespace " + home);
+  }
 
   ScaleSight seen = sight_of(*policy, *target, pods_.store().in_namespace(home), checks_.store().in_namespace(home), hosts);
   add_times(*policy, seen);
@@ -110,7 +122,8 @@ Task<Result<void>> Scaler::reconcile(ObjectPointer policy, std::string in_charge
     CO_TRY(co_await save(*policy, std::move(status)));
   }
   if (decision.step.reason == ScaleReason::no_eligible_host && !is_locked(*policy)) {
-    host_.events().record(*policy, scale_policies, EventType::warning, "ScaleLocked", title + " stays at " + std::to_string(decision.step.size) + " replicas: " + seen.unschedulable);
+    host_.events().record(*policy, scale_policies, EventType::warning, "ScaleLocked",
+                          title + " stays at " + std::to_string(decision.step.size) + " replicas: " + seen.unschedulable);
   }
   if (!resizes) co_return success();
   if (is_deployment && decision.step.reason == ScaleReason::above_maximum) {
@@ -159,7 +172,8 @@ Task<Result<void>> Scaler::mark(std::vector<ObjectPointer> pods) {
   for (const ObjectPointer& pod : pods) {
     Json patch = Json::object();
     patch["metadata"]["annotations"][deletion_cost_annotation] = deletion_cost_of(*pod);
-    CO_TRY(co_await host_.client().patch(client::types::pods, client::namespace_of(*pod), client::name_of(*pod), client::PatchType::merge, std::move(patch)));
+    CO_TRY(co_await host_.client().patch(client::types::pods, client::namespace_of(*pod), client::name_of(*pod), client::PatchType::merge,
+                                         std::move(patch)));
   }
   co_return success();
 }
@@ -172,8 +186,9 @@ Task<Result<void>> Scaler::resize(ObjectPointer policy, ObjectPointer target, Sc
   const std::int64_t before = runtime::integer_at(*target, {"spec", "replicas"}, 1);
   const std::string reason(reason_text(step.reason));
   host_.metrics().count(steps_total, {{"reason", reason}});
-  host_.events().record(*policy, scale_policies, EventType::normal, step.size > before ? "ScaledUp" : "ScaledDown",
-                        target_title_of(*policy) + " goes from " + std::to_string(before) + " to " + std::to_string(step.size) + " replicas: " + reason);
+  host_.events().record(
+      *policy, scale_policies, EventType::normal, step.size > before ? "ScaledUp" : "ScaledDown",
+      target_title_of(*policy) + " goes from " + std::to_string(before) + " to " + std::to_string(step.size) + " replicas: " + reason);
   co_return success();
 }
 

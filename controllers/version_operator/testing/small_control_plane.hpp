@@ -1,8 +1,8 @@
 /// @file small_control_plane.hpp
 /// Three nodes with a control plane that hosts itself, over an API server and a machine provider in memory: pods and kubelets take a few
 /// seconds to start, workloads are rolled as the real controllers roll them. Just enough for the operator to live in.
-/// Watches what the operator does: two API servers down at once, a version in the status that not everything runs, or a step that breaks the
-/// version skew ends up in `offences`.
+/// Watches what the operator does: two API servers down at once, a version in the status that not everything runs, or a step that breaks
+/// the version skew ends up in `offences`.
 #pragma once
 
 #include "controllers/version_operator/observation.hpp"
@@ -64,7 +64,9 @@ class SmallControlPlane {
 
   static std::string node_name(int number) { return "control-plane-" + std::to_string(number); }
   static std::string address(int number) { return "10.0.1." + std::to_string(number); }
-  static std::string image(const std::string& component, const std::string& version) { return "registry.k8s.io/" + component + ":" + version; }
+  static std::string image(const std::string& component, const std::string& version) {
+    return "registry.k8s.io/" + component + ":" + version;
+  }
   static const client::ResourceType& type_of(std::string_view component) {
     return component == "kube-apiserver" || component == "kube-proxy" ? client::types::daemon_sets : client::types::deployments;
   }
@@ -115,7 +117,8 @@ class SmallControlPlane {
     std::vector<std::string> found;
     for (const auto& call : api.writes) {
       const bool own = call.target.find("/leases") != std::string::npos || call.target.find("/events") != std::string::npos ||
-                       call.target.find("/clusterversions") != std::string::npos || call.target.find("/customresourcedefinitions") != std::string::npos;
+                       call.target.find("/clusterversions") != std::string::npos ||
+                       call.target.find("/customresourcedefinitions") != std::string::npos;
       if (!own) found.push_back(call.method + " " + call.target);
     }
     return found;
@@ -131,7 +134,8 @@ class SmallControlPlane {
     runtime::ListenOptions options;
     options.at.port = 7070;
     auto listener = runtime.network().listen(std::move(options));
-    runtime::HttpServer server(runtime, [this](const HttpRequest& request, HttpResponder& responder) { return answer_provider(request, responder); });
+    runtime::HttpServer server(
+        runtime, [this](const HttpRequest& request, HttpResponder& responder) { return answer_provider(request, responder); });
     co_await server.serve(std::move(listener.value()));
     co_return 0;
   }
@@ -140,7 +144,8 @@ class SmallControlPlane {
     runtime::ListenOptions options;
     options.at.port = 6443;
     auto listener = runtime.network().listen(std::move(options));
-    runtime::HttpServer server(runtime, [this, number](const HttpRequest& request, HttpResponder& responder) { return answer(number, request, responder); });
+    runtime::HttpServer server(
+        runtime, [this, number](const HttpRequest& request, HttpResponder& responder) { return answer(number, request, responder); });
     co_await server.serve(std::move(listener.value()));
     co_return 0;
   }
@@ -184,8 +189,8 @@ class SmallControlPlane {
     pod["metadata"]["labels"] = {{"component", component}};
     pod["metadata"]["annotations"] = client::annotations_of((*workload)["spec"]["template"]);
     const bool daemons = type_of(component) == client::types::daemon_sets;
-    pod["metadata"]["ownerReferences"] =
-        Json::array({{{"kind", daemons ? "DaemonSet" : "ReplicaSet"}, {"name", component}, {"uid", client::uid_of(*workload)}, {"controller", true}}});
+    pod["metadata"]["ownerReferences"] = Json::array(
+        {{{"kind", daemons ? "DaemonSet" : "ReplicaSet"}, {"name", component}, {"uid", client::uid_of(*workload)}, {"controller", true}}});
     pod["spec"] = (*workload)["spec"]["template"]["spec"];
     pod["spec"]["nodeName"] = node_name(number);
     pod["spec"]["terminationGracePeriodSeconds"] = 0;
@@ -213,7 +218,10 @@ class SmallControlPlane {
         api.touch(client::types::pods, key);
       }
       for (auto& [name, node] : api.all(client::types::nodes)) {
-        if (client::is_node_ready(node) || machines_off.contains(name) || starts_[name] > now() || broken.count(text_at(node, {"status", "nodeInfo", "kubeletVersion"})) != 0) continue;
+        if (client::is_node_ready(node) || machines_off.contains(name) || starts_[name] > now() ||
+            broken.count(text_at(node, {"status", "nodeInfo", "kubeletVersion"})) != 0) {
+          continue;
+        }
         client::set_condition(node["status"]["conditions"], "Ready", "True", "", "", now());
         api.touch(client::types::nodes, name);
       }
@@ -256,7 +264,9 @@ class SmallControlPlane {
     const std::string said = status("version");
     for (const char* component : workload_names) {
       const auto running = versions(component);
-      if (!said.empty() && !told_under_way() && running != std::set<std::string>{said}) offences.push_back("status says " + said + ", not so " + component);
+      if (!said.empty() && !told_under_way() && running != std::set<std::string>{said}) {
+        offences.push_back("status says " + said + ", not so " + component);
+      }
       if (component != workload_names[0] && !running.empty() && *running.rbegin() > *versions("kube-apiserver").begin()) {
         offences.push_back(std::string(component) + " is newer than an API server");
       }
@@ -305,7 +315,9 @@ class SmallControlPlane {
       Json& node = api.all(client::types::nodes).at(name);
       if (text_at(node, {"status", "nodeInfo", "kubeletVersion"}) != version) {
         for (const auto& [key, pod] : api.all(client::types::pods)) {
-          if (text_at(pod, {"spec", "nodeName"}) == name && client::namespace_of(pod) == "default") offences.push_back(name + " was not empty");
+          if (text_at(pod, {"spec", "nodeName"}) == name && client::namespace_of(pod) == "default") {
+            offences.push_back(name + " was not empty");
+          }
         }
         kubelets_exchanged.push_back(name + " " + version);
         node["status"]["nodeInfo"]["kubeletVersion"] = version;
@@ -322,11 +334,14 @@ class SmallControlPlane {
     HttpResponse response;
     response.status = 503;
     for (const auto& [key, pod] : api.all(client::types::pods)) {
-      const bool here = text_at(client::labels_of(pod), {"component"}) == "kube-apiserver" && text_at(pod, {"spec", "nodeName"}) == node_name(number);
+      const bool here =
+          text_at(client::labels_of(pod), {"component"}) == "kube-apiserver" && text_at(pod, {"spec", "nodeName"}) == node_name(number);
       if (!here || !client::is_pod_ready(pod)) continue;
       response.status = request.headers.get("User-Agent").starts_with("kubelet/") && breaks_kubelets.contains(version_of(pod)) ? 500 : 200;
       const std::string emulated = client::annotation(pod, client::emulated_version_annotation);
-      response.body = Json{{"gitVersion", version_of(pod)}, {"emulationMajor", "1"}, {"emulationMinor", emulated.substr(emulated.find('.') + 1)}}.dump();
+      response.body =
+          Json{{"gitVersion", version_of(pod)}, {"emulationMajor", "1"}, {"emulationMinor", emulated.substr(emulated.find('.') + 1)}}
+              .dump();
     }
     co_await answer_with(responder, std::move(response));
   }

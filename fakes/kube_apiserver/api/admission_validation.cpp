@@ -18,13 +18,18 @@ std::string trimmed_expression(const std::string& text) {
 }
 
 bool is_expression_name(const std::string& text) {
-  static const std::set<std::string> reserved = {"in", "as", "break", "const", "continue", "else", "for", "function", "if", "import", "let", "loop", "package", "namespace", "return", "var", "void", "while", "true", "false", "null"};
+  static const std::set<std::string> reserved = {"in",       "as",  "break",  "const", "continue", "else",    "for",
+                                                 "function", "if",  "import", "let",   "loop",     "package", "namespace",
+                                                 "return",   "var", "void",   "while", "true",     "false",   "null"};
   const auto is_letter = [](char c) { return std::isalpha(static_cast<unsigned char>(c)) != 0 || c == '_'; };
-  return is_letter(text[0]) && std::all_of(text.begin(), text.end(), [&](char c) { return is_letter(c) || std::isdigit(static_cast<unsigned char>(c)) != 0; }) && !reserved.contains(text);
+  return is_letter(text[0]) &&
+         std::all_of(text.begin(), text.end(), [&](char c) { return is_letter(c) || std::isdigit(static_cast<unsigned char>(c)) != 0; }) &&
+         !reserved.contains(text);
 }
 
 /// One complaint for all that is wrong with a text.
-void append_joined(const std::vector<std::string>& problems, const std::string& value, const std::string& start, const std::string& path, FieldErrors& errors) {
+void append_joined(const std::vector<std::string>& problems, const std::string& value, const std::string& start, const std::string& path,
+                   FieldErrors& errors) {
   if (!problems.empty()) errors.push_back(invalid_text(path, value, start + runtime::joined(problems, ",")));
 }
 
@@ -42,19 +47,29 @@ void check_asked_resources(const Json& resources, const std::string& path, Field
     if (slash == std::string::npos) continue;
     const std::string resource = text.substr(0, slash);
     const std::string below = text.substr(slash + 1);
-    if (whole.contains(resource)) errors.push_back(invalid_text(at_index(path, i), text, "if '" + resource + "/*' is present, must not specify " + text));
-    if (common.contains(below)) errors.push_back(invalid_text(at_index(path, i), text, "if '*/" + below + "' is present, must not specify " + text));
+    if (whole.contains(resource)) {
+      errors.push_back(invalid_text(at_index(path, i), text, "if '" + resource + "/*' is present, must not specify " + text));
+    }
+    if (common.contains(below)) {
+      errors.push_back(invalid_text(at_index(path, i), text, "if '*/" + below + "' is present, must not specify " + text));
+    }
     if (below == "*") whole.insert(resource);
     if (resource == "*") common.insert(below);
   }
-  if (resources.size() > 1 && contains("*/*")) errors.push_back(invalid_value(path, shown_list(resources), "if '*/*' is present, must not specify other resources"));
-  if (plain && contains("*")) errors.push_back(invalid_value(path, shown_list(resources), "if '*' is present, must not specify other resources without subresources"));
+  if (resources.size() > 1 && contains("*/*")) {
+    errors.push_back(invalid_value(path, shown_list(resources), "if '*/*' is present, must not specify other resources"));
+  }
+  if (plain && contains("*")) {
+    errors.push_back(
+        invalid_value(path, shown_list(resources), "if '*' is present, must not specify other resources without subresources"));
+  }
 }
 
 /// Which requests a webhook or a policy is asked about.
 void check_request_rule(const Json& rule, const std::string& path, FieldErrors& errors) {
   static const std::vector<std::string> known = {"*", "CONNECT", "CREATE", "DELETE", "UPDATE"};
-  static constexpr std::pair<const char*, const char*> lists[] = {{"operations", "operations"}, {"apiGroups", "API groups"}, {"apiVersions", "API versions"}, {"resources", ""}};
+  static constexpr std::pair<const char*, const char*> lists[] = {
+      {"operations", "operations"}, {"apiGroups", "API groups"}, {"apiVersions", "API versions"}, {"resources", ""}};
   for (const auto& [key, title] : lists) {
     const std::string at = path + "." + key;
     const std::string_view list = key;
@@ -67,7 +82,9 @@ void check_request_rule(const Json& rule, const std::string& path, FieldErrors& 
     check_lone_star(values, at, title, errors);
     for (std::size_t k = 0; k < values.size(); ++k) {
       const std::string value = values[k].get<std::string>();
-      if (list == "operations" && std::find(known.begin(), known.end(), value) == known.end()) errors.push_back(unsupported_value(at_index(at, k), in_quotes(value), known));
+      if (list == "operations" && std::find(known.begin(), known.end(), value) == known.end()) {
+        errors.push_back(unsupported_value(at_index(at, k), in_quotes(value), known));
+      }
       if (list == "apiVersions" && value.empty()) errors.push_back(required_value(at_index(at, k)));
     }
   }
@@ -129,7 +146,9 @@ void check_review_versions(const Json& versions, const std::string& path, FieldE
       errors.push_back(invalid_text(at_index(path, i), version, "duplicate version"));
     }
   }
-  if (!seen.contains("v1") && !seen.contains("v1beta1")) errors.push_back(invalid_value(path, shown_list(versions), "must include at least one of v1, v1beta1"));
+  if (!seen.contains("v1") && !seen.contains("v1beta1")) {
+    errors.push_back(invalid_value(path, shown_list(versions), "must include at least one of v1, v1beta1"));
+  }
 }
 
 void check_webhooks(const Json& object, FieldErrors& errors) {
@@ -143,7 +162,9 @@ void check_webhooks(const Json& object, FieldErrors& errors) {
     } else {
       const auto problems = dns1123_subdomain_problems(name);
       append_problems(problems, name, path + ".name", errors);
-      if (problems.empty() && std::count(name.begin(), name.end(), '.') < 2) errors.push_back(invalid_text(path + ".name", name, "should be a domain with at least three segments separated by dots"));
+      if (problems.empty() && std::count(name.begin(), name.end(), '.') < 2) {
+        errors.push_back(invalid_text(path + ".name", name, "should be a domain with at least three segments separated by dots"));
+      }
     }
     std::size_t rule_position = 0;
     for (const Json& rule : list_at(hook, {"rules"})) check_request_rule(rule, at_index(path + ".rules", rule_position++), errors);
@@ -156,7 +177,10 @@ void check_webhooks(const Json& object, FieldErrors& errors) {
       check_one_of(hook, "sideEffects", path, {"None", "NoneOnDryRun"}, errors);
     }
     const std::int64_t timeout = integer_at(hook, {"timeoutSeconds"}, 10);
-    if (timeout > 30 || timeout < 1) errors.push_back(invalid_value(path + ".timeoutSeconds", std::to_string(timeout), "the timeout value must be between 1 and 30 seconds"));
+    if (timeout > 30 || timeout < 1) {
+      errors.push_back(
+          invalid_value(path + ".timeoutSeconds", std::to_string(timeout), "the timeout value must be between 1 and 30 seconds"));
+    }
     check_selector(find(hook, {"namespaceSelector"}), path + ".namespaceSelector", errors);
     check_selector(find(hook, {"objectSelector"}), path + ".objectSelector", errors);
     check_one_of(hook, "reinvocationPolicy", path, {"IfNeeded", "Never"}, errors);
@@ -187,13 +211,17 @@ void check_parameter_kind(const Json& parameter, FieldErrors& errors) {
   }
   if (kind.empty()) return errors.push_back(required_value(path + ".kind"));
   for (char& c : kind) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  append_joined(dns1035_label_problems(kind), text_at(parameter, {"kind"}), "may have mixed case, but should otherwise match: ", path + ".kind", errors);
+  append_joined(dns1035_label_problems(kind), text_at(parameter, {"kind"}),
+                "may have mixed case, but should otherwise match: ", path + ".kind", errors);
 }
 
 void check_audit_annotations(const Json& annotations, const std::string& policy, const ExpressionChecks& expressions, FieldErrors& errors) {
   constexpr std::size_t count_max = 20;
   constexpr std::size_t expression_bytes_max = 5 * 1024;
-  if (annotations.size() > count_max) errors.push_back(invalid_value("spec.auditAnnotations", "[]admissionregistration.AuditAnnotation{}", "must not have more than 20 auditAnnotations"));
+  if (annotations.size() > count_max) {
+    errors.push_back(
+        invalid_value("spec.auditAnnotations", "[]admissionregistration.AuditAnnotation{}", "must not have more than 20 auditAnnotations"));
+  }
   std::set<std::string> seen;
   for (std::size_t i = 0; i < annotations.size(); ++i) {
     const std::string at = at_index("spec.auditAnnotations", i);
@@ -201,9 +229,13 @@ void check_audit_annotations(const Json& annotations, const std::string& policy,
     const std::string expression = trimmed_expression(text_at(annotations[i], {"valueExpression"}));
     if (policy.empty()) errors.push_back(invalid_text(at + ".key", key, "requires metadata.name be non-empty"));
     else append_problems(qualified_name_problems(policy + "/" + key), policy + "/" + key, at + ".key", errors);
-    if (expression.empty()) errors.push_back(required_value(at + ".valueExpression", "valueExpression is not specified"));
-    else if (expression.size() > expression_bytes_max) errors.push_back(required_value(at + ".valueExpression", "must not exceed 5120 bytes in length"));
-    else expressions.check(expression, ExpressionChecks::Use::annotation, at + ".valueExpression", errors);
+    if (expression.empty()) {
+      errors.push_back(required_value(at + ".valueExpression", "valueExpression is not specified"));
+    } else if (expression.size() > expression_bytes_max) {
+      errors.push_back(required_value(at + ".valueExpression", "must not exceed 5120 bytes in length"));
+    } else {
+      expressions.check(expression, ExpressionChecks::Use::annotation, at + ".valueExpression", errors);
+    }
     if (!seen.insert(key).second) errors.push_back(duplicate_value(at + ".key", in_quotes(key)));
   }
 }
@@ -215,10 +247,16 @@ void check_policy_validation(const Json& validation, const ExpressionChecks& exp
   const std::string told = trimmed_expression(message);
   if (trimmed_expression(expression).empty()) errors.push_back(required_value(at + ".expression", "expression is not specified"));
   else expressions.check(expression, ExpressionChecks::Use::condition, at + ".expression", errors);
-  if (!worded.empty() && trimmed_expression(worded).empty()) errors.push_back(invalid_text(at + ".messageExpression", worded, "must be non-empty if specified"));
-  else if (!worded.empty()) expressions.check(worded, ExpressionChecks::Use::message, at + ".messageExpression", errors);
-  if (!message.empty() && told.empty()) errors.push_back(invalid_text(at + ".message", message, "message must be non-empty if specified"));
-  else if (told.find_first_of("\r\n") != std::string::npos) errors.push_back(invalid_text(at + ".message", message, "message must not contain line breaks"));
+  if (!worded.empty() && trimmed_expression(worded).empty()) {
+    errors.push_back(invalid_text(at + ".messageExpression", worded, "must be non-empty if specified"));
+  } else if (!worded.empty()) {
+    expressions.check(worded, ExpressionChecks::Use::message, at + ".messageExpression", errors);
+  }
+  if (!message.empty() && told.empty()) {
+    errors.push_back(invalid_text(at + ".message", message, "message must be non-empty if specified"));
+  } else if (told.find_first_of("\r\n") != std::string::npos) {
+    errors.push_back(invalid_text(at + ".message", message, "message must not contain line breaks"));
+  }
   check_one_of(validation, "reason", at, {"Forbidden", "Invalid", "RequestEntityTooLarge"}, errors);
 }
 
@@ -247,9 +285,13 @@ void check_admission_policy(const Json& object, FieldErrors& errors) {
   const Json& validations = list_at(spec, {"validations"});
   const Json& annotations = list_at(spec, {"auditAnnotations"});
   if (validations.empty() && annotations.empty()) {
-    for (const char* key : {"spec.validations", "spec.auditAnnotations"}) errors.push_back(required_value(key, "validations or auditAnnotations must contain at least one item"));
+    for (const char* key : {"spec.validations", "spec.auditAnnotations"}) {
+      errors.push_back(required_value(key, "validations or auditAnnotations must contain at least one item"));
+    }
   }
-  for (std::size_t i = 0; i < validations.size(); ++i) check_policy_validation(validations[i], expressions, at_index("spec.validations", i), errors);
+  for (std::size_t i = 0; i < validations.size(); ++i) {
+    check_policy_validation(validations[i], expressions, at_index("spec.validations", i), errors);
+  }
   check_audit_annotations(annotations, text_at(object, {"metadata", "name"}), expressions, errors);
 }
 
@@ -284,13 +326,19 @@ void check_admission_binding(const Json& spec, FieldErrors& errors) {
   std::vector<std::string> seen;
   for (std::size_t i = 0; i < actions.size(); ++i) {
     const std::string action = actions[i].get<std::string>();
-    if (action != "Audit" && action != "Deny" && action != "Warn") errors.push_back(unsupported_value(at_index("spec.validationActions", i), in_quotes(action), {"Audit", "Deny", "Warn"}));
-    if (std::find(seen.begin(), seen.end(), action) != seen.end()) errors.push_back(duplicate_value(at_index("spec.validationActions", i), in_quotes(action)));
+    if (action != "Audit" && action != "Deny" && action != "Warn") {
+      errors.push_back(unsupported_value(at_index("spec.validationActions", i), in_quotes(action), {"Audit", "Deny", "Warn"}));
+    }
+    if (std::find(seen.begin(), seen.end(), action) != seen.end()) {
+      errors.push_back(duplicate_value(at_index("spec.validationActions", i), in_quotes(action)));
+    }
     seen.push_back(action);
   }
   const auto has = [&](const char* action) { return std::find(seen.begin(), seen.end(), action) != seen.end(); };
   if (has("Deny") && has("Warn")) {
-    errors.push_back(invalid_value("spec.validationActions", shown_list(actions), "must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)"));
+    errors.push_back(invalid_value("spec.validationActions", shown_list(actions),
+                                   "must not contain both Deny and Warn (repeating the same validation failure information in the API "
+                                   "response and headers serves no purpose)"));
   }
 }
 

@@ -18,7 +18,9 @@ void check_node_term(const Json& term, const std::string& path, FieldErrors& err
     const std::string operation = text_at(requirement, {"operator"});
     const Json& values = list_at(requirement, {"values"});
     if (operation == "Gt" || operation == "Lt") {
-      if (values.size() != 1) errors.push_back(required_value(at + ".values", "must be specified single value when `operator` is 'Lt' or 'Gt'"));
+      if (values.size() != 1) {
+        errors.push_back(required_value(at + ".values", "must be specified single value when `operator` is 'Lt' or 'Gt'"));
+      }
     } else if (!check_set_operator(requirement, at, errors)) {
       errors.push_back(invalid_text(at + ".operator", operation, "not a valid selector operator"));
     }
@@ -39,7 +41,10 @@ void check_node_term(const Json& term, const std::string& path, FieldErrors& err
       errors.push_back(invalid_text(at + ".key", key, "not a valid field selector key"));
       continue;
     }
-    for (std::size_t j = 0; j < values.size(); ++j) append_problems(dns1123_subdomain_problems(values[j].get<std::string>()), values[j].get<std::string>(), at_index(at + ".values", j), errors);
+    for (std::size_t j = 0; j < values.size(); ++j) {
+      append_problems(dns1123_subdomain_problems(values[j].get<std::string>()), values[j].get<std::string>(), at_index(at + ".values", j),
+                      errors);
+    }
   }
 }
 
@@ -50,9 +55,12 @@ void check_label_keys(const Json& term, const std::string& path, FieldErrors& er
   const Json& other_keys = list_at(term, {"mismatchLabelKeys"});
   for (const char* list : {"matchLabelKeys", "mismatchLabelKeys"}) {
     const Json& names = list_at(term, {list});
-    if (!names.empty() && !selector.is_object()) errors.push_back(forbidden_value(path + "." + list, "must not be specified when labelSelector is not set"));
+    if (!names.empty() && !selector.is_object()) {
+      errors.push_back(forbidden_value(path + "." + list, "must not be specified when labelSelector is not set"));
+    }
     for (std::size_t i = 0; selector.is_object() && i < names.size(); ++i) {
-      append_problems(qualified_name_problems(names[i].get<std::string>()), names[i].get<std::string>(), at_index(path + "." + list, i), errors);
+      append_problems(qualified_name_problems(names[i].get<std::string>()), names[i].get<std::string>(), at_index(path + "." + list, i),
+                      errors);
     }
   }
   std::set<std::string> selected;
@@ -60,17 +68,25 @@ void check_label_keys(const Json& term, const std::string& path, FieldErrors& er
   for (const Json& expression : list_at(selector, {"matchExpressions"})) {
     const std::string key = text_at(expression, {"key"});
     const auto place = std::find(keys.begin(), keys.end(), key);
-    if (!selected.insert(key).second && place != keys.end()) errors.push_back(invalid_text(at_index(path, static_cast<std::size_t>(place - keys.begin())), key, "exists in both matchLabelKeys and labelSelector"));
+    if (!selected.insert(key).second && place != keys.end()) {
+      errors.push_back(invalid_text(at_index(path, static_cast<std::size_t>(place - keys.begin())), key,
+                                    "exists in both matchLabelKeys and labelSelector"));
+    }
   }
   for (std::size_t i = 0; i < keys.size(); ++i) {
-    if (std::find(other_keys.begin(), other_keys.end(), keys[i]) != other_keys.end()) errors.push_back(invalid_text(at_index(path + ".matchLabelKeys", i), keys[i].get<std::string>(), "exists in both matchLabelKeys and mismatchLabelKeys"));
+    if (std::find(other_keys.begin(), other_keys.end(), keys[i]) != other_keys.end()) {
+      errors.push_back(invalid_text(at_index(path + ".matchLabelKeys", i), keys[i].get<std::string>(),
+                                    "exists in both matchLabelKeys and mismatchLabelKeys"));
+    }
   }
 }
 
 void check_pod_term(const Json& term, const std::string& path, FieldErrors& errors) {
   check_selector(find(term, {"labelSelector"}), path + ".labelSelector", errors);
   check_selector(find(term, {"namespaceSelector"}), path + ".namespaceSelector", errors);
-  for (const Json& name : list_at(term, {"namespaces"})) append_problems(dns1123_label_problems(name.get<std::string>()), name.get<std::string>(), path + ".namespace", errors);
+  for (const Json& name : list_at(term, {"namespaces"})) {
+    append_problems(dns1123_label_problems(name.get<std::string>()), name.get<std::string>(), path + ".namespace", errors);
+  }
   check_label_keys(term, path, errors);
   const std::string topology = text_at(term, {"topologyKey"});
   if (topology.empty()) errors.push_back(required_value(path + ".topologyKey", "can not be empty"));

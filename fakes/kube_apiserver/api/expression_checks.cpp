@@ -5,7 +5,9 @@
 namespace skidpad::fakes::kube_apiserver {
 namespace {
 
-Json described_object(const char* title, Json properties) { return {{"type", "object"}, {"title", title}, {"properties", std::move(properties)}}; }
+Json described_object(const char* title, Json properties) {
+  return {{"type", "object"}, {"title", title}, {"properties", std::move(properties)}};
+}
 
 /// What the real compiler knows of `request` and `namespaceObject`.
 Json known_variables() {
@@ -18,15 +20,43 @@ Json known_variables() {
   const Json kind = described_object("kubernetes.GroupVersionKind", {{"group", text}, {"version", text}, {"kind", text}});
   const Json resource = described_object("kubernetes.GroupVersionResource", {{"group", text}, {"version", text}, {"resource", text}});
   const Json user = described_object("kubernetes.UserInfo", {{"username", text}, {"uid", text}, {"groups", texts}, {"extra", lists}});
-  const Json request = described_object("kubernetes.AdmissionRequest",
-                                        {{"kind", kind}, {"resource", resource}, {"subResource", text}, {"requestKind", kind}, {"requestResource", resource}, {"requestSubResource", text}, {"name", text}, {"namespace", text}, {"operation", text}, {"userInfo", user}, {"dryRun", {{"type", "boolean"}}}, {"options", anything_schema}});
-  const Json condition = described_object("kubernetes.NamespaceCondition", {{"status", text}, {"type", text}, {"lastTransitionTime", time}, {"message", text}, {"reason", text}});
-  const Json metadata = described_object("kubernetes.NamespaceMetadata",
-                                         {{"name", text}, {"generateName", text}, {"namespace", text}, {"labels", labels}, {"annotations", labels}, {"UID", text}, {"creationTimestamp", time}, {"deletionGracePeriodSeconds", number}, {"deletionTimestamp", time}, {"generation", number}, {"resourceVersion", text}, {"finalizers", texts}});
-  const Json space = described_object("kubernetes.Namespace", {{"metadata", metadata},
-                                                               {"spec", described_object("kubernetes.NamespaceSpec", {{"finalizers", texts}})},
-                                                               {"status", described_object("kubernetes.NamespaceStatus", {{"conditions", {{"type", "array"}, {"items", condition}}}, {"phase", text}})}});
-  return {{"object", anything_schema}, {"oldObject", anything_schema}, {"request", request}, {"namespaceObject", space}, {"authorizer", {{"type", "object"}, {"title", "kubernetes.authorization.Authorizer"}}}};
+  const Json request = described_object("kubernetes.AdmissionRequest", {{"kind", kind},
+                                                                        {"resource", resource},
+                                                                        {"subResource", text},
+                                                                        {"requestKind", kind},
+                                                                        {"requestResource", resource},
+                                                                        {"requestSubResource", text},
+                                                                        {"name", text},
+                                                                        {"namespace", text},
+                                                                        {"operation", text},
+                                                                        {"userInfo", user},
+                                                                        {"dryRun", {{"type", "boolean"}}},
+                                                                        {"options", anything_schema}});
+  const Json condition =
+      described_object("kubernetes.NamespaceCondition",
+                       {{"status", text}, {"type", text}, {"lastTransitionTime", time}, {"message", text}, {"reason", text}});
+  const Json metadata = described_object("kubernetes.NamespaceMetadata", {{"name", text},
+                                                                          {"generateName", text},
+                                                                          {"namespace", text},
+                                                                          {"labels", labels},
+                                                                          {"annotations", labels},
+                                                                          {"UID", text},
+                                                                          {"creationTimestamp", time},
+                                                                          {"deletionGracePeriodSeconds", number},
+                                                                          {"deletionTimestamp", time},
+                                                                          {"generation", number},
+                                                                          {"resourceVersion", text},
+                                                                          {"finalizers", texts}});
+  const Json space = described_object(
+      "kubernetes.Namespace", {{"metadata", metadata},
+                               {"spec", described_object("kubernetes.NamespaceSpec", {{"finalizers", texts}})},
+                               {"status", described_object("kubernetes.NamespaceStatus",
+                                                           {{"conditions", {{"type", "array"}, {"items", condition}}}, {"phase", text}})}});
+  return {{"object", anything_schema},
+          {"oldObject", anything_schema},
+          {"request", request},
+          {"namespaceObject", space},
+          {"authorizer", {{"type", "object"}, {"title", "kubernetes.authorization.Authorizer"}}}};
 }
 
 /// What is wrong with a text; "" if nothing is.
@@ -60,8 +90,7 @@ void ExpressionChecks::check(const std::string& text, Use use, const std::string
   std::string problem = compilation_problem(text, variables, &title, nullptr);
   if (problem.empty() && title) {
     const bool fits = use == Use::condition ? *title == "bool" : *title == "string" || (use == Use::annotation && *title == "null_type");
-    const char* const wanted = use == Use::condition ? "bool" : use == Use::message ? "string"
-                                                                                    : "one of [string null_type]";
+    const char* const wanted = use == Use::condition ? "bool" : use == Use::message ? "string" : "one of [string null_type]";
     if (!fits) problem = std::string("must evaluate to ") + wanted + " but got " + *title;
   }
   if (!problem.empty()) errors.push_back(invalid_text(path, text, problem));

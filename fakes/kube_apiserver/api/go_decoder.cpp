@@ -19,7 +19,8 @@ std::string quoted_byte(char byte) {
   if (byte == '\'') return R"('\'')";
   if (byte == '"') return "'\"'";
   if (byte == '\\') return R"('\\')";
-  static const std::map<char, const char*> names = {{'\a', "\\a"}, {'\b', "\\b"}, {'\f', "\\f"}, {'\n', "\\n"}, {'\r', "\\r"}, {'\t', "\\t"}, {'\v', "\\v"}};
+  static const std::map<char, const char*> names = {{'\a', "\\a"}, {'\b', "\\b"}, {'\f', "\\f"}, {'\n', "\\n"},
+                                                    {'\r', "\\r"}, {'\t', "\\t"}, {'\v', "\\v"}};
   if (const auto name = names.find(byte); name != names.end()) return "'" + std::string(name->second) + "'";
   char escaped[8];
   if (code < 0x20 || code == 0x7f) {
@@ -285,7 +286,8 @@ class TypeReader {
   static bool is_integer(std::string_view value, Shape shape) {
     std::int64_t number = 0;
     const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
-    return error == std::errc() && end == value.data() + value.size() && (shape == Shape::int64 || (number >= INT32_MIN && number <= INT32_MAX));
+    return error == std::errc() && end == value.data() + value.size() &&
+           (shape == Shape::int64 || (number >= INT32_MIN && number <= INT32_MAX));
   }
 
   /// Types with a reader of their own.
@@ -325,7 +327,9 @@ class TypeReader {
     if (integer && kind == "number") {
       if (!is_integer(value, type.shape)) note(mismatch("number " + std::string(value), go_name));
     } else if (type.shape == Shape::bytes && kind == "string") {
-      if (const auto fault = runtime::base64_fault(text_of(value), false)) note("illegal base64 data at input byte " + std::to_string(*fault));
+      if (const auto fault = runtime::base64_fault(text_of(value), false)) {
+        note("illegal base64 data at input byte " + std::to_string(*fault));
+      }
     } else {
       const bool fits = (type.shape == Shape::text && kind == "string") || (type.shape == Shape::boolean && kind == "bool") ||
                         (type.shape == Shape::number && kind == "number") || (type.shape == Shape::bytes && kind == "array");
@@ -336,8 +340,8 @@ class TypeReader {
   bool value(const Type& type, const std::string& go_name) {
     const char first = next_solid();
     const bool composite = type.shape == Shape::object || type.shape == Shape::map || type.shape == Shape::list;
-    const bool itself = type.shape == Shape::any || type.shape == Shape::time || type.shape == Shape::micro_time || type.shape == Shape::duration ||
-                        type.shape == Shape::quantity || type.shape == Shape::int_or_string;
+    const bool itself = type.shape == Shape::any || type.shape == Shape::time || type.shape == Shape::micro_time ||
+                        type.shape == Shape::duration || type.shape == Shape::quantity || type.shape == Shape::int_or_string;
     if (itself) return reads_itself(type, skip());
     if (first == 'n') {
       skip();
@@ -375,10 +379,13 @@ class TypeReader {
     list.shape = Shape::list;
     list.element = &type;
     if (text[0] != '{' && text[0] != '[') return true;
-    const std::string problem = TypeReader(text).value_problem(text[0] == '{' ? type : list, text[0] == '{' ? "v1.JSONSchemaProps" : "[]v1.JSONSchemaProps");
+    const std::string problem =
+        TypeReader(text).value_problem(text[0] == '{' ? type : list, text[0] == '{' ? "v1.JSONSchemaProps" : "[]v1.JSONSchemaProps");
     const std::size_t into = problem.find(" into Go ");
     const std::size_t of_type = problem.rfind(" of type ");
-    if (problem.starts_with(prefix) && into != std::string::npos && of_type != std::string::npos) return refuse(mismatch(problem.substr(prefix.size(), into - prefix.size()), problem.substr(of_type + 9)));
+    if (problem.starts_with(prefix) && into != std::string::npos && of_type != std::string::npos) {
+      return refuse(mismatch(problem.substr(prefix.size(), into - prefix.size()), problem.substr(of_type + 9)));
+    }
     return refuse(problem);
   }
 
@@ -553,8 +560,12 @@ std::string time_problem(std::string_view text, std::size_t decimals) {
   const std::string layout = "2006-01-02T15:04:05" + fraction + "Z07:00";
   const std::string start = "parsing time " + quoted_for_time(text);
   std::string_view rest = text;
-  const auto cannot = [&](std::string_view part) { return start + " as " + in_quotes(layout) + ": cannot parse " + quoted_for_time(rest) + " as " + in_quotes(part); };
-  const auto digits_at = [](std::string_view from, std::size_t count) { return from.size() >= count && from.substr(0, count).find_first_not_of("0123456789") == std::string_view::npos; };
+  const auto cannot = [&](std::string_view part) {
+    return start + " as " + in_quotes(layout) + ": cannot parse " + quoted_for_time(rest) + " as " + in_quotes(part);
+  };
+  const auto digits_at = [](std::string_view from, std::size_t count) {
+    return from.size() >= count && from.substr(0, count).find_first_not_of("0123456789") == std::string_view::npos;
+  };
   struct Part {
     std::string_view before;
     std::string_view name;
@@ -562,7 +573,8 @@ std::string time_problem(std::string_view text, std::size_t decimals) {
     int most;
     const char* unit;
   };
-  const Part parts[] = {{"", "2006", 4, 9999, "year"}, {"-", "01", 2, 12, "month"}, {"-", "02", 2, 99, "day"}, {"T", "15", 2, 23, "hour"}, {":", "04", 2, 59, "minute"}, {":", "05", 2, 59, "second"}};
+  const Part parts[] = {{"", "2006", 4, 9999, "year"}, {"-", "01", 2, 12, "month"},  {"-", "02", 2, 99, "day"},
+                        {"T", "15", 2, 23, "hour"},    {":", "04", 2, 59, "minute"}, {":", "05", 2, 59, "second"}};
   int numbers[6] = {};
   for (std::size_t i = 0; i < 6; ++i) {
     const Part& part = parts[i];
@@ -583,7 +595,8 @@ std::string time_problem(std::string_view text, std::size_t decimals) {
   if (rest.substr(0, 1) == "Z") {
     rest.remove_prefix(1);
   } else {
-    const bool offset = rest.size() >= 6 && (rest[0] == '+' || rest[0] == '-') && digits_at(rest.substr(1), 2) && rest[3] == ':' && digits_at(rest.substr(4), 2);
+    const bool offset = rest.size() >= 6 && (rest[0] == '+' || rest[0] == '-') && digits_at(rest.substr(1), 2) && rest[3] == ':' &&
+                        digits_at(rest.substr(4), 2);
     if (!offset) return cannot("Z07:00");
     rest.remove_prefix(6);
   }

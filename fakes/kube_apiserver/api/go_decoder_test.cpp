@@ -32,14 +32,22 @@ TEST(JsonTypeProblem, NamesTheStructTheFieldAndItsType) {
       {R"({"metadata":{"name":"a"},"spec":{"replicas":3}})", ""},
       {R"({"spec":{"replicas":"3"}})", "json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32"},
       {R"({"spec":{"replicas":1.5}})", "json: cannot unmarshal number 1.5 into Go struct field DeploymentSpec.spec.replicas of type int32"},
-      {R"({"metadata":{"labels":{"a":1}}})", "json: cannot unmarshal number into Go struct field ObjectMeta.metadata.labels of type string"},
-      {R"({"spec":{"template":{"spec":{"containers":{}}}}})", "json: cannot unmarshal object into Go struct field PodSpec.spec.template.spec.containers of type []v1.Container"},
-      {R"({"spec":{"template":{"spec":{"containers":["x"]}}}})", "json: cannot unmarshal string into Go struct field PodSpec.spec.template.spec.containers of type v1.Container"},
-      {R"({"spec":{"template":{"spec":{"restartPolicy":1}}}})", "json: cannot unmarshal number into Go struct field PodSpec.spec.template.spec.restartPolicy of type v1.RestartPolicy"},
-      {R"({"spec":{"paused":"no","replicas":"3"}})", "json: cannot unmarshal string into Go struct field DeploymentSpec.spec.paused of type bool"},
-      {R"({"spec":{"paused":"no"},"metadata":{"creationTimestamp":"x"}})", R"(parsing time "x" as "2006-01-02T15:04:05Z07:00": cannot parse "x" as "2006")"},
+      {R"({"metadata":{"labels":{"a":1}}})",
+       "json: cannot unmarshal number into Go struct field ObjectMeta.metadata.labels of type string"},
+      {R"({"spec":{"template":{"spec":{"containers":{}}}}})",
+       "json: cannot unmarshal object into Go struct field PodSpec.spec.template.spec.containers of type []v1.Container"},
+      {R"({"spec":{"template":{"spec":{"containers":["x"]}}}})",
+       "json: cannot unmarshal string into Go struct field PodSpec.spec.template.spec.containers of type v1.Container"},
+      {R"({"spec":{"template":{"spec":{"restartPolicy":1}}}})",
+       "json: cannot unmarshal number into Go struct field PodSpec.spec.template.spec.restartPolicy of type v1.RestartPolicy"},
+      {R"({"spec":{"paused":"no","replicas":"3"}})",
+       "json: cannot unmarshal string into Go struct field DeploymentSpec.spec.paused of type bool"},
+      {R"({"spec":{"paused":"no"},"metadata":{"creationTimestamp":"x"}})",
+       R"(parsing time "x" as "2006-01-02T15:04:05Z07:00": cannot parse "x" as "2006")"},
   };
-  for (const auto& [text, expected] : cases) EXPECT_EQ(json_type_problem(text, *Schema::instance().find("apps.v1.Deployment")), expected) << text;
+  for (const auto& [text, expected] : cases) {
+    EXPECT_EQ(json_type_problem(text, *Schema::instance().find("apps.v1.Deployment")), expected) << text;
+  }
 }
 
 TEST(TimeProblem, NamesThePartOrTheRange) {
@@ -51,7 +59,8 @@ TEST(TimeProblem, NamesThePartOrTheRange) {
       {"2026-02-29T00:00:00Z", R"(parsing time "2026-02-29T00:00:00Z": day out of range)"},
   };
   for (const auto& [text, expected] : cases) EXPECT_EQ(time_problem(text, 0), expected) << text;
-  EXPECT_EQ(time_problem("2026-01-01T00:00:00Z", 6), R"(parsing time "2026-01-01T00:00:00Z" as "2006-01-02T15:04:05.000000Z07:00": cannot parse "Z" as ".000000")");
+  EXPECT_EQ(time_problem("2026-01-01T00:00:00Z", 6),
+            R"(parsing time "2026-01-01T00:00:00Z" as "2006-01-02T15:04:05.000000Z07:00": cannot parse "Z" as ".000000")");
 }
 
 }  // namespace

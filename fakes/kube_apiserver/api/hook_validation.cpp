@@ -25,8 +25,12 @@ void check_hook_url(const std::string& url, const std::string& path, FieldErrors
   const std::string query = cut('?');
   const std::string authority = rest.substr(0, rest.find('/'));
   const std::size_t user_end = authority.find('@');
-  if (authority.substr(user_end == std::string::npos ? 0 : user_end + 1).empty()) errors.push_back(invalid_text(path, "", "host must be specified" + form));
-  if (user_end != std::string::npos) errors.push_back(invalid_text(path, authority.substr(0, user_end), "user information is not permitted in the URL"));
+  if (authority.substr(user_end == std::string::npos ? 0 : user_end + 1).empty()) {
+    errors.push_back(invalid_text(path, "", "host must be specified" + form));
+  }
+  if (user_end != std::string::npos) {
+    errors.push_back(invalid_text(path, authority.substr(0, user_end), "user information is not permitted in the URL"));
+  }
   if (!fragment.empty()) errors.push_back(invalid_text(path, fragment, "fragments are not permitted in the URL"));
   if (!query.empty()) errors.push_back(invalid_text(path, query, "query parameters are not permitted in the URL"));
 }
@@ -45,7 +49,9 @@ void check_hook_path(const std::string& text, const std::string& path, FieldErro
     if (segment.empty()) {
       errors.push_back(invalid_text(path, text, title + " may not be empty"));
     } else {
-      for (const std::string& problem : dns1123_subdomain_problems(segment)) errors.push_back(invalid_text(path, text, title + ": " + problem));
+      for (const std::string& problem : dns1123_subdomain_problems(segment)) {
+        errors.push_back(invalid_text(path, text, title + ": " + problem));
+      }
     }
     start = end + 1;
   }
@@ -63,7 +69,9 @@ void check_hook_client(const Json& configuration, const std::string& path, Field
   if (text_at(service, {"namespace"}).empty()) errors.push_back(required_value(at + ".name", "service name is required"));
   if (text_at(service, {"name"}).empty()) errors.push_back(required_value(at + ".namespace", "service namespace is required"));
   const std::int64_t port = runtime::integer_at(service, {"port"}, 443);
-  if (port < 1 || port > 65535) errors.push_back(invalid_value(at + ".port", std::to_string(port), "port is not valid: must be between 1 and 65535, inclusive"));
+  if (port < 1 || port > 65535) {
+    errors.push_back(invalid_value(at + ".port", std::to_string(port), "port is not valid: must be between 1 and 65535, inclusive"));
+  }
   check_hook_path(text_at(service, {"path"}), at + ".path", errors);
 }
 

@@ -16,19 +16,28 @@ bool holds_text(const Json& list, const char* key, const std::string& wanted) {
 }
 
 /// The real server mostly names the list here, not the mount.
-void check_mount_details(const Json& mount, const Json& container, const std::string& path, const std::string& mount_path, FieldErrors& errors) {
+void check_mount_details(const Json& mount, const Json& container, const std::string& path, const std::string& mount_path,
+                         FieldErrors& errors) {
   check_descending_path(text_at(mount, {"subPath"}), path + ".subPath", errors);
   const std::string expression = text_at(mount, {"subPathExpr"});
-  if (!expression.empty() && !text_at(mount, {"subPath"}).empty()) errors.push_back(invalid_text(mount_path + ".subPathExpr", expression, "subPathExpr and subPath are mutually exclusive"));
+  if (!expression.empty() && !text_at(mount, {"subPath"}).empty()) {
+    errors.push_back(invalid_text(mount_path + ".subPathExpr", expression, "subPathExpr and subPath are mutually exclusive"));
+  }
   check_descending_path(text_at(mount, {"subPathExpr"}), path + ".subPathExpr", errors);
   check_one_of(mount, "mountPropagation", path, {"Bidirectional", "HostToContainer", "None"}, errors);
   if (text_at(mount, {"mountPropagation"}) == "Bidirectional" && !bool_at(container, {"securityContext", "privileged"})) {
-    errors.push_back(forbidden_value(path + ".mountPropagation", "Bidirectional mount propagation is available only to privileged containers"));
+    errors.push_back(
+        forbidden_value(path + ".mountPropagation", "Bidirectional mount propagation is available only to privileged containers"));
   }
   check_one_of(mount, "recursiveReadOnly", path, {"Disabled", "Enabled", "IfPossible"}, errors);
   if (const std::string recursive = text_at(mount, {"recursiveReadOnly"}); recursive == "Enabled" || recursive == "IfPossible") {
-    if (!bool_at(mount, {"readOnly"})) errors.push_back(forbidden_value(path + ".recursiveReadOnly", "may only be specified when readOnly is true"));
-    if (text_at(mount, {"mountPropagation"}, "None") != "None") errors.push_back(forbidden_value(path + ".recursiveReadOnly", "may only be specified when mountPropagation is None or not specified"));
+    if (!bool_at(mount, {"readOnly"})) {
+      errors.push_back(forbidden_value(path + ".recursiveReadOnly", "may only be specified when readOnly is true"));
+    }
+    if (text_at(mount, {"mountPropagation"}, "None") != "None") {
+      errors.push_back(
+          forbidden_value(path + ".recursiveReadOnly", "may only be specified when mountPropagation is None or not specified"));
+    }
   }
 }
 
@@ -43,11 +52,17 @@ void check_mounts(const Json& container, const std::string& path, const Json& vo
     if (!known) errors.push_back(not_found_value(at + ".name", in_quotes(volume)));
     const std::string where = text_at(mount, {"mountPath"});
     if (where.empty()) errors.push_back(required_value(at + ".mountPath"));
-    if (std::find(paths.begin(), paths.end(), where) != paths.end()) errors.push_back(invalid_text(at + ".mountPath", where, "must be unique"));
+    if (std::find(paths.begin(), paths.end(), where) != paths.end()) {
+      errors.push_back(invalid_text(at + ".mountPath", where, "must be unique"));
+    }
     paths.push_back(where);
     const Json& devices = list_at(container, {"volumeDevices"});
-    if (holds_text(devices, "name", volume)) errors.push_back(invalid_text(at + ".name", volume, "must not already exist in volumeDevices"));
-    if (holds_text(devices, "devicePath", where)) errors.push_back(invalid_text(at + ".mountPath", where, "must not already exist as a path in volumeDevices"));
+    if (holds_text(devices, "name", volume)) {
+      errors.push_back(invalid_text(at + ".name", volume, "must not already exist in volumeDevices"));
+    }
+    if (holds_text(devices, "devicePath", where)) {
+      errors.push_back(invalid_text(at + ".mountPath", where, "must not already exist as a path in volumeDevices"));
+    }
     check_mount_details(mount, container, path + ".volumeMounts", at, errors);
   }
 }
@@ -67,7 +82,8 @@ void check_devices(const Json& container, const std::string& path, const Json& v
     if (volume == volumes.end()) {
       errors.push_back(not_found_value(at + ".name", in_quotes(name)));
     } else if (!volume->contains("persistentVolumeClaim") && !volume->contains("ephemeral")) {
-      errors.push_back(invalid_text(at + ".name", name, "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode"));
+      errors.push_back(
+          invalid_text(at + ".name", name, "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode"));
     }
     if (where.empty()) errors.push_back(required_value(at + ".devicePath"));
     if (paths.contains(where)) errors.push_back(invalid_text(at + ".devicePath", where, "must be unique"));
@@ -77,7 +93,9 @@ void check_devices(const Json& container, const std::string& path, const Json& v
       paths.insert(where);
     }
     if (holds_text(mounts, "name", name)) errors.push_back(invalid_text(at + ".name", name, "must not already exist in volumeMounts"));
-    if (holds_text(mounts, "mountPath", where)) errors.push_back(invalid_text(at + ".devicePath", where, "must not already exist as a path in volumeMounts"));
+    if (holds_text(mounts, "mountPath", where)) {
+      errors.push_back(invalid_text(at + ".devicePath", where, "must not already exist as a path in volumeMounts"));
+    }
     if (!name.empty()) names.insert(name);
   }
 }

@@ -25,7 +25,8 @@ SKIDPAD_FUZZ(patch, {R"({"containers":[{"name":"a","image":"x"}],"b":{"c":"d"}}
     } catch (const ApiError& error) {
       taken = false;
       // 500 is the real server's answer to list items without their merge key.
-      fuzzing::expect(error.code == 400 || error.code == 422 || error.code == 500, "an odd status: " + std::to_string(error.code) + " " + error.message);
+      fuzzing::expect(error.code == 400 || error.code == 422 || error.code == 500,
+                      "an odd status: " + std::to_string(error.code) + " " + error.message);
     }
   };
   refusable([&] { (void)apply_json_patch(lines[0], lines[1]); });

@@ -37,7 +37,8 @@ void check_fit(const Json& profile, const std::string& annotation, const std::st
   const std::string type = text_at(profile, {"type"});
   if (annotation == annotation_of(profile) || (type == "RuntimeDefault" && annotation == "docker/default")) return;
   const bool local = type == "Localhost" && annotation.starts_with(local_prefix);
-  errors.push_back(forbidden_value(path + (local ? ".localhostProfile" : ".type"), std::string(kind) + (local ? " profile" : " type") + " in annotation and field must match"));
+  errors.push_back(forbidden_value(path + (local ? ".localhostProfile" : ".type"),
+                                   std::string(kind) + (local ? " profile" : " type") + " in annotation and field must match"));
 }
 
 }  // namespace
@@ -91,11 +92,16 @@ void check_confinement_annotations(const Json& pod, const std::string& path, Fie
 }
 
 void check_confinement_fields(const Json& pod, const std::string& path, FieldErrors& errors) {
-  const auto annotation = [&](std::string_view prefix, const Json& container) -> const Json& { return find(pod, {"metadata", "annotations", std::string(prefix) + text_at(container, {"name"})}); };
+  const auto annotation = [&](std::string_view prefix, const Json& container) -> const Json& {
+    return find(pod, {"metadata", "annotations", std::string(prefix) + text_at(container, {"name"})});
+  };
   const Json& whole = find(pod, {"spec", "securityContext", "seccompProfile"});
   const Json& for_whole = find(pod, {"metadata", "annotations", std::string(seccomp_of_pod)});
-  if (whole.is_object() && for_whole.is_string()) check_fit(whole, for_whole.get<std::string>(), path + ".securityContext.seccompProfile", "seccomp", errors);
-  const std::tuple<std::string_view, const char*, const char*> sorts[] = {{seccomp_of_container, "seccompProfile", "seccomp"}, {armor_prefix, "appArmorProfile", "apparmor"}};
+  if (whole.is_object() && for_whole.is_string()) {
+    check_fit(whole, for_whole.get<std::string>(), path + ".securityContext.seccompProfile", "seccomp", errors);
+  }
+  const std::tuple<std::string_view, const char*, const char*> sorts[] = {{seccomp_of_container, "seccompProfile", "seccomp"},
+                                                                          {armor_prefix, "appArmorProfile", "apparmor"}};
   for (const auto& [prefix, field, kind] : sorts) {
     if (prefix == armor_prefix && is_for_windows(pod)) continue;
     for (const char* list : container_lists) {
@@ -104,7 +110,9 @@ void check_confinement_fields(const Json& pod, const std::string& path, FieldErr
         const Json& own = find(containers[i], {"securityContext", field});
         const Json& profile = own.is_null() && prefix == armor_prefix ? find(pod, {"spec", "securityContext", field}) : own;
         const Json& text = annotation(prefix, containers[i]);
-        if (profile.is_object() && text.is_string()) check_fit(profile, text.get<std::string>(), at_index(path + "." + list, i) + ".securityContext." + field, kind, errors);
+        if (profile.is_object() && text.is_string()) {
+          check_fit(profile, text.get<std::string>(), at_index(path + "." + list, i) + ".securityContext." + field, kind, errors);
+        }
       }
     }
   }

@@ -20,11 +20,14 @@ void check_containers_stay_ended(const Json& object, const Json& old, const char
     const std::string name = text_at(before[i], {"name"});
     if (!ended.is_object() || (integer_at(ended, {"exitCode"}) != 0 && policy == "OnFailure")) continue;
     const Json& first = list_at(old, {"spec", "initContainers"});
-    const bool beside = std::any_of(first.begin(), first.end(), [&](const Json& each) { return text_at(each, {"name"}) == name && text_at(each, {"restartPolicy"}) == "Always"; });
+    const bool beside = std::any_of(first.begin(), first.end(), [&](const Json& each) {
+      return text_at(each, {"name"}) == name && text_at(each, {"restartPolicy"}) == "Always";
+    });
     if (beside && std::string_view(list) == "initContainerStatuses") continue;
     for (const Json& now : list_at(object, {"status", list})) {
       if (text_at(now, {"name"}) != name || find(now, {"state", "terminated"}).is_object()) continue;
-      errors.push_back(forbidden_value(at_index(std::string("status.") + list, i) + ".state", "may not be transitioned to non-terminated state"));
+      errors.push_back(
+          forbidden_value(at_index(std::string("status.") + list, i) + ".state", "may not be transitioned to non-terminated state"));
     }
   }
 }
@@ -49,11 +52,15 @@ void check_families(const Json& addresses, const std::string& path, const std::s
     if (!seen.insert(address).second) doubles.push_back(duplicate_value(at_index(path, i), type + "{IP:" + in_quotes(address) + "}"));
     families.insert(address.find(':') == std::string::npos);
     if (is_ip_address(address) || !of_families.empty()) continue;
-    of_families.push_back({"InternalError", path, "Internal error: failed to check for dual stack with error:invalid IP[" + std::to_string(i) + "]: " + address});
+    of_families.push_back({"InternalError", path,
+                           "Internal error: failed to check for dual stack with error:invalid IP[" + std::to_string(i) + "]: " + address});
   }
   const bool both = of_families.empty() && families.size() == 2;
-  if (!both || addresses.size() > 2) of_families.push_back(invalid_value(path, shown_addresses(addresses, type), "may specify no more than one IP for each IP family"));
-  for (const FieldErrors* part : doubles_first ? std::initializer_list<const FieldErrors*>{&doubles, &of_families} : std::initializer_list<const FieldErrors*>{&of_families, &doubles}) {
+  if (!both || addresses.size() > 2) {
+    of_families.push_back(invalid_value(path, shown_addresses(addresses, type), "may specify no more than one IP for each IP family"));
+  }
+  for (const FieldErrors* part : doubles_first ? std::initializer_list<const FieldErrors*>{&doubles, &of_families}
+                                               : std::initializer_list<const FieldErrors*>{&of_families, &doubles}) {
     errors.insert(errors.end(), part->begin(), part->end());
   }
 }
@@ -98,7 +105,9 @@ void check_pod_status(const Json& object, const Json& old, FieldErrors& errors) 
     append_problems(qualified_name_problems(type), type, at_index("metadata.conditions", i) + ".Type", errors);  // the real server's path
   }
   const std::string nominated = text_at(object, {"status", "nominatedNodeName"});
-  if (!nominated.empty() && nominated != text_at(old, {"status", "nominatedNodeName"})) append_problems(dns1123_subdomain_problems(nominated), nominated, "status.nominatedNodeName", errors);
+  if (!nominated.empty() && nominated != text_at(old, {"status", "nominatedNodeName"})) {
+    append_problems(dns1123_subdomain_problems(nominated), nominated, "status.nominatedNodeName", errors);
+  }
   check_immutable(find(object, {"status", "qosClass"}), find(old, {"status", "qosClass"}), "status.qosClass", errors);
   const std::string policy = text_at(old, {"spec", "restartPolicy"});
   check_containers_stay_ended(object, old, "containerStatuses", policy, errors);

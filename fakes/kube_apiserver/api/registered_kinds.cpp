@@ -15,7 +15,8 @@ struct KindsOfVersion {
 /// Beside the served resources.
 constexpr KindsOfVersion unserved_kinds[] = {
     {"v1",
-     "Binding PodStatusResult List SerializedReference RangeAllocation PodAttachOptions PodLogOptions PodExecOptions PodPortForwardOptions PodProxyOptions NodeProxyOptions "
+     "Binding PodStatusResult List SerializedReference RangeAllocation PodAttachOptions PodLogOptions PodExecOptions PodPortForwardOptions "
+     "PodProxyOptions NodeProxyOptions "
      "ServiceProxyOptions Status APIVersions APIGroup APIGroupList APIResourceList"},
     {"apps/v1beta1", "Deployment* DeploymentRollback Scale StatefulSet* ControllerRevision*"},
     {"apps/v1beta2", "Deployment* Scale StatefulSet* DaemonSet* ReplicaSet* ControllerRevision*"},
@@ -53,7 +54,8 @@ constexpr KindsOfVersion unserved_kinds[] = {
     {"authorization.k8s.io/v1beta1", "SelfSubjectRulesReview SelfSubjectAccessReview SubjectAccessReview LocalSubjectAccessReview"},
     {"admissionregistration.k8s.io/v1beta1",
      "ValidatingWebhookConfiguration* MutatingWebhookConfiguration* ValidatingAdmissionPolicy* ValidatingAdmissionPolicyBinding*"},
-    {"admissionregistration.k8s.io/v1alpha1", "ValidatingAdmissionPolicy* ValidatingAdmissionPolicyBinding* MutatingAdmissionPolicy* MutatingAdmissionPolicyBinding*"},
+    {"admissionregistration.k8s.io/v1alpha1",
+     "ValidatingAdmissionPolicy* ValidatingAdmissionPolicyBinding* MutatingAdmissionPolicy* MutatingAdmissionPolicyBinding*"},
     {"internal.apiserver.k8s.io/v1alpha1", "StorageVersion*"},
     {"resource.k8s.io/v1alpha3", "DeviceClass* ResourceClaim* ResourceClaimTemplate* ResourceSlice*"},
     {"resource.k8s.io/v1beta1", "DeviceClass* ResourceClaim* ResourceClaimTemplate* ResourceSlice*"},
@@ -96,7 +98,8 @@ bool is_registered(std::string_view api_version, std::string_view kind) {
 std::string internal_type(std::string_view api_version, std::string_view kind) {
   if (!is_registered(api_version, kind)) return "";
   const std::size_t slash = api_version.find('/');
-  std::string package = slash == std::string_view::npos ? "core" : std::string(api_version.substr(0, std::min(api_version.find('.'), slash)));
+  std::string package =
+      slash == std::string_view::npos ? "core" : std::string(api_version.substr(0, std::min(api_version.find('.'), slash)));
   if (kind == "Event" || kind == "EventList") package = "core";
   if (kind == "Scale") package = "autoscaling";
   if (package == "extensions") package = kind.substr(0, 7) == "Ingress" || kind.substr(0, 7) == "Network" ? "networking" : "apps";

@@ -1,6 +1,6 @@
 /// @file registered_kinds.hpp
-/// Kinds that the real server can read though it does not serve them: older versions, lists, what subresources take. What a client is told of an
-/// object in the wrong place depends on it.
+/// Kinds that the real server can read though it does not serve them: older versions, lists, what subresources take. What a client is told
+/// of an object in the wrong place depends on it.
 #pragma once
 
 #include <string>

@@ -13,8 +13,8 @@ bool is_whole_resource(const std::string& name) {
     if (name.compare(0, std::strlen(prefix), prefix) == 0) return true;
   }
   if (name.find('/') != std::string::npos) return name.compare(0, 14, "kubernetes.io/") != 0;  // extended resources are counted
-  for (const char* whole : {"pods", "services", "replicationcontrollers", "resourcequotas", "secrets", "configmaps", "persistentvolumeclaims", "services.nodeports",
-                            "services.loadbalancers"}) {
+  for (const char* whole : {"pods", "services", "replicationcontrollers", "resourcequotas", "secrets", "configmaps",
+                            "persistentvolumeclaims", "services.nodeports", "services.loadbalancers"}) {
     if (name == whole) return true;
   }
   return false;
@@ -25,8 +25,10 @@ bool is_standard_container_resource(const std::string& name) {
 }
 bool is_standard_resource(const std::string& name) {
   if (is_standard_container_resource(name) || name.compare(0, 19, "requests.hugepages-") == 0) return true;
-  for (const char* known : {"requests.cpu", "requests.memory", "requests.ephemeral-storage", "limits.cpu", "limits.memory", "limits.ephemeral-storage", "pods", "resourcequotas", "services",
-                            "replicationcontrollers", "secrets", "persistentvolumeclaims", "configmaps", "services.nodeports", "services.loadbalancers", "requests.storage", "storage"}) {
+  for (const char* known :
+       {"requests.cpu", "requests.memory", "requests.ephemeral-storage", "limits.cpu", "limits.memory", "limits.ephemeral-storage", "pods",
+        "resourcequotas", "services", "replicationcontrollers", "secrets", "persistentvolumeclaims", "configmaps", "services.nodeports",
+        "services.loadbalancers", "requests.storage", "storage"}) {
     if (name == known) return true;
   }
   return false;
@@ -38,7 +40,9 @@ void check_page_amount(const std::string& name, const Json& amount, const std::s
   if (name.compare(0, prefix.size(), prefix) != 0) return;
   const std::int64_t page = quantity_milli(name.substr(prefix.size()));
   const std::string text = amount.get<std::string>();
-  if (page <= 0 || quantity_milli(text) % page != 0) errors.push_back(invalid_text(path, text, text + " is not positive integer multiple of " + name));
+  if (page <= 0 || quantity_milli(text) % page != 0) {
+    errors.push_back(invalid_text(path, text, text + " is not positive integer multiple of " + name));
+  }
 }
 
 }  // namespace
@@ -79,7 +83,9 @@ void check_resources(const Json& container, const std::string& path, FieldErrors
     }
     return false;
   };
-  if (has("hugepages-") && !has("cpu") && !has("memory")) errors.push_back(forbidden_value(path + ".resources", "HugePages require cpu or memory"));
+  if (has("hugepages-") && !has("cpu") && !has("memory")) {
+    errors.push_back(forbidden_value(path + ".resources", "HugePages require cpu or memory"));
+  }
 }
 
 void check_container_resource_name(const std::string& name, const std::string& path, FieldErrors& errors) {
@@ -90,7 +96,8 @@ void check_container_resource_name(const std::string& name, const std::string& p
 void check_is_for_containers(const std::string& name, const std::string& path, FieldErrors& errors) {
   if (name.find('/') == std::string::npos) {
     if (!is_standard_container_resource(name)) errors.push_back(invalid_value(path, name, "must be a standard resource for containers"));
-  } else if (name.find("kubernetes.io/") == std::string::npos && (name.starts_with("requests.") || !qualified_name_problems("requests." + name).empty())) {
+  } else if (name.find("kubernetes.io/") == std::string::npos &&
+             (name.starts_with("requests.") || !qualified_name_problems("requests." + name).empty())) {
     errors.push_back(invalid_value(path, name, "doesn't follow extended resource name standard"));
   }
 }

@@ -21,7 +21,8 @@ auto parsed_or_refused(Parse parse) -> std::optional<decltype(parse())> {
 }  // namespace
 
 /// Controllers read selectors that the server has taken with a parser of their own, which must agree. It takes more.
-SKIDPAD_FUZZ(selector, {"app=web,tier!=back", "app in (web, db),tier notin (x),!gone,zone", "size>3,size<9", "tier notin (,x)", "metadata.name=x,status.phase!=Running", "metadata.name=a\\,b"}) {
+SKIDPAD_FUZZ(selector, {"app=web,tier!=back", "app in (web, db),tier notin (x),!gone,zone", "size>3,size<9", "tier notin (,x)",
+                        "metadata.name=x,status.phase!=Running", "metadata.name=a\\,b"}) {
   const auto labels = parsed_or_refused([&] { return LabelSelector::parse(input); });
   const auto of_client = client::Selector::parse(input);
   fuzzing::expect(!labels || of_client, "only the server takes it");
@@ -32,7 +33,8 @@ SKIDPAD_FUZZ(selector, {"app=web,tier!=back", "app in (web, db),tier notin (x),!
   }
   if (of_client) {
     const auto same = client::Selector::parse(of_client.value().to_text());
-    fuzzing::expect(same && same.value().to_text() == of_client.value().to_text(), "the selector does not come back from " + of_client.value().to_text());
+    fuzzing::expect(same && same.value().to_text() == of_client.value().to_text(),
+                    "the selector does not come back from " + of_client.value().to_text());
   }
   static const Resource& pods = *find_built_in("", "v1", "pods");
   const auto fields = parsed_or_refused([&] { return FieldSelector::parse(input, pods); });

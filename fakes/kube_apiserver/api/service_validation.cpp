@@ -52,13 +52,16 @@ void check_topology_annotations(const Json& annotations, FieldErrors& errors) {
   const Json& mode = find(annotations, {"service.kubernetes.io/topology-mode"});
   const Json& hints = find(annotations, {"service.kubernetes.io/topology-aware-hints"});
   if (!mode.is_string() || !hints.is_string() || mode == hints) return;
-  errors.push_back(invalid_text("metadata.annotations[service.kubernetes.io/topology-mode]", mode.get<std::string>(), "must match annotations[service.kubernetes.io/topology-aware-hints] when both are specified"));
+  errors.push_back(invalid_text("metadata.annotations[service.kubernetes.io/topology-mode]", mode.get<std::string>(),
+                                "must match annotations[service.kubernetes.io/topology-aware-hints] when both are specified"));
 }
 
 void check_balancer_class(const Json& spec, FieldErrors& errors) {
   const Json& balancer = find(spec, {"loadBalancerClass"});
   if (!balancer.is_string()) return;
-  if (text_at(spec, {"type"}) != "LoadBalancer") return errors.push_back(forbidden_value("spec.loadBalancerClass", "may only be used when `type` is 'LoadBalancer'"));
+  if (text_at(spec, {"type"}) != "LoadBalancer") {
+    return errors.push_back(forbidden_value("spec.loadBalancerClass", "may only be used when `type` is 'LoadBalancer'"));
+  }
   append_problems(qualified_name_problems(balancer.get<std::string>()), balancer.get<std::string>(), "spec.loadBalancerClass", errors);
 }
 
@@ -68,7 +71,9 @@ void check_list_change(const Json& spec, const Json& old, const char* key, const
   const Json& then = list_at(old, {key});
   const std::string path = std::string("spec.") + key;
   const auto keep = [&](std::size_t i, std::size_t place) {
-    if (i < now.size() && i < then.size() && now[i] != then[i]) errors.push_back(invalid_value(at_index(path, place), shown_list(now), "may not change once set"));
+    if (i < now.size() && i < then.size() && now[i] != then[i]) {
+      errors.push_back(invalid_value(at_index(path, place), shown_list(now), "may not change once set"));
+    }
   };
   if (now.size() == then.size()) {
     for (std::size_t i = 0; i < now.size(); ++i) keep(i, title == "ipFamily" ? 0 : i);
@@ -77,7 +82,9 @@ void check_list_change(const Json& spec, const Json& old, const char* key, const
   if (now.empty()) errors.push_back(invalid_value(path + "[0]", shown_list(now), "primary " + title + " can not be unset"));
   keep(0, 0);
   const std::string policy = text_at(spec, {"ipFamilyPolicy"});
-  if (then.size() > now.size() && now.size() == 1 && policy != "SingleStack") errors.push_back(invalid_text("spec.ipFamilyPolicy", policy, "must be set to 'SingleStack' when releasing the secondary " + title));
+  if (then.size() > now.size() && now.size() == 1 && policy != "SingleStack") {
+    errors.push_back(invalid_text("spec.ipFamilyPolicy", policy, "must be set to 'SingleStack' when releasing the secondary " + title));
+  }
 }
 
 }  // namespace
@@ -113,14 +120,24 @@ void check_service(const Json& object, FieldErrors& errors) {
   if (type == "LoadBalancer") {
     for (const Json& port : ports) {
       const std::string at = at_index("spec.ports", position++);
-      if (integer_at(port, {"port"}) == 10250) errors.push_back(invalid_value(at, "10250", "may not expose port 10250 externally since it is used by kubelet"));
+      if (integer_at(port, {"port"}) == 10250) {
+        errors.push_back(invalid_value(at, "10250", "may not expose port 10250 externally since it is used by kubelet"));
+      }
     }
   }
-  if (headless && (type == "LoadBalancer" || type == "NodePort")) errors.push_back(invalid_text("spec.clusterIPs[0]", "None", "may not be set to 'None' for " + type + " services"));
+  if (headless && (type == "LoadBalancer" || type == "NodePort")) {
+    errors.push_back(invalid_text("spec.clusterIPs[0]", "None", "may not be set to 'None' for " + type + " services"));
+  }
   if (type == "ExternalName") {
-    if (!text_at(spec, {"clusterIP"}).empty() || !list_at(spec, {"clusterIPs"}).empty()) errors.push_back(forbidden_value("spec.clusterIPs", "may not be set for ExternalName services"));
-    if (!list_at(spec, {"ipFamilies"}).empty()) errors.push_back(forbidden_value("spec.ipFamilies", "may not be set for ExternalName services"));
-    if (!text_at(spec, {"ipFamilyPolicy"}).empty()) errors.push_back(forbidden_value("spec.ipFamilyPolicy", "may not be set for ExternalName services"));
+    if (!text_at(spec, {"clusterIP"}).empty() || !list_at(spec, {"clusterIPs"}).empty()) {
+      errors.push_back(forbidden_value("spec.clusterIPs", "may not be set for ExternalName services"));
+    }
+    if (!list_at(spec, {"ipFamilies"}).empty()) {
+      errors.push_back(forbidden_value("spec.ipFamilies", "may not be set for ExternalName services"));
+    }
+    if (!text_at(spec, {"ipFamilyPolicy"}).empty()) {
+      errors.push_back(forbidden_value("spec.ipFamilyPolicy", "may not be set for ExternalName services"));
+    }
     std::string name = text_at(spec, {"externalName"});
     if (!name.empty() && name.back() == '.') name.pop_back();
     if (name.empty()) {
@@ -134,11 +151,14 @@ void check_service(const Json& object, FieldErrors& errors) {
   for (const Json& port : ports) check_service_port(port, at_index("spec.ports", position++), ports.size() > 1, names, errors);
   check_labels(find(spec, {"selector"}), "spec.selector", errors);
   const std::string affinity = text_at(spec, {"sessionAffinity"});
-  if (affinity != "None" && affinity != "ClientIP") errors.push_back(unsupported_value("spec.sessionAffinity", in_quotes(affinity), {"ClientIP", "None"}));
+  if (affinity != "None" && affinity != "ClientIP") {
+    errors.push_back(unsupported_value("spec.sessionAffinity", in_quotes(affinity), {"ClientIP", "None"}));
+  }
   if (affinity == "ClientIP") {
     const std::int64_t seconds = integer_at(spec, {"sessionAffinityConfig", "clientIP", "timeoutSeconds"});
     if (seconds <= 0 || seconds > 86400) {
-      errors.push_back(invalid_value("spec.sessionAffinityConfig.clientIP.timeoutSeconds", std::to_string(seconds), "must be greater than 0 and less than 86400"));
+      errors.push_back(invalid_value("spec.sessionAffinityConfig.clientIP.timeoutSeconds", std::to_string(seconds),
+                                     "must be greater than 0 and less than 86400"));
     }
   }
   position = 0;
@@ -165,16 +185,21 @@ void check_service(const Json& object, FieldErrors& errors) {
     const std::string protocol = text_at(port, {"protocol"});
     const std::string number = std::to_string(integer_at(port, {"port"}));
     if (lists_text(seen, protocol + "/" + number)) {
-      errors.push_back(duplicate_value(at, "core.ServicePort{Name:\"\", Protocol:" + in_quotes(protocol) + ", AppProtocol:(*string)(nil), Port:" + number +
+      errors.push_back(duplicate_value(at, "core.ServicePort{Name:\"\", Protocol:" + in_quotes(protocol) +
+                                               ", AppProtocol:(*string)(nil), Port:" + number +
                                                ", TargetPort:intstr.IntOrString{Type:0, IntVal:0, StrVal:\"\"}, NodePort:0}"));
     }
     seen.push_back(protocol + "/" + number);
   }
   const Json& sources = list_at(spec, {"loadBalancerSourceRanges"});
-  if (!sources.empty() && type != "LoadBalancer") errors.push_back(forbidden_value("spec.LoadBalancerSourceRanges", "may only be used when `type` is 'LoadBalancer'"));
+  if (!sources.empty() && type != "LoadBalancer") {
+    errors.push_back(forbidden_value("spec.LoadBalancerSourceRanges", "may only be used when `type` is 'LoadBalancer'"));
+  }
   position = 0;
   if (type == "LoadBalancer") {
-    for (const Json& source : sources) check_cidr(without_blanks_around(source.get<std::string>()), at_index("spec.LoadBalancerSourceRanges", position++), errors);
+    for (const Json& source : sources) {
+      check_cidr(without_blanks_around(source.get<std::string>()), at_index("spec.LoadBalancerSourceRanges", position++), errors);
+    }
   }
   if (sources.empty()) check_ranges_in_annotation(object, type, errors);
   if (find(spec, {"allocateLoadBalancerNodePorts"}).is_boolean() && type != "LoadBalancer") {
@@ -189,9 +214,12 @@ void check_service(const Json& object, FieldErrors& errors) {
     check_one_of(spec, "externalTrafficPolicy", "spec", {"Cluster", "Local"}, errors);
   }
   const bool checked = type == "LoadBalancer" && external == "Local";
-  if (checked && find(spec, {"healthCheckNodePort"}).is_number()) check_port_number(integer_at(spec, {"healthCheckNodePort"}), "spec.healthCheckNodePort", errors);
+  if (checked && find(spec, {"healthCheckNodePort"}).is_number()) {
+    check_port_number(integer_at(spec, {"healthCheckNodePort"}), "spec.healthCheckNodePort", errors);
+  }
   if (integer_at(spec, {"healthCheckNodePort"}) != 0 && !checked) {
-    errors.push_back(invalid_value("spec.healthCheckNodePort", find(spec, {"healthCheckNodePort"}).dump(), "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'"));
+    errors.push_back(invalid_value("spec.healthCheckNodePort", find(spec, {"healthCheckNodePort"}).dump(),
+                                   "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'"));
   }
   check_one_of(spec, "internalTrafficPolicy", "spec", {"Cluster", "Local"}, errors);
   check_one_of(spec, "trafficDistribution", "spec", {"PreferClose"}, errors);
@@ -211,9 +239,13 @@ void check_service_change(const Json& object, const Json& old, FieldErrors& erro
     errors.push_back(invalid_value("spec.loadBalancerClass", balancer.is_null() ? "\"null\"" : balancer.dump(), "may not change once set"));
   }
   check_balancer_class(spec, errors);
-  const auto has_health_port = [](const Json& each) { return text_at(each, {"type"}) == "LoadBalancer" && text_at(each, {"externalTrafficPolicy"}) == "Local"; };
+  const auto has_health_port = [](const Json& each) {
+    return text_at(each, {"type"}) == "LoadBalancer" && text_at(each, {"externalTrafficPolicy"}) == "Local";
+  };
   const bool other_port = integer_at(spec, {"healthCheckNodePort"}) != integer_at(before, {"healthCheckNodePort"});
-  if (has_health_port(spec) && has_health_port(before) && other_port) errors.push_back(forbidden_value("spec.healthCheckNodePort", "field is immutable"));
+  if (has_health_port(spec) && has_health_port(before) && other_port) {
+    errors.push_back(forbidden_value("spec.healthCheckNodePort", "field is immutable"));
+  }
 }
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -22,7 +22,10 @@ void check_access_modes(const Json& spec, const std::string& path, FieldErrors& 
   for (const Json& mode : list_at(spec, {"accessModes"})) {
     const std::string text = mode.get<std::string>();
     const bool known = text == "ReadWriteOnce" || text == "ReadOnlyMany" || text == "ReadWriteMany" || text == "ReadWriteOncePod";
-    if (!known) errors.push_back(unsupported_value(path + ".accessModes", in_quotes(text), {"ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"}));
+    if (!known) {
+      errors.push_back(unsupported_value(path + ".accessModes", in_quotes(text),
+                                         {"ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"}));
+    }
     single |= text == "ReadWriteOncePod";
     other |= known && text != "ReadWriteOncePod";
   }
@@ -40,14 +43,36 @@ void check_filling_source(const Json& source, const std::string& path, FieldErro
   const std::string group = text_at(source, {"apiGroup"});
   if (text_at(source, {"name"}).empty()) errors.push_back(required_value(path + ".name"));
   if (kind.empty()) errors.push_back(required_value(path + ".kind"));
-  if (group.empty() && kind != "PersistentVolumeClaim") errors.push_back(invalid_text(path, kind, "must be 'PersistentVolumeClaim' when referencing the default apiGroup"));
+  if (group.empty() && kind != "PersistentVolumeClaim") {
+    errors.push_back(invalid_text(path, kind, "must be 'PersistentVolumeClaim' when referencing the default apiGroup"));
+  }
   if (!group.empty()) append_problems(dns1123_subdomain_problems(group), group, path + ".apiGroup", errors);
   const std::string space = text_at(source, {"namespace"});
   if (!space.empty()) append_problems(dns1123_label_problems(space), space, path + ".namespace", errors);
 }
 
-constexpr const char* volume_types[] = {"hostPath", "gcePersistentDisk", "awsElasticBlockStore", "glusterfs", "flocker", "nfs", "rbd", "quobyte", "cephfs", "iscsi", "cinder", "fc", "flexVolume",
-                                        "azureFile", "vsphereVolume", "photonPersistentDisk", "portworxVolume", "azureDisk", "scaleIO", "local", "storageos", "csi"};
+constexpr const char* volume_types[] = {"hostPath",
+                                        "gcePersistentDisk",
+                                        "awsElasticBlockStore",
+                                        "glusterfs",
+                                        "flocker",
+                                        "nfs",
+                                        "rbd",
+                                        "quobyte",
+                                        "cephfs",
+                                        "iscsi",
+                                        "cinder",
+                                        "fc",
+                                        "flexVolume",
+                                        "azureFile",
+                                        "vsphereVolume",
+                                        "photonPersistentDisk",
+                                        "portworxVolume",
+                                        "azureDisk",
+                                        "scaleIO",
+                                        "local",
+                                        "storageos",
+                                        "csi"};
 
 void check_volume_types(const Json& spec, const std::string& name, const std::string& path, FieldErrors& errors) {
   std::size_t count = 0;
@@ -55,18 +80,23 @@ void check_volume_types(const Json& spec, const std::string& name, const std::st
     const Json& source = find(spec, {type});
     if (!source.is_object()) continue;
     if (++count > 1 && type != "flexVolume") {
-      errors.push_back(forbidden_value(path + "." + std::string(type == "cephfs" ? "cephFS" : type), "may not specify more than 1 volume type"));
+      errors.push_back(
+          forbidden_value(path + "." + std::string(type == "cephfs" ? "cephFS" : type), "may not specify more than 1 volume type"));
       continue;
     }
     check_volume_source(source, type, path, VolumeHolder::persistent_volume, name, errors);
-    if (type == "local" && !find(spec, {"nodeAffinity"}).is_object()) errors.push_back(required_value(path + ".nodeAffinity", "Local volume requires node affinity"));
+    if (type == "local" && !find(spec, {"nodeAffinity"}).is_object()) {
+      errors.push_back(required_value(path + ".nodeAffinity", "Local volume requires node affinity"));
+    }
   }
   if (count == 0) errors.push_back(required_value(path, "must specify a volume type"));
 }
 
 void check_capacity(const Json& capacity, const std::string& path, FieldErrors& errors) {
   if (capacity.empty()) errors.push_back(required_value(path));
-  if (!capacity.contains("storage") || capacity.size() > 1) errors.push_back(unsupported_value(path, capacity.is_object() ? "core.ResourceList{}" : "core.ResourceList(nil)", {"storage"}));
+  if (!capacity.contains("storage") || capacity.size() > 1) {
+    errors.push_back(unsupported_value(path, capacity.is_object() ? "core.ResourceList{}" : "core.ResourceList(nil)", {"storage"}));
+  }
   for (const auto& [name, amount] : capacity.items()) {
     const std::string at = at_key(path, name);
     const std::int64_t milli = quantity_milli(amount.get<std::string>());
@@ -87,20 +117,28 @@ void check_volume_spec(const Json& spec, const std::string& name, bool inline_, 
   const std::string class_name = text_at(spec, {"storageClassName"});
   forbid("claimRef", find(spec, {"claimRef"}).is_object(), "may not be specified");
   forbid("capacity", !capacity.empty(), "may not be specified");
-  if (inline_ && !find(spec, {"csi"}).is_object()) errors.push_back(required_value(path + ".csi", "has to be specified in the context of inline volumes"));
+  if (inline_ && !find(spec, {"csi"}).is_object()) {
+    errors.push_back(required_value(path + ".csi", "has to be specified in the context of inline volumes"));
+  }
   if (list_at(spec, {"accessModes"}).empty()) errors.push_back(required_value(path + ".accessModes"));
   check_access_modes(spec, path, errors);
   if (!inline_) {
     check_capacity(capacity, path + ".capacity", errors);
     check_one_of(spec, "persistentVolumeReclaimPolicy", path, {"Delete", "Recycle", "Retain"}, errors);
-    if (affinity.is_object() && !find(affinity, {"required"}).is_object()) errors.push_back(required_value(path + ".nodeAffinity.required", "must specify required node constraints"));
-    if (find(affinity, {"required"}).is_object()) check_node_selector(find(affinity, {"required"}), path + ".nodeAffinity.required", errors);
+    if (affinity.is_object() && !find(affinity, {"required"}).is_object()) {
+      errors.push_back(required_value(path + ".nodeAffinity.required", "must specify required node constraints"));
+    }
+    if (find(affinity, {"required"}).is_object()) {
+      check_node_selector(find(affinity, {"required"}), path + ".nodeAffinity.required", errors);
+    }
   }
   forbid("persistentVolumeReclaimPolicy", !policy.empty() && policy != "Retain", "may only be Retain");
   forbid("nodeAffinity", affinity.is_object(), "may not be specified");
   check_volume_types(spec, name, path, errors);
   const std::filesystem::path host_path = text_at(spec, {"hostPath", "path"});
-  if (host_path.lexically_normal() == "/" && policy == "Recycle") errors.push_back(forbidden_value(path + ".persistentVolumeReclaimPolicy", "may not be 'recycle' for a hostPath mount of '/'"));
+  if (host_path.lexically_normal() == "/" && policy == "Recycle") {
+    errors.push_back(forbidden_value(path + ".persistentVolumeReclaimPolicy", "may not be 'recycle' for a hostPath mount of '/'"));
+  }
   forbid("storageClassName", !class_name.empty(), "may not be specified");
   forbid("volumeMode", text_at(spec, {"volumeMode"}, "Filesystem") != "Filesystem", "may not specify volumeMode other than Filesystem");
   if (inline_) return;
@@ -112,7 +150,8 @@ void check_volume_spec(const Json& spec, const std::string& name, bool inline_, 
 void check_mount_options(const Json& volume, FieldErrors& errors) {
   constexpr const char* key = "volume.beta.kubernetes.io/mount-options";
   if (find(volume, {"metadata", "annotations", key}).is_null()) return;
-  for (const char* type : {"gcePersistentDisk", "awsElasticBlockStore", "glusterfs", "nfs", "rbd", "quobyte", "iscsi", "cinder", "cephfs", "azureFile", "vsphereVolume", "azureDisk", "photonPersistentDisk"}) {
+  for (const char* type : {"gcePersistentDisk", "awsElasticBlockStore", "glusterfs", "nfs", "rbd", "quobyte", "iscsi", "cinder", "cephfs",
+                           "azureFile", "vsphereVolume", "azureDisk", "photonPersistentDisk"}) {
     if (find(volume, {"spec", type}).is_object()) return;
   }
   errors.push_back(forbidden_value(std::string("metadata.annotations.") + key, "may not specify mount options for this volume type"));
@@ -157,7 +196,8 @@ void check_topologies(const Json& object, FieldErrors& errors) {
       if (!wanted.emplace(key, std::move(distinct)).second) errors.push_back(duplicate_value(at + ".key", in_quotes(key)));
     }
     // The real server compares with as many empty terms as there are terms, and then with those before this one.
-    const std::size_t twins = static_cast<std::size_t>(std::count(seen.begin(), seen.end(), wanted)) + (wanted.empty() ? topologies.size() : 0);
+    const std::size_t twins =
+        static_cast<std::size_t>(std::count(seen.begin(), seen.end(), wanted)) + (wanted.empty() ? topologies.size() : 0);
     for (std::size_t k = 0; k < twins; ++k) errors.push_back(duplicate_value(path, "\"\""));
     seen.push_back(std::move(wanted));
   }
@@ -176,11 +216,17 @@ void check_driver(const Json& spec, FieldErrors& errors) {
     }
     const Json& seconds = find(request, {"expirationSeconds"});
     if (!seconds.is_number()) continue;
-    if (seconds.get<std::int64_t>() < 600) errors.push_back(invalid_value(at + ".expirationSeconds", seconds.dump(), "may not specify a duration less than 10 minutes"));
-    if (seconds.get<std::int64_t>() > std::int64_t{1} << 32) errors.push_back(invalid_value(at + ".expirationSeconds", seconds.dump(), "may not specify a duration larger than 2^32 seconds"));
+    if (seconds.get<std::int64_t>() < 600) {
+      errors.push_back(invalid_value(at + ".expirationSeconds", seconds.dump(), "may not specify a duration less than 10 minutes"));
+    }
+    if (seconds.get<std::int64_t>() > std::int64_t{1} << 32) {
+      errors.push_back(invalid_value(at + ".expirationSeconds", seconds.dump(), "may not specify a duration larger than 2^32 seconds"));
+    }
   }
   for (const Json& mode : list_at(spec, {"volumeLifecycleModes"})) {
-    if (mode != "Persistent" && mode != "Ephemeral") errors.push_back(unsupported_value("spec.volumeLifecycleModes", in_quotes(mode.get<std::string>()), {"Persistent", "Ephemeral"}));
+    if (mode != "Persistent" && mode != "Ephemeral") {
+      errors.push_back(unsupported_value("spec.volumeLifecycleModes", in_quotes(mode.get<std::string>()), {"Persistent", "Ephemeral"}));
+    }
   }
 }
 
@@ -212,9 +258,15 @@ void check_attachment(const Json& spec, FieldErrors& errors) {
   const Json& volume = find(spec, {"source", "persistentVolumeName"});
   const Json& inline_volume = find(spec, {"source", "inlineVolumeSpec"});
   if (attacher.empty()) errors.push_back(required_value("spec.attacher"));
-  if (inline_volume.is_null() && volume.is_null()) errors.push_back(required_value("spec.source", "must specify exactly one of inlineVolumeSpec and persistentVolumeName"));
-  if (inline_volume.is_object() && !volume.is_null()) errors.push_back(forbidden_value("spec.source", "must specify exactly one of inlineVolumeSpec and persistentVolumeName"));
-  if (inline_volume.is_null() && volume == "") errors.push_back(required_value("spec.source.persistentVolumeName", "must specify non empty persistentVolumeName"));
+  if (inline_volume.is_null() && volume.is_null()) {
+    errors.push_back(required_value("spec.source", "must specify exactly one of inlineVolumeSpec and persistentVolumeName"));
+  }
+  if (inline_volume.is_object() && !volume.is_null()) {
+    errors.push_back(forbidden_value("spec.source", "must specify exactly one of inlineVolumeSpec and persistentVolumeName"));
+  }
+  if (inline_volume.is_null() && volume == "") {
+    errors.push_back(required_value("spec.source.persistentVolumeName", "must specify non empty persistentVolumeName"));
+  }
   if (inline_volume.is_object() && volume.is_null()) check_volume_spec(inline_volume, "", true, "spec.source.inlineVolumeSpec", errors);
   append_problems(dns1123_subdomain_problems(node), node, "spec.nodeName", errors);
 }
@@ -236,7 +288,9 @@ void check_runtime_class(const Json& object, FieldErrors& errors) {
     const std::string at = at_index("scheduling.tolerations", position++);
     const auto text = [&](const char* key) { return text_at(each, {key}); };
     if (seen.insert({text("key"), text("operator"), text("value"), text("effect")}).second) continue;
-    errors.push_back(duplicate_value(at, "core.Toleration{Key:" + in_quotes(text("key")) + ", Operator:" + in_quotes(text("operator")) + ", Value:" + in_quotes(text("value")) + ", Effect:" + in_quotes(text("effect")) + ", TolerationSeconds:(*int64)(" +
+    errors.push_back(duplicate_value(at, "core.Toleration{Key:" + in_quotes(text("key")) + ", Operator:" + in_quotes(text("operator")) +
+                                             ", Value:" + in_quotes(text("value")) + ", Effect:" + in_quotes(text("effect")) +
+                                             ", TolerationSeconds:(*int64)(" +
                                              (each.contains("tolerationSeconds") ? "0xc000000000" : "nil") + ")}"));
   }
 }
@@ -281,14 +335,18 @@ void check_claim_spec(const Json& spec, const std::string& path, FieldErrors& er
 void check_new_attachment(const Json& spec, FieldErrors& errors) {
   check_driver_name(text_at(spec, {"attacher"}), "spec.attacher", errors);
   const std::string volume = text_at(spec, {"source", "persistentVolumeName"});
-  if (find(spec, {"source", "persistentVolumeName"}).is_string()) append_problems(dns1123_subdomain_problems(volume), volume, "spec.source.persistentVolumeName", errors);
+  if (find(spec, {"source", "persistentVolumeName"}).is_string()) {
+    append_problems(dns1123_subdomain_problems(volume), volume, "spec.source.persistentVolumeName", errors);
+  }
 }
 
 void check_claim_status(const Json& status, FieldErrors& errors) {
-  static const std::vector<std::string> phases = {"ControllerResizeInProgress", "ControllerResizeInfeasible", "NodeResizeInProgress", "NodeResizeInfeasible", "NodeResizePending"};
+  static const std::vector<std::string> phases = {"ControllerResizeInProgress", "ControllerResizeInfeasible", "NodeResizeInProgress",
+                                                  "NodeResizeInfeasible", "NodeResizePending"};
   const auto check_sign = [&](const std::string& name, const std::string& amount, const char* list) {
     if (compare_quantities(amount, "0") >= 0) return true;
-    errors.push_back(invalid_value(at_key(std::string("status.") + list, name), std::to_string((quantity_milli(amount) - 999) / 1000), "must be a valid resource quantity"));
+    errors.push_back(invalid_value(at_key(std::string("status.") + list, name), std::to_string((quantity_milli(amount) - 999) / 1000),
+                                   "must be a valid resource quantity"));
     return false;
   };
   /// Of what belongs to Kubernetes, claims have only storage.
@@ -371,11 +429,14 @@ void check_claim_change(const Json& object, const Json& old, FieldErrors& errors
   const Json& annotation = find(object, {"metadata", "annotations", class_annotation});
   const Json& annotation_before = find(old, {"metadata", "annotations", class_annotation});
   const Json wanted_class = find(now, {"storageClassName"});
-  const bool comes_later = wanted_class.is_string() && find(then, {"storageClassName"}).is_null() && (annotation_before.is_null() || wanted_class == annotation_before);
+  const bool comes_later = wanted_class.is_string() && find(then, {"storageClassName"}).is_null() &&
+                           (annotation_before.is_null() || wanted_class == annotation_before);
   if (comes_later) now.erase("storageClassName");
   const bool moves = comes_later && annotation_before.is_string() && (annotation.is_null() || annotation == annotation_before);
-  if (!moves && text_at(object, {"metadata", "annotations", class_annotation}) != text_at(old, {"metadata", "annotations", class_annotation})) {
-    errors.push_back(invalid_text(std::string("metadata.annotations.") + class_annotation, annotation.is_string() ? annotation.get<std::string>() : "", "field is immutable"));
+  if (!moves &&
+      text_at(object, {"metadata", "annotations", class_annotation}) != text_at(old, {"metadata", "annotations", class_annotation})) {
+    errors.push_back(invalid_text(std::string("metadata.annotations.") + class_annotation,
+                                  annotation.is_string() ? annotation.get<std::string>() : "", "field is immutable"));
   }
   const std::string size = text_at(now, {"resources", "requests", "storage"}, "0");
   const std::string size_before = text_at(then, {"resources", "requests", "storage"}, "0");
@@ -384,10 +445,18 @@ void check_claim_change(const Json& object, const Json& old, FieldErrors& errors
     now.erase("volumeAttributesClassName");
     then.erase("volumeAttributesClassName");
   }
-  if (now != then) errors.push_back(forbidden_value("spec", "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n  core.PersistentVolumeClaimSpec{}\n"));
+  if (now != then) {
+    errors.push_back(forbidden_value("spec",
+                                     "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound "
+                                     "claims\n  core.PersistentVolumeClaimSpec{}\n"));
+  }
   const std::string capacity = text_at(old, {"status", "capacity", "storage"}, "0");
-  if (compare_quantities(size, size_before) < 0 && compare_quantities(size, capacity) <= 0) errors.push_back(forbidden_value("spec.resources.requests.storage", "field can not be less than status.capacity"));
-  if (text_at(now, {"volumeMode"}) != text_at(then, {"volumeMode"})) check_immutable(find(now, {"volumeMode"}), find(then, {"volumeMode"}), "volumeMode", errors);
+  if (compare_quantities(size, size_before) < 0 && compare_quantities(size, capacity) <= 0) {
+    errors.push_back(forbidden_value("spec.resources.requests.storage", "field can not be less than status.capacity"));
+  }
+  if (text_at(now, {"volumeMode"}) != text_at(then, {"volumeMode"})) {
+    check_immutable(find(now, {"volumeMode"}), find(then, {"volumeMode"}), "volumeMode", errors);
+  }
 }
 
 void check_storage_change(const Json& object, const Json& old, const Resource& resource, FieldErrors& errors) {
@@ -397,41 +466,64 @@ void check_storage_change(const Json& object, const Json& old, const Resource& r
     for (const char* type : volume_types) {
       Json source = find(object, {"spec", type});
       const Json& before = find(old, {"spec", type});
-      if (before.is_object() && !before.contains("controllerExpandSecretRef") && source.is_object()) source.erase("controllerExpandSecretRef");  // which may come later
+      // Which may come later.
+      if (before.is_object() && !before.contains("controllerExpandSecretRef") && source.is_object()) {
+        source.erase("controllerExpandSecretRef");
+      }
       if (source == before) continue;
-      errors.push_back(forbidden_value("spec.persistentvolumesource", "spec.persistentvolumesource is immutable after creation\n  core.PersistentVolumeSource{}\n"));
+      errors.push_back(forbidden_value("spec.persistentvolumesource",
+                                       "spec.persistentvolumesource is immutable after creation\n  core.PersistentVolumeSource{}\n"));
       break;
     }
     check_immutable(find(object, {"spec", "volumeMode"}), find(old, {"spec", "volumeMode"}), "volumeMode", errors);
     const Json& affinity = find(object, {"spec", "nodeAffinity"});
     const Json& affinity_before = find(old, {"spec", "nodeAffinity"});
     if (affinity_before.is_object() && affinity != with_newer_labels(affinity_before, affinity)) {
-      errors.push_back(invalid_value("nodeAffinity", affinity.is_null() ? "\"null\"" : "core.VolumeNodeAffinity{}", "field is immutable, except for updating from beta label to GA"));
+      errors.push_back(invalid_value("nodeAffinity", affinity.is_null() ? "\"null\"" : "core.VolumeNodeAffinity{}",
+                                     "field is immutable, except for updating from beta label to GA"));
     }
   }
   if (kind == "StorageClass") {
     for (const char* key : {"parameters", "provisioner", "reclaimPolicy"}) {
-      if (find(object, {key}) != find(old, {key})) errors.push_back(forbidden_value(key, std::string("updates to ") + key + " are forbidden."));
+      if (find(object, {key}) != find(old, {key})) {
+        errors.push_back(forbidden_value(key, std::string("updates to ") + key + " are forbidden."));
+      }
     }
     check_immutable(find(object, {"volumeBindingMode"}), find(old, {"volumeBindingMode"}), "volumeBindingMode", errors);
   }
   if (kind == "VolumeAttributesClass") {
     for (const char* key : {"driverName", "parameters"}) {
-      if (find(object, {key}) != find(old, {key})) errors.push_back(forbidden_value(key, std::string("updates to ") + key + " are forbidden."));
+      if (find(object, {key}) != find(old, {key})) {
+        errors.push_back(forbidden_value(key, std::string("updates to ") + key + " are forbidden."));
+      }
     }
   }
   const auto changed = [&](std::initializer_list<std::string_view> path) { return find(object, path) != find(old, path); };
-  if (kind == "VolumeAttachment" && changed({"spec"})) errors.push_back(invalid_value("spec", "storage.VolumeAttachmentSpec{}", "field is immutable"));
-  if (kind == "CSIDriver") check_immutable(find(object, {"spec", "attachRequired"}), find(old, {"spec", "attachRequired"}), "spec.attachedRequired", errors);  // so the real server calls it
-  if (kind == "CSIDriver") check_immutable(find(object, {"spec", "volumeLifecycleModes"}), find(old, {"spec", "volumeLifecycleModes"}), "spec.volumeLifecycleModes", errors);
+  if (kind == "VolumeAttachment" && changed({"spec"})) {
+    errors.push_back(invalid_value("spec", "storage.VolumeAttachmentSpec{}", "field is immutable"));
+  }
+  // So the real server calls it.
+  if (kind == "CSIDriver") {
+    check_immutable(find(object, {"spec", "attachRequired"}), find(old, {"spec", "attachRequired"}), "spec.attachedRequired", errors);
+  }
+  if (kind == "CSIDriver") {
+    check_immutable(find(object, {"spec", "volumeLifecycleModes"}), find(old, {"spec", "volumeLifecycleModes"}),
+                    "spec.volumeLifecycleModes", errors);
+  }
   if (kind == "CSIStorageCapacity") {
-    if (changed({"nodeTopology"})) errors.push_back(invalid_value("nodeTopology", shown_selector(find(object, {"nodeTopology"})), "field is immutable"));
-    if (changed({"storageClassName"})) errors.push_back(invalid_text("storageClassName", text_at(object, {"storageClassName"}), "field is immutable"));
+    if (changed({"nodeTopology"})) {
+      errors.push_back(invalid_value("nodeTopology", shown_selector(find(object, {"nodeTopology"})), "field is immutable"));
+    }
+    if (changed({"storageClassName"})) {
+      errors.push_back(invalid_text("storageClassName", text_at(object, {"storageClassName"}), "field is immutable"));
+    }
   }
   if (kind != "CSINode") return;
   for (const Json& before : list_at(old, {"spec", "drivers"})) {
     for (const Json& now : list_at(object, {"spec", "drivers"})) {
-      if (find(now, {"name"}) == find(before, {"name"}) && now != before) errors.push_back(invalid_value("CSINodeDriver", "storage.CSINodeDriver{}", "field is immutable"));
+      if (find(now, {"name"}) == find(before, {"name"}) && now != before) {
+        errors.push_back(invalid_value("CSINodeDriver", "storage.CSINodeDriver{}", "field is immutable"));
+      }
     }
   }
 }

@@ -43,19 +43,24 @@ void check_iscsi_name(const std::string& name, const std::string& path, VolumeHo
                         : sort == "naa" ? "^naa.[a-zA-Z0-9]{32}$"
                                         : nullptr;
   if (pattern == nullptr) {
-    errors.push_back(invalid_text(path, name, holder == VolumeHolder::pod ? "must be valid format starting with iqn, eui, or naa" : "must be valid format"));
+    errors.push_back(invalid_text(
+        path, name, holder == VolumeHolder::pod ? "must be valid format starting with iqn, eui, or naa" : "must be valid format"));
   } else if (!client::cel::has_match(name, pattern)) {
     errors.push_back(invalid_text(path, name, "must be valid format"));
   }
 }
 
-void check_iscsi(const Json& source, const std::string& path, const std::string& at, VolumeHolder holder, const std::string& volume, FieldErrors& errors) {
+void check_iscsi(const Json& source, const std::string& path, const std::string& at, VolumeHolder holder, const std::string& volume,
+                 FieldErrors& errors) {
   const std::string portal = text_at(source, {"targetPortal"});
   const Json& initiator = find(source, {"initiatorName"});
   const bool too_long_together = initiator.is_string() && (volume + ":" + portal).size() > 64;
-  const char* const length_rule = "Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is specified.";
+  const char* const length_rule =
+      "Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is specified.";
   need(source, {"targetPortal"}, at, errors);
-  if (too_long_together && holder == VolumeHolder::persistent_volume) errors.push_back(invalid_text(at + ".targetportal", portal, length_rule));
+  if (too_long_together && holder == VolumeHolder::persistent_volume) {
+    errors.push_back(invalid_text(at + ".targetportal", portal, length_rule));
+  }
   if (const std::string name = text_at(source, {"iqn"}); name.empty()) {
     errors.push_back(required_value(at + ".iqn"));
   } else {
@@ -63,7 +68,9 @@ void check_iscsi(const Json& source, const std::string& path, const std::string&
   }
   check_number_to_255(source, "lun", "must be between 0 and 255, inclusive", at, errors);
   const Json& secret = find(source, {"secretRef"});
-  if (!secret.is_object() && (bool_at(source, {"chapAuthDiscovery"}) || bool_at(source, {"chapAuthSession"}))) errors.push_back(required_value(at + ".secretRef"));
+  if (!secret.is_object() && (bool_at(source, {"chapAuthDiscovery"}) || bool_at(source, {"chapAuthSession"}))) {
+    errors.push_back(required_value(at + ".secretRef"));
+  }
   if (secret.is_object() && holder == VolumeHolder::persistent_volume) need(secret, {"name"}, at + ".secretRef", errors);
   if (initiator.is_string()) check_iscsi_name(initiator.get<std::string>(), at + ".initiatorname", holder, errors);
   if (too_long_together && holder == VolumeHolder::pod) errors.push_back(invalid_text(path + ".name", volume, length_rule));
@@ -72,9 +79,13 @@ void check_iscsi(const Json& source, const std::string& path, const std::string&
 void check_fibre_channel(const Json& source, const std::string& at, FieldErrors& errors) {
   const Json& targets = list_at(source, {"targetWWNs"});
   const Json& ids = list_at(source, {"wwids"});
-  if (targets.empty() && ids.empty()) errors.push_back(required_value(at + ".targetWWNs", "must specify either targetWWNs or wwids, but not both"));
+  if (targets.empty() && ids.empty()) {
+    errors.push_back(required_value(at + ".targetWWNs", "must specify either targetWWNs or wwids, but not both"));
+  }
   if (targets.empty()) return;
-  if (!ids.empty()) errors.push_back(invalid_value(at + ".targetWWNs", shown_list(targets), "targetWWNs and wwids can not be specified simultaneously"));
+  if (!ids.empty()) {
+    errors.push_back(invalid_value(at + ".targetWWNs", shown_list(targets), "targetWWNs and wwids can not be specified simultaneously"));
+  }
   if (find(source, {"lun"}).is_null()) return errors.push_back(required_value(at + ".lun", "lun is required if targetWWNs is specified"));
   check_number_to_255(source, "lun", "must be between 0 and 255, inclusive", at, errors);
 }
@@ -86,9 +97,12 @@ void check_azure_disk(const Json& source, const std::string& at, FieldErrors& er
   const std::string kind = text_at(source, {"kind"}, "Shared");
   const std::string where = text_at(source, {"diskURI"});
   if (kind == "Managed" && !where.starts_with("/subscriptions/")) {
-    errors.push_back(unsupported_value(at + ".diskURI", in_quotes(where), {"/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}"}));
+    errors.push_back(
+        unsupported_value(at + ".diskURI", in_quotes(where),
+                          {"/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}"}));
   } else if (kind != "Managed" && !where.starts_with("https://")) {
-    errors.push_back(unsupported_value(at + ".diskURI", in_quotes(where), {"https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd"}));
+    errors.push_back(unsupported_value(at + ".diskURI", in_quotes(where),
+                                       {"https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd"}));
   }
 }
 
@@ -116,7 +130,9 @@ void check_quobyte(const Json& source, const std::string& at, FieldErrors& error
   } else {
     for (std::size_t start = 0; start <= registry.size();) {
       const std::size_t end = std::min(registry.find(',', start), registry.size());
-      if (!is_host_and_port(std::string_view(registry).substr(start, end - start))) errors.push_back(invalid_text(at + ".registry", registry, form));
+      if (!is_host_and_port(std::string_view(registry).substr(start, end - start))) {
+        errors.push_back(invalid_text(at + ".registry", registry, form));
+      }
       start = end + 1;
     }
   }
@@ -127,7 +143,9 @@ void check_flocker(const Json& source, const std::string& at, FieldErrors& error
   const std::string name = text_at(source, {"datasetName"});
   const bool has_id = !text_at(source, {"datasetUUID"}).empty();
   if (name.empty() && !has_id) errors.push_back(required_value(at, "one of datasetName and datasetUUID is required"));
-  if (!name.empty() && has_id) errors.push_back(invalid_text(at, "resource", "datasetName and datasetUUID can not be specified simultaneously"));
+  if (!name.empty() && has_id) {
+    errors.push_back(invalid_text(at, "resource", "datasetName and datasetUUID can not be specified simultaneously"));
+  }
   if (name.find('/') != std::string::npos) errors.push_back(invalid_text(at + ".datasetName", name, "must not contain '/'"));
 }
 
@@ -136,7 +154,9 @@ void check_flex(const Json& source, const std::string& at, FieldErrors& errors) 
   for (const auto& [key, value] : list_at(source, {"options"}).items()) {
     std::string owner = "." + key.substr(0, key.find('/'));
     for (char& c : owner) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    if (owner.ends_with(".kubernetes.io") || owner.ends_with(".k8s.io")) errors.push_back(invalid_text(at_key(at + ".options", key), key, "kubernetes.io and k8s.io namespaces are reserved"));
+    if (owner.ends_with(".kubernetes.io") || owner.ends_with(".k8s.io")) {
+      errors.push_back(invalid_text(at_key(at + ".options", key), key, "kubernetes.io and k8s.io namespaces are reserved"));
+    }
   }
 }
 
@@ -153,7 +173,8 @@ void check_host_path(const Json& source, const std::string& at, FieldErrors& err
   const std::string where = text_at(source, {"path"});
   if (where.empty()) return errors.push_back(required_value(at + ".path"));
   check_no_steps_back(where, at + ".path", errors);
-  check_one_of(source, "type", at, {"", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket"}, errors);
+  check_one_of(source, "type", at, {"", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket"},
+               errors);
 }
 
 void check_csi(const Json& source, const std::string& at, VolumeHolder holder, FieldErrors& errors) {
@@ -181,7 +202,8 @@ void check_csi(const Json& source, const std::string& at, VolumeHolder holder, F
 
 }  // namespace
 
-void check_volume_source(const Json& source, std::string_view kind, const std::string& path, VolumeHolder holder, const std::string& volume, FieldErrors& errors) {
+void check_volume_source(const Json& source, std::string_view kind, const std::string& path, VolumeHolder holder, const std::string& volume,
+                         FieldErrors& errors) {
   const std::string at = path + "." + std::string(kind == "gcePersistentDisk" ? "persistentDisk" : kind);
   const bool persistent = holder == VolumeHolder::persistent_volume;
   if (kind == "hostPath") return check_host_path(source, at, errors);
@@ -203,7 +225,10 @@ void check_volume_source(const Json& source, std::string_view kind, const std::s
     need(source, {"endpoints", "path"}, at, errors);
     const Json& space = find(source, {"endpointsNamespace"});
     if (!persistent || !space.is_string()) return;
-    if (space == "") return errors.push_back(invalid_text(at + ".endpointsNamespace", "", "if the endpointnamespace is set, it must be a valid namespace name"));
+    if (space == "") {
+      return errors.push_back(
+          invalid_text(at + ".endpointsNamespace", "", "if the endpointnamespace is set, it must be a valid namespace name"));
+    }
     append_problems(dns1123_label_problems(space.get<std::string>()), space.get<std::string>(), at + ".endpointsNamespace", errors);
   } else if (kind == "nfs") {
     need(source, {"server", "path"}, at, errors);

@@ -55,11 +55,20 @@ const std::map<std::string, CallResult>& method_results() {
   static const std::map<std::string, CallResult> results = [] {
     std::map<std::string, CallResult> made;
     const std::pair<const char*, std::vector<const char*>> plain[] = {
-        {"bool", {"startsWith", "endsWith", "contains", "matches", "hasValue", "isSorted", "isInteger", "isGreaterThan", "isLessThan", "containsIP", "containsCIDR", "isUnspecified", "isLoopback", "isLinkLocalMulticast", "isLinkLocalUnicast", "isGlobalUnicast", "allowed", "errored"}},
-        {"int", {"size", "indexOf", "lastIndexOf", "compareTo", "asInteger", "sign", "family", "prefixLength", "getFullYear", "getMonth", "getDate", "getDayOfMonth", "getDayOfWeek", "getDayOfYear", "getHours", "getMinutes", "getSeconds", "getMilliseconds"}},
+        {"bool",
+         {"startsWith", "endsWith", "contains", "matches", "hasValue", "isSorted", "isInteger", "isGreaterThan", "isLessThan", "containsIP",
+          "containsCIDR", "isUnspecified", "isLoopback", "isLinkLocalMulticast", "isLinkLocalUnicast", "isGlobalUnicast", "allowed",
+          "errored"}},
+        {"int",
+         {"size", "indexOf", "lastIndexOf", "compareTo", "asInteger", "sign", "family", "prefixLength", "getFullYear", "getMonth",
+          "getDate", "getDayOfMonth", "getDayOfWeek", "getDayOfYear", "getHours", "getMinutes", "getSeconds", "getMilliseconds"}},
         {"double", {"asApproximateFloat"}},
-        {"string", {"join", "find", "lowerAscii", "upperAscii", "substring", "replace", "trim", "charAt", "format", "getScheme", "getHost", "getHostname", "getPort", "getEscapedPath", "reason", "error"}},
-        {"", {"sum", "min", "max", "add", "sub", "ip", "masked", "validate", "getQuery", "value", "orValue", "or", "optMap", "optFlatMap", "path", "group", "serviceAccount", "resource", "subresource", "namespace", "name", "fieldSelector", "labelSelector"}},
+        {"string",
+         {"join", "find", "lowerAscii", "upperAscii", "substring", "replace", "trim", "charAt", "format", "getScheme", "getHost",
+          "getHostname", "getPort", "getEscapedPath", "reason", "error"}},
+        {"", {"sum",         "min",       "max",  "add",           "sub",          "ip",   "masked", "validate",       "getQuery",
+              "value",       "orValue",   "or",   "optMap",        "optFlatMap",   "path", "group",  "serviceAccount", "resource",
+              "subresource", "namespace", "name", "fieldSelector", "labelSelector"}},
     };
     for (const auto& [type, names] : plain) {
       for (const char* name : names) made[name] = {*type == '\0' ? nullptr : type, {}};
@@ -73,7 +82,8 @@ const std::map<std::string, CallResult>& method_results() {
 
 /// Methods that only texts have.
 bool is_of_texts(const std::string& name) {
-  static const std::set<std::string> names = {"startsWith", "endsWith", "contains", "matches", "lowerAscii", "upperAscii", "substring", "replace", "trim", "charAt", "split", "find", "findAll"};
+  static const std::set<std::string> names = {"startsWith", "endsWith", "contains", "matches", "lowerAscii", "upperAscii", "substring",
+                                              "replace",    "trim",     "charAt",   "split",   "find",       "findAll"};
   return names.contains(name);
 }
 
@@ -83,12 +93,18 @@ constexpr std::string_view access_prefix = "kubernetes.authorization.";
 std::string next_access_title(const std::string& title, const std::string& name) {
   const std::string_view kind = std::string_view(title).substr(access_prefix.size());
   const char* next = nullptr;
-  if (kind == "Authorizer") next = name == "path" ? "PathCheck" : name == "group"         ? "GroupCheck"
-                                                              : name == "serviceAccount"  ? "Authorizer"
-                                                              : name == "requestResource" ? "ResourceCheck"
-                                                                                          : nullptr;
+  if (kind == "Authorizer") {
+    next = name == "path"              ? "PathCheck"
+           : name == "group"           ? "GroupCheck"
+           : name == "serviceAccount"  ? "Authorizer"
+           : name == "requestResource" ? "ResourceCheck"
+                                       : nullptr;
+  }
   if (kind == "GroupCheck" && name == "resource") next = "ResourceCheck";
-  if (kind == "ResourceCheck" && (name == "subresource" || name == "namespace" || name == "name" || name == "fieldSelector" || name == "labelSelector")) next = "ResourceCheck";
+  if (kind == "ResourceCheck" &&
+      (name == "subresource" || name == "namespace" || name == "name" || name == "fieldSelector" || name == "labelSelector")) {
+    next = "ResourceCheck";
+  }
   if ((kind == "ResourceCheck" || kind == "PathCheck") && name == "check") next = "Decision";
   return next == nullptr ? "" : std::string(access_prefix) + next;
 }
@@ -140,7 +156,9 @@ RuleTypes::Known RuleTypes::known_of(const Json& schema) {
   if (type == "integer") return {"int", nullptr, true};
   if (type == "number") return {"double", nullptr, true};
   if (type == "boolean") return {"bool", nullptr, true};
-  if (type == "string" && (format == "date" || format == "date-time" || format == "duration" || format == "byte")) return {"other", &schema, true};
+  if (type == "string" && (format == "date" || format == "date-time" || format == "duration" || format == "byte")) {
+    return {"other", &schema, true};
+  }
   if (type == "string") return {"string", nullptr, true};
   if (type == "array") return {"list", &schema, true};
   if (type == "object" && schema.contains("title") && !schema.contains("properties")) return {"other", &schema, true};
@@ -149,7 +167,8 @@ RuleTypes::Known RuleTypes::known_of(const Json& schema) {
 }
 
 Json RuleTypes::schema_of(const Known& known) {
-  static const std::map<std::string, const char*> plain = {{"int", "integer"}, {"double", "number"}, {"bool", "boolean"}, {"string", "string"}};
+  static const std::map<std::string, const char*> plain = {
+      {"int", "integer"}, {"double", "number"}, {"bool", "boolean"}, {"string", "string"}};
   if (known.schema != nullptr) return *known.schema;
   if (const auto found = plain.find(known.type); found != plain.end()) return {{"type", found->second}};
   return known.known && known.type == "dyn" ? anything_schema : Json::object();
@@ -157,7 +176,10 @@ Json RuleTypes::schema_of(const Known& known) {
 
 std::string RuleTypes::title_of(const Known& known, bool short_title) {
   if (known.type == "list") return "list(" + title_of(known_of(find(*known.schema, {"items"})), short_title) + ")";
-  if (known.type == "map") return std::string(known.schema->contains("x-any-keys") ? "map(dyn, " : "map(string, ") + title_of(known_of(find(*known.schema, {"additionalProperties"})), short_title) + ")";
+  if (known.type == "map") {
+    return std::string(known.schema->contains("x-any-keys") ? "map(dyn, " : "map(string, ") +
+           title_of(known_of(find(*known.schema, {"additionalProperties"})), short_title) + ")";
+  }
   if (known.type != "other" && known.type != "object") return known.type == "null" && !short_title ? "null_type" : known.type;
   const std::string format = text_at(*known.schema, {"format"});
   if (format == "byte") return "bytes";
@@ -166,7 +188,9 @@ std::string RuleTypes::title_of(const Known& known, bool short_title) {
   return text_at(*known.schema, {"title"}, "object");
 }
 
-void RuleTypes::complain(const Node& node, const std::string& message) { complaints_ += (complaints_.empty() ? "" : "\n") + client::cel::complaint(text_, node.at, message); }
+void RuleTypes::complain(const Node& node, const std::string& message) {
+  complaints_ += (complaints_.empty() ? "" : "\n") + client::cel::complaint(text_, node.at, message);
+}
 
 void RuleTypes::complain_of_types(const Node& node, const std::string& function, const std::vector<Known>& operands, bool method) {
   std::vector<std::string> titles;
@@ -177,7 +201,9 @@ void RuleTypes::complain_of_types(const Node& node, const std::string& function,
 }
 
 void RuleTypes::need_bool(const Node& node, const Known& known) {
-  if (known.known && known.type != "bool" && known.type != "dyn") complain(node, "expected type 'bool' but found '" + title_of(known, true) + "'");
+  if (known.known && known.type != "bool" && known.type != "dyn") {
+    complain(node, "expected type 'bool' but found '" + title_of(known, true) + "'");
+  }
 }
 
 RuleTypes::Known RuleTypes::access_step(const std::string& title) {
@@ -207,14 +233,17 @@ RuleTypes::Known RuleTypes::call(const Node& node, const Names* names) {
   const std::string& name = node.name;
   const Known truth{"bool", nullptr, true};
   const auto fits = [&](const Known& operand, std::initializer_list<const char*> types) {
-    return !operand.known || operand.type == "dyn" || std::any_of(types.begin(), types.end(), [&](const char* type) { return operand.type == type; });
+    return !operand.known || operand.type == "dyn" ||
+           std::any_of(types.begin(), types.end(), [&](const char* type) { return operand.type == type; });
   };
   if (name == "!" || (name == "-" && operands.size() == 1)) {
     if (name == "!" ? !fits(operands[0], {"bool"}) : !fits(operands[0], {"int", "double"})) complain_of_types(node, name + "_", operands);
     return name == "!" ? truth : operands[0];
   }
   if (const auto function = function_results().find(name); function != function_results().end()) {
-    if (name == "size" && operands.size() == 1 && !fits(operands[0], {"string", "list", "map", "object", "other"})) complain_of_types(node, name, operands);
+    if (name == "size" && operands.size() == 1 && !fits(operands[0], {"string", "list", "map", "object", "other"})) {
+      complain_of_types(node, name, operands);
+    }
     return function->second.plain != nullptr ? Known{function->second.plain, nullptr, true} : known_of(function->second.schema);
   }
   if (name == "in" && operands.size() == 2) {
@@ -273,14 +302,18 @@ RuleTypes::Known RuleTypes::result_of_method(const Node& node, const std::vector
     complain(node, "undeclared reference to '" + name + "' (in container '')");
     return {};
   }
-  if (const std::string title = target.type == "other" ? title_of(target) : ""; is_access(title) && title != std::string(access_prefix) + "Decision") {
+  if (const std::string title = target.type == "other" ? title_of(target) : "";
+      is_access(title) && title != std::string(access_prefix) + "Decision") {
     const std::string next = name == "requestResource" ? "" : next_access_title(title, name);
-    const bool texts = std::all_of(operands.begin() + 1, operands.end(), [](const Known& each) { return !each.known || each.type == "string" || each.type == "dyn"; });
+    const bool texts = std::all_of(operands.begin() + 1, operands.end(),
+                                   [](const Known& each) { return !each.known || each.type == "string" || each.type == "dyn"; });
     const bool fits = !next.empty() && texts && operands.size() == (name == "serviceAccount" ? 3U : 2U);
     if (!fits) complain_of_types(node, name, operands, true);
     return fits ? access_step(next) : Known();
   }
-  const bool wrong_target = target.known && target.type != "dyn" && (is_of_texts(name) ? target.type != "string" && target.type != "other" : is_number(target.type) || target.type == "bool");
+  const bool wrong_target =
+      target.known && target.type != "dyn" &&
+      (is_of_texts(name) ? target.type != "string" && target.type != "other" : is_number(target.type) || target.type == "bool");
   if (wrong_target) complain_of_types(node, name, operands, true);
   if ((name == "min" || name == "max" || name == "sum") && target.type == "list") return known_of(find(*target.schema, {"items"}));
   return method->second.plain != nullptr ? Known{method->second.plain, nullptr, true} : known_of(method->second.schema);
@@ -320,9 +353,7 @@ RuleTypes::Known RuleTypes::judge(const Node& node, const Names* names) {
       optionals_[&node] = field;
       return {};
     }
-    case NodeKind::present:
-      (void)field_of(node, of(node.parts[0], names));
-      return {"bool", nullptr, true};
+    case NodeKind::present: (void)field_of(node, of(node.parts[0], names)); return {"bool", nullptr, true};
     case NodeKind::index: {
       const Known range = of(node.parts[0], names);
       (void)of(node.parts[1], names);

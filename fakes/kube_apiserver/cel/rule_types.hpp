@@ -67,7 +67,8 @@ class RuleTypes {
   void need_bool(const client::cel::Node& node, const Known& known);
   void complain(const client::cel::Node& node, const std::string& message);
   /// The sign or function has no meaning with these operands.
-  void complain_of_types(const client::cel::Node& node, const std::string& function, const std::vector<Known>& operands, bool method = false);
+  void complain_of_types(const client::cel::Node& node, const std::string& function, const std::vector<Known>& operands,
+                         bool method = false);
 
   const std::string& text_;
   const Json whole_;  ///< the schema with what every object has; null if self is none

@@ -6,7 +6,8 @@ namespace skidpad::fakes::kube_apiserver {
 namespace {
 
 TEST(CelRules, SayWhatTheRealServerSays) {
-  const Json schema = Json::parse(R"SCHEMA({"type":"object","x-kubernetes-validations":[{"rule":"self.metadata.name != 'bad'","message":"bad name"}],"properties":{"spec":{"type":"object",
+  const Json schema = Json::parse(
+      R"SCHEMA({"type":"object","x-kubernetes-validations":[{"rule":"self.metadata.name != 'bad'","message":"bad name"}],"properties":{"spec":{"type":"object",
     "x-kubernetes-validations":[{"rule":"self.min <= self.max","messageExpression":"'%d > %d'.format([self.min, self.max])","fieldPath":".min","reason":"FieldValueForbidden"}],
     "properties":{"fix":{"type":"string","x-kubernetes-validations":[{"rule":"self == oldSelf","message":"fix is immutable"}]},
                   "list":{"type":"array","items":{"type":"object","x-kubernetes-validations":[{"rule":"self.need > 0"}]}}}}}})SCHEMA");
@@ -17,9 +18,12 @@ TEST(CelRules, SayWhatTheRealServerSays) {
   };
   const Row rows[] = {
       {R"({"metadata":{"name":"a"},"spec":{"min":1,"max":2,"fix":"x"}})", "null", ""},
-      {R"({"metadata":{"name":"bad"},"spec":{"min":3,"max":2}})", "null", "<nil>: Invalid value: \"object\": bad name | spec.min: Forbidden: 3 > 2"},
-      {R"({"metadata":{"name":"a"},"spec":{"min":1,"max":2,"fix":"y"}})", R"({"metadata":{"name":"a"},"spec":{"min":1,"max":2,"fix":"x"}})", "spec.fix: Invalid value: \"string\": fix is immutable"},
-      {R"({"metadata":{"name":"a"},"spec":{"min":1,"max":2,"list":[{}]}})", "null", "spec.list[0]: Invalid value: \"object\": no such key: need evaluating rule: self.need > 0"},
+      {R"({"metadata":{"name":"bad"},"spec":{"min":3,"max":2}})", "null",
+       "<nil>: Invalid value: \"object\": bad name | spec.min: Forbidden: 3 > 2"},
+      {R"({"metadata":{"name":"a"},"spec":{"min":1,"max":2,"fix":"y"}})", R"({"metadata":{"name":"a"},"spec":{"min":1,"max":2,"fix":"x"}})",
+       "spec.fix: Invalid value: \"string\": fix is immutable"},
+      {R"({"metadata":{"name":"a"},"spec":{"min":1,"max":2,"list":[{}]}})", "null",
+       "spec.list[0]: Invalid value: \"object\": no such key: need evaluating rule: self.need > 0"},
       {R"({"metadata":{"name":"a"},"spec":{"min":3,"max":2}})", R"({"metadata":{"name":"b"},"spec":{"min":3,"max":2}})", ""},
   };
   for (const Row& row : rows) {
@@ -47,7 +51,8 @@ TEST(CelRules, CostLittleWhereTheyCompareDurationsOrReadNumbersAsText) {
 }
 
 TEST(CelRules, AreLeftWhereTheyCostTooMuch) {
-  const Json schema = Json::parse(R"SCHEMA({"type":"object","properties":{"a":{"type":"array","items":{"type":"array","x-kubernetes-validations":[{"rule":"self.all(x, self.all(y, true))"}]}},
+  const Json schema = Json::parse(
+      R"SCHEMA({"type":"object","properties":{"a":{"type":"array","items":{"type":"array","x-kubernetes-validations":[{"rule":"self.all(x, self.all(y, true))"}]}},
     "b":{"type":"string","x-kubernetes-validations":[{"rule":"self != 'x'"}]}}})SCHEMA");
   const auto complaints = [&](std::size_t lists, std::size_t items) {
     const Json numbers(std::vector<int>(items, 1));
@@ -60,11 +65,13 @@ TEST(CelRules, AreLeftWhereTheyCostTooMuch) {
   const FieldErrors one = complaints(1, 577);
   ASSERT_EQ(one.size(), 1U);
   EXPECT_EQ(one[0].message,
-            "Invalid value: \"array\": 'operation cancelled: actual cost limit exceeded': no further validation rules will be run due to call cost exceeds limit for rule: "
+            "Invalid value: \"array\": 'operation cancelled: actual cost limit exceeded': no further validation rules will be run due to "
+            "call cost exceeds limit for rule: "
             "self.all(x, self.all(y, true))");
   const FieldErrors many = complaints(100, 300);
   ASSERT_EQ(many.size(), 1U);
-  EXPECT_EQ(many[0].message, "Invalid value: \"array\": validation failed due to running out of cost budget, no further validation rules will be run");
+  EXPECT_EQ(many[0].message,
+            "Invalid value: \"array\": validation failed due to running out of cost budget, no further validation rules will be run");
 }
 
 }  // namespace

@@ -32,7 +32,9 @@ Json Conversions::find(const Json& object, const std::string& api_version) const
   return converted;
 }
 
-void Conversions::note(const Json& object, const std::string& api_version, const Json& converted) { known_[question_about(object, api_version)] = converted; }
+void Conversions::note(const Json& object, const std::string& api_version, const Json& converted) {
+  known_[question_about(object, api_version)] = converted;
+}
 
 void change_version(Json& object, const std::string& api_version, const CustomDefinition& custom) {
   if (object["apiVersion"] == api_version) return;

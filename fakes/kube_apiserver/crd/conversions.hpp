@@ -1,7 +1,8 @@
 /// @file conversions.hpp
 /// Custom resources in their other versions, where a webhook converts them.
 /// Objects are converted deep inside synchronous work, but a webhook takes its time. So that work throws ConversionNeeded; the server asks
-/// the webhook, notes the answer for the rest of the request, and begins the request again. Nothing is written before all answers are known.
+/// the webhook, notes the answer for the rest of the request, and begins the request again. Nothing is written before all answers are
+/// known.
 #pragma once
 
 #include "fakes/kube_apiserver/crd/custom_definition.hpp"

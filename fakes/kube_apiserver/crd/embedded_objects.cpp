@@ -23,21 +23,29 @@ void check_embedded(const Json& object, const std::string& path, FieldErrors& er
     } else if (const std::string text = member.get<std::string>(); text.empty()) {
       errors.push_back(invalid_text(at, text, "must not be empty"));
     } else if (key == std::string_view("apiVersion")) {
-      if (std::count(text.begin(), text.end(), '/') > 1) errors.push_back(invalid_text(at, text, "unexpected GroupVersion string: " + text));
+      if (std::count(text.begin(), text.end(), '/') > 1) {
+        errors.push_back(invalid_text(at, text, "unexpected GroupVersion string: " + text));
+      }
     } else {
       std::string small = text;
       for (char& c : small) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-      for (const std::string& problem : dns1035_label_problems(small)) errors.push_back(invalid_text(at, text, "may have mixed case, but should otherwise match: " + problem));
+      for (const std::string& problem : dns1035_label_problems(small)) {
+        errors.push_back(invalid_text(at, text, "may have mixed case, but should otherwise match: " + problem));
+      }
     }
   }
-  if (const Json& metadata = runtime::find(object, {"metadata"}); metadata.is_object()) check_inner_metadata(metadata, member_path(path, "metadata"), errors);
+  if (const Json& metadata = runtime::find(object, {"metadata"}); metadata.is_object()) {
+    check_inner_metadata(metadata, member_path(path, "metadata"), errors);
+  }
 }
 
 }  // namespace
 
 void shape_embedded(Json& object, const std::string& path, FieldComplaints* complaints) {
   for (const char* key : {"apiVersion", "kind"}) {
-    if (object.contains(key) && !object[key].is_string()) throw EmbeddedError(invalid_value(member_path(path, key), shown_any(object[key]), "must be a string"));
+    if (object.contains(key) && !object[key].is_string()) {
+      throw EmbeddedError(invalid_value(member_path(path, key), shown_any(object[key]), "must be a string"));
+    }
   }
   if (!object.contains("metadata")) return;
   Json& metadata = object["metadata"];
@@ -50,7 +58,9 @@ void shape_embedded(Json& object, const std::string& path, FieldComplaints* comp
 
 void check_embedded_objects(const Json& value, const Json& schema, const std::string& path, FieldErrors& errors) {
   const Json& items = runtime::find(schema, {"items"});
-  for (std::size_t i = 0; value.is_array() && items.is_object() && i < value.size(); ++i) check_embedded_objects(value[i], items, at_index(path, i), errors);
+  for (std::size_t i = 0; value.is_array() && items.is_object() && i < value.size(); ++i) {
+    check_embedded_objects(value[i], items, at_index(path, i), errors);
+  }
   if (!value.is_object()) return;
   if (runtime::bool_at(schema, {"x-kubernetes-embedded-resource"})) check_embedded(value, path, errors);
   const Json& additional = runtime::find(schema, {"additionalProperties"});

@@ -86,7 +86,9 @@ class CostEstimation {
       case NodeKind::index: {
         Estimate container = of(node.parts[0], names);
         container.path.emplace_back("@items");
-        return {capped_sum(capped_sum(container.cost, of(node.parts[1], names).cost), 1), {}, node.optional ? std::vector<std::string>() : std::move(container.path)};
+        return {capped_sum(capped_sum(container.cost, of(node.parts[1], names).cost), 1),
+                {},
+                node.optional ? std::vector<std::string>() : std::move(container.path)};
       }
       case NodeKind::list: return {sum_of(node, names, new_list_cost), Size{node.parts.size(), node.parts.size()}, {}};
       case NodeKind::map: return {sum_of(node, names, new_map_cost), Size{node.parts.size() / 2, node.parts.size() / 2}, {}};
@@ -104,7 +106,8 @@ class CostEstimation {
   static std::uint64_t length_of(const Json& literal) {
     if (!literal.is_string()) return 1;
     const std::string& text = literal.get_ref<const std::string&>();
-    return static_cast<std::uint64_t>(std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xc0) != 0x80; }));
+    return static_cast<std::uint64_t>(
+        std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xc0) != 0x80; }));
   }
 
   std::uint64_t sum_of(const Node& node, const Names* names, std::uint64_t start) const {
@@ -112,7 +115,8 @@ class CostEstimation {
     return start;
   }
 
-  /// What the schema says of the values at a path. The real one takes the first step for that to the variable, even where the path starts within an expression.
+  /// What the schema says of the values at a path. The real one takes the first step for that to the variable, even where the path starts
+  /// within an expression.
   std::optional<Size> size_at(const std::vector<std::string>& path) const {
     if (path.empty()) return std::nullopt;
     const auto bounds = bounds_of(schema_at_path(path));
@@ -129,7 +133,9 @@ class CostEstimation {
   Estimate choice(const Node& node, const Names* names) const {
     const Estimate condition = of(node.parts[0], names), one = of(node.parts[1], names), other = of(node.parts[2], names);
     const Size size_one = size_of(node.parts[1], one), size_other = size_of(node.parts[2], other);
-    return {capped_sum(condition.cost, std::max(one.cost, other.cost)), Size{std::min(size_one.min, size_other.min), std::max(size_one.max, size_other.max)}, {}};
+    return {capped_sum(condition.cost, std::max(one.cost, other.cost)),
+            Size{std::min(size_one.min, size_other.min), std::max(size_one.max, size_other.max)},
+            {}};
   }
 
   /// Macros stand for loops, whose own steps count, too.
@@ -156,8 +162,7 @@ class CostEstimation {
     } else {
       once += new_list_cost;
       const bool chosen = node.name == "filter" || node.parts.size() > 2;
-      const std::uint64_t item = node.name == "filter" ? 1 : node.parts.size() > 2 ? of(node.parts[2], &inner).cost
-                                                                                   : body;
+      const std::uint64_t item = node.name == "filter" ? 1 : node.parts.size() > 2 ? of(node.parts[2], &inner).cost : body;
       step = capped_sum(capped_sum(item, new_list_cost + 2), chosen ? body : 0);
     }
     return {capped_sum(capped_sum(range.cost, once), capped_product(count.max, step)), count, {}};
@@ -194,7 +199,9 @@ class CostEstimation {
       const std::uint64_t smaller = scaled(std::min(sizes[0].max, sizes[1].max), per_character);
       if (name == "==" || name == "!=") return {smaller, {}, {}};
       if (types_.is_time(node.parts[0]) || types_.is_time(node.parts[1])) return {1, {}, {}};
-      if (name[0] == '<' || name[0] == '>') return {may_be_text(left) && may_be_text(right) ? std::max<std::uint64_t>(smaller, 1) : 1, {}, {}};
+      if (name[0] == '<' || name[0] == '>') {
+        return {may_be_text(left) && may_be_text(right) ? std::max<std::uint64_t>(smaller, 1) : 1, {}, {}};
+      }
       if (name == "in") return {types_.type_of(node.parts[1]) == "map" ? 1 : sizes[1].max, {}, {}};
       if (name == "+") {
         const Size joined{sizes[0].min + sizes[1].min, capped_sum(sizes[0].max, sizes[1].max)};
@@ -204,10 +211,13 @@ class CostEstimation {
       }
     }
     // What has no known type may be bytes, whose text is no longer than they are.
-    if (name == "string" && sizes.size() == 1 && types_.type_of(node.parts[0]) == "dyn")
+    if (name == "string" && sizes.size() == 1 && types_.type_of(node.parts[0]) == "dyn") {
       return {std::max<std::uint64_t>(scaled(sizes[0].max, per_character), 1), Size{sizes[0].min / 4, sizes[0].max}, {}};
+    }
     for (const char* reader : {"url", "ip", "isIP", "cidr", "isCIDR", "quantity", "isQuantity"}) {
-      if (name == reader && !sizes.empty()) return {scaled(sizes[0].max, per_character), name == "url" ? std::optional<Size>(sizes[0]) : std::nullopt, {}};
+      if (name == reader && !sizes.empty()) {
+        return {scaled(sizes[0].max, per_character), name == "url" ? std::optional<Size>(sizes[0]) : std::nullopt, {}};
+      }
     }
     return {1, {}, {}};
   }
@@ -225,7 +235,9 @@ class CostEstimation {
     const Size& text = sizes[0];
     const std::uint64_t one_pass = scaled(text.max, per_character);
     const std::uint64_t two_passes = scaled(text.max, 2 * per_character);
-    const auto is = [&](std::initializer_list<std::string_view> names) { return std::find(names.begin(), names.end(), name) != names.end(); };
+    const auto is = [&](std::initializer_list<std::string_view> names) {
+      return std::find(names.begin(), names.end(), name) != names.end();
+    };
     if (is({"lowerAscii", "upperAscii", "substring", "trim"})) return {one_pass, text, {}};
     if (is({"isSorted", "sum", "max", "min", "indexOf", "lastIndexOf", "join"})) {
       if (types_.type_of(node.parts[0]) == "string") return {one_pass, {}, {}};
@@ -244,21 +256,24 @@ class CostEstimation {
     if (is({"startsWith", "endsWith"})) return {given, {}, {}};
     if (name == "contains") return {capped_product(one_pass, given), {}, {}};
     if (is({"matches", "find", "findAll"})) {
-      const std::uint64_t cost = capped_product(scaled(capped_sum(text.max, 1), per_character), scaled(sizes[1].max, per_pattern_character));
+      const std::uint64_t cost =
+          capped_product(scaled(capped_sum(text.max, 1), per_character), scaled(sizes[1].max, per_pattern_character));
       return {cost, name == "matches" ? std::nullopt : std::optional<Size>(Size{0, text.max}), {}};
     }
     if (name == "replace" && sizes.size() > 2) return {two_passes, size_after_replacing(text, sizes[1], sizes[2]), {}};
     if (name == "validate") return {scaled(given, static_cast<double>(named_pattern_length) * per_pattern_character), {}, {}};
     if (is({"containsIP", "containsCIDR"})) {
       const std::uint64_t masked = name == "containsCIDR" ? scaled(address_bytes_max, per_character) + 1 : 0;
-      return {capped_sum(scaled(2 * address_bytes_max, per_character) + masked, types_.type_of(node.parts[1]) == "string" ? given : 0), {}, {}};
+      return {
+          capped_sum(scaled(2 * address_bytes_max, per_character) + masked, types_.type_of(node.parts[1]) == "string" ? given : 0), {}, {}};
     }
     return {1, {}, {}};
   }
 
   static Estimate joined(const Size& list, const Size& item, const Size& separator) {
-    const Size made{list.min * item.min + separator.min * (std::max<std::uint64_t>(list.min, 1) - 1),
-                    capped_sum(capped_product(list.max, item.max), capped_product(separator.max, std::max<std::uint64_t>(list.max, 1) - 1))};
+    const Size made{
+        list.min * item.min + separator.min * (std::max<std::uint64_t>(list.min, 1) - 1),
+        capped_sum(capped_product(list.max, item.max), capped_product(separator.max, std::max<std::uint64_t>(list.max, 1) - 1))};
     return {scaled(made.max, per_character), made, {}};
   }
 
@@ -267,7 +282,8 @@ class CostEstimation {
     const Json* schema = &types_.schema();
     for (std::size_t i = 1; i < path.size(); ++i) {
       if (path[i] == "@keys") return key;
-      schema = path[i] == "@items" ? &find(*schema, {find(*schema, {"items"}).is_object() ? "items" : "additionalProperties"}) : &find(*schema, {"properties", path[i]});
+      schema = path[i] == "@items" ? &find(*schema, {find(*schema, {"items"}).is_object() ? "items" : "additionalProperties"})
+                                   : &find(*schema, {"properties", path[i]});
     }
     return *schema;
   }
@@ -302,8 +318,12 @@ void RuleBudget::charge(const std::string& path, std::uint64_t cost, const std::
 
 void RuleBudget::settle(const std::string& path, FieldErrors& errors) const {
   if (total_ <= schema_cost_limit) return;
-  for (const Charge& each : dearest_) errors.push_back(forbidden_value(each.path, "contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema"));
-  errors.push_back(forbidden_value(path, over_budget("x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema", total_, schema_cost_limit)));
+  for (const Charge& each : dearest_) {
+    errors.push_back(
+        forbidden_value(each.path, "contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema"));
+  }
+  errors.push_back(forbidden_value(
+      path, over_budget("x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema", total_, schema_cost_limit)));
 }
 
 }  // namespace skidpad::fakes::kube_apiserver

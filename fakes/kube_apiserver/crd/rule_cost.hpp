@@ -1,6 +1,6 @@
 /// @file rule_cost.hpp
-/// What a rule may cost at most over any object that its schema allows, in the units of the real compiler, which refuses rules that are too dear.
-/// Promise: the same number as the real one's for the operators, macros and functions that cel_program.hpp offers.
+/// What a rule may cost at most over any object that its schema allows, in the units of the real compiler, which refuses rules that are too
+/// dear. Promise: the same number as the real one's for the operators, macros and functions that cel_program.hpp offers.
 #pragma once
 
 #include "fakes/kube_apiserver/api/api_error.hpp"

@@ -29,7 +29,9 @@ SchemaBounds bounds_of_text(const Json& schema) {
   const Json& values = list_at(schema, {"enum"});
   if (values.empty() || format == "byte") return {bytes_between_brackets_max, bytes_of_empty};
   std::uint64_t longest = 0;
-  for (const Json& value : values) longest = std::max<std::uint64_t>(longest, value.is_string() ? value.get_ref<const std::string&>().size() : 0);
+  for (const Json& value : values) {
+    longest = std::max<std::uint64_t>(longest, value.is_string() ? value.get_ref<const std::string&>().size() : 0);
+  }
   return {longest, bytes_of_empty};
 }
 
@@ -39,7 +41,9 @@ SchemaBounds bounds_of_object(const Json& schema) {
   for (const Json& name : list_at(schema, {"required"})) {
     const Json& property = find(properties, {name.get<std::string>()});
     const auto inner = bounds_of(property);
-    if (inner && !property.contains("default")) bounds.bytes_min += name.get_ref<const std::string&>().size() + inner->bytes_min + bytes_around_member;
+    if (inner && !property.contains("default")) {
+      bounds.bytes_min += name.get_ref<const std::string&>().size() + inner->bytes_min + bytes_around_member;
+    }
   }
   return bounds;
 }
@@ -61,7 +65,9 @@ std::optional<SchemaBounds> bounds_of(const Json& schema) {
   if (!find(schema, {"additionalProperties"}).is_object()) return bounds_of_object(schema);
   const auto member = bounds_of(find(schema, {"additionalProperties"}));
   if (!member) return std::nullopt;
-  return SchemaBounds{limit_of(schema, "maxProperties").value_or(bytes_between_brackets_max / (member->bytes_min + bytes_of_empty + bytes_around_member)), bytes_of_empty};
+  return SchemaBounds{
+      limit_of(schema, "maxProperties").value_or(bytes_between_brackets_max / (member->bytes_min + bytes_of_empty + bytes_around_member)),
+      bytes_of_empty};
 }
 
 std::uint64_t occurrences_max(const SchemaBounds& bounds) { return request_bytes_max / (bounds.bytes_min + 1); }

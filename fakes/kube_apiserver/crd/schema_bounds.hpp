@@ -1,5 +1,6 @@
 /// @file schema_bounds.hpp
-/// How large values can get that a schema allows, as the real server reckons before it takes a rule over them: no request is larger than 3 MiB.
+/// How large values can get that a schema allows, as the real server reckons before it takes a rule over them: no request is larger than 3
+/// MiB.
 #pragma once
 
 #include "harness/runtime/json.hpp"

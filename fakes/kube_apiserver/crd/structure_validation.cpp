@@ -27,28 +27,33 @@ void check_choices(const Json& schema, const std::string& path, FieldErrors& err
 
 /// A schema that stands under anyOf, allOf, oneOf or not: only values may be spoken of there.
 void check_choice(const Json& part, const std::string& path, FieldErrors& errors) {
-  static constexpr std::pair<const char*, const char*> forbidden[] = {{"type", "must be empty to be structural"},
-                                                                      {"additionalProperties", "must be undefined to be structural"},
-                                                                      {"default", "must be undefined to be structural"},
-                                                                      {"title", "must be empty to be structural"},
-                                                                      {"description", "must be empty to be structural"},
-                                                                      {"nullable", "must be false to be structural"},
-                                                                      {"x-kubernetes-preserve-unknown-fields", "must be false to be structural"},
-                                                                      {"x-kubernetes-embedded-resource", "must be false to be structural"},
-                                                                      {"x-kubernetes-int-or-string", "must be false to be structural"},
-                                                                      {"x-kubernetes-list-map-keys", "must be empty to be structural"},
-                                                                      {"x-kubernetes-list-type", "must be undefined to be structural"},
-                                                                      {"x-kubernetes-map-type", "must be undefined to be structural"},
-                                                                      {"x-kubernetes-validations", "must be empty to be structural"}};
+  static constexpr std::pair<const char*, const char*> forbidden[] = {
+      {"type", "must be empty to be structural"},
+      {"additionalProperties", "must be undefined to be structural"},
+      {"default", "must be undefined to be structural"},
+      {"title", "must be empty to be structural"},
+      {"description", "must be empty to be structural"},
+      {"nullable", "must be false to be structural"},
+      {"x-kubernetes-preserve-unknown-fields", "must be false to be structural"},
+      {"x-kubernetes-embedded-resource", "must be false to be structural"},
+      {"x-kubernetes-int-or-string", "must be false to be structural"},
+      {"x-kubernetes-list-map-keys", "must be empty to be structural"},
+      {"x-kubernetes-list-type", "must be undefined to be structural"},
+      {"x-kubernetes-map-type", "must be undefined to be structural"},
+      {"x-kubernetes-validations", "must be empty to be structural"}};
   check_choices(part, path, errors);
   if (const Json& items = find(part, {"items"}); items.is_object()) check_choice(items, path + ".items", errors);
   const Json& properties = list_at(part, {"properties"});
   for (const auto& [name, property] : properties.items()) check_choice(property, path + ".properties[" + name + "]", errors);
   for (const auto& [key, why] : forbidden) {
     const Json& value = find(part, {key});
-    if (!value.is_null() && value != false && value != "" && value != Json::array()) errors.push_back(forbidden_value(path + "." + key, why));
+    if (!value.is_null() && value != false && value != "" && value != Json::array()) {
+      errors.push_back(forbidden_value(path + "." + key, why));
+    }
   }
-  if (properties.contains("metadata")) errors.push_back(forbidden_value(path + ".properties[metadata]", "must not be specified in a nested context"));
+  if (properties.contains("metadata")) {
+    errors.push_back(forbidden_value(path + ".properties[metadata]", "must not be specified in a nested context"));
+  }
 }
 
 void check_choices(const Json& schema, const std::string& path, FieldErrors& errors) {
@@ -67,23 +72,29 @@ void check_choices(const Json& schema, const std::string& path, FieldErrors& err
   if (find(schema, {"not"}).is_object()) check_choice(schema["not"], path + ".not", errors);
   const std::string pattern = text_at(schema, {"pattern"});
   const std::string problem = client::cel::pattern_problem(pattern);
-  if (!problem.empty()) errors.push_back(invalid_text(path + ".pattern", pattern, "must be a valid regular expression, but isn't: " + problem));
+  if (!problem.empty()) {
+    errors.push_back(invalid_text(path + ".pattern", pattern, "must be a valid regular expression, but isn't: " + problem));
+  }
 }
 
 /// Every field that a choice speaks of is part of the outline, too.
 /// @param outline  null if there is none
-void check_completeness(const Json& choice, const Json& outline, const std::string& path, const std::string& choice_path, FieldErrors& errors) {
+void check_completeness(const Json& choice, const Json& outline, const std::string& path, const std::string& choice_path,
+                        FieldErrors& errors) {
   if (!choice.is_object()) return;
   if (!outline.is_object()) return errors.push_back(required_value(path, "because it is defined in " + choice_path));
   for (const char* kind : {"not", "allOf", "anyOf", "oneOf"}) {
     const Json& parts = find(choice, {kind});
     if (parts.is_object()) check_completeness(parts, outline, path, choice_path + "." + kind, errors);
-    for (std::size_t i = 0; parts.is_array() && i < parts.size(); ++i) check_completeness(parts[i], outline, path, at_index(choice_path + "." + kind, i), errors);
+    for (std::size_t i = 0; parts.is_array() && i < parts.size(); ++i) {
+      check_completeness(parts[i], outline, path, at_index(choice_path + "." + kind, i), errors);
+    }
   }
   if (path == choice_path) return;  // the outline itself
   check_completeness(find(choice, {"items"}), find(outline, {"items"}), path + ".items", choice_path + ".items", errors);
   for (const auto& [name, property] : list_at(choice, {"properties"}).items()) {
-    check_completeness(property, find(outline, {"properties", name}), path + ".properties[" + name + "]", choice_path + ".properties[" + name + "]", errors);
+    check_completeness(property, find(outline, {"properties", name}), path + ".properties[" + name + "]",
+                       choice_path + ".properties[" + name + "]", errors);
   }
 }
 
@@ -93,7 +104,8 @@ void check_object_fields(const Json& schema, const std::string& path, Level leve
   const Json& properties = list_at(schema, {"properties"});
   for (const auto& [name, type] : {std::pair("kind", "string"), std::pair("apiVersion", "string"), std::pair("metadata", "object")}) {
     if (!whole || !properties.contains(name) || text_at(properties[name], {"type"}) == type) continue;
-    errors.push_back(invalid_text(path + ".properties[" + name + "].type", text_at(properties[name], {"type"}), std::string("must be ") + type));
+    errors.push_back(
+        invalid_text(path + ".properties[" + name + "].type", text_at(properties[name], {"type"}), std::string("must be ") + type));
   }
   if (level != Level::root || !properties.contains("metadata")) return;
   Json metadata = properties["metadata"];
@@ -102,7 +114,10 @@ void check_object_fields(const Json& schema, const std::string& path, Level leve
   if (names.size() == known) metadata.erase("properties");
   metadata.erase("type");
   metadata.erase("default");
-  if (!metadata.empty()) errors.push_back(forbidden_value(path + ".properties[metadata]", "must not specify anything other than name and generateName, but metadata is implicitly specified"));
+  if (!metadata.empty()) {
+    errors.push_back(forbidden_value(path + ".properties[metadata]",
+                                     "must not specify anything other than name and generateName, but metadata is implicitly specified"));
+  }
 }
 
 void check_outline(const Json& schema, const std::string& path, Level level, FieldErrors& errors) {
@@ -114,25 +129,41 @@ void check_outline(const Json& schema, const std::string& path, Level level, Fie
   const Json& items = find(schema, {"items"});
   if (type == "array" && !items.is_object()) errors.push_back(required_value(path + ".items", "must be specified"));
   if (items.is_object()) check_outline(items, path + ".items", Level::item, errors);
-  for (const auto& [name, property] : list_at(schema, {"properties"}).items()) check_outline(property, path + ".properties[" + name + "]", Level::field, errors);
-  if (!additional.is_null() && level == Level::root) errors.push_back(forbidden_value(path + ".additionalProperties", "must not be used at the root"));
+  for (const auto& [name, property] : list_at(schema, {"properties"}).items()) {
+    check_outline(property, path + ".properties[" + name + "]", Level::field, errors);
+  }
+  if (!additional.is_null() && level == Level::root) {
+    errors.push_back(forbidden_value(path + ".additionalProperties", "must not be used at the root"));
+  }
   if (additional.is_object()) check_outline(additional, path + ".additionalProperties", Level::field, errors);
-  if (either && free) errors.push_back(invalid_value(path + ".x-kubernetes-preserve-unknown-fields", "true", "must be false if x-kubernetes-int-or-string is true"));
-  if (either && embedded) errors.push_back(invalid_value(path + ".x-kubernetes-embedded-resource", "true", "must be false if x-kubernetes-int-or-string is true"));
+  if (either && free) {
+    errors.push_back(
+        invalid_value(path + ".x-kubernetes-preserve-unknown-fields", "true", "must be false if x-kubernetes-int-or-string is true"));
+  }
+  if (either && embedded) {
+    errors.push_back(
+        invalid_value(path + ".x-kubernetes-embedded-resource", "true", "must be false if x-kubernetes-int-or-string is true"));
+  }
   check_choices(schema, path, errors);
   if (embedded && type != "object") {
     const std::string why = "must be object if x-kubernetes-embedded-resource is true";
     errors.push_back(type.empty() ? required_value(path + ".type", why) : invalid_text(path + ".type", type, why));
   } else if (type.empty() && !either && !free) {
-    const char* where = level == Level::root ? "at the root" : level == Level::item ? "for specified array items"
-                                                                                    : "for specified object fields";
+    const char* where = level == Level::root   ? "at the root"
+                        : level == Level::item ? "for specified array items"
+                                               : "for specified object fields";
     errors.push_back(required_value(path + ".type", std::string("must not be empty ") + where));
   }
-  if (embedded && !additional.is_null()) errors.push_back(forbidden_value(path + ".additionalProperties", "must not be used if x-kubernetes-embedded-resource is set"));
-  if (level == Level::root && !type.empty() && type != "object") errors.push_back(invalid_text(path + ".type", type, "must be object at the root"));
+  if (embedded && !additional.is_null()) {
+    errors.push_back(forbidden_value(path + ".additionalProperties", "must not be used if x-kubernetes-embedded-resource is set"));
+  }
+  if (level == Level::root && !type.empty() && type != "object") {
+    errors.push_back(invalid_text(path + ".type", type, "must be object at the root"));
+  }
   check_object_fields(schema, path, level, errors);
   if (embedded && !free && list_at(schema, {"properties"}).empty()) {
-    errors.push_back(required_value(path + ".properties", "must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields"));
+    errors.push_back(required_value(
+        path + ".properties", "must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields"));
   }
 }
 
@@ -146,8 +177,11 @@ void check_defaults_below(const Json& schema, const std::string& path, bool whol
       Json pruned = given;
       FieldComplaints unknown;
       prune(pruned, schema, "", &unknown);
-      const auto counts = [](const std::string& each) { return each.find("metadata.") == std::string::npos; };  // what objects say of themselves is pruned silently
-      if (std::any_of(unknown.begin(), unknown.end(), counts)) errors.push_back(invalid_value(at, shown_any(given), "must not have unknown fields"));
+      // What objects say of themselves is pruned silently.
+      const auto counts = [](const std::string& each) { return each.find("metadata.") == std::string::npos; };
+      if (std::any_of(unknown.begin(), unknown.end(), counts)) {
+        errors.push_back(invalid_value(at, shown_any(given), "must not have unknown fields"));
+      }
       check_embedded_objects(given, schema, "", wrong);
       if (wrong.empty()) validate_value(given, schema, "", wrong);
     } catch (const EmbeddedError& problem) {
@@ -157,7 +191,9 @@ void check_defaults_below(const Json& schema, const std::string& path, bool whol
     for (FieldError& error : wrong) errors.push_back({error.reason, at + (error.field.empty() ? "" : "." + error.field), error.message});
     if (sound) check_rules(given, Json(), schema, at, errors);
   }
-  if (const Json& items = find(schema, {"items"}); items.is_object()) check_defaults_below(items, path + ".items", false, in_metadata, errors);
+  if (const Json& items = find(schema, {"items"}); items.is_object()) {
+    check_defaults_below(items, path + ".items", false, in_metadata, errors);
+  }
   for (const auto& [name, property] : list_at(schema, {"properties"}).items()) {
     const bool of_object = whole && (name == "metadata" || name == "apiVersion" || name == "kind");
     check_defaults_below(property, path + ".properties[" + name + "]", false, in_metadata || of_object, errors);
@@ -170,10 +206,14 @@ void check_structure(const Json& schema, const std::string& path, FieldErrors& e
   FieldErrors found;
   check_outline(schema, path, Level::root, found);
   check_completeness(schema, schema, path, path, found);
-  std::sort(found.begin(), found.end(), [](const FieldError& left, const FieldError& right) { return left.field + ": " + left.message < right.field + ": " + right.message; });
+  std::sort(found.begin(), found.end(), [](const FieldError& left, const FieldError& right) {
+    return left.field + ": " + left.message < right.field + ": " + right.message;
+  });
   errors.insert(errors.end(), found.begin(), found.end());
 }
 
-void check_schema_defaults(const Json& schema, const std::string& path, FieldErrors& errors) { check_defaults_below(schema, path, true, false, errors); }
+void check_schema_defaults(const Json& schema, const std::string& path, FieldErrors& errors) {
+  check_defaults_below(schema, path, true, false, errors);
+}
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -1,6 +1,6 @@
 /// @file admission.hpp
-/// Everything that may fill in, change or refuse a write besides the rules of its kind: the built-in plug-ins, policies, webhooks and quotas.
-/// The single plug-ins: admission.cpp, node_restriction.hpp, limits.hpp, pod_security.hpp, policies.hpp, webhooks.hpp.
+/// Everything that may fill in, change or refuse a write besides the rules of its kind: the built-in plug-ins, policies, webhooks and
+/// quotas. The single plug-ins: admission.cpp, node_restriction.hpp, limits.hpp, pod_security.hpp, policies.hpp, webhooks.hpp.
 #pragma once
 
 #include "fakes/kube_apiserver/server/webhooks.hpp"

@@ -16,7 +16,8 @@ class Aggregation {
   /// The APIService whose server answers requests for a path; null if this one does itself.
   ObjectPtr api_elsewhere(const std::string& path) const;
   Task<Answer> answer(Request& request, ObjectPtr api, runtime::HttpResponder& responder, bool& streamed);
-  /// Asks the other servers every few seconds for what they serve, and says in their APIServices whether they answer. Does not end by itself.
+  /// Asks the other servers every few seconds for what they serve, and says in their APIServices whether they answer. Does not end by
+  /// itself.
   Task<void> keep_looking();
   /// What each of them listed, an APIResourceList, by "group/version".
   const std::map<std::string, Json>& served() const { return served_; }

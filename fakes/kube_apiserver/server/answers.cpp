@@ -21,7 +21,8 @@ Answer encode_answer(const Request& request, const Json& value, int status) {
     if (bytes) return Answer(status, std::move(*bytes), "application/vnd.kubernetes.protobuf");
   }
   std::string agent(request.http.headers.get("User-Agent"));
-  const bool pretty = query_has(request.query, "pretty") ? query_flag(request.query, "pretty") : agent.compare(0, 4, "curl") == 0 || agent.compare(0, 4, "Wget") == 0;
+  const bool pretty = query_has(request.query, "pretty") ? query_flag(request.query, "pretty")
+                                                         : agent.compare(0, 4, "curl") == 0 || agent.compare(0, 4, "Wget") == 0;
   if (!pretty) return Answer(status, encode_object(value) + "\n");
   const auto ordered = nlohmann::ordered_json::parse(encode_object(value));
   return Answer(status, ordered.dump(2) + "\n");
@@ -30,9 +31,11 @@ Answer encode_answer(const Request& request, const Json& value, int status) {
 void check_form(const Request& request, const std::string& kind, bool list) {
   if (request.representation.shown != Shown::partial_metadata || request.representation.list == list) return;
   const Resource& resource = *request.resource;
-  const std::string package = kind == "Scale" ? "autoscaling" : resource.group.empty() ? "core"
-                                                                                       : resource.group.substr(0, resource.group.find('.'));
-  const std::string type = resource.custom && kind != "Scale" ? "unstructured.Unstructured" + std::string(list ? "List" : "") : package + "." + kind;
+  const std::string package = kind == "Scale"          ? "autoscaling"
+                              : resource.group.empty() ? "core"
+                                                       : resource.group.substr(0, resource.group.find('.'));
+  const std::string type =
+      resource.custom && kind != "Scale" ? "unstructured.Unstructured" + std::string(list ? "List" : "") : package + "." + kind;
   if (list) throw ApiError(406, "NotAcceptable", "you requested PartialObjectMetadata, but the requested object is a list (*" + type + ")");
   throw ApiError(406, "NotAcceptable", "you requested PartialObjectMetadataList, but the requested object is not a list (*" + type + ")");
 }
@@ -46,16 +49,20 @@ Answer show_value(const Request& request, const Json& object, int status, runtim
   const std::string kind = runtime::text_at(object, {"kind"});
   check_form(request, kind, false);
   if (request.representation.shown == Shown::table) {
-    Json table = make_table(kind == "Scale" ? scales : *request.resource, {&object}, query_value(request.query, "includeObject"), request.representation.table_version, now);
+    Json table = make_table(kind == "Scale" ? scales : *request.resource, {&object}, query_value(request.query, "includeObject"),
+                            request.representation.table_version, now);
     table["metadata"]["resourceVersion"] = runtime::text_at(object, {"metadata", "resourceVersion"});
     return encode_answer(request, table, status);
   }
-  if (request.representation.shown == Shown::partial_metadata) return encode_answer(request, partial_metadata(object, request.representation.table_version), status);
+  if (request.representation.shown == Shown::partial_metadata) {
+    return encode_answer(request, partial_metadata(object, request.representation.table_version), status);
+  }
   return encode_answer(request, object, status);
 }
 
 Answer show(const Request& request, const ObjectPtr& object, int status, runtime::WallTime now) {
-  const bool plain = request.representation.type == MediaType::json && request.representation.shown == Shown::object && !stored_differently(*request.resource);
+  const bool plain = request.representation.type == MediaType::json && request.representation.shown == Shown::object &&
+                     !stored_differently(*request.resource);
   if (plain && !query_has(request.query, "pretty") && request.http.headers.get("User-Agent").substr(0, 4) != "curl") {
     return Answer(status, object->encoded() + "\n");
   }

@@ -6,7 +6,8 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// Bare metadata is asked for as that of one object or of a list. The real server sees only at the end which of them it has. Throws ApiError 406.
+/// Bare metadata is asked for as that of one object or of a list. The real server sees only at the end which of them it has. Throws
+/// ApiError 406.
 void check_form(const Request& request, const std::string& kind, bool list);
 Answer encode_answer(const Request& request, const Json& value, int status);
 /// One object: as it is, as a table or as bare metadata.

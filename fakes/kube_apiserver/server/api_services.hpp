@@ -13,7 +13,8 @@ class SystemObjects;
 std::vector<Json> built_in_api_services();
 /// Those that no other server answers are, from the beginning.
 void say_whether_available(Json& api_service, const std::string& now);
-/// Follows the definitions: adds what they serve, takes away what no definition serves any more, and says of all that is served here that it is.
+/// Follows the definitions: adds what they serve, takes away what no definition serves any more, and says of all that is served here that
+/// it is.
 Task<void> settle_api_services(ServerContext& context, SystemObjects& objects);
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -15,7 +15,8 @@ using runtime::HttpRequest;
 using runtime::HttpResponder;
 
 bool is_hop_by_hop(std::string_view name) {
-  for (const char* each : {"connection", "keep-alive", "proxy-authenticate", "proxy-authorization", "te", "trailer", "transfer-encoding", "upgrade", "content-length"}) {
+  for (const char* each : {"connection", "keep-alive", "proxy-authenticate", "proxy-authorization", "te", "trailer", "transfer-encoding",
+                           "upgrade", "content-length"}) {
     if (runtime::equal_ignoring_case(name, each)) return true;
   }
   return false;
@@ -29,7 +30,9 @@ HttpRequest forwarded(const Request& request, const Backend& backend, bool upgra
   onward.headers.set("Host", backend.host());
   for (const auto& [name, value] : request.http.headers.fields()) {
     if (runtime::equal_ignoring_case(name, "Host") || runtime::equal_ignoring_case(name, "Authorization") || is_hop_by_hop(name)) continue;
-    const auto begins = [&](std::string_view with) { return runtime::equal_ignoring_case(std::string_view(name).substr(0, with.size()), with); };
+    const auto begins = [&](std::string_view with) {
+      return runtime::equal_ignoring_case(std::string_view(name).substr(0, with.size()), with);
+    };
     if (backend.identity.fields().empty() || !(begins("X-Remote-") || begins("Impersonate-"))) onward.headers.add(name, value);
   }
   for (const auto& [name, value] : backend.identity.fields()) onward.headers.add(name, value);
@@ -58,7 +61,9 @@ Task<Answer> exchange(runtime::Runtime& runtime, const Request& request, Backend
   }
   auto answer = co_await client.open_stream(std::move(onward));
   if (!answer) {
-    if (request.info.subresource == "proxy" || request.resource == nullptr) throw unavailable("error trying to reach service: " + answer.error().message);
+    if (request.info.subresource == "proxy" || request.resource == nullptr) {
+      throw unavailable("error trying to reach service: " + answer.error().message);
+    }
     throw internal_error("Get \"" + url + "\": " + answer.error().message);
   }
   const int status = answer.value().status();
@@ -72,7 +77,8 @@ Task<Answer> exchange(runtime::Runtime& runtime, const Request& request, Backend
     }
     if (status == 400) throw bad_request(text);
     if (status == 500) throw internal_error(text);
-    throw ApiError(status, status == 404 ? "NotFound" : "InternalError", "the server could not find the requested resource ( pods/log " + request.info.name + ")");
+    throw ApiError(status, status == 404 ? "NotFound" : "InternalError",
+                   "the server could not find the requested resource ( pods/log " + request.info.name + ")");
   }
   streamed = true;
   if (status == 101) {

@@ -18,7 +18,8 @@ constexpr char not_held[] = R"({"held":[]})", held[] = R"({"held":["10.0.0.2"]})
 
 /// An administrator, as two programs on one machine.
 struct Callers {
-  explicit Callers(Runtime& runtime, const runtime::KeyPair& certificate) : troubled(runtime, config(certificate), named("controller")), other(runtime, config(certificate), named("other")) {}
+  explicit Callers(Runtime& runtime, const runtime::KeyPair& certificate)
+      : troubled(runtime, config(certificate), named("controller")), other(runtime, config(certificate), named("other")) {}
   Task<std::string> order(std::string trouble, std::string more = "") {
     const std::string body = R"({"program":"controller","addresses":["10.0.0.2"],"trouble":")" + trouble + "\"" + more + "}";
     auto answer = co_await other.raw("PUT", order_path, body);
@@ -63,7 +64,9 @@ void with_callers(std::function<Task<void>(Callers&)> body) {
   EXPECT_TRUE(world.run([&](Runtime& runtime) { return call_with(runtime, certificate, body); }));
 }
 
-Task<runtime::Result<Json>> change(KubernetesClient& caller, std::string name) { return caller.patch(client::types::config_maps, "default", std::move(name), client::PatchType::merge, {{"data", {{"key", "value"}}}}); }
+Task<runtime::Result<Json>> change(KubernetesClient& caller, std::string name) {
+  return caller.patch(client::types::config_maps, "default", std::move(name), client::PatchType::merge, {{"data", {{"key", "value"}}}});
+}
 
 TEST(CallTrouble, RefusesChangesOfOneProgramUntilItIsOver) {
   with_callers([](Callers& callers) -> Task<void> {
@@ -197,7 +200,9 @@ TEST(CallTrouble, FailsEachDifferentCallOnce) {
     (void)co_await callers.order("failing", R"(,"each_once":true)");
     for (const bool is_repeated : {false, true, true}) {
       EXPECT_EQ((co_await change(callers.troubled, "a")).has_value(), is_repeated);
-      if (!is_repeated) EXPECT_TRUE((co_await callers.troubled.list(client::types::config_maps)).has_value()) << "what follows an error at once is spared";
+      if (!is_repeated) {
+        EXPECT_TRUE((co_await callers.troubled.list(client::types::config_maps)).has_value()) << "what follows an error at once is spared";
+      }
       co_await callers.other.runtime().sleep_for(1s);
       EXPECT_EQ((co_await callers.troubled.get(client::types::config_maps, "default", "a")).has_value(), is_repeated);
       co_await callers.other.runtime().sleep_for(1s);
@@ -211,7 +216,8 @@ Task<void> expect_reads_again(Callers& callers, std::string choice, std::string 
   std::string seen;
   for (const char letter : expected) {
     const auto call = static_cast<char>(std::tolower(letter));
-    auto calling = call == 'w' ? change(callers.troubled, "a") : callers.troubled.get(client::types::config_maps, "default", call == 'g' ? "a" : "other");
+    auto calling = call == 'w' ? change(callers.troubled, "a")
+                               : callers.troubled.get(client::types::config_maps, "default", call == 'g' ? "a" : "other");
     const auto answer = co_await std::move(calling);
     seen += !answer && answer.error().http_status == 500 ? static_cast<char>(std::toupper(call)) : call;
     co_await callers.other.runtime().sleep_for(500ms);
@@ -282,7 +288,8 @@ TEST(CallTrouble, ASecretWithANewKeyAtEachTryIsOneWrite) {
     for (const bool is_repeated : {false, true}) {
       Json key;
       key["stringData"]["key"] = is_repeated ? "another" : "one";
-      EXPECT_EQ((co_await callers.troubled.patch(client::types::secrets, "default", "keys", client::PatchType::merge, key)).has_value(), is_repeated);
+      EXPECT_EQ((co_await callers.troubled.patch(client::types::secrets, "default", "keys", client::PatchType::merge, key)).has_value(),
+                is_repeated);
       co_await callers.other.runtime().sleep_for(1s);
     }
   });

@@ -35,7 +35,12 @@ struct ServerOptions {
 
 struct ServerContext {
   ServerContext(runtime::Runtime& runtime, Store& store, Authenticator& authenticator, Authorizer& authorizer, ServerOptions options)
-      : runtime(runtime), store(store), authenticator(authenticator), authorizer(authorizer), options(std::move(options)), random(runtime.random().split("kube-apiserver")) {}
+      : runtime(runtime),
+        store(store),
+        authenticator(authenticator),
+        authorizer(authorizer),
+        options(std::move(options)),
+        random(runtime.random().split("kube-apiserver")) {}
   runtime::Runtime& runtime;
   Store& store;
   Authenticator& authenticator;
@@ -46,7 +51,9 @@ struct ServerContext {
   bool bootstrapped = false;  ///< what every cluster starts with is there
 
   /// Whether the server behaves as Kubernetes 1.MINOR or later.
-  bool is_at_least(int minor) const { return options.effective_version && options.effective_version->emulation >= runtime::MinorVersion{1, minor}; }
+  bool is_at_least(int minor) const {
+    return options.effective_version && options.effective_version->emulation >= runtime::MinorVersion{1, minor};
+  }
   std::string now_text() const { return runtime::format_rfc3339(runtime.wall_now()); }
 };
 

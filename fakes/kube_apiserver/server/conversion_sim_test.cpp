@@ -15,10 +15,12 @@ constexpr const char* second_version = "/apis/example.com/v2/namespaces/default/
 
 Task<runtime::HttpResponse> send_json(Runtime& runtime, std::string method, std::string target, Json body) {
   const char* type = method == "PATCH" ? "application/merge-patch+json" : "application/json";
-  co_return co_await testing::send(runtime, testing::request_to_api(std::move(method), std::move(target), body.is_null() ? "" : body.dump(), type));
+  co_return co_await testing::send(runtime,
+                                   testing::request_to_api(std::move(method), std::move(target), body.is_null() ? "" : body.dump(), type));
 }
 
-/// v1 has {"spec":{"size":"2x3"}}, v2 {"spec":{"width":2,"height":3}}. About boxes called "odd" it does not say in which version it answers.
+/// v1 has {"spec":{"size":"2x3"}}, v2 {"spec":{"width":2,"height":3}}. About boxes called "odd" it does not say in which version it
+/// answers.
 Task<void> convert_boxes(const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
   const Json review = Json::parse(request.body);
   const Json& asked = review["request"];
@@ -46,13 +48,17 @@ Task<void> convert_boxes(const runtime::HttpRequest& request, runtime::HttpRespo
 
 Json version_of_boxes(const std::string& name, bool stored, const Json& fields) {
   const Json spec = {{"type", "object"}, {"properties", fields}};
-  return {{"name", name}, {"served", true}, {"storage", stored}, {"schema", {{"openAPIV3Schema", {{"type", "object"}, {"properties", {{"spec", spec}}}}}}}};
+  return {{"name", name},
+          {"served", true},
+          {"storage", stored},
+          {"schema", {{"openAPIV3Schema", {{"type", "object"}, {"properties", {{"spec", spec}}}}}}}};
 }
 
 Json definition_of_boxes() {
   const Json text = {{"size", {{"type", "string"}}}};
   const Json numbers = {{"width", {{"type", "integer"}}}, {"height", {{"type", "integer"}}}};
-  const Json webhook = {{"clientConfig", {{"url", "https://10.0.0.2:9443/convert"}, {"caBundle", testing::hook_authority()}}}, {"conversionReviewVersions", {"v1"}}};
+  const Json webhook = {{"clientConfig", {{"url", "https://10.0.0.2:9443/convert"}, {"caBundle", testing::hook_authority()}}},
+                        {"conversionReviewVersions", {"v1"}}};
   return {{"metadata", {{"name", "boxes.example.com"}}},
           {"spec",
            {{"group", "example.com"},
@@ -94,12 +100,14 @@ Task<void> ask_for_both_versions(Runtime& runtime, runtime::KeyPair pair) {
   EXPECT_EQ((co_await send_json(runtime, "POST", first_version, odd)).status, 201);
   answer = co_await send_json(runtime, "GET", std::string(second_version) + "/odd", Json());
   EXPECT_EQ(runtime::text_at(Json::parse(answer.body), {"message"}),
-            "conversion webhook for example.com/v1, Kind=Box failed: expected webhook response of apiextensions.k8s.io/v1, Kind=ConversionReview, got /, Kind=ConversionReview");
+            "conversion webhook for example.com/v1, Kind=Box failed: expected webhook response of apiextensions.k8s.io/v1, "
+            "Kind=ConversionReview, got /, Kind=ConversionReview");
 
   co_await hooks.stop();
   answer = co_await send_json(runtime, "GET", std::string(second_version) + "/a", Json());
   EXPECT_EQ(answer.status, 500);
-  const std::string refusal = "conversion webhook for example.com/v1, Kind=Box failed: Post \"https://10.0.0.2:9443/convert?timeout=30s\": ";
+  const std::string refusal =
+      "conversion webhook for example.com/v1, Kind=Box failed: Post \"https://10.0.0.2:9443/convert?timeout=30s\": ";
   EXPECT_EQ(runtime::text_at(Json::parse(answer.body), {"message"}).substr(0, refusal.size()), refusal);
   EXPECT_EQ((co_await send_json(runtime, "GET", std::string(first_version) + "/a", Json())).status, 200);  // as it is stored
 }

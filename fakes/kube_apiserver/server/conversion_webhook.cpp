@@ -14,10 +14,14 @@ constexpr std::int64_t conversion_timeout_seconds = 30;
 
 /// What is wrong with the answer as a whole, or "".
 std::string answer_problem(const Json& answer, const std::string& uid, const std::string& version) {
-  if (std::string problem = version == "v1" ? label_problem(answer, "apiextensions.k8s.io", "ConversionReview") : ""; !problem.empty()) return problem;
+  if (std::string problem = version == "v1" ? label_problem(answer, "apiextensions.k8s.io", "ConversionReview") : ""; !problem.empty()) {
+    return problem;
+  }
   const Json& response = find(answer, {"response"});
   if (!response.is_object()) return "no response provided";
-  if (version == "v1" && text_at(response, {"uid"}) != uid) return "expected response.uid=" + in_quotes(uid) + ", got " + in_quotes(text_at(response, {"uid"}));
+  if (version == "v1" && text_at(response, {"uid"}) != uid) {
+    return "expected response.uid=" + in_quotes(uid) + ", got " + in_quotes(text_at(response, {"uid"}));
+  }
   const std::string status = text_at(response, {"result", "status"});
   if (status == "Success") return "";
   const std::string message = text_at(response, {"result", "message"});
@@ -29,7 +33,9 @@ std::string identity_problem(const Json& asked, const Json& converted, const std
   const std::string given = text_at(converted, {"apiVersion"});
   const std::string invalid_type = " returned invalid object at index 0: invalid ";
   if (given != api_version) return invalid_type + "groupVersion (expected " + api_version + ", received " + given + ")";
-  if (find(converted, {"kind"}) != find(asked, {"kind"})) return invalid_type + "kind (expected " + text_at(asked, {"kind"}) + ", received " + text_at(converted, {"kind"}) + ")";
+  if (find(converted, {"kind"}) != find(asked, {"kind"})) {
+    return invalid_type + "kind (expected " + text_at(asked, {"kind"}) + ", received " + text_at(converted, {"kind"}) + ")";
+  }
   if (!find(converted, {"metadata"}).is_object()) return " returned invalid metadata: missing metadata in converted object";
   for (const auto& [key, shown] : {std::pair("name", "name"), std::pair("namespace", "namespace"), std::pair("uid", "UID")}) {
     const std::string before = text_at(asked, {"metadata", key});
@@ -67,7 +73,9 @@ Task<void> convert(ServerContext& context, const Request& request, ConversionNee
   if (!problem.empty()) throw plain_error(title + " failed: " + problem);
   const Json& converted = list_at(answer.value(), {"response", "convertedObjects"});
   const std::size_t count = needed.objects.size();
-  if (converted.size() != count) throw plain_error(title + " returned " + std::to_string(converted.size()) + " objects, expected " + std::to_string(count));
+  if (converted.size() != count) {
+    throw plain_error(title + " returned " + std::to_string(converted.size()) + " objects, expected " + std::to_string(count));
+  }
   for (std::size_t i = 0; i < count; ++i) {
     const std::string difference = identity_problem(needed.objects[i], converted[i], needed.api_version);
     if (!difference.empty()) throw plain_error(title + difference);

@@ -40,7 +40,8 @@ Task<void> DefinitionUpkeep::keep() {
 /// Deletes the objects of a definition that goes. False while finalizers hold some of them.
 Task<bool> DefinitionUpkeep::clear(const Json& definition) {
   const std::string now = context_.now_text();
-  const std::string objects = "/registry/" + text_at(definition, {"spec", "group"}) + "/" + text_at(definition, {"spec", "names", "plural"}) + "/";
+  const std::string objects =
+      "/registry/" + text_at(definition, {"spec", "group"}) + "/" + text_at(definition, {"spec", "names", "plural"}) + "/";
   bool cleared = true;
   for (const ObjectPtr& object : context_.store.cached_list(objects)) {
     WriteExtras extras;
@@ -53,7 +54,11 @@ Task<bool> DefinitionUpkeep::clear(const Json& definition) {
     if (!find(object->value(), {"metadata", "deletionTimestamp"}).is_null()) continue;
     Mutation mark = [&now](const ObjectPtr& present) {
       Json marked = present ? present->value() : Json();
-      if (present) marked["metadata"].update({{"deletionTimestamp", now}, {"deletionGracePeriodSeconds", 0}, {"generation", runtime::integer_at(marked, {"metadata", "generation"}) + 1}});
+      if (present) {
+        marked["metadata"].update({{"deletionTimestamp", now},
+                                   {"deletionGracePeriodSeconds", 0},
+                                   {"generation", runtime::integer_at(marked, {"metadata", "generation"}) + 1}});
+      }
       return Change(std::move(marked));
     };
     (void)co_await context_.store.update(object->key(), std::move(mark), std::move(extras));
@@ -66,7 +71,8 @@ Task<bool> DefinitionUpkeep::clear(const Json& definition) {
   };
   WriteExtras extras;
   const std::string name = text_at(definition, {"metadata", "name"});
-  (void)co_await context_.store.update("/registry/apiextensions.k8s.io/customresourcedefinitions/" + name, std::move(note), std::move(extras));
+  (void)co_await context_.store.update("/registry/apiextensions.k8s.io/customresourcedefinitions/" + name, std::move(note),
+                                       std::move(extras));
   co_return false;
 }
 
@@ -81,7 +87,8 @@ Task<void> DefinitionUpkeep::settle(ObjectPtr definition) {
       if (!present) throw conflict(*find_built_in_kind("apiextensions.k8s.io/v1", "CustomResourceDefinition"), "", "gone");
       Json next = present->value();
       (void)CustomResources::establish(next, taken, now);
-      track_fields(next, present->value(), "kube-apiserver", "status", now, *find_built_in_kind("apiextensions.k8s.io/v1", "CustomResourceDefinition"));
+      track_fields(next, present->value(), "kube-apiserver", "status", now,
+                   *find_built_in_kind("apiextensions.k8s.io/v1", "CustomResourceDefinition"));
       return Change(std::move(next));
     };
     WriteExtras extras;

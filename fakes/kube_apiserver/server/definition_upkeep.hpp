@@ -1,5 +1,6 @@
 /// @file definition_upkeep.hpp
-/// Establishes new custom resource definitions, and empties and removes those that go. Every server does so; who comes second finds nothing to do.
+/// Establishes new custom resource definitions, and empties and removes those that go. Every server does so; who comes second finds nothing
+/// to do.
 #pragma once
 
 #include "fakes/kube_apiserver/server/system_objects.hpp"

@@ -1,7 +1,7 @@
 /// @file deprecated_apis.hpp
-/// Which APIs the release that this server stands for calls deprecated: clients are warned, and the metric apiserver_requested_deprecated_apis
-/// says that somebody uses them, also who only reads.
-/// Source: APILifecycleDeprecated and APILifecycleRemoved in k8s.io/api; for custom resources, `deprecated` in their definitions.
+/// Which APIs the release that this server stands for calls deprecated: clients are warned, and the metric
+/// apiserver_requested_deprecated_apis says that somebody uses them, also who only reads. Source: APILifecycleDeprecated and
+/// APILifecycleRemoved in k8s.io/api; for custom resources, `deprecated` in their definitions.
 #pragma once
 
 #include <optional>

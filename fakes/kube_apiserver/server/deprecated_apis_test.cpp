@@ -21,7 +21,8 @@ TEST(DeprecatedApis, DependOnTheReleaseThatTheServerStandsFor) {
   for (const auto& each : cases) {
     const Resource* resource = find_built_in("", "v1", each.plural);
     ASSERT_NE(resource, nullptr) << each.plural;
-    EXPECT_EQ(deprecation_of(*resource, runtime::parse_version(each.release).value()).has_value(), each.deprecated) << each.plural << " in " << each.release;
+    EXPECT_EQ(deprecation_of(*resource, runtime::parse_version(each.release).value()).has_value(), each.deprecated)
+        << each.plural << " in " << each.release;
   }
 }
 

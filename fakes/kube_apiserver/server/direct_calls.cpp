@@ -9,7 +9,9 @@ void DirectCalls::note(const User& user, const runtime::HttpRequest& request, ru
   const auto pod = user.extra.find("authentication.kubernetes.io/pod-name");
   if (pod == user.extra.end() || pod->second.empty()) return;
   const std::string key = user.name.substr(account_prefix.size(), user.name.rfind(':') - account_prefix.size()) + "/" + pod->second.front();
-  if (last_.size() >= pods_max && !last_.contains(key)) last_.erase(std::ranges::min_element(last_, {}, [](const auto& entry) { return entry.second.at; }));
+  if (last_.size() >= pods_max && !last_.contains(key)) {
+    last_.erase(std::ranges::min_element(last_, {}, [](const auto& entry) { return entry.second.at; }));
+  }
   last_[key] = {request.method + " " + std::string(request.path().substr(0, path_bytes_max)), now};
 }
 

@@ -1,6 +1,7 @@
 /// @file direct_calls.hpp
 /// Which pods have called with their own token, and not through skidpad's proxy. The real server has no such path.
-/// An administrator asks with GET /debug/direct-calls: {"NAMESPACE/POD": {"call": "GET /api/v1/pods", "at": TIME}}, for the last such call of each pod.
+/// An administrator asks with GET /debug/direct-calls: {"NAMESPACE/POD": {"call": "GET /api/v1/pods", "at": TIME}}, for the last such call
+/// of each pod.
 #pragma once
 
 #include "fakes/kube_apiserver/api/strategy.hpp"

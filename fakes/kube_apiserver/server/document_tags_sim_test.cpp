@@ -1,4 +1,5 @@
-// Documents that kubectl keeps on its disk, and what it asks to learn whether they are still right. As a real kube-apiserver v1.32.13 answers.
+// Documents that kubectl keeps on its disk, and what it asks to learn whether they are still right. As a real kube-apiserver v1.32.13
+// answers.
 #include <gtest/gtest.h>
 
 #include "fakes/kube_apiserver/testing/api_world.hpp"
@@ -20,7 +21,10 @@ Task<runtime::HttpResponse> get(Runtime& runtime, std::string path, std::string 
 TEST(DocumentTags, SpareClientsWhatTheyHave) {
   ApiWorld world;
   const bool ended = world.run([](Runtime& runtime) -> Task<void> {
-    const std::pair<const char*, const char*> documents[] = {{"/apis", "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}, {"/openapi/v2", ""}, {"/openapi/v3/apis/apps/v1", ""}};
+    const std::pair<const char*, const char*> documents[] = {
+        {"/apis", "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"},
+        {"/openapi/v2", ""},
+        {"/openapi/v3/apis/apps/v1", ""}};
     for (const auto& [path, accept] : documents) {
       const auto first = co_await get(runtime, path, "", accept);
       const std::string tag(first.headers.get("Etag"));

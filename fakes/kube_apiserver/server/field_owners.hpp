@@ -12,7 +12,8 @@ void keep_wish_for_no_owners(Json& object);
 
 /// Notes whose the fields are that an update changes.
 /// @param old  null for a new object
-void track_fields(Json& object, const Json& old, const std::string& manager, const std::string& subresource, const std::string& time, const Resource& resource);
+void track_fields(Json& object, const Json& old, const std::string& manager, const std::string& subresource, const std::string& time,
+                  const Resource& resource);
 
 /// Whether the field at ".spec.replicas" has an owner.
 bool is_owned(const Json& object, const std::string& path);
@@ -33,7 +34,8 @@ class AppliedConfiguration {
  public:
   /// Throws ApiError if it does not fit the type of the request's resource.
   AppliedConfiguration(const Request& request, Json applied, std::string now);
-  /// The object with the configuration in it and the owners of its fields. Throws ApiError 409 with all conflicts, unless the request forces it.
+  /// The object with the configuration in it and the owners of its fields. Throws ApiError 409 with all conflicts, unless the request
+  /// forces it.
   Json merged_with(const Json& live) const { return merge(live, true); }
   Json as_new() const;
   /// "default/web; apps/v1, Kind=Deployment", by what the configuration says of itself.

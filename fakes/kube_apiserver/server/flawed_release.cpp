@@ -5,7 +5,8 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-FlawedRelease::FlawedRelease(runtime::Runtime& runtime, ApiServer& server) : runtime_(runtime), server_(server), sound_until_(runtime.now() + error_free_time) {
+FlawedRelease::FlawedRelease(runtime::Runtime& runtime, ApiServer& server)
+    : runtime_(runtime), server_(server), sound_until_(runtime.now() + error_free_time) {
   const std::string word = runtime.environment(runtime::flaw_variable);
   if (word == "never_ready") flaw_ = Flaw::never_ready;
   if (word == "errors_later") flaw_ = Flaw::errors_later;

@@ -1,9 +1,8 @@
 /// @file flawed_release.hpp
-/// For tests of those who upgrade: a release that is bad on purpose, as its image says in $SKIDPAD_FLAW. never_ready: /readyz never says so.
-/// errors_later: every answer is an error from error_free_time after the start on. half_speed: each answer takes slowness longer.
-/// breaks_older_kubelets: kubelets of releases before this one get errors. leaks_memory: more and more memory is taken and never given back,
-/// until the server ends as one that the kernel kills for it.
-/// The real server has no such variable.
+/// For tests of those who upgrade: a release that is bad on purpose, as its image says in $SKIDPAD_FLAW. never_ready: /readyz never says
+/// so. errors_later: every answer is an error from error_free_time after the start on. half_speed: each answer takes slowness longer.
+/// breaks_older_kubelets: kubelets of releases before this one get errors. leaks_memory: more and more memory is taken and never given
+/// back, until the server ends as one that the kernel kills for it. The real server has no such variable.
 #pragma once
 
 #include "fakes/kube_apiserver/server/api_server.hpp"

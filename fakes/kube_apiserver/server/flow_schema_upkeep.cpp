@@ -18,8 +18,11 @@ void own_condition(Json& schema, const std::string& now) {
     return;
   }
   Json fields = {{".", Json::object()}};
-  for (const char* field : {"lastTransitionTime", "message", "reason", "status", "type"}) fields[std::string("f:") + field] = Json::object();
-  Json entry = {{"manager", manager}, {"operation", "Apply"}, {"apiVersion", "flowcontrol.apiserver.k8s.io/v1"}, {"time", now}, {"fieldsType", "FieldsV1"}, {"subresource", "status"}};
+  for (const char* field : {"lastTransitionTime", "message", "reason", "status", "type"}) {
+    fields[std::string("f:") + field] = Json::object();
+  }
+  Json entry = {{"manager", manager}, {"operation", "Apply"},     {"apiVersion", "flowcontrol.apiserver.k8s.io/v1"},
+                {"time", now},        {"fieldsType", "FieldsV1"}, {"subresource", "status"}};
   entry["fieldsV1"]["f:status"]["f:conditions"]["k:{\"type\":\"Dangling\"}"] = std::move(fields);
   entries.insert(entries.begin(), std::move(entry));
 }
@@ -28,10 +31,15 @@ void own_condition(Json& schema, const std::string& now) {
 
 bool say_whether_dangling(Json& schema, bool level_exists, const std::string& now) {
   const std::string level = text_at(schema, {"spec", "priorityLevelConfiguration", "name"});
-  const std::string message = "This FlowSchema references the PriorityLevelConfiguration object named " + in_quotes(level) + (level_exists ? " and it exists" : " but there is no such object");
+  const std::string message = "This FlowSchema references the PriorityLevelConfiguration object named " + in_quotes(level) +
+                              (level_exists ? " and it exists" : " but there is no such object");
   const Json& conditions = runtime::list_at(schema, {"status", "conditions"});
   if (!conditions.empty() && text_at(conditions[0], {"message"}) == message) return false;
-  Json condition = {{"type", "Dangling"}, {"status", level_exists ? "False" : "True"}, {"lastTransitionTime", now}, {"reason", level_exists ? "Found" : "NotFound"}, {"message", message}};
+  Json condition = {{"type", "Dangling"},
+                    {"status", level_exists ? "False" : "True"},
+                    {"lastTransitionTime", now},
+                    {"reason", level_exists ? "Found" : "NotFound"},
+                    {"message", message}};
   schema["status"]["conditions"] = Json::array({std::move(condition)});
   own_condition(schema, now);
   return true;
@@ -45,7 +53,8 @@ Task<void> FlowSchemaUpkeep::keep() {
     bool failed = false;
     for (const ObjectPtr& schema : context_.store.cached_list(schemas)) {
       const std::string now = context_.now_text();
-      const bool exists = context_.store.cached("/registry/prioritylevelconfigurations/" + text_at(schema->value(), {"spec", "priorityLevelConfiguration", "name"})) != nullptr;
+      const bool exists = context_.store.cached("/registry/prioritylevelconfigurations/" +
+                                                text_at(schema->value(), {"spec", "priorityLevelConfiguration", "name"})) != nullptr;
       Json wanted = schema->value();
       if (!runtime::find(wanted, {"metadata", "deletionTimestamp"}).is_null() || !say_whether_dangling(wanted, exists, now)) continue;
       Mutation mutation = [&](const ObjectPtr& present) -> Change {

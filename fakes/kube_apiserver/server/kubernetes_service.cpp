@@ -55,7 +55,10 @@ Task<void> KubernetesService::reconcile(bool leaving) {
       auto granted = co_await etcd.lease_grant(master_ttl);
       if (!granted) throw plain_error(granted.error().message);
       lease_ = granted.value().id;
-      const Json record = {{"kind", "Endpoints"}, {"apiVersion", "v1"}, {"metadata", {{"creationTimestamp", nullptr}}}, {"subsets", Json::array({{{"addresses", Json::array({{{"ip", context_.options.advertise_address}}})}}})}};
+      const Json record = {{"kind", "Endpoints"},
+                           {"apiVersion", "v1"},
+                           {"metadata", {{"creationTimestamp", nullptr}}},
+                           {"subsets", Json::array({{{"addresses", Json::array({{{"ip", context_.options.advertise_address}}})}}})}};
       client::PutRequest put(own_key, record.dump(), lease_);
       auto stored = co_await etcd.put(std::move(put));
       if (!stored) throw plain_error(stored.error().message);
@@ -75,14 +78,24 @@ Task<void> KubernetesService::reconcile(bool leaving) {
     sliced.push_back({{"addresses", Json::array({address})}, {"conditions", {{"ready", true}}}});
   }
   Json subsets = Json::array();
-  if (!listed.empty()) subsets.push_back({{"addresses", listed}, {"ports", Json::array({{{"name", "https"}, {"port", context_.options.secure_port}, {"protocol", "TCP"}}})}});
+  if (!listed.empty()) {
+    subsets.push_back({{"addresses", listed},
+                       {"ports", Json::array({{{"name", "https"}, {"port", context_.options.secure_port}, {"protocol", "TCP"}}})}});
+  }
   const Json ports = Json::array({{{"name", "https"}, {"port", context_.options.secure_port}, {"protocol", "TCP"}}});
   const std::string now = context_.now_text();
   const std::string endpoints_uid = context_.random.uuid();
   const std::string slice_uid = context_.random.uuid();
   Mutation set_endpoints = [&](const ObjectPtr& present) -> Change {
     Json object = present ? present->value()
-                          : Json{{"kind", "Endpoints"}, {"apiVersion", "v1"}, {"metadata", {{"name", "kubernetes"}, {"namespace", "default"}, {"uid", endpoints_uid}, {"creationTimestamp", now}, {"labels", {{"endpointslice.kubernetes.io/skip-mirror", "true"}}}}}};
+                          : Json{{"kind", "Endpoints"},
+                                 {"apiVersion", "v1"},
+                                 {"metadata",
+                                  {{"name", "kubernetes"},
+                                   {"namespace", "default"},
+                                   {"uid", endpoints_uid},
+                                   {"creationTimestamp", now},
+                                   {"labels", {{"endpointslice.kubernetes.io/skip-mirror", "true"}}}}}};
     if (subsets.empty()) {
       object.erase("subsets");
     } else {
@@ -94,7 +107,16 @@ Task<void> KubernetesService::reconcile(bool leaving) {
   (void)co_await context_.store.update("/registry/services/endpoints/default/kubernetes", std::move(set_endpoints), std::move(none));
   Mutation set_slice = [&](const ObjectPtr& present) -> Change {
     Json object = present ? present->value()
-                          : Json{{"kind", "EndpointSlice"}, {"apiVersion", "discovery.k8s.io/v1"}, {"addressType", "IPv4"}, {"metadata", {{"name", "kubernetes"}, {"namespace", "default"}, {"uid", slice_uid}, {"creationTimestamp", now}, {"generation", 1}, {"labels", {{"kubernetes.io/service-name", "kubernetes"}}}}}};
+                          : Json{{"kind", "EndpointSlice"},
+                                 {"apiVersion", "discovery.k8s.io/v1"},
+                                 {"addressType", "IPv4"},
+                                 {"metadata",
+                                  {{"name", "kubernetes"},
+                                   {"namespace", "default"},
+                                   {"uid", slice_uid},
+                                   {"creationTimestamp", now},
+                                   {"generation", 1},
+                                   {"labels", {{"kubernetes.io/service-name", "kubernetes"}}}}}};
     object["endpoints"] = sliced;
     object["ports"] = ports;
     return Change(std::move(object));

@@ -1,5 +1,6 @@
 /// @file kubernetes_service.hpp
-/// The endpoints of the Service default/kubernetes. Each server holds a key with a short lease; Endpoints and EndpointSlice list whose keys are alive.
+/// The endpoints of the Service default/kubernetes. Each server holds a key with a short lease; Endpoints and EndpointSlice list whose keys
+/// are alive.
 #pragma once
 
 #include "fakes/kube_apiserver/server/context.hpp"

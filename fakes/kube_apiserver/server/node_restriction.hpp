@@ -1,5 +1,6 @@
 /// @file node_restriction.hpp
-/// The admission plug-in NodeRestriction: a node changes only itself and its own pods. What it may ask for at all is for the Node authoriser.
+/// The admission plug-in NodeRestriction: a node changes only itself and its own pods. What it may ask for at all is for the Node
+/// authoriser.
 #pragma once
 
 #include "fakes/kube_apiserver/server/context.hpp"

@@ -24,17 +24,24 @@ void check_kind_kept(Request& request, const ObjectPtr& present, const Patch& pa
   const std::string api_version = text_at(object, {"apiVersion"});
   if (patch.strategic() || (kind == resource.kind && api_version == resource.api_version())) return;
   if (resource.custom) {
-    const auto differs = [&](const char* field, const std::string& given, const std::string& wanted) { return invalid(resource.group, kind, request.info.name, {invalid_text(field, given, "must be " + wanted)}); };
+    const auto differs = [&](const char* field, const std::string& given, const std::string& wanted) {
+      return invalid(resource.group, kind, request.info.name, {invalid_text(field, given, "must be " + wanted)});
+    };
     if (kind.empty()) throw patch.refused(in_version(request, present->value()), "Object 'Kind' is missing in '" + object.dump() + "'");
     throw kind != resource.kind ? differs("kind", kind, resource.kind) : differs("apiVersion", api_version, resource.api_version());
   }
   if (api_version.empty()) {  // read as the server's own form of the kind, whose fields have other names
     for (const auto& [key, value] : object.items()) {
-      if (key != "kind" && key != "apiVersion" && query_value(request.query, "fieldValidation").empty()) request.warnings.push_back("unknown field " + in_quotes(key));
+      if (key != "kind" && key != "apiVersion" && query_value(request.query, "fieldValidation").empty()) {
+        request.warnings.push_back("unknown field " + in_quotes(key));
+      }
     }
   }
-  if (api_version.empty()) throw bad_request("the name of the object (" + request.info.name + " based on URL) was undeterminable: name must be provided");
-  const std::string problem = conversion_problem(object, api_version, kind.empty() ? resource.kind : kind, resource.api_version(), resource.kind);
+  if (api_version.empty()) {
+    throw bad_request("the name of the object (" + request.info.name + " based on URL) was undeterminable: name must be provided");
+  }
+  const std::string problem =
+      conversion_problem(object, api_version, kind.empty() ? resource.kind : kind, resource.api_version(), resource.kind);
   if (!problem.empty()) throw patch.refused(in_version(request, present->value()), problem);
 }
 
@@ -60,7 +67,9 @@ Json patched(Request& request, const ObjectPtr& present, const Patch& patch) {
     throw patch.misfit(in_version(request, present->value()), error);
   }
   if (!complaints.empty()) {
-    if (validation == "Strict") throw patch.refused(in_version(request, present->value()), "strict decoding error: " + joined(complaints, ", "));
+    if (validation == "Strict") {
+      throw patch.refused(in_version(request, present->value()), "strict decoding error: " + joined(complaints, ", "));
+    }
     request.warnings = complaints;
   }
   check_identity(request, object);
@@ -78,7 +87,8 @@ Task<Answer> ObjectRequests::get(Request& request) {
     co_await context_.store.wait_until_fresh();
   } else if (version != "0") {
     if (version.find_first_not_of("0123456789") != std::string::npos || version.size() > 18) {
-      throw plain_error("resourceVersion: Invalid value: " + in_quotes(version) + ": strconv.ParseUint: parsing " + in_quotes(version) + ": invalid syntax");
+      throw plain_error("resourceVersion: Invalid value: " + in_quotes(version) + ": strconv.ParseUint: parsing " + in_quotes(version) +
+                        ": invalid syntax");
     }
     co_await context_.store.wait_until_reached(std::stoll(version));
   }
@@ -99,7 +109,9 @@ Task<Answer> ObjectRequests::create(Request& request) {
   Json& metadata = object["metadata"];
   const std::string where = text_at(metadata, {"namespace"});
   if (resource.namespaced) {
-    if (!where.empty() && where != request.info.object_namespace) throw bad_request("the namespace of the provided object does not match the namespace sent on the request");
+    if (!where.empty() && where != request.info.object_namespace) {
+      throw bad_request("the namespace of the provided object does not match the namespace sent on the request");
+    }
     metadata["namespace"] = request.info.object_namespace;
   } else {
     metadata.erase("namespace");
@@ -154,7 +166,9 @@ Task<Answer> ObjectRequests::apply(Request& request) {
   Json applied = read_applied(request, resource.api_version(), resource.kind);
   if (!runtime::find(applied, {"metadata", "managedFields"}).is_null()) throw bad_request("metadata.managedFields must be nil");
   const std::string applied_name = text_at(applied, {"metadata", "name"});
-  if (!applied_name.empty() && applied_name != name) throw bad_request("the name of the object (" + applied_name + ") does not match the name on the URL (" + name + ")");
+  if (!applied_name.empty() && applied_name != name) {
+    throw bad_request("the name of the object (" + applied_name + ") does not match the name on the URL (" + name + ")");
+  }
   if (!applied["metadata"].is_object()) applied["metadata"] = Json::object();
   const std::string where = text_at(applied, {"metadata", "namespace"});
   if (resource.namespaced && !where.empty() && where != request.info.object_namespace) {
@@ -174,8 +188,9 @@ Task<Answer> ObjectRequests::apply(Request& request) {
         canonicalise(object, *resource.type, nullptr);
       } catch (const DecodeError& error) {
         const std::string problem = value_type_problem(object, *resource.type);
-        throw plain_error("failed to convert new object (" + configuration.title() + ") to proper version: unable to convert unstructured object to " +
-                          configuration.title().substr(configuration.title().find("; ") + 2) + ": " + (problem.empty() ? error.what() : problem));
+        throw plain_error(
+            "failed to convert new object (" + configuration.title() + ") to proper version: unable to convert unstructured object to " +
+            configuration.title().substr(configuration.title().find("; ") + 2) + ": " + (problem.empty() ? error.what() : problem));
       }
     }
     if (!resource.custom) apply_defaults(object, resource);
@@ -188,9 +203,14 @@ Task<Answer> ObjectRequests::apply(Request& request) {
   request.applying = true;
   if (!present) {
     if (request.sub != nullptr) throw not_found(resource, name);
-    if (applied_name.empty() && applied_uid.empty()) throw bad_request("the name of the object (" + name + " based on URL) was undeterminable: name must be provided");
+    if (applied_name.empty() && applied_uid.empty()) {
+      throw bad_request("the name of the object (" + name + " based on URL) was undeterminable: name must be provided");
+    }
     authorize_creation(context_.authorizer, request, name);
-    if (!applied_uid.empty()) throw conflict(resource, name, "uid mismatch: the provided object specified uid " + applied_uid + ", and no existing object was found");
+    if (!applied_uid.empty()) {
+      throw conflict(resource, name,
+                     "uid mismatch: the provided object specified uid " + applied_uid + ", and no existing object was found");
+    }
     Json object = finished(configuration.as_new());
     if (resource.namespaced) object["metadata"]["namespace"] = request.info.object_namespace;
     const ObjectPtr made = co_await writer_.create(request, std::move(object));

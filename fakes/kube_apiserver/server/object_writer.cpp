@@ -43,7 +43,8 @@ void drop_duplicate_owners(Request& request, Json& object) {
   if (doubled.empty()) return;
   *owners = std::move(kept);
   request.warnings.push_back(
-      ".metadata.ownerReferences contains duplicate entries; API server dedups owner references in 1.20+, and may reject such requests as early as "
+      ".metadata.ownerReferences contains duplicate entries; API server dedups owner references in 1.20+, and may reject such requests as "
+      "early as "
       "1.24; please fix your requests; duplicate UID(s) observed: " +
       doubled);
 }
@@ -118,7 +119,9 @@ void ObjectWriter::identify(Request& request, Json& object) {
   const Resource& resource = *request.resource;
   Json& metadata = object["metadata"];
   const std::string home = text_at(metadata, {"namespace"}, request.info.object_namespace);
-  if (resource.namespaced && home != request.info.object_namespace) throw bad_request("the namespace of the provided object does not match the namespace sent on the request");
+  if (resource.namespaced && home != request.info.object_namespace) {
+    throw bad_request("the namespace of the provided object does not match the namespace sent on the request");
+  }
   if (resource.namespaced) metadata["namespace"] = home;
   metadata["uid"] = context_.random.uuid();
   metadata["creationTimestamp"] = context_.now_text();
@@ -135,8 +138,11 @@ Task<ObjectPtr> ObjectWriter::create(Request& request, Json object) {
   Json& metadata = object["metadata"];
   // An update or applied configuration that creates may name one.
   const bool is_plain_create = request.http.method == "POST" && !request.dry_run;
-  if (is_plain_create && !text_at(metadata, {"resourceVersion"}).empty()) throw plain_error("resourceVersion should not be set on objects to be created");
-  if (resource.kind == "LimitRange" && resource.group.empty() && text_at(metadata, {"name"}).empty() && text_at(metadata, {"generateName"}).empty()) {
+  if (is_plain_create && !text_at(metadata, {"resourceVersion"}).empty()) {
+    throw plain_error("resourceVersion should not be set on objects to be created");
+  }
+  if (resource.kind == "LimitRange" && resource.group.empty() && text_at(metadata, {"name"}).empty() &&
+      text_at(metadata, {"generateName"}).empty()) {
     metadata["name"] = context_.random.uuid();
     request.info.name = metadata["name"];
   }
@@ -212,7 +218,9 @@ Task<ObjectPtr> ObjectWriter::create(Request& request, Json object) {
   if (made) co_return made;
   const ObjectPtr taken = co_await context_.store.read(key);
   ApiError error = already_exists(resource, name);
-  if (taken && !find(taken->value(), {"metadata", "deletionTimestamp"}).is_null()) error.message = "object is being deleted: " + error.message;
+  if (taken && !find(taken->value(), {"metadata", "deletionTimestamp"}).is_null()) {
+    error.message = "object is being deleted: " + error.message;
+  }
   throw error;
 }
 
@@ -263,7 +271,8 @@ Change ObjectWriter::changed(Request& request, const ObjectPtr& present, Json ob
   if (version.empty() || version == "0") {
     const bool direct = request.http.method == "PUT";
     if (direct && !rules.unconditional_update) {
-      throw invalid(resource.group, resource.plural, name, {invalid_value("metadata.resourceVersion", "0x0", "must be specified for an update")});
+      throw invalid(resource.group, resource.plural, name,
+                    {invalid_value("metadata.resourceVersion", "0x0", "must be specified for an update")});
     }
   } else if (version != std::to_string(present->revision())) {
     throw conflict(resource, name, object_modified);
@@ -271,7 +280,8 @@ Change ObjectWriter::changed(Request& request, const ObjectPtr& present, Json ob
   const Json& leaving = find(object, {"metadata", "deletionTimestamp"});
   if (leaving.is_string() && find(present->value(), {"metadata", "deletionTimestamp"}).is_null()) {
     runtime::WallTime time;
-    std::string shown = runtime::parse_rfc3339(leaving.get<std::string>(), time) ? runtime::format_rfc3339(time) : leaving.get<std::string>();
+    std::string shown =
+        runtime::parse_rfc3339(leaving.get<std::string>(), time) ? runtime::format_rfc3339(time) : leaving.get<std::string>();
     if (shown.size() == 20) shown = shown.substr(0, 10) + " " + shown.substr(11, 8) + " +0000 UTC";
     const FieldError error = invalid_value("metadata.deletionTimestamp", shown, "field is immutable");
     throw invalid(resource.group, resource.kind, name, {error, error});
@@ -291,7 +301,9 @@ Change ObjectWriter::changed(Request& request, const ObjectPtr& present, Json ob
     make_whole(object);
   } else {
     FieldErrors errors = validate_update(object, old, resource, request.info.subresource);
-    if (rewrites_data(request, object, present->value())) errors.push_back(invalid_value("data", "runtime.RawExtension{}", "field is immutable"));
+    if (rewrites_data(request, object, present->value())) {
+      errors.push_back(invalid_value("data", "runtime.RawExtension{}", "field is immutable"));
+    }
     add_definition_errors(object, old, resource, errors);
     if (request.info.subresource.empty()) check_fixed_flow_control(object, resource, errors);
     throw_if_any(errors, resource, object);
@@ -348,7 +360,9 @@ Task<ObjectPtr> ObjectWriter::write_directly(Request& request, Mutation mutation
     }
     co_return StoredObject::from_value(request.key(), std::move(value), present->revision());
   }
-  if (resource.kind == "Service" && resource.group.empty() && request.info.subresource.empty()) co_return co_await services_.update(request, std::move(mutation));
+  if (resource.kind == "Service" && resource.group.empty() && request.info.subresource.empty()) {
+    co_return co_await services_.update(request, std::move(mutation));
+  }
   WriteExtras extras;
   if (resource.plural == "events") extras.etcd_lease = co_await event_lease();
   std::string key = request.key();
@@ -393,7 +407,8 @@ Task<client::EtcdLeaseId> ObjectWriter::event_lease() {
     ++event_lease_.uses;
     co_return event_lease_.id;
   }
-  auto granted = co_await context_.store.etcd().lease_grant(std::chrono::duration_cast<std::chrono::seconds>(context_.options.event_ttl + 60s));
+  auto granted =
+      co_await context_.store.etcd().lease_grant(std::chrono::duration_cast<std::chrono::seconds>(context_.options.event_ttl + 60s));
   if (!granted) throw plain_error(granted.error().message);
   event_lease_.id = granted.value().id;
   event_lease_.until = context_.runtime.now() + 60s;

@@ -10,7 +10,8 @@ namespace skidpad::fakes::kube_apiserver {
 
 /// A change that a client wants to make of an object. Its parts run again if the object has changed meanwhile.
 struct Edit {
-  std::function<Json(const ObjectPtr& present)> wanted;                  ///< what the client makes of it, before any check. Throws if there is none
+  /// What the client makes of it, before any check. Throws if there is none.
+  std::function<Json(const ObjectPtr& present)> wanted;
   std::function<Change(const ObjectPtr& present, Json wanted)> checked;  ///< what is written of that
   std::function<Json(const Json& stored)> shown;                         ///< how admission sees an object
 };

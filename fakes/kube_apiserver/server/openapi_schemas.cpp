@@ -5,12 +5,15 @@
 namespace skidpad::fakes::kube_apiserver {
 
 const char* const api_version_description =
-    "APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. "
+    "APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest "
+    "internal value, and may reject unrecognized values. "
     "More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources";
 const char* const kind_description =
-    "Kind is a string value representing the REST resource this object represents. Servers may infer this from the endpoint the client submits requests to. Cannot be updated. In CamelCase. "
+    "Kind is a string value representing the REST resource this object represents. Servers may infer this from the endpoint the client "
+    "submits requests to. Cannot be updated. In CamelCase. "
     "More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds";
-const char* const object_metadata_description = "Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata";
+const char* const object_metadata_description =
+    "Standard object's metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata";
 
 std::string definition_name(const std::string& type_id) {
   const std::size_t dot = type_id.find('.');
@@ -32,8 +35,10 @@ std::string name_of_plain(const Type& type, std::string_view field) {
     case Shape::duration: return "io.k8s.apimachinery.pkg.apis.meta.v1.Duration";
     case Shape::quantity: return "io.k8s.apimachinery.pkg.api.resource.Quantity";
     case Shape::int_or_string: return "io.k8s.apimachinery.pkg.util.intstr.IntOrString";
-    case Shape::any: return field == "fieldsV1" ? "io.k8s.apimachinery.pkg.apis.meta.v1.FieldsV1" : field == "data" || field == "object" || field == "raw" ? "io.k8s.apimachinery.pkg.runtime.RawExtension"
-                                                                                                                                                           : "";
+    case Shape::any:
+      return field == "fieldsV1"                                      ? "io.k8s.apimachinery.pkg.apis.meta.v1.FieldsV1"
+             : field == "data" || field == "object" || field == "raw" ? "io.k8s.apimachinery.pkg.runtime.RawExtension"
+                                                                      : "";
     default: return "";
   }
 }
@@ -44,7 +49,8 @@ Json plain_definition(const Type& type, bool v3) {
     case Shape::micro_time: return {{"type", "string"}, {"format", "date-time"}};
     case Shape::quantity: return v3 ? Json{{"oneOf", Json::array({{{"type", "string"}}, {{"type", "number"}}})}} : Json{{"type", "string"}};
     case Shape::int_or_string:
-      return v3 ? Json{{"oneOf", Json::array({{{"type", "integer"}}, {{"type", "string"}}})}, {"format", "int-or-string"}} : Json{{"type", "string"}, {"format", "int-or-string"}};
+      return v3 ? Json{{"oneOf", Json::array({{{"type", "integer"}}, {{"type", "string"}}})}, {"format", "int-or-string"}}
+                : Json{{"type", "string"}, {"format", "int-or-string"}};
     case Shape::any: return {{"type", "object"}};
     default: return {{"type", "string"}};
   }
@@ -116,8 +122,9 @@ Json definition_of(const Type& type, const std::string& prefix) {
     Json schema = schema_of_field(field, prefix);
     if (!field.merge_key.empty()) schema["x-kubernetes-patch-merge-key"] = field.merge_key;
     if (field.patch_merge || field.patch_retain_keys) {
-      schema["x-kubernetes-patch-strategy"] = field.patch_merge && field.patch_retain_keys ? "merge,retainKeys" : field.patch_merge ? "merge"
-                                                                                                                                    : "retainKeys";
+      schema["x-kubernetes-patch-strategy"] = field.patch_merge && field.patch_retain_keys ? "merge,retainKeys"
+                                              : field.patch_merge                          ? "merge"
+                                                                                           : "retainKeys";
     }
     if (field.list_kind == ListKind::atomic) schema["x-kubernetes-list-type"] = "atomic";
     if (field.list_kind == ListKind::set) schema["x-kubernetes-list-type"] = "set";
@@ -166,16 +173,20 @@ Json list_definition(const Resource& resource, const std::string& prefix) {
   const bool v3 = prefix == openapi_v3_prefix;
   Json metadata = {{"$ref", prefix + "io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta"}};
   if (v3) metadata = {{"default", Json::object()}, {"allOf", Json::array({std::move(metadata)})}};
-  const Json items = {{"type", "array"}, {"items", resource.type != nullptr ? schema_of_inner(*resource.type, prefix, "") : Json{{"type", "object"}}}};
+  const Json items = {{"type", "array"},
+                      {"items", resource.type != nullptr ? schema_of_inner(*resource.type, prefix, "") : Json{{"type", "object"}}}};
   return {{"type", "object"},
           {"required", {"items"}},
-          {"properties", {{"apiVersion", {{"type", "string"}}}, {"kind", {{"type", "string"}}}, {"items", items}, {"metadata", std::move(metadata)}}},
+          {"properties",
+           {{"apiVersion", {{"type", "string"}}}, {"kind", {{"type", "string"}}}, {"items", items}, {"metadata", std::move(metadata)}}},
           {"x-kubernetes-group-version-kind", kind_extension(resource, resource.list_kind)}};
 }
 
 void collect_schemas(const Type& type, const std::string& prefix, Json& definitions, std::string_view field) {
   if (type.element != nullptr) return collect_schemas(*type.element, prefix, definitions, field);
-  if (const std::string name = name_of_plain(type, field); !name.empty()) definitions[name] = plain_definition(type, prefix == openapi_v3_prefix);
+  if (const std::string name = name_of_plain(type, field); !name.empty()) {
+    definitions[name] = plain_definition(type, prefix == openapi_v3_prefix);
+  }
   if (type.shape != Shape::object) return;
   const std::string name = definition_name(type.id);
   if (definitions.contains(name)) return;

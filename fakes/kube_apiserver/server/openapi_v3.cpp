@@ -6,17 +6,22 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-std::string openapi_v3_hash(const std::string& group_version, const std::string& release, const std::vector<std::shared_ptr<const Resource>>& customs) {
+std::string openapi_v3_hash(const std::string& group_version, const std::string& release,
+                            const std::vector<std::shared_ptr<const Resource>>& customs) {
   std::string facts = release + " " + group_version;
   for (const auto& custom : customs) {
-    if ("apis/" + custom->group + "/" + custom->version == group_version) facts += " " + custom->plural + std::to_string(custom->custom->revision) + custom->custom->schema.dump();
+    if ("apis/" + custom->group + "/" + custom->version == group_version) {
+      facts += " " + custom->plural + std::to_string(custom->custom->revision) + custom->custom->schema.dump();
+    }
   }
   return document_hash(facts);
 }
 
 std::string openapi_v3_index(const std::string& release, const std::vector<std::shared_ptr<const Resource>>& customs) {
   Json paths = Json::object();
-  const auto add = [&](const std::string& path) { paths[path] = {{"serverRelativeURL", "/openapi/v3/" + path + "?hash=" + openapi_v3_hash(path, release, customs)}}; };
+  const auto add = [&](const std::string& path) {
+    paths[path] = {{"serverRelativeURL", "/openapi/v3/" + path + "?hash=" + openapi_v3_hash(path, release, customs)}};
+  };
   for (const char* path : {".well-known/openid-configuration", "api", "apis", "openid/v1/jwks", "version"}) add(path);
   for (const Resource& resource : built_in_resources()) {
     if (!resource.group.empty()) add("apis/" + resource.group);
@@ -28,7 +33,11 @@ std::string openapi_v3_index(const std::string& release, const std::vector<std::
 
 namespace {
 
-Json security_schemes() { return {{"securitySchemes", {{"BearerToken", {{"type", "apiKey"}, {"name", "authorization"}, {"in", "header"}, {"description", "Bearer Token authentication"}}}}}}; }
+Json security_schemes() {
+  return {{"securitySchemes",
+           {{"BearerToken",
+             {{"type", "apiKey"}, {"name", "authorization"}, {"in", "header"}, {"description", "Bearer Token authentication"}}}}}};
+}
 
 /// "1.32" of "v1.32.13".
 std::string minor_release(const std::string& release) {
@@ -45,7 +54,8 @@ void add_schemas(const Resource& resource, Json& schemas) {
     const Type* type = sub.version.empty() ? nullptr : Schema::instance().find(group + "." + sub.version + "." + sub.kind);
     if (type == nullptr) continue;
     collect_schemas(*type, openapi_v3_prefix, schemas);
-    schemas[definition_name(type->id)]["x-kubernetes-group-version-kind"] = Json::array({{{"group", sub.group}, {"kind", sub.kind}, {"version", sub.version}}});
+    schemas[definition_name(type->id)]["x-kubernetes-group-version-kind"] =
+        Json::array({{{"group", sub.group}, {"kind", sub.kind}, {"version", sub.version}}});
   }
 }
 
@@ -56,8 +66,12 @@ void add_general_schemas(Json& schemas) {
   schemas[meta + "Patch"] = schemas[anything] = {{"type", "object"}};
   schemas[meta + "WatchEvent"] = {{"type", "object"},
                                   {"required", {"type", "object"}},
-                                  {"properties", {{"type", {{"type", "string"}, {"default", ""}}}, {"object", {{"allOf", Json::array({{{"$ref", openapi_v3_prefix + anything}}})}}}}}};
-  for (const char* kind : {"APIResourceList", "DeleteOptions", "Status", "WatchEvent"}) schemas[meta + kind]["x-kubernetes-group-version-kind"] = Json::array({{{"group", ""}, {"kind", kind}, {"version", "v1"}}});
+                                  {"properties",
+                                   {{"type", {{"type", "string"}, {"default", ""}}},
+                                    {"object", {{"allOf", Json::array({{{"$ref", openapi_v3_prefix + anything}}})}}}}}};
+  for (const char* kind : {"APIResourceList", "DeleteOptions", "Status", "WatchEvent"}) {
+    schemas[meta + kind]["x-kubernetes-group-version-kind"] = Json::array({{{"group", ""}, {"kind", kind}, {"version", "v1"}}});
+  }
 }
 
 Json custom_schema(const Resource& custom) {
@@ -65,7 +79,8 @@ Json custom_schema(const Resource& custom) {
   Json schema = custom.custom->schema.is_object() ? custom.custom->schema : Json{{"type", "object"}};
   schema["properties"]["apiVersion"] = {{"type", "string"}, {"description", api_version_description}};
   schema["properties"]["kind"] = {{"type", "string"}, {"description", kind_description}};
-  schema["properties"]["metadata"] = {{"description", object_metadata_description}, {"allOf", Json::array({{{"$ref", meta + "ObjectMeta"}}})}};
+  schema["properties"]["metadata"] = {{"description", object_metadata_description},
+                                      {"allOf", Json::array({{{"$ref", meta + "ObjectMeta"}}})}};
   schema["x-kubernetes-group-version-kind"] = kind_extension(custom, custom.kind);
   for (const std::string& field : custom.custom->selectable) schema["x-kubernetes-selectable-fields"].push_back({{"fieldPath", field}});
   return schema;
@@ -74,15 +89,21 @@ Json custom_schema(const Resource& custom) {
 /// What every server says of itself beside its resources.
 std::string general_document(const std::string& path, const std::string& release) {
   static const std::set<std::string> known = {".well-known/openid-configuration", "api", "apis", "openid/v1/jwks", "version"};
-  const bool group = std::any_of(built_in_resources().begin(), built_in_resources().end(), [&](const Resource& each) { return "apis/" + each.group == path; });
+  const bool group = std::any_of(built_in_resources().begin(), built_in_resources().end(),
+                                 [&](const Resource& each) { return "apis/" + each.group == path; });
   if (!known.contains(path) && !group) return "";
   const Json get = {{"get", {{"responses", {{"200", {{"description", "OK"}}}, {"401", {{"description", "Unauthorized"}}}}}}}};
-  return Json({{"openapi", "3.0.0"}, {"info", {{"title", "Kubernetes"}, {"version", minor_release(release)}}}, {"paths", {{"/" + path + "/", get}}}, {"components", security_schemes()}}).dump();
+  return Json({{"openapi", "3.0.0"},
+               {"info", {{"title", "Kubernetes"}, {"version", minor_release(release)}}},
+               {"paths", {{"/" + path + "/", get}}},
+               {"components", security_schemes()}})
+      .dump();
 }
 
 }  // namespace
 
-std::string openapi_v3_of(const std::string& group_version, const std::string& release, const std::vector<std::shared_ptr<const Resource>>& customs) {
+std::string openapi_v3_of(const std::string& group_version, const std::string& release,
+                          const std::vector<std::shared_ptr<const Resource>>& customs) {
   Json schemas = Json::object();
   Json paths = Json::object();
   const std::string root = "/" + group_version;
@@ -106,7 +127,9 @@ std::string openapi_v3_of(const std::string& group_version, const std::string& r
   }
   if (paths.empty()) return general_document(group_version, release);
   if (any != nullptr) add_openapi_root(any->group, any->version, root, paths);
-  for (const char* name : {"ListMeta", "DeleteOptions", "Status", "APIResourceList"}) collect_schemas(*Schema::instance().find(std::string("meta.v1.") + name), openapi_v3_prefix, schemas);
+  for (const char* name : {"ListMeta", "DeleteOptions", "Status", "APIResourceList"}) {
+    collect_schemas(*Schema::instance().find(std::string("meta.v1.") + name), openapi_v3_prefix, schemas);
+  }
   add_general_schemas(schemas);
   for (const Resource& resource : built_in_resources()) {  // some lie in others, as claims do in a StatefulSet
     const auto found = schemas.find(definition_name(resource.type->id));
@@ -114,7 +137,11 @@ std::string openapi_v3_of(const std::string& group_version, const std::string& r
   }
   Json components = security_schemes();
   components["schemas"] = std::move(schemas);
-  return Json({{"openapi", "3.0.0"}, {"info", {{"title", "Kubernetes"}, {"version", minor_release(release)}}}, {"paths", paths}, {"components", std::move(components)}}).dump();
+  return Json({{"openapi", "3.0.0"},
+               {"info", {{"title", "Kubernetes"}, {"version", minor_release(release)}}},
+               {"paths", paths},
+               {"components", std::move(components)}})
+      .dump();
 }
 
 }  // namespace skidpad::fakes::kube_apiserver

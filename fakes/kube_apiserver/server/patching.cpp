@@ -24,7 +24,8 @@ bool are_misshapen(const Json& operations, bool judged) {
   const auto is_other_than_text = [](const Json& value) { return !value.is_string() && !value.is_null(); };
   return !operations.is_array() || std::any_of(operations.begin(), operations.end(), [&](const Json& each) {
     if (!each.is_object()) return true;
-    return judged && (is_other_than_text(each.value("op", Json())) || is_other_than_text(each.value("path", Json())) || is_other_than_text(each.value("from", Json())));
+    return judged && (is_other_than_text(each.value("op", Json())) || is_other_than_text(each.value("path", Json())) ||
+                      is_other_than_text(each.value("from", Json())));
   });
 }
 
@@ -38,10 +39,15 @@ std::string patch_type(const Request& request) {
 }
 
 void check_patch_type(const Resource& resource, const std::string& type) {
-  if (type == "application/json-patch+json" || type == "application/merge-patch+json" || (type == "application/strategic-merge-patch+json" && !resource.custom)) return;
+  if (type == "application/json-patch+json" || type == "application/merge-patch+json" ||
+      (type == "application/strategic-merge-patch+json" && !resource.custom)) {
+    return;
+  }
   ApiError error(415, "UnsupportedMediaType", "415: Unsupported Media Type");
   if (resource.custom) {
-    error.message = "the body of the request was in an unknown format - accepted media types include: application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml";
+    error.message =
+        "the body of the request was in an unknown format - accepted media types include: application/json-patch+json, "
+        "application/merge-patch+json, application/apply-patch+yaml";
   } else {
     error.details = Json::object();
   }
@@ -69,14 +75,15 @@ Patch::Patch(const Request& request, const Type* type) : media_type_(patch_type(
     if (problem.empty()) problem = error.what();
   }
   if (!problem.empty()) {
-    failure_ = strategic() || (operations && !judged) ? problem : judged ? "error decoding patch: " + problem
-                                                                         : "Invalid JSON Patch";
+    failure_ = strategic() || (operations && !judged) ? problem : judged ? "error decoding patch: " + problem : "Invalid JSON Patch";
     return;
   }
   if (strategic()) make_whole(value_);
   for (std::size_t i = 0; operations && judged && i < value_.size(); ++i) {
     for (const auto& [key, member] : value_[i].items()) {
-      if (key != "op" && key != "path" && key != "from" && key != "value") complaints_.push_back("json patch unknown field \"[" + std::to_string(i) + "]." + key + "\"");
+      if (key != "op" && key != "path" && key != "from" && key != "value") {
+        complaints_.push_back("json patch unknown field \"[" + std::to_string(i) + "]." + key + "\"");
+      }
     }
   }
 }
@@ -94,14 +101,19 @@ Json Patch::applied_to(Json object) const {
 }
 
 ApiError Patch::refused(Json object, const std::string& problem) const {
-  return invalid("", "", "", {invalid_text("patch", strategic() ? printed_value(value_) : applied_to(std::move(object)).dump(-1, ' ', false, Json::error_handler_t::replace), problem)});
+  return invalid(
+      "", "", "",
+      {invalid_text(
+          "patch", strategic() ? printed_value(value_) : applied_to(std::move(object)).dump(-1, ' ', false, Json::error_handler_t::replace),
+          problem)});
 }
 
 ApiError Patch::misfit(Json object, const DecodeError& error) const {
   std::string problem;
   if (type_ != nullptr) {
     const Json result = applied_to(object);
-    problem = strategic() ? value_type_problem(result, *type_) : json_type_problem(result.dump(-1, ' ', false, Json::error_handler_t::replace), *type_);
+    problem = strategic() ? value_type_problem(result, *type_)
+                          : json_type_problem(result.dump(-1, ' ', false, Json::error_handler_t::replace), *type_);
   }
   return refused(std::move(object), problem.empty() ? error.what() : problem);
 }

@@ -1,5 +1,6 @@
 /// @file patching.hpp
-/// A patch as a client sends it, in one of the three forms that change an object's JSON. (Server-side apply is the fourth: field_owners.hpp.)
+/// A patch as a client sends it, in one of the three forms that change an object's JSON. (Server-side apply is the fourth:
+/// field_owners.hpp.)
 #pragma once
 
 #include "fakes/kube_apiserver/server/request.hpp"

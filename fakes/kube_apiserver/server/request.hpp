@@ -38,7 +38,9 @@ struct Request {
   /// What is asked of the subresource is of a kind of its own: an Eviction, a Scale.
   bool has_own_kind() const { return sub != nullptr && sub->kind != resource->kind; }
   /// The group and version of that kind.
-  std::pair<std::string, std::string> own_version() const { return sub->version.empty() ? std::pair(resource->group, resource->version) : std::pair(sub->group, sub->version); }
+  std::pair<std::string, std::string> own_version() const {
+    return sub->version.empty() ? std::pair(resource->group, resource->version) : std::pair(sub->group, sub->version);
+  }
   std::string key() const { return resource->storage_key(info.object_namespace, info.name); }
   /// "/registry/pods/ns/" or "/registry/pods/".
   std::string scope_prefix() const;
@@ -46,7 +48,8 @@ struct Request {
 
 struct Answer {
   Answer() {}
-  Answer(int status, std::string body, std::string content_type = "application/json") : status(status), body(std::move(body)), content_type(std::move(content_type)) {}
+  Answer(int status, std::string body, std::string content_type = "application/json")
+      : status(status), body(std::move(body)), content_type(std::move(content_type)) {}
   int status = 200;
   std::string body;
   std::string content_type;

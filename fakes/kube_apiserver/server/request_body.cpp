@@ -46,12 +46,15 @@ ApiError unrecognised(const std::string& kind, const std::string& problem, std::
 
 /// What is read of each body first: its version and kind.
 const Type& type_meta() {
-  static const Type type = local_struct(R"(struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" })", {{"apiVersion", "s"}, {"kind", "s"}});
+  static const Type type =
+      local_struct(R"(struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" })",
+                   {{"apiVersion", "s"}, {"kind", "s"}});
   return type;
 }
 
 /// Refuses a body that says it is something else than what is asked for.
-void check_kind(const Request& request, const Json& object, const std::string& api_version, const std::string& kind, const std::string& given_version, const std::string& given_kind) {
+void check_kind(const Request& request, const Json& object, const std::string& api_version, const std::string& kind,
+                const std::string& given_version, const std::string& given_kind) {
   if (given_kind == kind && given_version == api_version) return;
   const std::size_t slash = given_version.find('/');
   if (slash != std::string::npos && given_version.find('/', slash + 1) != std::string::npos) {
@@ -59,12 +62,14 @@ void check_kind(const Request& request, const Json& object, const std::string& a
   }
   const std::string short_version = given_version.substr(slash == std::string::npos ? 0 : slash + 1);
   const std::string problem = conversion_problem(object, given_version, given_kind, api_version, kind);
-  if (!problem.empty()) throw bad_request(given_kind + " in version \"" + short_version + "\" cannot be handled as a " + kind + ": " + problem);
+  if (!problem.empty()) {
+    throw bad_request(given_kind + " in version \"" + short_version + "\" cannot be handled as a " + kind + ": " + problem);
+  }
   throw bad_request("the API version in the data (" + given_version + ") does not match the expected API version (" + api_version + ")");
 }
 
-/// What the schema of the version that a custom object says it has does not know: a version that is not defined knows nothing. Objects of other
-/// groups are not judged.
+/// What the schema of the version that a custom object says it has does not know: a version that is not defined knows nothing. Objects of
+/// other groups are not judged.
 void judge_by_own_version(Json object, const std::string& given_version, const Resource& resource, FieldComplaints& complaints) {
   const std::string group = resource.group + "/";
   if (given_version.compare(0, group.size(), group) != 0) return;
@@ -85,7 +90,9 @@ void note_empty_lists(const Json& value, const Type& type, const Json::json_poin
   for (const auto& [name, member] : value.items()) {
     const Field* field = type.field(name);
     if (field == nullptr) continue;
-    if (member.is_array() && member.empty() && field->type->shape == Shape::list && !field->pointer && !field->omit_empty) found.push_back(place / name);
+    if (member.is_array() && member.empty() && field->type->shape == Shape::list && !field->pointer && !field->omit_empty) {
+      found.push_back(place / name);
+    }
     if (member.is_object() && field->type->shape == Shape::object) note_empty_lists(member, *field->type, place / name, found);
   }
 }
@@ -98,19 +105,27 @@ std::string version_and_kind_problem(const std::string& text) {
   return problem.empty() ? problem : "couldn't get version/kind; json parse error: " + problem;
 }
 
-std::string conversion_problem(const Json& object, const std::string& given_version, const std::string& given_kind, const std::string& api_version, const std::string& kind) {
+std::string conversion_problem(const Json& object, const std::string& given_version, const std::string& given_kind,
+                               const std::string& api_version, const std::string& kind) {
   const std::string given = internal_type(given_version, given_kind);
-  if (given.empty()) return "no kind \"" + given_kind + "\" is registered for version \"" + given_version + "\" in scheme \"pkg/api/legacyscheme/scheme.go:30\"";
+  if (given.empty()) {
+    return "no kind \"" + given_kind + "\" is registered for version \"" + given_version +
+           "\" in scheme \"pkg/api/legacyscheme/scheme.go:30\"";
+  }
   if (const Resource* other = find_built_in_kind(given_version, given_kind)) {
     std::string problem = json_type_problem(object.dump(-1, ' ', false, Json::error_handler_t::replace), *other->type);
     if (!problem.empty()) return problem;
   }
   const std::string wanted = internal_type(api_version, kind);
-  return given == wanted ? "" : "converting (" + given_version.substr(given_version.find('/') + 1) + "." + given_kind + ") to (" + wanted + "): unknown conversion";
+  return given == wanted ? ""
+                         : "converting (" + given_version.substr(given_version.find('/') + 1) + "." + given_kind + ") to (" + wanted +
+                               "): unknown conversion";
 }
 
 void check_dry_run(const std::vector<std::string>& values, FieldErrors& errors) {
-  if (std::any_of(values.begin(), values.end(), [](const std::string& value) { return value != "All"; })) errors.push_back(unsupported_value("dryRun", shown_texts(values), {"All"}));
+  if (std::any_of(values.begin(), values.end(), [](const std::string& value) { return value != "All"; })) {
+    errors.push_back(unsupported_value("dryRun", shown_texts(values), {"All"}));
+  }
 }
 
 void read_write_options(Request& request, const char* options_kind) {
@@ -129,9 +144,11 @@ void read_write_options(Request& request, const char* options_kind) {
     if (static_cast<unsigned char>(manager[i]) >= 0x20 && manager[i] != 0x7f) continue;
     char character[8];
     std::snprintf(character, sizeof character, "U+%04X", static_cast<unsigned char>(manager[i]));
-    errors.push_back(invalid_text("fieldManager", manager, std::string("invalid character ") + character + " (at position " + std::to_string(i) + ")"));
+    errors.push_back(
+        invalid_text("fieldManager", manager, std::string("invalid character ") + character + " (at position " + std::to_string(i) + ")"));
   }
-  if (query_has(request.query, "force") && request.http.method == "PATCH" && request.http.headers.get("Content-Type").substr(0, 28) != "application/apply-patch+yaml") {
+  if (query_has(request.query, "force") && request.http.method == "PATCH" &&
+      request.http.headers.get("Content-Type").substr(0, 28) != "application/apply-patch+yaml") {
     errors.push_back(forbidden_value("force", "may not be specified for non-apply patch"));
   }
   if (!errors.empty()) throw invalid("meta.k8s.io", options_kind, "", errors);
@@ -165,7 +182,9 @@ Json decode_body(Request& request, const Type* type, const std::string& api_vers
   }
   if (object.is_null()) object = Json::object();
   const auto is_text = [&](const char* key) { return !object.contains(key) || object[key].is_string() || object[key].is_null(); };
-  if (!object.is_object() || !is_text("kind") || !is_text("apiVersion")) throw unrecognised(kind, version_and_kind_problem(media == MediaType::json ? body : object.dump()), body);
+  if (!object.is_object() || !is_text("kind") || !is_text("apiVersion")) {
+    throw unrecognised(kind, version_and_kind_problem(media == MediaType::json ? body : object.dump()), body);
+  }
   const bool custom = type == nullptr;
   if (custom && text_at(object, {"kind"}).empty()) {
     throw unrecognised(kind, "Object 'Kind' is missing in '" + body + "'", body);
@@ -177,11 +196,14 @@ Json decode_body(Request& request, const Type* type, const std::string& api_vers
   const std::string cannot = given_kind + " in version \"" + short_version + "\" cannot be handled as a " + kind + ": ";
   if (custom && (given_kind != kind || given_version != api_version)) {
     const std::string name = text_at(object, {"metadata", "name"});
-    if (given_version == api_version) throw invalid(request.resource->group, given_kind, name, {invalid_text("kind", given_kind, "must be " + kind)});
+    if (given_version == api_version) {
+      throw invalid(request.resource->group, given_kind, name, {invalid_text("kind", given_kind, "must be " + kind)});
+    }
     if (wanted != nullptr && given_kind == kind) judge_by_own_version(object, given_version, *request.resource, complaints);
     if (validation == "Strict" && !complaints.empty()) {
       const std::string own_version = given_version.substr(given_version.find('/') + 1);
-      throw bad_request(given_kind + " in version \"" + own_version + "\" cannot be handled as a " + kind + ": strict decoding error: " + joined(complaints, ", "));
+      throw bad_request(given_kind + " in version \"" + own_version + "\" cannot be handled as a " + kind +
+                        ": strict decoding error: " + joined(complaints, ", "));
     }
     request.warnings.insert(request.warnings.end(), complaints.begin(), complaints.end());
     throw bad_request("the API version in the data (" + given_version + ") does not match the expected API version (" + api_version + ")");
@@ -192,7 +214,9 @@ Json decode_body(Request& request, const Type* type, const std::string& api_vers
   object["apiVersion"] = api_version;
   if (type != nullptr) {
     const std::string from_yaml = media == MediaType::yaml ? object.dump(-1, ' ', false, Json::error_handler_t::replace) : "";
-    if (request.http.method == "POST" && body.find("[]") != std::string::npos) note_empty_lists(object, *type, Json::json_pointer(), request.empty_lists);
+    if (request.http.method == "POST" && body.find("[]") != std::string::npos) {
+      note_empty_lists(object, *type, Json::json_pointer(), request.empty_lists);
+    }
     try {
       canonicalise(object, *type, media == MediaType::yaml ? wanted : nullptr);
     } catch (const DecodeError& error) {
@@ -233,18 +257,28 @@ void check_identity(const Request& request, const Json& object) {
 }
 
 Json read_applied(Request& request, const std::string& api_version, const std::string& kind) {
-  if (query_value(request.query, "fieldManager").empty()) throw invalid("meta.k8s.io", "PatchOptions", "", {required_value("fieldManager", "is required for apply patch")});
+  if (query_value(request.query, "fieldManager").empty()) {
+    throw invalid("meta.k8s.io", "PatchOptions", "", {required_value("fieldManager", "is required for apply patch")});
+  }
   std::vector<std::string> doubled;
   auto parsed = read_yaml_body(request.http.body, doubled);
   if (!parsed) throw bad_request("error decoding YAML: error converting YAML to JSON: " + parsed.error().message);
   const std::string validation = query_value(request.query, "fieldValidation");
-  if (validation == "Strict" && !doubled.empty()) throw bad_request("error strict decoding YAML: error converting YAML to JSON: " + doubled_keys_text(doubled));
+  if (validation == "Strict" && !doubled.empty()) {
+    throw bad_request("error strict decoding YAML: error converting YAML to JSON: " + doubled_keys_text(doubled));
+  }
   if (validation != "Ignore") request.warnings.insert(request.warnings.end(), doubled.begin(), doubled.end());
   Json applied = std::move(parsed.value());
-  if (!applied.is_object()) throw bad_request("error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal " + std::string(applied.type_name()) + " into Go value of type map[string]interface {}");
+  if (!applied.is_object()) {
+    throw bad_request("error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal " +
+                      std::string(applied.type_name()) + " into Go value of type map[string]interface {}");
+  }
   const std::string given = text_at(applied, {"apiVersion"});
   const std::string given_kind = text_at(applied, {"kind"});
-  if (given != api_version || given_kind != kind) throw bad_request("invalid object type: " + std::string(given.find('/') == std::string::npos ? "/" : "") + given + ", Kind=" + given_kind);
+  if (given != api_version || given_kind != kind) {
+    throw bad_request("invalid object type: " + std::string(given.find('/') == std::string::npos ? "/" : "") + given +
+                      ", Kind=" + given_kind);
+  }
   return applied;
 }
 

@@ -9,7 +9,8 @@ namespace skidpad::fakes::kube_apiserver {
 /// Checks dryRun, fieldValidation, fieldManager and force. Throws ApiError 422 on bad ones.
 /// @param options_kind  "CreateOptions" and the like, for messages
 void read_write_options(Request& request, const char* options_kind);
-/// The object in the body, from JSON, YAML or protobuf, in the form that the store would give back. Unknown fields become warnings or a refusal.
+/// The object in the body, from JSON, YAML or protobuf, in the form that the store would give back. Unknown fields become warnings or a
+/// refusal.
 /// @param type  null for custom resources
 Json decode_body(Request& request, const Type* type, const std::string& api_version, const std::string& kind, bool default_fields);
 /// The applied configuration, from YAML or JSON. Refuses a request without a field manager and one for another version or kind.
@@ -22,6 +23,7 @@ void check_dry_run(const std::vector<std::string>& values, FieldErrors& errors);
 /// What keeps the server from finding out what a text is; "" if nothing does.
 std::string version_and_kind_problem(const std::string& text);
 /// Why an object that says it is of the given kind cannot be taken for the wanted one; "" if it can.
-std::string conversion_problem(const Json& object, const std::string& given_version, const std::string& given_kind, const std::string& api_version, const std::string& kind);
+std::string conversion_problem(const Json& object, const std::string& given_version, const std::string& given_kind,
+                               const std::string& api_version, const std::string& kind);
 
 }  // namespace skidpad::fakes::kube_apiserver

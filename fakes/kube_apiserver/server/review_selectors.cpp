@@ -20,8 +20,12 @@ void check_reviewed_selector(const Json& attributes, const char* key, FieldError
   const std::string path = attributes_path + "." + key;
   const std::string raw = text_at(selector, {"rawSelector"});
   const Json& requirements = list_at(selector, {"requirements"});
-  if (!raw.empty() && !requirements.empty()) errors.push_back(invalid_text(path + ".rawSelector", raw, "may not specified at the same time as requirements"));
-  if (raw.empty() && requirements.empty()) errors.push_back(required_value(path + ".requirements", "when " + path + " is specified, requirements or rawSelector is required"));
+  if (!raw.empty() && !requirements.empty()) {
+    errors.push_back(invalid_text(path + ".rawSelector", raw, "may not specified at the same time as requirements"));
+  }
+  if (raw.empty() && requirements.empty()) {
+    errors.push_back(required_value(path + ".requirements", "when " + path + " is specified, requirements or rawSelector is required"));
+  }
   std::size_t position = 0;
   for (const Json& requirement : requirements) {
     const std::string at = at_index(path + ".requirements", position++);
@@ -73,8 +77,7 @@ ReviewedSelectors read_reviewed_selectors(const Json& resource_attributes) {
   const Json& fields = list_at(resource_attributes, {"fieldSelector", "requirements"});
   const std::vector<std::string> terms = understood_fields(fields);
   const bool readable = can_be_read([&] { return FieldSelector::read(raw_fields); });
-  selectors.fields = !terms.empty() ? runtime::joined(terms, ",") : readable ? raw_fields
-                                                                             : "";
+  selectors.fields = !terms.empty() ? runtime::joined(terms, ",") : readable ? raw_fields : "";
   note("fieldSelector", readable ? terms.size() : 0, readable ? fields.size() : 1);
 
   const std::string raw_labels = text_at(resource_attributes, {"labelSelector", "rawSelector"});

@@ -52,9 +52,7 @@ std::string compact(std::string_view json) {
     const std::size_t end = json[i] == '"' ? end_of_text(json, i) : i + 1;
     for (; i < end; ++i) {
       const char sign = json[i];
-      text += sign == '<' ? "\\u003c" : sign == '>' ? "\\u003e"
-                                    : sign == '&'   ? "\\u0026"
-                                                    : std::string(1, sign);
+      text += sign == '<' ? "\\u003c" : sign == '>' ? "\\u003e" : sign == '&' ? "\\u0026" : std::string(1, sign);
     }
     --i;
   }

@@ -48,7 +48,9 @@ ContinueToken decode_token(const std::string& text) {
   if (problem.empty()) problem = json_type_problem(bytes, token_type());
   if (!problem.empty()) throw refused(": " + problem);
   const Json parsed = Json::parse(bytes, nullptr, false);
-  if (text_at(parsed, {"v"}) != "meta.k8s.io/v1") throw refused(": server does not recognize this encoded version " + text_at(parsed, {"v"}));
+  if (text_at(parsed, {"v"}) != "meta.k8s.io/v1") {
+    throw refused(": server does not recognize this encoded version " + text_at(parsed, {"v"}));
+  }
   ContinueToken token;
   token.revision = runtime::integer_at(parsed, {"rv"});
   token.start = text_at(parsed, {"start"});
@@ -79,7 +81,9 @@ Task<std::vector<ObjectPtr>> read_past(ServerContext& context, std::string prefi
 
 Task<Stock> stock_after(ServerContext& context, const Request& request, const ListOptions& options) {
   const ContinueToken token = decode_token(options.continue_token);
-  if (!options.version.empty() && options.version != "0") throw bad_request("specifying resource version is not allowed when using continue");
+  if (!options.version.empty() && options.version != "0") {
+    throw bad_request("specifying resource version is not allowed when using continue");
+  }
   Stock stock{{}, token.revision, token.start};
   if (token.revision < 0) {
     stock.revision = co_await context.store.wait_until_fresh();
@@ -87,15 +91,18 @@ Task<Stock> stock_after(ServerContext& context, const Request& request, const Li
     co_return stock;
   }
   if (context.store.is_large()) {  // etcd would send everything again for each page
-    if (auto past = context.store.cached_list_at(request.scope_prefix(), token.revision, context.store.stream(request.resource->storage_prefix()))) {
+    if (auto past = context.store.cached_list_at(request.scope_prefix(), token.revision,
+                                                 context.store.stream(request.resource->storage_prefix()))) {
       stock.objects = std::move(*past);
       co_return stock;
     }
   }
   const std::function<ApiError()> expire = [start = token.start] {  // the rest may be read at the newest state instead
     ApiError error = expired(
-        "The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue "
-        "token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were "
+        "The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue "
+        "parameter, or use the continue "
+        "token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent "
+        "list - objects that were "
         "created, modified, or deleted between the time the first chunk was returned and now may show up in the list.");
     error.continue_token = encode_token({-1, start});
     return error;
@@ -135,7 +142,8 @@ std::string selected_node(const Resource& resource, const ListOptions& options) 
 
 Task<Selection> select_objects(ServerContext& context, const Request& request, const ListOptions& options) {
   const Resource& resource = *request.resource;
-  const bool one_object = options.fields.exact("metadata.name") && (!resource.namespaced || !request.info.object_namespace.empty());  // nothing to go on with
+  // Nothing to go on with.
+  const bool one_object = options.fields.exact("metadata.name") && (!resource.namespaced || !request.info.object_namespace.empty());
   const bool goes_on = !options.continue_token.empty() && !one_object;
   const Stock stock = goes_on ? co_await stock_after(context, request, options) : co_await stock_at(context, request, options);
   const std::size_t prefix_size = request.scope_prefix().size();
@@ -150,7 +158,9 @@ Task<Selection> select_objects(ServerContext& context, const Request& request, c
     const ObjectPtr& object = stock.objects[position];
     if (!stock.from.empty() && object->key().compare(prefix_size, std::string::npos, stock.from) < 0) continue;
     if (limited && selection.objects.size() >= count_max) break;
-    const bool is_chosen = options.everything() || (stored_differently(resource) ? selected(options, in_version(request, object->value()), resource) : selected(options, object->value(), resource));
+    const bool is_chosen =
+        options.everything() || (stored_differently(resource) ? selected(options, in_version(request, object->value()), resource)
+                                                              : selected(options, object->value(), resource));
     if (is_chosen) selection.objects.push_back(object);
   }
   if (position < stock.objects.size()) {

@@ -9,7 +9,8 @@ namespace skidpad::fakes::kube_apiserver {
 
 class Subresources {
  public:
-  Subresources(ServerContext& context, ObjectWriter& writer, ObjectRequests& objects) : context_(context), writer_(writer), objects_(objects), deletion_(context) {}
+  Subresources(ServerContext& context, ObjectWriter& writer, ObjectRequests& objects)
+      : context_(context), writer_(writer), objects_(objects), deletion_(context) {}
   Task<Answer> answer(Request& request);
   /// Puts a pod on a node. Bindings can also be created as if they were objects.
   Task<Answer> bind(Request& request);

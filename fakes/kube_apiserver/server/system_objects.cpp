@@ -27,7 +27,9 @@ Json kubernetes_service(const ServerOptions& options) {
   Json service = named_object("v1", "Service", "kubernetes");
   service["metadata"]["namespace"] = "default";
   service["metadata"]["labels"] = {{"component", "apiserver"}, {"provider", "kubernetes"}};
-  service["spec"] = {{"clusterIP", client::first_service_address(options.service_range)}, {"ports", Json::array({{{"name", "https"}, {"port", 443}, {"protocol", "TCP"}, {"targetPort", options.secure_port}}})}};
+  service["spec"] = {
+      {"clusterIP", client::first_service_address(options.service_range)},
+      {"ports", Json::array({{{"name", "https"}, {"port", 443}, {"protocol", "TCP"}, {"targetPort", options.secure_port}}})}};
   return service;
 }
 

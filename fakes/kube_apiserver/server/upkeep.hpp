@@ -1,10 +1,11 @@
 /// @file upkeep.hpp
-/// What a server does besides answering: the objects every cluster starts with, the kubernetes Service, custom definitions, its identity, compaction.
+/// What a server does besides answering: the objects every cluster starts with, the kubernetes Service, custom definitions, its identity,
+/// compaction.
 ///
-/// Initial objects are written in a few transactions, so many share a resourceVersion; a watch from that version returns all of them again. If
-/// deleted, the kubernetes Service returns within ten seconds, system namespaces and the rules for priority and fairness within a minute.
-/// Changes to those rules are undone unless apf.kubernetes.io/autoupdate-spec is false, and refused for the mandatory ones. Leases of API
-/// servers are deleted after an hour without renewal.
+/// Initial objects are written in a few transactions, so many share a resourceVersion; a watch from that version returns all of them again.
+/// If deleted, the kubernetes Service returns within ten seconds, system namespaces and the rules for priority and fairness within a
+/// minute. Changes to those rules are undone unless apf.kubernetes.io/autoupdate-spec is false, and refused for the mandatory ones. Leases
+/// of API servers are deleted after an hour without renewal.
 #pragma once
 
 #include "fakes/kube_apiserver/server/aggregation.hpp"
@@ -18,7 +19,13 @@ namespace skidpad::fakes::kube_apiserver {
 class Upkeep {
  public:
   Upkeep(ServerContext& context, ObjectWriter& writer, Aggregation& aggregation)
-      : context_(context), aggregation_(aggregation), objects_(context, writer), service_(context), definitions_(context, objects_), flow_schemas_(context), identity_(context, objects_) {}
+      : context_(context),
+        aggregation_(aggregation),
+        objects_(context, writer),
+        service_(context),
+        definitions_(context, objects_),
+        flow_schemas_(context),
+        identity_(context, objects_) {}
   /// Does not end by itself.
   Task<void> run();
   /// Takes this server's address out of the kubernetes Endpoints.

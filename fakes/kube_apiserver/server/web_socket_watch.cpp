@@ -15,7 +15,8 @@ using runtime::Task;
 /// Turns the chunks of a watch into messages.
 class MessageSender final : public runtime::HttpResponder {
  public:
-  MessageSender(runtime::HttpResponder& caller, std::string key, runtime::StopState& stop) : caller_(caller), key_(std::move(key)), tasks_(stop) {
+  MessageSender(runtime::HttpResponder& caller, std::string key, runtime::StopState& stop)
+      : caller_(caller), key_(std::move(key)), tasks_(stop) {
     tasks_.spawn("await caller", await_disconnection());
   }
 
@@ -24,7 +25,8 @@ class MessageSender final : public runtime::HttpResponder {
   Task<Result<void>> start_stream(int status, runtime::HttpHeaders headers) override {
     if (status != 200) co_return co_await caller_.start_stream(status, std::move(headers));
     is_binary_ = headers.get("Content-Type").starts_with("application/vnd.kubernetes.protobuf");
-    runtime::HttpHeaders agreed{{"Upgrade", "websocket"}, {"Connection", "Upgrade"}, {"Sec-WebSocket-Accept", runtime::web_socket_accept(key_)}};
+    runtime::HttpHeaders agreed{
+        {"Upgrade", "websocket"}, {"Connection", "Upgrade"}, {"Sec-WebSocket-Accept", runtime::web_socket_accept(key_)}};
     std::string early;
     CO_TRY(auto connection, co_await runtime::switch_protocols(caller_, std::move(agreed), early));
     socket_ = std::make_unique<runtime::WebSocket>(std::move(connection), std::move(early), runtime::WebSocketRole::server, masks_);
@@ -90,11 +92,15 @@ class MessageSender final : public runtime::HttpResponder {
 }  // namespace web_socket_watch
 
 bool is_web_socket_watch(const runtime::HttpRequest& request) {
-  if (!request.headers.has("Sec-WebSocket-Key") || request.headers.has("Sec-WebSocket-Protocol") || !runtime::is_web_socket_request(request)) return false;
+  if (!request.headers.has("Sec-WebSocket-Key") || request.headers.has("Sec-WebSocket-Protocol") ||
+      !runtime::is_web_socket_request(request)) {
+    return false;
+  }
   return parse_request_info(request.method, std::string(request.path()), runtime::parse_query(request.query())).verb == "watch";
 }
 
-runtime::Task<void> serve_web_socket_watch(const runtime::HttpRequest& request, runtime::HttpResponder& responder, runtime::HttpHandler serve) {
+runtime::Task<void> serve_web_socket_watch(const runtime::HttpRequest& request, runtime::HttpResponder& responder,
+                                           runtime::HttpHandler serve) {
   runtime::HttpRequest plain = request;
   plain.headers = {};
   for (const auto& [name, value] : request.headers.fields()) {

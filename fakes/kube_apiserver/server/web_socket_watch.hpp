@@ -11,6 +11,7 @@ namespace skidpad::fakes::kube_apiserver {
 bool is_web_socket_watch(const runtime::HttpRequest& request);
 
 /// A refusal reaches the caller as an ordinary response.
-runtime::Task<void> serve_web_socket_watch(const runtime::HttpRequest& request, runtime::HttpResponder& responder, runtime::HttpHandler serve);
+runtime::Task<void> serve_web_socket_watch(const runtime::HttpRequest& request, runtime::HttpResponder& responder,
+                                           runtime::HttpHandler serve);
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -31,13 +31,16 @@ Task<void> watch_namespace(runtime::Runtime& runtime, runtime::KeyPair identity,
 
 std::vector<std::string> seen_by(const std::string& group) {
   ApiWorld world;
-  const runtime::KeyPair identity = world.pki->issue(world.client_ca, {.common_name = "user", .organizations = {group}, .client = true}).value();
+  const runtime::KeyPair identity =
+      world.pki->issue(world.client_ca, {.common_name = "user", .organizations = {group}, .client = true}).value();
   std::vector<std::string> seen;
   EXPECT_TRUE(world.run([&](runtime::Runtime& runtime) { return watch_namespace(runtime, identity, seen); }));
   return seen;
 }
 
-TEST(WebSocketWatch, SendsEachEventAndClosesAtItsTimeout) { EXPECT_THAT(seen_by("system:masters"), ::testing::ElementsAre("101", "ADDED")); }
+TEST(WebSocketWatch, SendsEachEventAndClosesAtItsTimeout) {
+  EXPECT_THAT(seen_by("system:masters"), ::testing::ElementsAre("101", "ADDED"));
+}
 
 TEST(WebSocketWatch, IsRefusedLikeAnyOther) { EXPECT_THAT(seen_by("strangers"), ::testing::ElementsAre("403")); }
 

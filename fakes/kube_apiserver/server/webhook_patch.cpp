@@ -27,10 +27,13 @@ std::string patch_problem(const Json& object, const Json& operation) {
   const std::string path = text_at(operation, {"path"});
   if (kind == "test") return "testing value " + path + " failed: test failed";
   if (kind == "remove" && can_apply(object, Json::array({{{"op", "add"}, {"path", path}, {"value", nullptr}}}))) {
-    return "error in remove for path: '" + path + "': Unable to remove nonexistent key: " + path.substr(path.rfind('/') + 1) + ": missing value";
+    return "error in remove for path: '" + path + "': Unable to remove nonexistent key: " + path.substr(path.rfind('/') + 1) +
+           ": missing value";
   }
   const bool known = kind == "add" || kind == "remove" || kind == "replace" || kind == "move" || kind == "copy";
-  return known ? kind + " operation does not apply: doc is missing path: " + (kind == "replace" ? path : in_quotes(path)) + ": missing value" : "Unexpected kind: " + kind;
+  return known
+             ? kind + " operation does not apply: doc is missing path: " + (kind == "replace" ? path : in_quotes(path)) + ": missing value"
+             : "Unexpected kind: " + kind;
 }
 
 /// The object as a webhook's patch makes it.
@@ -40,7 +43,9 @@ Json patched(const Json& object, const Json& operations) {
   } catch (const ApiError& error) {
     if (error.code == 413 || !operations.is_array()) throw;
   }
-  const auto first = [&operations](std::size_t count) { return Json(Json::array_t(operations.begin(), operations.begin() + static_cast<std::ptrdiff_t>(count))); };
+  const auto first = [&operations](std::size_t count) {
+    return Json(Json::array_t(operations.begin(), operations.begin() + static_cast<std::ptrdiff_t>(count)));
+  };
   std::size_t fits = 0;
   for (std::size_t fails = operations.size(); fails - fits > 1;) {
     const std::size_t middle = fits + (fails - fits) / 2;
@@ -57,7 +62,10 @@ Json patch_in(const Json& response) {
   if (const std::string problem = json_syntax_problem(text); !problem.empty()) throw internal_error(problem);
   Json operations = Json::parse(text);
   if (operations.is_null()) return Json::array();
-  if (!operations.is_array()) throw internal_error("json: cannot unmarshal " + std::string(operations.is_boolean() ? "bool" : operations.type_name()) + " into Go value of type jsonpatch.Patch");
+  if (!operations.is_array()) {
+    throw internal_error("json: cannot unmarshal " + std::string(operations.is_boolean() ? "bool" : operations.type_name()) +
+                         " into Go value of type jsonpatch.Patch");
+  }
   return operations;
 }
 
@@ -67,7 +75,8 @@ Json patched_by_webhook(const Request& request, const Json& object, const Json& 
     if (text_at(made, {key}).empty()) made[key] = object.at(key);
   }
   if (made["kind"] != object["kind"] || made["apiVersion"] != object["apiVersion"]) {
-    throw internal_error("no kind " + in_quotes(text_at(made, {"kind"})) + " is registered for version " + in_quotes(text_at(made, {"apiVersion"})) + " in scheme \"pkg/runtime/scheme.go:100\"");
+    throw internal_error("no kind " + in_quotes(text_at(made, {"kind"})) + " is registered for version " +
+                         in_quotes(text_at(made, {"apiVersion"})) + " in scheme \"pkg/runtime/scheme.go:100\"");
   }
   const Type* const type = type_seen(request, resource);
   if (type == nullptr) {

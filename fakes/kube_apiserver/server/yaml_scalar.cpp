@@ -20,9 +20,7 @@ struct YamlCharacter {
 YamlCharacter yaml_character_at(std::string_view text, std::size_t at) {
   const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
   const unsigned first = byte(at);
-  const std::size_t length = first < 0x80 ? 1 : first < 0xE0 ? 2
-                                            : first < 0xF0   ? 3
-                                                             : 4;
+  const std::size_t length = first < 0x80 ? 1 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
   char32_t code = length == 1 ? first : first & (0x7FU >> length);
   for (std::size_t i = 1; i < length; ++i) code = code << 6 | (byte(at + i) & 0x3FU);
   return {code, text.substr(at, length)};
@@ -41,9 +39,7 @@ bool reads_as_number(std::string text) {
   if (begin == end || (*begin != '.' && (*begin < '0' || *begin > '9'))) return false;
   if (end - begin > 2 && *begin == '0') {
     const char letter = static_cast<char>(begin[1] | 0x20);
-    if (const int base = letter == 'x' ? 16 : letter == 'o' ? 8
-                                          : letter == 'b'   ? 2
-                                                            : 0) {
+    if (const int base = letter == 'x' ? 16 : letter == 'o' ? 8 : letter == 'b' ? 2 : 0) {
       std::uint64_t whole = 0;
       const auto read = std::from_chars(begin + 2, end, whole, base);
       return read.ec == std::errc() && read.ptr == end;
@@ -55,9 +51,10 @@ bool reads_as_number(std::string text) {
 
 /// Whether a reader would take the text without quotes for a number, a time, a truth or nothing.
 bool reads_as_other_type(std::string_view text) {
-  static const std::set<std::string_view> words = {"y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON", "n", "N", "no", "No", "NO",
-                                                   "off", "Off", "OFF", "null", "Null", "NULL", "false", "False", "FALSE", "~", ".nan", ".NaN", ".NAN", ".inf", ".Inf", ".INF",
-                                                   "+.inf", "+.Inf", "+.INF", "-.inf", "-.Inf", "-.INF"};
+  static const std::set<std::string_view> words = {"y",    "Y",    "yes",   "Yes",   "YES",   "true",  "True",  "TRUE", "on",   "On",
+                                                   "ON",   "n",    "N",     "no",    "No",    "NO",    "off",   "Off",  "OFF",  "null",
+                                                   "Null", "NULL", "false", "False", "FALSE", "~",     ".nan",  ".NaN", ".NAN", ".inf",
+                                                   ".Inf", ".INF", "+.inf", "+.Inf", "+.INF", "-.inf", "-.Inf", "-.INF"};
   if (text.empty() || words.contains(text)) return true;
   if (std::string_view("0123456789+-.").find(text[0]) == std::string_view::npos) return false;
   if (reads_as_number(std::string(text))) return true;
@@ -86,7 +83,9 @@ YamlStyles styles_for(std::string_view text) {
     const bool ends_word = is_last || text[next] == ' ' || text[next] == '\t';
     if (at == 0) {
       constexpr std::string_view indicators = "#,[]{}&*!|>'\"%@`";
-      if (indicators.find(text[0]) != std::string_view::npos || (ends_word && (code == '?' || code == ':' || code == '-'))) styles.plain = false;
+      if (indicators.find(text[0]) != std::string_view::npos || (ends_word && (code == '?' || code == ':' || code == '-'))) {
+        styles.plain = false;
+      }
     } else if ((code == ':' && ends_word) || (code == '#' && (before == ' ' || before == '\n'))) {
       styles.plain = false;
     }
@@ -101,12 +100,12 @@ YamlStyles styles_for(std::string_view text) {
 }
 
 std::string yaml_escape(char32_t code) {
-  static const std::map<char32_t, const char*> names = {{0, "0"}, {7, "a"}, {8, "b"}, {9, "t"}, {10, "n"}, {11, "v"}, {12, "f"}, {13, "r"}, {27, "e"}, {'"', "\""}, {'\\', "\\"}, {0x85, "N"}, {0x2028, "L"}, {0x2029, "P"}};
+  static const std::map<char32_t, const char*> names = {{0, "0"},     {7, "a"},    {8, "b"},      {9, "t"},     {10, "n"},
+                                                        {11, "v"},    {12, "f"},   {13, "r"},     {27, "e"},    {'"', "\""},
+                                                        {'\\', "\\"}, {0x85, "N"}, {0x2028, "L"}, {0x2029, "P"}};
   if (const auto name = names.find(code); name != names.end()) return std::string("\\") + name->second;
   char escaped[12];
-  std::snprintf(escaped, sizeof escaped, code <= 0xFF ? "\\x%02X" : code <= 0xFFFF ? "\\u%04X"
-                                                                                   : "\\U%08X",
-                static_cast<unsigned>(code));
+  std::snprintf(escaped, sizeof escaped, code <= 0xFF ? "\\x%02X" : code <= 0xFFFF ? "\\u%04X" : "\\U%08X", static_cast<unsigned>(code));
   return escaped;
 }
 
@@ -129,11 +128,13 @@ class YamlLineWriter {
       const std::size_t next = at + character.bytes.size();
       const bool is_space = character.code == ' ';
       const bool space_follows = next < text.size() && text[next] == ' ';
-      if (is_space && may_fold_ && !after_space && column_ > folding_column && at > 0 && next < text.size() && (escapes || !space_follows)) {
+      if (is_space && may_fold_ && !after_space && column_ > folding_column && at > 0 && next < text.size() &&
+          (escapes || !space_follows)) {
         out_ += "\n" + std::string(indent_, ' ');
         column_ = indent_;
         if (space_follows) put("\\");
-      } else if (escapes && (character.code == '\n' || character.code == '"' || character.code == '\\' || !is_yaml_printable(character.code))) {
+      } else if (escapes &&
+                 (character.code == '\n' || character.code == '"' || character.code == '\\' || !is_yaml_printable(character.code))) {
         put(yaml_escape(character.code));
       } else {
         put(character.bytes == quote ? "''" : character.bytes);
@@ -190,8 +191,7 @@ void write_yaml_scalar(std::string& out, std::string_view text, std::size_t inde
     return;
   }
   const bool needs_escapes = reads_as_other_type(sound) || (!styles.plain && !styles.single_quoted);
-  YamlLineWriter(out, indent + deeper, role).write(sound, needs_escapes ? "\"" : styles.plain ? ""
-                                                                                              : "'");
+  YamlLineWriter(out, indent + deeper, role).write(sound, needs_escapes ? "\"" : styles.plain ? "" : "'");
 }
 
 }  // namespace skidpad::fakes::kube_apiserver

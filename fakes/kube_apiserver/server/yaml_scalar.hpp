@@ -1,6 +1,7 @@
 /// @file yaml_scalar.hpp
 /// One text in the style that sigs.k8s.io/yaml picks for it: plain, quoted or as a block, long lines folded.
-/// Promise: a YAML reader gets the same text back. Not modelled: keys of several lines or more than 128 bytes, which the library marks with "?".
+/// Promise: a YAML reader gets the same text back. Not modelled: keys of several lines or more than 128 bytes, which the library marks with
+/// "?".
 #pragma once
 
 #include <string>

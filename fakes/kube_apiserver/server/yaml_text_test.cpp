@@ -34,9 +34,12 @@ const WrittenText written_texts[] = {
     {" a\nb", "k: |2-\n   a\n  b\n"},
     {"a \nb", "k: \"a \\nb\"\n"},
     {"😀", "k: \"\\U0001F600\"\n"},
-    {"word word word word word word word word word word word word word word word word word word end", "k: word word word word word word word word word word word word word word word word\n  word word end\n"},
-    {"a: word word word word word word word word word word word word word word word word word word end", "k: 'a: word word word word word word word word word word word word word word word\n  word word word end'\n"},
-    {"\001yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy  z", "k: \"\\x01yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy\n  \\ z\"\n"},
+    {"word word word word word word word word word word word word word word word word word word end",
+     "k: word word word word word word word word word word word word word word word word\n  word word end\n"},
+    {"a: word word word word word word word word word word word word word word word word word word end",
+     "k: 'a: word word word word word word word word word word word word word word word\n  word word word end'\n"},
+    {"\001yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy  z",
+     "k: \"\\x01yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy\n  \\ z\"\n"},
 };
 
 TEST(YamlText, PicksTheStyleThatTheRealServersLibraryPicks) {

@@ -14,7 +14,8 @@ using testing::ApiWorld;
 constexpr const char* big_maps = "/api/v1/namespaces/default/configmaps";
 
 Task<std::string> watch_from(Runtime& runtime, std::string version) {
-  const auto answer = co_await testing::send(runtime, testing::request_to_api("GET", std::string(big_maps) + "?watch=true&timeoutSeconds=1&resourceVersion=" + version));
+  const auto answer = co_await testing::send(
+      runtime, testing::request_to_api("GET", std::string(big_maps) + "?watch=true&timeoutSeconds=1&resourceVersion=" + version));
   co_return answer.body;
 }
 
@@ -27,7 +28,8 @@ TEST(History, HoldsFewerChangesOfBigObjects) {
     std::vector<std::string> versions = {runtime::text_at(Json::parse(made.body, nullptr, false), {"metadata", "resourceVersion"})};
     constexpr std::size_t size_bytes = 900'000;
     for (std::size_t written = 0; written <= EventStream::history_bytes_max; written += size_bytes) {
-      const std::string full = R"({"metadata":{"name":"big"},"data":{"a":")" + std::string(size_bytes, static_cast<char>('a' + versions.size() % 26)) + "\"}}";
+      const std::string full =
+          R"({"metadata":{"name":"big"},"data":{"a":")" + std::string(size_bytes, static_cast<char>('a' + versions.size() % 26)) + "\"}}";
       const auto changed = co_await testing::send(runtime, testing::request_to_api("PUT", std::string(big_maps) + "/big", full));
       EXPECT_EQ(changed.status, 200) << changed.body.substr(0, 300);
       versions.push_back(runtime::text_at(Json::parse(changed.body, nullptr, false), {"metadata", "resourceVersion"}));

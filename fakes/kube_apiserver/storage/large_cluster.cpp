@@ -6,7 +6,10 @@ namespace {
 
 constexpr char stored_pods[] = "/registry/pods/";
 
-std::string node_of_stored(const StoredObject& pod_or_node) { return pod_or_node.key().starts_with(stored_pods) ? runtime::text_at(pod_or_node.value(), {"spec", "nodeName"}) : std::string(pod_or_node.name()); }
+std::string node_of_stored(const StoredObject& pod_or_node) {
+  return pod_or_node.key().starts_with(stored_pods) ? runtime::text_at(pod_or_node.value(), {"spec", "nodeName"})
+                                                    : std::string(pod_or_node.name());
+}
 
 }  // namespace
 

@@ -18,7 +18,9 @@ Task<std::string> call(Runtime& runtime, std::string method, std::string target,
 }
 
 std::string named(const std::string& name) { return R"({"metadata":{"name":")" + name + R"("}})"; }
-std::string pod(const std::string& name, const std::string& node) { return R"({"metadata":{"name":")" + name + R"("},"spec":{"nodeName":")" + node + R"(","containers":[{"name":"c","image":"i"}]}})"; }
+std::string pod(const std::string& name, const std::string& node) {
+  return R"({"metadata":{"name":")" + name + R"("},"spec":{"nodeName":")" + node + R"(","containers":[{"name":"c","image":"i"}]}})";
+}
 
 std::string names_in(const std::string& text) {
   const Json list = Json::parse(text);

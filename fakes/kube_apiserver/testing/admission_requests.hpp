@@ -18,7 +18,8 @@ struct Reply {
 
 inline Task<Reply> ask(runtime::Runtime& runtime, std::string method, std::string target, Json body = Json()) {
   const char* type = method == "PATCH" ? "application/merge-patch+json" : "application/json";
-  const runtime::HttpResponse answer = co_await send(runtime, request_to_api(std::move(method), std::move(target), body.is_null() ? "" : body.dump(), type));
+  const runtime::HttpResponse answer =
+      co_await send(runtime, request_to_api(std::move(method), std::move(target), body.is_null() ? "" : body.dump(), type));
   Reply reply;
   reply.status = answer.status;
   reply.body = Json::parse(answer.body, nullptr, false);
@@ -32,7 +33,13 @@ inline Json rules_for(const std::string& group, const std::string& version, cons
 }
 
 inline Json hook_at(const std::string& name, const std::string& url, Json rules, const std::string& policy = "Fail") {
-  return {{"name", name}, {"clientConfig", {{"url", url}, {"caBundle", hook_authority()}}}, {"rules", std::move(rules)}, {"failurePolicy", policy}, {"sideEffects", "None"}, {"timeoutSeconds", 2}, {"admissionReviewVersions", {"v1"}}};
+  return {{"name", name},
+          {"clientConfig", {{"url", url}, {"caBundle", hook_authority()}}},
+          {"rules", std::move(rules)},
+          {"failurePolicy", policy},
+          {"sideEffects", "None"},
+          {"timeoutSeconds", 2},
+          {"admissionReviewVersions", {"v1"}}};
 }
 
 /// @param sort  "mutating" or "validating"

@@ -23,7 +23,8 @@ inline std::string hook_authority() { return runtime::base64_encode(ApiWorld::au
 /// Serves until stop(), which must have ended before it goes.
 class HookServer {
  public:
-  HookServer(runtime::Runtime& runtime, const runtime::KeyPair& pair, runtime::HttpHandler handler) : server_(runtime, std::move(handler)), tasks_(runtime.stop()) {
+  HookServer(runtime::Runtime& runtime, const runtime::KeyPair& pair, runtime::HttpHandler handler)
+      : server_(runtime, std::move(handler)), tasks_(runtime.stop()) {
     runtime::ListenOptions listen;
     listen.at = runtime::Endpoint{"", 9443};
     listen.tls.emplace();

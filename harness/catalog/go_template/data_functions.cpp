@@ -44,9 +44,15 @@ Value calculate(const Arguments& arguments, std::size_t least, std::size_t most,
   return int64_value(result);
 }
 
-std::int64_t wrapped_sum(std::int64_t one, std::int64_t other) { return static_cast<std::int64_t>(static_cast<std::uint64_t>(one) + static_cast<std::uint64_t>(other)); }
-std::int64_t wrapped_difference(std::int64_t one, std::int64_t other) { return static_cast<std::int64_t>(static_cast<std::uint64_t>(one) - static_cast<std::uint64_t>(other)); }
-std::int64_t wrapped_product(std::int64_t one, std::int64_t other) { return static_cast<std::int64_t>(static_cast<std::uint64_t>(one) * static_cast<std::uint64_t>(other)); }
+std::int64_t wrapped_sum(std::int64_t one, std::int64_t other) {
+  return static_cast<std::int64_t>(static_cast<std::uint64_t>(one) + static_cast<std::uint64_t>(other));
+}
+std::int64_t wrapped_difference(std::int64_t one, std::int64_t other) {
+  return static_cast<std::int64_t>(static_cast<std::uint64_t>(one) - static_cast<std::uint64_t>(other));
+}
+std::int64_t wrapped_product(std::int64_t one, std::int64_t other) {
+  return static_cast<std::int64_t>(static_cast<std::uint64_t>(one) * static_cast<std::uint64_t>(other));
+}
 
 Value divide(const Arguments& arguments, bool rest) {
   return calculate(arguments, 2, 2, [&](std::int64_t one, std::int64_t other) {
@@ -62,7 +68,9 @@ Value count_up(const Arguments& arguments, std::int64_t begin, std::int64_t end,
   const bool moves = end < begin ? step < 0 : step > 0;
   for (std::int64_t at = begin; moves && (step > 0 ? at < end : at > end); at += step) {
     list.items.push_back(int_value(at));
-    if (list.items.size() > static_cast<std::size_t>(count_max)) arguments.refuse("makes a list of more than " + std::to_string(count_max) + " numbers");
+    if (list.items.size() > static_cast<std::size_t>(count_max)) {
+      arguments.refuse("makes a list of more than " + std::to_string(count_max) + " numbers");
+    }
   }
   return list;
 }
@@ -82,7 +90,9 @@ Value split(const Arguments& arguments) {
     }
     return parts;
   }
-  for (std::size_t next = 0; (next = text.find(separator)) != text.npos; text.remove_prefix(next + separator.size())) add(text.substr(0, next));
+  for (std::size_t next = 0; (next = text.find(separator)) != text.npos; text.remove_prefix(next + separator.size())) {
+    add(text.substr(0, next));
+  }
   add(text);
   return parts;
 }
@@ -96,8 +106,8 @@ Value join(const Arguments& arguments) {
   return text;
 }
 
-/// At spaces that stand outside of quotation marks, which stay. Rancher's own, with its habits: two spaces give an empty piece, one at the end
-/// belongs to the last.
+/// At spaces that stand outside of quotation marks, which stay. Rancher's own, with its habits: two spaces give an empty piece, one at the
+/// end belongs to the last.
 Value split_preserving_quotes(const Arguments& arguments) {
   arguments.expect(1, 1);
   const std::string& text = arguments.text(0);
@@ -116,14 +126,18 @@ Value split_preserving_quotes(const Arguments& arguments) {
 
 Value dict(const Arguments& arguments) {
   Map map;
-  for (std::size_t at = 0; at < arguments.size(); at += 2) map.entries[arguments[at].text()] = at + 1 < arguments.size() ? Value(arguments[at + 1]) : Value("");
+  for (std::size_t at = 0; at < arguments.size(); at += 2) {
+    map.entries[arguments[at].text()] = at + 1 < arguments.size() ? Value(arguments[at + 1]) : Value("");
+  }
   return map;
 }
 
 Value set(const Arguments& arguments) {
   arguments.expect(3, 3);
   // A dict inside of itself would never be printed to its end.
-  if (arguments[2].map() != nullptr || arguments[2].list() != nullptr) arguments.refuse("puts a dict or list into a dict; expected a text, number or truth");
+  if (arguments[2].map() != nullptr || arguments[2].list() != nullptr) {
+    arguments.refuse("puts a dict or list into a dict; expected a text, number or truth");
+  }
   arguments.map(0).entries[arguments.text(1)] = arguments[2];
   return arguments[0];
 }

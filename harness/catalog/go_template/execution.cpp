@@ -173,7 +173,9 @@ class Execution {
       if (value.is_nothing()) return value;
       const Map* map = value.map();
       const auto found = map == nullptr ? std::map<std::string, Value>::const_iterator() : map->entries.find(field);
-      if (map == nullptr || (map->is_struct && found == map->entries.end())) throw Mistake{line_, "looks for ." + field + " in a value of type " + value.type() + ", which has no such field"};
+      if (map == nullptr || (map->is_struct && found == map->entries.end())) {
+        throw Mistake{line_, "looks for ." + field + " in a value of type " + value.type() + ", which has no such field"};
+      }
       value = found == map->entries.end() ? Value() : Value(found->second);
     }
     return value;

@@ -22,7 +22,8 @@ struct Verb {
 };
 
 std::size_t character_count(std::string_view text) {
-  return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
+  return static_cast<std::size_t>(
+      std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
 }
 
 std::string padded(std::string text, const Verb& verb, bool is_number) {
@@ -35,10 +36,7 @@ std::string padded(std::string text, const Verb& verb, bool is_number) {
 }
 
 std::string with_sign(std::string digits, bool negative, const Verb& verb) {
-  return (negative ? "-" : verb.plus ? "+"
-                       : verb.space  ? " "
-                                     : "") +
-         std::move(digits);
+  return (negative ? "-" : verb.plus ? "+" : verb.space ? " " : "") + std::move(digits);
 }
 
 std::string digits_of(std::uint64_t number, unsigned base, bool upper) {
@@ -54,7 +52,9 @@ std::optional<std::string> integer_text(std::int64_t number, const Verb& verb) {
   const std::uint64_t magnitude = number < 0 ? 0 - static_cast<std::uint64_t>(number) : static_cast<std::uint64_t>(number);
   const auto in_base = [&](unsigned base, const char* prefix, bool upper = false) {
     std::string digits = digits_of(magnitude, base, upper);
-    if (verb.precision) digits.insert(0, std::string(static_cast<std::size_t>(std::max(0, *verb.precision - static_cast<int>(digits.size()))), '0'));
+    if (verb.precision) {
+      digits.insert(0, std::string(static_cast<std::size_t>(std::max(0, *verb.precision - static_cast<int>(digits.size()))), '0'));
+    }
     return with_sign((verb.sharp ? prefix : "") + digits, number < 0, verb);
   };
   switch (verb.letter) {
@@ -96,7 +96,9 @@ std::optional<std::string> real_text(double number, const Verb& verb) {
 std::optional<std::string> text_text(std::string text, const Verb& verb) {
   if (verb.precision && verb.letter != 'x') {
     std::size_t end = 0;
-    for (int left = *verb.precision; left > 0 && end < text.size(); --left) end += std::max<std::size_t>(1, runtime::utf8_length(text, end));
+    for (int left = *verb.precision; left > 0 && end < text.size(); --left) {
+      end += std::max<std::size_t>(1, runtime::utf8_length(text, end));
+    }
     text.resize(end);
   }
   switch (verb.letter) {
@@ -110,7 +112,9 @@ std::optional<std::string> text_text(std::string text, const Verb& verb) {
 
 /// Of one value; a verb that does not fit its type shows as Go shows it.
 std::string formatted(const Value& value, const Verb& verb) {
-  const auto misfit = [&] { return std::string("%!") + verb.letter + "(" + value.type() + (value.is_nothing() ? "" : "=" + value.text()) + ")"; };
+  const auto misfit = [&] {
+    return std::string("%!") + verb.letter + "(" + value.type() + (value.is_nothing() ? "" : "=" + value.text()) + ")";
+  };
   if (verb.letter == 'T') return padded(value.type(), verb, false);
   if (const Integer* number = value.as<Integer>()) {
     const auto text = integer_text(number->number, verb);
@@ -129,7 +133,8 @@ std::string formatted(const Value& value, const Verb& verb) {
     for (const Value& item : list->items) text += (text.size() > 1 ? " " : "") + formatted(item, verb);
     return text + "]";
   }
-  const bool fits = verb.letter == 'v' || (verb.letter == 't' && value.as<bool>() != nullptr) || (verb.letter == 's' && value.map() != nullptr);
+  const bool fits =
+      verb.letter == 'v' || (verb.letter == 't' && value.as<bool>() != nullptr) || (verb.letter == 's' && value.map() != nullptr);
   if (!fits) return misfit();
   return padded(value.is_nothing() ? "<nil>" : value.text(), verb, false);
 }
@@ -147,7 +152,9 @@ class Formatter {
     }
     if (used_ < values_.size()) {
       result_ += "%!(EXTRA ";
-      for (std::size_t at = used_; at < values_.size(); ++at) result_ += (at > used_ ? ", " : "") + values_[at].type() + (values_[at].is_nothing() ? "" : "=" + values_[at].text());
+      for (std::size_t at = used_; at < values_.size(); ++at) {
+        result_ += (at > used_ ? ", " : "") + values_[at].type() + (values_[at].is_nothing() ? "" : "=" + values_[at].text());
+      }
       result_ += ")";
     }
     return std::move(result_);
@@ -198,7 +205,9 @@ class Formatter {
       return given == nullptr ? 0 : static_cast<int>(std::clamp<std::int64_t>(given->number, -width_max, width_max));
     }
     std::optional<int> number;
-    for (; at_ < pattern_.size() && pattern_[at_] >= '0' && pattern_[at_] <= '9'; ++at_) number = std::min(width_max, number.value_or(0) * 10 + (pattern_[at_] - '0'));
+    for (; at_ < pattern_.size() && pattern_[at_] >= '0' && pattern_[at_] <= '9'; ++at_) {
+      number = std::min(width_max, number.value_or(0) * 10 + (pattern_[at_] - '0'));
+    }
     return number;
   }
 

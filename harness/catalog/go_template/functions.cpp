@@ -37,18 +37,23 @@ void Arguments::expect(std::size_t least, std::size_t most) const {
 }
 
 Function find_function(std::string_view name) {
-  static const std::set<std::string_view> unrepeatable{"now", "date", "date_in_zone", "date_modify", "htmlDate", "htmlDateInZone", "dateInZone", "dateModify", "randAlphaNum", "randAlpha",
-                                                       "randAscii", "randNumeric", "uuidv4", "env", "expandenv", "genPrivateKey"};
+  static const std::set<std::string_view> unrepeatable{
+      "now",       "date",      "date_in_zone", "date_modify", "htmlDate", "htmlDateInZone", "dateInZone",   "dateModify", "randAlphaNum",
+      "randAlpha", "randAscii", "randNumeric",  "uuidv4",      "env",      "expandenv",      "genPrivateKey"};
   for (const Functions* functions : {&standard_functions(), &text_functions(), &data_functions()}) {
     if (const auto found = functions->find(name); found != functions->end()) return found->second;
   }
-  if (unrepeatable.contains(name)) throw Mistake{0, "calls " + std::string(name) + ", whose result changes from one call to the next; a template has to give the same for equal answers"};
+  if (unrepeatable.contains(name)) {
+    throw Mistake{0, "calls " + std::string(name) +
+                         ", whose result changes from one call to the next; a template has to give the same for equal answers"};
+  }
   std::vector<std::string_view> known{"and", "or"};
   for (const Functions* functions : {&standard_functions(), &text_functions(), &data_functions()}) {
     for (const auto& [each, function] : *functions) known.push_back(each);
   }
   const std::string_view meant = language::nearest(name, known);
-  throw Mistake{0, "calls " + std::string(name) + ", a function that there is not" + (meant.empty() ? "" : "; is " + std::string(meant) + " meant?")};
+  throw Mistake{
+      0, "calls " + std::string(name) + ", a function that there is not" + (meant.empty() ? "" : "; is " + std::string(meant) + " meant?")};
 }
 
 }  // namespace skidpad::catalog::go_template

@@ -3,8 +3,8 @@
 /// Rancher's templates can call (functions.hpp).
 /// Promise: any text gives either the text that Go would write or one error with its line, in bounded time and memory; nothing is read
 /// but the text and the data.
-/// As in the Go of Rancher's days, what stands behind a parenthesis as in `(ne .A "x") .B` is ignored; as in today's, `and` and `or` end early,
-/// and a value that is not there can be compared.
+/// As in the Go of Rancher's days, what stands behind a parenthesis as in `(ne .A "x") .B` is ignored; as in today's, `and` and `or` end
+/// early, and a value that is not there can be compared.
 #pragma once
 
 #include <string>

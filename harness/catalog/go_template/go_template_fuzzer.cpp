@@ -4,8 +4,11 @@
 
 namespace skidpad::catalog::go_template {
 
-SKIDPAD_FUZZ(go_template, {"a\n{{- if eq .Values.X \"y\" }}\nb: {{ .Values.X | upper }}\n{{- else if (or .Values.Z (not .Values.X)) -}}\nc{{end}}\n", "{{- $image:=\"x:1\" }}{{range $i, $e := splitPreserveQuotes .Values.X}}- {{$e}} {{$image}}{{end}}",
-                           "{{with $d := dict \"a\" 1 \"b\" 2.5}}{{printf \"%05d|%-8.3f|%q\" $d.a $d.b .a}}{{end}}{{/* c */}}", "{{define \"t\"}}{{.}}{{end}}{{template \"t\" (until 3)}}{{index (tuple 1 `r` 'c') 1}}"}) {
+SKIDPAD_FUZZ(go_template,
+             {"a\n{{- if eq .Values.X \"y\" }}\nb: {{ .Values.X | upper }}\n{{- else if (or .Values.Z (not .Values.X)) -}}\nc{{end}}\n",
+              "{{- $image:=\"x:1\" }}{{range $i, $e := splitPreserveQuotes .Values.X}}- {{$e}} {{$image}}{{end}}",
+              "{{with $d := dict \"a\" 1 \"b\" 2.5}}{{printf \"%05d|%-8.3f|%q\" $d.a $d.b .a}}{{end}}{{/* c */}}",
+              "{{define \"t\"}}{{.}}{{end}}{{template \"t\" (until 3)}}{{index (tuple 1 `r` 'c') 1}}"}) {
   Map values, data;
   values.type = "map[string]string";
   values.entries = {{"X", "y"}, {"Z", ""}};

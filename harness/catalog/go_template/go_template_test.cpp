@@ -32,8 +32,7 @@ TEST(GoTemplate, WritesWhatGoWrites) {
     if (one.at(1).is_null()) {
       EXPECT_FALSE(written) << text << "\ngave " << written.value();
     } else {
-      EXPECT_TRUE(written) << text << "\n"
-                           << (written ? "" : written.error().message);
+      EXPECT_TRUE(written) << text << "\n" << (written ? "" : written.error().message);
       if (written) EXPECT_EQ(written.value(), one.at(1).get<std::string>()) << text;
     }
   }
@@ -46,7 +45,8 @@ TEST(GoTemplate, SaysWhatIsWrongAndWhere) {
   for (const Case& one : {
            Case{"a\n{{if true}}\nb", "line 2: has a {{if}} without its {{end}}"},
            Case{"a\n\n{{uper \"x\"}}", "line 3: calls uper, a function that there is not; is upper meant?"},
-           Case{"{{now}}", "line 1: calls now, whose result changes from one call to the next; a template has to give the same for equal answers"},
+           Case{"{{now}}",
+                "line 1: calls now, whose result changes from one call to the next; a template has to give the same for equal answers"},
            Case{"{{$x}}", "line 1: uses $x, which is not set"},
            Case{"x\n{{ .Values.A }", "line 2: has \"}\" inside of {{ }}, where nothing begins with it"},
        }) {
@@ -57,8 +57,10 @@ TEST(GoTemplate, SaysWhatIsWrongAndWhere) {
 }
 
 TEST(GoTemplate, RefusesWhatWouldGrowWithoutEnd) {
-  for (const char* text : {"{{$x := \"ab\"}}{{range until 90}}{{$x = print $x $x}}{{end}}", "{{$x := tuple 1}}{{range until 90}}{{$x = tuple $x $x}}{{end}}", "{{define \"a\"}}{{template \"a\"}}{{end}}{{template \"a\"}}",
-                           "{{range until 10000}}{{range until 10000}}{{end}}{{end}}", "{{until 1000000000}}", "{{repeat 1000000000 \"x\"}}", "{{$d := dict \"a\" 1}}{{set $d \"d\" $d}}"}) {
+  for (const char* text :
+       {"{{$x := \"ab\"}}{{range until 90}}{{$x = print $x $x}}{{end}}", "{{$x := tuple 1}}{{range until 90}}{{$x = tuple $x $x}}{{end}}",
+        "{{define \"a\"}}{{template \"a\"}}{{end}}{{template \"a\"}}", "{{range until 10000}}{{range until 10000}}{{end}}{{end}}",
+        "{{until 1000000000}}", "{{repeat 1000000000 \"x\"}}", "{{$d := dict \"a\" 1}}{{set $d \"d\" $d}}"}) {
     EXPECT_FALSE(render(text, Value())) << text;
   }
   EXPECT_FALSE(render("{{" + std::string(100'000, '(') + "1" + std::string(100'000, ')') + "}}", Value()));

@@ -42,7 +42,8 @@ class Lexer {
   /// True if what follows is trimmed.
   bool read_action() {
     const std::size_t opened = line_;
-    if (const std::size_t comment = text_.find_first_not_of(blanks, at_); comment != text_.npos && text_.substr(comment).starts_with("/*")) {
+    if (const std::size_t comment = text_.find_first_not_of(blanks, at_);
+        comment != text_.npos && text_.substr(comment).starts_with("/*")) {
       const std::size_t end = text_.find("*/", comment + 2);
       if (end == text_.npos) throw Mistake{opened, "has a comment without its end */"};
       advance_to(end + 2);
@@ -85,7 +86,8 @@ class Lexer {
     if (is_letter(c)) return add_word(Token::Kind::word, 0);
     if (c == ':' && next == '=') return add_sign(Token::Kind::sign, 2);
     if (std::string_view("()|,=").find(c) != std::string_view::npos) return add_sign(Token::Kind::sign, 1);
-    throw Mistake{line_, "has \"" + std::string(text_.substr(at_, std::max<std::size_t>(1, runtime::utf8_length(text_, at_)))) + "\" inside of {{ }}, where nothing begins with it"};
+    throw Mistake{line_, "has \"" + std::string(text_.substr(at_, std::max<std::size_t>(1, runtime::utf8_length(text_, at_)))) +
+                             "\" inside of {{ }}, where nothing begins with it"};
   }
 
   void add_word(Token::Kind kind, std::size_t skipped) {
@@ -102,7 +104,10 @@ class Lexer {
 
   void read_number() {
     std::size_t end = at_ + 1;
-    while (end < text_.size() && (is_word(text_[end]) || text_[end] == '.' || ((text_[end] == '+' || text_[end] == '-') && (text_[end - 1] == 'e' || text_[end - 1] == 'E')))) ++end;
+    while (end < text_.size() && (is_word(text_[end]) || text_[end] == '.' ||
+                                  ((text_[end] == '+' || text_[end] == '-') && (text_[end - 1] == 'e' || text_[end - 1] == 'E')))) {
+      ++end;
+    }
     const std::string_view text = text_.substr(at_, end - at_);
     Token& token = add(Token::Kind::constant, std::string(text));
     token.constant = number_of(text);
@@ -115,8 +120,7 @@ class Lexer {
     int base = 10;
     const bool has_base = digits.size() > 2 && digits[0] == '0' && std::string_view("xXoObB").find(digits[1]) != std::string_view::npos;
     if (has_base) {
-      base = digits[1] == 'x' || digits[1] == 'X' ? 16 : digits[1] == 'o' || digits[1] == 'O' ? 8
-                                                                                              : 2;
+      base = digits[1] == 'x' || digits[1] == 'X' ? 16 : digits[1] == 'o' || digits[1] == 'O' ? 8 : 2;
       digits.remove_prefix(2);
     } else if (digits.size() > 1 && digits[0] == '0' && std::all_of(digits.begin(), digits.end(), is_digit)) {
       base = 8;
@@ -124,10 +128,14 @@ class Lexer {
     const std::string signed_digits = (negative ? "-" : "") + std::string(digits);
     const char* end = signed_digits.data() + signed_digits.size();
     std::int64_t number = 0;
-    if (const auto whole = std::from_chars(signed_digits.data(), end, number, base); whole.ec == std::errc() && whole.ptr == end) return int_value(number);
+    if (const auto whole = std::from_chars(signed_digits.data(), end, number, base); whole.ec == std::errc() && whole.ptr == end) {
+      return int_value(number);
+    }
     double real = 0;
     const auto read = std::from_chars(signed_digits.data(), end, real);
-    if (base != 10 || read.ec != std::errc() || read.ptr != end) throw Mistake{line_, "has \"" + std::string(text) + "\", which is no number"};
+    if (base != 10 || read.ec != std::errc() || read.ptr != end) {
+      throw Mistake{line_, "has \"" + std::string(text) + "\", which is no number"};
+    }
     return {real};
   }
 
@@ -136,7 +144,9 @@ class Lexer {
     std::string content;
     std::size_t at = at_ + 1;
     for (;; ++at) {
-      if (at >= text_.size() || (text_[at] == '\n' && quote != '`')) throw Mistake{opened, std::string("has a text without its closing ") + quote};
+      if (at >= text_.size() || (text_[at] == '\n' && quote != '`')) {
+        throw Mistake{opened, std::string("has a text without its closing ") + quote};
+      }
       if (text_[at] == quote) break;
       if (text_[at] == '\\' && quote != '`') {
         at = read_escaped(at + 1, content);
@@ -157,15 +167,14 @@ class Lexer {
       content += meant[known];
       return at;
     }
-    const std::size_t length = c == 'x' ? 2 : c == 'u'           ? 4
-                                          : c == 'U'             ? 8
-                                          : c >= '0' && c <= '7' ? 3
-                                                                 : 0;
+    const std::size_t length = c == 'x' ? 2 : c == 'u' ? 4 : c == 'U' ? 8 : c >= '0' && c <= '7' ? 3 : 0;
     const std::size_t begin = at + (c >= '0' && c <= '7' ? 0 : 1);
     std::uint32_t code = 0;
     const std::string_view digits = text_.substr(std::min(begin, text_.size()), length);
     const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), code, length == 3 ? 8 : 16);
-    if (length == 0 || digits.size() != length || read.ec != std::errc() || read.ptr != digits.data() + length) throw Mistake{line_, "has a text with an unknown sequence behind \\"};
+    if (length == 0 || digits.size() != length || read.ec != std::errc() || read.ptr != digits.data() + length) {
+      throw Mistake{line_, "has a text with an unknown sequence behind \\"};
+    }
     if (length <= 3) {
       content += static_cast<char>(code);
     } else {
@@ -176,7 +185,9 @@ class Lexer {
   }
 
   Value character_of(const std::string& content) const {
-    if (content.empty() || runtime::utf8_length(content, 0) != content.size()) throw Mistake{line_, "has something else than one character within ' '; expected \" around a text"};
+    if (content.empty() || runtime::utf8_length(content, 0) != content.size()) {
+      throw Mistake{line_, "has something else than one character within ' '; expected \" around a text"};
+    }
     std::uint32_t code = static_cast<unsigned char>(content[0]);
     if (content.size() > 1) code &= 0x7FU >> content.size();
     for (std::size_t at = 1; at < content.size(); ++at) code = code << 6U | (static_cast<unsigned char>(content[at]) & 0x3FU);
@@ -194,7 +205,8 @@ class Lexer {
 
   std::string_view rest() const { return text_.substr(at_); }
   void advance_to(std::size_t at) {
-    line_ += static_cast<std::size_t>(std::count(text_.begin() + static_cast<std::ptrdiff_t>(at_), text_.begin() + static_cast<std::ptrdiff_t>(at), '\n'));
+    line_ += static_cast<std::size_t>(
+        std::count(text_.begin() + static_cast<std::ptrdiff_t>(at_), text_.begin() + static_cast<std::ptrdiff_t>(at), '\n'));
     at_ = at;
   }
 

@@ -38,7 +38,9 @@ class Parser {
         continue;
       }
       if (ends.contains(word())) return nodes;
-      if (word() == "end" || word() == "else") throw Mistake{line(), "has {{" + word() + "}} without an {{if}}, {{range}} or {{with}} before it"};
+      if (word() == "end" || word() == "else") {
+        throw Mistake{line(), "has {{" + word() + "}} without an {{if}}, {{range}} or {{with}} before it"};
+      }
       parse_action(nodes, depth);
     }
     if (!ends.empty()) throw Mistake{opened, "has a {{" + opened_word + "}} without its {{end}}"};
@@ -51,8 +53,7 @@ class Parser {
     const std::string first = word();
     if (first == "if" || first == "range" || first == "with") {
       ++at_;
-      node.kind = first == "if" ? Node::Kind::if_else : first == "range" ? Node::Kind::range
-                                                                         : Node::Kind::with;
+      node.kind = first == "if" ? Node::Kind::if_else : first == "range" ? Node::Kind::range : Node::Kind::with;
       parse_branches(node, first, depth);
     } else if (first == "define" || first == "block") {
       ++at_;
@@ -116,21 +117,30 @@ class Parser {
   }
 
   Pipeline parse_pipeline(std::size_t depth, bool is_range = false) {
-    if (depth > depth_max) throw Mistake{line(), "has more than " + std::to_string(depth_max) + " parentheses or actions within each other"};
+    if (depth > depth_max) {
+      throw Mistake{line(), "has more than " + std::to_string(depth_max) + " parentheses or actions within each other"};
+    }
     Pipeline pipeline;
     pipeline.line = line();
     parse_variables(pipeline, is_range);
     do {
       Command command;
       while (starts_operand()) command.operands.push_back(parse_operand(depth));
-      if (command.operands.empty()) throw Mistake{line(), "has " + (at_ < tokens_.size() && !tokens_[at_].text.empty() ? "\"" + tokens_[at_].text + "\"" : std::string("nothing")) + " where a value is expected"};
+      if (command.operands.empty()) {
+        throw Mistake{line(),
+                      "has " +
+                          (at_ < tokens_.size() && !tokens_[at_].text.empty() ? "\"" + tokens_[at_].text + "\"" : std::string("nothing")) +
+                          " where a value is expected"};
+      }
       pipeline.commands.push_back(std::move(command));
     } while (take_sign("|"));
     return pipeline;
   }
 
   void parse_variables(Pipeline& pipeline, bool is_range) {
-    const auto is_sign = [&](std::size_t at, std::string_view sign) { return at < tokens_.size() && tokens_[at].kind == Token::Kind::sign && tokens_[at].text == sign; };
+    const auto is_sign = [&](std::size_t at, std::string_view sign) {
+      return at < tokens_.size() && tokens_[at].kind == Token::Kind::sign && tokens_[at].text == sign;
+    };
     const auto is_variable = [&](std::size_t at) { return at < tokens_.size() && tokens_[at].kind == Token::Kind::variable; };
     std::size_t end = at_ + 1;
     if (!is_variable(at_)) return;
@@ -167,9 +177,14 @@ class Parser {
         operand.pipeline = std::make_shared<Pipeline>(parse_pipeline(depth + 1));
         if (!take_sign(")")) throw Mistake{token.line, "has a ( without its )"};
     }
-    while (at_ < tokens_.size() && tokens_[at_].kind == Token::Kind::field && !tokens_[at_].after_space) operand.fields.push_back(tokens_[at_++].text);
-    const bool takes_fields = operand.kind != Operand::Kind::constant && operand.kind != Operand::Kind::nil && operand.kind != Operand::Kind::function;
-    if (!operand.fields.empty() && !takes_fields) throw Mistake{token.line, "has \"." + operand.fields.front() + "\" right behind \"" + token.text + "\", which has no fields"};
+    while (at_ < tokens_.size() && tokens_[at_].kind == Token::Kind::field && !tokens_[at_].after_space) {
+      operand.fields.push_back(tokens_[at_++].text);
+    }
+    const bool takes_fields =
+        operand.kind != Operand::Kind::constant && operand.kind != Operand::Kind::nil && operand.kind != Operand::Kind::function;
+    if (!operand.fields.empty() && !takes_fields) {
+      throw Mistake{token.line, "has \"." + operand.fields.front() + "\" right behind \"" + token.text + "\", which has no fields"};
+    }
     return operand;
   }
 

@@ -22,7 +22,9 @@ std::string print(const Arguments& arguments, bool always_spaces) {
 /// As Go compares: numbers of one kind, texts and truths; whatever is not there equals only what is not there either.
 bool are_equal(const Arguments& arguments, const Value& one, const Value& other) {
   if (one.is_nothing() || other.is_nothing()) return one.is_nothing() && other.is_nothing();
-  if (one.list() != nullptr || other.list() != nullptr || one.map() != nullptr || other.map() != nullptr) arguments.refuse("compares lists or maps");
+  if (one.list() != nullptr || other.list() != nullptr || one.map() != nullptr || other.map() != nullptr) {
+    arguments.refuse("compares lists or maps");
+  }
   const Integer *number = one.as<Integer>(), *other_number = other.as<Integer>();
   if (number != nullptr && other_number != nullptr) return number->number == other_number->number;
   if (one.type() != other.type()) arguments.refuse("compares " + one.type() + " with " + other.type() + ", which are never equal");
@@ -40,7 +42,8 @@ bool is_less(const Arguments& arguments) {
 
 bool is_equal(const Arguments& arguments) {
   arguments.expect(2, 0);
-  return std::any_of(arguments.all().begin() + 1, arguments.all().end(), [&](const Value& other) { return are_equal(arguments, arguments[0], other); });
+  return std::any_of(arguments.all().begin() + 1, arguments.all().end(),
+                     [&](const Value& other) { return are_equal(arguments, arguments[0], other); });
 }
 
 bool is_different(const Arguments& arguments) {
@@ -63,16 +66,18 @@ Value item_at(const Arguments& arguments) {
     if (const Map* map = value.map()) {
       const auto found = map->entries.find(arguments.text(at));
       // Go gives the zero value of the map's type.
-      value = found != map->entries.end() ? Value(found->second) : map->type == "map[string]string" ? Value("")
-                                                                                                    : Value();
+      value = found != map->entries.end() ? Value(found->second) : map->type == "map[string]string" ? Value("") : Value();
       continue;
     }
     const std::int64_t place = arguments.integer(at);
     const List* list = value.list();
     const std::string* text = value.as<std::string>();
     if (list == nullptr && text == nullptr) arguments.refuse("takes a text, list or map; got " + value.type());
-    if (place < 0 || static_cast<std::size_t>(place) >= (list != nullptr ? list->items.size() : text->size())) arguments.refuse("looks for item " + std::to_string(place) + ", which is not there");
-    value = list != nullptr ? Value(list->items[static_cast<std::size_t>(place)]) : int_value(static_cast<unsigned char>((*text)[static_cast<std::size_t>(place)]));
+    if (place < 0 || static_cast<std::size_t>(place) >= (list != nullptr ? list->items.size() : text->size())) {
+      arguments.refuse("looks for item " + std::to_string(place) + ", which is not there");
+    }
+    value = list != nullptr ? Value(list->items[static_cast<std::size_t>(place)])
+                            : int_value(static_cast<unsigned char>((*text)[static_cast<std::size_t>(place)]));
   }
   return value;
 }
@@ -87,12 +92,21 @@ std::string replaced(std::string_view text, std::span<const std::pair<char, std:
 }
 
 Value html(const Arguments& arguments) {
-  static constexpr std::array<std::pair<char, std::string_view>, 5> signs{{{'<', "&lt;"}, {'>', "&gt;"}, {'&', "&amp;"}, {'\'', "&#39;"}, {'"', "&#34;"}}};
+  static constexpr std::array<std::pair<char, std::string_view>, 5> signs{
+      {{'<', "&lt;"}, {'>', "&gt;"}, {'&', "&amp;"}, {'\'', "&#39;"}, {'"', "&#34;"}}};
   return replaced(print(arguments, false), signs);
 }
 
 Value javascript(const Arguments& arguments) {
-  static constexpr std::array<std::pair<char, std::string_view>, 9> signs{{{'\\', "\\\\"}, {'\'', "\\'"}, {'"', "\\\""}, {'<', "\\u003C"}, {'>', "\\u003E"}, {'&', "\\u0026"}, {'=', "\\u003D"}, {'\n', "\\u000A"}, {'\t', "\\u0009"}}};
+  static constexpr std::array<std::pair<char, std::string_view>, 9> signs{{{'\\', "\\\\"},
+                                                                           {'\'', "\\'"},
+                                                                           {'"', "\\\""},
+                                                                           {'<', "\\u003C"},
+                                                                           {'>', "\\u003E"},
+                                                                           {'&', "\\u0026"},
+                                                                           {'=', "\\u003D"},
+                                                                           {'\n', "\\u000A"},
+                                                                           {'\t', "\\u0009"}}};
   return replaced(print(arguments, false), signs);
 }
 
@@ -101,7 +115,8 @@ Value url_query(const Arguments& arguments) {
   std::string result;
   for (const char c : print(arguments, false)) {
     const auto byte = static_cast<unsigned char>(c);
-    const bool is_plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || std::string_view("-_.~").find(c) != std::string_view::npos;
+    const bool is_plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+                          std::string_view("-_.~").find(c) != std::string_view::npos;
     if (is_plain || c == ' ') {
       result += c == ' ' ? '+' : c;
     } else {
@@ -126,7 +141,10 @@ const Functions& standard_functions() {
       {"index", item_at},
       {"print", [](const Arguments& arguments) { return Value(print(arguments, false)); }},
       {"println", [](const Arguments& arguments) { return Value(print(arguments, true) + "\n"); }},
-      {"printf", [](const Arguments& arguments) { return arguments.expect(1, 0), Value(format(arguments.text(0), {arguments.all().begin() + 1, arguments.all().end()})); }},
+      {"printf",
+       [](const Arguments& arguments) {
+    return arguments.expect(1, 0), Value(format(arguments.text(0), {arguments.all().begin() + 1, arguments.all().end()}));
+  }},
       {"html", html},
       {"js", javascript},
       {"urlquery", url_query},

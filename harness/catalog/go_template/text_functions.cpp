@@ -23,7 +23,9 @@ std::string trimmed(std::string_view text, std::string_view signs) {
 std::string replaced_all(std::string_view text, std::string_view old, std::string_view fresh) {
   if (old.empty()) return std::string(text);
   std::string result;
-  for (std::size_t next = 0; (next = text.find(old)) != text.npos; text.remove_prefix(next + old.size())) result.append(text.substr(0, next)).append(fresh);
+  for (std::size_t next = 0; (next = text.find(old)) != text.npos; text.remove_prefix(next + old.size())) {
+    result.append(text.substr(0, next)).append(fresh);
+  }
   return result.append(text);
 }
 
@@ -43,7 +45,10 @@ std::string repeated(const Arguments& arguments) {
   arguments.expect(2, 2);
   const std::int64_t count = arguments.integer(0);
   const std::string& text = arguments.text(1);
-  if (count < 0 || static_cast<std::uint64_t>(count) * std::max<std::size_t>(1, text.size()) > length_max || count > static_cast<std::int64_t>(length_max)) arguments.refuse("would repeat a text " + std::to_string(count) + " times");
+  if (count < 0 || static_cast<std::uint64_t>(count) * std::max<std::size_t>(1, text.size()) > length_max ||
+      count > static_cast<std::int64_t>(length_max)) {
+    arguments.refuse("would repeat a text " + std::to_string(count) + " times");
+  }
   std::string result;
   for (std::int64_t left = count; left > 0; --left) result += text;
   return result;
@@ -54,7 +59,10 @@ std::string part(const Arguments& arguments) {
   const std::string& text = arguments.text(2);
   const std::int64_t begin = std::max<std::int64_t>(0, arguments.integer(0)), size = static_cast<std::int64_t>(text.size());
   const std::int64_t end = arguments.integer(0) >= 0 && arguments.integer(1) < 0 ? size : arguments.integer(1);
-  if (begin > end || end > size) arguments.refuse("takes characters " + std::to_string(begin) + " to " + std::to_string(end) + " of a text with " + std::to_string(size));
+  if (begin > end || end > size) {
+    arguments.refuse("takes characters " + std::to_string(begin) + " to " + std::to_string(end) + " of a text with " +
+                     std::to_string(size));
+  }
   return text.substr(static_cast<std::size_t>(begin), static_cast<std::size_t>(end - begin));
 }
 
@@ -63,7 +71,9 @@ std::string abbreviated(const std::string& text, std::int64_t offset, std::int64
   const auto size = static_cast<std::int64_t>(text.size());
   if (size <= width) return text;
   offset = std::min({offset, size, size - std::min(size, width - 3)});
-  const auto cut = [&](std::int64_t begin, std::int64_t length) { return text.substr(static_cast<std::size_t>(begin), static_cast<std::size_t>(length)); };
+  const auto cut = [&](std::int64_t begin, std::int64_t length) {
+    return text.substr(static_cast<std::size_t>(begin), static_cast<std::size_t>(length));
+  };
   if (offset <= 4) return cut(0, width - 3) + "...";
   if (offset + width - 3 < size) return "..." + abbreviated(cut(offset, size - offset), 0, width - 3);
   return "..." + cut(size - (width - 3), width - 3);
@@ -172,10 +182,18 @@ const Functions& text_functions() {
   static const Functions all{
       {"hello", [](const Arguments& a) { return a.expect(0, 0), Value("Hello!"); }},
       {"trim", [](const Arguments& a) { return of_text(a, [](Text text) { return trimmed(text, spaces); }); }},
-      {"upper", [](const Arguments& a) { return of_text(a, [](Text text) { return changed(text, [](char, char c) { return upper(c); }); }); }},
-      {"lower", [](const Arguments& a) { return of_text(a, [](Text text) { return changed(text, [](char, char c) { return lower(c); }); }); }},
-      {"title", [](const Arguments& a) { return of_text(a, [](Text text) { return changed(text, [](char before, char c) { return is_space(before) ? upper(c) : c; }); }); }},
-      {"untitle", [](const Arguments& a) { return of_text(a, [](Text text) { return changed(text, [](char before, char c) { return is_space(before) ? lower(c) : c; }); }); }},
+      {"upper",
+       [](const Arguments& a) { return of_text(a, [](Text text) { return changed(text, [](char, char c) { return upper(c); }); }); }},
+      {"lower",
+       [](const Arguments& a) { return of_text(a, [](Text text) { return changed(text, [](char, char c) { return lower(c); }); }); }},
+      {"title",
+       [](const Arguments& a) {
+    return of_text(a, [](Text text) { return changed(text, [](char before, char c) { return is_space(before) ? upper(c) : c; }); });
+  }},
+      {"untitle",
+       [](const Arguments& a) {
+    return of_text(a, [](Text text) { return changed(text, [](char before, char c) { return is_space(before) ? lower(c) : c; }); });
+  }},
       {"swapcase", [](const Arguments& a) { return of_text(a, [](Text text) { return changed(text, swapped); }); }},
       {"nospace", [](const Arguments& a) { return of_text(a, [](std::string text) { return std::erase_if(text, is_space), text; }); }},
       {"initials", [](const Arguments& a) { return of_text(a, initials_of); }},
@@ -189,21 +207,34 @@ const Functions& text_functions() {
       {"hasSuffix", [](const Arguments& a) { return of_texts(a, [](Text part, Text text) { return text.ends_with(part); }); }},
       {"trimall", [](const Arguments& a) { return of_texts(a, [](Text signs, Text text) { return trimmed(text, signs); }); }},
       {"trimAll", [](const Arguments& a) { return of_texts(a, [](Text signs, Text text) { return trimmed(text, signs); }); }},
-      {"trimPrefix", [](const Arguments& a) { return of_texts(a, [](Text part, Text text) { return text.starts_with(part) ? text.substr(part.size()) : text; }); }},
-      {"trimSuffix", [](const Arguments& a) { return of_texts(a, [](Text part, Text text) { return text.ends_with(part) ? text.substr(0, text.size() - part.size()) : text; }); }},
+      {"trimPrefix",
+       [](const Arguments& a) {
+    return of_texts(a, [](Text part, Text text) { return text.starts_with(part) ? text.substr(part.size()) : text; });
+  }},
+      {"trimSuffix",
+       [](const Arguments& a) {
+    return of_texts(a, [](Text part, Text text) { return text.ends_with(part) ? text.substr(0, text.size() - part.size()) : text; });
+  }},
       {"replace", [](const Arguments& a) { return a.expect(3, 3), Value(replaced_all(a.text(2), a.text(0), a.text(1))); }},
       {"repeat", [](const Arguments& a) { return Value(repeated(a)); }},
       {"substr", [](const Arguments& a) { return Value(part(a)); }},
-      {"trunc", [](const Arguments& a) { return a.expect(2, 2), Value(a.text(1).substr(0, static_cast<std::size_t>(std::max<std::int64_t>(0, a.integer(0))))); }},
+      {"trunc",
+       [](const Arguments& a) {
+    return a.expect(2, 2), Value(a.text(1).substr(0, static_cast<std::size_t>(std::max<std::int64_t>(0, a.integer(0)))));
+  }},
       {"abbrev", [](const Arguments& a) { return Value(shortened(a, false)); }},
       {"abbrevboth", [](const Arguments& a) { return Value(shortened(a, true)); }},
       {"wrap", [](const Arguments& a) { return a.expect(2, 2), Value(wrapped(a.text(1), a.integer(0), "\n", false)); }},
-      {"wrapWith", [](const Arguments& a) { return a.expect(3, 3), Value(wrapped(a.text(2), a.integer(0), a.text(1).empty() ? "\n" : a.text(1), true)); }},
-      {"indent", [](const Arguments& a) {
-         a.expect(2, 2);
-         const std::string pad(static_cast<std::size_t>(std::clamp<std::int64_t>(a.integer(0), 0, 1000)), ' ');
-         return Value(pad + replaced_all(a.text(1), "\n", "\n" + pad));
-       }},
+      {"wrapWith",
+       [](const Arguments& a) {
+    return a.expect(3, 3), Value(wrapped(a.text(2), a.integer(0), a.text(1).empty() ? "\n" : a.text(1), true));
+  }},
+      {"indent",
+       [](const Arguments& a) {
+    a.expect(2, 2);
+    const std::string pad(static_cast<std::size_t>(std::clamp<std::int64_t>(a.integer(0), 0, 1000)), ' ');
+    return Value(pad + replaced_all(a.text(1), "\n", "\n" + pad));
+  }},
       {"plural", [](const Arguments& a) { return a.expect(3, 3), Value(a.integer(2) == 1 ? a.text(0) : a.text(1)); }},
       {"quote", [](const Arguments& a) { return joined_with(a, "\"", true); }},
       {"squote", [](const Arguments& a) { return joined_with(a, "'", false); }},

@@ -1,6 +1,7 @@
 /// @file value.hpp
 /// The values that a Go template works on: those of Go that templates of a catalog can come across.
-/// Integers remember whether Go would hold them as int or int64, and lists and maps their type, since functions refuse other types than theirs.
+/// Integers remember whether Go would hold them as int or int64, and lists and maps their type, since functions refuse other types than
+/// theirs.
 #pragma once
 
 #include <cstdint>
@@ -39,7 +40,9 @@ class Value {
   Value(Map map);
 
   template <class Type>
-  const Type* as() const { return std::get_if<Type>(&content_); }
+  const Type* as() const {
+    return std::get_if<Type>(&content_);
+  }
   const List* list() const;
   /// Shared by all copies: a template can change a dict.
   Map* map() const;

@@ -9,9 +9,13 @@ std::string gap_in_calls(const Observed& run, const CallRecord& it, const histor
   if (it.calls.empty()) return "no call of " + it.name + " was recorded: it is a stand-in, never started, or bypassed the proxy";
   if (ended == nullptr || !run.has_ended) return "the record of the calls of " + it.name + " was cut short";
   if (!ended->gaps.empty()) return "calls of " + it.name + " may be missing: " + ended->gaps.front();
-  if (std::ssize(it.calls) < ended->calls) return "the record has " + std::to_string(it.calls.size()) + " of " + std::to_string(ended->calls) + " calls of " + it.name;
+  if (std::ssize(it.calls) < ended->calls) {
+    return "the record has " + std::to_string(it.calls.size()) + " of " + std::to_string(ended->calls) + " calls of " + it.name;
+  }
   if (it.asked.subject.empty() || it.began.subject.empty()) return "the record does not describe " + it.name;
-  if (std::ranges::none_of(it.calls, [](const ControllerCall* call) { return call->succeeded() && !call->resource.empty(); })) return it.name + " never read or wrote an object";
+  if (std::ranges::none_of(it.calls, [](const ControllerCall* call) { return call->succeeded() && !call->resource.empty(); })) {
+    return it.name + " never read or wrote an object";
+  }
   return "";
 }
 
@@ -38,17 +42,24 @@ std::vector<CallRecord> call_records(const Observed& run) {
 }
 
 bool is_exempt(const ControllerCall& call, const std::vector<std::string>& resources) {
-  if (call.resource.empty()) return std::ranges::any_of(resources, [&call](const std::string& path) { return (call.name + "/").starts_with(path + "/"); });
-  return std::ranges::any_of(resources, [&call](const std::string& one) { return one == call.resource || one == call.resource + "/" + call.subresource; });
+  if (call.resource.empty()) {
+    return std::ranges::any_of(resources, [&call](const std::string& path) { return (call.name + "/").starts_with(path + "/"); });
+  }
+  return std::ranges::any_of(
+      resources, [&call](const std::string& one) { return one == call.resource || one == call.resource + "/" + call.subresource; });
 }
 
 std::vector<std::string> adjustments(const history::ConductAsked& asked) {
   std::vector<std::string> all;
   if (asked.writes_per_second) all.push_back("writes_per_second " + std::to_string(*asked.writes_per_second));
-  for (const auto& [key, value] : {std::pair{"rests_within ", asked.rests_within_ms}, {"rests_for ", asked.rests_for_ms}, {"steps_down_within ", asked.steps_down_within_ms}}) {
+  for (const auto& [key, value] : {std::pair{"rests_within ", asked.rests_within_ms},
+                                   {"rests_for ", asked.rests_for_ms},
+                                   {"steps_down_within ", asked.steps_down_within_ms}}) {
     if (value) all.push_back(key + describe(history::ConductAsked::span(*value)));
   }
-  for (const auto& [key, value] : {std::pair{"without_lease [", asked.without_lease}, {"periodic [", asked.periodic}, {"may_be_forbidden [", asked.may_be_forbidden}}) {
+  for (const auto& [key, value] : {std::pair{"without_lease [", asked.without_lease},
+                                   {"periodic [", asked.periodic},
+                                   {"may_be_forbidden [", asked.may_be_forbidden}}) {
     if (!value.empty()) all.push_back(key + listed(value, 100) + "]");
   }
   return all;

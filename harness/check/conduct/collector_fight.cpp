@@ -15,7 +15,8 @@ std::vector<Duration> creations_for_gone_owners(const Observed& run) {
   return times;
 }
 
-std::set<Duration> calls_against_collector(std::span<const history::ControllerCall* const> calls, std::size_t allowed, std::span<const Duration> creations) {
+std::set<Duration> calls_against_collector(std::span<const history::ControllerCall* const> calls, std::size_t allowed,
+                                           std::span<const Duration> creations) {
   constexpr std::size_t calls_per_creation = 3;  // one for each event of the object: its creation, its first status, its removal
   std::vector<Duration> excess;
   for (std::size_t first = 0, last = 0; last < calls.size(); ++last) {

@@ -1,5 +1,6 @@
 /// @file collector_fight.hpp
-/// A controller that still sees a deleted owner creates its dependents, and the garbage collector removes them. Each round wakes the controller again.
+/// A controller that still sees a deleted owner creates its dependents, and the garbage collector removes them. Each round wakes the
+/// controller again.
 #pragma once
 
 #include <set>
@@ -16,6 +17,7 @@ std::vector<Duration> creations_for_gone_owners(const Observed& run);
 /// The creations just before the first and the last call too many; nothing if creations do not explain all that are too many.
 /// @param calls    alike, and in order
 /// @param allowed  within hot_loop_window
-std::set<Duration> calls_against_collector(std::span<const history::ControllerCall* const> calls, std::size_t allowed, std::span<const Duration> creations);
+std::set<Duration> calls_against_collector(std::span<const history::ControllerCall* const> calls, std::size_t allowed,
+                                           std::span<const Duration> creations);
 
 }  // namespace skidpad::check

@@ -8,7 +8,9 @@ using namespace std::chrono_literals;
 using PodCalls = std::vector<const ControllerCall*>;
 
 std::string lease_key(const ControllerCall& call) { return call.namespace_name + "/" + call.name; }
-bool is_ballot(const Election& election, const ControllerCall& call) { return call.is_of_lease() && !call.dry_run && election.leases.contains(lease_key(call)); }
+bool is_ballot(const Election& election, const ControllerCall& call) {
+  return call.is_of_lease() && !call.dry_run && election.leases.contains(lease_key(call));
+}
 
 /// Those that it writes, and that nobody ever holds. It makes them for its application.
 std::set<std::string> leases_never_held(const CallRecord& controller) {
@@ -22,7 +24,8 @@ std::set<std::string> leases_never_held(const CallRecord& controller) {
   return written;
 }
 
-/// The one that the scenario names; else those that several pods compete for; else the first that is renewed, or taken in its namespace. Never a node's or a single pod's own.
+/// The one that the scenario names; else those that several pods compete for; else the first that is renewed, or taken in its namespace.
+/// Never a node's or a single pod's own.
 std::set<std::string> election_leases(const CallRecord& controller) {
   const std::string& named = controller.began.lease;
   if (named == history::CallsBegan::no_lease) return {};
@@ -34,10 +37,17 @@ std::set<std::string> election_leases(const CallRecord& controller) {
   for (const ControllerCall* const call : controller.calls) {
     if (!call->is_of_lease() || call->name.empty()) continue;
     if (call->name == named) return {lease_key(*call)};
-    if (never_held.contains(lease_key(*call)) || !call->about_node.empty() || call->namespace_name == "kube-node-lease" || (!call->pod.empty() && call->name.ends_with(call->pod))) continue;
+    if (never_held.contains(lease_key(*call)) || !call->about_node.empty() || call->namespace_name == "kube-node-lease" ||
+        (!call->pod.empty() && call->name.ends_with(call->pod))) {
+      continue;
+    }
     pods[lease_key(*call)].insert(call->pod);
-    if (call->is_write() && call->verb != "delete" && ++writes[lease_key(*call)] == 2 && first_renewed.empty()) first_renewed = lease_key(*call);
-    if (first_taken.empty() && call->is_write() && call->holder && call->namespace_name == controller.began.namespace_name) first_taken = lease_key(*call);
+    if (call->is_write() && call->verb != "delete" && ++writes[lease_key(*call)] == 2 && first_renewed.empty()) {
+      first_renewed = lease_key(*call);
+    }
+    if (first_taken.empty() && call->is_write() && call->holder && call->namespace_name == controller.began.namespace_name) {
+      first_taken = lease_key(*call);
+    }
   }
   if (!named.empty()) return {controller.began.namespace_name + "/" + named};
   std::set<std::string> leases;
@@ -67,7 +77,9 @@ class TermKeeper {
     if (term == nullptr || term->pod != call.pod || term->time.end < call.sent()) {
       LeaseTerm next{.pod = call.pod, .lease = lease_key(call), .time = {call.sent(), call.time}};
       if (term != nullptr) {
-        if (call.verb != "create" && call.time - claimed_ < std::min<Duration>(term->duration / 2, term->duration - 1s)) next.taken_from = term->pod;
+        if (call.verb != "create" && call.time - claimed_ < std::min<Duration>(term->duration / 2, term->duration - 1s)) {
+          next.taken_from = term->pod;
+        }
         term->time.end = std::min(term->time.end, call.time);
       }
       open_ = terms.size();
@@ -89,14 +101,16 @@ class TermKeeper {
 PodCalls::const_iterator waking_call(const LeaseTerm& term, const PodCalls& calls) {
   auto woke = calls.end();
   Duration before = term.renewed, longest = term.duration / 3;
-  for (auto call = std::ranges::upper_bound(calls, term.renewed, {}, &ControllerCall::sent); call != calls.end() && before < term.renewed + term.duration; ++call) {
+  for (auto call = std::ranges::upper_bound(calls, term.renewed, {}, &ControllerCall::sent);
+       call != calls.end() && before < term.renewed + term.duration; ++call) {
     const Duration silence = (*call)->sent() - std::exchange(before, (*call)->sent());
     if (silence >= longest) longest = silence, woke = call;
   }
   return woke;
 }
 
-/// client-go tries to renew until its renew deadline, which is shorter than the Lease's duration, and then exits. For a frozen process that may begin only when it wakes.
+/// client-go tries to renew until its renew deadline, which is shorter than the Lease's duration, and then exits. For a frozen process that
+/// may begin only when it wakes.
 Duration time_of_notice(const Election& election, const LeaseTerm& term, const PodCalls& calls, Duration allowed) {
   const auto woke = waking_call(term, calls);
   if (woke == calls.end()) return term.renewed + allowed;
@@ -112,7 +126,8 @@ bool may_set_certificate(const CallRecord& controller, const ControllerCall& cal
   return call.is_work() && call.is_change() && !is_exempt(call, controller.asked.without_lease) && !needs_lease(controller, call);
 }
 
-void add_unleased_writes(const CallRecord& controller, const PodCalls& calls, const std::vector<const LeaseTerm*>& terms, Election& election) {
+void add_unleased_writes(const CallRecord& controller, const PodCalls& calls, const std::vector<const LeaseTerm*>& terms,
+                         Election& election) {
   const auto first_ballot = std::ranges::find_if(calls, [&election](const ControllerCall* call) { return is_ballot(election, *call); });
   if (first_ballot != calls.end()) election.first_ballots[(*first_ballot)->pod] = (*first_ballot)->sent();
   auto next = terms.begin();
@@ -126,11 +141,14 @@ void add_unleased_writes(const CallRecord& controller, const PodCalls& calls, co
     if (latest != nullptr && latest->time.contains(call->sent())) continue;
     if (may_set_certificate(controller, *call)) election.certificate_writes.push_back(call);
     if (!needs_lease(controller, *call)) continue;
-    if (first_ballot != calls.end() && call->sent() <= (*first_ballot)->sent() && (!call->is_change() || election.leader_at(call->sent()).empty())) {
+    if (first_ballot != calls.end() && call->sent() <= (*first_ballot)->sent() &&
+        (!call->is_change() || election.leader_at(call->sent()).empty())) {
       election.early_writes.try_emplace(call->pod, call);
       continue;
     }
-    if (!std::exchange(is_in_a_row, true)) election.unleased.push_back({.first = call, .noticed_by = latest != nullptr ? latest->noticed_by : std::nullopt});
+    if (!std::exchange(is_in_a_row, true)) {
+      election.unleased.push_back({.first = call, .noticed_by = latest != nullptr ? latest->noticed_by : std::nullopt});
+    }
     election.unleased.back().last = call;
     ++election.unleased.back().count;
   }
@@ -146,8 +164,11 @@ std::string Election::leader_at(Duration time) const {
 bool needs_lease(const CallRecord& controller, const ControllerCall& call) {
   if (!call.is_work() || is_exempt(call, controller.asked.without_lease)) return false;
   const auto is_named = [&call](std::string_view part) { return call.name.find(part) != std::string::npos; };
-  if (call.resource == "secrets" && call.namespace_name == controller.began.namespace_name) return !is_named("webhook") && !is_named("cert") && !call.name.ends_with("-ca");
-  const bool holds_ca_bundle = call.resource.ends_with("webhookconfigurations") || call.resource == "customresourcedefinitions" || call.resource == "apiservices";
+  if (call.resource == "secrets" && call.namespace_name == controller.began.namespace_name) {
+    return !is_named("webhook") && !is_named("cert") && !call.name.ends_with("-ca");
+  }
+  const bool holds_ca_bundle =
+      call.resource.ends_with("webhookconfigurations") || call.resource == "customresourcedefinitions" || call.resource == "apiservices";
   return !holds_ca_bundle || call.verb.starts_with("delete");
 }
 
@@ -162,7 +183,8 @@ Election election_of(const CallRecord& controller) {
   }
   std::map<std::string, std::vector<const LeaseTerm*>> terms;
   for (LeaseTerm& term : election.terms) {
-    const Duration allowed = controller.asked.steps_down_within_ms ? history::ConductAsked::span(*controller.asked.steps_down_within_ms) : term.duration;
+    const Duration allowed =
+        controller.asked.steps_down_within_ms ? history::ConductAsked::span(*controller.asked.steps_down_within_ms) : term.duration;
     if (!term.noticed_by) term.noticed_by = time_of_notice(election, term, calls[term.pod], allowed);
     if (allowed == Duration::zero() || *term.noticed_by <= term.time.end) term.noticed_by.reset();
     terms[term.pod].push_back(&term);

@@ -23,7 +23,9 @@ struct WritesWithoutLease {
   std::optional<Duration> noticed_by;  ///< of the term before
 
   /// So far they fit a correct leader. Only a record that goes on beyond this time shows whether they end.
-  Duration in_doubt_until() const { return noticed_by && last->sent() <= *noticed_by ? *noticed_by + std::chrono::seconds(3) : Duration::zero(); }
+  Duration in_doubt_until() const {
+    return noticed_by && last->sent() <= *noticed_by ? *noticed_by + std::chrono::seconds(3) : Duration::zero();
+  }
 };
 
 struct Election {

@@ -25,7 +25,9 @@ class NodeLives {
   }
 
   /// Null before it was first Ready.
-  const ObjectSeen* state(const std::string& node, Duration time) const { return lives_.contains(node) ? last_by(lives_.at(node).states, time) : nullptr; }
+  const ObjectSeen* state(const std::string& node, Duration time) const {
+    return lives_.contains(node) ? last_by(lives_.at(node).states, time) : nullptr;
+  }
   bool had_mark(const std::string& node, const std::string& mark, Duration time) const {
     const history::NodeMarks* const seen = marks_.contains(node) ? last_by(marks_.at(node), time) : nullptr;
     return seen != nullptr && std::ranges::count(seen->marks, mark) > 0;
@@ -37,7 +39,9 @@ class NodeLives {
     return found;
   }
   /// A controller may hear of a change a little before or after we do.
-  std::optional<Interval> absence_near(const std::string& node, Duration time) const { return absence(node, {time - heard_late_max, time + 500ms}); }
+  std::optional<Interval> absence_near(const std::string& node, Duration time) const {
+    return absence(node, {time - heard_late_max, time + 500ms});
+  }
 
   /// Workers that failed after this one count only once the healer must have heard of them.
   void count_unhealthy(OwnRemediation& one) const {
@@ -78,26 +82,30 @@ struct NodeAction {
 };
 constexpr char through_provider[] = "a request to the machine provider";
 
-/// "" if the call does nothing to the node. Operators of applications also evict pods and name objects after nodes, so that counts only for a declared healer.
+/// "" if the call does nothing to the node. Operators of applications also evict pods and name objects after nodes, so that counts only for
+/// a declared healer.
 std::string action_in(const ControllerCall& call, const std::string& node, bool is_declared, const NodeLives& nodes) {
   if (call.resource == "nodes" && call.group.empty()) {
     const auto added = std::ranges::find_if(call.marks, [&](const std::string& mark) { return !nodes.had_mark(node, mark, call.sent()); });
-    return call.verb == "delete" ? call.in_words() : added != call.marks.end() ? *added
-                                                                               : "";
+    return call.verb == "delete" ? call.in_words() : added != call.marks.end() ? *added : "";
   }
   if (call.subresource == "eviction") return is_declared ? call.in_words() : "";
   if (call.verb != (call.resource == "pods" ? "delete" : "create")) return "";
-  const bool is_remedy = std::ranges::any_of(std::array{"remediation", "fenc", "reboot", "repair"}, [&call](const char* word) { return call.resource.find(word) != std::string::npos; });
+  const bool is_remedy = std::ranges::any_of(std::array{"remediation", "fenc", "reboot", "repair"},
+                                             [&call](const char* word) { return call.resource.find(word) != std::string::npos; });
   return is_remedy || (is_declared && nodes.absence_near(node, call.sent())) ? call.in_words() : "";
 }
 
-std::vector<NodeAction> node_actions(const std::vector<CallRecord>& controllers, const history::MachineActions* machines, const NodeLives& nodes) {
+std::vector<NodeAction> node_actions(const std::vector<CallRecord>& controllers, const history::MachineActions* machines,
+                                     const NodeLives& nodes) {
   std::vector<NodeAction> actions;
   for (const CallRecord& controller : controllers) {
     for (const ControllerCall* const call : controller.calls) {
       const std::string& node = call->resource == "nodes" && call->group.empty() ? call->name : call->about_node;
       if (!call->is_change() || nodes.state(node, call->sent()) == nullptr) continue;
-      if (std::string what = action_in(*call, node, controller.asked.heals_nodes, nodes); !what.empty()) actions.push_back({call->sent(), node, controller.name, std::move(what)});
+      if (std::string what = action_in(*call, node, controller.asked.heals_nodes, nodes); !what.empty()) {
+        actions.push_back({call->sent(), node, controller.name, std::move(what)});
+      }
     }
   }
   if (machines != nullptr && !machines->shared) {
@@ -154,8 +162,10 @@ void take_healer_limits(const Observed& run, const std::vector<CallRecord>& cont
   healing.at_once = at_once.empty() ? 1 : *at_once.begin();
   if (!healing.has_healer) return;
   const auto origin = [](const std::set<std::int64_t>& declared) { return declared.empty() ? " (default)" : ""; };
-  healing.notes.push_back("your node healer is judged by max_unhealthy " + std::to_string(healing.max_unhealthy) + origin(fuses) + ", at_once " + std::to_string(healing.at_once) + origin(at_once) +
-                          (waits.empty() ? "; how long it waits is not judged without unhealthy_after" : " and unhealthy_after " + describe(healing.unhealthy_after)));
+  healing.notes.push_back("your node healer is judged by max_unhealthy " + std::to_string(healing.max_unhealthy) + origin(fuses) +
+                          ", at_once " + std::to_string(healing.at_once) + origin(at_once) +
+                          (waits.empty() ? "; how long it waits is not judged without unhealthy_after"
+                                         : " and unhealthy_after " + describe(healing.unhealthy_after)));
 }
 
 }  // namespace
@@ -167,15 +177,23 @@ OwnHealing own_healing(const Observed& run) {
   const auto* const machines = run.last<history::MachineActions>();
   std::vector<NodeAction> actions = node_actions(controllers, machines, nodes);
   OwnHealing healing{.has_controllers = true, .gap = machines == nullptr ? "the machine provider's record was not read" : ""};
-  healing.has_healer = std::ranges::any_of(actions, [&nodes](const NodeAction& action) { return nodes.absence_near(action.node, action.time).has_value(); });
+  healing.has_healer =
+      std::ranges::any_of(actions, [&nodes](const NodeAction& action) { return nodes.absence_near(action.node, action.time).has_value(); });
   for (const CallRecord& controller : controllers) {
     healing.has_healer = healing.has_healer || controller.asked.heals_nodes || controller.asked.unhealthy_after_ms;
     if (!controller.gap.empty()) healing.gap = controller.gap;
   }
   take_healer_limits(run, controllers, healing);
-  if (healing.has_healer) healing.remediations = remediations_in(actions, run.timers.node_monitor_grace_period, nodes);
-  else if (!actions.empty()) healing.notes.push_back("actions on Ready nodes, such as " + actions.front().node + " (" + actions.front().by + ": " + actions.front().what + "), are not judged without heals_nodes");
-  if (machines != nullptr && machines->shared && !machines->actions.empty()) healing.notes.emplace_back("requests to the machine provider are not judged as your controllers', because bundled controllers make them, too");
+  if (healing.has_healer) {
+    healing.remediations = remediations_in(actions, run.timers.node_monitor_grace_period, nodes);
+  } else if (!actions.empty()) {
+    healing.notes.push_back("actions on Ready nodes, such as " + actions.front().node + " (" + actions.front().by + ": " +
+                            actions.front().what + "), are not judged without heals_nodes");
+  }
+  if (machines != nullptr && machines->shared && !machines->actions.empty()) {
+    healing.notes.emplace_back(
+        "requests to the machine provider are not judged as your controllers', because bundled controllers make them, too");
+  }
   return healing;
 }
 

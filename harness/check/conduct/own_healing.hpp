@@ -1,6 +1,6 @@
 /// @file own_healing.hpp
-/// What users' controllers did to nodes, from their calls and from the machine provider's record. Controllers that cooperate count as one healer.
-/// Limits: a node is unhealthy if it is not Ready. Fencing that bypasses the machine provider shows only in the calls around it.
+/// What users' controllers did to nodes, from their calls and from the machine provider's record. Controllers that cooperate count as one
+/// healer. Limits: a node is unhealthy if it is not Ready. Fencing that bypasses the machine provider shows only in the calls around it.
 #pragma once
 
 #include "harness/check/conduct/call_record.hpp"
@@ -8,11 +8,12 @@
 
 namespace skidpad::check {
 
-/// It starts with the first action on a node, and ends when that node or its replacement is Ready. If neither happens, a grace period after the last action.
+/// It starts with the first action on a node, and ends when that node or its replacement is Ready. If neither happens, a grace period after
+/// the last action.
 struct OwnRemediation : Remediation {
-  std::string how;               ///< "fencer: cordon"
+  std::string how;  ///< "fencer: cordon"
   std::optional<Duration> away;  ///< how long the node had not been Ready; none if it was
-  bool is_unwanted = false;      ///< it had no Node, or its administrator wanted it replaced
+  bool is_unwanted = false;  ///< it had no Node, or its administrator wanted it replaced
 };
 
 struct OwnHealing {
@@ -21,7 +22,7 @@ struct OwnHealing {
   std::vector<OwnRemediation> remediations;
   Duration unhealthy_after{};
   std::int64_t max_unhealthy = 1, at_once = 1;
-  std::string gap;                 ///< why actions may be missing
+  std::string gap;  ///< why actions may be missing
   std::vector<std::string> notes;  ///< by which limits it is judged, and what is not judged
 };
 

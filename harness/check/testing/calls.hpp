@@ -7,17 +7,39 @@
 namespace skidpad::check::call_samples {
 
 inline ControllerCall patch(const std::string& pod, bool changed = true) {
-  return {.pod = pod, .verb = "patch", .group = "example.com", .resource = "databases", .subresource = "status", .namespace_name = "shop", .name = "orders", .status = 200, .changed = changed};
+  return {.pod = pod,
+          .verb = "patch",
+          .group = "example.com",
+          .resource = "databases",
+          .subresource = "status",
+          .namespace_name = "shop",
+          .name = "orders",
+          .status = 200,
+          .changed = changed};
 }
 inline ControllerCall lease_read(const std::string& pod, const std::string& holder) {
-  return {.pod = pod, .verb = "get", .group = "coordination.k8s.io", .resource = "leases", .namespace_name = "ops", .name = "lock", .status = 200, .holder = holder, .lease_seconds = 15};
+  return {.pod = pod,
+          .verb = "get",
+          .group = "coordination.k8s.io",
+          .resource = "leases",
+          .namespace_name = "ops",
+          .name = "lock",
+          .status = 200,
+          .holder = holder,
+          .lease_seconds = 15};
 }
 inline ControllerCall renewal(const std::string& pod) {
   ControllerCall call = lease_read(pod, pod);
   call.verb = "update";
   return call;
 }
-inline ControllerCall secrets_listed(const std::string& pod, bool is_allowed) { return {.pod = pod, .verb = "list", .resource = "secrets", .status = is_allowed ? 200 : 403, .denied = is_allowed ? "" : "it cannot list secrets"}; }
+inline ControllerCall secrets_listed(const std::string& pod, bool is_allowed) {
+  return {.pod = pod,
+          .verb = "list",
+          .resource = "secrets",
+          .status = is_allowed ? 200 : 403,
+          .denied = is_allowed ? "" : "it cannot list secrets"};
+}
 
 /// Everything but the calls of the controller "op". `record` has add(time, subject, event).
 void frame_calls(auto& record, Interval idle, const history::ConductAsked& asked = {}, std::int64_t replicas = 2) {

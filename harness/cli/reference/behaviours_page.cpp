@@ -16,7 +16,9 @@ struct ScenariosOfBehaviour {
   std::vector<std::string> others;
 };
 
-std::string profile_link(std::string_view name) { return "[" + code(name) + "](../../scenarios/" + scenario::profile_group + "/" + std::string(name) + ".yaml)"; }
+std::string profile_link(std::string_view name) {
+  return "[" + code(name) + "](../../scenarios/" + scenario::profile_group + "/" + std::string(name) + ".yaml)";
+}
 
 std::map<std::string, ScenariosOfBehaviour> scenarios_by_behaviour(const std::string& folder) {
   std::map<std::string, ScenariosOfBehaviour> found;
@@ -37,7 +39,9 @@ void add_behaviour(Markdown& page, const scenario::Behaviour& behaviour, const S
   page.item("Conformance scenarios", runtime::joined(scenarios.in_profile, ", "));
   page.item("Other scenarios", runtime::joined(scenarios.others, ", "));
   page.item("For the bundled controllers", std::string(behaviour.other_evidence));
-  if (scenarios.in_profile.empty() && scenarios.others.empty() && behaviour.other_evidence.empty()) page.paragraph("No scenario tests this behaviour.");
+  if (scenarios.in_profile.empty() && scenarios.others.empty() && behaviour.other_evidence.empty()) {
+    page.paragraph("No scenario tests this behaviour.");
+  }
 }
 
 }  // namespace
@@ -45,7 +49,9 @@ void add_behaviour(Markdown& page, const scenario::Behaviour& behaviour, const S
 Markdown behaviours_page(const std::string& scenario_folder) {
   Markdown page;
   page.heading(1, "Behaviours");
-  page.paragraph("A behaviour is something that a self-managing cluster is expected to do. A scenario lists the behaviours that it tests under `behaviours`.");
+  page.paragraph(
+      "A behaviour is something that a self-managing cluster is expected to do. A scenario lists the behaviours that it tests under "
+      "`behaviours`.");
   page.heading(2, "The conformance profile");
   page.table({"Family", "Scenario", "Description"});
   for (const scenario::Family& family : scenario::profile_families()) {

@@ -11,7 +11,9 @@ namespace {
 std::string_view overlap_of(const fault::FaultType& type) {
   switch (type.overlap) {
     case fault::Overlap::adds_up: return "";
-    case fault::Overlap::refused_on_one_node: return type.on_pods.make != nullptr ? "two of this kind cannot overlap on one node, unless both hit pods" : "two of this kind cannot overlap on one node";
+    case fault::Overlap::refused_on_one_node:
+      return type.on_pods.make != nullptr ? "two of this kind cannot overlap on one node, unless both hit pods"
+                                          : "two of this kind cannot overlap on one node";
     case fault::Overlap::refused_in_the_cluster: return "two of this kind cannot overlap, even on different nodes";
   }
   return "";
@@ -74,9 +76,12 @@ Markdown faults_page() {
   const KeyReference& faults = *std::ranges::find(keys, "faults", &KeyReference::name);
   Markdown page;
   page.heading(1, "Faults");
-  page.paragraph("The entries of `faults` in a [scenario](scenario-language.md). A witness confirms each fault independently of how it was injected; without that, the run is unknown.");
   page.paragraph(
-      "Faults can overlap unless noted. Each ends separately, and a state such as a partition lasts until the last fault that causes it ends. "
+      "The entries of `faults` in a [scenario](scenario-language.md). A witness confirms each fault independently of how it was injected; "
+      "without that, the run is unknown.");
+  page.paragraph(
+      "Faults can overlap unless noted. Each ends separately, and a state such as a partition lasts until the last fault that causes it "
+      "ends. "
       "A forbidden overlap is an error in the scenario; if it depends on the seed or a trigger, the second fault is not injected.");
   page.table({"Kind", "Description"});
   for (const KeyReference& kind : faults.kinds) page.row({link_to(kind.name), kind.about});

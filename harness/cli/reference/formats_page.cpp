@@ -37,13 +37,17 @@ void add_formats(Markdown& page, std::initializer_list<runtime::FormatTable> tab
 /// "`members` (`name`, `node`), `serves`"
 std::string field_list(const Json& outline) {
   std::vector<std::string> fields;
-  for (const auto& [name, nested] : outline.items()) fields.push_back(code(name) + (nested.is_null() ? "" : " (" + field_list(nested) + ")"));
+  for (const auto& [name, nested] : outline.items()) {
+    fields.push_back(code(name) + (nested.is_null() ? "" : " (" + field_list(nested) + ")"));
+  }
   return runtime::joined(fields, ", ");
 }
 
 void add_events(Markdown& page) {
   page.heading(2, "Events");
-  page.paragraph("The kinds of events in trace.jsonl. A field that is false, zero or empty may be absent. The subject `after` means after the recovery.");
+  page.paragraph(
+      "The kinds of events in trace.jsonl. A field that is false, zero or empty may be absent. The subject `after` means after the "
+      "recovery.");
   for (const check::SuiteReference& suite : check::suite_references()) {
     page.heading(3, capitalised(suite.name) + " events");
     page.table({"Kind", "Subject", "Fields", "Description"});
@@ -53,7 +57,9 @@ void add_events(Markdown& page) {
 
 void add_matrix(Markdown& page) {
   page.heading(2, "Matrix");
-  page.paragraph("`skidpad matrix` runs each combination. A single value stands for a list of one, except for `seeds`. A key for a driver that is not in `drivers` is an error.");
+  page.paragraph(
+      "`skidpad matrix` runs each combination. A single value stands for a list of one, except for `seeds`. A key for a driver that is not "
+      "in `drivers` is an error.");
   const std::vector<KeyReference> keys = night::matrix_keys();
   add_keys(page, keys);
   add_records(page, keys);
@@ -61,16 +67,22 @@ void add_matrix(Markdown& page) {
 
 void add_metrics(Markdown& page) {
   page.heading(3, "Metrics");
-  page.paragraph("From `skidpad trend --openmetrics` and from `/metrics` of `skidpad serve`, which adds `skidpad_runs`, the number of run directories by `state`.");
+  page.paragraph(
+      "From `skidpad trend --openmetrics` and from `/metrics` of `skidpad serve`, which adds `skidpad_runs`, the number of run directories "
+      "by `state`.");
   page.table({"Gauge", "Description"});
   for (const reports::MetricFamily& family : reports::trend_metric_families) page.row({code(family.name), family.help});
 }
 
 void add_limits(Markdown& page) {
   page.heading(2, "Limits");
-  page.paragraph("Larger input is refused with exit code 64. The tables of keys give the limits of single values. Catalogs have [limits of their own](../controllers/catalog.md#limits).");
+  page.paragraph(
+      "Larger input is refused with exit code 64. The tables of keys give the limits of single values. Catalogs have [limits of their "
+      "own](../controllers/catalog.md#limits).");
   page.table({"Input", "At most"});
-  const auto limit = [&](std::string_view input, std::uint64_t amount, const char* unit) { page.row({input, std::to_string(amount) + " " + unit}); };
+  const auto limit = [&](std::string_view input, std::uint64_t amount, const char* unit) {
+    page.row({input, std::to_string(amount) + " " + unit});
+  };
   const scenario::DocumentLimits document;
   limit("size of a scenario, matrix or policy", document.bytes_max >> 10, "KiB");
   limit("nesting in those files", document.depth_max, "levels");
@@ -90,7 +102,9 @@ void add_limits(Markdown& page) {
 Markdown formats_page() {
   Markdown page;
   page.heading(1, "Formats");
-  page.paragraph("The files that skidpad reads and writes, other than [scenarios](scenario-language.md). `name.*` marks a field with nested keys that its row does not list.");
+  page.paragraph(
+      "The files that skidpad reads and writes, other than [scenarios](scenario-language.md). `name.*` marks a field with nested keys that "
+      "its row does not list.");
   add_formats(page, {history::run_directory_format(), history::header_format(), history::expectations_format(), history::operation_format(),
                      history::sample_format(), history::trace_format(), reports::result_format()});
   add_events(page);

@@ -46,7 +46,8 @@ Markdown guarantees_page() {
   Markdown page;
   page.heading(1, "Guarantees");
   page.paragraph(
-      "Each guarantee is judged from the recorded [events](formats.md#events), operations and metrics of a run. A scenario requests one under `expect.guarantees`; "
+      "Each guarantee is judged from the recorded [events](formats.md#events), operations and metrics of a run. A scenario requests one "
+      "under `expect.guarantees`; "
       "the run is then unknown if there is nothing to judge it by. See [Verdicts](../verdicts.md).");
   for (const check::SuiteReference& suite : check::suite_references()) {
     page.heading(2, capitalised(suite.name));
@@ -55,15 +56,21 @@ Markdown guarantees_page() {
 
   page.heading(2, "Waivers");
   page.paragraph("A violation does not count if a waiver covers it. Each waiver applies during an [impairment](#impairments).");
-  page.item("Scope", "the entire cluster, or only what is impaired: that node and what runs on it, or that workload, controller or client.");
-  page.item("Duration", "in the run's [timers](scenario-language.md#timers). `backoff` is 1.5 times as long as calls failed, and at most `45x healer_poll_interval`. `kubelet_backoff_max` is a kubelet's longest restart backoff.");
+  page.item("Scope",
+            "the entire cluster, or only what is impaired: that node and what runs on it, or that workload, controller or client.");
+  page.item("Duration",
+            "in the run's [timers](scenario-language.md#timers). `backoff` is 1.5 times as long as calls failed, and at most `45x "
+            "healer_poll_interval`. `kubelet_backoff_max` is a kubelet's longest restart backoff.");
   page.item("Coverage",
             "if a violation lasts, only the part inside the waiver's time is covered, and the rest must stay within the guarantee's limit. "
-            "A few, such as an outage of the etcd operator's cluster, are covered if they begin in that time; other guarantees limit their length.");
+            "A few, such as an outage of the etcd operator's cluster, are covered if they begin in that time; other guarantees limit their "
+            "length.");
   add_waivers(page);
 
   page.heading(2, "Impairments");
-  page.paragraph("An impairment is a period in which a part of the cluster, or skidpad's view of it, does not work normally. It follows from the effects of a fault or from the record.");
+  page.paragraph(
+      "An impairment is a period in which a part of the cluster, or skidpad's view of it, does not work normally. It follows from the "
+      "effects of a fault or from the record.");
   add_impairments(page);
 
   page.heading(2, "Tolerances");

@@ -9,7 +9,8 @@ namespace {
 bool is_record(const KeyReference& key) { return !key.keys.empty() || !key.kinds.empty(); }
 
 bool is_common(const KeyReference& record, const KeyReference& key) {
-  return std::ranges::all_of(record.kinds, [&](const KeyReference& kind) { return std::ranges::count(kind.keys, key.name, &KeyReference::name) > 0; });
+  return std::ranges::all_of(record.kinds,
+                             [&](const KeyReference& kind) { return std::ranges::count(kind.keys, key.name, &KeyReference::name) > 0; });
 }
 
 void add_kinds(Markdown& page, const KeyReference& record, const std::string& prefix) {
@@ -28,7 +29,8 @@ void add_keys(Markdown& page, std::span<const KeyReference> keys, const std::str
   page.table({"Key", "Value", "Description"});
   for (const KeyReference& key : keys) {
     const std::string name = is_record(key) ? link_to(key.name, prefix) : code(key.name);
-    page.row({name + (key.is_required ? " (required)" : ""), key.accepts, std::string(key.about) + (key.default_value.empty() ? "" : "; default " + code(key.default_value))});
+    page.row({name + (key.is_required ? " (required)" : ""), key.accepts,
+              std::string(key.about) + (key.default_value.empty() ? "" : "; default " + code(key.default_value))});
   }
   for (const KeyReference& key : keys) {
     page.table({"Value of " + code(key.name), "Meaning"});

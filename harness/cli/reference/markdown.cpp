@@ -42,7 +42,9 @@ std::string link_to(std::string_view name, const std::string& prefix) {
 
 std::string capitalised(std::string_view text) {
   std::string result(text);
-  if (!text.empty() && !text.starts_with("etcd")) result.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
+  if (!text.empty() && !text.starts_with("etcd")) {
+    result.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
+  }
   return result;
 }
 

@@ -26,9 +26,12 @@ TEST(Reference, CommittedPagesAreUpToDate) {
   const testing::Outcome outcome = testing::run_skidpad(scratch, {"reference", generated});
   ASSERT_EQ(outcome.code, 0) << outcome.error;
   for (const fs::path& page : fs::directory_iterator(generated)) {
-    EXPECT_TRUE(read_text(page) == read_text(committed / page.filename())) << "docs/reference/" << page.filename().string() << " is out of date: run ./dev docs";
+    EXPECT_TRUE(read_text(page) == read_text(committed / page.filename()))
+        << "docs/reference/" << page.filename().string() << " is out of date: run ./dev docs";
   }
-  for (const fs::path& page : fs::directory_iterator(committed)) EXPECT_TRUE(fs::exists(generated / page.filename())) << page << " is not generated";
+  for (const fs::path& page : fs::directory_iterator(committed)) {
+    EXPECT_TRUE(fs::exists(generated / page.filename())) << page << " is not generated";
+  }
 }
 
 const FormatRow* find_row(const FormatTable& table, const std::string& name) {
@@ -86,7 +89,9 @@ TEST(Reference, FormatTablesListEverythingInRealFiles) {
     "$SKIDPAD" bundle run --out bundle.tar.gz
     tar -xOf bundle.tar.gz --wildcards '*/bundle.json' > bundle.json)";
   const testing::Scratch scratch;
-  const testing::Outcome outcome = testing::Command(scratch, {"bash", "-ec", script}, {scratch.path(), {{"SOURCE", SKIDPAD_SOURCE_DIR}, {"SKIDPAD", testing::skidpad}}}).wait();
+  const testing::Outcome outcome =
+      testing::Command(scratch, {"bash", "-ec", script}, {scratch.path(), {{"SOURCE", SKIDPAD_SOURCE_DIR}, {"SKIDPAD", testing::skidpad}}})
+          .wait();
   ASSERT_EQ(outcome.code, 0) << outcome.out << outcome.error;
   const auto json = [&](const char* file) { return Json::parse(read_text(scratch.path(file))); };
 
@@ -122,7 +127,9 @@ Json with_accepted_keys(const Json& inventory, Json& part) {
   constexpr std::string_view before_keys = "one of the fields";
   EXPECT_NE(message.find(before_keys), std::string::npos) << message;
   std::istringstream keys(message.substr(message.find(before_keys) + before_keys.size()));
-  for (std::string key; std::getline(keys >> std::ws, key, ',');) all[key] = part.contains(key) ? with_accepted_keys(inventory, part[key]) : Json();
+  for (std::string key; std::getline(keys >> std::ws, key, ',');) {
+    all[key] = part.contains(key) ? with_accepted_keys(inventory, part[key]) : Json();
+  }
   return all;
 }
 

@@ -25,7 +25,8 @@ Json authorizer_value(Json request) {
   return {{access_key, "authorizer"}, {"requestResource", std::move(request)}};
 }
 
-std::optional<Json> call_access_method(const Json& target, const std::string& name, const std::vector<Json>& arguments, const AccessCheck& may) {
+std::optional<Json> call_access_method(const Json& target, const std::string& name, const std::vector<Json>& arguments,
+                                       const AccessCheck& may) {
   const std::string kind = runtime::text_at(target, {access_key});
   if (kind.empty()) return std::nullopt;
   const bool texts = std::all_of(arguments.begin(), arguments.end(), [](const Json& each) { return each.is_string(); });
@@ -37,7 +38,8 @@ std::optional<Json> call_access_method(const Json& target, const std::string& na
       return with_step(std::move(bare), name == "path" ? "path" : "group", name, arguments[0]);
     }
     if (kind == "group" && name == "resource") return with_step(target, "resource", name, arguments[0]);
-    const bool detail = name == "subresource" || name == "namespace" || name == "name" || name == "fieldSelector" || name == "labelSelector";
+    const bool detail =
+        name == "subresource" || name == "namespace" || name == "name" || name == "fieldSelector" || name == "labelSelector";
     if (kind == "resource" && detail) return with_step(target, "resource", name, arguments[0]);
     if ((kind == "resource" || kind == "path") && name == "check") {
       Json decision = may(with_step(target, "resource", "verb", arguments[0]));

@@ -12,7 +12,9 @@ double size_of_operand(const Json& value) {
 
 std::uint64_t part_of(double size, double factor) { return static_cast<std::uint64_t>(std::ceil(size * factor)); }
 
-bool is_among(const std::string& name, std::initializer_list<std::string_view> names) { return std::find(names.begin(), names.end(), name) != names.end(); }
+bool is_among(const std::string& name, std::initializer_list<std::string_view> names) {
+  return std::find(names.begin(), names.end(), name) != names.end();
+}
 
 }  // namespace
 
@@ -21,9 +23,14 @@ std::uint64_t cost_of_call(const std::string& name, const std::vector<Json>& ope
   constexpr double per_pattern_character = 0.25;
   if (operands.empty()) return 1;
   const double size = size_of_operand(operands[0]);
-  if (is_among(name, {"startsWith", "endsWith", "lowerAscii", "upperAscii", "substring", "trim", "url", "ip", "isIP", "cidr", "isCIDR", "quantity", "isQuantity"})) return part_of(size, per_character);
+  if (is_among(name, {"startsWith", "endsWith", "lowerAscii", "upperAscii", "substring", "trim", "url", "ip", "isIP", "cidr", "isCIDR",
+                      "quantity", "isQuantity"})) {
+    return part_of(size, per_character);
+  }
   if (is_among(name, {"replace", "split"})) return part_of(size, 2 * per_character);
-  if (is_among(name, {"isSorted", "sum", "max", "min", "indexOf", "lastIndexOf", "join"})) return operands[0].is_string() ? part_of(size, per_character) : part_of(size, 1);
+  if (is_among(name, {"isSorted", "sum", "max", "min", "indexOf", "lastIndexOf", "join"})) {
+    return operands[0].is_string() ? part_of(size, per_character) : part_of(size, 1);
+  }
   if (operands.size() < 2) return 1;
   constexpr std::uint64_t decision_cost = 350'000;
   if (name == "check") return decision_cost;

@@ -90,7 +90,8 @@ std::optional<Address> parse_address(std::string_view text) {
   Address address{.is_six = true};
   std::copy(before.begin(), before.end(), address.bytes.begin());
   std::copy(behind.begin(), behind.end(), address.bytes.end() - static_cast<std::ptrdiff_t>(behind.size()));
-  const bool is_mapped = std::all_of(address.bytes.begin(), address.bytes.begin() + 10, [](unsigned char byte) { return byte == 0; }) && address.bytes[10] == 0xFF && address.bytes[11] == 0xFF;
+  const bool is_mapped = std::all_of(address.bytes.begin(), address.bytes.begin() + 10, [](unsigned char byte) { return byte == 0; }) &&
+                         address.bytes[10] == 0xFF && address.bytes[11] == 0xFF;
   return is_mapped ? std::nullopt : std::optional(address);
 }
 
@@ -160,7 +161,8 @@ std::optional<UrlParts> parse_request_url(std::string_view text) {
     if (colon == 0) return std::nullopt;
     if (std::isalpha(static_cast<unsigned char>(text[0])) != 0) {
       url.scheme = text.substr(0, colon);
-      std::transform(url.scheme.begin(), url.scheme.end(), url.scheme.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+      std::transform(url.scheme.begin(), url.scheme.end(), url.scheme.begin(),
+                     [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
       text.remove_prefix(colon + 1);
     }
   }
@@ -193,7 +195,11 @@ Json url_method(const UrlParts& url, const std::string& name) {
   if (name == "getPort") return colon == url.host.size() ? "" : url.host.substr(colon + 1);
   if (name == "getEscapedPath") {
     std::string path;
-    for (const char c : url.path) path += std::string_view(" \"<>[\\]^`{|}#").find(c) != std::string_view::npos || static_cast<unsigned char>(c) >= 0x80 ? runtime::percent_encode(std::string(1, c)) : std::string(1, c);
+    for (const char c : url.path) {
+      path += std::string_view(" \"<>[\\]^`{|}#").find(c) != std::string_view::npos || static_cast<unsigned char>(c) >= 0x80
+                  ? runtime::percent_encode(std::string(1, c))
+                  : std::string(1, c);
+    }
     return path;
   }
   if (name == "getQuery") {
@@ -221,7 +227,9 @@ Json address_method(const Address& address, const std::string& name) {
 }
 
 Json network_method(const Network& network, const std::string& name, const std::vector<Json>& arguments) {
-  const auto contains = [&network](const Address& address) { return address.is_six == network.address.is_six && masked(address, network.prefix) == masked(network.address, network.prefix); };
+  const auto contains = [&network](const Address& address) {
+    return address.is_six == network.address.is_six && masked(address, network.prefix) == masked(network.address, network.prefix);
+  };
   if (arguments.empty() && name == "prefixLength") return static_cast<std::int64_t>(network.prefix);
   if (arguments.empty() && name == "ip") return Json{{ip_key, canonical(network.address)}};
   if (arguments.empty() && name == "masked") return Json{{cidr_key, to_text({masked(network.address, network.prefix), network.prefix})}};
@@ -243,7 +251,9 @@ struct Format {
 Problems unless(bool good, const char* complaint) { return good ? Problems() : Problems{complaint}; }
 
 /// A prefix of a name may end in a dash, which what follows will hide.
-std::string without_last_dash(const std::string& text) { return text.size() > 1 && text.ends_with('-') ? text.substr(0, text.size() - 1) + "a" : text; }
+std::string without_last_dash(const std::string& text) {
+  return text.size() > 1 && text.ends_with('-') ? text.substr(0, text.size() - 1) + "a" : text;
+}
 
 bool is_uuid(const std::string& text) {
   if (text.size() != 36) return false;
@@ -270,7 +280,10 @@ constexpr std::array formats{
     Format{"labelValue", [](const std::string& text) { return label_value_problems(text); }},
     Format{"uri", [](const std::string& text) { return unless(parse_request_url(text).has_value(), "invalid URI"); }},
     Format{"uuid", [](const std::string& text) { return unless(is_uuid(text), "does not match the UUID format"); }},
-    Format{"byte", [](const std::string& text) { return unless(runtime::base64_decoded(text, runtime::Base64::one_line).has_value(), "invalid base64"); }},
+    Format{"byte",
+           [](const std::string& text) {
+  return unless(runtime::base64_decoded(text, runtime::Base64::one_line).has_value(), "invalid base64");
+}},
     Format{"date", [](const std::string& text) { return unless(text.size() == 10 && is_time(text + "T00:00:00Z"), "invalid date"); }},
     Format{"datetime", [](const std::string& text) { return unless(is_time(text), "invalid datetime"); }},
 };
@@ -283,8 +296,9 @@ const Format* find_format(const std::string& name) {
 }  // namespace
 
 bool is_library_value(const std::string& function, const std::string& text) {
-  return function == "ip" ? parse_address(text).has_value() : function == "cidr" ? parse_network(text).has_value()
-                                                                                 : parse_request_url(text).has_value();
+  return function == "ip"     ? parse_address(text).has_value()
+         : function == "cidr" ? parse_network(text).has_value()
+                              : parse_request_url(text).has_value();
 }
 
 Json library_value(const std::string& function, const std::string& text) {

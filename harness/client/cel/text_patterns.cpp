@@ -31,7 +31,9 @@ std::string as_go_reports(const RE2& invalid) {
 std::shared_ptr<const RE2> compile_pattern(std::string pattern) {
   auto expression = std::make_shared<const RE2>(pattern, RE2::Quiet);
   // Go accepts (?<name>...), which Debian 12's RE2 knows only as (?P<name>...).
-  if (expression->error_code() == RE2::ErrorBadPerlOp && RE2::GlobalReplace(&pattern, R"(\(\?(<\w+>))", R"((?P\1)") > 0) expression = std::make_shared<const RE2>(pattern, RE2::Quiet);
+  if (expression->error_code() == RE2::ErrorBadPerlOp && RE2::GlobalReplace(&pattern, R"(\(\?(<\w+>))", R"((?P\1)") > 0) {
+    expression = std::make_shared<const RE2>(pattern, RE2::Quiet);
+  }
   if (!expression->ok()) throw PatternError(as_go_reports(*expression));
   return expression;
 }

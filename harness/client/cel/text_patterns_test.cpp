@@ -6,7 +6,9 @@ namespace skidpad::client::cel {
 namespace {
 
 TEST(TextPatterns, HaveTheSyntaxOfGo) {
-  for (const char* pattern : {"(?i)GRÜN", R"(\p{L}{4})", R"(\Agr.n\z)", "(?P<start>gr).*", "(?<start>gr).*"}) EXPECT_TRUE(is_full_match("grün", pattern)) << pattern;
+  for (const char* pattern : {"(?i)GRÜN", R"(\p{L}{4})", R"(\Agr.n\z)", "(?P<start>gr).*", "(?<start>gr).*"}) {
+    EXPECT_TRUE(is_full_match("grün", pattern)) << pattern;
+  }
   EXPECT_FALSE(is_full_match("grün", "gr"));
   EXPECT_FALSE(has_match(std::string(100'000, 'a'), "(a*)*b"));
 }

@@ -37,7 +37,10 @@ std::optional<Error> end_of(const WatchLine& line) {
 }  // namespace
 
 MemberWatch::MemberWatch(runtime::Runtime& runtime, EtcdClientOptions options)
-    : runtime_(runtime), options_(std::move(options)), grpc_(runtime, grpc_options_of(options_)), http_(runtime, http_options_of(options_)) {}
+    : runtime_(runtime),
+      options_(std::move(options)),
+      grpc_(runtime, grpc_options_of(options_)),
+      http_(runtime, http_options_of(options_)) {}
 
 Task<Result<void>> MemberWatch::open(WatchRequest request) {
   lines_.reset();

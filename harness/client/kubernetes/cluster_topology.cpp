@@ -18,15 +18,22 @@ runtime::Result<void> apply_etcd_policy(TopologyGoal& goal, const Json& policy, 
   const std::int64_t max = reader.integer("max", plane_size_max, 1, plane_size_max);
   goal.etcd_increment = reader.integer("increment", 1, 1, plane_size_max);
   TRY(reader.finish());
-  if (odd_at_most(max) < goal.etcd_min) return unfit_count("etcdScalePolicy.max", max, "and min is " + std::to_string(goal.etcd_min) + "; expected room for an odd number from min to max");
+  if (odd_at_most(max) < goal.etcd_min) {
+    return unfit_count("etcdScalePolicy.max", max,
+                       "and min is " + std::to_string(goal.etcd_min) + "; expected room for an odd number from min to max");
+  }
   goal.etcd = odd_at_most(std::min(max, hosts));
   goal.lacks_etcd_hosts = goal.etcd < odd_at_most(max);
-  if (goal.etcd < goal.etcd_min) return unfit_count("etcdScalePolicy.min", goal.etcd_min, "but the hosts allow only " + std::to_string(goal.etcd) + "; expected a lower min or more machines");
+  if (goal.etcd < goal.etcd_min) {
+    return unfit_count("etcdScalePolicy.min", goal.etcd_min,
+                       "but the hosts allow only " + std::to_string(goal.etcd) + "; expected a lower min or more machines");
+  }
   return runtime::success();
 }
 
 bool is_in_topology_phase(const Json& object, std::string_view phase) {
-  return runtime::text_at(object, {"status", "phase"}) == phase && runtime::integer_at(object, {"status", "observedGeneration"}) == runtime::integer_at(object, {"metadata", "generation"});
+  return runtime::text_at(object, {"status", "phase"}) == phase &&
+         runtime::integer_at(object, {"status", "observedGeneration"}) == runtime::integer_at(object, {"metadata", "generation"});
 }
 
 }  // namespace
@@ -37,7 +44,9 @@ runtime::Result<TopologyGoal> topology_goal(const Json& spec) {
   machines::JsonReader reader(spec, "spec");
   TopologyGoal goal{.type = reader.text("type", true)};
   const bool is_standalone = goal.type == topology_type::standalone, is_separated = goal.type == topology_type::separated;
-  if (!is_standalone && !is_separated && goal.type != topology_type::overlapping) reader.refuse("spec.type", "standalone, overlapping-planes or separated-planes");
+  if (!is_standalone && !is_separated && goal.type != topology_type::overlapping) {
+    reader.refuse("spec.type", "standalone, overlapping-planes or separated-planes");
+  }
   const std::int64_t etcd = reader.integer("etcd", 0, 1, plane_size_max);
   const std::int64_t servers_by_default = is_separated ? 2 : std::max<std::int64_t>(3, etcd);
   goal.control_plane = reader.integer("controlPlane", is_standalone ? 1 : servers_by_default, 1, plane_size_max);
@@ -46,10 +55,16 @@ runtime::Result<TopologyGoal> topology_goal(const Json& spec) {
   reader.boolean("paused", false);
   TRY(reader.finish());
 
-  if (etcd > 0 && etcd % 2 == 0) return unfit_count("etcd", etcd, "which tolerates no more failures than " + std::to_string(etcd - 1) + "; expected an odd number");
+  if (etcd > 0 && etcd % 2 == 0) {
+    return unfit_count("etcd", etcd, "which tolerates no more failures than " + std::to_string(etcd - 1) + "; expected an odd number");
+  }
   if (is_standalone && etcd > 1) return unfit_count("etcd", etcd, "but a standalone node has one member; expected 1 or none");
-  if (is_standalone && goal.control_plane > 1) return unfit_count("controlPlane", goal.control_plane, "but standalone is one node; expected 1 or none");
-  if (is_separated && goal.workers == 0) return unfit_count("workers", 0, "but separated planes run the workload on workers; expected at least 1");
+  if (is_standalone && goal.control_plane > 1) {
+    return unfit_count("controlPlane", goal.control_plane, "but standalone is one node; expected 1 or none");
+  }
+  if (is_separated && goal.workers == 0) {
+    return unfit_count("workers", 0, "but separated planes run the workload on workers; expected at least 1");
+  }
   if (policy.is_null()) {
     goal.etcd_min = goal.etcd = etcd > 0 ? etcd : (is_standalone ? 1 : 3);
   } else {
@@ -60,12 +75,17 @@ runtime::Result<TopologyGoal> topology_goal(const Json& spec) {
 
 bool is_topology_settled(const Json& object) { return is_in_topology_phase(object, "Settled"); }
 
-std::string topology_refusal(const Json& object) { return is_in_topology_phase(object, "Refused") ? runtime::text_at(object, {"status", "message"}) : ""; }
+std::string topology_refusal(const Json& object) {
+  return is_in_topology_phase(object, "Refused") ? runtime::text_at(object, {"status", "message"}) : "";
+}
 
-Json to_json(const TopologySeat& seat) { return {{"name", seat.name}, {"address", seat.address}, {"role", seat.role}, {"etcd", seat.etcd}, {"workload", seat.workload}}; }
+Json to_json(const TopologySeat& seat) {
+  return {{"name", seat.name}, {"address", seat.address}, {"role", seat.role}, {"etcd", seat.etcd}, {"workload", seat.workload}};
+}
 
 TopologySeat topology_seat_from(const Json& json) {
-  return {runtime::text_at(json, {"name"}), runtime::text_at(json, {"address"}), runtime::text_at(json, {"role"}), runtime::bool_at(json, {"etcd"}), runtime::bool_at(json, {"workload"})};
+  return {runtime::text_at(json, {"name"}), runtime::text_at(json, {"address"}), runtime::text_at(json, {"role"}),
+          runtime::bool_at(json, {"etcd"}), runtime::bool_at(json, {"workload"})};
 }
 
 std::vector<TopologySeat> topology_seats(const Json& object) {

@@ -29,8 +29,12 @@ struct TopologyGoal {
 
   /// Members on machines that run nothing else.
   std::int64_t dedicated_etcd() const { return type == topology_type::separated ? etcd : std::max<std::int64_t>(0, etcd - control_plane); }
-  std::int64_t workers_given(std::int64_t present) const { return workers.value_or(std::max<std::int64_t>(present, type == topology_type::separated ? 1 : 0)); }
-  bool control_plane_takes_workload(std::int64_t workers_present) const { return type == topology_type::standalone || workers_given(workers_present) == 0; }
+  std::int64_t workers_given(std::int64_t present) const {
+    return workers.value_or(std::max<std::int64_t>(present, type == topology_type::separated ? 1 : 0));
+  }
+  bool control_plane_takes_workload(std::int64_t workers_present) const {
+    return type == topology_type::standalone || workers_given(workers_present) == 0;
+  }
 };
 
 /// invalid, as "spec.FIELD: ...; expected ...".

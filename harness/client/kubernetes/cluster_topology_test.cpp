@@ -12,7 +12,8 @@ namespace {
 std::string outcome(const std::string& spec) {
   const auto goal = topology_goal(runtime::parse_yaml(spec).value());
   if (!goal) return goal.error().message.substr(0, goal.error().message.find(':'));
-  return std::to_string(goal.value().etcd) + " " + std::to_string(goal.value().control_plane) + (goal.value().lacks_etcd_hosts ? " locked" : "");
+  return std::to_string(goal.value().etcd) + " " + std::to_string(goal.value().control_plane) +
+         (goal.value().lacks_etcd_hosts ? " locked" : "");
 }
 
 TEST(ClusterTopology, FillsInDefaultsAndRefusesByName) {
@@ -41,14 +42,17 @@ TEST(ClusterTopology, FillsInDefaultsAndRefusesByName) {
 
 TEST(ClusterTopology, AnyAcceptedSpecHasAnOddEtcdAndAServer) {
   runtime::Random random(1);
-  const Json types = {topology_type::standalone, topology_type::overlapping, topology_type::separated}, values = {-1, 0, 1, 1, 2, 3, 3, 4, 5, 7, 8, "3", 1.5};
+  const Json types = {topology_type::standalone, topology_type::overlapping, topology_type::separated},
+             values = {-1, 0, 1, 1, 2, 3, 3, 4, 5, 7, 8, "3", 1.5};
   for (int round = 0; round < 1000; ++round) {
     Json spec = {{"type", types[random.below(types.size())]}};
     for (const char* path : {"/etcd", "/controlPlane", "/workers", "/etcdScalePolicy/min", "/etcdScalePolicy/max"}) {
       if (random.chance({1, 3})) spec[Json::json_pointer(path)] = values[random.below(values.size())];
     }
     const auto goal = topology_goal(spec);
-    EXPECT_TRUE(goal ? goal.value().etcd % 2 == 1 && goal.value().etcd >= goal.value().etcd_min && goal.value().control_plane > 0 : goal.error().message.starts_with("spec.")) << spec.dump();
+    EXPECT_TRUE(goal ? goal.value().etcd % 2 == 1 && goal.value().etcd >= goal.value().etcd_min && goal.value().control_plane > 0
+                     : goal.error().message.starts_with("spec."))
+        << spec.dump();
   }
 }
 

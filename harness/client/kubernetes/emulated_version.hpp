@@ -1,7 +1,7 @@
 /// @file emulated_version.hpp
-/// For the first of two steps of an upgrade: a component's new program that keeps to the APIs, features and storage formats of the minor version
-/// before, by its flag --emulated-version (KEP 4330).
-/// Promise: a flag that somebody else gave is left as it is; an annotation beside it says which one is the upgrade's.
+/// For the first of two steps of an upgrade: a component's new program that keeps to the APIs, features and storage formats of the minor
+/// version before, by its flag --emulated-version (KEP 4330). Promise: a flag that somebody else gave is left as it is; an annotation
+/// beside it says which one is the upgrade's.
 #pragma once
 
 #include "harness/client/kubernetes/object.hpp"

@@ -14,7 +14,10 @@ inline Json fixed_service(const std::string& space, const std::string& name, int
 
 /// Leads the Service of that name to the server.
 inline Json fixed_endpoint_slice(const std::string& space, const std::string& name, const std::string& address, int port) {
-  Json slice = {{"apiVersion", "discovery.k8s.io/v1"}, {"kind", "EndpointSlice"}, {"metadata", {{"name", name}, {"namespace", space}}}, {"addressType", "IPv4"}};
+  Json slice = {{"apiVersion", "discovery.k8s.io/v1"},
+                {"kind", "EndpointSlice"},
+                {"metadata", {{"name", name}, {"namespace", space}}},
+                {"addressType", "IPv4"}};
   slice["metadata"]["labels"] = {{"kubernetes.io/service-name", name}, {"endpointslice.kubernetes.io/managed-by", "skidpad.dev"}};
   slice["ports"] = Json::array({{{"name", "https"}, {"port", port}}});
   slice["endpoints"] = Json::array({{{"addresses", Json::array({address})}, {"conditions", {{"ready", true}}}}});

@@ -6,7 +6,8 @@ namespace skidpad::client {
 
 Task<Result<void>> ForwardedPort::open(Kubeconfig config, NamespacedName pod, std::uint16_t port) {
   std::string path = types::pods.path(pod.namespace_name, pod.name) + "/portforward";
-  CO_TRY(session_, co_await upgrade_to_spdy(runtime_, std::move(config), std::move(path), "portforward.k8s.io", "forwarding a port of pod " + pod.name));
+  CO_TRY(session_, co_await upgrade_to_spdy(runtime_, std::move(config), std::move(path), "portforward.k8s.io",
+                                            "forwarding a port of pod " + pod.name));
   tasks_.spawn("session", session_->run());
   CO_TRY(const auto errors, co_await open_stream("error", port));
   tasks_.spawn("errors", read_trouble(errors));

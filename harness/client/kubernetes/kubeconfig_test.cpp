@@ -56,7 +56,8 @@ TEST_F(KubeconfigText, ReadsAlikeHoweverItWasSavedOrTyped) {
   ASSERT_TRUE(disk.make_directories("/home"));
   for (const auto& [name, text] : ways) {
     const bool marked = name == std::string_view("UTF-16");
-    ASSERT_TRUE(disk.write("/home/ca.crt", marked ? as_utf16("-----BEGIN CERTIFICATE-----\r\n") : "\xEF\xBB\xBF-----BEGIN CERTIFICATE-----\r\n"));
+    ASSERT_TRUE(
+        disk.write("/home/ca.crt", marked ? as_utf16("-----BEGIN CERTIFICATE-----\r\n") : "\xEF\xBB\xBF-----BEGIN CERTIFICATE-----\r\n"));
     const auto config = parse_kubeconfig(text, disk, "/home");
     ASSERT_TRUE(config) << name << ": " << config.error().message;
     EXPECT_EQ(config.value().servers, std::vector<std::string>{"https://10.0.0.1:6443"}) << name;
@@ -85,7 +86,8 @@ TEST_F(KubeconfigText, NamesTheFieldThatYamlDoesNotTakeForText) {
   const std::pair<std::string, const char*> cases[] = {
       {replaced(std::string(clean), "token: abc", "token: 0123"), "kubeconfig: token: is 83 to YAML; expected text, so put it in quotes"},
       {replaced(std::string(clean), ": true", ": maybe"), "kubeconfig: insecure-skip-tls-verify: is maybe; expected true or false"},
-      {replaced(std::string(clean), "kind: Config", "kind: \xFC"), "yaml: line 2, column 7: has the byte 0xfc, which is not UTF-8 here; expected a file saved as UTF-8"},
+      {replaced(std::string(clean), "kind: Config", "kind: \xFC"),
+       "yaml: line 2, column 7: has the byte 0xfc, which is not UTF-8 here; expected a file saved as UTF-8"},
   };
   for (const auto& [text, expected] : cases) {
     const auto config = parse_kubeconfig(text, disk, "");

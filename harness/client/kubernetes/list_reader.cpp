@@ -37,9 +37,18 @@ ObjectPointer object_of(const ResourceType& type, Json&& item) {
 ObjectPointer read_item(const ResourceType& type, std::string_view text) {
   const std::string api_version = type.api_version();
   std::string whole;
-  if (text.starts_with("{\"metadata\":")) text = whole.append("{\"kind\":\"").append(type.kind).append("\",\"apiVersion\":\"").append(api_version).append("\",").append(text.substr(1));
+  if (text.starts_with("{\"metadata\":")) {
+    text = whole.append("{\"kind\":\"")
+               .append(type.kind)
+               .append("\",\"apiVersion\":\"")
+               .append(api_version)
+               .append("\",")
+               .append(text.substr(1));
+  }
   ObjectPointer item = runtime::read_shared_json(text);
-  if (item == nullptr || (runtime::text_at(*item, {"kind"}) == type.kind && runtime::text_at(*item, {"apiVersion"}) == api_version)) return item;
+  if (item == nullptr || (runtime::text_at(*item, {"kind"}) == type.kind && runtime::text_at(*item, {"apiVersion"}) == api_version)) {
+    return item;
+  }
   return object_of(type, Json(*item));
 }
 

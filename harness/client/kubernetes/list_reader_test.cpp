@@ -30,9 +30,11 @@ TEST(ListReader, KeepsObjectsWhoseTextIsTheSame) {
 
 TEST(ListReader, ReadsOnlyWhatChanged) {
   ListReader reader;
-  const std::string a = R"({"metadata":{"name":"a","note":"a \" quote, a brace } and a backslash \\"}})", b = R"({"metadata":{"name":"b"},"list":[{},[1]]})";
+  const std::string a = R"({"metadata":{"name":"a","note":"a \" quote, a brace } and a backslash \\"}})",
+                    b = R"({"metadata":{"name":"b"},"list":[{},[1]]})";
   const auto before = reader.read(pods, "/pods", answer("7", a + "," + b));
-  const auto after = reader.read(pods, "/pods", answer("8", R"({"metadata":{"name":"new"}},)" + a + "," + R"({"metadata":{"name":"b"},"list":[]})"));
+  const auto after =
+      reader.read(pods, "/pods", answer("8", R"({"metadata":{"name":"new"}},)" + a + "," + R"({"metadata":{"name":"b"},"list":[]})"));
   ASSERT_TRUE(before && after);
   ASSERT_EQ(after.value().items.size(), 3);
   EXPECT_EQ((*after.value().items[0])["metadata"]["name"], "new");
@@ -51,7 +53,8 @@ TEST(ListReader, RefusesWhatIsNoList) {
 
 TEST(ListReader, ReadsListsInAnyOrder) {
   ListReader reader;
-  const std::string custom = R"({"apiVersion":"x/v1","items":[{"metadata":{"name":"a"}}],"kind":"L","metadata":{"resourceVersion":"5","continue":"c"}})";
+  const std::string custom =
+      R"({"apiVersion":"x/v1","items":[{"metadata":{"name":"a"}}],"kind":"L","metadata":{"resourceVersion":"5","continue":"c"}})";
   const std::string misleading = R"({"metadata":{"resourceVersion":"5","labels":{"items":[{"a":1}]}},"items":[{"metadata":{"name":"a"}}]})";
   for (const std::string& text : {custom, misleading, custom, misleading}) {
     const auto list = reader.read(pods, "/x", text);

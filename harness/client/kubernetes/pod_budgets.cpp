@@ -13,8 +13,9 @@ Task<std::string> budgets_of(KubernetesClient& api, ObjectPointer pod) {
   for (const ObjectPointer& budget : budgets.value().items) {
     const auto selector = Selector::from_label_selector(runtime::find(*budget, {"spec", "selector"}));
     if (!selector || !selector.value().matches(labels_of(*pod))) continue;
-    told += (told.empty() ? "" : "; ") + ("PodDisruptionBudget " + key_of(*budget)) + " needs " + std::to_string(runtime::integer_at(*budget, {"status", "desiredHealthy"})) +
-            " healthy pods and has " + std::to_string(runtime::integer_at(*budget, {"status", "currentHealthy"}));
+    told += (told.empty() ? "" : "; ") + ("PodDisruptionBudget " + key_of(*budget)) + " needs " +
+            std::to_string(runtime::integer_at(*budget, {"status", "desiredHealthy"})) + " healthy pods and has " +
+            std::to_string(runtime::integer_at(*budget, {"status", "currentHealthy"}));
   }
   co_return told;
 }

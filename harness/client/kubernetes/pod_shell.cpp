@@ -7,7 +7,9 @@ namespace {
 
 class PodShell final : public runtime::StandardStreams {
  public:
-  explicit PodShell(std::unique_ptr<runtime::SpdySession> session) : session_(std::move(session)) { tasks_.spawn("session", session_->run()); }
+  explicit PodShell(std::unique_ptr<runtime::SpdySession> session) : session_(std::move(session)) {
+    tasks_.spawn("session", session_->run());
+  }
 
   Task<Result<void>> open_streams() {
     CO_TRY(status_, co_await open_stream("error"));
@@ -45,12 +47,14 @@ class PodShell final : public runtime::StandardStreams {
 
 }  // namespace
 
-Task<Result<std::unique_ptr<runtime::StandardStreams>>> open_pod_shell(Runtime& runtime, Kubeconfig config, ExecServer server, NamespacedName pod,
-                                                                       std::string container) {
-  std::string path = types::pods.path(pod.namespace_name, pod.name) + "/exec?container=" + container + "&stdin=true&stdout=true&stderr=true";
+Task<Result<std::unique_ptr<runtime::StandardStreams>>> open_pod_shell(Runtime& runtime, Kubeconfig config, ExecServer server,
+                                                                       NamespacedName pod, std::string container) {
+  std::string path =
+      types::pods.path(pod.namespace_name, pod.name) + "/exec?container=" + container + "&stdin=true&stdout=true&stderr=true";
   if (server == ExecServer::kubelet) path = "/exec/" + pod.namespace_name + "/" + pod.name + "/" + container + "?input=1&output=1&error=1";
   path += "&command=%2Fbin%2Fsh";
-  CO_TRY(auto session, co_await upgrade_to_spdy(runtime, std::move(config), std::move(path), "v4.channel.k8s.io", "exec in pod " + pod.name));
+  CO_TRY(auto session,
+         co_await upgrade_to_spdy(runtime, std::move(config), std::move(path), "v4.channel.k8s.io", "exec in pod " + pod.name));
   auto shell = std::make_unique<PodShell>(std::move(session));
   CO_TRY(co_await shell->open_streams());
   co_return std::unique_ptr<runtime::StandardStreams>(std::move(shell));

@@ -14,7 +14,7 @@ enum class ExecServer {
 };
 
 /// @param config  names that kind of server
-Task<Result<std::unique_ptr<runtime::StandardStreams>>> open_pod_shell(Runtime& runtime, Kubeconfig config, ExecServer server, NamespacedName pod,
-                                                                       std::string container);
+Task<Result<std::unique_ptr<runtime::StandardStreams>>> open_pod_shell(Runtime& runtime, Kubeconfig config, ExecServer server,
+                                                                       NamespacedName pod, std::string container);
 
 }  // namespace skidpad::client

@@ -23,8 +23,12 @@ inline std::string volume_handle(const Json& volume_spec) {
 }
 
 /// As in a Node's status.volumesInUse.
-inline std::string unique_volume_name(const std::string& handle) { return std::string("kubernetes.io/csi/") + volume_driver + "^" + handle; }
+inline std::string unique_volume_name(const std::string& handle) {
+  return std::string("kubernetes.io/csi/") + volume_driver + "^" + handle;
+}
 
-inline std::string volume_attachment_name(const std::string& handle, const std::string& node) { return "csi-" + runtime::to_hex(runtime::sha256(handle + volume_driver + node)); }
+inline std::string volume_attachment_name(const std::string& handle, const std::string& node) {
+  return "csi-" + runtime::to_hex(runtime::sha256(handle + volume_driver + node));
+}
 
 }  // namespace skidpad::client

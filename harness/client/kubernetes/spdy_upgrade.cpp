@@ -4,8 +4,8 @@
 
 namespace skidpad::client {
 
-Task<Result<std::unique_ptr<runtime::SpdySession>>> upgrade_to_spdy(Runtime& runtime, Kubeconfig config, std::string path, std::string protocol,
-                                                                    std::string doing) {
+Task<Result<std::unique_ptr<runtime::SpdySession>>> upgrade_to_spdy(Runtime& runtime, Kubeconfig config, std::string path,
+                                                                    std::string protocol, std::string doing) {
   CO_TRY(const Kubeconfig current, co_await with_current_credentials(runtime, std::move(config)));
   runtime::HttpClientOptions options = api_http_options(runtime, current, ClientOptions());
   options.http2 = false;
@@ -13,7 +13,8 @@ Task<Result<std::unique_ptr<runtime::SpdySession>>> upgrade_to_spdy(Runtime& run
   runtime::HttpRequest request;
   request.method = "POST";
   request.target = api_path_prefix(current) + path;
-  request.headers = {{"Connection", "Upgrade"}, {"Upgrade", "SPDY/3.1"}, {"X-Stream-Protocol-Version", protocol}, {"User-Agent", "skidpad-probe"}};
+  request.headers = {
+      {"Connection", "Upgrade"}, {"Upgrade", "SPDY/3.1"}, {"X-Stream-Protocol-Version", protocol}, {"User-Agent", "skidpad-probe"}};
   if (!current.token.empty()) request.headers.add("Authorization", "Bearer " + current.token);
   CO_TRY(runtime::HttpStream answer, co_await http.open_stream(std::move(request)));
   if (answer.status() != 101) {

@@ -8,7 +8,7 @@
 namespace skidpad::client {
 
 /// The caller runs the session. @param doing  says in errors what was tried
-Task<Result<std::unique_ptr<runtime::SpdySession>>> upgrade_to_spdy(Runtime& runtime, Kubeconfig config, std::string path, std::string protocol,
-                                                                    std::string doing);
+Task<Result<std::unique_ptr<runtime::SpdySession>>> upgrade_to_spdy(Runtime& runtime, Kubeconfig config, std::string path,
+                                                                    std::string protocol, std::string doing);
 
 }  // namespace skidpad::client

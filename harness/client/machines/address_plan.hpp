@@ -14,7 +14,8 @@ inline constexpr std::size_t machines_per_network = 250;
 /// @param prefix  two bytes, of the first network
 inline std::string machine_address(const std::string& prefix, std::size_t index) {
   const std::size_t second = prefix.find('.') + 1;
-  return prefix.substr(0, second) + std::to_string(std::stoul(prefix.substr(second)) + index / machines_per_network) + ".1." + std::to_string(index % machines_per_network + 1);
+  return prefix.substr(0, second) + std::to_string(std::stoul(prefix.substr(second)) + index / machines_per_network) + ".1." +
+         std::to_string(index % machines_per_network + 1);
 }
 
 }  // namespace skidpad::client::machines

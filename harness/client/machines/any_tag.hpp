@@ -1,6 +1,6 @@
 /// @file any_tag.hpp
-/// Entries of an image table that stand for all tags of a repository, as new releases are pushed to a registry: "registry.k8s.io/kube-apiserver:*".
-/// In their texts, "${TAG}" is the tag that somebody asks for.
+/// Entries of an image table that stand for all tags of a repository, as new releases are pushed to a registry:
+/// "registry.k8s.io/kube-apiserver:*". In their texts, "${TAG}" is the tag that somebody asks for.
 #pragma once
 
 #include <string>

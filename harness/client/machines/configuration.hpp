@@ -13,7 +13,7 @@ inline constexpr char role[] = "role";
 // The others are "true" or absent.
 inline constexpr char etcd[] = "etcd";
 inline constexpr char standby[] = "standby";  ///< balancers use its API server only if no other answers
-inline constexpr char added[] = "added";      ///< by a move of the planes
+inline constexpr char added[] = "added";  ///< by a move of the planes
 inline constexpr char leaving[] = "leaving";  ///< such a move is about to delete it
 }  // namespace machine_label
 
@@ -22,11 +22,11 @@ std::string label_of(const Machine& machine, const std::string& label);
 inline bool is_marked(const Machine& machine, const std::string& label) { return label_of(machine, label) == "true"; }
 
 struct Reconfiguration {
-  std::vector<MachineFile> start_etcd{};        ///< unless it has an etcd pod: old data is deleted, and these are written in order
-  std::string etcd_servers{};                   ///< for its API server
-  std::vector<std::string> stop{};              ///< static pods
+  std::vector<MachineFile> start_etcd{};  ///< unless it has an etcd pod: old data is deleted, and these are written in order
+  std::string etcd_servers{};  ///< for its API server
+  std::vector<std::string> stop{};  ///< static pods
   std::map<std::string, std::string> labels{};  ///< "" removes one
-  std::map<std::string, std::string> start{};   ///< the file of kube-scheduler or kube-controller-manager, by that name
+  std::map<std::string, std::string> start{};  ///< the file of kube-scheduler or kube-controller-manager, by that name
 };
 Result<Reconfiguration> reconfiguration_from_json(const Json& json);
 

@@ -8,9 +8,12 @@ namespace skidpad::client::machines {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ImageConfig, entrypoint, command, environment, user, working_directory, stop_signal)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(ImageSubstitute, kind, path, folder, config, arguments, replaces_arguments, environment)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(ImagePatterns, substitutes, launcher, oci_runtime, shown_paths, refuses_exec, skips_preparation)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(ImagePatterns, substitutes, launcher, oci_runtime, shown_paths, refuses_exec,
+                                                skips_preparation)
 
-std::string to_text(const ImagePatterns& patterns) { return nlohmann::json(patterns).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace); }
+std::string to_text(const ImagePatterns& patterns) {
+  return nlohmann::json(patterns).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
 
 ImagePatterns parse_image_patterns(std::string_view text) {
   try {
@@ -36,7 +39,9 @@ std::string full_image_name(const std::string& image) {
 bool image_matches(std::string_view pattern, const std::string& image) {
   const std::string wanted(pattern), full = full_image_name(image);
   const auto fits = [&wanted](const std::string& name) { return ::fnmatch(wanted.c_str(), name.c_str(), 0) == 0; };
-  const auto fits_somehow = [&fits](const std::string& name) { return fits(name) || fits(name.substr(0, name.find('@'))) || fits(image_repository(name)); };
+  const auto fits_somehow = [&fits](const std::string& name) {
+    return fits(name) || fits(name.substr(0, name.find('@'))) || fits(image_repository(name));
+  };
   // What was added to the name counts only where it is spelled out: "*docker*" and "*test*" do not mean nginx.
   const std::string name = wanted.find(':') == std::string::npos && image_repository(image) == image ? image_repository(full) : full;
   if (fits_somehow(image)) return true;

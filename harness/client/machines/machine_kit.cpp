@@ -33,8 +33,13 @@ void put_variable(std::string& text, const std::string& value, std::string_view 
 /// What the oldest other running machine with this label runs, with variables in place of its own root and address.
 Task<Result<KitFiles>> programs_of_peer(MachineProviderClient& provider, std::string seat, std::string label, std::string value) {
   CO_TRY(std::vector<Machine> peers, co_await provider.list());
-  std::erase_if(peers, [&](const Machine& peer) { return label_of(peer, label) != value || peer.state != MachineState::running || is_marked(peer, machine_label::leaving) || generation_in(seat, peer.spec.name); });
-  if (peers.empty()) co_return runtime::Error(runtime::ErrorCode::not_found, "no other machine with " + label + "=" + value + " is running");
+  std::erase_if(peers, [&](const Machine& peer) {
+    return label_of(peer, label) != value || peer.state != MachineState::running || is_marked(peer, machine_label::leaving) ||
+           generation_in(seat, peer.spec.name);
+  });
+  if (peers.empty()) {
+    co_return runtime::Error(runtime::ErrorCode::not_found, "no other machine with " + label + "=" + value + " is running");
+  }
   const Machine& peer = *std::ranges::min_element(peers, {}, &Machine::created);
   co_return co_await portable_programs(provider, peer);
 }
@@ -44,7 +49,11 @@ Result<void> reissue_for(const TopologySeat& seat, const MachineSpec& model, con
   const bool is_of_etcd = name.starts_with("etcd/");
   const std::string path = kit_pki + name, signer = std::string(kit_pki) + (is_of_etcd ? "etcd/ca" : "ca");
   TRY(const runtime::CertificateFacts facts, pki.read_certificate(kit_file(model.files, path + ".crt")));
-  runtime::CertificateSpec wanted{.common_name = is_of_etcd ? seat.name : facts.common_name, .dns_names = facts.dns_names, .ip_addresses = facts.ip_addresses, .client = is_of_etcd, .server = true};
+  runtime::CertificateSpec wanted{.common_name = is_of_etcd ? seat.name : facts.common_name,
+                                  .dns_names = facts.dns_names,
+                                  .ip_addresses = facts.ip_addresses,
+                                  .client = is_of_etcd,
+                                  .server = true};
   std::ranges::replace(wanted.dns_names, model.name, seat.name);
   std::ranges::replace(wanted.ip_addresses, model.address, seat.address);
   runtime::KeyPair authority;
@@ -60,19 +69,25 @@ Result<void> reissue_for(const TopologySeat& seat, const MachineSpec& model, con
 MachineSpec bare_machine(MachineSpec machine, const TopologySeat& seat) {
   machine.name = seat.name;
   machine.address = seat.address;
-  std::erase_if(machine.files, [](const MachineFile& file) { return file.path == pod_to_join || file.path.starts_with(std::string(static_pod_directory) + "/kube-"); });
+  std::erase_if(machine.files, [](const MachineFile& file) {
+    return file.path == pod_to_join || file.path.starts_with(std::string(static_pod_directory) + "/kube-");
+  });
   if (!seat.etcd) {
     machine.labels.erase(machine_label::etcd);
     std::erase_if(machine.units, [](const MachineUnit& unit) { return unit.name == "join-etcd"; });
   }
-  for (MachineUnit& unit : machine.units) std::erase_if(unit.argv, [&seat](const std::string& word) { return seat.workload && word.starts_with("--register-with-taints=node-role."); });
+  for (MachineUnit& unit : machine.units) {
+    std::erase_if(unit.argv,
+                  [&seat](const std::string& word) { return seat.workload && word.starts_with("--register-with-taints=node-role."); });
+  }
   return machine;
 }
 
 /// Other static pods are somebody's own, and stay where they are.
 bool is_copied_to(const TopologySeat& seat, const std::string& path) {
   if (!path.starts_with(static_pod_directory)) return true;
-  return seat.runs_api() && (path == static_pod_path("kube-apiserver") || path == static_pod_path("kube-controller-manager") || path == static_pod_path("kube-scheduler"));
+  return seat.runs_api() && (path == static_pod_path("kube-apiserver") || path == static_pod_path("kube-controller-manager") ||
+                             path == static_pod_path("kube-scheduler"));
 }
 
 }  // namespace
@@ -113,12 +128,17 @@ Result<MachineKit> MachineKit::read(runtime::Disk& disk, const std::string& path
   return kit;
 }
 
-Task<Result<MachineSpec>> MachineKit::machine_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat, std::vector<TopologySeat> seats) const {
-  if (!by_role_.contains(seat.role)) co_return runtime::Error(runtime::ErrorCode::invalid, "seat " + seat.name + " has the unknown role " + seat.role);
+Task<Result<MachineSpec>> MachineKit::machine_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat,
+                                                  std::vector<TopologySeat> seats) const {
+  if (!by_role_.contains(seat.role)) {
+    co_return runtime::Error(runtime::ErrorCode::invalid, "seat " + seat.name + " has the unknown role " + seat.role);
+  }
   const MachineSpec& model = by_role_.at(seat.role);
   MachineSpec machine = bare_machine(model, seat);
   auto programs = co_await programs_of_peer(provider, seat.name, machine_label::role, seat.role);
-  if (!programs && programs.error().code == runtime::ErrorCode::not_found) programs = co_await programs_of_peer(provider, seat.name, machine_label::role, "control-plane");
+  if (!programs && programs.error().code == runtime::ErrorCode::not_found) {
+    programs = co_await programs_of_peer(provider, seat.name, machine_label::role, "control-plane");
+  }
   if (!programs) co_return programs.error();
   const std::map<std::string, std::string> wiring = {{"etcd-servers", etcd_servers_of(seats)}};
   for (MachineFile& file : programs.value()) {
@@ -140,12 +160,14 @@ Task<Result<MachineSpec>> MachineKit::machine_for(Runtime& runtime, MachineProvi
   co_return machine;
 }
 
-Task<Result<std::vector<MachineFile>>> MachineKit::member_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat, std::string initial_cluster) const {
+Task<Result<std::vector<MachineFile>>> MachineKit::member_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat,
+                                                              std::string initial_cluster) const {
   CO_TRY(const KitFiles programs, co_await programs_of_peer(provider, seat.name, machine_label::etcd, "true"));
   KitFiles files;
   CO_TRY(reissue_for(seat, by_role_.at("etcd"), "etcd/server", runtime.pki(), files));
   CO_TRY(reissue_for(seat, by_role_.at("etcd"), "etcd/peer", runtime.pki(), files));
-  const std::map<std::string, std::string> wiring = {{"name", "${NAME}"}, {"initial-cluster", initial_cluster}, {"initial-cluster-state", "existing"}};
+  const std::map<std::string, std::string> wiring = {
+      {"name", "${NAME}"}, {"initial-cluster", initial_cluster}, {"initial-cluster-state", "existing"}};
   CO_TRY(std::string pod, with_pod_flags(kit_file(programs, static_pod_path("etcd")), wiring));
   files.push_back({static_pod_path("etcd"), std::move(pod)});
   co_return files;

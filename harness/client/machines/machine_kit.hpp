@@ -1,6 +1,6 @@
 /// @file machine_kit.hpp
-/// Makes machines for seats that were not planned when the cluster was made. The kit has their units and keys. What they run is copied from a
-/// running machine, so a release or a flag that has changed since then carries over.
+/// Makes machines for seats that were not planned when the cluster was made. The kit has their units and keys. What they run is copied from
+/// a running machine, so a release or a flag that has changed since then carries over.
 #pragma once
 
 #include "harness/client/kubernetes/cluster_topology.hpp"
@@ -22,9 +22,11 @@ class MachineKit {
 
   /// A machine with the seat's name. If the seat has a member, the machine joins etcd by itself.
   /// @param seats  all of the planes
-  Task<Result<MachineSpec>> machine_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat, std::vector<TopologySeat> seats) const;
+  Task<Result<MachineSpec>> machine_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat,
+                                        std::vector<TopologySeat> seats) const;
   /// The certificates, and last the static pod, of a member that etcd already lists.
-  Task<Result<std::vector<MachineFile>>> member_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat, std::string initial_cluster) const;
+  Task<Result<std::vector<MachineFile>>> member_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat,
+                                                    std::string initial_cluster) const;
 
  private:
   std::map<std::string, MachineSpec> by_role_;

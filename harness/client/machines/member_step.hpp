@@ -19,7 +19,8 @@ enum class MemberStep {
 
 struct MemberChange {
   MemberStep step = MemberStep::lose;
-  std::string initial_cluster;  ///< join: "a=https://10.0.0.1:2380,b=..." with the member itself, where the distribution does not add it by itself
+  /// Join: "a=https://10.0.0.1:2380,b=..." with the member itself, where the distribution does not add it by itself.
+  std::string initial_cluster;
   std::string survivor;         ///< join: address of the one that began the cluster
 };
 

@@ -60,7 +60,8 @@ Json to_json(const QuorumState& state) {
 
 Result<QuorumReport> quorum_report_from_json(const Json& json) {
   JsonReader reader(json, "");
-  QuorumReport report{read_counter(reader, "attempt"), reader.text_list("voters", true), read_counter(reader, "revision"), reader.text_list("survivors")};
+  QuorumReport report{read_counter(reader, "attempt"), reader.text_list("voters", true), read_counter(reader, "revision"),
+                      reader.text_list("survivors")};
   if (std::set(report.voters.begin(), report.voters.end()).size() != report.voters.size()) reader.refuse("voters", "each name once");
   TRY(reader.finish());
   return report;
@@ -68,7 +69,8 @@ Result<QuorumReport> quorum_report_from_json(const Json& json) {
 
 Result<RepairOutcome> repair_outcome_from_json(const Json& json) {
   JsonReader reader(json, "");
-  const RepairOutcome outcome{read_counter(reader, "attempt"), read_counter(reader, "restored_revision"), read_counter(reader, "raised_to")};
+  const RepairOutcome outcome{read_counter(reader, "attempt"), read_counter(reader, "restored_revision"),
+                              read_counter(reader, "raised_to")};
   if (outcome.raised_to <= outcome.restored_revision) reader.refuse("raised_to", "more than restored_revision");
   TRY(reader.finish());
   return outcome;
@@ -94,7 +96,8 @@ Result<QuorumState> quorum_state_from_json(const Json& json) {
 }
 
 Task<Result<QuorumState>> QuorumClient::store_snapshot(std::string bytes, std::int64_t revision, const std::string& etcd_version) {
-  return ask("POST", "/snapshot?revision=" + std::to_string(revision) + "&version=" + runtime::percent_encode(etcd_version), std::move(bytes));
+  return ask("POST", "/snapshot?revision=" + std::to_string(revision) + "&version=" + runtime::percent_encode(etcd_version),
+             std::move(bytes));
 }
 
 Task<Result<QuorumState>> QuorumClient::ask(std::string method, std::string path, std::string body) {

@@ -6,9 +6,10 @@
 namespace skidpad::client::machines {
 
 /// What a controller and the machine provider send each other during a repair.
-SKIDPAD_FUZZ(quorum, {R"({"attempt":1,"voters":["a","b","c"],"revision":70,"survivors":["b"]})",
-                      R"({"attempt":2,"restored_revision":68,"raised_to":900})",
-                      R"({"voters":["a"],"revision":7,"snapshot_age":"1m3s","attempt":2,"stage":"isolated","machine":"a","from_snapshot":true})"}) {
+SKIDPAD_FUZZ(quorum,
+             {R"({"attempt":1,"voters":["a","b","c"],"revision":70,"survivors":["b"]})",
+              R"({"attempt":2,"restored_revision":68,"raised_to":900})",
+              R"({"voters":["a"],"revision":7,"snapshot_age":"1m3s","attempt":2,"stage":"isolated","machine":"a","from_snapshot":true})"}) {
   const auto json = runtime::parse_json(input);
   if (!json) return false;
   const auto round_trip = [&json](auto read) {

@@ -10,7 +10,9 @@
 
 namespace skidpad::client::machines {
 
-inline std::string replacement_name(std::string_view seat, std::int64_t generation) { return std::string(seat) + "-r" + std::to_string(generation); }
+inline std::string replacement_name(std::string_view seat, std::int64_t generation) {
+  return std::string(seat) + "-r" + std::to_string(generation);
+}
 
 /// 0 for the seat's first machine; none if the machine does not belong to the seat.
 inline std::optional<std::int64_t> generation_in(std::string_view seat, std::string_view machine) {

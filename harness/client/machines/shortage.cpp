@@ -20,18 +20,23 @@ constexpr std::pair<Supply, std::string_view> supply_words[] = {
 }  // namespace
 
 std::string_view word_of(Supply supply) {
-  for (const auto& [value, word] : supply_words)
+  for (const auto& [value, word] : supply_words) {
     if (value == supply) return word;
+  }
   return "";
 }
 
 bool is_host(std::string_view text) {
-  const auto is_good = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '.'; };
-  return !text.empty() && text.size() <= 253 && text.front() != '-' && text.front() != '.' && text.back() != '.' && std::all_of(text.begin(), text.end(), is_good);
+  const auto is_good = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '.';
+  };
+  return !text.empty() && text.size() <= 253 && text.front() != '-' && text.front() != '.' && text.back() != '.' &&
+         std::all_of(text.begin(), text.end(), is_good);
 }
 
 Json to_json(const Shortage& shortage) {
-  Json json{{"of", word_of(shortage.of)}, {"share", std::to_string(shortage.share.numerator) + "/" + std::to_string(shortage.share.denominator)}};
+  Json json{{"of", word_of(shortage.of)},
+            {"share", std::to_string(shortage.share.numerator) + "/" + std::to_string(shortage.share.denominator)}};
   if (!shortage.registry.empty()) json["registry"] = shortage.registry;
   return json;
 }

@@ -1,7 +1,7 @@
 /// @file template_flags.hpp
 /// The flags that a cluster template gives a component, in the command of its pod or unit. Pure.
-/// Promise: a note beside the command says which flags are the template's and which they replaced, so that another version's flags can take their
-/// place. A flag that the next version drops gets back the value that it had without a template. All other words stay.
+/// Promise: a note beside the command says which flags are the template's and which they replaced, so that another version's flags can take
+/// their place. A flag that the next version drops gets back the value that it had without a template. All other words stay.
 #pragma once
 
 #include "harness/client/machines/machine.hpp"

@@ -23,7 +23,8 @@ Result<std::string> unit_program(std::string_view image_table, const std::string
   return program.dump();
 }
 
-std::string with_unit_flags(std::string_view file, std::string_view file_before, const std::optional<std::vector<std::string>>& template_flags) {
+std::string with_unit_flags(std::string_view file, std::string_view file_before,
+                            const std::optional<std::vector<std::string>>& template_flags) {
   const auto now = runtime::parse_json(file), before = runtime::parse_json(file_before);
   Json program = now && now.value().is_object() ? now.value() : Json::object();
   if (before && before.value().contains("template_flags")) program["template_flags"] = before.value().at("template_flags");

@@ -62,7 +62,8 @@ void run(std::deque<HttpResponse> answers, std::function<Task<void>(Runtime&)> w
   runtime::sim::World world(runtime::sim::WorldOptions{});
   world.register_program("server", server_main);
   world.register_program("client", client_main);
-  for (const auto& [name, address, program] : {std::tuple{"a", "10.0.0.1", "server"}, {"b", "10.0.0.2", "server"}, {"c", "10.0.0.3", "client"}}) {
+  for (const auto& [name, address, program] :
+       {std::tuple{"a", "10.0.0.1", "server"}, {"b", "10.0.0.2", "server"}, {"c", "10.0.0.3", "client"}}) {
     runtime::sim::MachineSpec machine;
     machine.name = name;
     machine.address = address;
@@ -99,7 +100,14 @@ TEST(S3Store, TellsWhatPassesFromWhatIsFinal) {
     const char* reason;
     ErrorCode code;
   };
-  for (const Case& it : {Case{404, "NoSuchKey", ErrorCode::not_found}, {400, "RequestTimeout", ErrorCode::unavailable}, {408, "", ErrorCode::unavailable}, {429, "", ErrorCode::unavailable}, {503, "SlowDown", ErrorCode::unavailable}, {403, "AccessDenied", ErrorCode::forbidden}, {400, "InvalidBucketName", ErrorCode::invalid}, {307, "TemporaryRedirect", ErrorCode::unavailable}}) {
+  for (const Case& it : {Case{404, "NoSuchKey", ErrorCode::not_found},
+                         {400, "RequestTimeout", ErrorCode::unavailable},
+                         {408, "", ErrorCode::unavailable},
+                         {429, "", ErrorCode::unavailable},
+                         {503, "SlowDown", ErrorCode::unavailable},
+                         {403, "AccessDenied", ErrorCode::forbidden},
+                         {400, "InvalidBucketName", ErrorCode::invalid},
+                         {307, "TemporaryRedirect", ErrorCode::unavailable}}) {
     run({answer(it.status, it.reason)}, get_one);
     EXPECT_EQ(code_of_get, it.code) << it.status << " " << it.reason;
   }

@@ -35,19 +35,25 @@ Task<Result<SettingsOfNodes>> settings_of_nodes(client::KubernetesClient& api) {
   co_return all;
 }
 
-AdoptedDriver::AdoptedDriver(std::unique_ptr<runtime::RealRuntime> runtime, std::unique_ptr<NodeService> nodes, client::machines::MachineProviderClientOptions provider, AdoptedDriverOptions options)
-    : runtime_(std::move(runtime)), nodes_(std::move(nodes)), machines_(std::make_unique<MachineProviderClient>(*runtime_, std::move(provider))), options_(std::move(options)) {}
+AdoptedDriver::AdoptedDriver(std::unique_ptr<runtime::RealRuntime> runtime, std::unique_ptr<NodeService> nodes,
+                             client::machines::MachineProviderClientOptions provider, AdoptedDriverOptions options)
+    : runtime_(std::move(runtime)),
+      nodes_(std::move(nodes)),
+      machines_(std::make_unique<MachineProviderClient>(*runtime_, std::move(provider))),
+      options_(std::move(options)) {}
 
 Prospect AdoptedDriver::prospect(Capability capability, Nodes nodes) {
   const auto no = [](const char* why) { return Prospect{Prospect::Kind::no, why}; };
   const auto depends = [](const char* on) { return Prospect{Prospect::Kind::depends, on}; };
   const bool containers = nodes == Nodes::containers;
   switch (capability) {
-    case Capability::replace_machines: return depends(containers ? "skidpad has created the cluster" : "the inventory says how (`machines`)");
+    case Capability::replace_machines:
+      return depends(containers ? "skidpad has created the cluster" : "the inventory says how (`machines`)");
     case Capability::exchange_components: return no("skidpad does not choose the release of a real cluster's etcd");
     case Capability::break_volumes:
     case Capability::lose_unsynced_writes: return no("skidpad does not control the nodes' disks");
-    case Capability::disorder_packets: return no("no node counts packets that it repeats or reorders, and a fault without a witness proves nothing");
+    case Capability::disorder_packets:
+      return no("no node counts packets that it repeats or reorders, and a fault without a witness proves nothing");
     case Capability::skip_time: return no("only simulated time can be skipped");
     case Capability::set_clocks_of_programs: return no("all programs of a machine have the same clock");
     case Capability::fill_config_disks: return no("a node with a full root disk may no longer accept logins");
@@ -58,13 +64,18 @@ Prospect AdoptedDriver::prospect(Capability capability, Nodes nodes) {
     case Capability::withhold_names: return depends("the nodes have nft or iptables");
     case Capability::delay_packets: return depends("the nodes have tc, and kernels with netem");
     case Capability::fill_disks: return depends("etcd's data is on a disk that is the node's alone");
-    case Capability::set_clocks: return containers ? no("containers share the clock of their host") : depends("each node has a kernel of its own");
-    case Capability::withhold_processors: return containers ? no("containers share the processors of their host") : depends("each node has a kernel of its own");
-    case Capability::withhold_memory: return containers ? no("containers share the memory of their host") : depends("each node has a kernel of its own");
+    case Capability::set_clocks:
+      return containers ? no("containers share the clock of their host") : depends("each node has a kernel of its own");
+    case Capability::withhold_processors:
+      return containers ? no("containers share the processors of their host") : depends("each node has a kernel of its own");
+    case Capability::withhold_memory:
+      return containers ? no("containers share the memory of their host") : depends("each node has a kernel of its own");
     case Capability::withhold_registry: return depends("the nodes have ip");
     case Capability::stop_container_runtime: return depends("the container runtime is a unit of systemd");
     case Capability::restore_quorum: return depends("it is a cluster of kubeadm, k3s or RKE2, or the inventory has a script for it");
-    case Capability::owner_upgrade: return containers ? no("there is no inventory that could name the command; --driver remote has one") : depends("the inventory says how (`upgrade`)");
+    case Capability::owner_upgrade:
+      return containers ? no("there is no inventory that could name the command; --driver remote has one")
+                        : depends("the inventory says how (`upgrade`)");
     case Capability::power_machines: return containers ? Prospect{} : depends("the inventory says how a node is switched off and on");
     default: return {};
   }
@@ -72,8 +83,14 @@ Prospect AdoptedDriver::prospect(Capability capability, Nodes nodes) {
 
 std::string AdoptedDriver::lacks(Capability capability) const {
   if (const Prospect general = prospect(capability, Nodes::machines); general.kind == Prospect::Kind::no && nodes_) return general.why;
-  if (capability == Capability::replace_machines) return options_.cluster.makes_machines ? "" : "skidpad does not create or delete the machines of an existing cluster, unless its inventory has `machines`";
-  if (capability == Capability::owner_upgrade) return options_.upgrade.empty() ? "the inventory does not say how; expected `upgrade`, a command" : "";
+  if (capability == Capability::replace_machines) {
+    return options_.cluster.makes_machines
+               ? ""
+               : "skidpad does not create or delete the machines of an existing cluster, unless its inventory has `machines`";
+  }
+  if (capability == Capability::owner_upgrade) {
+    return options_.upgrade.empty() ? "the inventory does not say how; expected `upgrade`, a command" : "";
+  }
   if (!nodes_) {  // machines of `skidpad up`
     if (capability == Capability::lose_unsynced_writes || capability == Capability::break_volumes) return options_.why_writes_survive;
     const bool needs_tracer = capability == Capability::fill_disks || capability == Capability::slow_disks;
@@ -115,7 +132,8 @@ Task<Result<void>> AdoptedDriver::upgrade(ReleaseChange change) {
   auto done = co_await runtime_->processes().run(std::move(command));
   if (!done) co_return wrap(done.error(), name);
   if (done.value().status.code == 0) co_return runtime::success();
-  co_return Error(ErrorCode::io, "the " + name + " command ended with exit code " + std::to_string(done.value().status.code) + "; its output is in " + log);
+  co_return Error(ErrorCode::io, "the " + name + " command ended with exit code " + std::to_string(done.value().status.code) +
+                                     "; its output is in " + log);
 }
 
 Task<Result<std::unique_ptr<runtime::StandardStreams>>> AdoptedDriver::shell_in_container(std::string node, std::string id) {
@@ -126,7 +144,8 @@ Task<Result<std::unique_ptr<runtime::StandardStreams>>> AdoptedDriver::shell_in_
   CO_TRY(runtime_->disk().make_directories(sockets, 0700));
   const auto access = machines::make_node_access(*runtime_, *found, sockets);
   CO_TRY(co_await access->run(machines::words("true"), "", 10s));
-  CO_TRY(std::unique_ptr<runtime::StandardStreams> shell, access->start(machines::container_shell_command(id, options_.backend.distribution.runtime_socket)));
+  CO_TRY(std::unique_ptr<runtime::StandardStreams> shell,
+         access->start(machines::container_shell_command(id, options_.backend.distribution.runtime_socket)));
   co_return shell;
 }
 
@@ -140,7 +159,9 @@ Task<std::set<std::string>> AdoptedDriver::give_up_replaced_nodes(client::Kubern
   Json nodes = Json::object();
   for (const client::ObjectPointer& node : listed.value().items) nodes["items"].push_back(*node);
   for (const auto& [name, successor] : successors(options_.cluster.assets.plan.nodes, nodes_of(nodes, Json::object()))) {
-    const auto has_machine = [&machines](const std::string& node) { return std::ranges::any_of(machines.value(), [&node](const auto& one) { return one.spec.name == node; }); };
+    const auto has_machine = [&machines](const std::string& node) {
+      return std::ranges::any_of(machines.value(), [&node](const auto& one) { return one.spec.name == node; });
+    };
     if (has_machine(successor)) continue;
     replaced.insert(name);
     options_.settings_before.erase(name);
@@ -170,7 +191,9 @@ void AdoptedDriver::follow_machines(const std::vector<client::machines::Machine>
     names.insert(machine.spec.name);
     if (nodes_->installed().contains(machine.spec.name)) options_.before.erase(machine.spec.name);
     const auto role = machine.spec.labels.find("role");
-    if (role != machine.spec.labels.end() && role->second == "control-plane" && !machine.spec.address.empty()) servers.push_back("https://" + machine.spec.address + ":" + std::to_string(options_.cluster.assets.plan.apiserver_port));
+    if (role != machine.spec.labels.end() && role->second == "control-plane" && !machine.spec.address.empty()) {
+      servers.push_back("https://" + machine.spec.address + ":" + std::to_string(options_.cluster.assets.plan.apiserver_port));
+    }
   }
   std::set<std::string> known(nodes_->installed().begin(), nodes_->installed().end());
   for (const machines::InventoryNode& node : options_.nodes) known.insert(node.name);
@@ -185,13 +208,16 @@ void AdoptedDriver::follow_machines(const std::vector<client::machines::Machine>
 Task<Result<NodeChanges>> AdoptedDriver::compare_nodes() {
   NodeChanges left;
   const runtime::Instant due = runtime_->now() + node_settled_max;
-  const Upgrader upgrader = is_upgraded_ ? Upgrader::owner : options_.cluster.spec.releases.empty() ? Upgrader::none
-                                                                                                    : Upgrader::version_operator;
+  const Upgrader upgrader = is_upgraded_                             ? Upgrader::owner
+                            : options_.cluster.spec.releases.empty() ? Upgrader::none
+                                                                     : Upgrader::version_operator;
   for (const machines::InventoryNode& node : options_.nodes) {
     const auto before = options_.before.find(node.name);
     for (;;) {
       auto after = co_await machines::inspect_node(*runtime_, node, options_.backend);
-      const NodeChanges changes = after ? changes_on_node(before == options_.before.end() ? nullptr : &before->second, after.value(), upgrader, options_.backend.distribution) : NodeChanges();
+      const NodeChanges changes = after ? changes_on_node(before == options_.before.end() ? nullptr : &before->second, after.value(),
+                                                          upgrader, options_.backend.distribution)
+                                        : NodeChanges();
       if ((!after || changes.contains(unexpected_changes)) && runtime_->now() < due) {
         co_await runtime_->sleep_for(1s);
         continue;
@@ -255,7 +281,8 @@ Task<Leftovers> AdoptedDriver::tear_down() {
     auto restored = co_await restore_supervised(*machines_, undone);
     tell("faults", restored);
   }
-  if (options_.cluster.is_disposable && runtime_->stop().stop_requested()) co_return Leftovers();  // it goes as a whole, and the user is waiting
+  // It goes as a whole, and the user is waiting.
+  if (options_.cluster.is_disposable && runtime_->stop().stop_requested()) co_return Leftovers();
   client::KubernetesClient admin(*runtime_, options_.cluster.assets.admin);
   auto removed = co_await remove_run_namespace(admin, options_.cluster.run_namespace, undone);
   tell("Namespace " + options_.cluster.run_namespace, removed);

@@ -41,7 +41,8 @@ struct AdoptedDriverOptions {
 class AdoptedDriver final : public Driver {
  public:
   /// @param nodes  null where the provider is somebody else's
-  AdoptedDriver(std::unique_ptr<runtime::RealRuntime> runtime, std::unique_ptr<NodeService> nodes, client::machines::MachineProviderClientOptions provider, AdoptedDriverOptions options);
+  AdoptedDriver(std::unique_ptr<runtime::RealRuntime> runtime, std::unique_ptr<NodeService> nodes,
+                client::machines::MachineProviderClientOptions provider, AdoptedDriverOptions options);
 
   std::string name() const override { return options_.name; }
   enum class Nodes {
@@ -52,7 +53,9 @@ class AdoptedDriver final : public Driver {
   std::string lacks(Capability capability) const override;
   std::vector<std::string> limits() const override { return options_.limits; }
   runtime::Runtime& runtime() override { return following_; }
-  void follow(const std::string& planned_address, const std::string& address_now) override { following_.follow_replacement(planned_address, address_now); }
+  void follow(const std::string& planned_address, const std::string& address_now) override {
+    following_.follow_replacement(planned_address, address_now);
+  }
   MachineProviderClient& machines() override { return *machines_; }
   client::machines::MachineProviderClientOptions user_access() const override { return options_.user_access; }
   std::string host_gateway() const override { return options_.host_gateway; }

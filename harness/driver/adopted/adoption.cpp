@@ -34,12 +34,17 @@ constexpr std::uint16_t kubelets_port = 10250;
 
 Error refused(std::string why) { return Error(ErrorCode::forbidden, std::move(why)); }
 
-bool plays(const InventoryNode& node, std::string_view role) { return std::find(node.roles.begin(), node.roles.end(), role) != node.roles.end(); }
+bool plays(const InventoryNode& node, std::string_view role) {
+  return std::find(node.roles.begin(), node.roles.end(), role) != node.roles.end();
+}
 
 /// Those that no component of the cluster has are the profile's.
 history::Timers with_own_timers(history::Timers read, const history::Timers& profile) {
   using history::Timers;
-  for (const auto timer : {&Timers::probe_period, &Timers::termination_grace_period, &Timers::healer_poll_interval, &Timers::healer_unhealthy_after, &Timers::healer_never_joined_after, &Timers::machine_provision_delay}) read.*timer = profile.*timer;
+  for (const auto timer : {&Timers::probe_period, &Timers::termination_grace_period, &Timers::healer_poll_interval,
+                           &Timers::healer_unhealthy_after, &Timers::healer_never_joined_after, &Timers::machine_provision_delay}) {
+    read.*timer = profile.*timer;
+  }
   return read;
 }
 
@@ -180,8 +185,14 @@ class Adoption {
     auto runs = co_await namespaces_of_runs(api);
     if (!runs) co_return runs.error();
     for (const RunNamespace& one : runs.value()) {
-      if (one.run == RunNamespace::Run::goes_on) co_return refused("another run is in progress there (process " + one.owner.substr(one.owner.rfind('/') + 1) + ", namespace " + one.name + "); wait for its end, or stop it");
-      if (one.run == RunNamespace::Run::elsewhere) co_return refused("a run from another machine is in progress there or was killed (" + one.owner + ", namespace " + one.name + "); if it is over, `skidpad clean` removes what it left");
+      if (one.run == RunNamespace::Run::goes_on) {
+        co_return refused("another run is in progress there (process " + one.owner.substr(one.owner.rfind('/') + 1) + ", namespace " +
+                          one.name + "); wait for its end, or stop it");
+      }
+      if (one.run == RunNamespace::Run::elsewhere) {
+        co_return refused("a run from another machine is in progress there or was killed (" + one.owner + ", namespace " + one.name +
+                          "); if it is over, `skidpad clean` removes what it left");
+      }
     }
     if (runs.value().empty()) co_return runtime::success();
     co_return co_await clean_up(api, std::move(runs.value()));
@@ -235,7 +246,9 @@ class Adoption {
       if (options_.made) spec.units.push_back({.name = "kubelet", .argv = {"/usr/bin/kubelet"}});  // which an upgrade may exchange
       nodes.push_back(std::move(spec));
     }
-    MakeNodeBackend make = [nodes = inventory_.nodes, backend = backend_options()](runtime::Runtime& runtime) { return machines::make_node_backend(runtime, nodes, backend); };
+    MakeNodeBackend make = [nodes = inventory_.nodes, backend = backend_options()](runtime::Runtime& runtime) {
+      return machines::make_node_backend(runtime, nodes, backend);
+    };
     const std::string for_pods = inventory_.controller_image.empty() ? "" : runtime_->run_until_complete(own_address());
     TRY(nodes_, NodeService::start(std::move(make), std::move(nodes), for_pods));
     cluster_.spec.provider = nodes_->controller_options().server;
@@ -256,7 +269,9 @@ class Adoption {
     co_await read_restart_delay();
     co_await find_own_api_servers();
     co_await find_etcd();
-    if (inventory_.stop_when.etcd_healthy_below && !cluster_.lacks_etcd.empty()) co_return refused("stop_when.etcd_healthy_below cannot be watched: " + cluster_.lacks_etcd);
+    if (inventory_.stop_when.etcd_healthy_below && !cluster_.lacks_etcd.empty()) {
+      co_return refused("stop_when.etcd_healthy_below cannot be watched: " + cluster_.lacks_etcd);
+    }
     KubernetesClient api(*runtime_, admin_);
     CO_TRY(settings_before_, co_await settings_of_nodes(api));
     if (nodes_ && !options_.dry_run) {
@@ -311,11 +326,14 @@ class Adoption {
       if (node.worker && !node.zone.empty()) zones.insert(node.zone);
     }
     spec.zone_count = zones.size();
-    spec.topology = facts_.nodes.size() == 1 ? cluster::TopologyType::standalone : overlap ? cluster::TopologyType::overlapping_planes
-                                                                                           : cluster::TopologyType::separated_planes;
+    spec.topology = facts_.nodes.size() == 1 ? cluster::TopologyType::standalone
+                    : overlap                ? cluster::TopologyType::overlapping_planes
+                                             : cluster::TopologyType::separated_planes;
     plan.apiserver_port = facts_.apiserver_port;
     for (const cluster::Addon* addon : cluster::addons()) {
-      if (!addon->word.empty() && facts_.apps.contains(std::string(addon->program))) spec.controllers[std::string(addon->word)] = language::default_settings(addon->keys);
+      if (!addon->word.empty() && facts_.apps.contains(std::string(addon->program))) {
+        spec.controllers[std::string(addon->word)] = language::default_settings(addon->keys);
+      }
     }
     if (!inventory_.supervised.empty()) {  // the programs are ours, and so is the workload's image
       if (cluster_.workload_image.empty()) cluster_.workload_image = cluster::image_of(spec, "workload");
@@ -363,19 +381,24 @@ class Adoption {
         const std::string name = runtime::text_at(version, {"groupVersion"});
         if (name.find('.') == std::string::npos) continue;
         const Json resources = co_await read_discovery(api, "/apis/" + name);
-        for (const Json& resource : runtime::list_at(resources, {"resources"})) kinds.insert({name, name + "/" + runtime::text_at(resource, {"kind"})});
+        for (const Json& resource : runtime::list_at(resources, {"resources"})) {
+          kinds.insert({name, name + "/" + runtime::text_at(resource, {"kind"})});
+        }
       }
     }
     cluster_.served_kinds.assign(kinds.begin(), kinds.end());
   }
 
-  /// Each API server by itself, as the harness has them of clusters that it made. Where one cannot be reached, all requests go the user's way.
+  /// Each API server by itself, as the harness has them of clusters that it made. Where one cannot be reached, all requests go the user's
+  /// way.
   Task<void> find_api_servers() {
     cluster_.assets.admin = admin_;
     if (!inventory_.supervised.empty()) co_return;
     Kubeconfig each = admin_;
     each.servers.clear();
-    for (const cluster::NodePlan* node : cluster_.assets.plan.control_plane_nodes()) each.servers.push_back("https://" + node->address + ":" + std::to_string(facts_.apiserver_port));
+    for (const cluster::NodePlan* node : cluster_.assets.plan.control_plane_nodes()) {
+      each.servers.push_back("https://" + node->address + ":" + std::to_string(facts_.apiserver_port));
+    }
     std::string why = each.servers.empty() ? "no node runs one" : "";
     if (inventory_.nodes.empty()) why = "skidpad has no access to the nodes";
     for (const std::string& server : each.servers) {
@@ -397,9 +420,12 @@ class Adoption {
   Task<void> find_own_api_servers() {
     if ((inventory_.upgrade.empty() && !options_.made) || !inventory_.supervised.empty()) co_return;
     for (const cluster::NodePlan* node : cluster_.assets.plan.control_plane_nodes()) {
-      for (const auto& [component, file] : {std::pair("kube-controller-manager", "controller-manager.conf"), std::pair("kube-scheduler", "scheduler.conf"), std::pair("kubelet", "kubelet.conf")}) {
+      for (const auto& [component, file] : {std::pair("kube-controller-manager", "controller-manager.conf"),
+                                            std::pair("kube-scheduler", "scheduler.conf"), std::pair("kubelet", "kubelet.conf")}) {
         auto text = co_await machines_->read_file(node->name, std::string("/etc/kubernetes/") + file);
-        if (text && text.value().find("server: https://" + node->address + ":") != std::string::npos) cluster_.ask_own_api_server.insert(std::string(component) + "/" + node->name);
+        if (text && text.value().find("server: https://" + node->address + ":") != std::string::npos) {
+          cluster_.ask_own_api_server.insert(std::string(component) + "/" + node->name);
+        }
       }
     }
   }
@@ -420,7 +446,9 @@ class Adoption {
     auto machine = co_await machines_->get(node);
     if (!machine) co_return;
     for (const client::machines::MachineUnit& unit : machine.value().spec.units) {
-      if (unit.name == "kubelet") timers.kubelet_restart_delay = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(unit.restart_seconds));
+      if (unit.name == "kubelet") {
+        timers.kubelet_restart_delay = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(unit.restart_seconds));
+      }
     }
     if (!inventory_.supervised.empty()) co_return;
     for (const char* directory : {"/etc/systemd/system/", "/usr/lib/systemd/system/", "/lib/systemd/system/"}) {
@@ -434,7 +462,9 @@ class Adoption {
   Task<Result<std::string>> read_etcd_file(std::string given, std::string on_node) {
     if (!given.empty()) co_return runtime_->disk().read(given);
     const auto nodes = cluster_.assets.plan.control_plane_nodes();
-    if (nodes.empty()) co_return Error(ErrorCode::not_found, "no node of the cluster has certificates for it; `etcd` in the inventory names others");
+    if (nodes.empty()) {
+      co_return Error(ErrorCode::not_found, "no node of the cluster has certificates for it; `etcd` in the inventory names others");
+    }
     co_return co_await read_node_file(nodes.front()->name, std::move(on_node));
   }
 
@@ -452,14 +482,18 @@ class Adoption {
     }
     for (const cluster::NodePlan* node : assets.plan.etcd_nodes()) {
       const std::uint16_t port = inventory_.distribution.etcd_port;
-      if (port != etcd_port) runtime_->network().redirect(runtime::Endpoint{node->address, etcd_port}, runtime::Endpoint{node->address, port});
+      if (port != etcd_port) {
+        runtime_->network().redirect(runtime::Endpoint{node->address, etcd_port}, runtime::Endpoint{node->address, port});
+      }
     }
     if (why.empty()) {
       assets.etcd_ca_pem = authority.value();
       assets.etcd_client_certificate_pem = certificate.value();
       assets.etcd_client_key_pem = key.value();
       why = co_await ask_etcd();
-      if (!why.empty() && nodes_ && (is_release_of("k3s", facts_.release) || is_release_of("rke2", facts_.release))) why = co_await ask_etcd_through_tunnels();
+      if (!why.empty() && nodes_ && (is_release_of("k3s", facts_.release) || is_release_of("rke2", facts_.release))) {
+        why = co_await ask_etcd_through_tunnels();
+      }
     }
     if (why.empty()) co_return;
     cluster_.lacks_etcd = "its etcd cannot be asked: " + why;

@@ -1,6 +1,7 @@
 /// @file adoption.hpp
 /// From an inventory to a driver whose cluster looks to the harness as if it had made it.
-/// Promise: an error means that nothing was changed, neither in the API nor on any node. Each begins with what is refused and ends with what mends it.
+/// Promise: an error means that nothing was changed, neither in the API nor on any node. Each begins with what is refused and ends with
+/// what mends it.
 #pragma once
 
 #include "harness/driver/adopted/adopted_driver.hpp"

@@ -27,7 +27,8 @@ const Json* static_pod(const Json& system_pods, std::string_view component) {
 
 bool has_role(const Json& node, std::string_view role) {
   const Json& labels = client::labels_of(node);
-  return labels.contains("node-role.kubernetes.io/" + std::string(role)) && text_at(labels, {"node-role.kubernetes.io/" + std::string(role)}) != "false";
+  return labels.contains("node-role.kubernetes.io/" + std::string(role)) &&
+         text_at(labels, {"node-role.kubernetes.io/" + std::string(role)}) != "false";
 }
 
 /// Ordinary pods stay away from a node with such a taint.
@@ -48,8 +49,7 @@ std::string address_of(const Json& node) {
   return "";
 }
 
-int order_of(const NodeFacts& node) { return node.control_plane ? 0 : node.etcd ? 1
-                                                                                : 2; }
+int order_of(const NodeFacts& node) { return node.control_plane ? 0 : node.etcd ? 1 : 2; }
 
 void set_from_flag(const Json* pod, std::string_view flag, Duration& timer) {
   if (pod == nullptr) return;
@@ -90,9 +90,14 @@ Task<void> ask_kubelets(KubernetesClient& api, ClusterFacts& facts) {
     if (!configz) continue;
     history::Timers timers = stock;
     apply_kubelet(configz.value(), timers);
-    const auto take = [&](Duration history::Timers::* member) { facts.timers.*member = answered == 0 ? timers.*member : std::max(facts.timers.*member, timers.*member); };
-    for (const auto member : {&history::Timers::node_status_update_frequency, &history::Timers::node_lease_duration, &history::Timers::node_lease_renew_interval,
-                              &history::Timers::kubelet_sync_frequency, &history::Timers::kubelet_file_check_frequency, &history::Timers::kubelet_backoff_max}) take(member);
+    const auto take = [&](Duration history::Timers::* member) {
+      facts.timers.*member = answered == 0 ? timers.*member : std::max(facts.timers.*member, timers.*member);
+    };
+    for (const auto member : {&history::Timers::node_status_update_frequency, &history::Timers::node_lease_duration,
+                              &history::Timers::node_lease_renew_interval, &history::Timers::kubelet_sync_frequency,
+                              &history::Timers::kubelet_file_check_frequency, &history::Timers::kubelet_backoff_max}) {
+      take(member);
+    }
     ++answered;
   }
   facts.kubelets_told = answered > 0;
@@ -120,14 +125,17 @@ std::optional<std::string> flag_of(const Json& pod, std::string_view name) {
 Json pods_of_k3s(const Json& nodes) {
   Json pods = Json::array();
   for (const Json& node : list_at(nodes, {"items"})) {
-    const auto words = runtime::parse_json(client::annotation(node, "k3s.io/node-args"));  // ["server", "--etcd-arg", "election-timeout=2500"]
+    // ["server", "--etcd-arg", "election-timeout=2500"]
+    const auto words = runtime::parse_json(client::annotation(node, "k3s.io/node-args"));
     if (!words || !words.value().is_array() || words.value().empty() || words.value().front() != "server") continue;
     for (const char* component : {"kube-apiserver", "kube-controller-manager", "etcd"}) {
       if (component == std::string_view("etcd") && !has_role(node, "etcd")) continue;
       Json command = Json::array({component});
       for (std::size_t i = 2; i < words.value().size(); ++i) {
         const Json& word = words.value()[i];
-        if (word.is_string() && words.value()[i - 1] == "--" + std::string(component) + "-arg") command.push_back("--" + word.get<std::string>());
+        if (word.is_string() && words.value()[i - 1] == "--" + std::string(component) + "-arg") {
+          command.push_back("--" + word.get<std::string>());
+        }
       }
       Json pod = Json::object();
       pod["metadata"]["labels"]["component"] = component;
@@ -139,10 +147,13 @@ Json pods_of_k3s(const Json& nodes) {
   return pods;
 }
 
-bool is_release_of(std::string_view distribution, std::string_view release) { return release.find("+" + std::string(distribution)) != std::string_view::npos; }
+bool is_release_of(std::string_view distribution, std::string_view release) {
+  return release.find("+" + std::string(distribution)) != std::string_view::npos;
+}
 
 EtcdFiles etcd_files_of(std::string_view release, const machines::Distribution& told) {
-  EtcdFiles files{"/etc/kubernetes/pki/etcd/ca.crt", "/etc/kubernetes/pki/apiserver-etcd-client.crt", "/etc/kubernetes/pki/apiserver-etcd-client.key"};
+  EtcdFiles files{"/etc/kubernetes/pki/etcd/ca.crt", "/etc/kubernetes/pki/apiserver-etcd-client.crt",
+                  "/etc/kubernetes/pki/apiserver-etcd-client.key"};
   for (const char* distribution : {"k3s", "rke2"}) {
     const std::string directory = "/var/lib/rancher/" + std::string(distribution) + "/server/tls/etcd/";
     if (is_release_of(distribution, release)) files = {directory + "server-ca.crt", directory + "client.crt", directory + "client.key"};
@@ -156,7 +167,10 @@ EtcdFiles etcd_files_of(std::string_view release, const machines::Distribution& 
 void add_what_inventory_knows(const machines::Inventory& inventory, ClusterFacts& facts) {
   for (const machines::InventoryNode& host : inventory.nodes) {
     const auto plays = [&host](const char* role) { return std::ranges::count(host.roles, role) > 0; };
-    if (!host.is_node) facts.nodes.push_back({.name = host.name, .address = host.address, .control_plane = plays("control_plane"), .etcd = plays("etcd"), .is_node = false});
+    if (!host.is_node) {
+      facts.nodes.push_back(
+          {.name = host.name, .address = host.address, .control_plane = plays("control_plane"), .etcd = plays("etcd"), .is_node = false});
+    }
   }
   std::ranges::sort(facts.nodes, {}, [](const NodeFacts& node) { return std::pair(order_of(node), node.name); });
   if (inventory.distribution.api_port != 0) facts.apiserver_port = inventory.distribution.api_port;
@@ -164,7 +178,9 @@ void add_what_inventory_knows(const machines::Inventory& inventory, ClusterFacts
 
 std::vector<NodeFacts> nodes_of(const Json& nodes, const Json& system_pods) {
   std::map<std::string, std::vector<std::string>> components;
-  for (const Json& pod : list_at(system_pods, {"items"})) components[text_at(pod, {"spec", "nodeName"})].push_back(text_at(client::labels_of(pod), {"component"}));
+  for (const Json& pod : list_at(system_pods, {"items"})) {
+    components[text_at(pod, {"spec", "nodeName"})].push_back(text_at(client::labels_of(pod), {"component"}));
+  }
   std::vector<NodeFacts> all;
   for (const Json& node : list_at(nodes, {"items"})) {
     const auto runs = [&](std::string_view component) {
@@ -184,9 +200,11 @@ std::vector<NodeFacts> nodes_of(const Json& nodes, const Json& system_pods) {
     all.push_back(std::move(facts));
   }
   // Where there are nodes for pods alone, those are the workers: a fault that means a worker must not hit the control plane.
-  const bool any_pure = std::any_of(all.begin(), all.end(), [](const NodeFacts& node) { return node.worker && !node.control_plane && !node.etcd; });
+  const bool any_pure =
+      std::any_of(all.begin(), all.end(), [](const NodeFacts& node) { return node.worker && !node.control_plane && !node.etcd; });
   for (NodeFacts& node : all) node.worker = node.worker && (!any_pure || (!node.control_plane && !node.etcd));
-  std::sort(all.begin(), all.end(), [](const NodeFacts& a, const NodeFacts& b) { return std::pair(order_of(a), a.name) < std::pair(order_of(b), b.name); });
+  std::sort(all.begin(), all.end(),
+            [](const NodeFacts& a, const NodeFacts& b) { return std::pair(order_of(a), a.name) < std::pair(order_of(b), b.name); });
   return all;
 }
 
@@ -231,7 +249,10 @@ void apply_kubelet(const Json& configz, history::Timers& timers) {
   take("nodeStatusUpdateFrequency", timers.node_status_update_frequency);
   take("syncFrequency", timers.kubelet_sync_frequency);
   take("fileCheckFrequency", timers.kubelet_file_check_frequency);
-  if (Duration most{}; runtime::parse_go_duration(text_at(config, {"crashLoopBackOff", "maxContainerRestartPeriod"}), most) && most > Duration::zero()) timers.kubelet_backoff_max = most;
+  if (Duration most{};
+      runtime::parse_go_duration(text_at(config, {"crashLoopBackOff", "maxContainerRestartPeriod"}), most) && most > Duration::zero()) {
+    timers.kubelet_backoff_max = most;
+  }
   if (const std::int64_t seconds = runtime::integer_at(config, {"nodeLeaseDurationSeconds"}); seconds > 0) {
     timers.node_lease_duration = seconds * 1s;
     timers.node_lease_renew_interval = timers.node_lease_duration / 4;
@@ -277,11 +298,17 @@ Task<Result<ClusterFacts>> look_at_cluster(KubernetesClient& api) {
   }
   facts.timers = timers_of(system_pods, release.value());
   for (const Json& pod : list_at(system_pods, {"items"})) facts.apps.insert(text_at(client::labels_of(pod), {"app"}));
-  if (static_pod(system_pods, "kube-controller-manager") == nullptr) facts.unread.push_back("the controller-manager is no pod that can be seen: its timers are assumed to be those of a stock one");
-  if (const Json* server = static_pod(system_pods, "kube-apiserver")) {
-    if (const auto port = whole_number(flag_of(*server, "secure-port")); port && *port <= 65535) facts.apiserver_port = static_cast<std::uint16_t>(*port);
+  if (static_pod(system_pods, "kube-controller-manager") == nullptr) {
+    facts.unread.push_back("the controller-manager is no pod that can be seen: its timers are assumed to be those of a stock one");
   }
-  if (const Json* etcd = static_pod(system_pods, "etcd")) facts.etcd_image = text_at(list_at(*etcd, {"spec", "containers"}).front(), {"image"});
+  if (const Json* server = static_pod(system_pods, "kube-apiserver")) {
+    if (const auto port = whole_number(flag_of(*server, "secure-port")); port && *port <= 65535) {
+      facts.apiserver_port = static_cast<std::uint16_t>(*port);
+    }
+  }
+  if (const Json* etcd = static_pod(system_pods, "etcd")) {
+    facts.etcd_image = text_at(list_at(*etcd, {"spec", "containers"}).front(), {"image"});
+  }
   co_await ask_kubelets(api, facts);
   co_return facts;
 }

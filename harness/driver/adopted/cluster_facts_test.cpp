@@ -49,7 +49,8 @@ TEST(ClusterFacts, ReadsTimersFromFlagsAndKubelets) {
   EXPECT_EQ(timers.etcd_election_timeout, 2500ms);
   EXPECT_EQ(timers_of(Json::object(), runtime::parse_version("v1.31.2").value()).node_monitor_grace_period, 40s);
   EXPECT_EQ(timers_of(Json::object(), runtime::parse_version("v1.32.0").value()).node_monitor_grace_period, 50s);
-  apply_kubelet(runtime::parse_json(R"({"kubeletconfig": {"nodeStatusUpdateFrequency": "3s", "nodeLeaseDurationSeconds": 20}})").value(), timers);
+  apply_kubelet(runtime::parse_json(R"({"kubeletconfig": {"nodeStatusUpdateFrequency": "3s", "nodeLeaseDurationSeconds": 20}})").value(),
+                timers);
   EXPECT_EQ(timers.node_status_update_frequency, 3s);
   EXPECT_EQ(timers.node_lease_renew_interval, 5s);
 }
@@ -111,7 +112,8 @@ TEST(KnownUser, AsksAnApiServerAgainThatHasJustStarted) {
   for (const int refusals : {0, 3, 1000}) {
     runtime::sim::World world(runtime::sim::WorldOptions{});
     int asked = 0;
-    const auto answer = world.run<Result<int>>(once_known(world, [&asked, refusals] { return ask_new_server(asked, refusals); }), world.now() + 1min);
+    const auto answer =
+        world.run<Result<int>>(once_known(world, [&asked, refusals] { return ask_new_server(asked, refusals); }), world.now() + 1min);
     ASSERT_TRUE(answer);
     EXPECT_EQ(answer->has_value(), refusals < 1000);
     EXPECT_EQ(asked, std::min(refusals, refusals_max) + 1);
@@ -174,7 +176,8 @@ TEST(Refusals, SeeEachDisagreement) {
   for (const auto& [expected, change] : cases) {
     Lab lab;
     change(lab);
-    EXPECT_NE(refuse_by_facts(lab.inventory, lab.facts).find(expected), std::string::npos) << expected << ": " << refuse_by_facts(lab.inventory, lab.facts);
+    EXPECT_NE(refuse_by_facts(lab.inventory, lab.facts).find(expected), std::string::npos)
+        << expected << ": " << refuse_by_facts(lab.inventory, lab.facts);
   }
 }
 

@@ -89,7 +89,10 @@ Result<Discovery> discover(const DiscoveryOptions& options) {
     return found;
   }
   const bool wants_ssh = options.ssh.port != 0 || !(options.ssh.user + options.ssh.identity_file + options.ssh.known_hosts_file).empty();
-  if (!wants_ssh && inventory.supervised.empty()) inventory.nodes = runtime.run_until_complete(machines::with_local_containers(runtime, std::move(inventory.nodes), {"docker", "podman", "nerdctl"}));
+  if (!wants_ssh && inventory.supervised.empty()) {
+    inventory.nodes =
+        runtime.run_until_complete(machines::with_local_containers(runtime, std::move(inventory.nodes), {"docker", "podman", "nerdctl"}));
+  }
   return found;
 }
 

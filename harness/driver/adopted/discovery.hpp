@@ -14,7 +14,8 @@ struct DiscoveryOptions {
   std::string name;              ///< of the cluster; "" = as the kubeconfig has it
   machines::SshAccess ssh;       ///< of every node that is no container; `host` is the node's address
   bool is_api_only = false;      ///< no node gets a way of access
-  /// How long to wait until each control-plane node shows its etcd. A kubelet creates the mirror pod some seconds after its node has joined.
+  /// How long to wait until each control-plane node shows its etcd. A kubelet creates the mirror pod some seconds after its node has
+  /// joined.
   runtime::Duration etcd_patience{};
 };
 

@@ -2,9 +2,12 @@
 
 namespace skidpad::driver::adopted {
 
-runtime::Task<runtime::Result<EtcdTunnels>> open_etcd_tunnels(runtime::RealRuntime& runtime, std::vector<machines::InventoryNode> nodes, std::string state_directory) {
+runtime::Task<runtime::Result<EtcdTunnels>> open_etcd_tunnels(runtime::RealRuntime& runtime, std::vector<machines::InventoryNode> nodes,
+                                                              std::string state_directory) {
   constexpr std::uint16_t grpc_port = 2379, http_port = 2382;
-  std::erase_if(nodes, [](const machines::InventoryNode& node) { return std::find(node.roles.begin(), node.roles.end(), "etcd") == node.roles.end(); });
+  std::erase_if(nodes, [](const machines::InventoryNode& node) {
+    return std::find(node.roles.begin(), node.roles.end(), "etcd") == node.roles.end();
+  });
   EtcdTunnels tunnels;
   for (const machines::InventoryNode& node : nodes) {
     CO_TRY(auto tunnel, co_await machines::NodeTunnel::open(runtime, node, http_port, state_directory));

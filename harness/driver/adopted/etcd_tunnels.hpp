@@ -11,6 +11,7 @@ namespace skidpad::driver::adopted {
 using EtcdTunnels = std::vector<std::unique_ptr<machines::NodeTunnel>>;
 
 /// From then on, the runtime's connections to port 2379 of the etcd nodes reach the HTTP API. TLS stays end to end.
-runtime::Task<runtime::Result<EtcdTunnels>> open_etcd_tunnels(runtime::RealRuntime& runtime, std::vector<machines::InventoryNode> nodes, std::string state_directory);
+runtime::Task<runtime::Result<EtcdTunnels>> open_etcd_tunnels(runtime::RealRuntime& runtime, std::vector<machines::InventoryNode> nodes,
+                                                              std::string state_directory);
 
 }  // namespace skidpad::driver::adopted

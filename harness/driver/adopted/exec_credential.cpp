@@ -41,7 +41,10 @@ std::string executable_of(const std::string& command) {
 
 /// What a plugin with `provideClusterInfo` is told.
 Json cluster_info_of(const Json& cluster, const client::Kubeconfig& config) {
-  Json info = {{"server", config.servers.front()}, {"tls-server-name", config.server_name}, {"insecure-skip-tls-verify", config.insecure}, {"proxy-url", config.proxy_url}};
+  Json info = {{"server", config.servers.front()},
+               {"tls-server-name", config.server_name},
+               {"insecure-skip-tls-verify", config.insecure},
+               {"proxy-url", config.proxy_url}};
   info["certificate-authority-data"] = runtime::base64_encode(config.ca_pem);
   for (const Json& extension : runtime::list_at(cluster, {"cluster", "extensions"})) {
     if (text_at(extension, {"name"}) == "client.authentication.k8s.io/exec") info["config"] = runtime::find(extension, {"extension"});
@@ -52,7 +55,9 @@ Json cluster_info_of(const Json& cluster, const client::Kubeconfig& config) {
 runtime::ProcessSpec process_of(const Json& exec, std::string executable, Json cluster_info) {
   runtime::ProcessSpec spec;
   spec.executable = std::move(executable);
-  for (const Json& argument : runtime::list_at(exec, {"args"})) spec.arguments.push_back(argument.is_string() ? argument.get<std::string>() : argument.dump());
+  for (const Json& argument : runtime::list_at(exec, {"args"})) {
+    spec.arguments.push_back(argument.is_string() ? argument.get<std::string>() : argument.dump());
+  }
   spec.environment = runtime::own_environment();
   for (const Json& variable : runtime::list_at(exec, {"env"})) spec.environment[text_at(variable, {"name"})] = text_at(variable, {"value"});
   Json info;
@@ -104,21 +109,30 @@ Task<Result<std::string>> run_command(runtime::RealRuntime& runtime, runtime::Pr
   co_return Error(ErrorCode::unauthorized, program + " ended with code " + std::to_string(status.code) + (said.empty() ? "" : ": " + said));
 }
 
-Result<IssuedCredentials> ask_plugin(runtime::RealRuntime& runtime, const runtime::ProcessSpec& plugin, const std::atomic<bool>& is_abandoned) {
+Result<IssuedCredentials> ask_plugin(runtime::RealRuntime& runtime, const runtime::ProcessSpec& plugin,
+                                     const std::atomic<bool>& is_abandoned) {
   TRY(const std::string printed, runtime.run_until_complete(run_command(runtime, plugin, is_abandoned)));
   const auto credential = runtime::parse_json(printed);
   const Json status = credential ? runtime::find(credential.value(), {"status"}) : Json();
-  IssuedCredentials issued{.credentials = {text_at(status, {"token"}), text_at(status, {"clientCertificateData"}), text_at(status, {"clientKeyData"})}};
-  if (issued.credentials.token.empty() && issued.credentials.certificate_pem.empty()) return Error(ErrorCode::invalid, runtime::file_name(plugin.executable) + " printed no ExecCredential with a token or a certificate");
+  IssuedCredentials issued{
+      .credentials = {text_at(status, {"token"}), text_at(status, {"clientCertificateData"}), text_at(status, {"clientKeyData"})}};
+  if (issued.credentials.token.empty() && issued.credentials.certificate_pem.empty()) {
+    return Error(ErrorCode::invalid, runtime::file_name(plugin.executable) + " printed no ExecCredential with a token or a certificate");
+  }
   if (runtime::WallTime expires; runtime::parse_rfc3339(text_at(status, {"expirationTimestamp"}), expires)) issued.expires = expires;
   return issued;
 }
 
 Result<std::shared_ptr<client::CredentialSource>> start_plugin(runtime::RealRuntime& runtime, const Json& exec, Json cluster_info) {
-  if (text_at(exec, {"interactiveMode"}) == "Always") return Error(ErrorCode::unsupported, "logs in at a terminal; expected a token, such as `kubectl create token` gives");
+  if (text_at(exec, {"interactiveMode"}) == "Always") {
+    return Error(ErrorCode::unsupported, "logs in at a terminal; expected a token, such as `kubectl create token` gives");
+  }
   const std::string command = text_at(exec, {"command"}), hint = text_at(exec, {"installHint"});
   std::string executable = executable_of(command);
-  if (executable.empty()) return Error(ErrorCode::not_found, "gets its credentials from " + command + ", which is not on PATH" + (hint.empty() ? "" : "; " + hint));
+  if (executable.empty()) {
+    return Error(ErrorCode::not_found,
+                 "gets its credentials from " + command + ", which is not on PATH" + (hint.empty() ? "" : "; " + hint));
+  }
   const runtime::ProcessSpec plugin = process_of(exec, std::move(executable), std::move(cluster_info));
   TRY(IssuedCredentials first, ask_plugin(runtime, plugin, false));
   return renewed_credentials(std::move(first), runtime.wall_now(), [plugin](const std::atomic<bool>& is_abandoned) {

@@ -1,7 +1,7 @@
 /// @file exec_credential.hpp
-/// Kubeconfigs as cloud providers write them: a command of theirs gives the credentials (`exec`, client.authentication.k8s.io/v1 and v1beta1).
-/// Promise: the command is run as kubectl runs it, without a shell; what it says when it fails is part of the error.
-/// Limits: commands that want a terminal are refused.
+/// Kubeconfigs as cloud providers write them: a command of theirs gives the credentials (`exec`, client.authentication.k8s.io/v1 and
+/// v1beta1). Promise: the command is run as kubectl runs it, without a shell; what it says when it fails is part of the error. Limits:
+/// commands that want a terminal are refused.
 #pragma once
 
 #include "harness/client/kubernetes/kubeconfig.hpp"
@@ -14,8 +14,8 @@ struct UserAccess {
   std::string context;  ///< the one that was read
 };
 
-/// As client::load_kubeconfig, but `path` may be a list (user_kubeconfig.hpp), and the user's command is run: now, which blocks for at most a minute,
-/// and again whenever its credentials expire or are rejected.
+/// As client::load_kubeconfig, but `path` may be a list (user_kubeconfig.hpp), and the user's command is run: now, which blocks for at most
+/// a minute, and again whenever its credentials expire or are rejected.
 runtime::Result<UserAccess> load_user_access(runtime::RealRuntime& runtime, const std::string& path, const std::string& context);
 
 }  // namespace skidpad::driver::adopted

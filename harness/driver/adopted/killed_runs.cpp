@@ -58,7 +58,8 @@ Task<Result<void>> remove_run_namespace(client::KubernetesClient& api, std::stri
     if (!there) last = there.error().message;
     if (there && !is_undone) {
       auto taken_back = co_await cluster::undo_all(api, there.value(), undone);
-      if (!uninstalled && uninstalled.error().code != ErrorCode::invalid) {  // also if an undo has failed: an installed webhook may be in its way
+      // Also if an undo has failed: an installed webhook may be in its way.
+      if (!uninstalled && uninstalled.error().code != ErrorCode::invalid) {
         uninstalled = co_await cluster::remove_installed(api, there.value(), undone);
         if (uninstalled || uninstalled.error().code == ErrorCode::invalid) due = api.runtime().now() + namespace_gone_max;
         if (!taken_back && uninstalled) continue;

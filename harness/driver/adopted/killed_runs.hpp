@@ -1,7 +1,6 @@
 /// @file killed_runs.hpp
-/// What runs leave in a cluster's API when they are killed: a namespace each, with the name of the process that made it and the undos of its changes
-/// to other objects (harness/cluster/object_undo.hpp).
-/// Promise: reads, and removes only what it is told to.
+/// What runs leave in a cluster's API when they are killed: a namespace each, with the name of the process that made it and the undos of
+/// its changes to other objects (harness/cluster/object_undo.hpp). Promise: reads, and removes only what it is told to.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"

@@ -17,21 +17,28 @@ bool may_be_of_a_fault(const std::string& line) {
 /// One checksum went, and one came.
 bool is_of_rewritten_manifest(const std::string& line, const std::vector<std::string>& differences) {
   return std::ranges::any_of(cluster::built_components, [&](std::string_view component) {
-    const auto is_its = [path = " /etc/kubernetes/manifests/" + std::string(component) + ".yaml "](const std::string& one) { return mentions(one, path); };
+    const auto is_its = [path = " /etc/kubernetes/manifests/" + std::string(component) + ".yaml "](const std::string& one) {
+      return mentions(one, path);
+    };
     return is_its(line) && std::ranges::count_if(differences, is_its) == 2;
   });
 }
 
 }  // namespace
 
-NodeChanges changes_on_node(const machines::NodeSnapshot* before, const machines::NodeSnapshot& after, Upgrader upgrader, const machines::Distribution& distribution) {
+NodeChanges changes_on_node(const machines::NodeSnapshot* before, const machines::NodeSnapshot& after, Upgrader upgrader,
+                            const machines::Distribution& distribution) {
   const std::vector<std::string> differences = machines::differences(before == nullptr ? machines::NodeSnapshot() : *before, after);
   NodeChanges changes;
   for (const std::string& line : differences) {
     if (before == nullptr && !may_be_of_a_fault(line)) continue;
-    if (upgrader == Upgrader::owner && mentions(line, " " + distribution.configuration + "/")) changes["kubernetes_files"].push_back(line);
-    else if (upgrader == Upgrader::version_operator && is_of_rewritten_manifest(line, differences)) changes["rewritten_manifests"].push_back(line);
-    else changes[unexpected_changes].push_back(line);
+    if (upgrader == Upgrader::owner && mentions(line, " " + distribution.configuration + "/")) {
+      changes["kubernetes_files"].push_back(line);
+    } else if (upgrader == Upgrader::version_operator && is_of_rewritten_manifest(line, differences)) {
+      changes["rewritten_manifests"].push_back(line);
+    } else {
+      changes[unexpected_changes].push_back(line);
+    }
   }
   return changes;
 }
@@ -43,7 +50,8 @@ std::map<std::string, std::string> successors(const std::vector<cluster::NodePla
   }
   std::map<std::string, std::string> found;
   for (const cluster::NodePlan* old : gone) {
-    const auto next = std::ranges::find_if(now, [old](const NodeFacts& node) { return node.ready && node.control_plane == old->control_plane && node.worker == old->worker; });
+    const auto next = std::ranges::find_if(
+        now, [old](const NodeFacts& node) { return node.ready && node.control_plane == old->control_plane && node.worker == old->worker; });
     if (next == now.end()) continue;
     found[old->name] = next->name;
     now.erase(next);
@@ -51,7 +59,8 @@ std::map<std::string, std::string> successors(const std::vector<cluster::NodePla
   return found;
 }
 
-std::vector<std::string> left_by_replacements(const SettingsOfNodes& before, const SettingsOfNodes& after, const std::set<std::string>& deleted_machines) {
+std::vector<std::string> left_by_replacements(const SettingsOfNodes& before, const SettingsOfNodes& after,
+                                              const std::set<std::string>& deleted_machines) {
   std::vector<std::string> left;
   for (const auto& [name, settings] : after) {
     const std::string subject = "Node " + name + ": ";

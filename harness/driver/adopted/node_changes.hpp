@@ -32,6 +32,7 @@ NodeChanges changes_on_node(const machines::NodeSnapshot* before, const machines
 std::map<std::string, std::string> successors(const std::vector<cluster::NodePlan>& before, std::vector<NodeFacts> now);
 
 /// Nodes of deleted machines, and new Nodes that are cordoned or have a taint of skidpad's.
-std::vector<std::string> left_by_replacements(const SettingsOfNodes& before, const SettingsOfNodes& after, const std::set<std::string>& deleted_machines);
+std::vector<std::string> left_by_replacements(const SettingsOfNodes& before, const SettingsOfNodes& after,
+                                              const std::set<std::string>& deleted_machines);
 
 }  // namespace skidpad::driver::adopted

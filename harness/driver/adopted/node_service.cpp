@@ -50,7 +50,8 @@ std::string secret_token() {
   return token;
 }
 
-Task<void> serve_controller(machines::MachineProvider& provider, const std::string& token, const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
+Task<void> serve_controller(machines::MachineProvider& provider, const std::string& token, const runtime::HttpRequest& request,
+                            runtime::HttpResponder& responder) {
   if (request.headers.get("Authorization") == "Bearer " + token) co_return co_await provider.handle(request, responder);
   runtime::HttpResponse refusal;
   refusal.status = 401;
@@ -64,7 +65,8 @@ Result<std::unique_ptr<NodeService>> NodeService::start(MakeNodeBackend make, st
   service->controllers_.server.address = std::move(for_pods);
   std::promise<Result<void>> begun;
   auto beginning = begun.get_future();
-  service->thread_ = std::thread([self = service.get(), make = std::move(make), nodes = std::move(nodes), begun = std::move(begun)]() mutable { self->serve(make, nodes, begun); });
+  service->thread_ = std::thread([self = service.get(), make = std::move(make), nodes = std::move(nodes),
+                                  begun = std::move(begun)]() mutable { self->serve(make, nodes, begun); });
   TRY(beginning.get());
   return service;
 }
@@ -110,10 +112,12 @@ void NodeService::serve(const MakeNodeBackend& make, const std::vector<MachineSp
     for (const MachineSpec& node : nodes) (void)provider.adopt(node);
     runtime::HttpServerLimits limits;
     limits.body_bytes_max = 64 << 20;
-    runtime::HttpServer server(
-        runtime, [&provider](const runtime::HttpRequest& request, runtime::HttpResponder& responder) { return provider.handle(request, responder); }, limits, &stop);
-    runtime::HttpServer for_pods(
-        runtime, [&](const runtime::HttpRequest& request, runtime::HttpResponder& responder) { return serve_controller(provider, options.user_token, request, responder); }, limits, &stop);
+    runtime::HttpServer server(runtime, [&provider](const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
+      return provider.handle(request, responder);
+    }, limits, &stop);
+    runtime::HttpServer for_pods(runtime, [&](const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
+      return serve_controller(provider, options.user_token, request, responder);
+    }, limits, &stop);
     runtime::TaskGroup serving_pods(stop);
     if (!controllers_.server.address.empty()) {
       runtime::ListenOptions outward;

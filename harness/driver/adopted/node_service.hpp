@@ -24,7 +24,8 @@ class NodeService {
  public:
   /// Blocks until it serves. @param nodes  they run.
   /// @param for_pods  an address of this machine at which it also serves controllers, who never get the administrator's rights; "" = none
-  static Result<std::unique_ptr<NodeService>> start(MakeNodeBackend make, std::vector<client::machines::MachineSpec> nodes, std::string for_pods = "");
+  static Result<std::unique_ptr<NodeService>> start(MakeNodeBackend make, std::vector<client::machines::MachineSpec> nodes,
+                                                    std::string for_pods = "");
   ~NodeService();
   NodeService(const NodeService&) = delete;
 

@@ -12,7 +12,8 @@ using runtime::Error;
 using runtime::ErrorCode;
 using runtime::Result;
 
-Result<std::unique_ptr<PrivateKubeconfig>> PrivateKubeconfig::create(runtime::Disk& disk, const std::string& kubeconfig, const std::string& context) {
+Result<std::unique_ptr<PrivateKubeconfig>> PrivateKubeconfig::create(runtime::Disk& disk, const std::string& kubeconfig,
+                                                                     const std::string& context) {
   TRY(const Json document, read_context(disk, kubeconfig, context));
   return with_text(disk, runtime::json_text(document) + "\n");
 }
@@ -28,7 +29,8 @@ Result<std::unique_ptr<PrivateKubeconfig>> PrivateKubeconfig::with_text(runtime:
 }
 
 PrivateKubeconfig::PrivateKubeconfig(std::string directory)
-    : directory_(std::move(directory)), remover_({"/bin/sh", "-c", R"(trap '' HUP INT TERM; read -r _; command -p rm -rf -- "$0")", directory_}) {}
+    : directory_(std::move(directory)),
+      remover_({"/bin/sh", "-c", R"(trap '' HUP INT TERM; read -r _; command -p rm -rf -- "$0")", directory_}) {}
 
 PrivateKubeconfig::~PrivateKubeconfig() {
   std::error_code ignored;

@@ -11,7 +11,8 @@ namespace skidpad::driver::adopted {
 class PrivateKubeconfig {
  public:
   /// @param kubeconfig  a file, or a list as in $KUBECONFIG
-  static runtime::Result<std::unique_ptr<PrivateKubeconfig>> create(runtime::Disk& disk, const std::string& kubeconfig, const std::string& context);
+  static runtime::Result<std::unique_ptr<PrivateKubeconfig>> create(runtime::Disk& disk, const std::string& kubeconfig,
+                                                                    const std::string& context);
   static runtime::Result<std::unique_ptr<PrivateKubeconfig>> with_text(runtime::Disk& disk, const std::string& text);
   PrivateKubeconfig(const PrivateKubeconfig&) = delete;
   PrivateKubeconfig& operator=(const PrivateKubeconfig&) = delete;

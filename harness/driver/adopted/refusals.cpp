@@ -28,7 +28,9 @@ bool looks_like_production(const std::string& name) {
   return false;
 }
 
-bool is_in(const std::vector<std::string>& texts, const std::string& text) { return std::find(texts.begin(), texts.end(), text) != texts.end(); }
+bool is_in(const std::vector<std::string>& texts, const std::string& text) {
+  return std::find(texts.begin(), texts.end(), text) != texts.end();
+}
 
 std::vector<std::string> roles_of(const NodeFacts& node) {
   std::vector<std::string> roles;
@@ -44,11 +46,17 @@ std::string refuse_node(const InventoryNode& node, const NodeFacts* there) {
   const std::string who = "the inventory's node " + node.name;
   if (!node.is_node) return there == nullptr ? "" : who + " has `is_node: false`, and the cluster has a Node of that name";
   if (there == nullptr) return who + " is not in the cluster" + discover_again;
-  if (there->address != node.address) return who + " has the address " + node.address + " there, and " + (there->address.empty() ? "none" : there->address) + " in the cluster" + discover_again;
+  if (there->address != node.address) {
+    return who + " has the address " + node.address + " there, and " + (there->address.empty() ? "none" : there->address) +
+           " in the cluster" + discover_again;
+  }
   std::vector<std::string> roles = node.roles, seen = roles_of(*there);
   std::sort(roles.begin(), roles.end());
   std::sort(seen.begin(), seen.end());
-  if (roles != seen) return who + " is " + runtime::joined(node.roles, ", ") + " there, and " + runtime::joined(seen, ", ") + " in the cluster" + discover_again;
+  if (roles != seen) {
+    return who + " is " + runtime::joined(node.roles, ", ") + " there, and " + runtime::joined(seen, ", ") + " in the cluster" +
+           discover_again;
+  }
   return "";
 }
 
@@ -57,31 +65,42 @@ std::string refuse_node(const InventoryNode& node, const NodeFacts* there) {
 std::string refuse_by_name(const Inventory& inventory, const std::vector<std::string>& allowed) {
   if (!is_in(allowed, inventory.cluster)) {
     const std::string given = allowed.empty() ? "" : ", not " + runtime::joined(allowed, ", ");
-    return "the inventory is of the cluster " + inventory.cluster + given + ", and a run breaks nodes; --allow-cluster=" + inventory.cluster + " says that it may";
+    return "the inventory is of the cluster " + inventory.cluster + given +
+           ", and a run breaks nodes; --allow-cluster=" + inventory.cluster + " says that it may";
   }
   for (const std::string& name : {inventory.cluster, inventory.context}) {
-    if (looks_like_production(name) && !is_in(allowed, name)) return "the context " + name + " looks like production; --allow-cluster=" + name + " as well says that it is to be broken";
+    if (looks_like_production(name) && !is_in(allowed, name)) {
+      return "the context " + name + " looks like production; --allow-cluster=" + name + " as well says that it is to be broken";
+    }
   }
   return "";
 }
 
 std::string refuse_context(const std::string& context, const std::string& cluster, const std::vector<std::string>& allowed) {
-  if (!is_in(allowed, cluster) && !is_in(allowed, context)) return "the context " + context + " leads to the cluster " + cluster + ", and a run disrupts it; --allow-cluster=" + cluster + " says that it may";
+  if (!is_in(allowed, cluster) && !is_in(allowed, context)) {
+    return "the context " + context + " leads to the cluster " + cluster + ", and a run disrupts it; --allow-cluster=" + cluster +
+           " says that it may";
+  }
   for (const std::string& name : {cluster, context}) {
-    if (looks_like_production(name) && !is_in(allowed, name)) return name + " looks like production; --allow-cluster=" + name + " as well says that it is to be broken";
+    if (looks_like_production(name) && !is_in(allowed, name)) {
+      return name + " looks like production; --allow-cluster=" + name + " as well says that it is to be broken";
+    }
   }
   return "";
 }
 
 std::string refuse_by_facts(const Inventory& inventory, const ClusterFacts& facts) {
   if (facts.nodes.empty()) return "the cluster has no nodes";
-  if (inventory.uid != facts.uid) return "the kubeconfig leads to another cluster than the inventory was made of: its uid is " + facts.uid + ", not " + inventory.uid;
+  if (inventory.uid != facts.uid) {
+    return "the kubeconfig leads to another cluster than the inventory was made of: its uid is " + facts.uid + ", not " + inventory.uid;
+  }
   for (const InventoryNode& node : inventory.nodes) {
     const auto there = std::find_if(facts.nodes.begin(), facts.nodes.end(), [&](const NodeFacts& one) { return one.name == node.name; });
     if (std::string why = refuse_node(node, there == facts.nodes.end() ? nullptr : &*there); !why.empty()) return why;
   }
   for (const NodeFacts& node : facts.nodes) {
-    const bool known = std::any_of(inventory.nodes.begin(), inventory.nodes.end(), [&](const InventoryNode& one) { return one.name == node.name; });
+    const bool known =
+        std::any_of(inventory.nodes.begin(), inventory.nodes.end(), [&](const InventoryNode& one) { return one.name == node.name; });
     if (!known) return "the cluster's node " + node.name + " is not in the inventory" + discover_again;
   }
   return "";

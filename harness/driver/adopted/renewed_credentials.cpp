@@ -20,7 +20,9 @@ constexpr runtime::Duration renewal_pause = 1s;  ///< after a plugin has failed,
 
 class RenewedCredentials final : public client::CredentialSource {
  public:
-  RenewedCredentials(IssuedCredentials first, WallTime now, IssueCredentials issue) : issue_(std::move(issue)) { accept(std::move(first), now); }
+  RenewedCredentials(IssuedCredentials first, WallTime now, IssueCredentials issue) : issue_(std::move(issue)) {
+    accept(std::move(first), now);
+  }
   ~RenewedCredentials() override { is_abandoned_ = true; }
 
   Task<Result<Credentials>> current(runtime::Runtime& runtime) override {
@@ -34,7 +36,9 @@ class RenewedCredentials final : public client::CredentialSource {
   void reject(const std::string& token, const std::string& certificate_pem) override {
     const std::scoped_lock lock(mutex_);
     const Credentials& held = issued_.credentials;
-    if (held.token == token && (held.certificate_pem.empty() || held.certificate_pem == certificate_pem)) issued_.expires = renew_at_ = WallTime::min();
+    if (held.token == token && (held.certificate_pem.empty() || held.certificate_pem == certificate_pem)) {
+      issued_.expires = renew_at_ = WallTime::min();
+    }
   }
 
  private:
@@ -42,7 +46,9 @@ class RenewedCredentials final : public client::CredentialSource {
   std::uint64_t renew_if_due(WallTime now) {
     const std::scoped_lock lock(mutex_);
     collect_renewal(now);
-    if (!renewal_.valid() && now >= std::max(renew_at_, paused_until_)) renewal_ = std::async(std::launch::async, issue_, std::cref(is_abandoned_));
+    if (!renewal_.valid() && now >= std::max(renew_at_, paused_until_)) {
+      renewal_ = std::async(std::launch::async, issue_, std::cref(is_abandoned_));
+    }
     return ended_count_ + (renewal_.valid() ? 1 : 0);
   }
 
@@ -106,6 +112,8 @@ std::shared_ptr<client::CredentialSource> renewed_credentials(IssuedCredentials 
   return std::make_shared<RenewedCredentials>(std::move(first), now, std::move(issue));
 }
 
-std::shared_ptr<client::CredentialSource> token_file_credentials(std::string path, std::string token) { return std::make_shared<TokenFileCredentials>(std::move(path), std::move(token)); }
+std::shared_ptr<client::CredentialSource> token_file_credentials(std::string path, std::string token) {
+  return std::make_shared<TokenFileCredentials>(std::move(path), std::move(token));
+}
 
 }  // namespace skidpad::driver::adopted

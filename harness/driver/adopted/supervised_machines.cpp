@@ -6,7 +6,8 @@ namespace {
 using runtime::Result;
 using runtime::Task;
 
-Task<Result<void>> restore_machine(client::machines::MachineProviderClient& machines, client::machines::Machine machine, std::vector<std::string>& done) {
+Task<Result<void>> restore_machine(client::machines::MachineProviderClient& machines, client::machines::Machine machine,
+                                   std::vector<std::string>& done) {
   constexpr int continue_signal = 18;
   const std::string& name = machine.spec.name;
   if (machine.state == client::machines::MachineState::off) {
@@ -15,7 +16,8 @@ Task<Result<void>> restore_machine(client::machines::MachineProviderClient& mach
   }
   if (machine.state != client::machines::MachineState::running) co_return runtime::success();
   (void)co_await machines.set_paused(name, false);  // not every host can pause a machine
-  const client::machines::DiskChange sound{.full = false, .sync_delay = runtime::Duration::zero(), .write_delay = runtime::Duration::zero()};
+  const client::machines::DiskChange sound{
+      .full = false, .sync_delay = runtime::Duration::zero(), .write_delay = runtime::Duration::zero()};
   const auto changed = co_await machines.change_disk(name, sound);
   if (!changed && changed.error().code != runtime::ErrorCode::unsupported) co_return changed.error();
   CO_TRY(const auto processes, co_await machines.processes(name));

@@ -43,14 +43,20 @@ class UserKubeconfig : public ::testing::Test {
   }
 
   runtime::TlsServerOptions server_tls() {
-    const runtime::KeyPair pair = real.pki().issue(authority, {.common_name = "server", .dns_names = {"api.invalid"}, .ip_addresses = {"127.0.0.1"}, .server = true}).value();
+    const runtime::KeyPair pair =
+        real.pki()
+            .issue(authority, {.common_name = "server", .dns_names = {"api.invalid"}, .ip_addresses = {"127.0.0.1"}, .server = true})
+            .value();
     return {.certificate_pem = pair.certificate_pem, .key_pem = pair.key_pem, .client_ca_pem = authority.certificate_pem, .http2 = true};
   }
 
-  std::unique_ptr<runtime::Listener> listen(std::optional<runtime::TlsServerOptions> tls) { return real.network().listen({.at = {"127.0.0.1", 0}, .tls = std::move(tls)}).value(); }
+  std::unique_ptr<runtime::Listener> listen(std::optional<runtime::TlsServerOptions> tls) {
+    return real.network().listen({.at = {"127.0.0.1", 0}, .tls = std::move(tls)}).value();
+  }
 
   client::Kubeconfig load(const std::string& user, const std::string& cluster = "") {
-    const std::string text = "current-context: c\ncontexts: [{name: c, context: {cluster: c, user: u}}]\nusers: [{name: u, user: {" + user + "}}]\nclusters: [{name: c, cluster: {certificate-authority: ca.crt, " +
+    const std::string text = "current-context: c\ncontexts: [{name: c, context: {cluster: c, user: u}}]\nusers: [{name: u, user: {" + user +
+                             "}}]\nclusters: [{name: c, cluster: {certificate-authority: ca.crt, " +
                              (cluster.empty() ? "server: 'https://" + to_text(api_at) + "'" : cluster) + "}}]\n";
     return load_user_access(real, write("config", text), "").value().config;
   }
@@ -101,7 +107,8 @@ class UserKubeconfig : public ::testing::Test {
 
   std::string post_through(const std::string& scheme, Dialogue dialogue, const std::string& host = "api.invalid") {
     auto listener = listen(scheme == "https" ? std::optional(server_tls()) : std::nullopt);
-    client::KubernetesClient api(real, load("token: first", "server: 'https://" + host + "', proxy-url: '" + scheme + "://me:p%40ss@" + to_text(listener->local()) + "'"));
+    client::KubernetesClient api(real, load("token: first", "server: 'https://" + host + "', proxy-url: '" + scheme + "://me:p%40ss@" +
+                                                                to_text(listener->local()) + "'"));
     tasks.spawn("proxy", play_proxy(std::move(listener), std::move(dialogue)));
     return post(api);
   }
@@ -110,7 +117,8 @@ class UserKubeconfig : public ::testing::Test {
   std::string two_clusters() {
     const std::string first = write("a/config",
                                     "\xEF\xBB\xBF"
-                                    "current-context: prod\r\nusers: [{name: me, user: {exec: {command: ./login, args: [./x]}, as: admin}}, {name: boss, user: {exec: {command: aws}}}]\r\n");
+                                    "current-context: prod\r\nusers: [{name: me, user: {exec: {command: ./login, args: [./x]}, as: "
+                                    "admin}}, {name: boss, user: {exec: {command: aws}}}]\r\n");
     const std::string second = write("b/config", R"(current-context: lab
 users: [{name: me, user: {token: shadowed}}]
 contexts: [{name: lab, context: {cluster: lab, user: me}}, {name: prod, context: {cluster: prod, user: boss}}]
@@ -147,7 +155,8 @@ TEST_F(UserKubeconfig, ForACommandHasOneContextAndIsRemoved) {
   Json document = Json::parse(text);
   EXPECT_EQ(document["current-context"], "lab");
   EXPECT_EQ(document["clusters"][0]["cluster"]["certificate-authority"], folder + "/b/ca.crt");
-  EXPECT_EQ(document["users"][0]["user"], Json::parse(R"({"as": "admin", "exec": {"args": ["./x"], "command": ")" + folder + R"(/a/./login"}})"));
+  EXPECT_EQ(document["users"][0]["user"],
+            Json::parse(R"({"as": "admin", "exec": {"args": ["./x"], "command": ")" + folder + R"(/a/./login"}})"));
   EXPECT_EQ(fs::status(path).permissions(), fs::perms::owner_read | fs::perms::owner_write);
   file.reset();
   EXPECT_FALSE(fs::exists(path.parent_path()));
@@ -200,7 +209,8 @@ TEST_F(UserKubeconfig, ReconnectsWithAPluginsNewCertificate) {
 
 TEST_F(UserKubeconfig, DoesNotWaitForARenewalWhileItsCredentialsAreValid) {
   std::atomic<bool> was_asked = false;
-  auto source = renewed_credentials({.credentials = {.token = "first"}, .expires = real.wall_now() + 55s}, real.wall_now() - 1h, [&was_asked](const std::atomic<bool>& is_abandoned) {
+  auto source = renewed_credentials({.credentials = {.token = "first"}, .expires = real.wall_now() + 55s}, real.wall_now() - 1h,
+                                    [&was_asked](const std::atomic<bool>& is_abandoned) {
     was_asked = true;
     while (!is_abandoned) std::this_thread::sleep_for(1ms);
     return IssuedCredentials();
@@ -223,12 +233,17 @@ TEST_F(UserKubeconfig, FollowsItsTokenFile) {
 }
 
 TEST_F(UserKubeconfig, ReachesItsServerThroughEachKindOfProxy) {
-  const auto connect = [](const std::string& to) { return "CONNECT " + to + ":443 HTTP/1.1\r\nHost: " + to + ":443\r\nProxy-Authorization: Basic bWU6cEBzcw==\r\n\r\n"; };
+  const auto connect = [](const std::string& to) {
+    return "CONNECT " + to + ":443 HTTP/1.1\r\nHost: " + to + ":443\r\nProxy-Authorization: Basic bWU6cEBzcw==\r\n\r\n";
+  };
   const std::string established = "HTTP/1.0 200 Connection established\r\n\r\n";
   for (const char* scheme : {"http", "https"}) EXPECT_EQ(post_through(scheme, {{connect("api.invalid"), established}}), "");
-  EXPECT_EQ(post_through("socks5", {{"\5\2\0\2"s, "\5\2"}, {"\1\2me\4p@ss", "\1\0"s}, {"\5\1\0\3\13api.invalid\1\273"s, "\5\0\0\1\0\0\0\0\0\0"s}}), "");
+  EXPECT_EQ(post_through("socks5",
+                         {{"\5\2\0\2"s, "\5\2"}, {"\1\2me\4p@ss", "\1\0"s}, {"\5\1\0\3\13api.invalid\1\273"s, "\5\0\0\1\0\0\0\0\0\0"s}}),
+            "");
   EXPECT_TRUE(post_through("http", {{connect("api.invalid"), "HTTP/1.1 407 Log in\r\n\r\n"}}).ends_with("it answered HTTP/1.1 407 Log in"));
-  EXPECT_NE(post_through("http", {{connect("other.invalid"), established}}, "other.invalid").find("failed to verify certificate"), std::string::npos);
+  EXPECT_NE(post_through("http", {{connect("other.invalid"), established}}, "other.invalid").find("failed to verify certificate"),
+            std::string::npos);
 }
 
 }  // namespace

@@ -23,7 +23,8 @@ struct MergedKubeconfig {
 
 /// A path starts at the file that names it. A command without a slash is no path: it is found on PATH.
 Json with_absolute_paths(Json entry, const std::filesystem::path& directory) {
-  for (const char* field : {"/cluster/certificate-authority", "/user/client-certificate", "/user/client-key", "/user/tokenFile", "/user/exec/command"}) {
+  for (const char* field :
+       {"/cluster/certificate-authority", "/user/client-certificate", "/user/client-key", "/user/tokenFile", "/user/exec/command"}) {
     const Json::json_pointer pointer(field);
     if (!entry.contains(pointer) || !entry[pointer].is_string()) continue;
     const std::string path = runtime::word_of(entry[pointer].get<std::string>());
@@ -36,18 +37,26 @@ Json with_absolute_paths(Json entry, const std::filesystem::path& directory) {
 Result<void> merge_file(runtime::Disk& disk, const std::string& file, MergedKubeconfig& merged) {
   TRY(const std::string text, disk.read(file));
   TRY(const Json document, runtime::parse_yaml(text));
-  if (!document.is_object() && !document.is_null()) return Error(ErrorCode::invalid, "is no mapping; expected clusters, contexts and users");
+  if (!document.is_object() && !document.is_null()) {
+    return Error(ErrorCode::invalid, "is no mapping; expected clusters, contexts and users");
+  }
   if (merged.current_context.empty()) merged.current_context = runtime::word_of(text_at(document, {"current-context"}));
   const std::filesystem::path directory = std::filesystem::absolute(file).parent_path();
-  for (const auto& [key, entries] : {std::pair("clusters", &merged.clusters), std::pair("users", &merged.users), std::pair("contexts", &merged.contexts)}) {
-    for (const Json& entry : runtime::list_at(document, {key})) entries->emplace(text_at(entry, {"name"}), with_absolute_paths(entry, directory));
+  for (const auto& [key, entries] :
+       {std::pair("clusters", &merged.clusters), std::pair("users", &merged.users), std::pair("contexts", &merged.contexts)}) {
+    for (const Json& entry : runtime::list_at(document, {key})) {
+      entries->emplace(text_at(entry, {"name"}), with_absolute_paths(entry, directory));
+    }
   }
   return runtime::success();
 }
 
 Result<Json> keep_context(const MergedKubeconfig& merged, const std::string& name) {
   if (merged.contexts.empty()) return Error(ErrorCode::invalid, "is empty or has no context; expected clusters, contexts and users");
-  if (name.empty()) return Error(ErrorCode::invalid, "current-context is missing; expected the name of one of its contexts, as `kubectl config use-context` writes it");
+  if (name.empty()) {
+    return Error(ErrorCode::invalid,
+                 "current-context is missing; expected the name of one of its contexts, as `kubectl config use-context` writes it");
+  }
   const auto context = merged.contexts.find(name);
   if (context == merged.contexts.end()) {
     std::vector<std::string> names;

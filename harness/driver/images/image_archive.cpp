@@ -30,7 +30,9 @@ class ArchiveBlobs {
       packed.spend(*entry);
       if (place == blobs_max) throw ImageDamage{"holds more than " + std::to_string(blobs_max) + " layers and manifests"};
       const std::string path = inner_path_of(entry->path);
-      if (entry->path.starts_with('/') || entry->link.starts_with('/')) throw ImageDamage{"holds " + shown_name(entry->path) + ", which leads outside itself"};
+      if (entry->path.starts_with('/') || entry->link.starts_with('/')) {
+        throw ImageDamage{"holds " + shown_name(entry->path) + ", which leads outside itself"};
+      }
       Blob& blob = blobs_[path] = Blob{.place = place};
       if (entry->type == TarEntry::Type::symbolic_link) blob.link = link_destination(path, entry->link);
       if (entry->type == TarEntry::Type::hard_link) blob.link = inner_path_of(entry->link);
@@ -49,7 +51,9 @@ class ArchiveBlobs {
     std::string named;
     if (path.starts_with("blobs/sha256/") || path.starts_with("sha256:")) named = path.substr(path.find_last_of("/:") + 1);
     if (path.ends_with(".json") && path.find_first_not_of("0123456789abcdef") == 64) named = path.substr(0, 64);
-    if (!named.empty() && "sha256:" + named != found->second.digest) throw ImageDamage{"is damaged: " + shown_name(name) + " does not match its digest"};
+    if (!named.empty() && "sha256:" + named != found->second.digest) {
+      throw ImageDamage{"is damaged: " + shown_name(name) + " does not match its digest"};
+    }
     return found->second;
   }
 
@@ -120,9 +124,12 @@ std::vector<ListedImage> list_oci_images(const ArchiveBlobs& blobs) {
     const auto [path, name] = documents[i];
     const Json document = blobs.json_at(path);
     for (const Json& listed : list_at(document, {"manifests"})) {
-      const std::string own_name = text_at(listed, {"annotations", "io.containerd.image.name"}, text_at(listed, {"annotations", "org.opencontainers.image.ref.name"}, name));
+      const std::string own_name = text_at(listed, {"annotations", "io.containerd.image.name"},
+                                           text_at(listed, {"annotations", "org.opencontainers.image.ref.name"}, name));
       // Other platforms are often listed but not saved.
-      if (blobs.has(blob_path_of(listed)) || text_at(listed, {"platform", "architecture"}, host_architecture()) == host_architecture()) documents.emplace_back(blob_path_of(listed), own_name);
+      if (blobs.has(blob_path_of(listed)) || text_at(listed, {"platform", "architecture"}, host_architecture()) == host_architecture()) {
+        documents.emplace_back(blob_path_of(listed), own_name);
+      }
     }
     if (!document.contains("config")) continue;
     ListedImage& image = images.emplace_back(ListedImage{{name}, blob_path_of(document["config"]), {}});
@@ -137,9 +144,13 @@ std::vector<ListedImage> list_archived_images(const ArchiveBlobs& blobs) {
     return list_oci_images(blobs);
   }
   const Json manifest = blobs.json_at("manifest.json");
-  if (!manifest.is_array() || manifest.size() > listed_images_max) throw ImageDamage{"is damaged: manifest.json is not a list of at most " + std::to_string(listed_images_max) + " images"};
+  if (!manifest.is_array() || manifest.size() > listed_images_max) {
+    throw ImageDamage{"is damaged: manifest.json is not a list of at most " + std::to_string(listed_images_max) + " images"};
+  }
   std::vector<ListedImage> images;
-  for (const Json& image : manifest) images.push_back({texts_of_list(list_at(image, {"RepoTags"})), text_at(image, {"Config"}), texts_of_list(list_at(image, {"Layers"}))});
+  for (const Json& image : manifest) {
+    images.push_back({texts_of_list(list_at(image, {"RepoTags"})), text_at(image, {"Config"}), texts_of_list(list_at(image, {"Layers"}))});
+  }
   return images;
 }
 
@@ -155,11 +166,19 @@ ListedImage choose_archived_image(const ArchiveBlobs& blobs, const std::string& 
       continue;
     }
     runnable[image.config] = image;
-    if (std::ranges::any_of(image.names, [&pattern](const std::string& name) { return client::machines::image_matches(pattern, name); })) named[image.config] = image;
+    if (std::ranges::any_of(image.names, [&pattern](const std::string& name) { return client::machines::image_matches(pattern, name); })) {
+      named[image.config] = image;
+    }
   }
-  if (runnable.empty()) throw ImageDamage{"holds no image for this machine, " + wanted + (other_platform.empty() ? "" : ", but one for " + shown_name(other_platform))};
+  if (runnable.empty()) {
+    throw ImageDamage{"holds no image for this machine, " + wanted +
+                      (other_platform.empty() ? "" : ", but one for " + shown_name(other_platform))};
+  }
   if (runnable.size() == 1) return runnable.begin()->second;
-  if (named.size() != 1) throw ImageDamage{"holds " + std::to_string(runnable.size()) + " images, and the pattern matches the names of " + std::to_string(named.size()) + " instead of one"};
+  if (named.size() != 1) {
+    throw ImageDamage{"holds " + std::to_string(runnable.size()) + " images, and the pattern matches the names of " +
+                      std::to_string(named.size()) + " instead of one"};
+  }
   return named.begin()->second;
 }
 
@@ -170,7 +189,9 @@ client::machines::ImageConfig image_config_of(const Json& config) {
                                      .working_directory = text_at(config, {"WorkingDir"}),
                                      .stop_signal = text_at(config, {"StopSignal"})};
   for (const std::string& assignment : texts_of_list(list_at(config, {"Env"}))) {
-    if (const std::size_t equals = assignment.find('='); equals != std::string::npos && equals > 0) read.environment[assignment.substr(0, equals)] = assignment.substr(equals + 1);
+    if (const std::size_t equals = assignment.find('='); equals != std::string::npos && equals > 0) {
+      read.environment[assignment.substr(0, equals)] = assignment.substr(equals + 1);
+    }
   }
   return read;
 }
@@ -178,13 +199,18 @@ client::machines::ImageConfig image_config_of(const Json& config) {
 ArchivedImage assemble_image(const ArchiveBlobs& blobs, const ListedImage& listed) {
   const Json config = blobs.json_at(listed.config);
   const std::vector<std::string> digests = texts_of_list(list_at(config, {"rootfs", "diff_ids"}));
-  if (digests.size() != listed.layers.size()) throw ImageDamage{"is damaged: it has " + std::to_string(listed.layers.size()) + " layers, and rootfs.diff_ids names " + std::to_string(digests.size())};
+  if (digests.size() != listed.layers.size()) {
+    throw ImageDamage{"is damaged: it has " + std::to_string(listed.layers.size()) + " layers, and rootfs.diff_ids names " +
+                      std::to_string(digests.size())};
+  }
   ArchivedImage image{image_config_of(runtime::find(config, {"config"})), {}};
   for (std::size_t i = 0; i < digests.size(); ++i) {
     const Blob& layer = blobs.at(listed.layers[i]);
     if (!layer.why_no_layer.empty()) throw ImageDamage{"has a layer " + shown_name(listed.layers[i]) + " that " + layer.why_no_layer};
     image.tree.add_layer(layer.entries, layer.place);
-    if (layer.unpacked_digest != digests[i]) throw ImageDamage{"is damaged: " + shown_name(listed.layers[i]) + " does not match its digest"};
+    if (layer.unpacked_digest != digests[i]) {
+      throw ImageDamage{"is damaged: " + shown_name(listed.layers[i]) + " does not match its digest"};
+    }
   }
   return image;
 }

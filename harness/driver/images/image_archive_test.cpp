@@ -23,9 +23,16 @@ std::string reading_of(const std::string& archive, const std::string& pattern = 
 }
 
 TEST(ImageArchive, UnpacksWhatItsLayersAddUpTo) {
-  const std::string lower = layer_of({{"./gone/x", ""}, {"etc/old", ""}, {"run", "", directory}, {"var/run", "/run", symbolic_link}, {"a", "first", file, 04755}, {"b", "a", hard_link}, {"pipe", "", other}});
+  const std::string lower = layer_of({{"./gone/x", ""},
+                                      {"etc/old", ""},
+                                      {"run", "", directory},
+                                      {"var/run", "/run", symbolic_link},
+                                      {"a", "first", file, 04755},
+                                      {"b", "a", hard_link},
+                                      {"pipe", "", other}});
   const std::string upper = layer_of({{".wh.gone", ""}, {"etc/new", ""}, {"etc/.wh..wh..opq", ""}, {"/var/run/ko", "ko"}, {"a", "second"}});
-  const std::string archive = runtime::pack_archive(docker_files({lower, upper}, Json::parse(R"({"Env": ["A=b=c"], "User": "1:2", "Entrypoint": null})")));
+  const std::string archive =
+      runtime::pack_archive(docker_files({lower, upper}, Json::parse(R"({"Env": ["A=b=c"], "User": "1:2", "Entrypoint": null})")));
   ASSERT_EQ(reading_of(archive), "a b etc etc/new run run/ko var var/run ");
   const ArchivedImage image = read_image_archive(memory_bytes(archive), "*").value();
   EXPECT_EQ(image.config.environment.at("A"), "b=c");
@@ -42,7 +49,8 @@ TEST(ImageArchive, UnpacksWhatItsLayersAddUpTo) {
 TEST(ImageArchive, IsChosenByPlatformAndName) {
   runtime::ArchivedFiles files;
   const auto add = [&files](const std::string& name, const std::string& architecture) {
-    add_oci_image(files, "docker.io/library/" + name + ":1", config_of({write_tar({{name, ""}})}, Json::object(), architecture), runtime::pack_archive({{name, ""}}));
+    add_oci_image(files, "docker.io/library/" + name + ":1", config_of({write_tar({{name, ""}})}, Json::object(), architecture),
+                  runtime::pack_archive({{name, ""}}));
   };
   add("other", "mips");
   EXPECT_THAT(reading_of(write_tar(files)), HasSubstr("but one for \"linux/mips\""));
@@ -72,7 +80,9 @@ TEST(ImageArchive, WithPathsOutsideItselfIsRefused) {
 TEST(ImageArchive, ThatIsDamagedIsRefused) {
   const auto files = docker_files({layer_of({{"a", "content"}})}, {{"User", "someone"}});
   const std::string plain = write_tar(files), packed = runtime::pack_archive(files);
-  for (const char* word : {"content", "someone"}) EXPECT_THAT(reading_of(std::string(plain).replace(plain.find(word), 1, "X")), HasSubstr("does not match its digest"));
+  for (const char* word : {"content", "someone"}) {
+    EXPECT_THAT(reading_of(std::string(plain).replace(plain.find(word), 1, "X")), HasSubstr("does not match its digest"));
+  }
   for (std::size_t size = 0; size < plain.size() - 1024; size += 128) EXPECT_NE(reading_of(plain.substr(0, size)), "a ") << size;
   EXPECT_THAT(reading_of(packed.substr(0, packed.size() - 2)), HasSubstr("its end is missing"));
   EXPECT_THAT(reading_of(write_tar(docker_files({"\x28\xb5\x2f\xfd"}))), HasSubstr("zstd"));
@@ -85,11 +95,15 @@ TEST(ImageTree, NeverHasAPathBelowALinkOrFile) {
   ImageTree tree;
   for (int step = 0; step < 3000; ++step) {
     try {
-      tree.add_layer({{.type = static_cast<TarEntry::Type>(random.next() % 5), .path = names[random.next() % 10], .link = names[random.next() % 7]}}, 0);
+      tree.add_layer(
+          {{.type = static_cast<TarEntry::Type>(random.next() % 5), .path = names[random.next() % 10], .link = names[random.next() % 7]}},
+          0);
     } catch (const ImageDamage&) {
       tree = {};
     }
-    for (const auto& [path, entry] : tree.files()) ASSERT_TRUE(path.find('/') == std::string::npos || tree.files().at(fs::path(path).parent_path()).entry.type == directory) << path;
+    for (const auto& [path, entry] : tree.files()) {
+      ASSERT_TRUE(path.find('/') == std::string::npos || tree.files().at(fs::path(path).parent_path()).entry.type == directory) << path;
+    }
   }
 }
 

@@ -29,7 +29,8 @@ inline std::string layer_of(const std::vector<Member>& members) {
   ::archive_write_set_format_gnutar(tar);
   ::archive_write_open_memory(tar, bytes.data(), bytes.size(), &size);
   for (const Member& member : members) {
-    const std::map<TarEntry::Type, mode_t> types{{file, AE_IFREG}, {hard_link, AE_IFREG}, {directory, AE_IFDIR}, {symbolic_link, AE_IFLNK}, {other, AE_IFIFO}};
+    const std::map<TarEntry::Type, mode_t> types{
+        {file, AE_IFREG}, {hard_link, AE_IFREG}, {directory, AE_IFDIR}, {symbolic_link, AE_IFLNK}, {other, AE_IFIFO}};
     ::archive_entry* entry = ::archive_entry_new();
     ::archive_entry_copy_pathname(entry, member.path.c_str());
     ::archive_entry_set_mode(entry, types.at(member.type) | member.mode);
@@ -46,7 +47,8 @@ inline std::string layer_of(const std::vector<Member>& members) {
 
 inline std::string hex_digest(const std::string& bytes) { return runtime::to_hex(runtime::sha256(bytes)); }
 
-inline std::string config_of(const std::vector<std::string>& layers, const Json& config = Json::object(), const std::string& architecture = host_architecture()) {
+inline std::string config_of(const std::vector<std::string>& layers, const Json& config = Json::object(),
+                             const std::string& architecture = host_architecture()) {
   Json whole = {{"os", "linux"}, {"architecture", architecture}, {"config", config}};
   for (const std::string& layer : layers) whole["rootfs"]["diff_ids"].push_back("sha256:" + hex_digest(layer));
   return whole.dump();

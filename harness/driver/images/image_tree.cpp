@@ -17,7 +17,9 @@ std::string inner_child_of(const std::string& parent, const std::string& name) {
 [[noreturn]] void refuse_outer_path(const std::string& path) { throw ImageDamage{"holds " + shown_name(path) + ", a path outside itself"}; }
 
 void check_path_length(const std::string& path) {
-  if (path.size() > 3000 || std::ranges::count(path, '/') > 100) throw ImageDamage{"holds " + shown_name(path) + ", a path of more than 3000 bytes or 100 folders"};
+  if (path.size() > 3000 || std::ranges::count(path, '/') > 100) {
+    throw ImageDamage{"holds " + shown_name(path) + ", a path of more than 3000 bytes or 100 folders"};
+  }
 }
 
 }  // namespace
@@ -29,7 +31,9 @@ void ImageBudget::spend(const TarEntry& entry) {
   bytes_ += std::min(entry.size_bytes, image_bytes_max + 1);
   name_bytes_ += entry.path.size() + entry.link.size();
   if (bytes_ > image_bytes_max) throw ImageDamage{"holds more than " + std::to_string(image_bytes_max >> 30) + " GiB"};
-  if (++files_ > image_files_max || name_bytes_ > name_bytes_max) throw ImageDamage{"holds more than " + std::to_string(image_files_max) + " files, or more than 256 MiB of names"};
+  if (++files_ > image_files_max || name_bytes_ > name_bytes_max) {
+    throw ImageDamage{"holds more than " + std::to_string(image_files_max) + " files, or more than 256 MiB of names"};
+  }
 }
 
 std::string inner_path_of(const std::string& path) {
@@ -44,7 +48,9 @@ std::string inner_path_of(const std::string& path) {
 
 std::string link_destination(const std::string& path, const std::string& link) {
   const std::string destination = (std::filesystem::path(inner_parent_of(path)) / link).relative_path().lexically_normal();
-  if (link.empty() || (destination + "/").starts_with("../")) throw ImageDamage{"holds " + shown_name(path) + ", a link to " + shown_name(link) + " outside itself"};
+  if (link.empty() || (destination + "/").starts_with("../")) {
+    throw ImageDamage{"holds " + shown_name(path) + ", a link to " + shown_name(link) + " outside itself"};
+  }
   return inner_path_of(destination);
 }
 
@@ -60,8 +66,11 @@ std::string ImageTree::follow(const std::string& path, int links_followed) {
   const TarEntry& link = found->second.entry;
   if (links_followed == links_max) throw ImageDamage{"holds " + shown_name(path) + ", a link that leads through too many others"};
   budget_.spend(link);
-  const std::string destination = follow(resolve(link_destination(path, link.link), Parents::looked_up, links_followed + 1), links_followed + 1);
-  if (!is_directory(destination)) throw ImageDamage{"writes through " + shown_name(path) + ", a link to " + shown_name(link.link) + " outside itself"};
+  const std::string destination =
+      follow(resolve(link_destination(path, link.link), Parents::looked_up, links_followed + 1), links_followed + 1);
+  if (!is_directory(destination)) {
+    throw ImageDamage{"writes through " + shown_name(path) + ", a link to " + shown_name(link.link) + " outside itself"};
+  }
   return destination;
 }
 
@@ -96,13 +105,18 @@ void ImageTree::add(ImageFile file) {
   const std::string written = file.entry.path, inner = inner_path_of(written);
   if (inner.empty() || ("/" + inner).find("/" + std::string(whiteout_prefix)) != std::string::npos) return;
   // ko and Nix write absolute names, and mean folders of the image.
-  if (written.starts_with('/') && file.entry.type != EntryType::directory && !is_directory(inner_parent_of(resolve(inner, Parents::looked_up)))) refuse_outer_path(written);
+  if (written.starts_with('/') && file.entry.type != EntryType::directory &&
+      !is_directory(inner_parent_of(resolve(inner, Parents::looked_up)))) {
+    refuse_outer_path(written);
+  }
   const std::string path = resolve(inner, Parents::made);
   check_path_length(path);
   if (file.entry.type == EntryType::symbolic_link) (void)link_destination(path, file.entry.link);
   if (file.entry.type == EntryType::hard_link) {
     const auto original = files_.find(resolve(inner_path_of(file.entry.link), Parents::looked_up));
-    if (original == files_.end() || original->second.entry.type == EntryType::directory) throw ImageDamage{"holds " + shown_name(written) + ", a link to " + shown_name(file.entry.link) + " outside itself"};
+    if (original == files_.end() || original->second.entry.type == EntryType::directory) {
+      throw ImageDamage{"holds " + shown_name(written) + ", a link to " + shown_name(file.entry.link) + " outside itself"};
+    }
     file = original->second;
   }
   if (file.entry.type != EntryType::directory) remove_below(path);

@@ -32,7 +32,9 @@ class ImageUnpacker {
     }
     if (!wanted_.empty()) throw ImageDamage{"has changed while it was read"};
     for (const auto& [path, file] : tree_.files()) {
-      if (file.entry.type == TarEntry::Type::symbolic_link && ::symlinkat(file.entry.link.c_str(), root_, path.c_str()) != 0) return system_error("create " + shown_name(path));
+      if (file.entry.type == TarEntry::Type::symbolic_link && ::symlinkat(file.entry.link.c_str(), root_, path.c_str()) != 0) {
+        return system_error("create " + shown_name(path));
+      }
     }
     return success();
   }

@@ -37,7 +37,9 @@ class GzipReader {
         ::inflateReset(&stream_);                                   // several members, as in eStargz
       }
       status_ = ::inflate(&stream_, Z_NO_FLUSH);
-      if (status_ != Z_OK && status_ != Z_STREAM_END) throw ImageDamage{status_ == Z_BUF_ERROR ? "is damaged: its end is missing" : "is damaged: its bytes were altered"};
+      if (status_ != Z_OK && status_ != Z_STREAM_END) {
+        throw ImageDamage{status_ == Z_BUF_ERROR ? "is damaged: its end is missing" : "is damaged: its bytes were altered"};
+      }
     }
     return {piece_.data(), piece_bytes - stream_.avail_out};
   }
@@ -59,10 +61,11 @@ TarEntry tar_entry_of(::archive_entry* entry) {
   const char* const original = ::archive_entry_hardlink(entry);
   const auto type = ::archive_entry_filetype(entry);
   using enum TarEntry::Type;
-  return {.type = original != nullptr ? hard_link : type == AE_IFREG ? file
-                                                : type == AE_IFDIR   ? directory
-                                                : type == AE_IFLNK   ? symbolic_link
-                                                                     : other,
+  return {.type = original != nullptr ? hard_link
+                  : type == AE_IFREG  ? file
+                  : type == AE_IFDIR  ? directory
+                  : type == AE_IFLNK  ? symbolic_link
+                                      : other,
           .path = text(::archive_entry_pathname(entry)),
           .link = text(original != nullptr ? original : ::archive_entry_symlink(entry)),
           .mode = ::archive_entry_perm(entry),
@@ -74,7 +77,9 @@ TarEntry tar_entry_of(::archive_entry* entry) {
 
 }  // namespace
 
-std::string shown_name(std::string_view name) { return "\"" + runtime::printable(name.substr(0, 200)) + (name.size() > 200 ? "...\"" : "\""); }
+std::string shown_name(std::string_view name) {
+  return "\"" + runtime::printable(name.substr(0, 200)) + (name.size() > 200 ? "...\"" : "\"");
+}
 
 ByteSource file_bytes(const std::string& path) {
   return [file = std::make_shared<std::ifstream>(path, std::ios::binary), piece = std::make_shared<std::string>(piece_bytes, '\0')] {
@@ -89,7 +94,8 @@ ByteSource memory_bytes(std::string_view bytes) {
 
 ByteSource without_gzip(ByteSource packed) {
   std::string_view first = packed();
-  constexpr std::pair<std::string_view, const char*> others[] = {{"\x28\xb5\x2f\xfd", "zstd"}, {"\3757zXZ", "xz"}, {"BZh91AY", "bzip2"}, {"PK\3\4", "zip"}};
+  constexpr std::pair<std::string_view, const char*> others[] = {
+      {"\x28\xb5\x2f\xfd", "zstd"}, {"\3757zXZ", "xz"}, {"BZh91AY", "bzip2"}, {"PK\3\4", "zip"}};
   for (const auto& [magic, name] : others) {
     if (first.starts_with(magic)) throw ImageDamage{std::string("is compressed with ") + name + ", and only gzip is read"};
   }
@@ -97,7 +103,9 @@ ByteSource without_gzip(ByteSource packed) {
   return [first, rest = std::move(packed)]() mutable { return first.empty() ? rest() : std::exchange(first, {}); };
 }
 
-StreamDigest::StreamDigest() : context_(::EVP_MD_CTX_new(), &::EVP_MD_CTX_free) { ASSERT(::EVP_DigestInit_ex(context_.get(), ::EVP_sha256(), nullptr) == 1); }
+StreamDigest::StreamDigest() : context_(::EVP_MD_CTX_new(), &::EVP_MD_CTX_free) {
+  ASSERT(::EVP_DigestInit_ex(context_.get(), ::EVP_sha256(), nullptr) == 1);
+}
 
 ByteSource StreamDigest::watch(ByteSource source) {
   return [this, source = std::move(source)] {
@@ -113,8 +121,12 @@ std::string StreamDigest::finish() {
   return "sha256:" + runtime::to_hex(digest);
 }
 
-TarStream::TarStream(ByteSource source) : source_(std::move(source)), piece_(piece_bytes, '\0'), tar_(::archive_read_new(), &::archive_free) {
-  if (!tar_ || ::archive_read_support_format_tar(tar_.get()) != ARCHIVE_OK || ::archive_read_support_format_empty(tar_.get()) != ARCHIVE_OK) throw std::bad_alloc();
+TarStream::TarStream(ByteSource source)
+    : source_(std::move(source)), piece_(piece_bytes, '\0'), tar_(::archive_read_new(), &::archive_free) {
+  if (!tar_ || ::archive_read_support_format_tar(tar_.get()) != ARCHIVE_OK ||
+      ::archive_read_support_format_empty(tar_.get()) != ARCHIVE_OK) {
+    throw std::bad_alloc();
+  }
   const auto read = [](::archive*, void* self, const void** bytes) -> la_ssize_t {
     TarStream& stream = *static_cast<TarStream*>(self);
     try {
@@ -126,7 +138,9 @@ TarStream::TarStream(ByteSource source) : source_(std::move(source)), piece_(pie
       return -1;
     }
   };
-  if (::archive_read_open(tar_.get(), this, nullptr, read, nullptr) != ARCHIVE_OK) refuse("is not a tar archive, or its first entry is damaged");
+  if (::archive_read_open(tar_.get(), this, nullptr, read, nullptr) != ARCHIVE_OK) {
+    refuse("is not a tar archive, or its first entry is damaged");
+  }
 }
 
 void TarStream::refuse(const std::string& what) const {
@@ -150,7 +164,9 @@ std::optional<TarEntry> TarStream::next() {
     return std::nullopt;
   }
   // libarchive warns of a name that the locale cannot express, and keeps its bytes.
-  if (status != ARCHIVE_OK && status != ARCHIVE_WARN) refuse("is damaged or cut off near byte " + std::to_string(::archive_read_header_position(tar_.get())));
+  if (status != ARCHIVE_OK && status != ARCHIVE_WARN) {
+    refuse("is damaged or cut off near byte " + std::to_string(::archive_read_header_position(tar_.get())));
+  }
   return tar_entry_of(entry);
 }
 

@@ -10,7 +10,8 @@ namespace skidpad::driver::process {
 void BusyThreads::add_tree(std::int64_t pid) {
   std::string children;
   std::error_code gone;
-  for (std::filesystem::directory_iterator thread("/proc/" + std::to_string(pid) + "/task", gone), end; !gone && thread != end; thread.increment(gone)) {
+  for (std::filesystem::directory_iterator thread("/proc/" + std::to_string(pid) + "/task", gone), end; !gone && thread != end;
+       thread.increment(gone)) {
     stat_files_.emplace_back(pid, thread->path() / "stat");
     if (const auto listed = read_text(thread->path() / "children")) children += listed.value();
   }

@@ -44,7 +44,9 @@ Result<ClusterDisks> ClusterDisks::open(const std::string& state_directory) {
   TRY(make_directories(disks.images_, 0700));
   TRY(try_power_cut(disks.images_));
   // So that machines that run already see a new volume.
-  if (::mount(nullptr, machines_directory(state_directory).c_str(), nullptr, MS_SHARED, nullptr) != 0) return system_error("share the machines' disks");
+  if (::mount(nullptr, machines_directory(state_directory).c_str(), nullptr, MS_SHARED, nullptr) != 0) {
+    return system_error("share the machines' disks");
+  }
   const std::string users = client::machines::volume_users_folder(disks.volumes_directory_);
   TRY(make_directories(users, 0700));
   TRY(make_directories(client::machines::volume_sizes_folder(disks.volumes_directory_), 0700));

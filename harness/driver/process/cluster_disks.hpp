@@ -1,6 +1,7 @@
 /// @file cluster_disks.hpp
-/// The file systems of one cluster: a disk for each machine, and one of its size for each claim. All lie in the cluster's memory disks, and go with those.
-/// Promise: a machine that loses power loses the unsynced writes on its disk, and on the volumes that no other machine uses. Its logs lose nothing.
+/// The file systems of one cluster: a disk for each machine, and one of its size for each claim. All lie in the cluster's memory disks, and
+/// go with those. Promise: a machine that loses power loses the unsynced writes on its disk, and on the volumes that no other machine uses.
+/// Its logs lose nothing.
 #pragma once
 
 #include <map>

@@ -16,14 +16,16 @@ Result<void> bind_mount(const std::string& source, const std::string& target, Ac
 /// The same for a mount that is there.
 Result<void> protect_mount(const std::string& target, Access access);
 
-/// A /dev with null, zero, random and the like, and terminals and shared memory of its own. @param host_devices  where the host's /dev is to be seen
+/// A /dev with null, zero, random and the like, and terminals and shared memory of its own. @param host_devices  where the host's /dev is
+/// to be seen
 Result<void> make_own_devices(const std::string& host_devices);
 
 /// Mounts all of /proc that is not about a process read-only.
 Result<void> protect_kernel_settings();
 
-/// For this process and all that it starts: those that reach beyond the machine's namespaces, such as to mount, make devices, load modules, set the clock or reboot.
-/// The right to mount stays in the inheritable set alone, which the next program of root gets unless hand_no_capability_down() comes first.
+/// For this process and all that it starts: those that reach beyond the machine's namespaces, such as to mount, make devices, load modules,
+/// set the clock or reboot. The right to mount stays in the inheritable set alone, which the next program of root gets unless
+/// hand_no_capability_down() comes first.
 Result<void> give_up_capabilities();
 
 }  // namespace skidpad::driver::process

@@ -62,14 +62,21 @@ bool file_holds(const char* path, std::string_view part) {
 
 /// The kernel answers EPERM for most causes, so the settings have to tell which it is.
 std::string how_to_allow_namespaces() {
-  const std::string container = "run the container as root with --cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add SYS_PTRACE --security-opt seccomp=unconfined --security-opt apparmor=unconfined";
+  const std::string container =
+      "run the container as root with --cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add SYS_PTRACE --security-opt seccomp=unconfined "
+      "--security-opt apparmor=unconfined";
   if (::access("/proc/self", F_OK) != 0) return "mount -t proc proc /proc";
   if (is_privileged()) return "use a kernel with net, pid, ipc and uts namespaces; in a container, " + container;
   if (file_holds("/proc/sys/user/max_user_namespaces", "\n0\n")) return "run as root, or: sudo sysctl user.max_user_namespaces=15000";
   if (!file_holds("/proc/self/mounts", " / ")) return "run as root, or outside this chroot";
   if (::access("/.dockerenv", F_OK) == 0 || ::access("/run/.containerenv", F_OK) == 0 || ::geteuid() == 0) return container;
-  if (file_holds("/proc/sys/kernel/unprivileged_userns_clone", "\n0\n")) return "run as root, or: sudo sysctl kernel.unprivileged_userns_clone=1";
-  if (file_holds("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", "\n1\n")) return "run as root, give skidpad an AppArmor profile (docs/how-to/troubleshoot.md), or: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0";
+  if (file_holds("/proc/sys/kernel/unprivileged_userns_clone", "\n0\n")) {
+    return "run as root, or: sudo sysctl kernel.unprivileged_userns_clone=1";
+  }
+  if (file_holds("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", "\n1\n")) {
+    return "run as root, give skidpad an AppArmor profile (docs/how-to/troubleshoot.md), or: sudo sysctl "
+           "kernel.apparmor_restrict_unprivileged_userns=0";
+  }
   return "run as root, or outside the chroot, seccomp profile or security policy that forbids them";
 }
 
@@ -79,9 +86,14 @@ FeatureTrial try_namespaces() {
     if (::syscall(SYS_pivot_root, "", "") != 0 && (errno == EPERM || errno == ENOSYS)) return system_error("pivot_root");
     return try_own_mounts();
   });
-  if (tried) return {HostFeature::namespaces, true, std::string("net, pid, mount, ipc and uts namespaces can be made") + (is_privileged() ? "" : " in a user namespace"), "", ""};
-  const std::string reason = std::string("this host does not let skidpad use ") + (is_privileged() ? "namespaces" : "user namespaces") + " (" + tried.error().message + ")";
-  return {HostFeature::namespaces, false, reason, how_to_allow_namespaces(), "machines share the host's network, process table and file system"};
+  if (tried) {
+    return {HostFeature::namespaces, true,
+            std::string("net, pid, mount, ipc and uts namespaces can be made") + (is_privileged() ? "" : " in a user namespace"), "", ""};
+  }
+  const std::string reason = std::string("this host does not let skidpad use ") + (is_privileged() ? "namespaces" : "user namespaces") +
+                             " (" + tried.error().message + ")";
+  return {HostFeature::namespaces, false, reason, how_to_allow_namespaces(),
+          "machines share the host's network, process table and file system"};
 }
 
 FeatureTrial try_links() {
@@ -90,13 +102,15 @@ FeatureTrial try_links() {
     return success();
   });
   if (tried) return {HostFeature::links, true, "machines can have network devices of their own", "", ""};
-  return {HostFeature::links, false, "this host has neither TAP nor veth devices for skidpad (" + tried.error().message + ")", "sudo modprobe -a tun veth", "links cannot be cut, slowed or made lossy"};
+  return {HostFeature::links, false, "this host has neither TAP nor veth devices for skidpad (" + tried.error().message + ")",
+          "sudo modprobe -a tun veth", "links cannot be cut, slowed or made lossy"};
 }
 
 FeatureTrial try_overlayfs() {
   const Result<void> tried = in_namespaces(CLONE_NEWNS, try_copy_on_write);
   if (tried) return {HostFeature::overlayfs, true, "machines can have root file systems of their own", "", ""};
-  return {HostFeature::overlayfs, false, tried.error().message, "sudo modprobe overlay", "machines can write only to their volumes, /tmp, /run and /var/lib"};
+  return {HostFeature::overlayfs, false, tried.error().message, "sudo modprobe overlay",
+          "machines can write only to their volumes, /tmp, /run and /var/lib"};
 }
 
 FeatureTrial try_tracer() {
@@ -126,11 +140,8 @@ std::vector<std::string> taken_ports() {
   // Each machine has an address of its own, where only a server on all addresses is in the way.
   constexpr char a_machine[] = "127.255.0.1";
   const Needed all[] = {
-      {"127.0.0.1", 7443, "API balancer"},
-      {a_machine, 2379, "etcd"},
-      {a_machine, 2380, "etcd"},
-      {a_machine, 6443, "API server"},
-      {a_machine, 10250, "kubelet"},
+      {"127.0.0.1", 7443, "API balancer"}, {a_machine, 2379, "etcd"},     {a_machine, 2380, "etcd"},
+      {a_machine, 6443, "API server"},     {a_machine, 10250, "kubelet"},
   };
   std::vector<std::string> lines;
   for (const Needed& needed : all) {
@@ -163,7 +174,9 @@ Isolation HostFeatures::best_isolation() const {
 
 std::string HostFeatures::why_not_isolated() const {
   for (const FeatureTrial& trial : all) {
-    if (!trial.available && (trial.feature == HostFeature::namespaces || trial.feature == HostFeature::links)) return trial.reason + "; fix: " + trial.fix;
+    if (!trial.available && (trial.feature == HostFeature::namespaces || trial.feature == HostFeature::links)) {
+      return trial.reason + "; fix: " + trial.fix;
+    }
   }
   return "";
 }
@@ -174,16 +187,21 @@ std::vector<std::string> HostFeatures::limits(Isolation isolation) const {
     lines = {"links cannot be cut, slowed or made lossy: machines share the loopback device",
              "machines see each other's processes and the host's",
              "a machine's name and /tmp are the host's",
-             "machines have no file system of their own: pods can change every file and device of the host that you can, and what they write there stays, unseen by nothing_left_behind",
+             "machines have no file system of their own: pods can change every file and device of the host that you can, and what they "
+             "write there stays, unseen by nothing_left_behind",
              "machines cannot be paused as a whole",
              "127.0.0.1 is the same for all machines: one API balancer (127.0.0.1:7443) and one DNS serve them together, so a fault on "
              "either hits every machine, and clusters of several control-plane nodes do not come up",
              "cluster IPs cannot be added to the host's network: Services answer on node ports only"};
-    if (const std::string why = why_not_isolated(); !why.empty()) lines.insert(lines.begin(), why + "; --driver sim has none of the following limits");
+    if (const std::string why = why_not_isolated(); !why.empty()) {
+      lines.insert(lines.begin(), why + "; --driver sim has none of the following limits");
+    }
     for (std::string& taken : taken_ports()) lines.push_back(std::move(taken));
     return lines;
   }
-  if (is_rootless) lines.emplace_back("in a user namespace, pods cannot switch to another user or change other users' files; fix: run as root");
+  if (is_rootless) {
+    lines.emplace_back("in a user namespace, pods cannot switch to another user or change other users' files; fix: run as root");
+  }
   for (const FeatureTrial& trial : all) {
     if (!trial.available) lines.push_back(trial.loses + ": no " + std::string(name(trial.feature)) + "; fix: " + trial.fix);
   }

@@ -26,7 +26,8 @@ Result<void> run_ext4_tool(std::vector<std::string> words, int code_max = 0) {
   }
   TRY(const runtime::HostCommandEnd ended, runtime::run_host_command({.words = std::move(words)}));
   if (ended.code <= code_max) return success();
-  return Error(ErrorCode::io, name + " exited with " + std::to_string(ended.code) + ": " + ended.error_output.substr(0, ended.error_output.find('\n')));
+  return Error(ErrorCode::io,
+               name + " exited with " + std::to_string(ended.code) + ": " + ended.error_output.substr(0, ended.error_output.find('\n')));
 }
 
 Result<void> size_image(const std::string& image, int flags, std::uint64_t size_bytes) {
@@ -59,7 +60,8 @@ Result<void> LoopDisk::format(std::uint64_t size_bytes) {
 
 Result<void> LoopDisk::attach() {
   constexpr int tries_max = 100;
-  const FileDescriptor control(::open("/dev/loop-control", O_RDWR | O_CLOEXEC)), image(::open(image_.c_str(), O_RDWR | O_NOFOLLOW | O_CLOEXEC));
+  const FileDescriptor control(::open("/dev/loop-control", O_RDWR | O_CLOEXEC)),
+      image(::open(image_.c_str(), O_RDWR | O_NOFOLLOW | O_CLOEXEC));
   if (!control.open() || !image.open()) return system_error("open " + (image.open() ? std::string("/dev/loop-control") : image_));
   loop_config config{};
   config.fd = static_cast<std::uint32_t>(image.get());
@@ -80,7 +82,8 @@ Result<void> LoopDisk::attach() {
 
 Result<void> LoopDisk::mount() {
   TRY(attach());
-  const FileDescriptor place(::open(place_.c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)), setup(::fsopen("ext4", FSOPEN_CLOEXEC));
+  const FileDescriptor place(::open(place_.c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)),
+      setup(::fsopen("ext4", FSOPEN_CLOEXEC));
   if (!place.open() || !setup.open()) return system_error("mount " + place_);
   // Without auto_da_alloc, ext4 does not sync for a program that renames a file and forgets to.
   for (const char* flag : {"noauto_da_alloc", "noinit_itable", "discard"}) ::fsconfig(setup.get(), FSCONFIG_SET_FLAG, flag, nullptr, 0);
@@ -91,7 +94,9 @@ Result<void> LoopDisk::mount() {
   struct stat of_root{}, of_device{};
   if (::fstat(root.get(), &of_root) != 0 || ::fstat(device_.get(), &of_device) != 0) return system_error("mount " + place_);
   if (of_root.st_dev != of_device.st_rdev) return Error(ErrorCode::corrupt, device_path_ + " is no longer the device that skidpad set up");
-  if (::move_mount(mounted.get(), "", place.get(), "", MOVE_MOUNT_F_EMPTY_PATH | MOVE_MOUNT_T_EMPTY_PATH) != 0) return system_error("mount " + place_);
+  if (::move_mount(mounted.get(), "", place.get(), "", MOVE_MOUNT_F_EMPTY_PATH | MOVE_MOUNT_T_EMPTY_PATH) != 0) {
+    return system_error("mount " + place_);
+  }
   root_ = std::move(root);
   return success();
 }

@@ -1,7 +1,7 @@
 /// @file loop_disk.hpp
 /// An ext4 file system in a sparse file, which can lose what was not synced. Needs root, loop devices and mkfs.ext4.
-/// Promise: it acts only through a handle that it has checked to be on its own loop device, so no link or other mount can lead it elsewhere.
-/// The loop device ends with the last mount, so unmounting a folder above it leaves nothing.
+/// Promise: it acts only through a handle that it has checked to be on its own loop device, so no link or other mount can lead it
+/// elsewhere. The loop device ends with the last mount, so unmounting a folder above it leaves nothing.
 #pragma once
 
 #include <cstdint>
@@ -25,7 +25,8 @@ class LoopDisk {
   bool waits_to_grow() const { return waits_to_grow_; }
   /// Takes all free space, or gives it back. It stays so through a power cut.
   Result<void> set_full(bool is_full);
-  /// Drops what was not synced, and lets every access fail, also after a power cut. At the end it is mounted anew, and whoever has it open keeps getting errors.
+  /// Drops what was not synced, and lets every access fail, also after a power cut. At the end it is mounted anew, and whoever has it open
+  /// keeps getting errors.
   Result<void> set_failing(bool is_failing);
   /// Puts an empty file system of the same size in its place.
   Result<void> replace();

@@ -9,12 +9,16 @@
 namespace skidpad::driver::process {
 namespace {
 
-bool lies_in(const std::string& path, const std::string& directory) { return directory == "/" || path == directory || path.starts_with(directory + "/"); }
+bool lies_in(const std::string& path, const std::string& directory) {
+  return directory == "/" || path == directory || path.starts_with(directory + "/");
+}
 
 /// Those through which a write would reach the kernel, and those that mount something when they are looked at.
 bool holds_no_files(const HostMount& mount) {
-  constexpr std::string_view types[] = {"autofs", "binfmt_misc", "bpf", "cgroup", "cgroup2", "configfs", "debugfs", "devpts", "devtmpfs", "mqueue", "nsfs", "proc", "rpc_pipefs", "sysfs", "tracefs"};
-  return std::ranges::count(types, mount.type) > 0 || lies_in(mount.path, "/proc") || lies_in(mount.path, "/sys") || lies_in(mount.path, "/dev");
+  constexpr std::string_view types[] = {"autofs",   "binfmt_misc", "bpf",  "cgroup", "cgroup2",    "configfs", "debugfs", "devpts",
+                                        "devtmpfs", "mqueue",      "nsfs", "proc",   "rpc_pipefs", "sysfs",    "tracefs"};
+  return std::ranges::count(types, mount.type) > 0 || lies_in(mount.path, "/proc") || lies_in(mount.path, "/sys") ||
+         lies_in(mount.path, "/dev");
 }
 
 /// Programs of a CI server's job need more of its home, such as /var/lib/jenkins, than their own folder.
@@ -59,12 +63,18 @@ std::vector<MachineMount> plan_mounts(const MachineBoot& boot, const std::vector
   std::ranges::transform(visible, visible.begin(), with_its_surroundings);
   std::ranges::sort(visible);
   for (const std::string& path : visible) {
-    if (!plan.shows_host_at(path) && path != "/tmp") plan.put(boot.is_confined ? MountKind::copy_on_write : MountKind::writable, path, path);
+    if (!plan.shows_host_at(path) && path != "/tmp") {
+      plan.put(boot.is_confined ? MountKind::copy_on_write : MountKind::writable, path, path);
+    }
   }
   for (const HostMount& mount : host) {
-    const auto holds_it = [&mount](const HostMount& other) { return other.source == memory_disks_source && lies_in(mount.path, other.path); };
+    const auto holds_it = [&mount](const HostMount& other) {
+      return other.source == memory_disks_source && lies_in(mount.path, other.path);
+    };
     if (std::ranges::any_of(host, holds_it)) continue;  // an overlay would keep another cluster's memory in use after its end
-    if (boot.is_confined && !holds_no_files(mount) && plan.shows_host_at(mount.path)) plan.put(MountKind::copy_on_write, mount.path, mount.path);
+    if (boot.is_confined && !holds_no_files(mount) && plan.shows_host_at(mount.path)) {
+      plan.put(MountKind::copy_on_write, mount.path, mount.path);
+    }
   }
   for (const std::string& path : boot.watched_paths) plan.put(MountKind::read_only, path, path);
   plan.put(MountKind::writable, boot.directory, boot.directory);

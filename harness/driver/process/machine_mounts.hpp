@@ -30,7 +30,8 @@ struct MachineMount {
   std::string source;  ///< on the host; "" for memory
 };
 
-/// Each after those that it lies in, "/" first; without /proc, /sys and /dev. A machine that is not confined keeps the host's root, and gets only a /tmp.
+/// Each after those that it lies in, "/" first; without /proc, /sys and /dev. A machine that is not confined keeps the host's root, and
+/// gets only a /tmp.
 std::vector<MachineMount> plan_mounts(const MachineBoot& boot, const std::vector<HostMount>& host);
 
 /// Where the machine keeps what it writes over the host's files in the mount at `path`.

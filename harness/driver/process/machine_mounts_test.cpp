@@ -6,10 +6,22 @@ namespace skidpad::driver::process {
 namespace {
 
 std::string planned(const MachineBoot& boot) {
-  const std::vector<HostMount> host{{"/", "ext4"}, {"/proc", "proc"}, {"/dev/shm", "tmpfs"}, {"/home", "xfs"}, {"/run/user/0", "tmpfs"}, {"/tmp", "tmpfs"}, {"/var/lib/docker", "xfs"}, {"/srv/chroot/proc", "proc"}, {"/var/lib/ci/cache", "ext4"}, {"/home/me/machines", "tmpfs"}, {"/home/me/other/machines", "tmpfs", memory_disks_source}};
+  const std::vector<HostMount> host{{"/", "ext4"},
+                                    {"/proc", "proc"},
+                                    {"/dev/shm", "tmpfs"},
+                                    {"/home", "xfs"},
+                                    {"/run/user/0", "tmpfs"},
+                                    {"/tmp", "tmpfs"},
+                                    {"/var/lib/docker", "xfs"},
+                                    {"/srv/chroot/proc", "proc"},
+                                    {"/var/lib/ci/cache", "ext4"},
+                                    {"/home/me/machines", "tmpfs"},
+                                    {"/home/me/other/machines", "tmpfs", memory_disks_source}};
   constexpr const char* kinds[] = {"copy", "read", "write", "own", "memory"};
   std::string text;
-  for (const MachineMount& mount : plan_mounts(boot, host)) text += std::string(kinds[static_cast<int>(mount.kind)]) + " " + mount.path + "\n";
+  for (const MachineMount& mount : plan_mounts(boot, host)) {
+    text += std::string(kinds[static_cast<int>(mount.kind)]) + " " + mount.path + "\n";
+  }
   return text;
 }
 

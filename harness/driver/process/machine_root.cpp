@@ -19,7 +19,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A mount with all that it needs of the host, which is out of reach by name once the root has changed. So a link that the machine has made leads nowhere else.
+/// A mount with all that it needs of the host, which is out of reach by name once the root has changed. So a link that the machine has made
+/// leads nowhere else.
 struct OpenMount {
   MachineMount plan;
   bool covers_host = true;
@@ -34,7 +35,9 @@ bool is_on_host(const MachineMount& plan) { return ::access(plan.path.c_str(), F
 std::vector<HostMount> host_mounts() {
   std::vector<HostMount> found;
   const std::unique_ptr<FILE, decltype(&::endmntent)> mounts(::setmntent("/proc/self/mounts", "r"), ::endmntent);
-  while (const mntent* mount = mounts ? ::getmntent(mounts.get()) : nullptr) found.push_back({mount->mnt_dir, mount->mnt_type, mount->mnt_fsname});
+  while (const mntent* mount = mounts ? ::getmntent(mounts.get()) : nullptr) {
+    found.push_back({mount->mnt_dir, mount->mnt_type, mount->mnt_fsname});
+  }
   return found;
 }
 
@@ -80,9 +83,13 @@ Result<std::optional<OpenMount>> open_mount(MachineMount plan, const MachineBoot
 }
 
 bool lay_changes_over(const OpenMount& mount, const std::string& target) {
-  const std::string layers = "lowerdir=" + path_of(mount.source) + ",upperdir=" + path_of(mount.changes) + ",workdir=" + path_of(mount.scratch) + ",index=off" + (in_user_namespace() ? ",userxattr" : "");
+  const std::string layers = "lowerdir=" + path_of(mount.source) + ",upperdir=" + path_of(mount.changes) +
+                             ",workdir=" + path_of(mount.scratch) + ",index=off" + (in_user_namespace() ? ",userxattr" : "");
   // Volatile (Linux 5.10): otherwise a machine that is switched off would wait for the host's whole disk to be synced.
-  if (::mount("overlay", target.c_str(), "overlay", MS_NODEV, (layers + ",volatile").c_str()) != 0 && ::mount("overlay", target.c_str(), "overlay", MS_NODEV, layers.c_str()) != 0) return false;
+  if (::mount("overlay", target.c_str(), "overlay", MS_NODEV, (layers + ",volatile").c_str()) != 0 &&
+      ::mount("overlay", target.c_str(), "overlay", MS_NODEV, layers.c_str()) != 0) {
+    return false;
+  }
   // The kernel creates these without any permission, so that an ordinary user could not remove them after a killed run.
   for (const char* directory : {"work", "work/incompat", "work/incompat/volatile"}) ::fchmodat(mount.scratch.get(), directory, S_IRWXU, 0);
   return true;
@@ -90,10 +97,15 @@ bool lay_changes_over(const OpenMount& mount, const std::string& target) {
 
 Result<void> attach(const OpenMount& mount, const std::string& target) {
   const MountKind kind = mount.plan.kind;
-  if (kind == MountKind::memory) return ::mount("tmpfs", target.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, "mode=755") == 0 ? Result<void>(success()) : system_error("mount " + target);
+  if (kind == MountKind::memory) {
+    return ::mount("tmpfs", target.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, "mode=755") == 0 ? Result<void>(success())
+                                                                                            : system_error("mount " + target);
+  }
   if (mount.changes.open() && lay_changes_over(mount, target)) return success();
   if (kind == MountKind::writable) {  // with the machine's disk, or the volumes, that are mounted in it
-    if (::mount(path_of(mount.source).c_str(), target.c_str(), nullptr, MS_BIND | MS_REC, nullptr) != 0) return system_error("bind " + target);
+    if (::mount(path_of(mount.source).c_str(), target.c_str(), nullptr, MS_BIND | MS_REC, nullptr) != 0) {
+      return system_error("bind " + target);
+    }
     return protect_mount(target, Access::read_and_write);
   }
   return bind_mount(path_of(mount.source), target, kind == MountKind::own_directory ? Access::read_and_write : Access::read_only);
@@ -102,7 +114,9 @@ Result<void> attach(const OpenMount& mount, const std::string& target) {
 Result<void> make_mount_point(const std::string& path, bool is_directory) {
   std::error_code error;
   // Such as /etc/resolv.conf, which may lead into the host's /run.
-  if (fs::is_symlink(path, error) && !fs::exists(path, error)) return make_mount_point(fs::path(path).parent_path() / fs::read_symlink(path, error), is_directory);
+  if (fs::is_symlink(path, error) && !fs::exists(path, error)) {
+    return make_mount_point(fs::path(path).parent_path() / fs::read_symlink(path, error), is_directory);
+  }
   if (fs::exists(path, error)) return success();
   TRY(make_directories(is_directory ? path : fs::path(path).parent_path().string()));
   return is_directory ? success() : write_text(path, "");
@@ -113,7 +127,10 @@ Result<void> make_mounts_private(unsigned long kind = MS_PRIVATE) {
   const auto make_private = [kind](const char* path) { return ::mount(nullptr, path, nullptr, MS_REC | kind, nullptr) == 0; };
   if (make_private("/")) return success();
   // In a plain chroot "/" is no mount point, but /proc is one. A copy of the tree that is mounted there can be the root.
-  if (errno == EINVAL && make_private("/proc") && ::mount("/", "/proc", nullptr, MS_BIND | MS_REC, nullptr) == 0 && ::chroot("/proc") == 0 && ::chdir("/") == 0 && make_private("/")) return success();
+  if (errno == EINVAL && make_private("/proc") && ::mount("/", "/proc", nullptr, MS_BIND | MS_REC, nullptr) == 0 &&
+      ::chroot("/proc") == 0 && ::chdir("/") == 0 && make_private("/")) {
+    return success();
+  }
   return system_error("make mounts private");
 }
 
@@ -128,8 +145,11 @@ Result<void> change_root(const OpenMount& root, const MachineBoot& boot) {
   TRY(make_directories(place));
   TRY(attach(root, place));
   for (const char* directory : {"/dev", "/proc", "/sys"}) TRY(make_directories(place + directory));
-  (void)::mount("sysfs", (place + "/sys").c_str(), "sysfs", MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr);  // where that is forbidden, /sys is empty
-  if (::syscall(SYS_pivot_root, place.c_str(), (place + "/sys").c_str()) != 0 || ::chdir("/") != 0) return system_error("change the root to " + place);
+  // Where that is forbidden, /sys is empty.
+  (void)::mount("sysfs", (place + "/sys").c_str(), "sysfs", MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr);
+  if (::syscall(SYS_pivot_root, place.c_str(), (place + "/sys").c_str()) != 0 || ::chdir("/") != 0) {
+    return system_error("change the root to " + place);
+  }
   return success();
 }
 
@@ -178,7 +198,9 @@ Result<void> enter_machine_root(const MachineBoot& boot) {
   for (const OpenMount& mount : mounts) {
     if (mount.plan.path == "/") continue;
     // A link would lead into /run, of which some containers have their own.
-    if (std::error_code error; boot.is_confined && mount.plan.path == "/etc/resolv.conf" && fs::is_symlink(mount.plan.path, error)) fs::remove(mount.plan.path, error);
+    if (std::error_code error; boot.is_confined && mount.plan.path == "/etc/resolv.conf" && fs::is_symlink(mount.plan.path, error)) {
+      fs::remove(mount.plan.path, error);
+    }
     Result<void> point = make_mount_point(mount.plan.path, mount.is_directory);
     if (!point && !mount.covers_host) continue;  // a read-only root does without
     TRY(std::move(point));
@@ -206,7 +228,10 @@ Result<void> try_copy_on_write() {
   TRY(make_mounts_private());
   if (::mount("tmpfs", "/dev", "tmpfs", 0, nullptr) != 0) return system_error("mount a tmpfs");  // not every host has a /tmp
   for (const char* directory : {"/dev/files", "/dev/changes", "/dev/work", "/dev/root"}) ::mkdir(directory, 0755);
-  const OpenMount root{.plan = {}, .source = handle_of(in_user_namespace() ? "/dev/files" : "/"), .changes = handle_of("/dev/changes"), .scratch = handle_of("/dev/work")};
+  const OpenMount root{.plan = {},
+                       .source = handle_of(in_user_namespace() ? "/dev/files" : "/"),
+                       .changes = handle_of("/dev/changes"),
+                       .scratch = handle_of("/dev/work")};
   if (!lay_changes_over(root, "/dev/root")) return system_error("mount an overlay");
   return success();
 }

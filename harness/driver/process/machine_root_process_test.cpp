@@ -1,5 +1,5 @@
-// What the programs of a machine can do to the host. Each test is harmless even if the machine were not confined: it writes only to directories of
-// its own, and otherwise looks at mounts, capabilities and permissions.
+// What the programs of a machine can do to the host. Each test is harmless even if the machine were not confined: it writes only to
+// directories of its own, and otherwise looks at mounts, capabilities and permissions.
 #include <gtest/gtest.h>
 #include <linux/capability.h>
 
@@ -19,8 +19,11 @@ class MachineRoot : public testing::Test {
  protected:
   void SetUp() override {
     const HostFeatures features = detect();
-    if (!is_root() || features.best_isolation() != Isolation::namespaces || !features.has(HostFeature::overlayfs)) GTEST_SKIP() << "needs root, namespaces and overlayfs";
-    ProcessBackendOptions options{.run = "test-" + std::to_string(::getpid()), .state_directory = host_directory_in("/var/tmp"), .address_prefix = "10.240"};
+    if (!is_root() || features.best_isolation() != Isolation::namespaces || !features.has(HostFeature::overlayfs)) {
+      GTEST_SKIP() << "needs root, namespaces and overlayfs";
+    }
+    ProcessBackendOptions options{
+        .run = "test-" + std::to_string(::getpid()), .state_directory = host_directory_in("/var/tmp"), .address_prefix = "10.240"};
     options.visible_paths = {visible_.path()};
     options.watched_paths = {watched_.path()};
     options.real_kubelet = "/bin/bash";
@@ -45,7 +48,8 @@ class MachineRoot : public testing::Test {
     Machine machine;
     machine.spec.name = name;
     machine.spec.address = "10.240.1.1";
-    machine.spec.units = {{.name = "script", .argv = {shell, "-c", "(" + script + ") >printing 2>&1; mv printing printed; exec sleep 100"}}};
+    machine.spec.units = {
+        {.name = "script", .argv = {shell, "-c", "(" + script + ") >printing 2>&1; mv printing printed; exec sleep 100"}}};
     return machine;
   }
 
@@ -70,7 +74,8 @@ class MachineRoot : public testing::Test {
 };
 
 TEST_F(MachineRoot, KeepsWritesOnItsOwnDiskOverAPowerFailureUntilItIsReinstalled) {
-  const std::vector<std::string> places{host_directory_in("/var/tmp"), host_directory_in("/var/lib"), host_directory_in("/tmp"), visible_.path()};
+  const std::vector<std::string> places{host_directory_in("/var/tmp"), host_directory_in("/var/lib"), host_directory_in("/tmp"),
+                                        visible_.path()};
   std::string each = "for d in";
   for (const std::string& place : places) each += " " + place;
   const std::string read = each + "; do cat $d/new 2>/dev/null || echo none; done";
@@ -95,23 +100,29 @@ TEST_F(MachineRoot, SeesWhatTheHostPutsIntoAWatchedDirectoryAndCannotWriteThere)
     EXPECT_TRUE(eventually([this] { return fs::exists(backend_->root("a") + "/looked"); }, 60'000));
     EXPECT_TRUE(write_text(news, ""));
   };
-  EXPECT_EQ(printed_on("a", "until test -e " + news + "; do touch looked; sleep 0.01; done; test -w " + news + "; echo $?", publish), "1\n");
+  EXPECT_EQ(printed_on("a", "until test -e " + news + "; do touch looked; sleep 0.01; done; test -w " + news + "; echo $?", publish),
+            "1\n");
 }
 
 TEST_F(MachineRoot, IsTheHostsWhereARealKubeletHasToShareFilesWithItsRuntime) {
   const std::string shared = host_directory_in("/var/tmp"), hidden = host_directory_in("/tmp");
-  EXPECT_EQ(printed_on("with-real-kubelet", "echo a >" + shared + "/new; test -e " + hidden + "; echo $?; tail -1 /etc/hosts"), "1\n10.240.1.1 with-real-kubelet\n");
+  EXPECT_EQ(printed_on("with-real-kubelet", "echo a >" + shared + "/new; test -e " + hidden + "; echo $?; tail -1 /etc/hosts"),
+            "1\n10.240.1.1 with-real-kubelet\n");
   EXPECT_TRUE(fs::exists(shared + "/new"));
 }
 
 TEST_F(MachineRoot, HasNoDeviceOfTheHost) {
-  EXPECT_EQ(printed_on("a", "find /dev -type b -o -type c | sort | xargs"), "/dev/full /dev/null /dev/pts/ptmx /dev/random /dev/tty /dev/urandom /dev/zero\n");
-  EXPECT_EQ(printed_on("a", "mknod null c 1 3 2>/dev/null; echo $?; grep -v nodev /proc/self/mounts | cut -d' ' -f2 | xargs"), "1\n/dev /dev/pts\n");
+  EXPECT_EQ(printed_on("a", "find /dev -type b -o -type c | sort | xargs"),
+            "/dev/full /dev/null /dev/pts/ptmx /dev/random /dev/tty /dev/urandom /dev/zero\n");
+  EXPECT_EQ(printed_on("a", "mknod null c 1 3 2>/dev/null; echo $?; grep -v nodev /proc/self/mounts | cut -d' ' -f2 | xargs"),
+            "1\n/dev /dev/pts\n");
 }
 
 TEST_F(MachineRoot, HasNoKernelSettingThatItCouldWrite) {
   const std::string outside_processes = "$(ls -d /proc/* | grep -v '/[0-9]*$') /sys";
-  EXPECT_EQ(printed_on("a", "find " + outside_processes + " -type f -perm /222 -writable 2>/dev/null | head; test -r /proc/sys/kernel/panic; echo $?"), "0\n");
+  EXPECT_EQ(printed_on("a", "find " + outside_processes +
+                                " -type f -perm /222 -writable 2>/dev/null | head; test -r /proc/sys/kernel/panic; echo $?"),
+            "0\n");
 }
 
 /// Without these it can neither reboot the host, nor undo what the tests above show.
@@ -119,7 +130,10 @@ TEST_F(MachineRoot, LacksTheCapabilitiesThatReachTheHost) {
   std::istringstream sets(printed_on("a", "grep ^Cap /proc/self/status | cut -f2"));
   int count = 0;
   for (std::uint64_t set = 0; sets >> std::hex >> set; ++count) {
-    for (const int capability : {CAP_SYS_BOOT, CAP_SYS_ADMIN, CAP_SYS_MODULE, CAP_SYS_RAWIO, CAP_SYS_TIME, CAP_MKNOD, CAP_DAC_READ_SEARCH, CAP_SYSLOG, CAP_BPF}) EXPECT_EQ(set >> capability & 1, 0U) << capability;
+    for (const int capability :
+         {CAP_SYS_BOOT, CAP_SYS_ADMIN, CAP_SYS_MODULE, CAP_SYS_RAWIO, CAP_SYS_TIME, CAP_MKNOD, CAP_DAC_READ_SEARCH, CAP_SYSLOG, CAP_BPF}) {
+      EXPECT_EQ(set >> capability & 1, 0U) << capability;
+    }
   }
   EXPECT_EQ(count, 5);
   for (const std::string space : {"pid", "ipc"}) {

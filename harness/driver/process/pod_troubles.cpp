@@ -45,7 +45,8 @@ std::vector<HostProcess> processes_of_containers(std::int64_t init, const std::v
 PodTroubles::Sight try_writing_in(const std::string& folder, int expected) {
   const std::string block(1 << 16, 'x');
   const FileDescriptor file(::open(folder.c_str(), O_TMPFILE | O_WRONLY | O_CLOEXEC, 0));
-  const bool has_written = file.open() && ::write(file.get(), block.data(), block.size()) >= 0 && ::write(file.get(), block.data(), block.size()) >= 0;
+  const bool has_written =
+      file.open() && ::write(file.get(), block.data(), block.size()) >= 0 && ::write(file.get(), block.data(), block.size()) >= 0;
   const int error = errno;
   if (has_written) return {false, "a write succeeded"};
   return {error == expected, system_error("a write failed", error).message};
@@ -77,7 +78,9 @@ Result<void> PodTroubles::check(const PodHome& home, const Trouble& trouble) {
   if (home.init == 0) return Error(ErrorCode::conflict, "machine " + home.machine + " is off");
   switch (trouble.kind) {
     case TroubleKind::network:
-      if (::access(pod_network_on(home, trouble.packets.address).c_str(), F_OK) != 0) return lacking("only programs and archives of `images` have a network of their own");
+      if (::access(pod_network_on(home, trouble.packets.address).c_str(), F_OK) != 0) {
+        return lacking("only programs and archives of `images` have a network of their own");
+      }
       if (::access("/dev/net/tun", R_OK | W_OK) != 0) return lacking("/dev/net/tun cannot be opened");
       return success();
     case TroubleKind::slow_syncs:
@@ -94,7 +97,9 @@ Result<void> PodTroubles::check(const PodHome& home, const Trouble& trouble) {
 
 Result<std::shared_ptr<PodWire>> PodTroubles::wire_for(const PodHome& home, const std::string& address) {
   const std::string network = pod_network_on(home, address);
-  const auto is_there = [&](const auto& entry) { return entry.second.wire && entry.second.machine == home.machine && entry.second.trouble.packets.address == address; };
+  const auto is_there = [&](const auto& entry) {
+    return entry.second.wire && entry.second.machine == home.machine && entry.second.trouble.packets.address == address;
+  };
   std::erase_if(active_, [&](const auto& entry) { return is_there(entry) && !entry.second.wire->leads_to(network); });
   if (const auto known = std::ranges::find_if(active_, is_there); known != active_.end()) return known->second.wire;
   TRY(std::shared_ptr<PodWire> wire, PodWire::open({network, "/proc/" + std::to_string(home.init) + "/ns/net", address, home.address}));
@@ -103,7 +108,8 @@ Result<std::shared_ptr<PodWire>> PodTroubles::wire_for(const PodHome& home, cons
 
 Result<void> PodTroubles::update_volume(const PodHome& home, const std::string& handle) const {
   const auto is_wanted = [&](TroubleKind kind) {
-    return std::ranges::any_of(active_, [&](const auto& entry) { return entry.second.trouble.volume == handle && entry.second.trouble.kind == kind; });
+    return std::ranges::any_of(
+        active_, [&](const auto& entry) { return entry.second.trouble.volume == handle && entry.second.trouble.kind == kind; });
   };
   LoopDisk* const disk = home.disks->volume(handle);
   if (disk == nullptr) return success();  // its claim was deleted
@@ -116,7 +122,8 @@ Task<Result<void>> PodTroubles::add_tracer(Active& active) {
   std::erase_if(untraced, is_traced);
   if (untraced.empty()) co_return Error(ErrorCode::conflict, "another fault already slows its processes down");
   std::erase_if(active.tracers, [](const std::shared_ptr<DiskTrouble>& one) { return one->has_ended(); });
-  const auto tracer = active.tracers.emplace_back(std::make_shared<DiskTrouble>(runtime_, tag_, [untraced] { return untraced; }, active.trace));
+  const auto tracer =
+      active.tracers.emplace_back(std::make_shared<DiskTrouble>(runtime_, tag_, [untraced] { return untraced; }, active.trace));
   client::machines::DiskChange slower;
   slower.sync_delay = active.trouble.sync_delay;
   co_return co_await tracer->change(slower);
@@ -145,7 +152,8 @@ Task<Result<void>> PodTroubles::begin(PodHome home, Trouble trouble) {
   if (trouble.kind == TroubleKind::throttled) {
     const auto has_them = [&](const auto& entry) {
       const std::vector<std::int64_t>& theirs = entry.second.trouble.pids;
-      return entry.second.throttle && entry.second.machine == home.machine && std::ranges::find_first_of(theirs, trouble.pids) != theirs.end();
+      return entry.second.throttle && entry.second.machine == home.machine &&
+             std::ranges::find_first_of(theirs, trouble.pids) != theirs.end();
     };
     if (std::ranges::any_of(active_, has_them)) co_return Error(ErrorCode::conflict, "another fault already throttles it");
     const std::vector<HostProcess> running = processes_of_containers(home.init, trouble.pids);
@@ -197,7 +205,9 @@ Result<PodTroubles::Sight> PodTroubles::look(const PodHome& home, const std::str
   }
   const LoopDisk* const disk = home.disks->volume(active.trouble.volume);
   if (disk == nullptr) return Error(ErrorCode::not_found, "the volume was deleted");
-  if (active.trouble.kind != TroubleKind::volume_lost) return try_writing_in(disk->place(), active.trouble.kind == TroubleKind::volume_full ? ENOSPC : EIO);
+  if (active.trouble.kind != TroubleKind::volume_lost) {
+    return try_writing_in(disk->place(), active.trouble.kind == TroubleKind::volume_full ? ENOSPC : EIO);
+  }
   std::error_code unreadable;
   const bool is_empty = std::filesystem::is_empty(disk->place(), unreadable);
   return Sight{is_empty, is_empty ? "it is empty" : "it still has files"};

@@ -30,7 +30,8 @@ class PodTroubles {
   PodTroubles(runtime::Runtime& runtime, std::string tag) : runtime_(runtime), tag_(std::move(tag)) {}
 
   runtime::Task<Result<Sight>> carry_out(PodHome home, client::machines::PodTroubleRequest request);
-  /// Extends the troubles of containers to the commands that have entered them since, as by `kubectl exec`. To be called a few times a second.
+  /// Extends the troubles of containers to the commands that have entered them since, as by `kubectl exec`. To be called a few times a
+  /// second.
   runtime::Task<void> follow_newcomers();
   /// The machine goes off. The troubles of volumes stay.
   void forget(const std::string& machine);

@@ -42,8 +42,10 @@ std::uint64_t inode_at(const std::string& path) {
 Result<void> prepend_route(const std::string& to, unsigned char prefix_bits, const std::string& device, const std::string& source) {
   using namespace runtime::netlink;
   const rtmsg route{AF_INET, prefix_bits, 0, 0, RT_TABLE_MAIN, RTPROT_BOOT, RT_SCOPE_LINK, RTN_UNICAST, 0};
-  const std::string addresses = attribute(RTA_DST, bytes(::inet_addr(to.c_str()))) + attribute(RTA_PREFSRC, bytes(::inet_addr(source.c_str())));
-  return request(RTM_NEWROUTE, NLM_F_CREATE, bytes(route) + addresses + attribute(RTA_OIF, bytes(::if_nametoindex(device.c_str()))), "add a route to " + to);
+  const std::string addresses =
+      attribute(RTA_DST, bytes(::inet_addr(to.c_str()))) + attribute(RTA_PREFSRC, bytes(::inet_addr(source.c_str())));
+  return request(RTM_NEWROUTE, NLM_F_CREATE, bytes(route) + addresses + attribute(RTA_OIF, bytes(::if_nametoindex(device.c_str()))),
+                 "add a route to " + to);
 }
 
 Result<void> within_network(const std::string& network, const std::function<Result<void>()>& work) {
@@ -166,7 +168,8 @@ void PodWire::run() {
   std::array<pollfd, 3> watched{{{node_.device.get(), POLLIN, 0}, {pod_.device.get(), POLLIN, 0}, {stop_.get(), POLLIN, 0}}};
   std::array<char, 2048> packet{};
   while (watched[2].revents == 0) {
-    const auto left = std::chrono::ceil<std::chrono::milliseconds>(waiting_.empty() ? Duration::zero() : waiting_.begin()->first - wire_now());
+    const auto left =
+        std::chrono::ceil<std::chrono::milliseconds>(waiting_.empty() ? Duration::zero() : waiting_.begin()->first - wire_now());
     ::poll(watched.data(), watched.size(), waiting_.empty() ? -1 : std::max(0, static_cast<int>(left.count())));
     for (pollfd& end : std::span(watched).first(2)) {
       for (int count = 0; end.revents != 0 && count < packets_per_turn; ++count) {

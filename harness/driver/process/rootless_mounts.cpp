@@ -16,7 +16,8 @@ namespace fs = std::filesystem;
 
 bool can_be_a_layer(const std::string& path) {
   if (std::error_code error; !fs::is_directory(path, error)) return true;
-  return ::access(path.c_str(), X_OK) == 0 && FileDescriptor(::open_tree(AT_FDCWD, path.c_str(), OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC)).open();
+  return ::access(path.c_str(), X_OK) == 0 &&
+         FileDescriptor(::open_tree(AT_FDCWD, path.c_str(), OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC)).open();
 }
 
 /// The way from `directory` down to `path`; empty if that lies elsewhere.
@@ -29,7 +30,9 @@ fs::path way_down(const fs::path& directory, const fs::path& path) {
 std::set<fs::path> entry_names(const fs::path& directory, const std::vector<std::string>& visible_paths) {
   std::set<fs::path> names;
   std::error_code error;
-  for (fs::directory_iterator entry(directory, error), end; !error && entry != end; entry.increment(error)) names.insert(entry->path().filename());
+  for (fs::directory_iterator entry(directory, error), end; !error && entry != end; entry.increment(error)) {
+    names.insert(entry->path().filename());
+  }
   for (const std::string& path : visible_paths) {
     if (const fs::path way = way_down(directory, path); !way.empty()) names.insert(*way.begin());
   }
@@ -38,7 +41,8 @@ std::set<fs::path> entry_names(const fs::path& directory, const std::vector<std:
 
 }  // namespace
 
-Result<std::vector<MachineMount>> split_at_locked_mounts(const std::vector<MachineMount>& plans, const MachineBoot& boot, const std::vector<HostMount>& host) {
+Result<std::vector<MachineMount>> split_at_locked_mounts(const std::vector<MachineMount>& plans, const MachineBoot& boot,
+                                                         const std::vector<HostMount>& host) {
   std::map<std::string, MachineMount> waiting;
   for (const MachineMount& plan : plans) waiting.emplace(plan.path, plan);
   std::set<std::string> decided{"/dev", "/proc", "/sys"};

@@ -9,9 +9,11 @@
 namespace skidpad::driver::process {
 
 /// Replaces each overlay that the kernel would refuse with a directory of the machine's own, and one mount or link for each entry in it.
-Result<std::vector<MachineMount>> split_at_locked_mounts(const std::vector<MachineMount>& plans, const MachineBoot& boot, const std::vector<HostMount>& host);
+Result<std::vector<MachineMount>> split_at_locked_mounts(const std::vector<MachineMount>& plans, const MachineBoot& boot,
+                                                         const std::vector<HostMount>& host);
 
-/// Creates directories in the new upper layer over `source`, which makes them the machine's: those directly in it, and those that lead to a visible path.
+/// Creates directories in the new upper layer over `source`, which makes them the machine's: those directly in it, and those that lead to a
+/// visible path.
 void take_over_directories(const std::string& source, const std::string& layer, const std::vector<std::string>& visible_paths);
 
 }  // namespace skidpad::driver::process

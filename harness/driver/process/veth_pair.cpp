@@ -22,7 +22,9 @@ Result<FileDescriptor> open_far_end(const std::string& device, const FileDescrip
   TRY(runtime::netlink::create_veth_pair(far_end, device, home.get()));
   TRY(bring_up(far_end));
   FileDescriptor frames(::socket(AF_PACKET, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  const auto set = [&frames](int level, int option, int value) { return ::setsockopt(frames.get(), level, option, &value, sizeof value) == 0; };
+  const auto set = [&frames](int level, int option, int value) {
+    return ::setsockopt(frames.get(), level, option, &value, sizeof value) == 0;
+  };
   if (!frames.open() || !set(SOL_PACKET, PACKET_VNET_HDR, 1)) return system_error("open a packet socket");
   set(SOL_PACKET, PACKET_QDISC_BYPASS, 1);  // the device's queue drops frames until the kernel has noticed the carrier
   if (!set(SOL_SOCKET, SO_RCVBUFFORCE, socket_queue_bytes)) set(SOL_SOCKET, SO_RCVBUF, socket_queue_bytes);

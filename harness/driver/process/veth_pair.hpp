@@ -8,7 +8,8 @@
 
 namespace skidpad::driver::process {
 
-/// Creates `device` in the calling thread's network namespace. @return  a non-blocking socket that reads and writes frames as a TAP device does
+/// Creates `device` in the calling thread's network namespace. @return  a non-blocking socket that reads and writes frames as a TAP device
+/// does
 Result<FileDescriptor> open_veth_pair(const std::string& device);
 
 }  // namespace skidpad::driver::process

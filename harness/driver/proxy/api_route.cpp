@@ -38,7 +38,8 @@ std::vector<Endpoint> Upstream::servers() const {
 }
 
 Task<Result<std::unique_ptr<runtime::Connection>>> Upstream::dial(runtime::ConnectOptions to) const {
-  return config.proxy_url.empty() ? runtime.network().connect(std::move(to)) : client::connect_through_proxy(runtime, config.proxy_url, std::move(to));
+  return config.proxy_url.empty() ? runtime.network().connect(std::move(to))
+                                  : client::connect_through_proxy(runtime, config.proxy_url, std::move(to));
 }
 
 ApiRoute::ApiRoute(Upstream& upstream, runtime::Connection& caller, Certificate certificate)
@@ -62,7 +63,9 @@ void ApiRoute::order_servers() {
   upstream_.random.shuffle(servers_);
   heard_at_ = upstream_.runtime.now();
   std::ranges::stable_partition(servers_, [this](const Endpoint& server) { return upstream_.avoided_until[server] <= heard_at_; });
-  std::ranges::stable_partition(servers_, [this](const Endpoint& server) { return !rule(server, Direction::to_server).cut && !rule(server, Direction::to_caller).cut; });
+  std::ranges::stable_partition(servers_, [this](const Endpoint& server) {
+    return !rule(server, Direction::to_server).cut && !rule(server, Direction::to_caller).cut;
+  });
   health_check_.spawn("health check", hang_up_when_silent());
 }
 
@@ -70,8 +73,11 @@ runtime::HttpClient& ApiRoute::client() {
   const Endpoint& server = servers_[current_];
   if (const auto known = clients_.find(server); known != clients_.end()) return known->second;
   const client::Kubeconfig& config = upstream_.config;
-  runtime::HttpClientOptions options{.servers = {server}, .request_timeout = answer_wait_max, .http2 = http2_, .dial = std::bind_front(&Upstream::dial, &upstream_)};
-  if (!config.servers.front().starts_with("http://")) options.tls = {.ca_pem = config.ca_pem, .server_name = config.server_name, .insecure = config.insecure};
+  runtime::HttpClientOptions options{
+      .servers = {server}, .request_timeout = answer_wait_max, .http2 = http2_, .dial = std::bind_front(&Upstream::dial, &upstream_)};
+  if (!config.servers.front().starts_with("http://")) {
+    options.tls = {.ca_pem = config.ca_pem, .server_name = config.server_name, .insecure = config.insecure};
+  }
   if (options.tls && certificate_ == Certificate::administrators) {
     options.tls->certificate_pem = config.certificate_pem;
     options.tls->key_pem = config.key_pem;
@@ -107,7 +113,9 @@ Task<Result<Answer>> ApiRoute::exchange(const HttpRequest& request, Event& calle
     Result<Answer> answer = Error();
     if constexpr (std::is_same_v<Answer, HttpStream>) answer = co_await client().open_stream(request);
     else answer = co_await client().request(request);
-    if (!answer || status_of(answer.value()) >= 500) upstream_.avoided_until[servers_[tried]] = upstream_.runtime.now() + server_avoided_for;
+    if (!answer || status_of(answer.value()) >= 500) {
+      upstream_.avoided_until[servers_[tried]] = upstream_.runtime.now() + server_avoided_for;
+    }
     is_settled_ = is_settled_ || answer.has_value();
     if (answer || answer.error().code != ErrorCode::refused) co_return answer;
     if (tried != current_) continue;  // another call has moved on
@@ -117,9 +125,13 @@ Task<Result<Answer>> ApiRoute::exchange(const HttpRequest& request, Event& calle
   }
 }
 
-Task<Result<HttpResponse>> ApiRoute::request(const HttpRequest& request, Event& caller_gone) { return exchange<HttpResponse>(request, caller_gone); }
+Task<Result<HttpResponse>> ApiRoute::request(const HttpRequest& request, Event& caller_gone) {
+  return exchange<HttpResponse>(request, caller_gone);
+}
 
-Task<Result<HttpStream>> ApiRoute::open_stream(const HttpRequest& request, Event& caller_gone) { return exchange<HttpStream>(request, caller_gone); }
+Task<Result<HttpStream>> ApiRoute::open_stream(const HttpRequest& request, Event& caller_gone) {
+  return exchange<HttpStream>(request, caller_gone);
+}
 
 /// Any answer will do, also a refusal.
 Task<Result<void>> ApiRoute::ping() {

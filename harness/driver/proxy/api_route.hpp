@@ -46,7 +46,8 @@ class ApiRoute {
 
   /// Before the first call.
   void set_node(const std::string& node) { node_ = node; }
-  /// The error `refused` means that no server could be reached, and `unavailable` that the caller gave up before its request had crossed the link.
+  /// The error `refused` means that no server could be reached, and `unavailable` that the caller gave up before its request had crossed
+  /// the link.
   Task<Result<runtime::HttpResponse>> request(const runtime::HttpRequest& request, runtime::Event& caller_gone);
   Task<Result<runtime::HttpStream>> open_stream(const runtime::HttpRequest& request, runtime::Event& caller_gone);
   /// Waits for as long as a message takes. False if the caller went away first.

@@ -10,7 +10,9 @@ namespace {
 constexpr std::size_t changed_fields_max = 200, field_path_size_max = 300;
 constexpr std::string_view envelope_magic("k8s\0", 4);
 
-bool is_zero_value(const Json& value) { return value.empty() || value == 0 || value == false || (value.is_string() && value.get_ref<const std::string&>().empty()); }
+bool is_zero_value(const Json& value) {
+  return value.empty() || value == 0 || value == false || (value.is_string() && value.get_ref<const std::string&>().empty());
+}
 
 /// By what each adds to a path. None for a value that is compared as a whole.
 std::optional<std::map<std::string, const Json*>> named_parts(const Json& value) {
@@ -25,15 +27,21 @@ std::optional<std::map<std::string, const Json*>> named_parts(const Json& value)
 
 void add_changed_fields(const std::string& path, const Json& before, const Json& after, std::vector<std::string>& fields) {
   static const Json absent;
-  constexpr std::string_view of_server[] = {".kind", ".apiVersion", ".metadata.resourceVersion", ".metadata.generation", ".metadata.managedFields"};
-  if (fields.size() >= changed_fields_max || std::ranges::count(of_server, path) > 0 || before == after || (is_zero_value(before) && is_zero_value(after))) return;
+  constexpr std::string_view of_server[] = {".kind", ".apiVersion", ".metadata.resourceVersion", ".metadata.generation",
+                                            ".metadata.managedFields"};
+  if (fields.size() >= changed_fields_max || std::ranges::count(of_server, path) > 0 || before == after ||
+      (is_zero_value(before) && is_zero_value(after))) {
+    return;
+  }
   auto old_parts = named_parts(before), new_parts = named_parts(after);
   if (!old_parts || !new_parts || path.size() > field_path_size_max) {
     std::ranges::replace_if(fields.emplace_back(path.substr(1, field_path_size_max)), [](char c) { return c <= ' ' || c > '~'; }, '?');
     return;
   }
   for (const auto& [name, part] : *old_parts) new_parts->emplace(name, &absent);
-  for (const auto& [name, part] : *new_parts) add_changed_fields(path + name, *old_parts->emplace(name, &absent).first->second, *part, fields);
+  for (const auto& [name, part] : *new_parts) {
+    add_changed_fields(path + name, *old_parts->emplace(name, &absent).first->second, *part, fields);
+  }
 }
 
 /// The numbers are those of generated.proto in k8s.io/apimachinery.
@@ -65,15 +73,19 @@ std::vector<std::string> fields_changed(const Json& before, std::string_view ans
   const Json after = object_of_body(answer);
   std::vector<std::string> fields;
   if (!before.is_object() || !after.is_object()) return fields;
-  if (runtime::text_at(after, {"kind"}) == "PartialObjectMetadata") add_changed_fields(".metadata", runtime::find(before, {"metadata"}), runtime::find(after, {"metadata"}), fields);
-  else add_changed_fields("", before, after, fields);
+  if (runtime::text_at(after, {"kind"}) == "PartialObjectMetadata") {
+    add_changed_fields(".metadata", runtime::find(before, {"metadata"}), runtime::find(after, {"metadata"}), fields);
+  } else {
+    add_changed_fields("", before, after, fields);
+  }
   return fields;
 }
 
 WatchFrame read_frame(WatchFormat format, std::string_view frame) {
   if (format == WatchFormat::json) {
     const Json event = object_of_body(frame);
-    return {runtime::text_at(event, {"type"}), runtime::text_at(event, {"object", "metadata", "uid"}), !runtime::text_at(event, {"object", "metadata", "deletionTimestamp"}).empty()};
+    return {runtime::text_at(event, {"type"}), runtime::text_at(event, {"object", "metadata", "uid"}),
+            !runtime::text_at(event, {"object", "metadata", "deletionTimestamp"}).empty()};
   }
   const std::string_view event = frame.substr(calls::frame_length_bytes), envelope = nested_bytes(event, {2, 1});
   const std::string_view metadata = nested_bytes(envelope.substr(std::min(envelope.size(), envelope_magic.size())), {2, 1});
@@ -82,7 +94,8 @@ WatchFrame read_frame(WatchFormat format, std::string_view frame) {
 
 std::string expiry_frame(WatchFormat format) {
   const Json status = fakes::kube_apiserver::expired("The resourceVersion for the provided watch is too old.").status();
-  return format == WatchFormat::json ? R"({"type":"ERROR","object":)" + status.dump() + "}\n" : fakes::kube_apiserver::encode_watch_frame("ERROR", status).value();
+  return format == WatchFormat::json ? R"({"type":"ERROR","object":)" + status.dump() + "}\n"
+                                     : fakes::kube_apiserver::encode_watch_frame("ERROR", status).value();
 }
 
 }  // namespace skidpad::driver::proxy

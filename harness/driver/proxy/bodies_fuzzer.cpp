@@ -5,7 +5,8 @@
 
 namespace skidpad::driver::proxy {
 
-SKIDPAD_FUZZ(bodies, {R"({"type": "ADDED", "object": {"metadata": {"uid": "a"}, "b": [{"name": "c", "d": 1}]}})" + std::string("\n"), expiry_frame(WatchFormat::protobuf)}) {
+SKIDPAD_FUZZ(bodies, {R"({"type": "ADDED", "object": {"metadata": {"uid": "a"}, "b": [{"name": "c", "d": 1}]}})" + std::string("\n"),
+                      expiry_frame(WatchFormat::protobuf)}) {
   bool is_read = false;
   for (const WatchFormat format : {WatchFormat::json, WatchFormat::protobuf}) {
     const std::size_t size = frame_size(format, input);

@@ -61,7 +61,9 @@ std::string without_any_version(const HttpRequest& request) {
   if (api::query_value(query, "resourceVersion") != "0") return request.target;
   std::string kept;
   for (const auto& [key, value] : query) {
-    if (!key.starts_with("resourceVersion")) kept += (kept.empty() ? "?" : "&") + runtime::percent_encode(key) + "=" + runtime::percent_encode(value);
+    if (!key.starts_with("resourceVersion")) {
+      kept += (kept.empty() ? "?" : "&") + runtime::percent_encode(key) + "=" + runtime::percent_encode(value);
+    }
   }
   return std::string(request.path()) + kept;
 }
@@ -69,22 +71,37 @@ std::string without_any_version(const HttpRequest& request) {
 class ListeningProxy final : public CallProxy {
  public:
   ListeningProxy(client::KubernetesClient& admin, CallProxyOptions options)
-      : admin_(admin), runtime_(admin.runtime()), options_(std::move(options)), upstream_{runtime_, admin.config(), options_.link, runtime::Random(options_.seed)} {}
+      : admin_(admin),
+        runtime_(admin.runtime()),
+        options_(std::move(options)),
+        upstream_{runtime_, admin.config(), options_.link, runtime::Random(options_.seed)} {}
 
   Result<void> listen() {
     TRY(const runtime::KeyPair authority, runtime_.pki().make_ca("skidpad-proxy-ca", certificate_lifetime));
-    TRY(const runtime::KeyPair serving, runtime_.pki().issue(authority, {.common_name = "skidpad-proxy", .dns_names = options_.names, .ip_addresses = {options_.address}, .server = true, .lifetime = certificate_lifetime}));
-    TRY(const runtime::KeyPair ordering, runtime_.pki().issue(authority, {.common_name = "skidpad", .organizations = {"system:masters"}, .client = true, .lifetime = certificate_lifetime}));
-    port_ = {.at = {options_.address, 0}, .tls = runtime::TlsServerOptions{.certificate_pem = serving.certificate_pem, .key_pem = serving.key_pem, .http2 = runtime_.network().has_http2()}};
+    TRY(const runtime::KeyPair serving, runtime_.pki().issue(authority, {.common_name = "skidpad-proxy",
+                                                                         .dns_names = options_.names,
+                                                                         .ip_addresses = {options_.address},
+                                                                         .server = true,
+                                                                         .lifetime = certificate_lifetime}));
+    TRY(const runtime::KeyPair ordering,
+        runtime_.pki().issue(
+            authority, {.common_name = "skidpad", .organizations = {"system:masters"}, .client = true, .lifetime = certificate_lifetime}));
+    port_ = {.at = {options_.address, 0},
+             .tls = runtime::TlsServerOptions{
+                 .certificate_pem = serving.certificate_pem, .key_pem = serving.key_pem, .http2 = runtime_.network().has_http2()}};
     runtime::ListenOptions guarded = port_;
     guarded.tls->client_ca_pem = authority.certificate_pem;
     guarded.tls->client_certificate_required = true;
     TRY(auto for_pods, runtime_.network().listen(port_));
     TRY(auto for_faults, runtime_.network().listen(guarded));
     port_.at = for_pods->local();
-    for_faults_ = {.servers = {"https://" + to_text(for_faults->local())}, .ca_pem = authority.certificate_pem, .certificate_pem = ordering.certificate_pem, .key_pem = ordering.key_pem};
+    for_faults_ = {.servers = {"https://" + to_text(for_faults->local())},
+                   .ca_pem = authority.certificate_pem,
+                   .certificate_pem = ordering.certificate_pem,
+                   .key_pem = ordering.key_pem};
     tasks_.spawn("proxy for pods", accept_pods(std::move(for_pods)));
-    tasks_.spawn("proxy for faults", fault_server_.serve(with_routes(std::move(for_faults), upstream_, Certificate::administrators, fault_routes_)));
+    tasks_.spawn("proxy for faults",
+                 fault_server_.serve(with_routes(std::move(for_faults), upstream_, Certificate::administrators, fault_routes_)));
     return runtime::success();
   }
 
@@ -119,17 +136,22 @@ class ListeningProxy final : public CallProxy {
     const auto is_also_at = [this](const HttpRequest& request, const std::string& address) {
       const auto node = node_addresses_.find(request.remote.address);
       if (node == node_addresses_.end()) return false;
-      const bool means_leader = address == leading_pod || address == std::string(leading_pod) + "@" + node->second;  // anywhere, or on that node
+      // Anywhere, or on that node.
+      const bool means_leader = address == leading_pod || address == std::string(leading_pod) + "@" + node->second;
       return means_leader ? !options_.leads || options_.leads(node->first) : address == node->second;
     };
-    return {described_at_proxy, [this] { return revision_; }, [](const HttpRequest&, const std::string&) { return true; }, is_also_at, body_as_json};
+    return {described_at_proxy, [this] { return revision_; }, [](const HttpRequest&, const std::string&) { return true; }, is_also_at,
+            body_as_json};
   }
 
   /// While no API server takes connections, the proxy takes none: clients treat a refused connection otherwise than a broken one.
   Task<void> accept_pods(std::unique_ptr<runtime::Listener> listener) {
     for (;;) {
       runtime::TaskGroup accepting(unstoppable_);
-      if (listener) accepting.spawn("accept", pod_server_.serve(with_routes(std::exchange(listener, nullptr), upstream_, Certificate::none, pod_routes_)));
+      if (listener) {
+        accepting.spawn("accept",
+                        pod_server_.serve(with_routes(std::exchange(listener, nullptr), upstream_, Certificate::none, pod_routes_)));
+      }
       co_await servers_down_.wait();
       accepting.kill();
       co_await await_any_server();
@@ -155,7 +177,10 @@ class ListeningProxy final : public CallProxy {
 
   OpenCall open_call(const HttpRequest& request, std::shared_ptr<ApiRoute> route) const {
     const api::Query query = runtime::parse_query(request.query());
-    OpenCall open{.request = request, .info = api::parse_request_info(request.method, std::string(request.path()), query), .arrived = runtime_.now(), .route = std::move(route)};
+    OpenCall open{.request = request,
+                  .info = api::parse_request_info(request.method, std::string(request.path()), query),
+                  .arrived = runtime_.now(),
+                  .route = std::move(route)};
     open.request.headers = headers_for_server(request);
     if (!options_.names.empty()) open.request.headers.set("Via", api::DirectCalls::proxy_mark);
     open.call = call_of(open.info, query);
@@ -234,14 +259,17 @@ class ListeningProxy final : public CallProxy {
 
   Task<void> relay(OpenCall& open, const HttpRequest& request, HttpResponder& responder) {
     const Answered answered = std::bind_front(&ListeningProxy::report, this, std::ref(open));
-    const bool is_stream = open.info.verb == "watch" || open.info.subresource == "log" || open.info.subresource == "proxy" || runtime::is_upgrade_request(request);
+    const bool is_stream = open.info.verb == "watch" || open.info.subresource == "log" || open.info.subresource == "proxy" ||
+                           runtime::is_upgrade_request(request);
     if (!options_.intercept || open.is_reported) co_return co_await carry(open, is_stream, request, responder, answered);
-    const PassingCall passing{request, responder, open.call, is_stream, std::bind_front(&ListeningProxy::carry, this, std::ref(open), is_stream), answered};
+    const PassingCall passing{
+        request, responder, open.call, is_stream, std::bind_front(&ListeningProxy::carry, this, std::ref(open), is_stream), answered};
     co_await options_.intercept(passing);
   }
 
   Task<void> carry(OpenCall& open, bool is_stream, const HttpRequest& request, HttpResponder& responder, const Answered& answered) {
-    auto relaying = is_stream ? relay_stream(*open.route, request, responder, answered) : relay_whole(*open.route, request, responder, answered);
+    auto relaying =
+        is_stream ? relay_stream(*open.route, request, responder, answered) : relay_whole(*open.route, request, responder, answered);
     const auto relayed = co_await relaying;
     if (relayed) co_return;
     if (relayed.error().code == runtime::ErrorCode::unavailable) {
@@ -293,9 +321,11 @@ Result<std::unique_ptr<CallProxy>> CallProxy::start(client::KubernetesClient& ad
 Caller claims_of(std::string_view authorization) {
   const std::size_t first = authorization.find('.'), last = authorization.rfind('.');
   if (first == last) return {};
-  const auto claims = runtime::parse_json(runtime::base64_decoded(authorization.substr(first + 1, last - first - 1), runtime::Base64::url).value_or(""));
+  const auto claims =
+      runtime::parse_json(runtime::base64_decoded(authorization.substr(first + 1, last - first - 1), runtime::Base64::url).value_or(""));
   if (!claims) return {};
-  return {.pod = runtime::text_at(claims.value(), {"kubernetes.io", "pod", "name"}), .node = runtime::text_at(claims.value(), {"kubernetes.io", "node", "name"})};
+  return {.pod = runtime::text_at(claims.value(), {"kubernetes.io", "pod", "name"}),
+          .node = runtime::text_at(claims.value(), {"kubernetes.io", "node", "name"})};
 }
 
 }  // namespace skidpad::driver::proxy

@@ -2,8 +2,8 @@
 /// A proxy between the pods of one controller and any API server. It reports every call, and injects faults between calls as skidpad's own
 /// API server does (harness/calls/orders.hpp).
 /// It runs in the harness: calls and faults then share one clock, no record is lost with a node, and the cluster needs no further image.
-/// Promise: a call reaches the server with the caller's own token and no other credential. Broken links and servers are felt: see api_route.hpp.
-/// Limits: client certificates cannot be passed on.
+/// Promise: a call reaches the server with the caller's own token and no other credential. Broken links and servers are felt: see
+/// api_route.hpp. Limits: client certificates cannot be passed on.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
@@ -47,9 +47,11 @@ class CallProxy {
   virtual runtime::Endpoint endpoint() const = 0;
   /// What callers have to trust. Its key is thrown away at the start.
   virtual const std::string& ca_pem() const = 0;
-  /// For orders and for witnesses' calls, which are not reported. It is another port, which demands a certificate that never leaves this process.
+  /// For orders and for witnesses' calls, which are not reported. It is another port, which demands a certificate that never leaves this
+  /// process.
   virtual const client::Kubeconfig& for_faults() const = 0;
-  /// Writes, except for Leases and Events, wait until the order of this fault has come, so that none slips through before it. They wait 10 s at most.
+  /// Writes, except for Leases and Events, wait until the order of this fault has come, so that none slips through before it. They wait 10
+  /// s at most.
   virtual void defer_writes_for(std::string fault_id) = 0;
   /// Reports the calls that have no answer yet, and none after them. @return  how the proxy itself has failed callers
   virtual std::vector<std::string> end_reports() = 0;

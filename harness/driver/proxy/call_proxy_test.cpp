@@ -11,10 +11,13 @@ namespace skidpad::driver::proxy::call_proxy_test {
 using runtime::HttpClient;
 using runtime::HttpRequest;
 
-std::string token_of(const std::string& pod) { return "Bearer e30." + runtime::base64_url_encode(R"({"kubernetes.io":{"node":{"name":"n"},"pod":{"name":")" + pod + "\"}}}") + ".c2ln"; }
+std::string token_of(const std::string& pod) {
+  return "Bearer e30." + runtime::base64_url_encode(R"({"kubernetes.io":{"node":{"name":"n"},"pod":{"name":")" + pod + "\"}}}") + ".c2ln";
+}
 
 Task<void> mirror(const HttpRequest& request, runtime::HttpResponder& responder) {
-  runtime::HttpResponse response{.headers = {{"X-Credentials", request.peer.common_name + std::string(request.headers.get("Authorization"))}}, .body = request.body};
+  runtime::HttpResponse response{
+      .headers = {{"X-Credentials", request.peer.common_name + std::string(request.headers.get("Authorization"))}}, .body = request.body};
   if (runtime::is_upgrade_request(request)) {
     std::string early;
     const auto connection = co_await runtime::switch_protocols(responder, request.headers, early);
@@ -43,7 +46,8 @@ class CallProxyOnSockets : public ::testing::TestWithParam<bool> {
  protected:
   void SetUp() override { wait(start()); }
   Task<void> start() {
-    lab.emplace(real, mirror, CallProxyOptions{.report = [this](history::ControllerCall call, auto, auto) { calls.push_back(std::move(call)); }});
+    lab.emplace(real, mirror,
+                CallProxyOptions{.report = [this](history::ControllerCall call, auto, auto) { calls.push_back(std::move(call)); }});
     lab->proxied.http2 = GetParam();
     caller.emplace(real, lab->proxied);
     co_return;
@@ -62,7 +66,11 @@ class CallProxyOnSockets : public ::testing::TestWithParam<bool> {
 TEST_P(CallProxyOnSockets, PassesBodiesAndEachTokenOnAndAddsNoCredential) {
   const std::string body = std::string("k8s\0\xff", 5) + std::string(1 << 20, '\1');
   for (const std::string pod : {"first", "rotated"}) {
-    const auto answer = wait(caller->request({.method = "PUT", .target = "/apis/example.com/v1/namespaces/shop/databases/orders/status", .headers = {{"Authorization", token_of(pod)}}, .body = body})).value();
+    const auto answer = wait(caller->request({.method = "PUT",
+                                              .target = "/apis/example.com/v1/namespaces/shop/databases/orders/status",
+                                              .headers = {{"Authorization", token_of(pod)}},
+                                              .body = body}))
+                            .value();
     EXPECT_TRUE(answer.body == body);
     EXPECT_EQ(answer.headers.get("X-Credentials"), token_of(pod));
     EXPECT_EQ(calls.back().pod + ": " + calls.back().in_words(), pod + ": update databases/status shop/orders");
@@ -105,7 +113,9 @@ TEST_P(CallProxyOnSockets, EndsAWatchAsTheServerDoes) {
 TEST_P(CallProxyOnSockets, CarriesAnotherProtocol) {
   lab->proxied.http2 = false;
   HttpClient upgrading(real, lab->proxied);
-  auto stream = wait(upgrading.open_stream({.target = "/api/v1/namespaces/a/pods/b/exec", .headers = {{"Connection", "Upgrade"}, {"Upgrade", "websocket"}}})).value();
+  auto stream = wait(upgrading.open_stream(
+                         {.target = "/api/v1/namespaces/a/pods/b/exec", .headers = {{"Connection", "Upgrade"}, {"Upgrade", "websocket"}}}))
+                    .value();
   ASSERT_EQ(stream.status(), 101);
   std::string early;
   const auto connection = stream.take_connection(early);
@@ -118,7 +128,8 @@ TEST_P(CallProxyOnSockets, MakesEachEventOfAWebSocketWatchOneMessage) {
   lab->proxied.http2 = false;
   for (const auto opcode : {runtime::WebSocketOpcode::text, runtime::WebSocketOpcode::binary}) {
     HttpClient upgrading(real, lab->proxied);
-    HttpRequest watch{.target = "/api/v1/pods?watch=1&pieces", .headers = {{"Connection", "Upgrade"}, {"Upgrade", "websocket"}, {"Sec-WebSocket-Key", "key"}}};
+    HttpRequest watch{.target = "/api/v1/pods?watch=1&pieces",
+                      .headers = {{"Connection", "Upgrade"}, {"Upgrade", "websocket"}, {"Sec-WebSocket-Key", "key"}}};
     if (opcode == runtime::WebSocketOpcode::binary) watch.headers.add("Accept", "application/vnd.kubernetes.protobuf;stream=watch");
     auto stream = wait(upgrading.open_stream(watch)).value();
     ASSERT_EQ(stream.status(), 101);

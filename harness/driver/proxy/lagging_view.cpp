@@ -18,7 +18,9 @@ bool lag_covers(const Lag& lag, const history::ControllerCall& call) {
 /// Passes on whole events only, so that it can stall or expire between any two.
 class LaggingView::Watch final : public calls::ForwardingResponder {
  public:
-  Watch(LaggingView& view, const PassingCall& passing) : ForwardingResponder(passing.responder), view_(view), passing_(passing) { view_.watches_.push_back(this); }
+  Watch(LaggingView& view, const PassingCall& passing) : ForwardingResponder(passing.responder), view_(view), passing_(passing) {
+    view_.watches_.push_back(this);
+  }
   ~Watch() override { std::erase(view_.watches_, this); }
 
   bool is_stalled() const {
@@ -129,16 +131,21 @@ Task<void> LaggingView::watch(const PassingCall& passing) {
 }
 
 Task<bool> LaggingView::list(const PassingCall& passing) {
-  const auto lag = std::ranges::find_if(lags_, [&passing](const Lag& each) { return each.is_on && !each.revision.empty() && lag_covers(each, passing.call); });
+  const auto lag = std::ranges::find_if(
+      lags_, [&passing](const Lag& each) { return each.is_on && !each.revision.empty() && lag_covers(each, passing.call); });
   if (lag == lags_.end()) co_return false;
   ++lag->reads;
   if (passing.parameter("resourceVersion") != "0" || !passing.parameter("continue").empty()) co_return false;
-  const runtime::HttpRequest old = passing.with_parameters({{"resourceVersion", lag->revision}, {"resourceVersionMatch", "Exact"}, {"limit", ""}});
+  const runtime::HttpRequest old =
+      passing.with_parameters({{"resourceVersion", lag->revision}, {"resourceVersionMatch", "Exact"}, {"limit", ""}});
   auto response = co_await passing.ask(old);
   if (!response) co_return true;
   if (response->status != 200) {
     const bool fails_anyway = response->status == 403 || response->status == 404;
-    if (!fails_anyway) lag->failure = "the API server answered " + std::to_string(response->status) + " to a list of " + passing.call.resource + " at revision " + lag->revision;
+    if (!fails_anyway) {
+      lag->failure = "the API server answered " + std::to_string(response->status) + " to a list of " + passing.call.resource +
+                     " at revision " + lag->revision;
+    }
     co_return false;
   }
   ++lag->old_lists;

@@ -1,7 +1,7 @@
 /// @file lagging_view.hpp
 /// Serves lists and watches as an API server does whose watch caches lag, each resource by itself.
-/// Promise: every object comes from the real server. A list is old only if it accepts any resource version, and a watch never skips an event without expiring.
-/// Limits: watches in CBOR do not lag.
+/// Promise: every object comes from the real server. A list is old only if it accepts any resource version, and a watch never skips an
+/// event without expiring. Limits: watches in CBOR do not lag.
 #pragma once
 
 #include <list>

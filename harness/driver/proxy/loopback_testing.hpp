@@ -10,13 +10,22 @@ namespace skidpad::driver::proxy {
 
 class LoopbackProxy {
  public:
-  LoopbackProxy(runtime::RealRuntime& runtime, runtime::HttpHandler handler, CallProxyOptions options) : server_(runtime, std::move(handler)), serving_(runtime.stop()) {
+  LoopbackProxy(runtime::RealRuntime& runtime, runtime::HttpHandler handler, CallProxyOptions options)
+      : server_(runtime, std::move(handler)), serving_(runtime.stop()) {
     options.address = "127.0.0.1";
     const runtime::KeyPair authority = runtime.pki().make_ca("cluster", std::chrono::hours(1)).value();
-    const runtime::KeyPair both = runtime.pki().issue(authority, {.common_name = "admin", .ip_addresses = {options.address}, .client = true, .server = true}).value();
-    auto listener = runtime.network().listen({.at = {options.address, 0}, .tls = runtime::TlsServerOptions{both.certificate_pem, both.key_pem, authority.certificate_pem, false, true}}).value();
+    const runtime::KeyPair both =
+        runtime.pki().issue(authority, {.common_name = "admin", .ip_addresses = {options.address}, .client = true, .server = true}).value();
+    auto listener =
+        runtime.network()
+            .listen({.at = {options.address, 0},
+                     .tls = runtime::TlsServerOptions{both.certificate_pem, both.key_pem, authority.certificate_pem, false, true}})
+            .value();
     direct = {.servers = {listener->local()}, .tls = runtime::TlsClientOptions{.ca_pem = authority.certificate_pem}, .http2 = true};
-    admin_.emplace(runtime, client::Kubeconfig{{"https://" + to_text(listener->local())}, authority.certificate_pem, both.certificate_pem, both.key_pem, "admins-token"});
+    admin_.emplace(
+        runtime,
+        client::Kubeconfig{
+            {"https://" + to_text(listener->local())}, authority.certificate_pem, both.certificate_pem, both.key_pem, "admins-token"});
     serving_.spawn("server", server_.serve(std::move(listener)));
     proxy = CallProxy::start(*admin_, std::move(options)).value();
     proxied = {.servers = {proxy->endpoint()}, .tls = runtime::TlsClientOptions{.ca_pem = proxy->ca_pem()}, .http2 = true};

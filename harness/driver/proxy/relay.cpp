@@ -11,10 +11,13 @@ using runtime::HttpResponder;
 constexpr std::size_t unsent_bytes_max = 4 << 20;
 
 HttpHeaders end_to_end(const HttpHeaders& headers, std::string_view also_without = "") {
-  const std::string_view dropped[] = {":status", "Host", "Connection", "Keep-Alive", "Transfer-Encoding", "Content-Length", "TE", "Expect", also_without};
+  const std::string_view dropped[] = {":status",        "Host", "Connection", "Keep-Alive", "Transfer-Encoding",
+                                      "Content-Length", "TE",   "Expect",     also_without};
   HttpHeaders kept;
   for (const auto& field : headers.fields()) {
-    if (std::ranges::none_of(dropped, [&](std::string_view name) { return runtime::equal_ignoring_case(name, field.first); })) kept.add(field.first, field.second);
+    if (std::ranges::none_of(dropped, [&](std::string_view name) { return runtime::equal_ignoring_case(name, field.first); })) {
+      kept.add(field.first, field.second);
+    }
   }
   return kept;
 }
@@ -22,7 +25,8 @@ HttpHeaders end_to_end(const HttpHeaders& headers, std::string_view also_without
 /// Reads ahead of what it writes, so that a delay holds up all events alike and does not add up from one to the next.
 class StreamPump {
  public:
-  StreamPump(ApiRoute& route, runtime::HttpStream& stream, HttpResponder& responder) : route_(route), stream_(stream), responder_(responder) {}
+  StreamPump(ApiRoute& route, runtime::HttpStream& stream, HttpResponder& responder)
+      : route_(route), stream_(stream), responder_(responder) {}
 
   Task<void> run() {
     runtime::TaskGroup tasks(co_await runtime::CurrentStop());
@@ -68,7 +72,8 @@ class StreamPump {
   runtime::Event changed_;
 };
 
-Task<void> carry_one_way(ApiRoute& route, Direction direction, runtime::Connection& from, runtime::Connection& to, std::string bytes, runtime::Event& caller_gone) {
+Task<void> carry_one_way(ApiRoute& route, Direction direction, runtime::Connection& from, runtime::Connection& to, std::string bytes,
+                         runtime::Event& caller_gone) {
   for (;;) {
     if (!bytes.empty()) {
       const bool has_crossed = co_await route.cross(direction, bytes.size(), caller_gone);
@@ -88,7 +93,8 @@ Task<Result<void>> carry_upgraded(ApiRoute& route, runtime::HttpStream& stream, 
   const auto server = stream.take_connection(from_server);
   CO_TRY(const auto caller, co_await runtime::switch_protocols(responder, stream.headers(), from_caller));
   runtime::TaskGroup directions(co_await runtime::CurrentStop());
-  directions.spawn("to server", carry_one_way(route, Direction::to_server, *caller, *server, std::move(from_caller), responder.disconnected()));
+  directions.spawn("to server",
+                   carry_one_way(route, Direction::to_server, *caller, *server, std::move(from_caller), responder.disconnected()));
   co_await carry_one_way(route, Direction::to_caller, *server, *caller, std::move(from_server), responder.disconnected());
   co_return runtime::success();
 }

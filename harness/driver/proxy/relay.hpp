@@ -15,7 +15,9 @@ using Answered = std::function<void(int status, std::string_view body)>;
 runtime::HttpHeaders headers_for_server(const runtime::HttpRequest& request);
 
 /// Errors are those of ApiRoute.
-Task<Result<void>> relay_whole(ApiRoute& route, const runtime::HttpRequest& request, runtime::HttpResponder& responder, const Answered& answered);
-Task<Result<void>> relay_stream(ApiRoute& route, const runtime::HttpRequest& request, runtime::HttpResponder& responder, const Answered& answered);
+Task<Result<void>> relay_whole(ApiRoute& route, const runtime::HttpRequest& request, runtime::HttpResponder& responder,
+                               const Answered& answered);
+Task<Result<void>> relay_stream(ApiRoute& route, const runtime::HttpRequest& request, runtime::HttpResponder& responder,
+                                const Answered& answered);
 
 }  // namespace skidpad::driver::proxy

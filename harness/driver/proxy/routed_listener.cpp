@@ -6,7 +6,10 @@ namespace {
 class RoutedConnection final : public runtime::Connection {
  public:
   RoutedConnection(std::unique_ptr<Connection> inner, Upstream& upstream, Certificate certificate, Routes& routes)
-      : inner_(std::move(inner)), remote_(inner_->remote()), route_(std::make_shared<ApiRoute>(upstream, *inner_, certificate)), routes_(routes) {
+      : inner_(std::move(inner)),
+        remote_(inner_->remote()),
+        route_(std::make_shared<ApiRoute>(upstream, *inner_, certificate)),
+        routes_(routes) {
     routes_[remote_] = route_;
   }
   ~RoutedConnection() override {
@@ -50,7 +53,8 @@ class RoutedListener final : public runtime::Listener {
 
 }  // namespace
 
-std::unique_ptr<runtime::Listener> with_routes(std::unique_ptr<runtime::Listener> listener, Upstream& upstream, Certificate certificate, Routes& routes) {
+std::unique_ptr<runtime::Listener> with_routes(std::unique_ptr<runtime::Listener> listener, Upstream& upstream, Certificate certificate,
+                                               Routes& routes) {
   return std::make_unique<RoutedListener>(std::move(listener), upstream, certificate, routes);
 }
 

@@ -9,6 +9,7 @@ namespace skidpad::driver::proxy {
 /// By the caller's end of the connection.
 using Routes = std::map<runtime::Endpoint, std::shared_ptr<ApiRoute>>;
 
-std::unique_ptr<runtime::Listener> with_routes(std::unique_ptr<runtime::Listener> listener, Upstream& upstream, Certificate certificate, Routes& routes);
+std::unique_ptr<runtime::Listener> with_routes(std::unique_ptr<runtime::Listener> listener, Upstream& upstream, Certificate certificate,
+                                               Routes& routes);
 
 }  // namespace skidpad::driver::proxy

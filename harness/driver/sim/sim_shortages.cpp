@@ -13,7 +13,9 @@ namespace {
 constexpr char silent_nameserver[] = "192.0.2.53";
 constexpr char own_nameserver[] = "127.0.0.1";
 
-std::string mark_of_stopped_runtime() { return fakes::kubelet::KubeletOptions().root_directory + "/" + fakes::kubelet::runtime_stopped_file; }
+std::string mark_of_stopped_runtime() {
+  return fakes::kubelet::KubeletOptions().root_directory + "/" + fakes::kubelet::runtime_stopped_file;
+}
 
 }  // namespace
 
@@ -47,8 +49,12 @@ Task<Result<client::machines::ShortageSight>> SimBackend::look_at_shortage(std::
   const std::shared_ptr<runtime::sim::SimProcess> process = started->shared_from_this();
   co_await process->ended().wait();
   const bool felt = process->exit_status()->code != 0;
-  if (is_of_names) co_return client::machines::ShortageSight{felt, felt ? "a program there did not find the API server by its name" : "a program there found the API server by its name"};
-  co_return client::machines::ShortageSight{felt, felt ? "the kubelet says that its container runtime is down" : "the kubelet does not say that its container runtime is down"};
+  if (is_of_names) {
+    co_return client::machines::ShortageSight{
+        felt, felt ? "a program there did not find the API server by its name" : "a program there found the API server by its name"};
+  }
+  co_return client::machines::ShortageSight{
+      felt, felt ? "the kubelet says that its container runtime is down" : "the kubelet does not say that its container runtime is down"};
 }
 
 Task<int> look_up_main(runtime::Runtime& runtime, std::vector<std::string> arguments) {

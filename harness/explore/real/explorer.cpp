@@ -22,7 +22,8 @@ using std::chrono::steady_clock;
 
 namespace {
 
-[[noreturn]] void work(const ExploreOptions& options, const Turn& turn, const std::optional<TrialResult>& as_written, int out, pid_t parent) {
+[[noreturn]] void work(const ExploreOptions& options, const Turn& turn, const std::optional<TrialResult>& as_written, int out,
+                       pid_t parent) {
   if (!ends_at_once(options)) ::setpgid(0, 0);  // Ctrl-C reaches the parent alone: a second signal would leave the cluster behind
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (::getppid() != parent) ::_exit(1);
@@ -68,12 +69,17 @@ class Explorer {
  public:
   using Progress = std::function<void(const Exploration& so_far, const Finding* found)>;
 
-  Explorer(const ExploreOptions& options, const Progress& progress) : options_(options), progress_(progress), agenda_(options.scenarios, options.unvaried, options.seed), runs_(options.folder + "/runs.jsonl") {}
+  Explorer(const ExploreOptions& options, const Progress& progress)
+      : options_(options),
+        progress_(progress),
+        agenda_(options.scenarios, options.unvaried, options.seed),
+        runs_(options.folder + "/runs.jsonl") {}
 
   Exploration run() && {
     auto told = steady_clock::now();
     for (;;) {
-      const bool is_over = steady_clock::now() - begun_ >= options_.time || options_.stop_requested() || (options_.runs_max > 0 && all_.runs >= options_.runs_max);
+      const bool is_over = steady_clock::now() - begun_ >= options_.time || options_.stop_requested() ||
+                           (options_.runs_max > 0 && all_.runs >= options_.runs_max);
       const bool is_hopeless = all_.runs == all_.undecided.size() && turns_ended_ >= 3 * options_.scenarios.size();
       while (!is_over && !is_hopeless && workers_.size() < options_.workers) {
         std::optional<Turn> turn = agenda_.next();
@@ -98,9 +104,12 @@ class Explorer {
   double seconds() const { return std::chrono::duration<double>(steady_clock::now() - begun_).count(); }
 
   void begin(Turn turn) {
-    constexpr double shrinking_share_max = 0.1;  // with many mistakes at once, the first ones must not take the time in which the others would be found
-    turn.is_short_of_time = shrinking_seconds_ > shrinking_share_max * static_cast<double>(options_.time.count()) * static_cast<double>(options_.workers);
-    workers_.push_back(start_worker(options_, turn, turn.is_first ? std::exchange(as_written_[turn.scenario], std::nullopt) : std::nullopt));
+    // With many mistakes at once, the first ones must not take the time in which the others would be found.
+    constexpr double shrinking_share_max = 0.1;
+    turn.is_short_of_time =
+        shrinking_seconds_ > shrinking_share_max * static_cast<double>(options_.time.count()) * static_cast<double>(options_.workers);
+    workers_.push_back(
+        start_worker(options_, turn, turn.is_first ? std::exchange(as_written_[turn.scenario], std::nullopt) : std::nullopt));
   }
 
   void listen(bool is_over) {
@@ -140,7 +149,9 @@ class Explorer {
     ::close(worker.descriptor);
     int status = 0;
     ::waitpid(worker.process, &status, 0);
-    if (WIFSIGNALED(status) && !worker.is_told_to_end) take_not_tried(worker.turn.scenario->name + ": the creation of its cluster ended by " + ::strsignal(WTERMSIG(status)));
+    if (WIFSIGNALED(status) && !worker.is_told_to_end) {
+      take_not_tried(worker.turn.scenario->name + ": the creation of its cluster ended by " + ::strsignal(WTERMSIG(status)));
+    }
     agenda_.ended(worker.turn);
     ++turns_ended_;
   }
@@ -155,7 +166,8 @@ class Explorer {
   }
 
   void take_finding(Finding finding) {
-    auto known = std::find_if(all_.findings.begin(), all_.findings.end(), [&](const Finding& each) { return each.directory == finding.directory; });
+    auto known =
+        std::find_if(all_.findings.begin(), all_.findings.end(), [&](const Finding& each) { return each.directory == finding.directory; });
     finding.found_after = known == all_.findings.end() ? seconds() : known->found_after;
     if (known == all_.findings.end()) known = all_.findings.emplace(known);
     *known = std::move(finding);

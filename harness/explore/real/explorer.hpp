@@ -16,7 +16,8 @@ struct ExploreOptions {
   std::chrono::seconds time{600};
   std::size_t runs_max = 0;            ///< 0: as many as there is time for
   std::string folder;                  ///< gets a run directory for each finding
-  TrialOptions trial;                  ///< with which trials are made; each turn has a seed of its own, and on the simulator a profile if there is none here
+  /// With which trials are made; each turn has a seed of its own, and on the simulator a profile if there is none here.
+  TrialOptions trial;
   TryTrials try_trials = try_on_warm_cluster;
   bool is_guided = true;  ///< by what the runs as written show on the simulator: then there are mishaps and blows, too
   std::size_t tries_each = 1;          ///< of a schedule, before it counts as one that does not fail
@@ -36,7 +37,8 @@ struct Exploration {
   std::vector<std::string> not_tried;  ///< scenarios, with the reason
   std::vector<std::string> undecided;  ///< likewise, that neither pass nor fail as they are written
   std::set<std::string> moments, triggers;
-  std::map<std::string, std::map<std::string, bool>> sites;  ///< from which each controller was seen to call, and whether a mishap has happened there
+  /// From which each controller was seen to call, and whether a mishap has happened there.
+  std::map<std::string, std::map<std::string, bool>> sites;
   double seconds = 0, simulated_seconds = 0, processor_seconds = 0;  ///< the latter two of all runs
 };
 

@@ -10,9 +10,11 @@
 namespace skidpad::explore {
 namespace {
 
-/// Faults are left out first; whether waits could be shorter is worth less than the next finding. The first of a guarantee is the one that people read.
+/// Faults are left out first; whether waits could be shorter is worth less than the next finding. The first of a guarantee is the one that
+/// people read.
 constexpr Work shrinking_work_max = 20'000'000, first_shrinking_work_max = 80'000'000;
-constexpr std::ptrdiff_t shrunk_alike_max = 3;  ///< one mistake that shows in many scenarios must not take the time in which others would be found
+/// One mistake that shows in many scenarios must not take the time in which others would be found.
+constexpr std::ptrdiff_t shrunk_alike_max = 3;
 
 /// "no_acknowledged_write_lost" -> "no-acknowledged-write-lost"
 std::string in_a_name(std::string text) {
@@ -38,7 +40,10 @@ std::string file_of(const Trial& trial, const std::string& directory) {
 }  // namespace
 
 Finds::Finds(const ExploreOptions& options, const Turn& turn)
-    : folder_(options.folder), scenario_(turn.scenario->name), as_found_(folder_of("as-found-" + turn.name())), is_short_of_time_(turn.is_short_of_time) {}
+    : folder_(options.folder),
+      scenario_(turn.scenario->name),
+      as_found_(folder_of("as-found-" + turn.name())),
+      is_short_of_time_(turn.is_short_of_time) {}
 
 std::string Finds::folder_of(const std::string& guarantee) const { return folder_ + "/" + scenario_ + "-" + in_a_name(guarantee); }
 
@@ -61,7 +66,9 @@ std::optional<Finding> Finds::take(const Trial& trial, const TrialResult& result
 
 Work Finds::work_for_shrinking(const Finding& finding) const {
   const std::filesystem::directory_iterator all(folder_);
-  const std::ptrdiff_t alike = std::count_if(begin(all), end(all), [ending = "-" + in_a_name(finding.failed.front())](const auto& entry) { return entry.path().string().ends_with(ending); });
+  const std::ptrdiff_t alike = std::count_if(begin(all), end(all), [ending = "-" + in_a_name(finding.failed.front())](const auto& entry) {
+    return entry.path().string().ends_with(ending);
+  });
   if (alike > (is_short_of_time_ ? 1 : shrunk_alike_max)) return 0;
   return alike == 1 && !is_short_of_time_ ? first_shrinking_work_max : shrinking_work_max;
 }

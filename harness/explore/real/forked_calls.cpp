@@ -43,7 +43,8 @@ TrialResult try_and_survey(const Trial& trial, const TrialOptions& options) {
   });
 }
 
-void try_at_calls(const scenario::Scenario& stem, const std::vector<Trial>& trials, const TrialOptions& options, const std::function<void(std::size_t, const TrialResult&)>& ended) {
+void try_at_calls(const scenario::Scenario& stem, const std::vector<Trial>& trials, const TrialOptions& options,
+                  const std::function<void(std::size_t, const TrialResult&)>& ended) {
   SurveyedRun run(plan_trial(stem, options), options);
   Here here;
   std::size_t tried = 0;

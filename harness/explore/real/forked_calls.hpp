@@ -12,6 +12,7 @@ TrialResult try_and_survey(const Trial& trial, const TrialOptions& options);
 
 /// @param trials  like `stem` but for their expectations, with one more mishap whose call has no *
 /// @param ended   is told a trial's index and its result, with a survey; not of those whose calls do not come
-void try_at_calls(const scenario::Scenario& stem, const std::vector<Trial>& trials, const TrialOptions& options, const std::function<void(std::size_t, const TrialResult&)>& ended);
+void try_at_calls(const scenario::Scenario& stem, const std::vector<Trial>& trials, const TrialOptions& options,
+                  const std::function<void(std::size_t, const TrialResult&)>& ended);
 
 }  // namespace skidpad::explore

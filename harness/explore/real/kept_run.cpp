@@ -10,7 +10,8 @@ void move_kept_run(const std::string& from, const std::string& to) {
   namespace fs = std::filesystem;
   fs::rename(from, to);
   const std::string before = fs::path(from).filename(), after = fs::path(to).filename();
-  for (const char* const name : {history::file_name::header, history::file_name::result, history::file_name::junit, history::file_name::report}) {
+  for (const char* const name :
+       {history::file_name::header, history::file_name::result, history::file_name::junit, history::file_name::report}) {
     const std::string file = to + "/" + name;
     if (!fs::exists(file)) continue;
     std::string text = history::read_file(file);

@@ -19,14 +19,16 @@ std::vector<std::string> changes_of(const Sweep& sweep, const Aim& aim) {
 
 class MishapTurn {
  public:
-  MishapTurn(const ExploreOptions& options, const Turn& turn, const Sweep& sweep, const Tell& tell) : options_(options), scenario_(*turn.scenario), sweep_(sweep), tell_(tell), finds_(options, turn), trial_(options.trial) {
+  MishapTurn(const ExploreOptions& options, const Turn& turn, const Sweep& sweep, const Tell& tell)
+      : options_(options), scenario_(*turn.scenario), sweep_(sweep), tell_(tell), finds_(options, turn), trial_(options.trial) {
     trial_.seed = options.seed;
   }
 
   void run() {
     const scenario::Scenario stem = with_time_for_mishaps(scenario_, sweep_);
     std::vector<Trial> trials;
-    std::ranges::transform(sweep_.aims, std::back_inserter(trials), [&](const Aim& aim) { return Trial{with_mishap(stem, sweep_, aim), finds_.as_found()}; });
+    std::ranges::transform(sweep_.aims, std::back_inserter(trials),
+                           [&](const Aim& aim) { return Trial{with_mishap(stem, sweep_, aim), finds_.as_found()}; });
     try_at_calls(stem, trials, trial_, [&](std::size_t index, const TrialResult& result) { ended(index, trials[index], result); });
     for (Failure& failure : failures_) shrink(failure);
   }
@@ -51,7 +53,9 @@ class MishapTurn {
       finding->site = aim.site;
       finding->is_one_of_many = work == 0;
       tell_({{"finding", to_json(*finding)}});
-      if (work > 0) failures_.push_back({*finding, is_about_the_end(result.failed.front()) ? trial.scenario : with_open_end(trial.scenario), work});
+      if (work > 0) {
+        failures_.push_back({*finding, is_about_the_end(result.failed.front()) ? trial.scenario : with_open_end(trial.scenario), work});
+      }
     }
     std::filesystem::remove_all(finds_.as_found());
   }
@@ -88,6 +92,8 @@ class MishapTurn {
 
 }  // namespace
 
-void try_sweep(const ExploreOptions& options, const Turn& turn, const Sweep& sweep, const Tell& tell) { MishapTurn(options, turn, sweep, tell).run(); }
+void try_sweep(const ExploreOptions& options, const Turn& turn, const Sweep& sweep, const Tell& tell) {
+  MishapTurn(options, turn, sweep, tell).run();
+}
 
 }  // namespace skidpad::explore

@@ -21,14 +21,18 @@ constexpr int advice_collapse = 25;  ///< MADV_COLLAPSE, which Debian 12's C lib
 std::size_t count_own_pages(int page_map, std::uintptr_t large_page) {
   constexpr int exclusive_bit = 56;
   std::array<std::uint64_t, large_page_bytes / small_page_bytes> entries{};
-  if (::pread(page_map, entries.data(), sizeof entries, static_cast<off_t>(large_page / small_page_bytes * sizeof entries[0])) < 0) return 0;
+  if (::pread(page_map, entries.data(), sizeof entries, static_cast<off_t>(large_page / small_page_bytes * sizeof entries[0])) < 0) {
+    return 0;
+  }
   std::size_t count = 0;
   for (const std::uint64_t entry : entries) count += (entry >> exclusive_bit) & 1;
   return count;
 }
 
 std::uintptr_t rounded_up(std::uintptr_t address) { return (address + large_page_bytes - 1) / large_page_bytes * large_page_bytes; }
-void* at(std::uintptr_t address) { return reinterpret_cast<void*>(address); }  // NOLINT(performance-no-int-to-ptr): the kernel tells addresses as numbers
+void* at(std::uintptr_t address) {
+  return reinterpret_cast<void*>(address);
+}  // NOLINT(performance-no-int-to-ptr): the kernel tells addresses as numbers
 
 }  // namespace
 
@@ -39,7 +43,10 @@ std::vector<void*> large_pages_in_use() {
   std::ifstream maps("/proc/self/maps");
   for (std::string line; std::getline(maps, line);) {
     std::uintptr_t begin = 0, end = 0, file = 0;
-    if (std::sscanf(line.c_str(), "%" SCNxPTR "-%" SCNxPTR " rw-p %*s %*s %" SCNuPTR, &begin, &end, &file) != 3 || file != 0 || end - begin > heap_bytes_max) continue;
+    if (std::sscanf(line.c_str(), "%" SCNxPTR "-%" SCNxPTR " rw-p %*s %*s %" SCNuPTR, &begin, &end, &file) != 3 || file != 0 ||
+        end - begin > heap_bytes_max) {
+      continue;
+    }
     for (std::uintptr_t page = rounded_up(begin); page + large_page_bytes <= end; page += large_page_bytes) {
       if (count_own_pages(page_map, page) >= own_pages_min) pages.push_back(at(page));
     }

@@ -1,6 +1,7 @@
 /// @file own_memory.hpp
-/// A forked run writes all over its cluster. The kernel would copy that a small page at a time, and leave it on small pages; copied at once onto large ones,
-/// a run takes a twelfth less time. Only speed depends on this: where the kernel does not help (before Linux 6.1), nothing happens.
+/// A forked run writes all over its cluster. The kernel would copy that a small page at a time, and leave it on small pages; copied at once
+/// onto large ones, a run takes a twelfth less time. Only speed depends on this: where the kernel does not help (before Linux 6.1), nothing
+/// happens.
 #pragma once
 
 #include <vector>

@@ -80,8 +80,9 @@ TrialResult result_without_answer(const std::string& said, int status) {
   TrialResult result;
   const bool too_long = WIFSIGNALED(status) && (WTERMSIG(status) == SIGXCPU || WTERMSIG(status) == SIGKILL);
   result.verdict = too_long ? "too_long" : "crashed";
-  result.reason = too_long ? "it needed more processor time than a trial gets" : said.empty() ? "ended by " + std::string(WIFSIGNALED(status) ? ::strsignal(WTERMSIG(status)) : "itself")
-                                                                                              : said.substr(0, 2000);
+  result.reason = too_long       ? "it needed more processor time than a trial gets"
+                  : said.empty() ? "ended by " + std::string(WIFSIGNALED(status) ? ::strsignal(WTERMSIG(status)) : "itself")
+                                 : said.substr(0, 2000);
   if (!too_long) result.failed = {"no_crash"};
   return result;
 }
@@ -136,7 +137,8 @@ bool fork_trial(const TrialOptions& options, Here& here, const std::function<voi
   while (::wait4(child, &status, 0, &used) < 0 && errno == EINTR) {
   }
   TrialResult result = result_from(text, said, status);
-  result.processor_seconds = static_cast<double>(used.ru_utime.tv_sec + used.ru_stime.tv_sec) + static_cast<double>(used.ru_utime.tv_usec + used.ru_stime.tv_usec) / 1e6;
+  result.processor_seconds = static_cast<double>(used.ru_utime.tv_sec + used.ru_stime.tv_sec) +
+                             static_cast<double>(used.ru_utime.tv_usec + used.ru_stime.tv_usec) / 1e6;
   for (const TrialResult& branch : result.branches) result.processor_seconds -= branch.processor_seconds;
   if (result.verdict == "too_long") result.work = static_cast<Work>(std::chrono::microseconds(options.time_max).count());
   ended(std::move(result));

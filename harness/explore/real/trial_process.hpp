@@ -28,7 +28,10 @@ std::string runnable_file(const scenario::Scenario& scenario, const std::string&
 
 class SimulatedRun {
  public:
-  SimulatedRun(scenario::RunPlan plan, const TrialOptions& options) : driver_(driver_options(plan, options)), recorder_(history_, trace_, metrics_), runner_(driver_, std::move(plan), recorder_, unwatched_) {}
+  SimulatedRun(scenario::RunPlan plan, const TrialOptions& options)
+      : driver_(driver_options(plan, options)),
+        recorder_(history_, trace_, metrics_),
+        runner_(driver_, std::move(plan), recorder_, unwatched_) {}
 
   scenario::Runner& runner() { return runner_; }
   history::Recorder& recorder() { return recorder_; }

@@ -35,7 +35,9 @@ std::string older_etcd_of(const TrialOptions& trial) {
   std::optional<cluster::ComponentVersion> newest;
   for (const auto& [text, release] : trial.etcd_releases) {
     const auto version = cluster::parse_version(text);
-    if (now && version && version.value().minor + 1 == now.value().minor && (!newest || version.value().patch > newest->patch)) newest = version.value();
+    if (now && version && version.value().minor + 1 == now.value().minor && (!newest || version.value().patch > newest->patch)) {
+      newest = version.value();
+    }
   }
   return newest ? newest->text : "";
 }
@@ -54,7 +56,9 @@ std::optional<TrialResult> try_as_written(const ExploreOptions& options, const T
   TrialResult result = turn.is_surveyed && options.is_guided ? try_and_survey(trial, trial_options) : try_from_start(trial, trial_options);
   if (result.verdict == "pass") tell({{"survey", to_json(std::exchange(result.survey, {}))}, {"aim", 0}});
   tell(line_of_run(turn.scenario->name, trial_options, result, {}));
-  if (result.verdict == "unknown" || result.verdict == "too_long") tell({{"undecided", turn.scenario->name + " as it is written: " + result.reason}});
+  if (result.verdict == "unknown" || result.verdict == "too_long") {
+    tell({{"undecided", turn.scenario->name + " as it is written: " + result.reason}});
+  }
   if (!result.is_finding()) return result;
   if (auto finding = finds.take(trial, result, options.seed)) {
     finding->is_as_written = true;
@@ -74,8 +78,16 @@ enum class Setting {
 /// All trials on one cluster: variations, and the shrinking of those that fail.
 class Batch {
  public:
-  Batch(const ExploreOptions& options, const Turn& turn, Random random, Setting setting, const std::optional<TrialResult>& as_written, const Tell& tell)
-      : options_(options), tell_(tell), finds_(options, turn), random_(random), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), tries_base_(turn.is_first || ends_at_once(options)) {
+  Batch(const ExploreOptions& options, const Turn& turn, Random random, Setting setting, const std::optional<TrialResult>& as_written,
+        const Tell& tell)
+      : options_(options),
+        tell_(tell),
+        finds_(options, turn),
+        random_(random),
+        scenario_(*turn.scenario),
+        trial_(options.trial),
+        work_(turn.work),
+        tries_base_(turn.is_first || ends_at_once(options)) {
     if (!turn.blows.empty()) {
       plan_blows(turn.blows);
       return;
@@ -88,11 +100,16 @@ class Batch {
       cluster_changes_ = std::move(other.changes);
     }
     if (ends_at_once(options) && setting == Setting::drawn) scenario_ = prepared_for(turn.days, std::move(scenario_));
-    if (ends_at_once(options) && !trial_.profile) trial_.profile = setting == Setting::stock_timers ? scenario::ProfileName::kubernetes : draw_profile();
+    if (ends_at_once(options) && !trial_.profile) {
+      trial_.profile = setting == Setting::stock_timers ? scenario::ProfileName::kubernetes : draw_profile();
+    }
     varier_.emplace(scenario_, plan_trial(scenario_, trial_).timer_value, ends_at_once(options), older_etcd_of(trial_));
     interesting_.push_back(varier_->base());
     for (const Day day : ends_at_once(options) ? turn.days : std::vector<Day>()) {
-      if (std::optional<Variation> variation = varier_->on(day, random_, as_written ? as_written->last_steps : std::vector<std::string>())) planned_.push_back(std::move(*variation));
+      if (std::optional<Variation> variation =
+              varier_->on(day, random_, as_written ? as_written->last_steps : std::vector<std::string>())) {
+        planned_.push_back(std::move(*variation));
+      }
     }
     ends_with_planned_ = turn.is_with_a_past() || (turn.ends_with_days && !planned_.empty());
     if (ends_with_planned_ && setting == Setting::drawn) put_base_off();  // a hard day waits for no moment
@@ -102,7 +119,8 @@ class Batch {
   /// What to try instead, if this does not suit the scenario.
   std::optional<Setting> run() {
     if (ends_with_planned_ && planned_.empty()) return std::nullopt;
-    const std::string why = options_.try_trials(varier_->base().scenario, trial_, [this] { return next(); }, [this](const Trial& trial, TrialResult result) { ended(trial, std::move(result)); });
+    const std::string why = options_.try_trials(varier_->base().scenario, trial_, [this] { return next(); },
+                                                [this](const Trial& trial, TrialResult result) { ended(trial, std::move(result)); });
     if (!why.empty() && ends_at_once(options_) && !cluster_changes_.empty()) return Setting::own_cluster;
     if (!why.empty()) tell_({{"not_tried", scenario_.name + ": " + why}});
     return instead_;
@@ -117,7 +135,8 @@ class Batch {
       if (std::optional<Variation> variation = varier.with_blow(blow)) planned_.push_back(std::move(*variation));
     }
     const scenario::RunPlan plan = plan_trial(scenario_, trial_);
-    std::ranges::stable_sort(planned_, {}, [&plan](const Variation& blown) { return plan.resolved(blown.scenario.faults.back().latest.value()); });
+    std::ranges::stable_sort(planned_, {},
+                             [&plan](const Variation& blown) { return plan.resolved(blown.scenario.faults.back().latest.value()); });
     has_blows_ = true;
     work_ = blows_work_max;
     ends_with_planned_ = true;
@@ -136,7 +155,8 @@ class Batch {
     is_base_untried_ = true;
   }
 
-  /// Mostly one whose runs are cheap; but some things take a controller an hour, which is no long time for a calm cluster with stock timers.
+  /// Mostly one whose runs are cheap; but some things take a controller an hour, which is no long time for a calm cluster with stock
+  /// timers.
   scenario::ProfileName draw_profile() {
     if (hits_creation(scenario_)) return scenario::ProfileName::kubernetes;  // with quick timers a pivot is over before a fault can hit it
     TrialOptions stock = trial_, sparse = trial_;
@@ -146,12 +166,17 @@ class Batch {
     const bool suits = with_stock.resolved(scenario_.deadline) <= std::chrono::hours(1);
     // A second with quick timers costs several times as much, which is a loss where the faults take their time whatever the timers.
     const runtime::Duration with_quick = scenario::length_of(plan_trial(scenario_, sparse)).usual;
-    if (with_quick > std::chrono::minutes(5) && 4 * with_quick > scenario::length_of(with_stock).usual) return scenario::ProfileName::kubernetes;
+    if (with_quick > std::chrono::minutes(5) && 4 * with_quick > scenario::length_of(with_stock).usual) {
+      return scenario::ProfileName::kubernetes;
+    }
     // With quick timers a healer runs out of attempts while there are no machines, and etcd's upgrade is over before it is taken back.
-    const auto needs_time = [](const scenario::Fault& fault) { return fault.is(types::no_new_machines) || fault.settings.text("version") == "first"; };
+    const auto needs_time = [](const scenario::Fault& fault) {
+      return fault.is(types::no_new_machines) || fault.settings.text("version") == "first";
+    };
     if (std::any_of(scenario_.faults.begin(), scenario_.faults.end(), needs_time)) return scenario::ProfileName::kubernetes;
     // An upgrade mostly waits for times that no profile shortens, and the quick ones look more often meanwhile.
-    const runtime::Ratio of_stock = scenario_.controllers.have(cluster::Duty::upgrades_cluster) ? runtime::Ratio{7, 8} : runtime::Ratio{1, 10};
+    const runtime::Ratio of_stock =
+        scenario_.controllers.have(cluster::Duty::upgrades_cluster) ? runtime::Ratio{7, 8} : runtime::Ratio{1, 10};
     return suits && random_.chance(of_stock) ? scenario::ProfileName::kubernetes : scenario::ProfileName::sparse;
   }
 
@@ -169,7 +194,10 @@ class Batch {
       return Trial{current_.scenario, finds_.as_found()};
     }
     if (costs_too_much_ || (ends_with_planned_ && planned_.empty())) return std::nullopt;
-    if (ends_at_once(options_) ? spent_ >= work_ * (planned_.empty() ? 1 : 2) && runs_ > (tries_base_ ? 1 : 0) : runs_ == real_runs_of_turn) return std::nullopt;
+    if (ends_at_once(options_) ? spent_ >= work_ * (planned_.empty() ? 1 : 2) && runs_ > (tries_base_ ? 1 : 0)
+                               : runs_ == real_runs_of_turn) {
+      return std::nullopt;
+    }
     // At first without a change, which tells the moments that faults may wait for. Then half of them go on from one that saw something new.
     if (++runs_ == 1 && tries_base_) {
       current_ = varier_->base();
@@ -211,14 +239,18 @@ class Batch {
   /// Up to their steps they are the same run.
   Trial with_earlier_blows() {
     branches_ = std::exchange(planned_, {});
-    Trial trial{.scenario = current_.scenario, .keep_in = finds_.as_found(), .shared = current_.scenario.faults.size() - 1, .branches_work_max = 2 * work_ - spent_};
+    Trial trial{.scenario = current_.scenario,
+                .keep_in = finds_.as_found(),
+                .shared = current_.scenario.faults.size() - 1,
+                .branches_work_max = 2 * work_ - spent_};
     for (const Variation& branch : branches_) trial.branches.push_back(branch.scenario);
     return trial;
   }
 
   /// In the simulator everything is.
   bool is_possible(const Scenario& scenario) const {
-    return trial_.driver == scenario::DriverName::sim || scenario == varier_->base().scenario || plan_trial(scenario, trial_).not_applicable.empty();
+    return trial_.driver == scenario::DriverName::sim || scenario == varier_->base().scenario ||
+           plan_trial(scenario, trial_).not_applicable.empty();
   }
 
   std::optional<Trial> next_smaller() {
@@ -228,7 +260,8 @@ class Batch {
     return finds_.smallest(finding_, *shrinker_);
   }
 
-  /// The first run that fails takes the place of the one that it was found with. That is told at once: the time may be over before the others end.
+  /// The first run that fails takes the place of the one that it was found with. That is told at once: the time may be over before the
+  /// others end.
   void smallest_ended(const Trial& trial, const TrialResult& result) {
     if (result.is_finding()) {
       ++finding_.failed_again;
@@ -261,7 +294,8 @@ class Batch {
       return;
     }
     doubts_cluster_ = result.verdict == "unknown" && !cluster_changes_.empty();
-    if (auto failure = std::exchange(put_off_, std::nullopt); failure && (result.verdict == "pass" || (result.verdict == "unknown" && cluster_changes_.empty()))) {
+    if (auto failure = std::exchange(put_off_, std::nullopt);
+        failure && (result.verdict == "pass" || (result.verdict == "unknown" && cluster_changes_.empty()))) {
       current_ = std::move(failure->first);
       return take_in(Trial{current_.scenario}, std::move(failure->second));
     }
@@ -273,7 +307,8 @@ class Batch {
     if (result.is_finding() && current_.changes.empty() && !options_.trial.profile && trial_.profile == scenario::ProfileName::sparse) {
       instead_ = Setting::stock_timers;
       const std::string cluster = cluster_changes_.empty() ? "" : "; " + runtime::joined(cluster_changes_, "; ");
-      tell_({{"not_tried", scenario_.name + " with sparse timers, where it fails unvaried (seed " + std::to_string(trial_.seed) + cluster + "): " + result.reason}});
+      tell_({{"not_tried", scenario_.name + " with sparse timers, where it fails unvaried (seed " + std::to_string(trial_.seed) + cluster +
+                               "): " + result.reason}});
     } else if (result.verdict == "unknown" && current_.changes.empty() && !cluster_changes_.empty()) {
       instead_ = Setting::own_cluster;
     } else if (auto found = result.is_finding() ? finds_.take(trial, result, trial_.seed) : std::nullopt) {
@@ -282,7 +317,9 @@ class Batch {
       finding_.changes = all_changes(current_);
       shrinking_work_left_ = finds_.work_for_shrinking(finding_);
       finding_.is_one_of_many = shrinking_work_left_ == 0;
-      if (!finding_.is_one_of_many) shrinker_.emplace(current_.scenario, plan_trial(scenario_, trial_).timer_value, options_.tries_each, std::move(result.calls_hit));
+      if (!finding_.is_one_of_many) {
+        shrinker_.emplace(current_.scenario, plan_trial(scenario_, trial_).timer_value, options_.tries_each, std::move(result.calls_hit));
+      }
       tell_({{"finding", to_json(finding_)}});
     } else if (!result.is_finding() && current_.changes.empty()) {
       work_of_base_ = result.work;
@@ -344,7 +381,7 @@ class Batch {
   bool has_blows_ = false;
   bool tries_base_;
   bool is_base_untried_ = false;  ///< the cluster or the timers may be what a variation fails of
-  bool doubts_cluster_ = false;   ///< the last run may have been in vain for it
+  bool doubts_cluster_ = false;  ///< the last run may have been in vain for it
   std::set<std::string> moments_;
   std::optional<Varier> varier_;
   std::size_t runs_ = 0;
@@ -353,15 +390,17 @@ class Batch {
   Variation current_;
   bool saw_something_new_ = false;
   std::vector<Variation> interesting_;  ///< the scenario as it is, then those that saw something new
-  std::vector<Variation> branches_;     ///< of the trial under way
+  std::vector<Variation> branches_;  ///< of the trial under way
   std::map<std::string, Variation> failed_branches_;  ///< by guarantee
-  std::optional<std::pair<Variation, TrialResult>> put_off_;  ///< a failure, until the run without a change has shown that the cluster suits
+  /// A failure, until the run without a change has shown that the cluster suits.
+  std::optional<std::pair<Variation, TrialResult>> put_off_;
   std::optional<Shrinker> shrinker_;
   Finding finding_;
   bool is_last_ = false;
 };
 
-void try_on_one_cluster(const ExploreOptions& options, const Turn& turn, const Random& random, const std::optional<TrialResult>& as_written, const Tell& tell) {
+void try_on_one_cluster(const ExploreOptions& options, const Turn& turn, const Random& random, const std::optional<TrialResult>& as_written,
+                        const Tell& tell) {
   for (std::optional<Setting> setting = Setting::drawn; setting;) {
     setting = Batch(options, turn, random, *setting, as_written, tell).run();
   }
@@ -369,23 +408,41 @@ void try_on_one_cluster(const ExploreOptions& options, const Turn& turn, const R
 
 }  // namespace
 
-Json line_of_run(const std::string& scenario, const TrialOptions& trial, const TrialResult& result, const std::vector<std::string>& changes) {
-  return {{"scenario", scenario}, {"profile", trial.profile ? scenario::to_word(*trial.profile) : ""}, {"seed", trial.seed}, {"changes", changes}, {"verdict", result.verdict}, {"simulated", result.simulated_seconds}, {"processor", result.processor_seconds}, {"work", result.work}, {"triggers", result.triggers}, {"moments", result.moments}, {"open", result.verdict == "unknown" ? result.failed.front() : ""}, {"reason", result.reason}};
+Json line_of_run(const std::string& scenario, const TrialOptions& trial, const TrialResult& result,
+                 const std::vector<std::string>& changes) {
+  return {{"scenario", scenario},
+          {"profile", trial.profile ? scenario::to_word(*trial.profile) : ""},
+          {"seed", trial.seed},
+          {"changes", changes},
+          {"verdict", result.verdict},
+          {"simulated", result.simulated_seconds},
+          {"processor", result.processor_seconds},
+          {"work", result.work},
+          {"triggers", result.triggers},
+          {"moments", result.moments},
+          {"open", result.verdict == "unknown" ? result.failed.front() : ""},
+          {"reason", result.reason}};
 }
 
 void take_turn(const ExploreOptions& options, const Turn& turn, const std::optional<TrialResult>& as_written, const Tell& tell) {
   if (turn.sweep) return try_sweep(options, turn, *turn.sweep, tell);
   if (turn.is_as_written()) {
-    if (const auto result = ends_at_once(options) ? try_as_written(options, turn, tell) : std::nullopt) tell({{"as_written", to_json(*result)}});
+    if (const auto result = ends_at_once(options) ? try_as_written(options, turn, tell) : std::nullopt) {
+      tell({{"as_written", to_json(*result)}});
+    }
     return;
   }
   if (turn.is_first && ends_at_once(options) && !as_written) return;
   const std::string name = "turn " + std::to_string(turn.number);
-  if (!ends_at_once(options) || !hits_creation(*turn.scenario) || !turn.blows.empty()) return try_on_one_cluster(options, turn, Random(options.seed).split(name), as_written, tell);
+  if (!ends_at_once(options) || !hits_creation(*turn.scenario) || !turn.blows.empty()) {
+    return try_on_one_cluster(options, turn, Random(options.seed).split(name), as_written, tell);
+  }
   // What is on trial happens before the fork: many clusters, and the least that a batch does on each.
   Turn brief = turn;
   brief.work = 1;
-  for (Work spent = 0; spent < turn.work; spent += creation_work) try_on_one_cluster(options, brief, Random(options.seed).split(name + " " + std::to_string(spent)), std::nullopt, tell);
+  for (Work spent = 0; spent < turn.work; spent += creation_work) {
+    try_on_one_cluster(options, brief, Random(options.seed).split(name + " " + std::to_string(spent)), std::nullopt, tell);
+  }
 }
 
 }  // namespace skidpad::explore

@@ -7,14 +7,15 @@
 
 namespace skidpad::explore {
 
-/// One of: a run, as runs.jsonl has it; {"finding": ...}, again when it has become small; {"not_tried": why}; {"as_written": result}, if the
-/// scenario is worth varying; {"survey": ..., "aim": index}, of a run that passed.
+/// One of: a run, as runs.jsonl has it; {"finding": ...}, again when it has become small; {"not_tried": why}; {"as_written": result}, if
+/// the scenario is worth varying; {"survey": ..., "aim": index}, of a run that passed.
 using Tell = std::function<void(const Json& line)>;
 
 /// The only change of a run that tries less than a finding has.
 inline constexpr char made_smaller[] = "made smaller";
 
-Json line_of_run(const std::string& scenario, const TrialOptions& trial, const TrialResult& result, const std::vector<std::string>& changes);
+Json line_of_run(const std::string& scenario, const TrialOptions& trial, const TrialResult& result,
+                 const std::vector<std::string>& changes);
 
 /// @param as_written  what the scenario's turn as written has told, for its first turn with variations
 void take_turn(const ExploreOptions& options, const Turn& turn, const std::optional<TrialResult>& as_written, const Tell& tell);

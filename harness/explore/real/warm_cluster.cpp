@@ -17,7 +17,9 @@ namespace {
 
 /// Given up, or for a moment that did not come it waited to the end: branches that begin alike mostly do the same.
 bool was_in_vain(const TrialResult& branch) {
-  return branch.verdict == "too_long" || (branch.verdict == "unknown" && branch.failed.front() == suites::core::guarantee::faults_made.name && branch.reason.find("by the deadline") != std::string::npos);
+  return branch.verdict == "too_long" ||
+         (branch.verdict == "unknown" && branch.failed.front() == suites::core::guarantee::faults_made.name &&
+          branch.reason.find("by the deadline") != std::string::npos);
 }
 
 /// After how much calm each branch goes off.
@@ -49,7 +51,8 @@ bool fork_branch(std::size_t place, const TrialOptions& options, Here& here) {
 bool goes_off_at(const scenario::PassingEvent& passing, std::size_t place, const Here& here, const scenario::RunPlan& plan) {
   const Scenario& branch = here.trial.branches[place];
   const scenario::Fault& fault = branch.faults[here.trial.shared];
-  const bool is_in_time = passing.waited < plan.resolved(fault.latest.value()) && passing.since_faults_began < plan.resolved(branch.deadline);
+  const bool is_in_time =
+      passing.waited < plan.resolved(fault.latest.value()) && passing.since_faults_began < plan.resolved(branch.deadline);
   const bool is_gone = std::ranges::find(here.branches, place, &TrialResult::place) != here.branches.end();
   return !is_gone && is_in_time && passing.shows(fault.when.value()) && work_of(here.branches) < here.trial.branches_work_max;
 }
@@ -73,7 +76,9 @@ bool fork_trials(scenario::RunPlan plan, const TrialOptions& options, const Next
   run.runner().before_faults = [&](scenario::RunPlan& changing, std::size_t made) {
     if (here.answer >= 0) {
       if (made != here.trial.shared || here.branches.size() == here.trial.branches.size()) return no_more;
-      if (!here.branches.empty() && (was_in_vain(here.branches.back()) || work_of(here.branches) >= here.trial.branches_work_max)) return no_more;
+      if (!here.branches.empty() && (was_in_vain(here.branches.back()) || work_of(here.branches) >= here.trial.branches_work_max)) {
+        return no_more;
+      }
       if (!std::exchange(here.is_whole, true)) return calms_of(here.trial, changing);
       if (fork_branch(here.branches.size(), options, here)) become(changing);
       return no_more;
@@ -100,7 +105,20 @@ bool fork_trials(scenario::RunPlan plan, const TrialOptions& options, const Next
 }  // namespace
 
 Json to_json(const TrialResult& result) {
-  return {{"place", result.place}, {"survey", to_json(result.survey)}, {"processor", result.processor_seconds}, {"work", result.work}, {"verdict", result.verdict}, {"failed", result.failed}, {"reason", result.reason}, {"moments", result.moments}, {"triggers", result.triggers}, {"last_steps", result.last_steps}, {"calls_hit", result.calls_hit}, {"digest", result.digest}, {"directory", result.directory}, {"simulated", result.simulated_seconds}};
+  return {{"place", result.place},
+          {"survey", to_json(result.survey)},
+          {"processor", result.processor_seconds},
+          {"work", result.work},
+          {"verdict", result.verdict},
+          {"failed", result.failed},
+          {"reason", result.reason},
+          {"moments", result.moments},
+          {"triggers", result.triggers},
+          {"last_steps", result.last_steps},
+          {"calls_hit", result.calls_hit},
+          {"digest", result.digest},
+          {"directory", result.directory},
+          {"simulated", result.simulated_seconds}};
 }
 
 TrialResult trial_result_from(const Json& json) {
@@ -125,9 +143,12 @@ TrialResult trial_result_from(const Json& json) {
 TrialResult result_of(const history::RunRecord& record, bool is_variation) {
   const check::Judgement judgement = check::judge(record);
   const auto is = [&](const check::GuaranteeType& type, check::Verdict wanted) {
-    return std::any_of(judgement.guarantees.begin(), judgement.guarantees.end(), [&](const check::Guarantee& guarantee) { return guarantee.name == type.name && guarantee.verdict == wanted; });
+    return std::any_of(judgement.guarantees.begin(), judgement.guarantees.end(),
+                       [&](const check::Guarantee& guarantee) { return guarantee.name == type.name && guarantee.verdict == wanted; });
   };
-  const bool was_never_made = std::ranges::any_of(judgement.guarantees, [](const check::Guarantee& guarantee) { return guarantee.verdict == check::Verdict::fail && check::find_guarantee_type(guarantee.name)->has(check::about_creation); });
+  const bool was_never_made = std::ranges::any_of(judgement.guarantees, [](const check::Guarantee& guarantee) {
+    return guarantee.verdict == check::Verdict::fail && check::find_guarantee_type(guarantee.name)->has(check::about_creation);
+  });
   // A variation may break off for a fault that no longer fits, and what was under way then proves nothing.
   const bool broke_off = is_variation && is(suites::core::guarantee::record_complete, check::Verdict::unknown) && !was_never_made;
   const check::Verdict verdict = broke_off ? check::Verdict::unknown : judgement.verdict;
@@ -180,7 +201,9 @@ std::string try_on_warm_cluster(const Scenario& base, const TrialOptions& option
   if (!plan.not_applicable.empty()) return plan.not_applicable;
   if (base.mishaps.empty()) {
     if (fork_trials(std::move(plan), options, next, ended)) return "";
-    if (const TrialResult alone = try_from_start(Trial{base}, options); !alone.is_finding()) return "the cluster of " + base.name + " never became healthy: " + alone.reason;
+    if (const TrialResult alone = try_from_start(Trial{base}, options); !alone.is_finding()) {
+      return "the cluster of " + base.name + " never became healthy: " + alone.reason;
+    }
   }
   while (const auto trial = next()) ended(*trial, try_from_start(*trial, options));
   return "";

@@ -1,8 +1,8 @@
 /// @file warm_cluster.hpp
-/// One simulated cluster, made once and then forked: each trial goes on from there in a process of its own, so that it costs only what it breaks.
-/// A recovered cluster, or one at a step of its repair, is forked again, for trials that differ in their ends alone.
-/// Promise: a trial records the bytes that `skidpad run` records for its scenario and the same seed. A trial that ends badly, or not at all, ends alone,
-/// and none outlives this process.
+/// One simulated cluster, made once and then forked: each trial goes on from there in a process of its own, so that it costs only what it
+/// breaks. A recovered cluster, or one at a step of its repair, is forked again, for trials that differ in their ends alone. Promise: a
+/// trial records the bytes that `skidpad run` records for its scenario and the same seed. A trial that ends badly, or not at all, ends
+/// alone, and none outlives this process.
 #pragma once
 
 #include <functional>
@@ -53,16 +53,19 @@ struct TrialResult {
   std::size_t place = 0;              ///< of a branch, among those of its trial
 
   bool is_finding() const { return verdict == "fail" || verdict == "crashed"; }
-  bool breaks(const std::string& guarantee) const { return is_finding() && std::find(failed.begin(), failed.end(), guarantee) != failed.end(); }
+  bool breaks(const std::string& guarantee) const {
+    return is_finding() && std::find(failed.begin(), failed.end(), guarantee) != failed.end();
+  }
 };
 
 struct Trial {
   scenario::Scenario scenario;
   std::string keep_in;               ///< the run directory if it fails; "": it is not kept
-  /// Scenarios that begin with the same faults and wait for the same recovery, then for no longer than this one; the shortest wait first. There they go on
-  /// from this trial, which costs only their ends. Or each has one fault more, with `when` and `latest`, and goes off at its trigger unless that of this one comes first.
+  /// Scenarios that begin with the same faults and wait for the same recovery, then for no longer than this one; the shortest wait first.
+  /// There they go on from this trial, which costs only their ends. Or each has one fault more, with `when` and `latest`, and goes off at
+  /// its trigger unless that of this one comes first.
   std::vector<scenario::Scenario> branches;
-  std::size_t shared = 0;            ///< number of these faults
+  std::size_t shared = 0;  ///< number of these faults
   Work branches_work_max = std::numeric_limits<Work>::max();  ///< when they have cost so much, no further one is begun
   bool is_variation = true;
 };
@@ -77,10 +80,13 @@ using TrialEnded = std::function<void(const Trial& trial, TrialResult result)>;
 
 /// Tries one scenario after the other. They may differ from `base` in faults, deadline and expectations.
 /// @return  why none can be tried; "" if they can
-using TryTrials = std::function<std::string(const scenario::Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended)>;
+using TryTrials =
+    std::function<std::string(const scenario::Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended)>;
 
-/// Makes the cluster of `base` once, and tries them all on it. If making it breaks a guarantee, or there are mishaps, each trial begins at the start.
-std::string try_on_warm_cluster(const scenario::Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended);
+/// Makes the cluster of `base` once, and tries them all on it. If making it breaks a guarantee, or there are mishaps, each trial begins at
+/// the start.
+std::string try_on_warm_cluster(const scenario::Scenario& base, const TrialOptions& options, const NextTrial& next,
+                                const TrialEnded& ended);
 
 /// A simulated run with a cluster of its own, in a process of its own.
 TrialResult try_from_start(const Trial& trial, const TrialOptions& options);

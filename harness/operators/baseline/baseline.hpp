@@ -80,10 +80,12 @@ std::vector<const Event*> pointers_to(const std::vector<Event>& events) {
 }
 
 /// @param all  the rests of the trial, in order. It records none for a hidden step.
-TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* const> all, std::span<const history::ObjectLife* const> lives, const Baseline& baseline);
+TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* const> all,
+                  std::span<const history::ObjectLife* const> lives, const Baseline& baseline);
 
 /// Empty if the state is one in which undisturbed runs ended that step, or if they recorded none.
-std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot, const TrialPast& past = {});
+std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot,
+                                    const TrialPast& past = {});
 
 /// Makes a run a trial. It is recorded before the first step. Subject: "run".
 struct TrialBegan : history::TypedEvent {

@@ -8,7 +8,9 @@ namespace {
 
 using Combination = std::multiset<std::pair<std::string, std::string>>;
 
-bool is_steady_path(const LearnedObjects& learned, const std::string& path) { return learned.paths.contains(path) && learned.paths.at(path).most == 0 && !path.ends_with(".observedGeneration"); }
+bool is_steady_path(const LearnedObjects& learned, const std::string& path) {
+  return learned.paths.contains(path) && learned.paths.at(path).most == 0 && !path.ends_with(".observedGeneration");
+}
 
 std::vector<Combination> combinations_in(const PlainObjects& like, const std::string& group, const LearnedObjects& learned) {
   std::vector<Combination> all;
@@ -23,7 +25,9 @@ std::vector<Combination> combinations_in(const PlainObjects& like, const std::st
   return all;
 }
 
-std::string digest_of_combination(const Combination& one) { return check::short_digest_of(Json(one).dump(-1, ' ', false, Json::error_handler_t::replace)); }
+std::string digest_of_combination(const Combination& one) {
+  return check::short_digest_of(Json(one).dump(-1, ' ', false, Json::error_handler_t::replace));
+}
 
 std::vector<std::string> sorted_digests(const std::vector<Combination>& all) {
   std::vector<std::string> digests;
@@ -56,20 +60,25 @@ void learn_combinations(const std::vector<PlainObjects*>& runs, LearnedObjects& 
     const auto digests_in = [&](const PlainObjects* like) { return sorted_digests(combinations_in(*like, entry.first, learned)); };
     const std::vector<std::string> digests = digests_in(runs.front());
     if (digests.empty() || digests.front() == digests.back()) continue;
-    if (std::ranges::all_of(runs, [&](const PlainObjects* like) { return digests_in(like) == digests; })) learned.combinations[entry.first] = digests;
+    if (std::ranges::all_of(runs, [&](const PlainObjects* like) { return digests_in(like) == digests; })) {
+      learned.combinations[entry.first] = digests;
+    }
   }
 }
 
-void add_swapped_values(std::vector<Difference>& found, const std::string& object, const LearnedObjects& expected, const PlainObjects& like) {
+void add_swapped_values(std::vector<Difference>& found, const std::string& object, const LearnedObjects& expected,
+                        const PlainObjects& like) {
   const auto has_its_values = [&](const auto& entry) {
-    return !is_steady_path(expected, entry.first) || (like.paths.contains(entry.first) && with_items_sorted(like.paths.at(entry.first)) == with_items_sorted(entry.second.values));
+    return !is_steady_path(expected, entry.first) ||
+           (like.paths.contains(entry.first) && with_items_sorted(like.paths.at(entry.first)) == with_items_sorted(entry.second.values));
   };
   if (!like.is_written || expected.combinations.empty() || !std::ranges::all_of(expected.paths, has_its_values)) return;
   // The innermost list first.
   for (auto group = expected.combinations.rbegin(); group != expected.combinations.rend(); ++group) {
     const std::vector<Combination> all = combinations_in(like, group->first, expected);
     if (sorted_digests(all) == group->second) continue;
-    found.push_back({object, group->first.empty() ? "(values)" : group->first, "never so combined", "one with " + unusual_combination(all, group->second, group->first)});
+    found.push_back({object, group->first.empty() ? "(values)" : group->first, "never so combined",
+                     "one with " + unusual_combination(all, group->second, group->first)});
     return;
   }
 }

@@ -17,12 +17,16 @@ struct WrittenDate {
   std::int64_t at = 0, now = 0, leeway = 0;
 
   /// The least and the most that its writer can have added to the time, if it counts in whole units.
-  std::pair<std::int64_t, std::int64_t> offsets(std::int64_t unit) const { return {at - (now + leeway) / unit * unit, at - (now - leeway) / unit * unit}; }
+  std::pair<std::int64_t, std::int64_t> offsets(std::int64_t unit) const {
+    return {at - (now + leeway) / unit * unit, at - (now - leeway) / unit * unit};
+  }
 };
 
 /// Whether the same code can have written both. It may round, as for the next run of a schedule.
 bool dates_agree(const WrittenDate& one, const WrittenDate& other) {
-  const auto overlap = [&](std::int64_t unit) { return one.offsets(unit).first <= other.offsets(unit).second && other.offsets(unit).first <= one.offsets(unit).second; };
+  const auto overlap = [&](std::int64_t unit) {
+    return one.offsets(unit).first <= other.offsets(unit).second && other.offsets(unit).first <= one.offsets(unit).second;
+  };
   if (one.at == other.at || overlap(1)) return true;
   const std::int64_t roundness = std::gcd(std::gcd(one.at, other.at), day);
   for (std::int64_t unit = minute; unit <= roundness; unit += minute) {
@@ -43,8 +47,9 @@ bool has_date_like(const std::vector<PlainDate>& dates, std::int64_t leeway, con
 
 std::string distance_in_words(std::int64_t at, std::int64_t now) {
   const std::int64_t distance = std::abs(at - now);
-  const auto [unit, name] = distance > 3 * day ? std::pair(day, " days") : distance > 3 * hour ? std::pair(hour, " hours")
-                                                                                               : std::pair(minute, " minutes");
+  const auto [unit, name] = distance > 3 * day    ? std::pair(day, " days")
+                            : distance > 3 * hour ? std::pair(hour, " hours")
+                                                  : std::pair(minute, " minutes");
   return "about " + std::to_string((distance + unit / 2) / unit) + name + (at < now ? " ago" : " ahead");
 }
 
@@ -77,7 +82,9 @@ void learn_dates_of_field(const std::vector<PlainState>& states, const std::stri
       const WrittenDate date{one.at, one.now, step.lasted_seconds};
       const auto is_known = [&](const LearnedDate& known) { return dates_agree(date, {known.at, known.now, date.leeway}); };
       if (is_of_the_run(date) || std::ranges::any_of(distant, is_known)) continue;
-      if (std::ranges::all_of(states, [&](const PlainState& other) { return has_date_like(values_in(other, object, path, &PlainObjects::dates), date.leeway, date); })) {
+      if (std::ranges::all_of(states, [&](const PlainState& other) {
+        return has_date_like(values_in(other, object, path, &PlainObjects::dates), date.leeway, date);
+      })) {
         distant.push_back({.object = object, .field = path, .at = date.at, .now = date.now});
       } else if (one.is_masked) {
         step.dates.push_back({.object = object, .field = path, .varies = true});
@@ -89,7 +96,8 @@ void learn_dates_of_field(const std::vector<PlainState>& states, const std::stri
 }
 
 /// Without the object and the field.
-std::optional<Difference> date_difference(const std::vector<PlainDate>& dates, std::int64_t leeway, const std::vector<WrittenDate>& expected, std::int64_t usual_leeway) {
+std::optional<Difference> date_difference(const std::vector<PlainDate>& dates, std::int64_t leeway,
+                                          const std::vector<WrittenDate>& expected, std::int64_t usual_leeway) {
   const auto is_unusual = [&](const PlainDate& one) {
     const auto is_like = [&](const WrittenDate& known) { return dates_agree({one.at, one.now, leeway}, known); };
     return !is_of_the_run({one.at, one.now, leeway + 2 * usual_leeway}) && std::ranges::none_of(expected, is_like);
@@ -97,7 +105,9 @@ std::optional<Difference> date_difference(const std::vector<PlainDate>& dates, s
   const auto unusual = std::ranges::find_if(dates, is_unusual);
   const PlainDate& shown = unusual == dates.end() ? dates.front() : *unusual;
   for (const WrittenDate& wanted : expected) {
-    if (!has_date_like(dates, leeway, wanted)) return Difference{.expected = date_in_words(wanted.at, wanted.now), .is = date_in_words(shown.at, shown.now)};
+    if (!has_date_like(dates, leeway, wanted)) {
+      return Difference{.expected = date_in_words(wanted.at, wanted.now), .is = date_in_words(shown.at, shown.now)};
+    }
   }
   if (std::ranges::none_of(dates, [&](const PlainDate& one) { return one.is_masked && is_unusual(one); })) return std::nullopt;
   return Difference{.expected = "a time of the run", .is = date_in_words(shown.at, shown.now)};
@@ -129,7 +139,8 @@ void learn_dates(const std::vector<PlainState>& states, LearnedStep& step) {
   for (const auto& [object, path] : fields) learn_dates_of_field(states, object, path, step);
 }
 
-void add_wrong_dates(std::vector<Difference>& found, const Learned& learned, const LearnedStep& step, const PlainState& state, runtime::Duration elapsed) {
+void add_wrong_dates(std::vector<Difference>& found, const Learned& learned, const LearnedStep& step, const PlainState& state,
+                     runtime::Duration elapsed) {
   if (step.lasted_seconds == 0) return;
   std::set<std::pair<std::string, std::string>> skipped;
   std::map<std::pair<std::string, std::string>, std::vector<WrittenDate>> expected;
@@ -143,7 +154,9 @@ void add_wrong_dates(std::vector<Difference>& found, const Learned& learned, con
     const LearnedObjects* const usual = learned.objects(step.step, object);
     for (const auto& [path, dates] : like.dates) {
       if (skipped.contains({object, path}) || (may_be_added(path) && (usual == nullptr || !usual->paths.contains(path)))) continue;
-      if (const auto one = date_difference(dates, leeway_of_dates(elapsed), expected[{object, path}], step.lasted_seconds)) found.push_back({object, path, one->expected, one->is});
+      if (const auto one = date_difference(dates, leeway_of_dates(elapsed), expected[{object, path}], step.lasted_seconds)) {
+        found.push_back({object, path, one->expected, one->is});
+      }
     }
   }
 }

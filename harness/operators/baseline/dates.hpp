@@ -1,5 +1,6 @@
 /// @file dates.hpp
-/// A plain state has `<time>` for each time. These functions compare what that hides: how far a time, such as a date of expiry, is from the moment at which it was written.
+/// A plain state has `<time>` for each time. These functions compare what that hides: how far a time, such as a date of expiry, is from the
+/// moment at which it was written.
 #pragma once
 
 #include "harness/operators/baseline/baseline.hpp"
@@ -17,6 +18,7 @@ inline std::int64_t leeway_of_dates(runtime::Duration elapsed) { return (elapsed
 void learn_dates(const std::vector<PlainState>& states, LearnedStep& step);
 
 /// Of objects that a controller has written. @param elapsed  since the run began
-void add_wrong_dates(std::vector<Difference>& found, const Learned& learned, const LearnedStep& step, const PlainState& state, runtime::Duration elapsed);
+void add_wrong_dates(std::vector<Difference>& found, const Learned& learned, const LearnedStep& step, const PlainState& state,
+                     runtime::Duration elapsed);
 
 }  // namespace skidpad::operators

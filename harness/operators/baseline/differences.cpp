@@ -54,18 +54,27 @@ std::optional<Difference> field_difference(const LearnedField& field, const Sort
   const SortedValues lacking = values_beyond(field.values, values), further = values_beyond(values, field.values);
   if (field.most == 0 || !lacking.empty()) {
     // To be more up to date than undisturbed runs does no harm.
-    if (with_items_sorted(lacking) == with_items_sorted(further) || (further == SortedValues{"<current>"} && lacking.size() == 1)) return std::nullopt;
+    if (with_items_sorted(lacking) == with_items_sorted(further) || (further == SortedValues{"<current>"} && lacking.size() == 1)) {
+      return std::nullopt;
+    }
     if (are_same_but_hidden(lacking, further)) return std::nullopt;
     if (further.empty() && !values.empty()) return Difference{.expected = "with it", .is = "without " + values_in_words(lacking)};
-    if (lacking.empty() && !field.values.empty()) return Difference{.expected = "without it", .is = "with an extra " + values_in_words(further)};
+    if (lacking.empty() && !field.values.empty()) {
+      return Difference{.expected = "without it", .is = "with an extra " + values_in_words(further)};
+    }
     return Difference{.expected = values_in_words(lacking, further), .is = values_in_words(further, lacking)};
   }
   const bool are_enough = field.least == field.most ? std::ssize(further) == field.most : field.least == 0 || !further.empty();
   if (!are_enough || !std::ranges::all_of(further, [&field](const std::string& value) { return may_vary_to(field, value); })) {
-    const std::string outline = field.begins.empty() && field.ends.empty() ? "" : " like " + values_in_words({field.begins + "*" + field.ends});
-    return Difference{.expected = field.choices.empty() ? check::counted(std::size_t(field.most), "varying value") + outline : "one of " + values_in_words(field.choices), .is = values_in_words(further)};
+    const std::string outline =
+        field.begins.empty() && field.ends.empty() ? "" : " like " + values_in_words({field.begins + "*" + field.ends});
+    return Difference{.expected = field.choices.empty() ? check::counted(std::size_t(field.most), "varying value") + outline
+                                                        : "one of " + values_in_words(field.choices),
+                      .is = values_in_words(further)};
   }
-  if (const SortedValues missed = values_beyond(field.phrases, phrases_of(further)); !missed.empty()) return Difference{.expected = "with " + values_in_words(missed), .is = values_in_words(further)};
+  if (const SortedValues missed = values_beyond(field.phrases, phrases_of(further)); !missed.empty()) {
+    return Difference{.expected = "with " + values_in_words(missed), .is = values_in_words(further)};
+  }
   const SortedValues& original = values_in(state, field.same_object, field.same_field);
   if (original.empty() || original == values) return std::nullopt;
   return Difference{.expected = "equal to it", .is = "unlike " + field.same_field + " of " + field.same_object};
@@ -78,13 +87,19 @@ void compare_fields(const std::string& object, const LearnedObjects& expected, c
     const std::string whole = whole_of_part(object, path);
     if (whole.empty()) return false;
     const auto is_told = [&](const Difference& one) { return one.object == object && one.field == whole; };
-    return !expected.paths.contains(whole + "(value)") || values_in(state, object, whole + "(value)").empty() || std::ranges::any_of(found, is_told);
+    return !expected.paths.contains(whole + "(value)") || values_in(state, object, whole + "(value)").empty() ||
+           std::ranges::any_of(found, is_told);
   };
   const auto compare = [&](const std::string& path, const LearnedField& field) {
     if (is_needless_part(path)) return;
     // Release 0.1.0 did not learn the hash that a Service selects.
-    if (field.values == SortedValues{"<any>"} && is_hash_in_selector(object.substr(0, object.find(' ') + 1) + path) && values_in(state, object, path).size() == 1) return;
-    if (const auto one = field_difference(field, values_in(state, object, path), state)) found.push_back({object, path, one->expected, one->is, false, expected.follows});
+    if (field.values == SortedValues{"<any>"} && is_hash_in_selector(object.substr(0, object.find(' ') + 1) + path) &&
+        values_in(state, object, path).size() == 1) {
+      return;
+    }
+    if (const auto one = field_difference(field, values_in(state, object, path), state)) {
+      found.push_back({object, path, one->expected, one->is, false, expected.follows});
+    }
   };
   for (const auto& [path, field] : expected.paths) compare(path, field);
   for (const auto& [path, values] : state.at(object).paths) {
@@ -102,7 +117,9 @@ std::string presence_in_words(std::int64_t count) {
 
 }  // namespace
 
-std::string Difference::in_words() const { return runtime::printable(object + (field.empty() ? "" : ": " + field) + " is " + is + ", undisturbed " + expected); }
+std::string Difference::in_words() const {
+  return runtime::printable(object + (field.empty() ? "" : ": " + field) + " is " + is + ", undisturbed " + expected);
+}
 
 std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot, const TrialPast& past) {
   const Learned& learned = baseline.learned();
@@ -118,13 +135,20 @@ std::vector<Difference> differences(const Baseline& baseline, std::int64_t step,
     // What a timer creates is there in any number, in the steps in which it is there at all.
     if (learned.periods_ms.contains("created " + object) && expected.most > 0 && (like.count != 1 || expected.most != 1)) continue;
     const std::int64_t nearest = std::max(expected.least, std::min(like.count, expected.most));
-    if (like.count != nearest) found.push_back({object, "", presence_in_words(nearest), presence_in_words(like.count), like.count > nearest, like.follows || expected.follows});
-    else if (like.count > 0) compare_fields(object, expected, state, found);
+    if (like.count != nearest) {
+      found.push_back(
+          {object, "", presence_in_words(nearest), presence_in_words(like.count), like.count > nearest, like.follows || expected.follows});
+    } else if (like.count > 0) {
+      compare_fields(object, expected, state, found);
+    }
   }
   add_lost_renewals(found, learned, step, state, past);
   if (!past.hidden.empty()) mark_history(found, snapshot, state, learned, step, past.hidden);
   if (past.elapsed) add_wrong_dates(found, learned, *learned.step(step), state, *past.elapsed);
-  std::ranges::stable_sort(found, {}, [](const Difference& one) { return std::tuple(one.follows, one.is_history, !one.field.empty(), one.field.starts_with("status."), one.field.starts_with("metadata.")); });
+  std::ranges::stable_sort(found, {}, [](const Difference& one) {
+    return std::tuple(one.follows, one.is_history, !one.field.empty(), one.field.starts_with("status."),
+                      one.field.starts_with("metadata."));
+  });
   return found;
 }
 

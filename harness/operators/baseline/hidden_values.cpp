@@ -27,6 +27,8 @@ bool is_hidden_form_of(std::string_view hidden, std::string_view plain) {
 
 }  // namespace
 
-bool differ_only_in_hiding(std::string_view one, std::string_view other) { return is_hidden_form_of(one, other) || is_hidden_form_of(other, one); }
+bool differ_only_in_hiding(std::string_view one, std::string_view other) {
+  return is_hidden_form_of(one, other) || is_hidden_form_of(other, one);
+}
 
 }  // namespace skidpad::operators

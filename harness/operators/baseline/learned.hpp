@@ -6,19 +6,21 @@
 
 namespace skidpad::operators {
 
-/// One field of all objects whose names have one pattern. It has several values if there are several objects, items of a list or lines of a text.
+/// One field of all objects whose names have one pattern. It has several values if there are several objects, items of a list or lines of a
+/// text.
 struct LearnedField {
   std::vector<std::string> values;  ///< sorted; every run had them
   // The further values, which vary.
   std::int64_t least = 0, most = 0;
-  std::vector<std::string> choices;     ///< if they seem to be all there are
-  std::string begins, ends;             ///< otherwise; with `#` for each number
-  std::vector<std::string> phrases;     ///< likewise; see phrases_of()
+  std::vector<std::string> choices;  ///< if they seem to be all there are
+  std::string begins, ends;  ///< otherwise; with `#` for each number
+  std::vector<std::string> phrases;  ///< likewise; see phrases_of()
   std::string same_object, same_field;  ///< whose value it had in every run
 
   bool operator==(const LearnedField&) const = default;
   void fields(history::EventFields& f) {
-    f.sparse("values", values), f.sparse("least", least), f.sparse("most", most), f.sparse("choices", choices), f.sparse("begins", begins), f.sparse("ends", ends);
+    f.sparse("values", values), f.sparse("least", least), f.sparse("most", most), f.sparse("choices", choices), f.sparse("begins", begins),
+        f.sparse("ends", ends);
     f.sparse("phrases", phrases), f.sparse("same_object", same_object), f.sparse("same_field", same_field);
   }
 };
@@ -28,10 +30,13 @@ struct LearnedObjects {
   bool follows = false;  ///< as in Difference
   std::map<std::string, LearnedField> paths;
   std::map<std::string, std::vector<std::string>> combinations;  ///< as PlainObjects::members: a digest of each, sorted
-  std::map<std::string, std::string> orders;                     ///< by path: a digest of the values in their order
+  std::map<std::string, std::string> orders;  ///< by path: a digest of the values in their order
 
   bool operator==(const LearnedObjects&) const = default;
-  void fields(history::EventFields& f) { f.required("least", least), f.required("most", most), f.sparse("follows", follows), f.required("fields", paths), f.sparse("combinations", combinations), f.sparse("orders", orders); }
+  void fields(history::EventFields& f) {
+    f.required("least", least), f.required("most", most), f.sparse("follows", follows), f.required("fields", paths),
+        f.sparse("combinations", combinations), f.sparse("orders", orders);
+  }
 };
 
 /// A date that lies before or after the run. See PlainDate.
@@ -41,7 +46,9 @@ struct LearnedDate {
   bool varies = false;  ///< the runs disagree about the dates of this field
 
   bool operator==(const LearnedDate&) const = default;
-  void fields(history::EventFields& f) { f.required("object", object), f.required("field", field), f.sparse("at", at), f.sparse("now", now), f.sparse("varies", varies); }
+  void fields(history::EventFields& f) {
+    f.required("object", object), f.required("field", field), f.sparse("at", at), f.sparse("now", now), f.sparse("varies", varies);
+  }
 };
 
 struct LearnedStep {
@@ -52,14 +59,16 @@ struct LearnedStep {
   /// By "created OBJECT" or "deleted OBJECT": how often, up to the end of this step.
   std::map<std::string, std::int64_t> turnover;
   std::vector<std::string> failing_probes;  ///< in any run
-  std::vector<std::string> renewed;         ///< in every run; see renewed_values()
-  std::vector<std::string> passing;         ///< objects that every run creates in this step and removes again
-  std::int64_t lasted_seconds = 0;          ///< the greatest leeway_of_dates(); 0 if dates were not learned
+  std::vector<std::string> renewed;  ///< in every run; see renewed_values()
+  std::vector<std::string> passing;  ///< objects that every run creates in this step and removes again
+  std::int64_t lasted_seconds = 0;  ///< the greatest leeway_of_dates(); 0 if dates were not learned
   std::vector<LearnedDate> dates;
 
   void fields(history::EventFields& f) {
-    f.required("step", step), f.required("reached", reached), f.milliseconds("longest_pause_ms", longest_pause), f.required("objects", objects), f.required("turnover", turnover);
-    f.sparse("failing_probes", failing_probes), f.sparse("renewed", renewed), f.sparse("passing", passing), f.sparse("lasted_seconds", lasted_seconds), f.sparse("dates", dates);
+    f.required("step", step), f.required("reached", reached), f.milliseconds("longest_pause_ms", longest_pause),
+        f.required("objects", objects), f.required("turnover", turnover);
+    f.sparse("failing_probes", failing_probes), f.sparse("renewed", renewed), f.sparse("passing", passing),
+        f.sparse("lasted_seconds", lasted_seconds), f.sparse("dates", dates);
   }
 };
 
@@ -70,14 +79,15 @@ struct Learned {
   std::vector<LearnedObjects> states;  ///< most are the same in many steps
   std::vector<LearnedStep> steps;
   std::map<std::string, std::int64_t> periods_ms;  ///< of the turnover that comes on a timer
-  std::vector<std::string> symptoms;               ///< of the undisturbed runs themselves
+  std::vector<std::string> symptoms;  ///< of the undisturbed runs themselves
   std::vector<std::string> undecided;
   std::vector<std::string> replaced;  ///< "secrets NAMESPACE/PATTERN KEY", in any run
-  std::vector<std::string> ignored;   ///< see TrialSpec::ignore
+  std::vector<std::string> ignored;  ///< see TrialSpec::ignore
   bool knows_values_and_probes = false;  ///< a baseline of release 0.1.0 does not
 
   void fields(history::EventFields& f) {
-    f.required("format", format), f.required("runs", runs), f.sparse("names", names), f.sparse("paths", paths), f.required("states", states), f.required("steps", steps);
+    f.required("format", format), f.required("runs", runs), f.sparse("names", names), f.sparse("paths", paths),
+        f.required("states", states), f.required("steps", steps);
     f.sparse("periods_ms", periods_ms), f.sparse("symptoms", symptoms), f.sparse("undecided", undecided);
     f.sparse("replaced", replaced), f.sparse("ignored", ignored), f.sparse("values_and_probes", knows_values_and_probes);
   }
@@ -89,7 +99,8 @@ struct Learned {
   /// Null if no run had such an object at the end of the step.
   const LearnedObjects* objects(std::int64_t number, const std::string& object) const;
   /// "RESOURCE [NAMESPACE/]PATTERN"
-  std::string object_pattern(const std::string& resource, const std::string& namespace_name, const std::string& name, std::string_view generate_name = "") const;
+  std::string object_pattern(const std::string& resource, const std::string& namespace_name, const std::string& name,
+                             std::string_view generate_name = "") const;
 };
 
 /// With `#` for each number and duration.

@@ -32,11 +32,14 @@ struct UndisturbedRun {
 };
 
 /// @param names_of  gives the "RESOURCE NAME"s of a run
-PatternsByResource learn_by_resource(const std::list<UndisturbedRun>& runs, const Learned& learned, std::set<std::string> (*names_of)(const UndisturbedRun&, const Learned&)) {
+PatternsByResource learn_by_resource(const std::list<UndisturbedRun>& runs, const Learned& learned,
+                                     std::set<std::string> (*names_of)(const UndisturbedRun&, const Learned&)) {
   std::map<std::string, std::vector<std::set<std::string>>> names;
   std::size_t index = 0;
   for (const UndisturbedRun& run : runs) {
-    for (const std::string& name : names_of(run, learned)) names.try_emplace(name.substr(0, name.find(' ')), runs.size()).first->second[index].insert(name.substr(name.find(' ') + 1));
+    for (const std::string& name : names_of(run, learned)) {
+      names.try_emplace(name.substr(0, name.find(' ')), runs.size()).first->second[index].insert(name.substr(name.find(' ') + 1));
+    }
     ++index;
   }
   PatternsByResource all;
@@ -48,9 +51,14 @@ PatternsByResource learn_by_resource(const std::list<UndisturbedRun>& runs, cons
 
 std::set<std::string> object_names_of(const UndisturbedRun& run, const Learned& learned) {
   std::set<std::string> names;
-  for (const auto* const life : run.seen.all<history::ObjectLife>()) names.insert(learned.object_pattern(life->resource, life->namespace_name, life->name, life->generate_name));
+  for (const auto* const life : run.seen.all<history::ObjectLife>()) {
+    names.insert(learned.object_pattern(life->resource, life->namespace_name, life->name, life->generate_name));
+  }
   for (const auto& [step, rest] : run.rests) {
-    for (const history::ObjectState& state : rest->objects) names.insert(learned.object_pattern(state.resource, state.namespace_name, state.name, runtime::text_at(state.object(), {"metadata", "generateName"})));
+    for (const history::ObjectState& state : rest->objects) {
+      names.insert(learned.object_pattern(state.resource, state.namespace_name, state.name,
+                                          runtime::text_at(state.object(), {"metadata", "generateName"})));
+    }
   }
   return names;
 }
@@ -85,15 +93,21 @@ void learn_phrases(const std::vector<FieldValues>& runs, bool ticks, LearnedFiel
     return phrases_of(varying);
   };
   field.phrases = phrases_in(runs.front());
-  for (const FieldValues& values : runs) std::ranges::set_intersection(std::exchange(field.phrases, {}), phrases_in(values), std::back_inserter(field.phrases));
+  for (const FieldValues& values : runs) {
+    std::ranges::set_intersection(std::exchange(field.phrases, {}), phrases_in(values), std::back_inserter(field.phrases));
+  }
   if (ticks) std::erase_if(field.phrases, [](const std::string& phrase) { return phrase != without_numbers(phrase); });
 }
 
 LearnedField learn_field(const std::vector<FieldValues>& runs, bool ticks) {
-  const auto is_like_first = [&runs](const FieldValues& values) { return values == runs.front() || with_items_sorted(values) == with_items_sorted(runs.front()); };
+  const auto is_like_first = [&runs](const FieldValues& values) {
+    return values == runs.front() || with_items_sorted(values) == with_items_sorted(runs.front());
+  };
   if (!ticks && std::ranges::all_of(runs, is_like_first)) return {.values = runs.front()};
   LearnedField field{.values = ticks ? FieldValues() : runs.front(), .least = INT64_MAX};
-  for (const FieldValues& values : runs) std::ranges::set_intersection(std::exchange(field.values, {}), values, std::back_inserter(field.values));
+  for (const FieldValues& values : runs) {
+    std::ranges::set_intersection(std::exchange(field.values, {}), values, std::back_inserter(field.values));
+  }
   FieldValues varying;
   std::map<std::string, int> runs_with;
   for (const FieldValues& values : runs) {
@@ -119,7 +133,8 @@ LearnedField learn_field(const std::vector<FieldValues>& runs, bool ticks) {
 /// The first field that had these random values, one in each run: its object and path.
 using RandomValues = std::map<std::vector<FieldValues>, std::pair<std::string, std::string>>;
 
-LearnedObjects learn_objects(const std::string& object, std::vector<PlainState>& states, std::span<const std::string> ignored, RandomValues& random) {
+LearnedObjects learn_objects(const std::string& object, std::vector<PlainState>& states, std::span<const std::string> ignored,
+                             RandomValues& random) {
   LearnedObjects learned{.least = INT64_MAX};
   std::vector<PlainObjects*> present;
   for (PlainState& state : states) {
@@ -135,9 +150,12 @@ LearnedObjects learn_objects(const std::string& object, std::vector<PlainState>&
     bool ticks = present.size() < 2;  // one run does not show what varies
     for (PlainObjects* const like : present) values.push_back(like->paths[path]), ticks = ticks || like->ticking.contains(path);
     field = learn_field(values, ticks);
-    const bool is_random = !ticks && field.most > 0 && std::set(values.begin(), values.end()).size() == states.size() && std::ranges::all_of(values, [](const FieldValues& one) { return one.size() == 1 && one.front().size() >= 8; });
+    const bool is_random = !ticks && field.most > 0 && std::set(values.begin(), values.end()).size() == states.size() &&
+                           std::ranges::all_of(values, [](const FieldValues& one) { return one.size() == 1 && one.front().size() >= 8; });
     if (!is_random) continue;
-    if (const auto [first, is_new] = random.try_emplace(values, object, path); !is_new) std::tie(field.same_object, field.same_field) = first->second;
+    if (const auto [first, is_new] = random.try_emplace(values, object, path); !is_new) {
+      std::tie(field.same_object, field.same_field) = first->second;
+    }
   }
   learn_combinations(present, learned);
   learn_orders(object, present, ignored, learned);
@@ -157,14 +175,19 @@ void learn_states(std::vector<PlainState> states, LearnedStep& step, Learned& le
     index = before != nullptr && *before == objects ? before - learned.states.data() : std::ssize(learned.states);
     if (index == std::ssize(learned.states)) learned.states.push_back(std::move(objects));
   }
-  if (!uncertain.empty()) learned.undecided.push_back("after step " + std::to_string(step.step) + ", undisturbed runs differ in the number of " + check::listed(uncertain));
+  if (!uncertain.empty()) {
+    learned.undecided.push_back("after step " + std::to_string(step.step) + ", undisturbed runs differ in the number of " +
+                                check::listed(uncertain));
+  }
 }
 
 /// A number that only rose for a while, such as that of ready pods, is compared.
 history::Snapshot with_lasting_ticks(const Rested& rest, const check::Observed& run) {
   std::set<std::string> changing;
   for (const auto* const call : run.all<history::ControllerCall>()) {
-    if (call->is_change() && check::Interval{rest.time - rest.quiet * 3 / 4, rest.time}.contains(call->time)) changing.insert(call->resource + " " + call->name);
+    if (call->is_change() && check::Interval{rest.time - rest.quiet * 3 / 4, rest.time}.contains(call->time)) {
+      changing.insert(call->resource + " " + call->name);
+    }
   }
   history::Snapshot objects = rest.objects;
   for (history::ObjectState& state : objects) {
@@ -173,7 +196,8 @@ history::Snapshot with_lasting_ticks(const Rested& rest, const check::Observed& 
   return objects;
 }
 
-void learn_renewals(const std::vector<const UndisturbedRun*>& runs, const std::vector<PlainState>& states, LearnedStep& step, const Learned& learned) {
+void learn_renewals(const std::vector<const UndisturbedRun*>& runs, const std::vector<PlainState>& states, LearnedStep& step,
+                    const Learned& learned) {
   if (learned.steps.empty() || !step.reached) return;
   const LearnedStep& last = learned.steps.back();
   std::vector<PlainState> before;
@@ -184,7 +208,9 @@ void learn_renewals(const std::vector<const UndisturbedRun*>& runs, const std::v
   step.renewed = renewed_values(before, states);
   for (const auto& entry : runs.front()->turnover) {
     const std::string &turn = entry.first, object = turn.substr(turn.find(' ') + 1);
-    const auto creates_it = [&](const UndisturbedRun* run) { return run->turnover.contains(turn) && run->turnover.at(turn).until(step.step) > run->turnover.at(turn).until(last.step); };
+    const auto creates_it = [&](const UndisturbedRun* run) {
+      return run->turnover.contains(turn) && run->turnover.at(turn).until(step.step) > run->turnover.at(turn).until(last.step);
+    };
     const auto keeps_it = [&object](const PlainState& state) { return state.contains(object); };
     if (!turn.starts_with("created ") || entry.second.are_replicas || last.objects.contains(object)) continue;
     if (std::ranges::all_of(runs, creates_it) && std::ranges::none_of(states, keeps_it)) step.passing.push_back(object);
@@ -228,30 +254,40 @@ void learn_periods(const std::list<UndisturbedRun>& runs, Learned& learned) {
   for (const auto& [turn, seen] : periods) {
     if (seen.size() < 2) continue;
     learned.periods_ms[turn] = std::ranges::min(seen) / std::chrono::milliseconds(1);
-    learned.undecided.push_back("undisturbed runs " + turn + " about every " + check::describe(std::ranges::min(seen)) + ", so only a higher rate counts");
+    learned.undecided.push_back("undisturbed runs " + turn + " about every " + check::describe(std::ranges::min(seen)) +
+                                ", so only a higher rate counts");
   }
 }
 
 void learn_replaced_values(const std::list<UndisturbedRun>& runs, Learned& learned) {
   std::set<std::string> all;
   for (const UndisturbedRun& run : runs) {
-    for (const auto* const one : run.seen.all<history::ValueReplaced>()) all.insert(learned.object_pattern("secrets", one->namespace_name, one->name, one->generate_name) + " " + one->key);
+    for (const auto* const one : run.seen.all<history::ValueReplaced>()) {
+      all.insert(learned.object_pattern("secrets", one->namespace_name, one->name, one->generate_name) + " " + one->key);
+    }
   }
   learned.replaced.assign(all.begin(), all.end());
 }
 
 void note_crashing_pods(const UndisturbedRun& run, Learned& learned) {
-  const auto keeps_crashing = [](const Json& container) { return runtime::integer_at(container, {"restartCount"}) >= 3 && !runtime::bool_at(container, {"ready"}); };
+  const auto keeps_crashing = [](const Json& container) {
+    return runtime::integer_at(container, {"restartCount"}) >= 3 && !runtime::bool_at(container, {"ready"});
+  };
   std::set<std::string> pods;
   for (const auto& [step, rest] : run.rests) {
     for (const history::ObjectState& state : rest->objects) {
       const Json pod = state.resource == "pods" ? state.object() : Json();
       for (const char* const key : {"initContainerStatuses", "containerStatuses"}) {
-        if (std::ranges::any_of(runtime::list_at(pod, {"status", key}), keeps_crashing)) pods.insert(state.namespace_name + "/" + state.name);
+        if (std::ranges::any_of(runtime::list_at(pod, {"status", key}), keeps_crashing)) {
+          pods.insert(state.namespace_name + "/" + state.name);
+        }
       }
     }
   }
-  if (!pods.empty()) learned.undecided.push_back("pods keep crashing even undisturbed, so what waits for them is not tested: " + check::listed({pods.begin(), pods.end()}));
+  if (!pods.empty()) {
+    learned.undecided.push_back("pods keep crashing even undisturbed, so what waits for them is not tested: " +
+                                check::listed({pods.begin(), pods.end()}));
+  }
 }
 
 }  // namespace
@@ -259,7 +295,9 @@ void note_crashing_pods(const UndisturbedRun& run, Learned& learned) {
 Baseline learn_baseline(std::span<const history::RunRecord> undisturbed) try {
   std::list<UndisturbedRun> runs(undisturbed.begin(), undisturbed.end());
   runs.remove_if([](const UndisturbedRun& run) { return run.rests.empty(); });
-  if (runs.size() < 2) throw UsageError("only " + check::counted(runs.size(), "undisturbed run") + " recorded the state of the cluster; expected at least 2");
+  if (runs.size() < 2) {
+    throw UsageError("only " + check::counted(runs.size(), "undisturbed run") + " recorded the state of the cluster; expected at least 2");
+  }
   // In a run that ended early, the names of later steps would seem to vary.
   const auto last_step = [](const UndisturbedRun& run) { return run.rests.rbegin()->first; };
   runs.sort([&](const UndisturbedRun& one, const UndisturbedRun& other) { return last_step(one) > last_step(other); });

@@ -34,14 +34,19 @@ std::string common_pattern(std::string_view one, std::string_view other) {
   return pattern;
 }
 
-std::pair<std::ptrdiff_t, std::ptrdiff_t> width_of_pattern(const std::string& pattern) { return {std::ranges::count(pattern, '*'), -std::ssize(pattern)}; }
+std::pair<std::ptrdiff_t, std::ptrdiff_t> width_of_pattern(const std::string& pattern) {
+  return {std::ranges::count(pattern, '*'), -std::ssize(pattern)};
+}
 
 /// For each name that only `ours` has, the narrowest pattern that also fits one that only `theirs` has.
 void add_patterns_between(const std::set<std::string>& ours, const std::set<std::string>& theirs, std::set<std::string>& patterns) {
   std::vector<std::string> only_theirs;
   std::ranges::set_difference(theirs, ours, std::back_inserter(only_theirs));
   for (const std::string& name : ours) {
-    if (theirs.contains(name) || std::ranges::any_of(patterns, [&name](const std::string& known) { return fits_name_pattern(known, name); })) continue;
+    if (theirs.contains(name) ||
+        std::ranges::any_of(patterns, [&name](const std::string& known) { return fits_name_pattern(known, name); })) {
+      continue;
+    }
     std::string best;
     for (const std::string& other : only_theirs) {
       const std::string pattern = common_pattern(name, other);
@@ -55,7 +60,9 @@ void add_patterns_between(const std::set<std::string>& ours, const std::set<std:
 
 std::vector<std::string_view> words_of_name(std::string_view name) {
   std::vector<std::string_view> words;
-  for (auto next = name.begin(); next != name.end(); next += std::ssize(words.back())) words.emplace_back(next, std::max(next + 1, std::find_if_not(next, name.end(), is_in_word)));
+  for (auto next = name.begin(); next != name.end(); next += std::ssize(words.back())) {
+    words.emplace_back(next, std::max(next + 1, std::find_if_not(next, name.end(), is_in_word)));
+  }
   return words;
 }
 
@@ -63,7 +70,10 @@ std::string without_chosen_parts(std::string name, std::string_view generate_nam
   static const RE2 uid_or_time(R"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|\b20\d\d(?:-?\d\d){2}(?:[-t.]?\d\d){0,3}z?\b|\b\d{8,}\b)");
   static const RE2 numbered(R"(\b(worker|control-plane)-\d+\b|(kube-api-access)-\w{5}\b|-[4-9bcdf]{6,10}\b)");
   constexpr std::size_t suffix_size = 5, prefix_size_max = 58;
-  if (!generate_name.empty() && name.size() > suffix_size && name.substr(0, name.size() - suffix_size).ends_with(generate_name.substr(0, prefix_size_max))) name.replace(name.size() - suffix_size, suffix_size, "*");
+  if (!generate_name.empty() && name.size() > suffix_size &&
+      name.substr(0, name.size() - suffix_size).ends_with(generate_name.substr(0, prefix_size_max))) {
+    name.replace(name.size() - suffix_size, suffix_size, "*");
+  }
   RE2::GlobalReplace(&name, uid_or_time, "*");
   RE2::GlobalReplace(&name, numbered, R"(\1\2-*)");
   return name;
@@ -85,7 +95,9 @@ NamePatterns learn_patterns(std::span<const std::set<std::string>> runs) {
     names.insert(ours.begin(), ours.end());
     for (const auto& theirs : runs) add_patterns_between(ours, theirs, patterns);
   }
-  const auto is_in_all = [&runs](const std::string& name) { return std::ranges::all_of(runs, [&name](const auto& run) { return run.contains(name); }); };
+  const auto is_in_all = [&runs](const std::string& name) {
+    return std::ranges::all_of(runs, [&name](const auto& run) { return run.contains(name); });
+  };
   NamePatterns learned{{patterns.begin(), patterns.end()}, {}};
   for (const std::string& name : names) {
     if (name.find('*') != std::string::npos && is_in_all(name)) learned.patterns.push_back(name);

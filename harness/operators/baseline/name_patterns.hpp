@@ -12,12 +12,13 @@ namespace skidpad::operators {
 /// Runs of letters, digits and `*`, and each other character by itself.
 std::vector<std::string_view> words_of_name(std::string_view name);
 
-/// With `*` for what Kubernetes or the cluster chooses anew each time, even if a few runs agree on it: UIDs, times, hashes of pod templates and the numbers of nodes.
+/// With `*` for what Kubernetes or the cluster chooses anew each time, even if a few runs agree on it: UIDs, times, hashes of pod templates
+/// and the numbers of nodes.
 std::string without_chosen_parts(std::string name, std::string_view generate_name = "");
 
 struct NamePatterns {
   std::vector<std::string> patterns;  ///< `*` stands for one word; the narrowest first
-  std::vector<std::string> fixed;     ///< sorted: they fit a pattern, but every run had them
+  std::vector<std::string> fixed;  ///< sorted: they fit a pattern, but every run had them
   void fields(history::EventFields& f) { f.sparse("patterns", patterns), f.sparse("fixed", fixed); }
 
   /// The name itself if no part of it is generated.

@@ -18,7 +18,8 @@ Sequences steady_sequences(const PlainObjects& like, const LearnedObjects& learn
     if (!steady.contains(path)) steady[path] = with_items_sorted(learned.paths.at(path).values);
     if (!std::ranges::binary_search(steady.at(path), with_items_sorted({value}).front())) continue;
     const std::size_t list_end = path.rfind('[');
-    all[path.ends_with("].name") && path.substr(0, list_end).ends_with("initContainers") ? path.substr(0, list_end) : path].push_back(value);
+    all[path.ends_with("].name") && path.substr(0, list_end).ends_with("initContainers") ? path.substr(0, list_end) : path].push_back(
+        value);
   }
   return all;
 }
@@ -27,7 +28,8 @@ std::string digest_of_sequence(const std::vector<std::string>& values) { return 
 
 }  // namespace
 
-void learn_orders(const std::string& object, const std::vector<PlainObjects*>& runs, std::span<const std::string> ignored, LearnedObjects& learned) {
+void learn_orders(const std::string& object, const std::vector<PlainObjects*>& runs, std::span<const std::string> ignored,
+                  LearnedObjects& learned) {
   const std::string resource = object.substr(0, object.find(' '));
   if (runs.size() < 2 || learned.most != 1 || !runs.front()->is_written || resource.starts_with("endpoint")) return;
   std::vector<Sequences> all;
@@ -36,7 +38,9 @@ void learn_orders(const std::string& object, const std::vector<PlainObjects*>& r
     const std::vector<std::string>& values = entry.second;
     const auto agrees = [&entry](const Sequences& other) { return other.contains(entry.first) && other.at(entry.first) == entry.second; };
     const bool has_order = values.size() > 1 || values.front().find_first_of(",;[") != std::string::npos;
-    if (has_order && std::ranges::all_of(all, agrees) && !is_ignored_field(resource + " " + entry.first + "(order)", ignored)) learned.orders[entry.first] = digest_of_sequence(values);
+    if (has_order && std::ranges::all_of(all, agrees) && !is_ignored_field(resource + " " + entry.first + "(order)", ignored)) {
+      learned.orders[entry.first] = digest_of_sequence(values);
+    }
   }
 }
 
@@ -46,7 +50,9 @@ void add_wrong_orders(std::vector<Difference>& found, const std::string& object,
   Sequences own = steady_sequences(like, expected);
   for (const auto& [path, digest] : expected.orders) {
     const bool has_all = !expected.paths.contains(path) || own[path].size() == expected.paths.at(path).values.size();
-    if (has_all && digest_of_sequence(own[path]) != digest) found.push_back({object, path + "(order)", "another order", '"' + runtime::joined(own[path], " | ").substr(0, size_max) + '"'});
+    if (has_all && digest_of_sequence(own[path]) != digest) {
+      found.push_back({object, path + "(order)", "another order", '"' + runtime::joined(own[path], " | ").substr(0, size_max) + '"'});
+    }
   }
 }
 

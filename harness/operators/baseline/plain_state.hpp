@@ -1,6 +1,7 @@
 /// @file plain_state.hpp
-/// A snapshot without what tells only when, where and by which way its state came about. A few runs can agree on such values by chance, so they are not left to learning.
-/// UIDs and addresses become the names of the objects that have them: a reference to a predecessor still shows.
+/// A snapshot without what tells only when, where and by which way its state came about. A few runs can agree on such values by chance, so
+/// they are not left to learning. UIDs and addresses become the names of the objects that have them: a reference to a predecessor still
+/// shows.
 #pragma once
 
 #include "harness/history/object_states.hpp"
@@ -22,7 +23,8 @@ struct PlainObjects {
   std::map<std::string, std::vector<std::string>> paths;  ///< the values of each are sorted
   std::set<std::string> ticking;                          ///< paths
   bool is_written = false;                                ///< by a controller under test
-  /// By path: the values as they are, unless they change by themselves. Of objects that no controller under test writes, only pods have one: their UID.
+  /// By path: the values as they are, unless they change by themselves. Of objects that no controller under test writes, only pods have
+  /// one: their UID.
   std::map<std::string, std::multiset<std::string>> exact;
   std::map<std::string, std::vector<PlainDate>> dates;    ///< by path
   /// Each path and value, and the range of those that each object or item has: by the path of the items, or "" for the objects.
@@ -43,11 +45,14 @@ PlainState plain_state(const history::Snapshot& snapshot, const Learned& learned
 
 /// Empty if the state lacks the object or the path. @param of  PlainObjects::paths, exact or dates
 template <class Values>
-const Values& values_in(const PlainState& state, const std::string& object, const std::string& path, std::map<std::string, Values> PlainObjects::* of) {
+const Values& values_in(const PlainState& state, const std::string& object, const std::string& path,
+                        std::map<std::string, Values> PlainObjects::* of) {
   static const Values none;
   return state.contains(object) && (state.at(object).*of).contains(path) ? (state.at(object).*of).at(path) : none;
 }
-inline const std::vector<std::string>& values_in(const PlainState& state, const std::string& object, const std::string& path) { return values_in(state, object, path, &PlainObjects::paths); }
+inline const std::vector<std::string>& values_in(const PlainState& state, const std::string& object, const std::string& path) {
+  return values_in(state, object, path, &PlainObjects::paths);
+}
 
 /// "data.conf" for the path "data.conf(lines)[]" of a Secret; "" for other paths. See SecretParts.
 std::string whole_of_part(const std::string& object, const std::string& path);

@@ -15,7 +15,9 @@ std::string network_of(const std::string& address) { return address.substr(0, ad
 
 void PlainTexts::know(const history::ObjectState& state, const Json& object, const std::string& pattern) {
   stand_ins_[text_at(object, {"metadata", "uid"})] = "<uid of " + pattern + ">";
-  if (state.resource == "pods" && !runtime::bool_at(object, {"spec", "hostNetwork"})) know_address(text_at(object, {"status", "podIP"}), pattern);
+  if (state.resource == "pods" && !runtime::bool_at(object, {"spec", "hostNetwork"})) {
+    know_address(text_at(object, {"status", "podIP"}), pattern);
+  }
   if (state.resource == "services") know_address(text_at(object, {"spec", "clusterIP"}), pattern);
   if (state.resource == "nodes") {
     for (const Json& address : list_at(object, {"status", "addresses"})) know_address(text_at(address, {"address"}), pattern);
@@ -25,15 +27,17 @@ void PlainTexts::know(const history::ObjectState& state, const Json& object, con
   for (std::size_t index = 0; index < words.size() && words.size() == masks.size(); ++index) {
     if (words[index] != masks[index] && words[index].size() >= 4) generated_.emplace(words[index], masks[index]);
   }
-  if (runtime::WallTime created; runtime::parse_rfc3339(text_at(object, {"metadata", "creationTimestamp"}), created)) now_ = std::max(now_, created);
+  if (runtime::WallTime created; runtime::parse_rfc3339(text_at(object, {"metadata", "creationTimestamp"}), created)) {
+    now_ = std::max(now_, created);
+  }
 }
 
 std::string PlainTexts::of(std::string_view text, std::vector<PlainDate>* dates) const {
-  static const RE2 chosen(
-      R"(-?([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})|\b(\d{1,3}(?:\.\d{1,3}){3})\b|)"
-      R"(\b(2\d{3})(?:[-/]\d\d[-/]\d\d(?:[T _-]\d\d(?:[-:.]\d\d){1,2})?|[01]\d[0-3]\d[Tt_-]?\d{4,6})(?:\.\d+)?(?:Z| ?[-+]\d\d:?\d\d)?(?: UTC)?(?: m=[-+\d.]+)?|)"
-      R"(\b(\d{10})(?:\d{3}){0,3}(?:\.\d+)?\b|((?:\w{3},? +(?:\d\d \w{3} \d{4}|\w{3} +\d+) )\d\d:\d\d:\d\d)|)"
-      R"(\b(?:worker|control-plane)-\d+\b|kube-api-access-\w{5}\b|-[4-9bcdf]{6,10}\b)");
+  static const RE2 chosen(R"(-?([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})|\b(\d{1,3}(?:\.\d{1,3}){3})\b|)"
+                          R"(\b(2\d{3})(?:[-/]\d\d[-/]\d\d(?:[T _-]\d\d(?:[-:.]\d\d){1,2})?|[01]\d[0-3]\d[Tt_-]?\d{4,6})(?:\.\d+)?(?:Z|)"
+                          R"( ?[-+]\d\d:?\d\d)?(?: UTC)?(?: m=[-+\d.]+)?|)"
+                          R"(\b(\d{10})(?:\d{3}){0,3}(?:\.\d+)?\b|((?:\w{3},? +(?:\d\d \w{3} \d{4}|\w{3} +\d+) )\d\d:\d\d:\d\d)|)"
+                          R"(\b(?:worker|control-plane)-\d+\b|kube-api-access-\w{5}\b|-[4-9bcdf]{6,10}\b)");
   std::string plain;
   std::size_t from = 0;
   for (re2::StringPiece found[6]; chosen.Match(text, from, text.size(), RE2::UNANCHORED, found, 6);) {
@@ -66,7 +70,9 @@ std::string PlainTexts::stand_in(const re2::StringPiece (&found)[6]) const {
   if (!uid.empty()) return "<another uid>";
   if (!address.empty()) return networks_.contains(network_of(text)) ? "<another address>" : text;
   if (!year.empty()) return std::string(year) >= runtime::format_rfc3339(now_ - std::chrono::days(2)).substr(0, 4) ? "<time>" : text;
-  if (!unix_time.empty()) return std::abs(std::stoll(std::string(unix_time)) - now_.time_since_epoch() / std::chrono::seconds(1)) < 2 * 86400 ? "<time>" : text;
+  if (!unix_time.empty()) {
+    return std::abs(std::stoll(std::string(unix_time)) - now_.time_since_epoch() / std::chrono::seconds(1)) < 2 * 86400 ? "<time>" : text;
+  }
   return spelled_time.empty() ? without_chosen_parts(text) : "<time>";
 }
 
@@ -84,14 +90,17 @@ void PlainTexts::know_given(const Json& settings) {
   for (const Json& value : leaves) {
     if (value.is_number_integer()) given_numbers_.insert(value.dump());
     const std::string text = text_at(value, {});
-    if (std::vector<PlainDate> dates; !text.empty() && text.find('\n') == std::string::npos && of(text, &dates) != text && dates.empty()) given_texts_.insert(text);
+    if (std::vector<PlainDate> dates; !text.empty() && text.find('\n') == std::string::npos && of(text, &dates) != text && dates.empty()) {
+      given_texts_.insert(text);
+    }
   }
 }
 
 std::vector<std::string> PlainTexts::given_in(const std::string& path, const std::string& text) const {
   if (path.ends_with("odePort")) return given_numbers_.contains(text) ? std::vector{text} : std::vector<std::string>();
   std::vector<std::string> found;
-  std::ranges::copy_if(given_texts_, std::back_inserter(found), [&text](const std::string& given) { return text.find(given) != std::string::npos; });
+  std::ranges::copy_if(given_texts_, std::back_inserter(found),
+                       [&text](const std::string& given) { return text.find(given) != std::string::npos; });
   return found;
 }
 

@@ -9,7 +9,8 @@ constexpr std::string_view each_uid_path = "metadata.uid(each)";
 /// None unless both states have the values.
 std::optional<bool> is_renewed(const PlainState& before, const PlainState& after, const std::string& object, const std::string& field) {
   const std::string path = field == each_uid_path ? std::string(uid_path) : field;
-  const auto &former = values_in(before, object, path, &PlainObjects::exact), &current = values_in(after, object, path, &PlainObjects::exact);
+  const auto &former = values_in(before, object, path, &PlainObjects::exact),
+             &current = values_in(after, object, path, &PlainObjects::exact);
   if (former.empty() || current.empty()) return std::nullopt;
   if (field != each_uid_path) return former != current;
   return std::ranges::none_of(former, [&current](const std::string& uid) { return current.contains(uid); });
@@ -52,12 +53,15 @@ std::vector<std::string> renewed_values(const std::vector<PlainState>& before, c
   return renewed;
 }
 
-void add_lost_renewals(std::vector<Difference>& found, const Learned& learned, std::int64_t step, const PlainState& state, const TrialPast& past) {
+void add_lost_renewals(std::vector<Difference>& found, const Learned& learned, std::int64_t step, const PlainState& state,
+                       const TrialPast& past) {
   const LearnedStep* const known = learned.step(step);
   // After a hidden step, the controller may have seen no change at all.
   if (past.last_rest == nullptr || learned.step_after(past.last_rest->step) != known) return;
   for (const std::string& object : known->passing) {
-    if (!past.created.contains(object) && !learned.periods_ms.contains("created " + object)) found.push_back({.object = object, .expected = "created and removed again", .is = "never created"});
+    if (!past.created.contains(object) && !learned.periods_ms.contains("created " + object)) {
+      found.push_back({.object = object, .expected = "created and removed again", .is = "never created"});
+    }
   }
   if (known->renewed.empty()) return;
   const PlainState before = plain_state(past.last_rest->objects, learned);
@@ -67,7 +71,11 @@ void add_lost_renewals(std::vector<Difference>& found, const Learned& learned, s
     const auto [object, field] = object_and_field(entry, state);
     if (is_renewed(before, state, object, field).value_or(true) || told.contains({object, field}) || told.contains({object, ""})) continue;
     const bool is_uid = field.starts_with(uid_path);
-    found.push_back({.object = object, .field = field, .expected = is_uid ? "that of a replacement" : "renewed", .is = "as before the step", .follows = state.at(object).follows});
+    found.push_back({.object = object,
+                     .field = field,
+                     .expected = is_uid ? "that of a replacement" : "renewed",
+                     .is = "as before the step",
+                     .follows = state.at(object).follows});
   }
 }
 

@@ -23,10 +23,14 @@ NumberedRevisions numbered_revisions(const history::Snapshot& snapshot) {
   return all;
 }
 
-/// Whether a status has lower numbers of revisions, as far as so many missing ones explain that. @param newest  the highest number of each owner
+/// Whether a status has lower numbers of revisions, as far as so many missing ones explain that. @param newest  the highest number of each
+/// owner
 bool differs_in_revision_number(const Difference& one, std::int64_t missing, const std::set<std::int64_t>& newest) {
   static const RE2 revision("(?i)revision"), number(R"((\d{1,9}))");
-  if (!one.field.starts_with("status.") || !RE2::PartialMatch(one.field + one.expected, revision) || without_numbers(one.expected) != without_numbers(one.is)) return false;
+  if (!one.field.starts_with("status.") || !RE2::PartialMatch(one.field + one.expected, revision) ||
+      without_numbers(one.expected) != without_numbers(one.is)) {
+    return false;
+  }
   re2::StringPiece expected(one.expected), is(one.is);
   for (std::int64_t usual = 0, own = 0; RE2::FindAndConsume(&expected, number, &usual) && RE2::FindAndConsume(&is, number, &own);) {
     const bool has_moved_up = own > 0 && usual - own <= missing && (newest.empty() || own <= *newest.rbegin());
@@ -76,11 +80,13 @@ class UndisturbedHistory {
     }
   }
 
-  /// Whether these are its revisions, perhaps without those that hidden steps added and replaced. @param parts  by the pattern of their names
+  /// Whether these are its revisions, perhaps without those that hidden steps added and replaced. @param parts  by the pattern of their
+  /// names
   bool explains(std::vector<Revisions> parts) const {
     Revisions history;
     for (Revisions& part : parts) {
-      std::erase_if(part.contents, [this](const Content& one) { return varying_paths_.contains(one.first) && !whole().contents.contains(one); });
+      std::erase_if(part.contents,
+                    [this](const Content& one) { return varying_paths_.contains(one.first) && !whole().contents.contains(one); });
       history.length += part.length;
       history.contents.insert(part.contents.begin(), part.contents.end());
     }
@@ -101,7 +107,8 @@ class UndisturbedHistory {
   Revisions added_by(std::size_t stage) const { return stages_[stage].all.without(stages_[stage - 1].all); }
 
   bool only_grows() const {
-    return std::ranges::adjacent_find(stages_, [](const Stage& older, const Stage& newer) { return !newer.all.extends(older.all); }) == stages_.end();
+    return std::ranges::adjacent_find(stages_, [](const Stage& older, const Stage& newer) { return !newer.all.extends(older.all); }) ==
+           stages_.end();
   }
 
   bool was_added_at_once(const Revisions& one) const {
@@ -149,7 +156,9 @@ struct HistoryPlaces {
   /// Whether `part` has nothing else, and each of its revisions has what each of these has.
   bool includes(HistoryPlaces part) const {
     std::erase_if(part.values, [this](const Content& one) { return varying_paths.contains(one.first); });
-    const auto is_kept = [&](const auto& entry) { return entry.second < length || entry.first.find("[]") != std::string::npos || part.counts[entry.first] >= part.length; };
+    const auto is_kept = [&](const auto& entry) {
+      return entry.second < length || entry.first.find("[]") != std::string::npos || part.counts[entry.first] >= part.length;
+    };
     return std::ranges::includes(values, part.values) && std::ranges::all_of(counts, is_kept);
   }
 };
@@ -166,8 +175,11 @@ HistoryPlaces undisturbed_places(const Learned& learned, std::int64_t step, cons
 
 /// Whether the object is one revision, from before anything was hidden.
 bool predates_hiding(const Learned& learned, const std::string& object, std::int64_t step, const HiddenSteps& hidden) {
-  const auto is_one_after = [&](std::int64_t number) { return learned.objects(number, object) != nullptr && learned.objects(number, object)->most == 1; };
-  return is_one_after(step) && std::ranges::any_of(learned.steps, [&](const LearnedStep& one) { return one.step < *hidden.begin() && is_one_after(one.step); });
+  const auto is_one_after = [&](std::int64_t number) {
+    return learned.objects(number, object) != nullptr && learned.objects(number, object)->most == 1;
+  };
+  return is_one_after(step) &&
+         std::ranges::any_of(learned.steps, [&](const LearnedStep& one) { return one.step < *hidden.begin() && is_one_after(one.step); });
 }
 
 }  // namespace
@@ -185,10 +197,12 @@ std::set<const history::ObjectState*> newest_revisions(const history::Snapshot& 
   return newest;
 }
 
-void mark_history(std::vector<Difference>& all, const history::Snapshot& snapshot, const PlainState& state, const Learned& learned, std::int64_t step, const HiddenSteps& hidden) {
+void mark_history(std::vector<Difference>& all, const history::Snapshot& snapshot, const PlainState& state, const Learned& learned,
+                  std::int64_t step, const HiddenSteps& hidden) {
   std::set<std::int64_t> newest;
   for (const auto& [owner, revisions] : numbered_revisions(snapshot)) {
-    if (std::ranges::adjacent_find(revisions, {}, [](const auto& one) { return one.first; }) != revisions.end()) return;  // no hidden step explains a number twice
+    // No hidden step explains a number twice.
+    if (std::ranges::adjacent_find(revisions, {}, [](const auto& one) { return one.first; }) != revisions.end()) return;
     newest.insert(revisions.rbegin()->first);
   }
   std::map<std::string, HistoryPlaces> places;

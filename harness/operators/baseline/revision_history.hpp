@@ -18,6 +18,7 @@ std::set<const history::ObjectState*> newest_revisions(const history::Snapshot& 
 
 /// Sets Difference::is_history if a history is that of undisturbed runs without the revisions of hidden steps:
 /// for its later revisions, and for the number of a revision in a status. @param hidden  is not empty
-void mark_history(std::vector<Difference>& all, const history::Snapshot& snapshot, const PlainState& state, const Learned& learned, std::int64_t step, const HiddenSteps& hidden);
+void mark_history(std::vector<Difference>& all, const history::Snapshot& snapshot, const PlainState& state, const Learned& learned,
+                  std::int64_t step, const HiddenSteps& hidden);
 
 }  // namespace skidpad::operators

@@ -29,10 +29,14 @@ std::vector<Symptom> symptoms_of(const history::RunRecord& record, const check::
       if (is_new) symptoms.push_back({guarantee.name, known->first, {}, violation.time().end});
       symptoms[known->second].differences.push_back(runtime::printable(violation.evidence));
     }
-    if (guarantee.verdict == check::Verdict::fail && indexes.empty()) symptoms.push_back({guarantee.name, "broken", {runtime::printable(guarantee.reason)}, history::end_time(record)});
+    if (guarantee.verdict == check::Verdict::fail && indexes.empty()) {
+      symptoms.push_back({guarantee.name, "broken", {runtime::printable(guarantee.reason)}, history::end_time(record)});
+    }
   }
   // Causes before their effects.
-  static constexpr std::string_view telling[] = {"no_panic", "no_stuck_finalizer", "no_orphan", "only_lease_holder_writes", "no_forbidden_call", "no_extra_create_or_delete", "same_end_state"};
+  static constexpr std::string_view telling[] = {
+      "no_panic",          "no_stuck_finalizer",        "no_orphan",     "only_lease_holder_writes",
+      "no_forbidden_call", "no_extra_create_or_delete", "same_end_state"};
   std::ranges::stable_sort(symptoms, {}, [](const Symptom& one) { return std::ranges::find(telling, one.guarantee); });
   return symptoms;
 }

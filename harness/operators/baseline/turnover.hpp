@@ -20,7 +20,8 @@ struct Turns {
 };
 
 /// By "created OBJECT" and "deleted OBJECT". An object is deleted when it is marked.
-/// Left out is what is created for an owner that is already gone: any controller with a cache does that, and the garbage collector undoes it.
+/// Left out is what is created for an owner that is already gone: any controller with a cache does that, and the garbage collector undoes
+/// it.
 std::map<std::string, Turns> turnover_of(const check::Observed& run, const Learned& learned);
 
 /// The interval of a timer that explains the turns: they come again within a step, and do not stop before it ends.

@@ -13,7 +13,8 @@ class Conflict final : public Disturber {
 
 constexpr Kind conflict_kind{
     {.word = "conflict",
-     .about = "skidpad adds and removes a field manager of the object just before the write, which then gets status 409. Only for writes that name a resource version",
+     .about = "skidpad adds and removes a field manager of the object just before the write, which then gets status 409. Only for writes "
+              "that name a resource version",
      .in_production = "A write gets a conflict whenever another client has changed the object since it was read.",
      .in_words = [](const scenario::Disturbance& it, const std::string& point) { return it.process + " gets a conflict for " + point; },
      .needs_edit = true},

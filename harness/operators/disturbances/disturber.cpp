@@ -14,7 +14,12 @@ using runtime::text_at;
 using namespace std::chrono_literals;
 
 Disturber::Disturber(DisturberScene scene, calls::Effect effect)
-    : run_(scene.run), calls_(scene.calls), point_(scene.calls.add(scene.wanted, effect)), wanted_(point_.wanted), in_force_(scene.in_force), id_(std::move(scene.id)) {}
+    : run_(scene.run),
+      calls_(scene.calls),
+      point_(scene.calls.add(scene.wanted, effect)),
+      wanted_(point_.wanted),
+      in_force_(scene.in_force),
+      id_(std::move(scene.id)) {}
 
 scenario::WatchedController& Disturber::controller() const { return run_.own->at(wanted_.process); }
 
@@ -60,11 +65,18 @@ void Disturber::record_begin_on_all_pods(history::Effects effects) {
 }
 
 void Disturber::record_witness(const fault::Sighting& sighting) const {
-  run_.recorder.fault_witness(run_.now(), id_, {.name = sighting.witness, .independent = sighting.independent, .confirmed = sighting.confirmed, .evidence = sighting.evidence, .time = run_.now()});
+  run_.recorder.fault_witness(run_.now(), id_,
+                              {.name = sighting.witness,
+                               .independent = sighting.independent,
+                               .confirmed = sighting.confirmed,
+                               .evidence = sighting.evidence,
+                               .time = run_.now()});
   run_.observer.note("witness " + sighting.witness + ": " + sighting.evidence);
 }
 
-void Disturber::record_by_proxy(std::string evidence) const { record_witness({.witness = "proxy", .confirmed = true, .evidence = std::move(evidence)}); }
+void Disturber::record_by_proxy(std::string evidence) const {
+  record_witness({.witness = "proxy", .confirmed = true, .evidence = std::move(evidence)});
+}
 
 Task<Result<void>> Disturber::strike(std::string_view kind, std::vector<ObjectPointer> pods) {
   scenario::Fault order{.kind = scenario::fault_kind(kind)};
@@ -75,13 +87,15 @@ Task<Result<void>> Disturber::strike(std::string_view kind, std::vector<ObjectPo
     if (pods.empty()) nodes.insert(node->name);
   }
   std::vector<fault::TargetMachine> targets;
-  std::ranges::transform(nodes, std::back_inserter(targets), [this](const std::string& node) { return fault::TargetMachine{node, run_.view->node_address(node)}; });
+  std::ranges::transform(nodes, std::back_inserter(targets),
+                         [this](const std::string& node) { return fault::TargetMachine{node, run_.view->node_address(node)}; });
   if (run_.driver.existing() != nullptr) {
     CO_TRY(scenario::Aimer(*run_.admin, run_.plan, run_.assets.plan, run_.driver.existing()).check_radius(targets));
   }
   const fault::Scene scene{run_.driver, *run_.admin, run_.view->etcd_client(), in_force_, id_};
   const int signal = kind == "stop_process" ? fault::stop_signal : fault::kill_signal;
-  fault_ = order.process ? fault::make_process_fault(scene, {.program = *order.process, .signal = signal, .pods = std::move(pods)}, targets) : fault::make_machine_fault(scene, fault::MachineLoss::power_off, targets);
+  fault_ = order.process ? fault::make_process_fault(scene, {.program = *order.process, .signal = signal, .pods = std::move(pods)}, targets)
+                         : fault::make_machine_fault(scene, fault::MachineLoss::power_off, targets);
   record_begin(order.effects(), order.process.value_or(""), {nodes.begin(), nodes.end()});
   CO_TRY(co_await fault_->inject());
   fault::Sighting sighting;
@@ -101,7 +115,8 @@ Task<Result<void>> Disturber::heal() {
   co_return runtime::success();
 }
 
-/// As client-go does when it steps down. The holder is dead and its pod's calls are held, so this only saves the time until the Lease expires.
+/// As client-go does when it steps down. The holder is dead and its pod's calls are held, so this only saves the time until the Lease
+/// expires.
 Task<void> Disturber::release_lease_of(std::string pod) const {
   const auto held = controller().forget_lease_of(pod);
   if (!held) co_return;
@@ -115,7 +130,10 @@ Task<void> Disturber::release_lease_of(std::string pod) const {
     return true;
   };
   const std::array kinds{client::types::leases, client::types::config_maps, client::types::endpoints};
-  for (const client::ResourceType& kind : kinds) (void)co_await runtime::with_timeout(run_.runtime, 5s, run_.admin->update_with_retry(kind, std::string(namespace_name), std::string(name), release));
+  for (const client::ResourceType& kind : kinds) {
+    (void)co_await runtime::with_timeout(run_.runtime, 5s,
+                                         run_.admin->update_with_retry(kind, std::string(namespace_name), std::string(name), release));
+  }
 }
 
 /// A pod's first calls may come before its kubelet has reported the container.
@@ -154,7 +172,9 @@ Task<Result<void>> Disturber::await_comeback() {
   calls_.activity.work.clear();
   CO_TRY(co_await heal());
   // Until then, calls of the dead process may still go through.
-  const std::function<bool()> is_back = [this, since = run_.runtime.now() + poll_interval] { return calls_.activity.call > since && !controller().lacks_leader(); };
+  const std::function<bool()> is_back = [this, since = run_.runtime.now() + poll_interval] {
+    return calls_.activity.call > since && !controller().lacks_leader();
+  };
   co_await wait_until(is_back, comeback_max);
   co_return runtime::success();
 }
@@ -187,10 +207,13 @@ Task<void> Disturber::take_back() {
   const auto healed = co_await heal();
   if (!healed) run_.recorder.event(run_.now(), history::event_kind::fault_not_healed, id_, {{"reason", healed.error().message}});
   if (std::exchange(is_over_, true)) co_return;
-  if (point_.reached.is_set() || step_ < wanted_.step || !wanted_.call) co_return record_not_made("the run ended too early, in step " + std::to_string(step_));
+  if (point_.reached.is_set() || step_ < wanted_.step || !wanted_.call) {
+    co_return record_not_made("the run ended too early, in step " + std::to_string(step_));
+  }
   const auto seen = static_cast<std::size_t>(point_.rule->choice.drawn());
   const bool was_due = point_.rule->effect == calls::Effect::conflict && seen >= wanted_.nth.value_or(1);
-  record_not_made(wanted_.process + " made " + check::counted(seen, "successful call") + " like `" + *wanted_.call + "`" + (wanted_.sets ? " that set " + *wanted_.sets : "") + " in step " + std::to_string(wanted_.step) +
+  record_not_made(wanted_.process + " made " + check::counted(seen, "successful call") + " like `" + *wanted_.call + "`" +
+                  (wanted_.sets ? " that set " + *wanted_.sets : "") + " in step " + std::to_string(wanted_.step) +
                   (was_due ? ", and none could meet a conflict" : ""));
 }
 

@@ -22,7 +22,8 @@ class Down final : public ViewDisturber {
     if (!alive.empty()) {
       CO_TRY(co_await stop("kill_process", std::move(alive)));
     }
-    record_by_proxy(wanted_.process + " made no write in step " + std::to_string(wanted_.step) + ", and missed " + check::counted(lag_.events, "event"));
+    record_by_proxy(wanted_.process + " made no write in step " + std::to_string(wanted_.step) + ", and missed " +
+                    check::counted(lag_.events, "event"));
     let_go();
     co_return co_await await_comeback();
   }
@@ -35,7 +36,8 @@ class Down final : public ViewDisturber {
       if (runtime::text_at(*pod, {"status", "phase"}) != "Running") continue;
       const std::string node = runtime::text_at(*pod, {"spec", "nodeName"});
       const auto machine = co_await run_.driver.machines().get(node);
-      const bool is_lost = machine ? machine.value().state != client::machines::MachineState::running : machine.error().code == runtime::ErrorCode::not_found;
+      const bool is_lost = machine ? machine.value().state != client::machines::MachineState::running
+                                   : machine.error().code == runtime::ErrorCode::not_found;
       if (!is_lost) alive.push_back(pod);
     }
     co_return alive;
@@ -55,8 +57,10 @@ void plan_down(const CallPoints& points, const AddTrial& add) {
 
 constexpr Kind down_kind{
     {.word = "down",
-     .about = "the controller gets no event and makes no write during the step, and is killed when the step is quiet. After its restart it sees only the result",
-     .in_production = "A controller is down during every rollout and restart. It gets no event for what was deleted meanwhile, so only a finalizer or an owner reference can clean up.",
+     .about = "the controller gets no event and makes no write during the step, and is killed when the step is quiet. After its restart it "
+              "sees only the result",
+     .in_production = "A controller is down during every rollout and restart. It gets no event for what was deleted meanwhile, so only a "
+                      "finalizer or an owner reference can clean up.",
      .cause = "unseen",
      .in_words = [](const scenario::Disturbance& it, const std::string& point) { return it.process + " is down during " + point; },
      .call = Key::refused,

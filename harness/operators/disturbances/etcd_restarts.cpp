@@ -26,7 +26,8 @@ constexpr Kind etcd_restarts_kind{
     {.word = "etcd_restarts",
      .about = "the write takes effect, and all etcd members are killed before the controller gets the response",
      .in_production = "Any call can fail, such as while an API server, etcd or a webhook restarts.",
-     .in_words = [](const scenario::Disturbance& it, const std::string& point) { return "etcd restarts after " + it.process + " calls " + point; },
+     .in_words = [](const scenario::Disturbance& it,
+                    const std::string& point) { return "etcd restarts after " + it.process + " calls " + point; },
      .signals_processes = true,
      .needs_own_cluster = true},
     make_disturber<EtcdRestarts>};

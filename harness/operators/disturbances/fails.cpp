@@ -9,7 +9,10 @@ class Fails final : public Disturber {
 
  private:
   /// client-go and the bundled controllers' client hand the error to their caller at once.
-  bool may_hide_error() const { return run_.plan.scenario.controllers.find_own(wanted_.process) != nullptr && point_.user_agent.find(") kubernetes/") == std::string::npos; }
+  bool may_hide_error() const {
+    return run_.plan.scenario.controllers.find_own(wanted_.process) != nullptr &&
+           point_.user_agent.find(") kubernetes/") == std::string::npos;
+  }
 
   /// Otherwise the controller's own code would never see the error. fabric8 repeats a call ten times, with pauses of up to 3.2 s.
   Task<void> refuse_repeats() {
@@ -39,7 +42,8 @@ constexpr Kind fails_kind{
     {.word = "fails",
      .about = "the write, get or list has no effect, and gets status 500; so do up to ten repeats by a client library such as fabric8",
      .in_production = "Any call can fail, such as while an API server, etcd or a webhook restarts.",
-     .in_words = [](const scenario::Disturbance& it, const std::string& point) { return it.process + " gets an error for " + point + it.lasting(); },
+     .in_words = [](const scenario::Disturbance& it,
+                    const std::string& point) { return it.process + " gets an error for " + point + it.lasting(); },
      .duration = Key::optional},
     make_disturber<Fails>};
 

@@ -14,10 +14,13 @@ class Frozen final : public Disturber {
     CO_TRY(co_await strike("stop_process", std::move(pods)));
     point_.rule->held.clear();
     co_await run_.runtime.sleep_for(duration_or(lease + usual_duration));
-    const std::function<bool()> is_replaced = [this] { return !controller().lacks_leader() && client::name_of(*controller().pods().front()) != point_.call.pod; };
+    const std::function<bool()> is_replaced = [this] {
+      return !controller().lacks_leader() && client::name_of(*controller().pods().front()) != point_.call.pod;
+    };
     if (!wanted_.duration && controller().pods().size() > 1) co_await wait_until(is_replaced, lease);
     CO_TRY(co_await heal());
-    if (is_replaced()) co_await run_.runtime.sleep_for(lease + usual_duration);  // it has one Lease to notice, and a wrong one must get time to write after that
+    // It has one Lease to notice, and a wrong one must get time to write after that.
+    if (is_replaced()) co_await run_.runtime.sleep_for(lease + usual_duration);
     co_return runtime::success();
   }
 };
@@ -27,7 +30,8 @@ constexpr Kind frozen_kind{
      .about = "the write takes effect, and the controller is frozen until its Lease has expired",
      .in_production = "A leader can stall for longer than its Lease, such as under CPU throttling or while its virtual machine migrates.",
      .cause = "frozen",
-     .in_words = [](const scenario::Disturbance& it, const std::string& point) { return it.process + " is frozen after " + point + it.lasting(); },
+     .in_words = [](const scenario::Disturbance& it,
+                    const std::string& point) { return it.process + " is frozen after " + point + it.lasting(); },
      .duration = Key::optional,
      .signals_processes = true},
     make_disturber<Frozen>};

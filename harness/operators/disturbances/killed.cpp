@@ -17,7 +17,8 @@ class Killed final : public Disturber {
 
 constexpr Kind killed_kind{
     {.word = "killed",
-     .about = "the write takes effect, and the controller is killed before it gets the response. Its Lease is released, so that the trial need not wait for it to expire",
+     .about = "the write takes effect, and the controller is killed before it gets the response. Its Lease is released, so that the trial "
+              "need not wait for it to expire",
      .in_production = "A controller can stop between any two writes: in a rollout, by an eviction, out of memory, or with its node.",
      .in_words = [](const scenario::Disturbance& it, const std::string& point) { return it.process + " is killed after " + point; },
      .signals_processes = true},

@@ -17,16 +17,18 @@ class LateView final : public ViewDisturber {
   }
 };
 
-constexpr Kind late_view_kind{
-    {.word = "late_view",
-     .about = "watches of `resource` stall for `duration` from their next event, and then deliver every event",
-     .in_production = "An informer's cache lags behind the API server, even behind the controller's own writes.",
-     .cause = "late_view",
-     .in_words = [](const scenario::Disturbance& it, const std::string& point) { return it.process + " sees " + it.resource.value_or("") + " late from " + point + it.lasting(); },
-     .call = Key::optional,
-     .resource = Key::required,
-     .duration = Key::optional},
-    make_disturber<LateView>};
+constexpr Kind late_view_kind{{.word = "late_view",
+                               .about = "watches of `resource` stall for `duration` from their next event, and then deliver every event",
+                               .in_production = "An informer's cache lags behind the API server, even behind the controller's own writes.",
+                               .cause = "late_view",
+                               .in_words =
+                                   [](const scenario::Disturbance& it, const std::string& point) {
+  return it.process + " sees " + it.resource.value_or("") + " late from " + point + it.lasting();
+},
+                               .call = Key::optional,
+                               .resource = Key::required,
+                               .duration = Key::optional},
+                              make_disturber<LateView>};
 
 }  // namespace
 

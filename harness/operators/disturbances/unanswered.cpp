@@ -15,7 +15,8 @@ constexpr Kind unanswered_kind{
     {.word = "unanswered",
      .about = "the write takes effect, but gets status 504",
      .in_production = "A write that times out may still have been stored, such as when etcd is slow or the connection breaks.",
-     .in_words = [](const scenario::Disturbance& it, const std::string& point) { return it.process + " gets a timeout for " + point + ", which took effect"; }},
+     .in_words = [](const scenario::Disturbance& it,
+                    const std::string& point) { return it.process + " gets a timeout for " + point + ", which took effect"; }},
     make_disturber<Unanswered>};
 
 }  // namespace

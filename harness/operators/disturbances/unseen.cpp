@@ -20,10 +20,15 @@ class Unseen final : public ViewDisturber {
 
 constexpr Kind unseen_kind{
     {.word = "unseen",
-     .about = "watches of `resource` stall until step `until` is quiet, and then expire, so that the controller sees only the last state of each object. It ends sooner if a deletion or a step waits for the controller",
+     .about = "watches of `resource` stall until step `until` is quiet, and then expire, so that the controller sees only the last state "
+              "of each object. It ends sooner if a deletion or a step waits for the controller",
      .in_production = "After a watch breaks, an informer lists again and sees only the latest state of each object.",
      .cause = "unseen",
-     .in_words = [](const scenario::Disturbance& it, const std::string& point) { return it.process + " misses the changes of " + it.resource.value_or("") + " from " + point + " to the end of step " + std::to_string(it.last_step()); },
+     .in_words =
+         [](const scenario::Disturbance& it, const std::string& point) {
+  return it.process + " misses the changes of " + it.resource.value_or("") + " from " + point + " to the end of step " +
+         std::to_string(it.last_step());
+},
      .call = Key::optional,
      .resource = Key::required,
      .until = Key::optional},

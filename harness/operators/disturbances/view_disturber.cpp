@@ -4,7 +4,10 @@
 
 namespace skidpad::operators {
 
-ViewDisturber::ViewDisturber(const DisturberScene& scene) : Disturber(scene, calls::Effect::none), lag_(calls_.view().add(wanted_.resource.value_or(""))) { point_.lag = &lag_; }
+ViewDisturber::ViewDisturber(const DisturberScene& scene)
+    : Disturber(scene, calls::Effect::none), lag_(calls_.view().add(wanted_.resource.value_or(""))) {
+  point_.lag = &lag_;
+}
 
 Task<void> ViewDisturber::begin_step(std::uint32_t step) {
   step_began_ = run_.runtime.now();
@@ -31,7 +34,9 @@ Task<Result<void>> ViewDisturber::begin_stall() {
 
 Task<void> ViewDisturber::await_rest_while_stalled() {
   const Instant first_event = lag_.last_event;
-  const auto given_up = [&] { return std::min(std::max(lag_.last_event, step_began_) + stall_quiet_max, std::max(first_event, step_began_) + stalled_step_max); };
+  const auto given_up = [&] {
+    return std::min(std::max(lag_.last_event, step_began_) + stall_quiet_max, std::max(first_event, step_began_) + stalled_step_max);
+  };
   while (!rested_.is_set() && run_.runtime.now() < given_up()) co_await run_.runtime.sleep_for(poll_interval);
   rested_.set();
 }
@@ -39,7 +44,8 @@ Task<void> ViewDisturber::await_rest_while_stalled() {
 Task<Result<void>> ViewDisturber::end_stall(Withheld events) {
   constexpr Duration relist_max = std::chrono::seconds(30);  // the longest backoff of client-go's informers
   calls_.view().end(lag_, events);
-  record_by_proxy((events == Withheld::lost ? "dropped " : "delayed ") + check::counted(lag_.events, "event") + " of " + lag_.resource + ", until step " + std::to_string(step_));
+  record_by_proxy((events == Withheld::lost ? "dropped " : "delayed ") + check::counted(lag_.events, "event") + " of " + lag_.resource +
+                  ", until step " + std::to_string(step_));
   const std::function<bool()> watches_again = [this] { return lag_.expired == 0; };
   co_await wait_until(watches_again, relist_max);
   record_end();

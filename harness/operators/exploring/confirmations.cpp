@@ -2,7 +2,8 @@
 
 namespace skidpad::operators {
 
-Confirmations::Confirmations(const OperatorExploration& plan, Ledger& ledger, Tell tell) : plan_(plan), ledger_(ledger), tell_(std::move(tell)) {
+Confirmations::Confirmations(const OperatorExploration& plan, Ledger& ledger, Tell tell)
+    : plan_(plan), ledger_(ledger), tell_(std::move(tell)) {
   if (plan.confirmations) bench_.emplace(*plan.confirmations, ledger.runs);
 }
 
@@ -23,7 +24,8 @@ std::optional<TrialJob> Confirmations::next_job() {
     undisturbed_.push_back(outcome);
     settle_by_undisturbed_runs();
   });
-  const auto next = std::ranges::find_if(waiting_, [](const auto& entry) { return entry.second.trial != nullptr && !entry.second.is_running; });
+  const auto next =
+      std::ranges::find_if(waiting_, [](const auto& entry) { return entry.second.trial != nullptr && !entry.second.is_running; });
   if (job || !bench_->baseline() || next == waiting_.end()) return job;
   next->second.is_running = true;
   return bench_->trial(*next->second.trial, [this, index = next->first](const TrialOutcome& outcome) {
@@ -45,7 +47,9 @@ void Confirmations::weigh(std::size_t index, const TrialOutcome& outcome) {
 
 void Confirmations::settle_by_undisturbed_runs() {
   if (!bench_->obstacle().empty()) {
-    for (const auto& [index, waiting] : waiting_) weigh(index, {.state = trial_state::unknown, .reason = bench_->obstacle(), .directory = undisturbed_.back().directory});
+    for (const auto& [index, waiting] : waiting_) {
+      weigh(index, {.state = trial_state::unknown, .reason = bench_->obstacle(), .directory = undisturbed_.back().directory});
+    }
     return give_up(bench_->obstacle());
   }
   const auto all = waiting_;

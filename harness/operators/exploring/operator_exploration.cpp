@@ -34,7 +34,8 @@ class ExplorationCourse {
   using Clock = std::chrono::steady_clock;
 
  public:
-  ExplorationCourse(const OperatorExploration& plan, Ledger& ledger) : plan_(plan), options_(plan.options), ledger_(ledger), bench_(plan.trials, ledger.runs) {}
+  ExplorationCourse(const OperatorExploration& plan, Ledger& ledger)
+      : plan_(plan), options_(plan.options), ledger_(ledger), bench_(plan.trials, ledger.runs) {}
 
   /// @return  a pause of the controller for which all has to be done again; zero if the exploration is over
   std::chrono::seconds run() {
@@ -49,12 +50,15 @@ class ExplorationCourse {
       show_progress();
       return is_over() ? runtime::ChildrenGoOn::stop : runtime::ChildrenGoOn::ask_again;
     };
-    ledger_.has_ended = runtime::run_paced_children(next, options_.jobs > 0 ? options_.jobs : runtime::HostRoom::runs_max, ended, meanwhile);
+    ledger_.has_ended =
+        runtime::run_paced_children(next, options_.jobs > 0 ? options_.jobs : runtime::HostRoom::runs_max, ended, meanwhile);
     clear_progress();
     if (error_) std::rethrow_exception(error_);
     confirmations_.give_up("the exploration ended first; the same command continues it");
     if (queue_) note_baseline();
-    if (!queue_ && ledger_.obstacle.empty()) ledger_.obstacle = bench_.obstacle().empty() ? "the exploration ended before its undisturbed runs did" : bench_.obstacle();
+    if (!queue_ && ledger_.obstacle.empty()) {
+      ledger_.obstacle = bench_.obstacle().empty() ? "the exploration ended before its undisturbed runs did" : bench_.obstacle();
+    }
     write_ledger(plan_.trials.folder, ledger_);
     return rhythm_.pause();
   }
@@ -68,7 +72,8 @@ class ExplorationCourse {
   Clock::duration elapsed() const { return Clock::now() - began_; }
   bool has_wrong_baseline() const { return rhythm_.pause() > 0s; }
   bool is_over() const {
-    return elapsed() >= plan_.time || runtime::stop_signal_caught() || error_ || (options_.until_found && has_new_finding_) || (has_wrong_baseline() && !rhythm_.is_listening());
+    return elapsed() >= plan_.time || runtime::stop_signal_caught() || error_ || (options_.until_found && has_new_finding_) ||
+           (has_wrong_baseline() && !rhythm_.is_listening());
   }
 
   std::optional<runtime::ChildRun> next_child() {
@@ -81,7 +86,9 @@ class ExplorationCourse {
   }
 
   /// Nothing else can run at first, so where there is room, all begin at once.
-  std::size_t undisturbed_wanted() const { return has_room() || (queue_ && queue_->has_suspect()) ? undisturbed_runs_for_findings : TrialBench::undisturbed_min; }
+  std::size_t undisturbed_wanted() const {
+    return has_room() || (queue_ && queue_->has_suspect()) ? undisturbed_runs_for_findings : TrialBench::undisturbed_min;
+  }
   bool has_room() const { return options_.jobs == 0 || options_.jobs >= undisturbed_runs_for_findings; }
 
   /// Each such run waits for over a minute. Where few run at once, the needed trials come first.
@@ -91,14 +98,19 @@ class ExplorationCourse {
   }
 
   std::optional<TrialJob> next_job() {
-    if (auto job = bench_.undisturbed(undisturbed_wanted(), [this](const TrialOutcome& outcome) { undisturbed_ended(outcome); })) return job;
+    if (auto job = bench_.undisturbed(undisturbed_wanted(), [this](const TrialOutcome& outcome) { undisturbed_ended(outcome); })) {
+      return job;
+    }
     if (!queue_ || options_.dry_run) return std::nullopt;
     if (auto job = is_time_to_listen() ? rhythm_.next_job() : std::nullopt) return job;
     if (has_wrong_baseline()) return std::nullopt;
     if (auto job = confirmations_.next_job()) return job;
     if (const auto index = bench_.is_learning() || rhythm_.is_listening() ? std::nullopt : queue_->next_repeat()) return job_of(*index);
     // The last trials must be able to end, and to be repeated.
-    if (elapsed() + std::min<Clock::duration>(2 * usual_run_, plan_.time / 5) > plan_.time || (options_.runs > 0 && new_trials_ >= options_.runs)) return std::nullopt;
+    if (elapsed() + std::min<Clock::duration>(2 * usual_run_, plan_.time / 5) > plan_.time ||
+        (options_.runs > 0 && new_trials_ >= options_.runs)) {
+      return std::nullopt;
+    }
     const auto index = queue_->next_new();
     if (!index) return std::nullopt;
     ++new_trials_;
@@ -118,7 +130,9 @@ class ExplorationCourse {
 
   void discard(const std::string& directory) const {
     std::error_code ignored;
-    if (directory.starts_with("runs/") && directory.find('.') == std::string::npos) std::filesystem::remove_all(plan_.trials.folder + "/" + directory, ignored);
+    if (directory.starts_with("runs/") && directory.find('.') == std::string::npos) {
+      std::filesystem::remove_all(plan_.trials.folder + "/" + directory, ignored);
+    }
   }
 
   void end_job(std::size_t index, int code) {
@@ -149,16 +163,25 @@ class ExplorationCourse {
     ledger_.notes = bench_.baseline()->undecided();
     if (ledger_.pause_seconds > 0) {
       const std::string patience = language::to_text(*plan_.trials.scenario.trial->patience);
-      ledger_.notes.push_back("the controller pauses for " + std::to_string(ledger_.pause_seconds) + " s within a step; to save the time of finding that out, set trial.patience to " + patience);
+      ledger_.notes.push_back("the controller pauses for " + std::to_string(ledger_.pause_seconds) +
+                              " s within a step; to save the time of finding that out, set trial.patience to " + patience);
     }
     for (const std::int64_t step : ledger_.restless) {
-      ledger_.notes.push_back("objects keep changing for minutes after step " + std::to_string(step) + ", which no trial waits for; unless that is a timer, set trial.patience");
+      ledger_.notes.push_back("objects keep changing for minutes after step " + std::to_string(step) +
+                              ", which no trial waits for; unless that is a timer, set trial.patience");
     }
     const std::vector<std::string> masked = bench_.baseline()->masked();
     if (!masked.empty()) ledger_.notes.push_back("not compared, because undisturbed runs differ in them: " + check::listed(masked, 2));
-    if (!idle_writes_.empty()) ledger_.notes.push_back("writes that change nothing, which only cost the API server time: " + check::listed(idle_writes_, 5));
-    if (!idle_steps_.empty()) ledger_.notes.push_back("steps that test little, because the controller changed no more than a status: " + check::listed(idle_steps_, 10));
-    if (!options_.only.empty()) ledger_.notes.push_back("only these kinds of trial were made: " + check::listed(options_.only, options_.only.size()));
+    if (!idle_writes_.empty()) {
+      ledger_.notes.push_back("writes that change nothing, which only cost the API server time: " + check::listed(idle_writes_, 5));
+    }
+    if (!idle_steps_.empty()) {
+      ledger_.notes.push_back("steps that test little, because the controller changed no more than a status: " +
+                              check::listed(idle_steps_, 10));
+    }
+    if (!options_.only.empty()) {
+      ledger_.notes.push_back("only these kinds of trial were made: " + check::listed(options_.only, options_.only.size()));
+    }
   }
 
   /// @param only  KIND or KIND:TEXT
@@ -170,18 +193,26 @@ class ExplorationCourse {
   /// A text that fits no trial is mistyped, or names a call that the controller no longer makes.
   void note_idle_selections(const std::vector<PlannedTrial>& all) {
     for (const std::string& only : options_.only) {
-      const auto is_selected = [&](const PlannedTrial& trial) { return is_wanted(trial) && std::ranges::any_of(trial.disturb, std::bind_front(selects, only)); };
+      const auto is_selected = [&](const PlannedTrial& trial) {
+        return is_wanted(trial) && std::ranges::any_of(trial.disturb, std::bind_front(selects, only));
+      };
       const std::string name = "--only " + only;
-      if (only.find(':') == std::string::npos || std::ranges::any_of(all, is_selected) || std::ranges::count(ledger_.trials, name, &TrialEntry::name) > 0) continue;
+      if (only.find(':') == std::string::npos || std::ranges::any_of(all, is_selected) ||
+          std::ranges::count(ledger_.trials, name, &TrialEntry::name) > 0) {
+        continue;
+      }
       const std::string options = options_.no_extras ? "--only and --no-extras" : "--only";
-      ledger_.trials.push_back({.name = name, .state = trial_state::unknown, .reason = "it selects no trial; --dry-run without " + options + " lists them all"});
+      ledger_.trials.push_back(
+          {.name = name, .state = trial_state::unknown, .reason = "it selects no trial; --dry-run without " + options + " lists them all"});
     }
   }
 
   bool is_wanted(const PlannedTrial& trial) const {
     const auto is_chosen = [this](const scenario::Disturbance& one) {
       // Not one that another controller brings along.
-      if (std::ranges::count(scenario::controllers_under_trial(plan_.trials.scenario), one.process, &scenario::OwnDeployment::name) == 0) return false;
+      if (std::ranges::count(scenario::controllers_under_trial(plan_.trials.scenario), one.process, &scenario::OwnDeployment::name) == 0) {
+        return false;
+      }
       return options_.only.empty() || std::ranges::any_of(options_.only, [&one](const std::string& only) { return selects(only, one); });
     };
     return std::ranges::all_of(trial.disturb, is_chosen) && !(trial.is_extra && options_.no_extras);
@@ -191,10 +222,16 @@ class ExplorationCourse {
     const CallPoints points = find_call_points(bench_.records(), std::bind_front(&Baseline::pattern_of, *bench_.baseline()));
     const std::size_t steps = plan_.trials.scenario.faults.size();
     const bool acts = std::ranges::any_of(points.changes, [steps](const CallPoint& point) { return point.at.step > 0 || steps == 0; });
-    if (!acts) ledger_.obstacle = "no step made the controller change anything; check that it watches the namespace of the samples, and see its log in " + plan_.trials.folder + "/" + bench_.directories().back();
+    if (!acts) {
+      ledger_.obstacle =
+          "no step made the controller change anything; check that it watches the namespace of the samples, and see its log in " +
+          plan_.trials.folder + "/" + bench_.directories().back();
+    }
     is_baseline_whole_ = acts && points.last_step == steps;
     ledger_.writes = points.writes;
-    if (ledger_.undisturbed.empty() && !options_.dry_run) ledger_.unheard = Rhythm::steps_to_hear(plan_.trials.scenario, *bench_.baseline());
+    if (ledger_.undisturbed.empty() && !options_.dry_run) {
+      ledger_.unheard = Rhythm::steps_to_hear(plan_.trials.scenario, *bench_.baseline());
+    }
     idle_writes_ = points.idle_writes;
     for (std::uint32_t step = 1; step <= points.last_step; ++step) {
       if (points.is_ignored(step)) idle_steps_.push_back(std::to_string(step));
@@ -209,7 +246,12 @@ class ExplorationCourse {
     }
     queue_.emplace(ledger_, trials);
     if (!trials.empty() || !ledger_.elsewhere.empty()) note_idle_selections(all);
-    if (points.last_step < steps) ledger_.trials.push_back({.name = "all after step " + std::to_string(points.last_step), .state = trial_state::unknown, .reason = "no undisturbed run came further; see " + plan_.trials.folder + "/" + bench_.directories().back()});
+    if (points.last_step < steps) {
+      ledger_.trials.push_back(
+          {.name = "all after step " + std::to_string(points.last_step),
+           .state = trial_state::unknown,
+           .reason = "no undisturbed run came further; see " + plan_.trials.folder + "/" + bench_.directories().back()});
+    }
   }
 
   /// Also those that an earlier sitting could not try on a real API server.
@@ -247,8 +289,9 @@ class ExplorationCourse {
       if (trial.state != trial_state::left) ++done;
       else ++(trial.is_extra ? extra : left);
     }
-    return check::counted(done, "trial") + " done, " + std::to_string(left) + " left and " + std::to_string(extra) + " extra, " + std::to_string(running_.size()) + " running, " +
-           check::counted(suspect_count(ledger_), "suspect") + ", " + check::counted(ledger_.findings.size(), "finding");
+    return check::counted(done, "trial") + " done, " + std::to_string(left) + " left and " + std::to_string(extra) + " extra, " +
+           std::to_string(running_.size()) + " running, " + check::counted(suspect_count(ledger_), "suspect") + ", " +
+           check::counted(ledger_.findings.size(), "finding");
   }
 
   void show_progress() {
@@ -279,7 +322,8 @@ class ExplorationCourse {
   bool has_new_finding_ = false, is_baseline_whole_ = false, has_told_crash_ = false;
   std::exception_ptr error_;
   const Clock::time_point began_ = Clock::now();
-  const std::int64_t seconds_before_ = ledger_.seconds, processor_seconds_before_ = ledger_.processor_seconds - processor_seconds_of_ended_runs();
+  const std::int64_t seconds_before_ = ledger_.seconds,
+                     processor_seconds_before_ = ledger_.processor_seconds - processor_seconds_of_ended_runs();
   Clock::duration usual_run_{}, next_progress_{};
   const bool is_terminal_ = ::isatty(STDERR_FILENO) != 0;
 };
@@ -302,7 +346,8 @@ void run_exploration(const OperatorExploration& exploration, Ledger& ledger) {
   // Every result so far rests on a wrong baseline.
   ledger.pause_seconds = pause.count();
   ledger.trials.clear(), ledger.findings.clear(), ledger.undisturbed.clear(), ledger.unheard.clear(), ledger.restless.clear();
-  runtime::print_line(std::cerr, "the controller went on with a step after a pause of " + language::to_text(pause) + ", so the exploration begins again with more patience");
+  runtime::print_line(std::cerr, "the controller went on with a step after a pause of " + language::to_text(pause) +
+                                     ", so the exploration begins again with more patience");
   OperatorExploration again = with_patience_of(ledger, exploration);
   again.time = std::chrono::ceil<std::chrono::seconds>(due - std::chrono::steady_clock::now());
   (void)ExplorationCourse(again, ledger).run();

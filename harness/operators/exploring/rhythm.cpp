@@ -16,7 +16,8 @@ std::vector<std::int64_t> Rhythm::steps_to_hear(const scenario::Scenario& scenar
 }
 
 std::optional<TrialJob> Rhythm::next_job() {
-  const auto next = std::ranges::find_if(ledger_.unheard, [this](std::int64_t step) { return !running_.contains(step) && runs_[step] < runs_max; });
+  const auto next =
+      std::ranges::find_if(ledger_.unheard, [this](std::int64_t step) { return !running_.contains(step) && runs_[step] < runs_max; });
   if (next == ledger_.unheard.end()) return std::nullopt;
   ++runs_[*next];
   running_.insert(*next);
@@ -27,7 +28,8 @@ std::optional<TrialJob> Rhythm::next_job() {
 }
 
 bool Rhythm::is_listening() const {
-  return !running_.empty() || std::ranges::any_of(ledger_.unheard, [this](std::int64_t step) { return !runs_.contains(step) || runs_.at(step) < runs_max; });
+  return !running_.empty() ||
+         std::ranges::any_of(ledger_.unheard, [this](std::int64_t step) { return !runs_.contains(step) || runs_.at(step) < runs_max; });
 }
 
 void Rhythm::hear(std::int64_t step, const history::Rested& rest) {

@@ -1,7 +1,7 @@
 /// @file rhythm.hpp
-/// Finds out whether a controller puts work off for longer than undisturbed runs wait, as by a requeue after 30 s. They would then have learned a state
-/// that is not the last. For each step, one more undisturbed run ends there and lingers.
-/// Limits: a pause of more than a minute goes unnoticed, and work that goes on for minutes is only noted.
+/// Finds out whether a controller puts work off for longer than undisturbed runs wait, as by a requeue after 30 s. They would then have
+/// learned a state that is not the last. For each step, one more undisturbed run ends there and lingers. Limits: a pause of more than a
+/// minute goes unnoticed, and work that goes on for minutes is only noted.
 #pragma once
 
 #include "harness/operators/exploring/trial_bench.hpp"

@@ -18,7 +18,9 @@ constexpr char trial_output_name[] = "/output.txt";
 
 bool has_trial_result(const std::string& directory) { return std::filesystem::exists(directory + "/" + history::file_name::result); }
 
-bool has_completed(const history::RunRecord& record) { return !record.events.empty() && runtime::text_at(record.events.back().fields, {"outcome"}) == "completed"; }
+bool has_completed(const history::RunRecord& record) {
+  return !record.events.empty() && runtime::text_at(record.events.back().fields, {"outcome"}) == "completed";
+}
 
 std::optional<history::RunRecord> completed_record(const std::string& directory) {
   if (!has_trial_result(directory)) return std::nullopt;
@@ -30,22 +32,32 @@ TrialOutcome outcome_of_trial(const std::string& folder, const std::string& dire
   TrialOutcome outcome{.directory = directory};
   if (code == 0) return outcome;
   const std::string path = folder + "/" + directory;
-  if (!has_trial_result(path)) return {.state = trial_state::unknown, .reason = "its run ended with code " + std::to_string(code) + ": " + runtime::last_error(path + trial_output_name), .directory = directory};
+  if (!has_trial_result(path)) {
+    return {.state = trial_state::unknown,
+            .reason = "its run ended with code " + std::to_string(code) + ": " + runtime::last_error(path + trial_output_name),
+            .directory = directory};
+  }
   const history::RunRecord record = history::read_run_directory(path);
   const check::Judgement judgement = check::judge(record);
   const auto open = std::ranges::find(judgement.guarantees, check::Verdict::unknown, &check::Guarantee::verdict);
   if (open != judgement.guarantees.end()) outcome.reason = open->name + ": " + open->reason;
   if (!has_completed(record) && !record.events.empty()) outcome.reason = runtime::text_at(record.events.back().fields, {"reason"});
   if (!outcome.reason.empty() || judgement.verdict != check::Verdict::fail) outcome.state = trial_state::unknown;
-  const auto is_missed = [](const history::Event& event) { return event.kind == history::event_kind::fault_not_made && event.subject.starts_with("disturbance-"); };
+  const auto is_missed = [](const history::Event& event) {
+    return event.kind == history::event_kind::fault_not_made && event.subject.starts_with("disturbance-");
+  };
   if (const auto missed = std::ranges::find_if(record.events, is_missed); missed != record.events.end() && has_completed(record)) {
-    const auto is_its_point = [&missed](const history::Event& event) { return event.kind == history::Disturbed::kind && runtime::text_at(event.fields, {"id"}) == missed->subject; };
+    const auto is_its_point = [&missed](const history::Event& event) {
+      return event.kind == history::Disturbed::kind && runtime::text_at(event.fields, {"id"}) == missed->subject;
+    };
     outcome.state = std::ranges::any_of(record.events, is_its_point) ? trial_state::unknown : trial_state::not_reached;
     outcome.reason = runtime::text_at(missed->fields, {"reason"});
   }
   for (const Symptom& symptom : symptoms_of(record, judgement)) outcome.symptoms.push_back(symptom.text());
-  if (outcome.state == trial_state::not_reached && !outcome.symptoms.empty() && std::ranges::count(record.events, history::Disturbed::kind, &history::Event::kind) == 0) {
-    return {.state = trial_state::unknown, .reason = "it failed before it was disturbed: " + outcome.symptoms.front(), .directory = directory};
+  if (outcome.state == trial_state::not_reached && !outcome.symptoms.empty() &&
+      std::ranges::count(record.events, history::Disturbed::kind, &history::Event::kind) == 0) {
+    return {
+        .state = trial_state::unknown, .reason = "it failed before it was disturbed: " + outcome.symptoms.front(), .directory = directory};
   }
   return outcome;
 }
@@ -54,9 +66,14 @@ TrialOutcome outcome_of_trial(const std::string& folder, const std::string& dire
 void drop_later_steps(scenario::Scenario& scenario, const Baseline& baseline) {
   std::int64_t last = 0;
   for (const scenario::Disturbance& one : scenario.trial->disturb) last = std::max<std::int64_t>(last, one.last_step() + 1);
-  while (last < std::ssize(scenario.faults) && !(baseline.knows(last) && scenario.faults[static_cast<std::size_t>(last)].when == history::when_at_rest)) ++last;
+  while (last < std::ssize(scenario.faults) &&
+         !(baseline.knows(last) && scenario.faults[static_cast<std::size_t>(last)].when == history::when_at_rest)) {
+    ++last;
+  }
   const bool breaks_cluster = std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) { return !fault.kind->is_step; });
-  if (last < std::ssize(scenario.faults) && !breaks_cluster && scenario.expect.objects.empty() && scenario.steady_state.objects.empty()) scenario.faults.erase(scenario.faults.begin() + last, scenario.faults.end());
+  if (last < std::ssize(scenario.faults) && !breaks_cluster && scenario.expect.objects.empty() && scenario.steady_state.objects.empty()) {
+    scenario.faults.erase(scenario.faults.begin() + last, scenario.faults.end());
+  }
 }
 
 }  // namespace
@@ -81,7 +98,9 @@ std::optional<TrialJob> TrialBench::undisturbed(std::size_t wanted, Ended ended)
     --learning_;
     const TrialOutcome outcome = outcome_of_trial(setup_.folder, directory, code);
     constexpr int bad_input = 64;
-    if (code == bad_input && !setup_.confirms && !baseline_) throw UsageError(runtime::last_error(setup_.folder + "/" + directory + trial_output_name));
+    if (code == bad_input && !setup_.confirms && !baseline_) {
+      throw UsageError(runtime::last_error(setup_.folder + "/" + directory + trial_output_name));
+    }
     learn_from(outcome);
     ended(outcome);
   };
@@ -107,7 +126,9 @@ void TrialBench::learn_from(const TrialOutcome& outcome) {
 
 bool TrialBench::recall(const std::vector<std::string>& directories) {
   for (const std::string& directory : directories) {
-    if (auto record = completed_record(setup_.folder + "/" + directory)) records_.push_back(std::move(*record)), directories_.push_back(directory);
+    if (auto record = completed_record(setup_.folder + "/" + directory)) {
+      records_.push_back(std::move(*record)), directories_.push_back(directory);
+    }
   }
   if (records_.size() >= undisturbed_min) learn();
   if (!baseline_) records_.clear(), directories_.clear(), obstacle_.clear();
@@ -127,11 +148,13 @@ void TrialBench::learn() {
 
 TrialJob TrialBench::compared_job_of(const scenario::Scenario& scenario) {
   TrialJob job = job_of(scenario);
-  job.child.arguments.insert(job.child.arguments.end(), {"--seed=" + std::to_string(setup_.seed), "--undisturbed=" + setup_.folder + "/" + setup_.baseline_name});
+  job.child.arguments.insert(job.child.arguments.end(),
+                             {"--seed=" + std::to_string(setup_.seed), "--undisturbed=" + setup_.folder + "/" + setup_.baseline_name});
   return job;
 }
 
-TrialJob TrialBench::listening(std::int64_t step, std::chrono::seconds linger, std::function<void(const std::optional<history::Rested>&)> ended) {
+TrialJob TrialBench::listening(std::int64_t step, std::chrono::seconds linger,
+                               std::function<void(const std::optional<history::Rested>&)> ended) {
   scenario::Scenario scenario = setup_.scenario;
   scenario.faults.erase(scenario.faults.begin() + step, scenario.faults.end());
   scenario.expect.objects.clear();
@@ -140,7 +163,9 @@ TrialJob TrialBench::listening(std::int64_t step, std::chrono::seconds linger, s
   job.ended = [path = setup_.folder + "/" + job.directory, step, ended = std::move(ended)](int) {
     std::optional<history::Rested> last;
     for (const history::Event& event : has_trial_result(path) ? history::read_run_directory(path).events : std::vector<history::Event>()) {
-      if (event.kind == history::Rested::kind && runtime::integer_at(event.fields, {"step"}) == step) last = history::typed<history::Rested>(event);
+      if (event.kind == history::Rested::kind && runtime::integer_at(event.fields, {"step"}) == step) {
+        last = history::typed<history::Rested>(event);
+      }
     }
     ended(last);
   };
@@ -152,7 +177,9 @@ TrialJob TrialBench::trial(const PlannedTrial& trial, Ended ended) {
   scenario.trial->disturb = trial.disturb;
   if (!trial.needs_all_steps) drop_later_steps(scenario, *baseline_);
   TrialJob job = compared_job_of(scenario);
-  job.ended = [this, directory = job.directory, ended = std::move(ended)](int code) { ended(outcome_of_trial(setup_.folder, directory, code)); };
+  job.ended = [this, directory = job.directory, ended = std::move(ended)](int code) {
+    ended(outcome_of_trial(setup_.folder, directory, code));
+  };
   return job;
 }
 

@@ -43,7 +43,9 @@ std::vector<std::string> lines_of_symptoms(const std::vector<Symptom>& symptoms)
   std::vector<std::string> lines;
   for (const Symptom& symptom : symptoms) {
     if (symptom.differences.empty()) lines.push_back(symptom.text());
-    for (const std::string& line : std::span(symptom.differences).first(std::min<std::size_t>(symptom.differences.size(), 3))) lines.push_back(symptom.guarantee + ": " + line);
+    for (const std::string& line : std::span(symptom.differences).first(std::min<std::size_t>(symptom.differences.size(), 3))) {
+      lines.push_back(symptom.guarantee + ": " + line);
+    }
   }
   if (lines.size() <= lines_max) return lines;
   lines[lines_max - 1] = "and " + std::to_string(lines.size() - lines_max + 1) + " more";
@@ -55,7 +57,9 @@ std::vector<std::string> lines_of_symptoms(const std::vector<Symptom>& symptoms)
 void shorten_paths_below_current_folder(Scenario& trial) {
   const std::string here = (fs::current_path() / "").string();
   for (auto& [pattern, source] : trial.images) {
-    std::erase_if(source.env, [&here](const auto& variable) { return variable.first == scenario_folder_variable && (variable.second + "/").starts_with(here); });
+    std::erase_if(source.env, [&here](const auto& variable) {
+      return variable.first == scenario_folder_variable && (variable.second + "/").starts_with(here);
+    });
   }
   for (const scenario::NamedFile& named : scenario::files_named_by(trial)) {
     if (named.path->starts_with(here)) named.path->replace(0, here.size(), "./");
@@ -80,7 +84,9 @@ BugReport bug_report_from(Scenario trial, const history::RunRecord& record, cons
     if (const std::string fact(disturbance.how->in_production); std::ranges::count(report.facts, fact) == 0) report.facts.push_back(fact);
   }
   const Symptom& first = symptoms.front();
-  if (first.guarantee == "no_forbidden_call") report.facts.emplace_back("If the controller only probes with such a call, list it under limits.may_be_forbidden of that controller.");
+  if (first.guarantee == "no_forbidden_call") {
+    report.facts.emplace_back("If the controller only probes with such a call, list it under limits.may_be_forbidden of that controller.");
+  }
   const std::string condition = done.empty() ? "nothing is disturbed" : runtime::joined(done, ", and ");
   report.title = headline_of(first);
   report.facts.insert(report.facts.begin(), "It happens when " + condition + ".");
@@ -115,7 +121,8 @@ std::string markdown_sentence(const std::string& text) {
 std::string short_title(std::string text) {
   static const RE2 group(R"(^([a-z0-9]+)\.[-.a-z0-9]+ )");
   if (text.size() > title_bytes_max) RE2::Replace(&text, group, R"(\1 )");
-  return text.size() <= title_bytes_max ? text : text.substr(0, std::min(text.rfind(' ', title_bytes_max - 4), title_bytes_max - 4)) + " ...";
+  return text.size() <= title_bytes_max ? text
+                                        : text.substr(0, std::min(text.rfind(' ', title_bytes_max - 4), title_bytes_max - 4)) + " ...";
 }
 
 std::string BugReport::markdown() const {
@@ -140,13 +147,15 @@ std::string BugReport::for_terminal() const {
   return text;
 }
 
-std::optional<BugReport> bug_report_of(const std::string& directory, const history::RunRecord& record, const std::vector<std::string>& repeated) {
+std::optional<BugReport> bug_report_of(const std::string& directory, const history::RunRecord& record,
+                                       const std::vector<std::string>& repeated) {
   if (std::ranges::count(record.events, TrialBegan::kind, &history::Event::kind) == 0) return std::nullopt;
   std::vector<Symptom> symptoms = symptoms_of(record);
   const auto came_once = [&](const Symptom& symptom) { return std::ranges::count(repeated, symptom.text()) == 0; };
   if (!std::ranges::all_of(symptoms, came_once)) std::erase_if(symptoms, came_once);
   try {
-    Scenario trial = scenario::parse_scenario(scenario::read_scenario_file(directory + "/" + history::file_name::scenario), record.header.scenario + ".yaml");
+    Scenario trial = scenario::parse_scenario(scenario::read_scenario_file(directory + "/" + history::file_name::scenario),
+                                              record.header.scenario + ".yaml");
     if (trial.trial && !symptoms.empty()) return bug_report_from(std::move(trial), record, symptoms);
   } catch (const UsageError&) {  // a run is judged without its scenario, too
   } catch (const history::BadEvent&) {  // the verdict says so

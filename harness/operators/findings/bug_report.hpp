@@ -24,6 +24,7 @@ inline bool is_diff(const reports::Excerpt& section) { return !section.lines.emp
 
 /// None unless the run is a trial that failed, and its files can be read.
 /// @param repeated  the symptoms to tell; empty: all
-std::optional<BugReport> bug_report_of(const std::string& directory, const history::RunRecord& record, const std::vector<std::string>& repeated = {});
+std::optional<BugReport> bug_report_of(const std::string& directory, const history::RunRecord& record,
+                                       const std::vector<std::string>& repeated = {});
 
 }  // namespace skidpad::operators

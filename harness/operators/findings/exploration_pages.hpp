@@ -1,6 +1,7 @@
 /// @file exploration_pages.hpp
 /// An exploration as a page, as JUnit, and as annotations for GitHub Actions.
-/// Promise: pure text from data, with all recorded text escaped. The page is one file that loads nothing. None of them is green unless the exit code is 0.
+/// Promise: pure text from data, with all recorded text escaped. The page is one file that loads nothing. None of them is green unless the
+/// exit code is 0.
 #pragma once
 
 #include "harness/operators/findings/bug_report.hpp"

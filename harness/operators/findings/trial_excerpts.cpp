@@ -49,7 +49,9 @@ struct LineWindow {
 
 void show_lines_around(std::vector<TimedLine>& lines, Duration time, LineWindow window) {
   const auto at = std::ranges::upper_bound(lines, time, {}, &TimedLine::time);
-  for (TimedLine& line : std::span(at - std::min(window.before, at - lines.begin()), at + std::min(window.after, lines.end() - at))) line.is_shown = true;
+  for (TimedLine& line : std::span(at - std::min(window.before, at - lines.begin()), at + std::min(window.after, lines.end() - at))) {
+    line.is_shown = true;
+  }
 }
 
 std::vector<std::string> shown_lines(const std::vector<TimedLine>& lines) {
@@ -65,12 +67,16 @@ std::vector<std::string> shown_lines(const std::vector<TimedLine>& lines) {
 }
 
 /// Errors often come at the end of a line.
-std::string without_middle(const std::string& text, std::size_t bytes_max) { return text.size() <= bytes_max ? text : text.substr(0, bytes_max / 2) + " … " + text.substr(text.size() - bytes_max / 2); }
+std::string without_middle(const std::string& text, std::size_t bytes_max) {
+  return text.size() <= bytes_max ? text : text.substr(0, bytes_max / 2) + " … " + text.substr(text.size() - bytes_max / 2);
+}
 
 std::string trial_call_line(const history::ControllerCall& call) {
   std::string line = "  " + call.in_words();
   std::set<std::string> fields;
-  for (const std::string& field : call.changed_fields) fields.insert(field.starts_with("status.conditions[") ? field.substr(0, field.find(']')) + "]" : field);
+  for (const std::string& field : call.changed_fields) {
+    fields.insert(field.starts_with("status.conditions[") ? field.substr(0, field.find(']')) + "]" : field);
+  }
   if (!fields.empty()) line += ", sets " + check::listed({fields.begin(), fields.end()}, 3);
   if (!call.succeeded()) line += call.status == 0 ? ": no response" : ": status " + std::to_string(call.status);
   return without_middle(line, 240) + (call.injected.empty() ? "" : "   <== " + call.injected);
@@ -93,7 +99,8 @@ void show_log_errors(std::span<TimedLine> lines) {
   };
   show_different(lines);
   show_different(lines | std::views::reverse);
-  const std::span trace(std::ranges::find_if(lines, [](const TimedLine& line) { return RE2::PartialMatch(line.text, panic); }), lines.end());
+  const std::span trace(std::ranges::find_if(lines, [](const TimedLine& line) { return RE2::PartialMatch(line.text, panic); }),
+                        lines.end());
   for (TimedLine& line : trace.first(std::min(trace.size(), panic_lines_max))) line.is_shown = true;
 }
 
@@ -158,7 +165,8 @@ std::vector<std::string> trial_timeline(const history::RunRecord& record, const 
   std::vector<Duration> turns;
   for (const auto& began : trial_events<history::StepBegan>(record)) {
     const auto index = static_cast<std::size_t>(began.step) - 1;
-    lines.push_back({began.time, "step " + std::to_string(began.step) + (index < steps.size() ? ": " + without_middle(steps[index], 200) : ""), true});
+    lines.push_back(
+        {began.time, "step " + std::to_string(began.step) + (index < steps.size() ? ": " + without_middle(steps[index], 200) : ""), true});
   }
   for (const auto& exit : trial_events<history::ControllerExited>(record)) {
     lines.push_back({exit.time, exit.subject + " has exited with code " + std::to_string(exit.exit_code)});
@@ -169,10 +177,16 @@ std::vector<std::string> trial_timeline(const history::RunRecord& record, const 
     turns.push_back(disturbed.time);
   }
   for (const auto& call : trial_events<history::ControllerCall>(record)) {
-    if (call.is_change() || (call.is_work() && !call.succeeded()) || (!call.injected.empty() && call.verb != "watch")) lines.push_back({call.sent(), trial_call_line(call)});
+    if (call.is_change() || (call.is_work() && !call.succeeded()) || (!call.injected.empty() && call.verb != "watch")) {
+      lines.push_back({call.sent(), trial_call_line(call)});
+    }
   }
   for (const auto& rest : trial_events<history::Rested>(record)) {
-    if (rest.last) lines.push_back({rest.time, rest.reached ? "end: nothing has changed for " + check::describe(rest.quiet) : "end, without rest: " + rest.unrest, true});
+    if (rest.last) {
+      lines.push_back({rest.time,
+                       rest.reached ? "end: nothing has changed for " + check::describe(rest.quiet) : "end, without rest: " + rest.unrest,
+                       true});
+    }
   }
   lines = without_repeats(std::move(lines));
   for (const Duration turn : turns) show_lines_around(lines, turn, {.before = 4, .after = 6});
@@ -189,7 +203,8 @@ std::vector<std::string> trial_log(const history::RunRecord& record, Duration sy
   lines = without_repeats(std::move(lines));
   for (const auto& disturbed : disturbances) show_lines_around(lines, disturbed.time, {.before = 4, .after = 2});
   show_lines_around(lines, symptom, {.before = 3, .after = 1});
-  show_log_errors({disturbances.empty() ? lines.begin() : std::ranges::lower_bound(lines, disturbances.front().time, {}, &TimedLine::time), lines.end()});
+  show_log_errors({disturbances.empty() ? lines.begin() : std::ranges::lower_bound(lines, disturbances.front().time, {}, &TimedLine::time),
+                   lines.end()});
   return shown_lines(lines);
 }
 

@@ -1,6 +1,6 @@
 /// @file trial_excerpts.hpp
-/// The parts of a trial's record that explain its failure: what the controller did and logged, around the disturbances and before the symptom.
-/// Promise: their size does not grow with the number of calls or log lines. Their texts are not escaped.
+/// The parts of a trial's record that explain its failure: what the controller did and logged, around the disturbances and before the
+/// symptom. Promise: their size does not grow with the number of calls or log lines. Their texts are not escaped.
 #pragma once
 
 #include "harness/history/record.hpp"

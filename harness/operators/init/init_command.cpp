@@ -24,7 +24,10 @@ std::string flow(const Json& value) {
   static const RE2 word(R"((?:[A-Za-z]|\.*/)[\w./-]*)");
   if (value.is_string()) {
     const std::string text = value.get<std::string>();
-    if (RE2::FullMatch(text, word) && scenario::plain_type(text) == scenario::PlainType::text && runtime::parse_yaml(text).value() == value) return text;
+    if (RE2::FullMatch(text, word) && scenario::plain_type(text) == scenario::PlainType::text &&
+        runtime::parse_yaml(text).value() == value) {
+      return text;
+    }
   }
   if (value.is_primitive()) return value.dump(-1, ' ', false, Json::error_handler_t::replace);
   std::vector<std::string> items;
@@ -44,10 +47,15 @@ class Draft {
     line("topology: {etcd: 1, control_plane: 1, workers: " + std::to_string(spreads_pods() ? 3 : 1) + "}");
     write_images();
     line("install:");
-    for (const std::string& name : missing_namespaces()) line("  - object: {apiVersion: v1, kind: Namespace, metadata: {name: " + flow(name) + "}}");
+    for (const std::string& name : missing_namespaces()) {
+      line("  - object: {apiVersion: v1, kind: Namespace, metadata: {name: " + flow(name) + "}}");
+    }
     for (const scenario::InstallEntry& entry : project_.install) write_entry(entry);
     line("controllers:\n  own:");
-    for (std::size_t i = 0; i < project_.operators.size(); ++i) line("    - {name: operator" + (i == 0 ? "" : "-" + std::to_string(i + 1)) + ", deployment: " + flow(client::key_of(project_.operators[i])) + "}");
+    for (std::size_t i = 0; i < project_.operators.size(); ++i) {
+      line("    - {name: operator" + (i == 0 ? "" : "-" + std::to_string(i + 1)) +
+           ", deployment: " + flow(client::key_of(project_.operators[i])) + "}");
+    }
     write_steps();
     line("trial: {}  # An undisturbed run. `skidpad explore` adds the disturbances.");
     return std::move(text_);
@@ -56,7 +64,9 @@ class Draft {
  private:
   void line(const std::string& text) { text_ += text + "\n"; }
   void comment(const std::string& indent, const std::string& text) { line(indent + "# " + runtime::printable(text)); }
-  void step(const std::string& keys) { line(std::string("  - {") + (std::exchange(has_step_, true) ? "when: at_rest, " : "") + "kind: " + keys + "}"); }
+  void step(const std::string& keys) {
+    line(std::string("  - {") + (std::exchange(has_step_, true) ? "when: at_rest, " : "") + "kind: " + keys + "}");
+  }
 
   /// Relative if the scenario is saved within the project, so that the two can move together.
   std::string path(const fs::path& given) const {
@@ -75,13 +85,21 @@ class Draft {
   }
 
   bool spreads_pods() const {
-    const auto insists = [](const Json& object) { return !runtime::list_at(object, {"spec", "template", "spec", "affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"}).empty(); };
-    return std::ranges::any_of(project_.objects, insists) || std::ranges::any_of(project_.samples, [](const Sample& sample) { return RE2::PartialMatch(sample.object.dump(), "(?i)antiAffinity"); });
+    const auto insists = [](const Json& object) {
+      return !runtime::list_at(
+                  object, {"spec", "template", "spec", "affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"})
+                  .empty();
+    };
+    return std::ranges::any_of(project_.objects, insists) || std::ranges::any_of(project_.samples, [](const Sample& sample) {
+      return RE2::PartialMatch(sample.object.dump(), "(?i)antiAffinity");
+    });
   }
 
   void write_images() {
     line("images:");
-    for (const auto& [pattern, source] : project_.images) line("  " + flow(pattern) + ": " + (source.is_stand_in() ? "stand_in" : flow(path(scenario::short_form_of(source)))));
+    for (const auto& [pattern, source] : project_.images) {
+      line("  " + flow(pattern) + ": " + (source.is_stand_in() ? "stand_in" : flow(path(scenario::short_form_of(source)))));
+    }
     if (!project_.images.contains("*")) line("  \"*\": stand_in  # Other containers run nothing, and are Ready.");
   }
 
@@ -115,14 +133,17 @@ class Draft {
   std::string reference_to(const Json& object) const {
     Json keys{{"kind", object["kind"]}, {"name", client::name_of(object)}};
     if (!client::namespace_of(object).empty()) keys["namespace"] = client::namespace_of(object);
-    if (std::ranges::count_if(project_.kinds, [&](const ServedKind& kind) { return object["kind"] == kind.type.kind; }) != 1) keys["api_version"] = object["apiVersion"];
+    if (std::ranges::count_if(project_.kinds, [&](const ServedKind& kind) { return object["kind"] == kind.type.kind; }) != 1) {
+      keys["api_version"] = object["apiVersion"];
+    }
     return flow(keys);
   }
 
   void write_creations(const std::vector<Sample>& samples) {
     for (const Sample& sample : samples) {
       const std::string& home = client::namespace_of(sample.object);
-      step(sample.file.empty() ? "apply, object: " + flow(sample.object) : "apply, file: " + flow(path(sample.file)) + (home.empty() ? "" : ", namespace: " + flow(home)));
+      step(sample.file.empty() ? "apply, object: " + flow(sample.object)
+                               : "apply, file: " + flow(path(sample.file)) + (home.empty() ? "" : ", namespace: " + flow(home)));
     }
   }
 
@@ -132,14 +153,19 @@ class Draft {
     const std::size_t changes_each = std::clamp<std::size_t>(6 / tried.size(), 1, 4);
     comment("", "Only what these steps make the operator do is tested, and each step adds trials.");
     comment("", "The patches are guesses, so a webhook may refuse them. Replace them with what your users do.");
-    if (tried.size() > 3) comment("", "Each trial goes through all " + std::to_string(tried.size()) + " samples. A scenario for each, from `--out DIR`, is explored much sooner.");
+    if (tried.size() > 3) {
+      comment("", "Each trial goes through all " + std::to_string(tried.size()) +
+                      " samples. A scenario for each, from `--out DIR`, is explored much sooner.");
+    }
     line("faults:");
     write_creations(project_.samples);
     for (const Sample& sample : tried) {
       const ServedKind* kind = project_.kind_of(sample.object);
       for (const SampleChange& change : guess_changes(sample.object, kind != nullptr ? kind->schema : Json(), changes_each)) {
         comment("  ", change.about);
-        for (const Json& patch : change.patches) step("patch, optional: true, object: " + reference_to(sample.object) + ", patch: " + flow(patch));
+        for (const Json& patch : change.patches) {
+          step("patch, optional: true, object: " + reference_to(sample.object) + ", patch: " + flow(patch));
+        }
       }
     }
     comment("  ", "Delete each sample, and create it again under the same name.");
@@ -156,7 +182,9 @@ class Draft {
 InitCommand with_kubebuilder_defaults(InitCommand command) {
   const auto fill = [](std::vector<std::string>& values, const std::string& flag, const std::string& usual, const std::string& expected) {
     std::error_code ignored;
-    if (values.empty() && !fs::exists(usual, ignored)) refuse_option(flag, "is missing, and there is no " + usual + " here; expected " + expected);
+    if (values.empty() && !fs::exists(usual, ignored)) {
+      refuse_option(flag, "is missing, and there is no " + usual + " here; expected " + expected);
+    }
     if (values.empty()) values.push_back(usual);
   };
   fill(command.install, "--install", "config/default", "the operator's kustomization, chart or manifests");
@@ -182,8 +210,11 @@ Project with_one_sample(Project project, std::size_t chosen) {
   others.erase(others.begin() + static_cast<std::ptrdiff_t>(chosen));
   const auto is_named = [&project](const Sample& other) {
     const std::string name = Json(client::name_of(other.object)).dump();
-    const auto names_it = [&](const Sample& sample) { return runtime::find(sample.object, {"spec"}).dump().find(name) != std::string::npos; };
-    return project.kind_of(project.samples.back().object) == nullptr ? project.kind_of(other.object) != nullptr : std::ranges::any_of(project.samples, names_it);
+    const auto names_it = [&](const Sample& sample) {
+      return runtime::find(sample.object, {"spec"}).dump().find(name) != std::string::npos;
+    };
+    return project.kind_of(project.samples.back().object) == nullptr ? project.kind_of(other.object) != nullptr
+                                                                     : std::ranges::any_of(project.samples, names_it);
   };
   for (auto needed = others.begin(); (needed = std::ranges::find_if(others, is_named)) != others.end(); others.erase(needed)) {
     project.samples.insert(project.samples.begin(), *needed)->is_only_needed = true;
@@ -195,7 +226,8 @@ Project with_one_sample(Project project, std::size_t chosen) {
 std::string file_name_for(const Json& sample, const Drafts& so_far) {
   constexpr std::size_t bytes_max = 50;
   std::string name = (runtime::text_at(sample, {"kind"}) + "-" + client::name_of(sample)).substr(0, bytes_max);
-  std::ranges::transform(name, name.begin(), [](unsigned char letter) { return std::isalnum(letter) != 0 ? static_cast<char>(std::tolower(letter)) : '-'; });
+  std::ranges::transform(name, name.begin(),
+                         [](unsigned char letter) { return std::isalnum(letter) != 0 ? static_cast<char>(std::tolower(letter)) : '-'; });
   name.erase(name.find_last_not_of('-') + 1);
   return name + (so_far.scenarios.contains(name + ".yaml") ? "-" + std::to_string(so_far.scenarios.size() + 1) : "") + ".yaml";
 }
@@ -203,7 +235,9 @@ std::string file_name_for(const Json& sample, const Drafts& so_far) {
 void save_drafts(const Drafts& drafts, const fs::path& folder) {
   std::error_code error;
   for (const auto& [name, text] : drafts.scenarios) {
-    if (fs::exists(folder / name, error)) refuse_option("--out " + folder.string(), "already has " + name + "; expected a folder without it");
+    if (fs::exists(folder / name, error)) {
+      refuse_option("--out " + folder.string(), "already has " + name + "; expected a folder without it");
+    }
   }
   fs::create_directories(folder, error);
   if (error) refuse_option("--out " + folder.string(), error.message() + "; expected a folder that can be made and written");
@@ -224,11 +258,13 @@ Drafts draft_scenarios(const InitCommand& command, const std::filesystem::path& 
   Drafts drafts;
   if (std::ranges::none_of(project.samples, [&project](const init::Sample& sample) { return project.kind_of(sample.object) != nullptr; })) {
     const std::string kind = runtime::text_at(project.samples.front().object, {"kind"});
-    drafts.doubt = "no sample has a CRD among what is installed, so this works only if the operator defines " + kind + " itself; otherwise add its CRDs with --install";
+    drafts.doubt = "no sample has a CRD among what is installed, so this works only if the operator defines " + kind +
+                   " itself; otherwise add its CRDs with --install";
   }
   if (command.out.empty()) drafts.scenarios[""] = checked_draft(project, folder);
   if (command.out.empty() && project.samples.size() > 3) {
-    drafts.advice = "each trial goes through all " + std::to_string(project.samples.size()) + " samples; `--out DIR` writes one scenario for each, which finds bugs much sooner";
+    drafts.advice = "each trial goes through all " + std::to_string(project.samples.size()) +
+                    " samples; `--out DIR` writes one scenario for each, which finds bugs much sooner";
   }
   for (std::size_t index = 0; index < project.samples.size() && !command.out.empty(); ++index) {
     const std::string name = file_name_for(project.samples[index].object, drafts);
@@ -243,7 +279,8 @@ int init_scenario(const InitCommand& command) {
   const std::filesystem::path output = std::filesystem::read_symlink("/proc/self/fd/1", ignored);
   const bool is_saved = output.extension() == ".yaml" || output.extension() == ".yml";
   const std::filesystem::path folder = is_saved ? output.parent_path() : std::filesystem::current_path();
-  const Drafts drafts = draft_scenarios(command, command.out.empty() ? folder : (std::filesystem::absolute(command.out) / "x").lexically_normal().parent_path());
+  const Drafts drafts = draft_scenarios(
+      command, command.out.empty() ? folder : (std::filesystem::absolute(command.out) / "x").lexically_normal().parent_path());
   if (command.out.empty()) std::cout << drafts.scenarios.begin()->second;
   else init::drafting::save_drafts(drafts, command.out);
   if (!drafts.advice.empty()) runtime::print_line(std::cerr, "note: " + drafts.advice);

@@ -26,20 +26,27 @@ TEST(SampleChanges, FollowTheSampleAndItsSchema) {
       {"{size: 3}", "{size: {type: integer, x-kubernetes-validations: [{rule: self == oldSelf}]}}", "[label]"},
       {"{size: 3}", "{size: {type: integer, description: It is immutable.}}", "[label]"},
       {"{memory: 1Gi}", "{storage: {type: string, default: 10Gi}}", "[{storage: 20Gi}]"},
-      {"{paused: false, proxy: {enabled: false, size: 1}}", "{}", "[{proxy: {enabled: true}}, {proxy: {enabled: false}}, {paused: true}, {paused: false}]"},
+      {"{paused: false, proxy: {enabled: false, size: 1}}", "{}",
+       "[{proxy: {enabled: true}}, {proxy: {enabled: false}}, {paused: true}, {paused: false}]"},
       {"{users: [a, b]}", "{}", "[{users: [a]}, {users: [a, b]}]"},
       {"{users: [a]}", "{users: {type: array, minItems: 1}}", "[label]"},
-      {"{data: {a: '1'}}", "{data: {type: object, additionalProperties: {type: string}}}", "[{data: {a: null}}, {data: {a: '1'}}, {data: {added: dGVzdA==}}, {data: {added: null}}]"},
-      {"{containers: [{image: 'db:1'}]}", "{containers: {type: array, description: Cannot be updated., items: {type: object, properties: {image: {type: string}}}}}", "[[{op: add, path: /spec/containers/0/image, value: 'db:2'}]]"},
+      {"{data: {a: '1'}}", "{data: {type: object, additionalProperties: {type: string}}}",
+       "[{data: {a: null}}, {data: {a: '1'}}, {data: {added: dGVzdA==}}, {data: {added: null}}]"},
+      {"{containers: [{image: 'db:1'}]}",
+       "{containers: {type: array, description: Cannot be updated., items: {type: object, properties: {image: {type: string}}}}}",
+       "[[{op: add, path: /spec/containers/0/image, value: 'db:2'}]]"},
       {"{pools: [{disk: 1G}]}", "{}", "[[{op: add, path: /spec/pools/0/disk, value: 2G}]]"},
       {"{greeting: Hi, upgrades: disabled, image: 'db:1.9-slim'}", "{}", "[{greeting: Hi-2}, {image: 'db:1.10-slim'}]"},
       {"{tier: a}", "{tier: {type: string, enum: [a, b]}}", "[{tier: b}, {tier: a}]"},
       {"{password: hunter, users: [{password: hunter}]}", "{}", "[label]"},
   };
   for (const auto& it : cases) {
-    const Json schema = yaml("{type: object, properties: {spec: {type: object, x-kubernetes-preserve-unknown-fields: true, properties: " + it.properties + "}}}");
+    const Json schema =
+        yaml("{type: object, properties: {spec: {type: object, x-kubernetes-preserve-unknown-fields: true, properties: " + it.properties +
+             "}}}");
     Json patches;
-    for (const init::SampleChange& change : init::guess_changes(yaml("{apiVersion: a.io/v1, kind: A, metadata: {name: a}, spec: " + it.spec + "}"), schema, 4)) {
+    for (const init::SampleChange& change :
+         init::guess_changes(yaml("{apiVersion: a.io/v1, kind: A, metadata: {name: a}, spec: " + it.spec + "}"), schema, 4)) {
       for (const Json& patch : change.patches) patches.push_back(patch.is_array() ? patch : patch.value("spec", Json("label")));
     }
     EXPECT_EQ(patches.dump(), yaml(it.patches).dump()) << it.spec << " " << it.properties;
@@ -48,7 +55,8 @@ TEST(SampleChanges, FollowTheSampleAndItsSchema) {
 
 TEST(SampleChanges, UseTheDefaultsOfASampleWithoutASpec) {
   const Json schema = yaml("{type: object, properties: {spec: {type: object, properties: {storage: {type: string, default: 1Gi}}}}}");
-  EXPECT_EQ(init::guess_changes(yaml("{apiVersion: a.io/v1, kind: A, metadata: {name: a}}"), schema, 4).at(0).patches.at(0), yaml("{spec: {storage: 2Gi}}"));
+  EXPECT_EQ(init::guess_changes(yaml("{apiVersion: a.io/v1, kind: A, metadata: {name: a}}"), schema, 4).at(0).patches.at(0),
+            yaml("{spec: {storage: 2Gi}}"));
 }
 
 class Init : public ::testing::Test {
@@ -62,7 +70,9 @@ class Init : public ::testing::Test {
   void expect_refusal(const std::string& words) {
     EXPECT_THAT([this] { draft_scenarios(command_, scratch_.path("")); }, ::testing::ThrowsMessage<UsageError>(HasSubstr(words)));
   }
-  static std::string website(const std::string& metadata, const std::string& spec = "{page: Hi}") { return "---\n{apiVersion: example.com/v1, kind: Website, metadata: " + metadata + ", spec: " + spec + "}\n"; }
+  static std::string website(const std::string& metadata, const std::string& spec = "{page: Hi}") {
+    return "---\n{apiVersion: example.com/v1, kind: Website, metadata: " + metadata + ", spec: " + spec + "}\n";
+  }
 
   const std::string example_ = SKIDPAD_SOURCE_DIR "/examples/operator/";
   scenario::ScenarioFolder scratch_;
@@ -80,11 +90,13 @@ TEST_F(Init, CreatesChangesDeletesAndCreatesAgain) {
 
 TEST_F(Init, InstallsWhatSamplesNeedAndCopiesNoSecret) {
   const std::string odd = R"({page: "no\n# é: {\"", replicas: 1})";
-  command_.samples = {scratch_.write("samples.yaml", website("{name: 'no', namespace: shop}", odd) + website("{name: b}") + website("{name: b}") + R"(---
+  command_.samples = {
+      scratch_.write("samples.yaml", website("{name: 'no', namespace: shop}", odd) + website("{name: b}") + website("{name: b}") + R"(---
 {apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {word: hunter}}
 ---
 {apiVersion: other.io/v1, kind: Monitor, metadata: {name: "a\nb: c"}})")};
-  EXPECT_THAT(draft(), AllOf(HasSubstr("kind: Namespace, metadata: {name: shop}"), HasSubstr("skip: [Monitor, Website]"), HasSubstr("an earlier sample has its name"), Not(HasSubstr("hunter"))));
+  EXPECT_THAT(draft(), AllOf(HasSubstr("kind: Namespace, metadata: {name: shop}"), HasSubstr("skip: [Monitor, Website]"),
+                             HasSubstr("an earlier sample has its name"), Not(HasSubstr("hunter"))));
   EXPECT_EQ(Json::parse(loaded_.faults.at(0).step.manifest.value().text)["spec"].dump(), yaml(odd).dump());
 }
 
@@ -96,7 +108,8 @@ TEST_F(Init, KeepsASecretThatSharesItsFileWithANamespace) {
 }
 
 TEST_F(Init, PutsSamplesWhereTheOperatorWatchesAndSkipsWhatCannotWork) {
-  for (const std::string setting : {"env: [{name: WATCH_NAMESPACE, value: 'shop,bar'}]", "args: [--namespace, shop]", "args: ['--watch-namespace=$(NS)'], env: [{name: NS, value: shop}]"}) {
+  for (const std::string setting : {"env: [{name: WATCH_NAMESPACE, value: 'shop,bar'}]", "args: [--namespace, shop]",
+                                    "args: ['--watch-namespace=$(NS)'], env: [{name: NS, value: shop}]"}) {
     command_.install = {example_ + "config/crd.yaml", scratch_.write("operator.yaml", R"(---
 {apiVersion: other.io/v1, kind: Monitor, metadata: {name: a}}
 ---
@@ -115,7 +128,9 @@ TEST_F(Init, PutsSamplesWhereTheOperatorWatchesAndSkipsWhatCannotWork) {
 }
 
 TEST_F(Init, TakesAProgramWithoutRightsForAnApplication) {
-  command_.install.push_back(scratch_.write("mock.yaml", "{apiVersion: apps/v1, kind: Deployment, metadata: {name: mock, namespace: websites}, spec: {template: {spec: {containers: [{image: mock}]}}}}"));
+  command_.install.push_back(scratch_.write("mock.yaml",
+                                            "{apiVersion: apps/v1, kind: Deployment, metadata: {name: mock, namespace: websites}, spec: "
+                                            "{template: {spec: {containers: [{image: mock}]}}}}"));
   command_.images = {"example.com/*=/bin/true", "mock=/bin/true"};
   EXPECT_THAT(draft(), HasSubstr("websites/mock runs, but is not tried"));
   ASSERT_EQ(loaded_.controllers.own.size(), 1U);
@@ -123,7 +138,8 @@ TEST_F(Init, TakesAProgramWithoutRightsForAnApplication) {
 }
 
 TEST_F(Init, WritesAScenarioForEachSampleWithWhatItNames) {
-  command_.samples = {scratch_.write("samples.yaml", website("{name: a}", "{page: b.c}") + website("{name: b.c}") + website("{name: b-c}"))};
+  command_.samples = {
+      scratch_.write("samples.yaml", website("{name: a}", "{page: b.c}") + website("{name: b.c}") + website("{name: b-c}"))};
   command_.out = "each";
   std::map<std::string, std::string> steps;
   for (const auto& [name, text] : draft_scenarios(command_, scratch_.path("")).scenarios) {
@@ -132,12 +148,15 @@ TEST_F(Init, WritesAScenarioForEachSampleWithWhatItNames) {
     }
   }
   const std::string usual = "apply delete apply ";
-  EXPECT_EQ(steps, (std::map<std::string, std::string>{{"website-a.yaml", "apply " + usual}, {"website-b-c.yaml", usual}, {"website-b-c-3.yaml", usual}}));
+  EXPECT_EQ(steps, (std::map<std::string, std::string>{
+                       {"website-a.yaml", "apply " + usual}, {"website-b-c.yaml", usual}, {"website-b-c-3.yaml", usual}}));
 }
 
 TEST_F(Init, DoubtsAScenarioWithoutACrdForAnySample) {
   EXPECT_EQ(draft_scenarios(command_, scratch_.path("")).doubt, "");
-  command_.install = {example_ + "config/operator.yaml", scratch_.write("admin.yaml", R"({apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: a},
+  command_.install = {
+      example_ + "config/operator.yaml",
+      scratch_.write("admin.yaml", R"({apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: a},
     roleRef: {kind: ClusterRole, name: cluster-admin}, subjects: [{kind: ServiceAccount, name: operator, namespace: websites}]})")};
   EXPECT_THAT(draft_scenarios(command_, scratch_.path("")).doubt, HasSubstr("defines Website itself"));
 }

@@ -46,7 +46,8 @@ Source read_chart(const std::string& path, const InitCommand& command) {
   chart.chart = path.starts_with("oci://") ? path : (fs::path(".") / path).string();
   chart.values = command.values;
   if (!command.set.empty()) chart.set = chart_settings(command.set);
-  auto rendered = scenario::render_chart(chart, command.namespace_name.empty() ? "default" : command.namespace_name, runtime::release_default);
+  auto rendered =
+      scenario::render_chart(chart, command.namespace_name.empty() ? "default" : command.namespace_name, runtime::release_default);
   if (!rendered) refuse_option("--install " + path, rendered.error().message);
   source.manifests = std::move(rendered.value().manifests);
   std::erase_if(source.manifests, [](const Manifest& manifest) { return scenario::hook_of(manifest.object) == scenario::HelmHook::other; });
@@ -54,11 +55,15 @@ Source read_chart(const std::string& path, const InitCommand& command) {
 }
 
 void learn_kinds(const Manifest& definition, std::vector<ServedKind>& kinds) {
-  if (definition.object["apiVersion"] != "apiextensions.k8s.io/v1") throw UsageError(scenario::manifest_error(definition, "apiVersion: is not served since Kubernetes 1.22; expected apiextensions.k8s.io/v1"));
+  if (definition.object["apiVersion"] != "apiextensions.k8s.io/v1") {
+    throw UsageError(
+        scenario::manifest_error(definition, "apiVersion: is not served since Kubernetes 1.22; expected apiextensions.k8s.io/v1"));
+  }
   const Json& spec = runtime::find(definition.object, {"spec"});
   const client::Scope scope = text_at(spec, {"scope"}) == "Cluster" ? client::Scope::cluster : client::Scope::namespaced;
   for (const Json& version : list_at(spec, {"versions"})) {
-    const client::ResourceType type{text_at(spec, {"group"}), text_at(version, {"name"}), text_at(spec, {"names", "plural"}), text_at(spec, {"names", "kind"}), scope};
+    const client::ResourceType type{text_at(spec, {"group"}), text_at(version, {"name"}), text_at(spec, {"names", "plural"}),
+                                    text_at(spec, {"names", "kind"}), scope};
     if (runtime::bool_at(version, {"served"})) kinds.push_back({type, true, runtime::find(version, {"schema", "openAPIV3Schema"})});
   }
 }
@@ -76,7 +81,10 @@ class Installation {
         if (manifest.object["kind"] != "CustomResourceDefinition") by_kind_[text_at(manifest.object, {"kind"})].push_back(manifest.object);
       }
     }
-    if (by_kind_["Deployment"].empty()) refuse_option("--install " + runtime::joined(command.install, ", "), "has no Deployment; expected the manifests of an operator that runs as one");
+    if (by_kind_["Deployment"].empty()) {
+      refuse_option("--install " + runtime::joined(command.install, ", "),
+                    "has no Deployment; expected the manifests of an operator that runs as one");
+    }
   }
 
   /// Manifests for `kubectl apply --namespace` give that namespace away in their bindings. "" if no Deployment needs one.
@@ -85,7 +93,9 @@ class Installation {
       if (!client::namespace_of(deployment).empty()) continue;
       for (const Json& binding : by_kind_["ClusterRoleBinding"]) {
         for (const Json& subject : list_at(binding, {"subjects"})) {
-          if (text_at(subject, {"name"}) == text_at(deployment, {"spec", "template", "spec", "serviceAccountName"})) return text_at(subject, {"namespace"}, "default");
+          if (text_at(subject, {"name"}) == text_at(deployment, {"spec", "template", "spec", "serviceAccountName"})) {
+            return text_at(subject, {"namespace"}, "default");
+          }
         }
       }
       return "default";
@@ -126,13 +136,20 @@ class Installation {
 };
 
 scenario::ImageSource checked_program(const std::string& option, const std::string& pattern, const std::string& program) {
-  if (!scenario::image_pattern_rule().matches(pattern) || program.empty()) refuse_option(option, "is malformed; expected PATTERN=PROGRAM, such as 'controller*=./bin/manager'");
+  if (!scenario::image_pattern_rule().matches(pattern) || program.empty()) {
+    refuse_option(option, "is malformed; expected PATTERN=PROGRAM, such as 'controller*=./bin/manager'");
+  }
   const scenario::ImageSource source = scenario::image_source_named(program);
   std::error_code ignored;
   if (source.is_stand_in() || (program.find('/') == std::string::npos && !runtime::find_on_path(program).empty())) return source;
-  if (!fs::is_regular_file(program, ignored)) refuse_option(option, program + " is not a file; expected the operator's program or image archive, so build it first, as with `make build`");
+  if (!fs::is_regular_file(program, ignored)) {
+    refuse_option(option,
+                  program + " is not a file; expected the operator's program or image archive, so build it first, as with `make build`");
+  }
   scenario::ImageSource tried = source;
-  if (const std::string trouble = scenario::trouble_with_image_source(pattern, tried); !trouble.empty()) refuse_option(option, program + " " + trouble);
+  if (const std::string trouble = scenario::trouble_with_image_source(pattern, tried); !trouble.empty()) {
+    refuse_option(option, program + " " + trouble);
+  }
   return source;
 }
 
@@ -143,11 +160,17 @@ void add_image(Project& project, Installation& installation, const std::string& 
   std::string pattern = argument.substr(0, sign);
   if (sign == std::string::npos) {
     const std::set<std::string> likely = images.size() == 1 ? images : installation.images("manager");
-    if (likely.size() != 1) refuse_option(option, "does not say which image it replaces; expected PATTERN=PROGRAM for one of " + runtime::joined(images, ", "));
+    if (likely.size() != 1) {
+      refuse_option(option, "does not say which image it replaces; expected PATTERN=PROGRAM for one of " + runtime::joined(images, ", "));
+    }
     pattern = client::machines::image_repository(*likely.begin());
   }
-  if (!project.images.emplace(pattern, checked_program(option, pattern, argument.substr(sign + 1))).second) refuse_option(option, "repeats a pattern; expected each once");
-  if (std::ranges::none_of(images, [&](const std::string& image) { return client::machines::image_matches(pattern, image); })) project.notes.push_back("No installed Deployment has an image like " + pattern + ".");
+  if (!project.images.emplace(pattern, checked_program(option, pattern, argument.substr(sign + 1))).second) {
+    refuse_option(option, "repeats a pattern; expected each once");
+  }
+  if (std::ranges::none_of(images, [&](const std::string& image) { return client::machines::image_matches(pattern, image); })) {
+    project.notes.push_back("No installed Deployment has an image like " + pattern + ".");
+  }
 }
 
 bool runs_program(const Json& deployment, const scenario::Images& images) {
@@ -166,7 +189,8 @@ std::set<std::size_t> unusable_objects(Project& project, Installation& installat
     const bool is_served = project.kind_of(object) != nullptr || scenario::is_stood_in_for(object, {}, {});
     if (is_served && (server.is_null() || runs_program(server, project.images))) continue;
     skipped.insert(i);
-    project.notes.push_back("Left out " + scenario::manifest_title(object) + (is_served ? ": a stand-in cannot answer its calls." : ": nothing serves its kind."));
+    project.notes.push_back("Left out " + scenario::manifest_title(object) +
+                            (is_served ? ": a stand-in cannot answer its calls." : ": nothing serves its kind."));
   }
   return skipped;
 }
@@ -178,7 +202,8 @@ void refuse_option(const std::string& option, const std::string& what) { throw U
 
 const ServedKind* Project::kind_of(const Json& object) const {
   const std::string kind = runtime::text_at(object, {"kind"}), version = runtime::text_at(object, {"apiVersion"});
-  const auto found = std::ranges::find_if(kinds, [&](const ServedKind& served) { return served.type.kind == kind && served.type.api_version() == version; });
+  const auto found = std::ranges::find_if(
+      kinds, [&](const ServedKind& served) { return served.type.kind == kind && served.type.api_version() == version; });
   return found == kinds.end() ? nullptr : &*found;
 }
 
@@ -187,8 +212,13 @@ void Project::add(Source source, const std::set<std::size_t>& skipped) {
   for (std::size_t i = 0; i < source.manifests.size(); ++i) {
     if (skipped.contains(i)) continue;
     Json& object = objects.emplace_back(std::move(source.manifests[i].object));
-    if (!runtime::find(object, {"metadata"}).is_object()) throw UsageError(scenario::manifest_error({object, source.manifests[i].file, source.manifests[i].line}, "metadata.name: is missing; expected a name"));
-    if (const ServedKind* kind = kind_of(object)) scenario::place_in_namespace(object, kind->type.scope, source.entry.home().value_or("default"));
+    if (!runtime::find(object, {"metadata"}).is_object()) {
+      throw UsageError(scenario::manifest_error({object, source.manifests[i].file, source.manifests[i].line},
+                                                "metadata.name: is missing; expected a name"));
+    }
+    if (const ServedKind* kind = kind_of(object)) {
+      scenario::place_in_namespace(object, kind->type.scope, source.entry.home().value_or("default"));
+    }
     kept_kinds.insert(runtime::text_at(object, {"kind"}));
   }
   for (const std::size_t i : skipped) {
@@ -215,7 +245,10 @@ Source read_source(const std::string& flag, const std::filesystem::path& path) {
     return source;
   }
   for (const std::filesystem::path& file : scenario::manifest_files_in(path)) {
-    if (file.stem() == "kustomization" || file.filename() == "Chart.yaml") refuse_option(option, "is not plain manifests; expected the folder of one kustomization or chart, such as " + file.parent_path().string());
+    if (file.stem() == "kustomization" || file.filename() == "Chart.yaml") {
+      refuse_option(option,
+                    "is not plain manifests; expected the folder of one kustomization or chart, such as " + file.parent_path().string());
+    }
   }
   source.entry.file = path;
   source.manifests = scenario::read_manifests(path);
@@ -223,8 +256,12 @@ Source read_source(const std::string& flag, const std::filesystem::path& path) {
 }
 
 Project read_project(const InitCommand& command) {
-  if (!command.namespace_name.empty() && !scenario::object_rules::namespace_name().matches(command.namespace_name)) refuse_option("--namespace " + command.namespace_name, "is not a name; expected a DNS label");
-  if (command.values.size() + command.set.size() > 0 && std::ranges::none_of(command.install, reading::is_chart)) refuse_option(command.set.empty() ? "--values" : "--set", "has no chart to apply to; expected one after --install");
+  if (!command.namespace_name.empty() && !scenario::object_rules::namespace_name().matches(command.namespace_name)) {
+    refuse_option("--namespace " + command.namespace_name, "is not a name; expected a DNS label");
+  }
+  if (command.values.size() + command.set.size() > 0 && std::ranges::none_of(command.install, reading::is_chart)) {
+    refuse_option(command.set.empty() ? "--values" : "--set", "has no chart to apply to; expected one after --install");
+  }
   reading::Installation installation(command);
   Project project;
   for (const client::ResourceType& type : driver::built_in_types()) project.kinds.push_back({type});
@@ -248,10 +285,17 @@ Project read_project(const InitCommand& command) {
   const auto has_role = [&rights](const auto& entry) { return rights.has_role(entry.second); };
   const bool are_roles_given = std::ranges::any_of(operators, has_role);
   for (const auto& entry : operators) {
-    if (!are_roles_given || has_role(entry)) project.operators.push_back(entry.second);
-    else project.notes.push_back("Deployment " + entry.first + " runs, but is not tried as an operator: no role is bound to its ServiceAccount.");
+    if (!are_roles_given || has_role(entry)) {
+      project.operators.push_back(entry.second);
+    } else {
+      project.notes.push_back("Deployment " + entry.first +
+                              " runs, but is not tried as an operator: no role is bound to its ServiceAccount.");
+    }
   }
-  if (operators.empty()) refuse_option("--image " + runtime::joined(command.images, ", "), "gives no Deployment a program; expected a pattern that matches one of " + runtime::joined(installation.images(), ", "));
+  if (operators.empty()) {
+    refuse_option("--image " + runtime::joined(command.images, ", "),
+                  "gives no Deployment a program; expected a pattern that matches one of " + runtime::joined(installation.images(), ", "));
+  }
   return project;
 }
 

@@ -1,6 +1,6 @@
 /// @file sample_changes.hpp
-/// Guesses which changes of a custom resource make its operator create, resize and delete things. Field names, values and the schema are all it has.
-/// Promise: the schema and its CEL rules accept the patches in their order. A webhook may still refuse them.
+/// Guesses which changes of a custom resource make its operator create, resize and delete things. Field names, values and the schema are
+/// all it has. Promise: the schema and its CEL rules accept the patches in their order. A webhook may still refuse them.
 #pragma once
 
 #include <vector>

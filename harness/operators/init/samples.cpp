@@ -26,10 +26,14 @@ constexpr std::size_t samples_max = 15;
 
 /// By the usual flags and variables, separated by commas; "" for all.
 std::string configured_namespaces(const Json& deployment) {
-  static const RE2 variable(".*(WATCH.*NAMESPACES?|NAMESPACES?_TO_WATCH|SCOPE_NAMESPACE)"), flag(R"re("--?(?:watch-?)?[nN]amespaces?(?:=|",")(?:\$\((\w+)\)|([a-z0-9][-a-z0-9,]*))")re"), names("[-a-z0-9, ]+");
+  static const RE2 variable(".*(WATCH.*NAMESPACES?|NAMESPACES?_TO_WATCH|SCOPE_NAMESPACE)"),
+      flag(R"re("--?(?:watch-?)?[nN]amespaces?(?:=|",")(?:\$\((\w+)\)|([a-z0-9][-a-z0-9,]*))")re"), names("[-a-z0-9, ]+");
   for (const Json& container : list_at(deployment, {"spec", "template", "spec", "containers"})) {
     std::string referred, listed;
-    if (RE2::PartialMatch(list_at(container, {"command"}).dump() + list_at(container, {"args"}).dump(), flag, &referred, &listed) && !listed.empty()) return listed;
+    if (RE2::PartialMatch(list_at(container, {"command"}).dump() + list_at(container, {"args"}).dump(), flag, &referred, &listed) &&
+        !listed.empty()) {
+      return listed;
+    }
     for (const Json& setting : list_at(container, {"env"})) {
       if (text_at(setting, {"name"}) != referred && !RE2::FullMatch(text_at(setting, {"name"}), variable)) continue;
       if (text_at(setting, {"valueFrom", "fieldRef", "fieldPath"}) == "metadata.namespace") return client::namespace_of(deployment);
@@ -58,10 +62,14 @@ class SampleChooser {
 
   void read(const std::string& path) {
     std::error_code ignored;
-    if (!fs::is_directory(path, ignored) || !scenario::kustomization_in(path).empty()) return sources_.push_back({read_source("--sample", path), !fs::is_directory(path, ignored)});
+    if (!fs::is_directory(path, ignored) || !scenario::kustomization_in(path).empty()) {
+      return sources_.push_back({read_source("--sample", path), !fs::is_directory(path, ignored)});
+    }
     std::vector<fs::path> files = scenario::manifest_files_in(path);
     // The plainest variant tends to have the shortest name, but numbers in front give an order.
-    std::ranges::stable_sort(files, {}, [](const fs::path& file) { return std::isdigit(static_cast<unsigned char>(file.filename().string()[0])) != 0 ? 0 : file.string().size(); });
+    std::ranges::stable_sort(files, {}, [](const fs::path& file) {
+      return std::isdigit(static_cast<unsigned char>(file.filename().string()[0])) != 0 ? 0 : file.string().size();
+    });
     for (const fs::path& file : files) {
       try {
         if (file.stem() != "kustomization") sources_.push_back({read_source("--sample", file), false});
@@ -79,7 +87,10 @@ class SampleChooser {
       }
     }
     for (Given& given : sources_) take(std::move(given.source), given.is_named);
-    if (project_.samples.empty()) refuse_option(option, left_out_.empty() ? "has no sample; expected an object that the operator acts on" : "has no usable sample: " + left_out_.front());
+    if (project_.samples.empty()) {
+      refuse_option(option, left_out_.empty() ? "has no sample; expected an object that the operator acts on"
+                                              : "has no usable sample: " + left_out_.front());
+    }
     std::ranges::stable_partition(project_.samples, [this](const Sample& sample) { return project_.kind_of(sample.object) != nullptr; });
     for (const std::string& reason : left_out_) project_.notes.push_back("Left out " + reason.substr(0, reason.find("; expected")) + ".");
   }
@@ -93,9 +104,13 @@ class SampleChooser {
   /// Its rights to custom resources end at a namespace.
   bool is_confined(const Json& deployment) const {
     const auto has_rights = [&](const scenario::GrantedWrites& writes) {
-      return std::ranges::any_of(project_.kinds, [&](const ServedKind& kind) { return kind.is_custom && (writes.allows(deployment, kind.type.group, kind.type.plural) || writes.allows(deployment, kind.type.group, kind.type.plural + "/status")); });
+      return std::ranges::any_of(project_.kinds, [&](const ServedKind& kind) {
+        return kind.is_custom && (writes.allows(deployment, kind.type.group, kind.type.plural) ||
+                                  writes.allows(deployment, kind.type.group, kind.type.plural + "/status"));
+      });
     };
-    const bool is_bound_everywhere = std::ranges::any_of(project_.objects, [](const Json& object) { return object["kind"] == "ClusterRoleBinding"; });
+    const bool is_bound_everywhere =
+        std::ranges::any_of(project_.objects, [](const Json& object) { return object["kind"] == "ClusterRoleBinding"; });
     return !is_bound_everywhere || (has_rights(anywhere_) && !has_rights(everywhere_));
   }
 
@@ -109,8 +124,11 @@ class SampleChooser {
   Json placed(Json object) const {
     if (client::name_of(object).empty()) object["metadata"]["name"] = text_at(object, {"metadata", "generateName"}) + "sample";
     const ServedKind* kind = project_.kind_of(object);
-    if (kind != nullptr && !kind->type.namespaced()) object["metadata"].erase("namespace");
-    else if (!watched_.empty() && ("," + watched_ + ",").find("," + client::namespace_of(object) + ",") == std::string::npos) object["metadata"]["namespace"] = home();
+    if (kind != nullptr && !kind->type.namespaced()) {
+      object["metadata"].erase("namespace");
+    } else if (!watched_.empty() && ("," + watched_ + ",").find("," + client::namespace_of(object) + ",") == std::string::npos) {
+      object["metadata"]["namespace"] = home();
+    }
     return object;
   }
 
@@ -118,11 +136,14 @@ class SampleChooser {
   std::string file_with(const Json& sample, const std::string& file) const {
     std::vector<Manifest> manifests = file.empty() ? std::vector<Manifest>() : scenario::read_manifests(file);
     std::erase_if(manifests, [this](const Manifest& manifest) {
-      return manifest.object["kind"] == "Namespace" || (has_custom_ && is_built_in(manifest.object) && project_.kind_of(manifest.object) != nullptr);
+      return manifest.object["kind"] == "Namespace" ||
+             (has_custom_ && is_built_in(manifest.object) && project_.kind_of(manifest.object) != nullptr);
     });
     if (manifests.size() != 1) return "";
     Json& written = manifests.front().object;
-    if (client::namespace_of(written).empty() && !client::namespace_of(sample).empty()) written["metadata"]["namespace"] = client::namespace_of(sample);
+    if (client::namespace_of(written).empty() && !client::namespace_of(sample).empty()) {
+      written["metadata"]["namespace"] = client::namespace_of(sample);
+    }
     return written == sample ? file : "";
   }
 
@@ -132,9 +153,13 @@ class SampleChooser {
       const auto admitted = driver::admit_custom_resource(object, Json(), kind->schema);
       return admitted ? "" : admitted.error().message + "; expected an object that its CRD accepts";
     }
-    const bool may_come = defines_kinds_ && (is_named || served_samples_.empty() || served_samples_.find(object["kind"].dump()) != std::string::npos);
-    const bool has_other_version = std::ranges::any_of(project_.kinds, [&](const ServedKind& kind) { return kind.is_custom && object["kind"] == kind.type.kind; });
-    return may_come && !has_other_version ? "" : "nothing serves its kind in " + text_at(object, {"apiVersion"}) + "; expected its CRD after --install";
+    const bool may_come =
+        defines_kinds_ && (is_named || served_samples_.empty() || served_samples_.find(object["kind"].dump()) != std::string::npos);
+    const bool has_other_version =
+        std::ranges::any_of(project_.kinds, [&](const ServedKind& kind) { return kind.is_custom && object["kind"] == kind.type.kind; });
+    return may_come && !has_other_version
+               ? ""
+               : "nothing serves its kind in " + text_at(object, {"apiVersion"}) + "; expected its CRD after --install";
   }
 
   void offer(const Manifest& manifest, bool is_named) {
@@ -142,18 +167,24 @@ class SampleChooser {
     int& of_its_kind = counts_[text_at(object, {"kind"})];
     std::string flaw = flaw_of(object, is_named);
     if (!flaw.empty() && is_named && project_.kind_of(object) != nullptr) throw UsageError(scenario::manifest_error(manifest, flaw));
-    if (flaw.empty() && (project_.samples.size() == samples_max || (!is_named && of_its_kind >= of_a_kind_max))) flaw = "there are enough samples for one scenario";
+    if (flaw.empty() && (project_.samples.size() == samples_max || (!is_named && of_its_kind >= of_a_kind_max))) {
+      flaw = "there are enough samples for one scenario";
+    }
     if (flaw.empty() && !identities_.insert(scenario::object_identity(object)).second) flaw = "an earlier sample has its name";
     if (!flaw.empty()) return left_out_.push_back(scenario::manifest_error(manifest, flaw));
     ++of_its_kind;
     project_.samples.push_back({object, file_with(object, manifest.file)});
-    if (project_.samples.back().file.empty() && scenario::may_hold_secret(object)) project_.notes.push_back("The copy of " + scenario::manifest_title(object) + " in this scenario may hold a secret. Check it before you share the file.");
+    if (project_.samples.back().file.empty() && scenario::may_hold_secret(object)) {
+      project_.notes.push_back("The copy of " + scenario::manifest_title(object) +
+                               " in this scenario may hold a secret. Check it before you share the file.");
+    }
   }
 
   /// Without custom resources, the operator is taken to act on the built-in objects. A Secret is never written out.
   bool is_sample(const Manifest& manifest) const {
     if (has_custom_) return !is_built_in(manifest.object);
-    return manifest.object["kind"] != "Namespace" && (manifest.object["kind"] != "Secret" || !file_with(placed(manifest.object), manifest.file).empty());
+    return manifest.object["kind"] != "Namespace" &&
+           (manifest.object["kind"] != "Secret" || !file_with(placed(manifest.object), manifest.file).empty());
   }
 
   void take(Source source, bool is_named) {
@@ -161,9 +192,13 @@ class SampleChooser {
     std::set<std::size_t> offered;
     for (std::size_t i = 0; i < source.manifests.size(); ++i) {
       const Manifest& manifest = source.manifests[i];
-      if (!runtime::find(manifest.object, {"metadata"}).is_object()) left_out_.push_back(scenario::manifest_error(manifest, "metadata.name: is missing; expected a name"));
-      else if (is_sample(manifest)) offer(manifest, is_named);
-      else continue;
+      if (!runtime::find(manifest.object, {"metadata"}).is_object()) {
+        left_out_.push_back(scenario::manifest_error(manifest, "metadata.name: is missing; expected a name"));
+      } else if (is_sample(manifest)) {
+        offer(manifest, is_named);
+      } else {
+        continue;
+      }
       offered.insert(i);
     }
     if (!offered.empty() && project_.samples.size() == before) return;

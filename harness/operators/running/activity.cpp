@@ -20,9 +20,12 @@ bool may_be_counter(const std::string& field, const Json& before, const Json& af
   return !field.starts_with("/spec") && differ_only_in(number, before, after);
 }
 
-bool follows_other_fields(const std::string& key) { return key == "resourceVersion" || key == "managedFields" || key == "generation" || key == "observedGeneration"; }
+bool follows_other_fields(const std::string& key) {
+  return key == "resourceVersion" || key == "managedFields" || key == "generation" || key == "observedGeneration";
+}
 
-void add_unequal_leaves(const Json::json_pointer& at, const Json& before, const Json& after, std::map<std::string, std::pair<Json, Json>>& found) {
+void add_unequal_leaves(const Json::json_pointer& at, const Json& before, const Json& after,
+                        std::map<std::string, std::pair<Json, Json>>& found) {
   if (before == after) return;
   if (before.is_object() && after.is_object()) {
     for (const auto& [key, value] : after.items()) {
@@ -77,13 +80,16 @@ void Activity::weigh(Duration time, const std::string& object, const Fields& fie
   constexpr std::size_t values_of_counter = 4;
   if (fields.empty()) return;
   for (const auto& [field, values] : fields) {
-    if (!may_be_counter(field, values.first, values.second) || !values_[object + field].insert(values.second.dump()).second) return note(time, object, field);
+    if (!may_be_counter(field, values.first, values.second) || !values_[object + field].insert(values.second.dump()).second) {
+      return note(time, object, field);
+    }
     if (values_[object + field].size() >= values_of_counter) counters_[object].insert(field);
   }
   count(time, object, fields.begin()->first);
 }
 
-void Activity::note_update(Duration now, const std::string& object, const client::ObjectPointer& before, const client::ObjectPointer& after) {
+void Activity::note_update(Duration now, const std::string& object, const client::ObjectPointer& before,
+                           const client::ObjectPointer& after) {
   const Fields fields = changed_fields(object, *before, *after);
   if (fields.empty()) return;
   if (!std::ranges::all_of(fields, [](const auto& field) { return field.first.starts_with("/status"); })) return weigh(now, object, fields);

@@ -1,7 +1,7 @@
 /// @file activity.hpp
 /// Tells the changes of objects that are work from those that go on for ever in a cluster at rest. Pure.
-/// No work are: a new time outside of `spec`; a counter or message that keeps taking new values while nothing else happens; and a status that
-/// changes and is back within a moment, as at each retry.
+/// No work are: a new time outside of `spec`; a counter or message that keeps taking new values while nothing else happens; and a status
+/// that changes and is back within a moment, as at each retry.
 #pragma once
 
 #include <map>

@@ -26,7 +26,8 @@ bool stays_at_work(const std::string& field, runtime::Duration every, const std:
 }
 
 TEST(Activity, TimesAndCountersAreNoWorkOutsideOfTheSpec) {
-  const std::function<Json(int)> time = [](int number) { return "at 2026-01-01T00:00:" + std::to_string(10 + number) + "Z"; }, count = [](int number) { return number; };
+  const std::function<Json(int)> time = [](int number) { return "at 2026-01-01T00:00:" + std::to_string(10 + number) + "Z"; },
+                                 count = [](int number) { return number; };
   for (const auto& value : {time, count}) {
     EXPECT_FALSE(stays_at_work("/status/seen", 1s, value));
     EXPECT_FALSE(stays_at_work("/metadata/annotations/seen", 1s, value));
@@ -43,7 +44,8 @@ TEST(Activity, AValueThatFlipsOrAListThatGrowsIsWork) {
 }
 
 TEST(Activity, AStatusThatIsBackWithinAMomentIsNoWork) {
-  const auto failed = std::make_shared<const Json>(Json{{"status", "failed"}}), trying = std::make_shared<const Json>(Json{{"status", "trying"}});
+  const auto failed = std::make_shared<const Json>(Json{{"status", "failed"}}),
+             trying = std::make_shared<const Json>(Json{{"status", "trying"}});
   Activity activity;
   activity.note_update(1000ms, "things a", failed, trying);
   activity.note_update(1100ms, "things a", trying, failed);
@@ -63,12 +65,14 @@ TEST(IdleClock, GoesByTheBusiestProcessAndNeverStands) {
 }
 
 TEST(RecordedForm, HidesTheValuesOfASecretEverywhereAndStillTellsThemApart) {
-  Json secret = Json::parse(R"({"metadata": {"name": "a", "annotations": {"copy": "cGlu"}}, "data": {"long": "Y2xhc3NpZmllZA==", "short": "cGlu"}})");
+  Json secret =
+      Json::parse(R"({"metadata": {"name": "a", "annotations": {"copy": "cGlu"}}, "data": {"long": "Y2xhc3NpZmllZA==", "short": "cGlu"}})");
   const Json pod = Json::parse(R"({"metadata": {"name": "b"}, "spec": {"args": ["--password=classified"]}})");
   RecordedForm form;
   form.add_secret(secret);
   const Json recorded = form.of_object("secrets", secret);
-  EXPECT_THAT(recorded.dump() + form.of_object("pods", pod).dump() + form.of_text("got Y2xhc3NpZmllZA=="), ::testing::Not(::testing::ContainsRegex("classified|Y2xh|cGlu")));
+  EXPECT_THAT(recorded.dump() + form.of_object("pods", pod).dump() + form.of_text("got Y2xhc3NpZmllZA=="),
+              ::testing::Not(::testing::ContainsRegex("classified|Y2xh|cGlu")));
   EXPECT_EQ(RecordedForm().of_object("secrets", secret), recorded);
   secret["data"]["short"] = "cGlv";
   EXPECT_NE(form.of_object("secrets", secret), recorded);

@@ -1,5 +1,6 @@
 /// @file idle_clock.hpp
-/// Measures for how long every process of a cluster has had nothing to do, so that one which computes or waits for a core does not seem at rest. Pure.
+/// Measures for how long every process of a cluster has had nothing to do, so that one which computes or waits for a core does not seem at
+/// rest. Pure.
 #pragma once
 
 #include <algorithm>

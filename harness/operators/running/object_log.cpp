@@ -18,7 +18,9 @@ std::string resource_in_group(const std::string& plural, const std::string& grou
 std::string logged_name(const std::string& resource, const Json& object) { return resource + " " + client::key_of(object); }
 
 /// @param value  of a Secret, in base64
-std::string lasting_part_of(const std::string& value) { return without_addresses_and_times(runtime::base64_decoded(value, runtime::Base64::lenient).value_or(value)); }
+std::string lasting_part_of(const std::string& value) {
+  return without_addresses_and_times(runtime::base64_decoded(value, runtime::Base64::lenient).value_or(value));
+}
 
 /// Its status changes at each further try.
 bool keeps_crashing(const Json& pod) {
@@ -34,7 +36,9 @@ bool keeps_crashing(const Json& pod) {
 
 void ObjectLog::start() {
   using namespace client::types;
-  for (const auto* const type : {&pods, &persistent_volume_claims, &deployments, &replica_sets, &stateful_sets, &daemon_sets, &jobs}) follow(*type, true);
+  for (const auto* const type : {&pods, &persistent_volume_claims, &deployments, &replica_sets, &stateful_sets, &daemon_sets, &jobs}) {
+    follow(*type, true);
+  }
   if (run_.driver.existing() == nullptr) {
     for (const auto* const type : {&nodes, &persistent_volumes, &services, &config_maps, &secrets}) follow(*type, true);
     follow(custom_resource_definitions, false);
@@ -47,7 +51,9 @@ void ObjectLog::begin_step(std::int64_t step) {
   activity_.begin_step(run_.now());
 }
 
-void ObjectLog::note_controller(const history::CallsBegan& began) { controllers_.insert(client::make_key(began.namespace_name, began.deployment)); }
+void ObjectLog::note_controller(const history::CallsBegan& began) {
+  controllers_.insert(client::make_key(began.namespace_name, began.deployment));
+}
 
 ObjectLog::Written& ObjectLog::written(const std::string& resource, const std::string& namespace_name, const std::string& name) {
   const std::string key = client::make_key(resource == "namespaces" ? "" : namespace_name, name);
@@ -95,9 +101,12 @@ void ObjectLog::follow(const client::ResourceType& type, bool is_common) {
   Source& source = sources_[resource];
   source.is_common = source.is_common || is_common;
   if (source.informer) return;
-  source.informer = std::make_unique<client::Informer>(*run_.admin, type, client::InformerOptions{.backoff_first = 100ms, .backoff_max = 500ms});
+  source.informer =
+      std::make_unique<client::Informer>(*run_.admin, type, client::InformerOptions{.backoff_first = 100ms, .backoff_max = 500ms});
   client::InformerHandler handler;
-  handler.added = [this, resource, &source](const ObjectPointer& object) { see(resource, object, source.is_common || source.informer->has_synced()); };
+  handler.added = [this, resource, &source](const ObjectPointer& object) {
+    see(resource, object, source.is_common || source.informer->has_synced());
+  };
   handler.updated = [this, resource](const ObjectPointer&, const ObjectPointer& object) { see(resource, object, false); };
   handler.deleted = std::bind_front(&ObjectLog::see_removal, this, resource);
   source.informer->add_handler(std::move(handler));
@@ -110,22 +119,31 @@ void ObjectLog::follow_defined(const Json& definition) {
   const Json& spec = runtime::find(definition, {"spec"});
   std::string chosen;
   for (const Json& version : list_at(spec, {"versions"})) {
-    if (runtime::bool_at(version, {"served"}) && (chosen.empty() || runtime::bool_at(version, {"storage"}))) chosen = text_at(version, {"name"});
+    if (runtime::bool_at(version, {"served"}) && (chosen.empty() || runtime::bool_at(version, {"storage"}))) {
+      chosen = text_at(version, {"name"});
+    }
   }
   const client::Scope scope = text_at(spec, {"scope"}) == "Cluster" ? client::Scope::cluster : client::Scope::namespaced;
-  if (!chosen.empty()) follow({text_at(spec, {"group"}), chosen, text_at(spec, {"names", "plural"}), text_at(spec, {"names", "kind"}), scope}, true);
+  if (!chosen.empty()) {
+    follow({text_at(spec, {"group"}), chosen, text_at(spec, {"names", "plural"}), text_at(spec, {"names", "kind"}), scope}, true);
+  }
 }
 
 /// What runs or elects a controller, and the run's own traffic.
 bool ObjectLog::is_machinery(const std::string& resource, const Json& object) const {
   const std::string& name = client::name_of(object);
   const std::string owner = text_at(client::controller_of(object), {"name"});
-  const auto is_controller = [&](const std::string& deployment) { return controllers_.contains(client::make_key(client::namespace_of(object), deployment)); };
+  const auto is_controller = [&](const std::string& deployment) {
+    return controllers_.contains(client::make_key(client::namespace_of(object), deployment));
+  };
   if (resource == "deployments.apps") return is_controller(name);
   if (resource == "replicasets.apps") return is_controller(owner);
-  if (resource == "pods") return client::labels_of(object).contains("pod-template-hash") && is_controller(owner.substr(0, owner.rfind('-')));
+  if (resource == "pods") {
+    return client::labels_of(object).contains("pod-template-hash") && is_controller(owner.substr(0, owner.rfind('-')));
+  }
   if (client::annotations_of(object).contains("control-plane.alpha.kubernetes.io/leader")) return true;
-  const bool is_register = !run_.plan.scenario.workload.traffic.empty() && name.starts_with("api-") && name.find_first_not_of("0123456789-", 3) == std::string::npos;
+  const bool is_register = !run_.plan.scenario.workload.traffic.empty() && name.starts_with("api-") &&
+                           name.find_first_not_of("0123456789-", 3) == std::string::npos;
   return resource == "configmaps" && (name == "kube-root-ca.crt" || name == "skidpad-probe" || is_register);
 }
 
@@ -170,7 +188,11 @@ void ObjectLog::see_removal(const std::string& resource, const ObjectPointer& ob
 
 void ObjectLog::record(const char* change, const std::string& resource, const Json& object) {
   if (!run_.plan.scenario.trial) return;
-  ObjectLife life{.change = change, .step = step_, .resource = resource, .namespace_name = client::namespace_of(object), .name = client::name_of(object)};
+  ObjectLife life{.change = change,
+                  .step = step_,
+                  .resource = resource,
+                  .namespace_name = client::namespace_of(object),
+                  .name = client::name_of(object)};
   life.generate_name = text_at(object, {"metadata", "generateName"});
   life.uid = client::uid_of(object);
   for (const Json& owner : list_at(object, {"metadata", "ownerReferences"})) {
@@ -184,7 +206,8 @@ void ObjectLog::record_replaced_values(const Json& before, const Json& secret) {
   for (const auto& [key, former] : list_at(before, {"data"}).items()) {
     const std::string value = text_at(secret, {"data", key});
     if (former == "" || value.empty() || former == value || lasting_part_of(text_at(former, {})) == lasting_part_of(value)) continue;
-    const history::ValueReplaced replaced{{}, step_, client::namespace_of(secret), client::name_of(secret), text_at(secret, {"metadata", "generateName"}), key};
+    const history::ValueReplaced replaced{
+        {}, step_, client::namespace_of(secret), client::name_of(secret), text_at(secret, {"metadata", "generateName"}), key};
     run_.recorder.event(run_.now(), logged_name("secrets", secret), replaced);
   }
 }
@@ -192,7 +215,8 @@ void ObjectLog::record_replaced_values(const Json& before, const Json& secret) {
 bool ObjectLog::expects_more() const {
   return std::ranges::any_of(objects_, [](const auto& entry) {
     const Json& object = *entry.second.object;
-    const bool should_run = entry.second.resource == "pods" && client::is_pod_active(object) && !text_at(object, {"spec", "nodeName"}).empty();
+    const bool should_run =
+        entry.second.resource == "pods" && client::is_pod_active(object) && !text_at(object, {"spec", "nodeName"}).empty();
     return client::is_deleting(object) || (should_run && !client::is_pod_ready(object) && !keeps_crashing(object));
   });
 }
@@ -200,7 +224,8 @@ bool ObjectLog::expects_more() const {
 bool ObjectLog::has_hanging_step() const {
   return std::ranges::any_of(objects_, [this](const auto& entry) {
     const Json& object = *entry.second.object;
-    return client::is_deleting(object) && !list_at(object, {"metadata", "finalizers"}).empty() && written_.contains(entry.first) && written_.at(entry.first).by_step;
+    return client::is_deleting(object) && !list_at(object, {"metadata", "finalizers"}).empty() && written_.contains(entry.first) &&
+           written_.at(entry.first).by_step;
   });
 }
 
@@ -216,9 +241,13 @@ std::vector<std::string> ObjectLog::gaps() const {
 bool ObjectLog::is_gone(const Json& owner, const std::string& namespace_name) const {
   return std::ranges::any_of(sources_, [&](const auto& entry) {
     const client::Informer* const informer = entry.second.informer.get();
-    if (informer == nullptr || !informer->has_synced() || informer->type().kind != text_at(owner, {"kind"}) || informer->type().group != scenario::api_group_of(owner)) return false;
+    if (informer == nullptr || !informer->has_synced() || informer->type().kind != text_at(owner, {"kind"}) ||
+        informer->type().group != scenario::api_group_of(owner)) {
+      return false;
+    }
     const auto is_owner = [&owner](const auto& stored) { return client::uid_of(*stored.second) == text_at(owner, {"uid"}); };
-    if (namespace_name.empty() && informer->type().namespaced()) return std::ranges::none_of(informer->store().objects(), is_owner);  // in whichever namespace
+    // In whichever namespace.
+    if (namespace_name.empty() && informer->type().namespaced()) return std::ranges::none_of(informer->store().objects(), is_owner);
     const ObjectPointer found = informer->store().find(informer->type().namespaced() ? namespace_name : "", text_at(owner, {"name"}));
     return !uids_.contains(text_at(owner, {"uid"})) && (!found || client::uid_of(*found) != text_at(owner, {"uid"}));
   });
@@ -237,7 +266,8 @@ history::Snapshot ObjectLog::snapshot() const {
     const client::ResourceType& type = sources_.at(followed.resource).informer->type();
     object["apiVersion"] = type.api_version();  // the items of a list may lack these
     object["kind"] = type.kind;
-    history::ObjectState state{followed.resource, client::namespace_of(object), client::name_of(object), object.dump(-1, ' ', false, Json::error_handler_t::replace)};
+    history::ObjectState state{followed.resource, client::namespace_of(object), client::name_of(object),
+                               object.dump(-1, ' ', false, Json::error_handler_t::replace)};
     state.written = written_.contains(name) && written_.at(name).by_controller;
     if (followed.resource != "nodes") state.ticking = activity_.ticking(name);
     for (const Json& owner : list_at(object, {"metadata", "ownerReferences"})) {

@@ -1,8 +1,8 @@
 /// @file object_log.hpp
 /// Follows the objects that can matter to a controller under test, and in a trial records when they come and go.
-/// An object matters if a controller or a step has written it, or its owner matters. On a cluster that the run has made, so do Nodes, volumes,
-/// custom resources, and the workloads, Services, ConfigMaps and Secrets outside of the system's namespaces. On another cluster, only workloads and
-/// claims in the namespaces that were written to. Events, Leases and the controllers' own pods never do.
+/// An object matters if a controller or a step has written it, or its owner matters. On a cluster that the run has made, so do Nodes,
+/// volumes, custom resources, and the workloads, Services, ConfigMaps and Secrets outside of the system's namespaces. On another cluster,
+/// only workloads and claims in the namespaces that were written to. Events, Leases and the controllers' own pods never do.
 #pragma once
 
 #include "harness/history/controller_calls.hpp"

@@ -10,7 +10,8 @@ namespace {
 constexpr std::size_t log_lines_max = 50'000, log_line_bytes_max = 4000, streamed_log_bytes_max = 64 << 20;
 
 std::string target_of_log(const std::string& namespace_name, const history::ControllerOutput& of) {
-  return client::types::pods.path(namespace_name, of.pod, "log") + "?timestamps=true&tailLines=" + std::to_string(log_lines_max) + "&container=" + runtime::percent_encode(of.container);
+  return client::types::pods.path(namespace_name, of.pod, "log") + "?timestamps=true&tailLines=" + std::to_string(log_lines_max) +
+         "&container=" + runtime::percent_encode(of.container);
 }
 
 }  // namespace
@@ -25,14 +26,20 @@ void ProcessLog::see(const std::string& controller, const Json& pod) {
     const std::string container = runtime::text_at(status, {"name"});
     const std::int64_t restarts = std::min(runtime::integer_at(status, {"restartCount"}), instances_max);
     for (std::int64_t number = 0; number <= restarts; ++number) {
-      const history::ControllerOutput unread{{{}, controller}, client::name_of(pod), container, number, {}, "it was gone before its last lines could be read"};
-      Instance& instance = instances_.try_emplace({unread.pod, container, number}, Instance{unread, client::namespace_of(pod), runtime::text_at(pod, {"spec", "nodeName"})}).first->second;
+      const history::ControllerOutput unread{
+          {{}, controller}, client::name_of(pod), container, number, {}, "it was gone before its last lines could be read"};
+      Instance& instance = instances_
+                               .try_emplace({unread.pod, container, number},
+                                            Instance{unread, client::namespace_of(pod), runtime::text_at(pod, {"spec", "nodeName"})})
+                               .first->second;
       const std::int64_t former_age = std::exchange(instance.age, restarts - number + (waits ? 1 : 0));
       if (instance.age > 1) continue;
       instance.is_deleting = client::is_deleting(pod);
       if (!std::exchange(instance.is_followed, true)) run_.tasks.spawn("log of " + unread.pod, follow(instance));
       note_exit(instance, instance.age == 1 ? previous : runtime::find(status, {"state", "terminated"}));
-      if (instance.age != former_age || (instance.has_ended && instance.is_deleting)) run_.tasks.spawn("log of " + unread.pod, read(instance));
+      if (instance.age != former_age || (instance.has_ended && instance.is_deleting)) {
+        run_.tasks.spawn("log of " + unread.pod, read(instance));
+      }
     }
   }
 }
@@ -40,12 +47,17 @@ void ProcessLog::see(const std::string& controller, const Json& pod) {
 void ProcessLog::note_exit(Instance& instance, const Json& terminated) {
   if (terminated.is_null() || std::exchange(instance.has_ended, true)) return;
   const history::ControllerOutput& of = instance.output;
-  run_.recorder.event(run_.now(), of.subject, history::ControllerExited{{}, of.pod, of.container, of.instance, runtime::integer_at(terminated, {"exitCode"}), runtime::text_at(terminated, {"reason"})});
+  run_.recorder.event(
+      run_.now(), of.subject,
+      history::ControllerExited{
+          {}, of.pod, of.container, of.instance, runtime::integer_at(terminated, {"exitCode"}), runtime::text_at(terminated, {"reason"})});
 }
 
 void ProcessLog::note_fault(const history::FaultInterval& fault) {
   if (!fault.effects.has_any({history::Effect::power_lost, history::Effect::machine_gone})) return;
-  const bool is_only_fault = std::ranges::none_of(run_.plan.scenario.faults, [](const scenario::Fault& one) { return !one.kind->is_step && !one.effects().has_any({history::Effect::power_lost, history::Effect::machine_gone}); });
+  const bool is_only_fault = std::ranges::none_of(run_.plan.scenario.faults, [](const scenario::Fault& one) {
+    return !one.kind->is_step && !one.effects().has_any({history::Effect::power_lost, history::Effect::machine_gone});
+  });
   for (auto& [key, instance] : instances_) {
     // After another kind of fault, a stream may be open and yet cut off.
     if (is_only_fault && instance.is_streaming && std::ranges::count(fault.targets, instance.node) > 0) instance.has_machine_stopped = true;
@@ -76,7 +88,9 @@ Task<void> ProcessLog::read(Instance& instance) {
   output.gap = output.lines.size() < log_lines_max ? "" : "only its last " + std::to_string(log_lines_max) + " lines were read";
 }
 
-bool ProcessLog::has_pod(const Instance& instance) const { return run_.view->pod_informer().store().find(instance.namespace_name, instance.output.pod) != nullptr; }
+bool ProcessLog::has_pod(const Instance& instance) const {
+  return run_.view->pod_informer().store().find(instance.namespace_name, instance.output.pod) != nullptr;
+}
 
 Task<runtime::Result<void>> ProcessLog::stream(Instance& instance) {
   std::string target = target_of_log(instance.namespace_name, instance.output) + "&follow=true", doing = "follow a log";
@@ -99,7 +113,8 @@ Task<runtime::Result<void>> ProcessLog::stream(Instance& instance) {
 
 /// A log goes with its pod.
 Task<void> ProcessLog::follow(Instance& instance) {
-  while (!is_finished_ && !instance.has_ended && instance.age == 0 && has_pod(instance) && !instance.has_machine_stopped && instance.streamed.size() < streamed_log_bytes_max) {
+  while (!is_finished_ && !instance.has_ended && instance.age == 0 && has_pod(instance) && !instance.has_machine_stopped &&
+         instance.streamed.size() < streamed_log_bytes_max) {
     (void)co_await stream(instance);
     instance.is_streaming = false;
     co_await run_.runtime.sleep_for(std::chrono::seconds(1));

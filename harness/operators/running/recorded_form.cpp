@@ -18,7 +18,9 @@ void replace_by_digest(Json& value) {
 /// Its conditions and extended resources. The rest of a Node's status is about its machine.
 Json status_of_node(const Json& node) {
   Json conditions = Json::array();
-  for (const Json& condition : runtime::list_at(node, {"status", "conditions"})) conditions.push_back({{"type", runtime::text_at(condition, {"type"})}, {"status", runtime::text_at(condition, {"status"})}});
+  for (const Json& condition : runtime::list_at(node, {"status", "conditions"})) {
+    conditions.push_back({{"type", runtime::text_at(condition, {"type"})}, {"status", runtime::text_at(condition, {"status"})}});
+  }
   Json status = {{"conditions", std::move(conditions)}};
   for (const auto& [name, amount] : runtime::list_at(node, {"status", "capacity"}).items()) {
     if (name.find('/') != std::string::npos) status["capacity"][name] = amount;
@@ -33,7 +35,10 @@ constexpr std::size_t found_bytes_min = 8;
 void RecordedForm::add_secret(const Json& secret) {
   for (const auto& [key, value] : runtime::list_at(secret, {"data"}).items()) {
     const std::string encoded = runtime::text_at(value, {}), plain = plain_secret_value(value);
-    if (plain.size() < found_bytes_min || client::key_of(secret).find(plain) != std::string::npos || scenario::is_public_word(secret, key, plain)) continue;
+    if (plain.size() < found_bytes_min || client::key_of(secret).find(plain) != std::string::npos ||
+        scenario::is_public_word(secret, key, plain)) {
+      continue;
+    }
     values_.emplace(encoded.size(), encoded);
     values_.emplace(plain.size(), plain);
   }
@@ -65,9 +70,13 @@ void RecordedForm::hide_in(Json& value) const {
   const std::string variable = runtime::text_at(value, {"name"});
   for (auto& member : value.items()) {
     const std::string text = runtime::text_at(member.value(), {});
-    if (scenario::is_credential(member.key() == "value" ? variable : member.key(), text, scenario::NameLike::kept)) member.value() = short_digest_of(text);
-    else if (!scenario::credentials_in_field(member.key(), member.value(), scenario::NameLike::kept).empty()) replace_by_digest(member.value());
-    else hide_in(member.value());
+    if (scenario::is_credential(member.key() == "value" ? variable : member.key(), text, scenario::NameLike::kept)) {
+      member.value() = short_digest_of(text);
+    } else if (!scenario::credentials_in_field(member.key(), member.value(), scenario::NameLike::kept).empty()) {
+      replace_by_digest(member.value());
+    } else {
+      hide_in(member.value());
+    }
   }
 }
 

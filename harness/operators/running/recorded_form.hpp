@@ -1,7 +1,7 @@
 /// @file recorded_form.hpp
 /// Makes objects and log lines fit for the record: without the values of Secrets and of credential fields, and without bulk. Pure.
-/// Limits: outside of its Secret, a value is found only if it is whole and has 8 bytes or more. A digest has 24 bits: it does not give a value away,
-/// but it can confirm a good guess.
+/// Limits: outside of its Secret, a value is found only if it is whole and has 8 bytes or more. A digest has 24 bits: it does not give a
+/// value away, but it can confirm a good guess.
 #pragma once
 
 #include <set>

@@ -20,20 +20,27 @@ using namespace std::chrono_literals;
 
 bool runs_all_containers(const Json& pod) {
   const Json& statuses = runtime::list_at(pod, {"status", "containerStatuses"});
-  return std::all_of(statuses.begin(), statuses.end(), [](const Json& status) { return runtime::find(status, {"state"}).contains("running"); });
+  return std::all_of(statuses.begin(), statuses.end(),
+                     [](const Json& status) { return runtime::find(status, {"state"}).contains("running"); });
 }
 
-/// Every trial would wait out the delays of a controller's probes, and on a busy host their timeouts would restart it. They tolerate failures for no less time than before.
+/// Every trial would wait out the delays of a controller's probes, and on a busy host their timeouts would restart it. They tolerate
+/// failures for no less time than before.
 void fit_probes_to_trial(Json& container) {
   constexpr std::int64_t slow_start_seconds = 300;
-  if (!container.contains("startupProbe") && container.contains("livenessProbe")) container["startupProbe"] = Json(container["livenessProbe"]);
+  if (!container.contains("startupProbe") && container.contains("livenessProbe")) {
+    container["startupProbe"] = Json(container["livenessProbe"]);
+  }
   for (const std::string name : {"startupProbe", "readinessProbe", "livenessProbe"}) {
     if (!runtime::find(container, {name}).is_object()) continue;
     Json& probe = container[name];
-    const auto number = [&probe](const char* key, std::int64_t usual) { return std::clamp<std::int64_t>(runtime::integer_at(probe, {key}), usual, 10'000); };
+    const auto number = [&probe](const char* key, std::int64_t usual) {
+      return std::clamp<std::int64_t>(runtime::integer_at(probe, {key}), usual, 10'000);
+    };
     probe["timeoutSeconds"] = number("timeoutSeconds", 10);
     if (name == "livenessProbe") continue;
-    probe["failureThreshold"] = number("initialDelaySeconds", 0) + number("periodSeconds", 10) * number("failureThreshold", 3) + (name == "startupProbe" ? slow_start_seconds : 0);
+    probe["failureThreshold"] = number("initialDelaySeconds", 0) + number("periodSeconds", 10) * number("failureThreshold", 3) +
+                                (name == "startupProbe" ? slow_start_seconds : 0);
     probe["initialDelaySeconds"] = 0;
     probe["periodSeconds"] = 1;
   }
@@ -41,7 +48,13 @@ void fit_probes_to_trial(Json& container) {
 
 class RestWatcher final : public scenario::RestWatch, history::EventListener {
  public:
-  RestWatcher(scenario::RunContext& run, scenario::SteadyStateWatch& steady_state) : RestWatch(run), recorder_(run.recorder), steady_state_(steady_state), trial_(run.plan.scenario.trial), objects_(run), processes_(run, objects_.form()) {
+  RestWatcher(scenario::RunContext& run, scenario::SteadyStateWatch& steady_state)
+      : RestWatch(run),
+        recorder_(run.recorder),
+        steady_state_(steady_state),
+        trial_(run.plan.scenario.trial),
+        objects_(run),
+        processes_(run, objects_.form()) {
     if (trial_ && trial_->patience) patience_ = patience_with_difference_ = run.plan.resolved(*trial_->patience);
     if (trial_) baseline_ = run.plan.undisturbed.get();
     recorder_.add_listener(*this);
@@ -50,7 +63,10 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
 
   void begin_before_creation() override {
     if (!trial_) return;
-    recorder_.event(run_.now(), "run", TrialBegan{.disturbed = !trial_->disturb.empty(), .baseline = baseline_ != nullptr ? encode(*baseline_) : "", .ignored = trial_->ignore});
+    recorder_.event(
+        run_.now(), "run",
+        TrialBegan{
+            .disturbed = !trial_->disturb.empty(), .baseline = baseline_ != nullptr ? encode(*baseline_) : "", .ignored = trial_->ignore});
     run_.view->pod_informer().add_handler(client::on_any_change([this](const client::ObjectPointer& pod) {
       if (client::annotation(*pod, cluster::proxy_annotation).empty()) return;  // from before the trial, and about to be replaced
       for (const std::string& name : controllers_) {
@@ -82,7 +98,9 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     recorder_.event(began_, "run", history::StepBegan{.step = step_});
   }
 
-  void note_step_on(const client::ResourceType& type, const Json& object, bool is_new) override { objects_.note_step_on(type, object, is_new); }
+  void note_step_on(const client::ResourceType& type, const Json& object, bool is_new) override {
+    objects_.note_step_on(type, object, is_new);
+  }
   const std::string& given_up() const override { return given_up_; }
 
   Task<void> await_rest(Instant not_before, std::function<bool()> is_recovering) override {
@@ -125,7 +143,9 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   void note_call(const history::ControllerCall& call) {
     if (call.is_change()) objects_.note_write(call, check::is_exempt(call, asked_[call.subject].periodic));
     if (call.is_of_lease() || call.resource == "events") return;
-    if (kinds_of_calls_.insert(call.pod + " " + call.verb + " " + call.resource + "." + call.group + "/" + call.subresource).second) new_call_at_ = call.time;
+    if (kinds_of_calls_.insert(call.pod + " " + call.verb + " " + call.resource + "." + call.group + "/" + call.subresource).second) {
+      new_call_at_ = call.time;
+    }
   }
 
   bool is_hidden() const override { return disturbances_.hides_step(); }
@@ -137,9 +157,14 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     const auto is_expected = [&](const Difference& one) { return one.is_history && std::ranges::none_of(trial_->disturb, hides_history); };
     history::Rested now{.step = step_};
     now.time = run_.now();
-    return std::ranges::all_of(differences(*baseline_, step_, objects_.snapshot(), past_of(now, pointers_to(rests_), pointers_to(lives_), *baseline_)), is_expected) && baseline_->unusual(step_, steady_state_.failing_probes()).empty();
+    return std::ranges::all_of(
+               differences(*baseline_, step_, objects_.snapshot(), past_of(now, pointers_to(rests_), pointers_to(lives_), *baseline_)),
+               is_expected) &&
+           baseline_->unusual(step_, steady_state_.failing_probes()).empty();
   }
-  std::optional<Duration> lingering() const { return trial_ && trial_->linger && is_last_step() ? std::optional(run_.plan.resolved(*trial_->linger)) : std::nullopt; }
+  std::optional<Duration> lingering() const {
+    return trial_ && trial_->linger && is_last_step() ? std::optional(run_.plan.resolved(*trial_->linger)) : std::nullopt;
+  }
 
   /// Until each probe has been sent again, and answered.
   Duration round_of_probes() const {
@@ -174,7 +199,9 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     const Duration pause = baseline_->longest_pause(step_);
     if (!is_as_undisturbed()) return patience_with_difference_ + 2 * pause;
     if (is_unsure()) return patience_ + 2 * pause;
-    const bool awaits_call = std::ranges::count_if(trial_->disturb, [this](const scenario::Disturbance& one) { return one.call && !scenario::is_of_view(one.how) && one.step == step_; }) > disturbances_made_;
+    const bool awaits_call = std::ranges::count_if(trial_->disturb, [this](const scenario::Disturbance& one) {
+      return one.call && !scenario::is_of_view(one.how) && one.step == step_;
+    }) > disturbances_made_;
     if (awaits_call) return unaided + pause;
     // The state may be right only because the harm is still to come.
     if (disturbed_at_ > began_) return std::max(4 * Activity::moment, round_of_probes()) + std::min(pause, unaided);
@@ -186,10 +213,14 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
   /// A node that a bundled controller has repaired is Ready before the system's pods on it are, and those are not compared.
   bool awaits_system_pods() const {
     if (!trial_ || run_.plan.scenario.controllers.settings.empty()) return false;
-    return std::ranges::any_of(run_.view->pod_informer().store().in_namespace("kube-system"), [](const auto& pod) { return client::is_pod_active(*pod) && !client::is_pod_ready(*pod); });
+    return std::ranges::any_of(run_.view->pod_informer().store().in_namespace("kube-system"),
+                               [](const auto& pod) { return client::is_pod_active(*pod) && !client::is_pod_ready(*pod); });
   }
 
-  bool is_unsure() const { return awaits_system_pods() || !objects_.gaps().empty() || !steady_state_.missing().empty() || (!controllers_.empty() && kinds_of_calls_.empty()); }
+  bool is_unsure() const {
+    return awaits_system_pods() || !objects_.gaps().empty() || !steady_state_.missing().empty() ||
+           (!controllers_.empty() && kinds_of_calls_.empty());
+  }
 
   /// For how long the same changes may repeat, or a controller may be down.
   Duration unrest_max() const {
@@ -229,10 +260,14 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
         quiet = calm;
         if (stalled.idle() > unrest_max()) co_return false;
       }
-      if (calm.idle() >= Activity::moment && !activity.is_undecided() && quiet.idle() >= quiet_for_sample(worked) && quiet.idle() >= quiet_needed()) {
+      if (calm.idle() >= Activity::moment && !activity.is_undecided() && quiet.idle() >= quiet_for_sample(worked) &&
+          quiet.idle() >= quiet_needed()) {
         const Duration asked = run_.now();
-        const auto read = co_await run_.admin->get(client::types::namespaces, "", run_.plan.workload_namespace);  // without an API, all is quiet
-        if (read && std::max(activity.stirred_at(), disturbed_at_) < asked && !is_being_disturbed() && quiet.idle() >= quiet_needed()) co_return true;
+        // Without an API, all is quiet.
+        const auto read = co_await run_.admin->get(client::types::namespaces, "", run_.plan.workload_namespace);
+        if (read && std::max(activity.stirred_at(), disturbed_at_) < asked && !is_being_disturbed() && quiet.idle() >= quiet_needed()) {
+          co_return true;
+        }
       }
       if (lingering() && waited.idle() > 2 * *lingering() + unrest_max()) co_return false;
       if (waited.idle() > std::max(6 * unrest_max(), run_.plan.resolved(run_.plan.scenario.deadline))) co_return false;
@@ -254,7 +289,12 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
 
   void record_rest(bool is_reached) {
     const Activity& activity = objects_.activity();
-    history::Rested rested{.step = step_, .reached = is_reached, .settled_after = activity.worked_at() - began_, .longest_pause = std::exchange(longest_pause_, {}), .quiet = run_.now() - activity.worked_at(), .gaps = objects_.gaps()};
+    history::Rested rested{.step = step_,
+                           .reached = is_reached,
+                           .settled_after = activity.worked_at() - began_,
+                           .longest_pause = std::exchange(longest_pause_, {}),
+                           .quiet = run_.now() - activity.worked_at(),
+                           .gaps = objects_.gaps()};
     const std::string step = step_ == 0 ? "before the first step" : "after step " + std::to_string(step_);
     if (!is_reached) explain_unrest(rested);
     std::string outcome = is_reached ? "at rest " + step : "no rest " + step + ": " + rested.unrest;

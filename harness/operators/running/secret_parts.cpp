@@ -32,7 +32,9 @@ std::string decoded_words(const std::string& text) {
   static const RE2 word(R"(([A-Za-z0-9+/]{11,}={0,2}))");
   std::string all;
   re2::StringPiece rest(text);
-  for (std::string one; RE2::FindAndConsume(&rest, word, &one);) all += runtime::base64_decoded(one, runtime::Base64::lenient).value_or("") + "\n";
+  for (std::string one; RE2::FindAndConsume(&rest, word, &one);) {
+    all += runtime::base64_decoded(one, runtime::Base64::lenient).value_or("") + "\n";
+  }
   return all;
 }
 
@@ -61,9 +63,12 @@ Json times_in(const std::string& text) {
   Json all;
   re2::StringPiece rest(text);
   for (std::string local, zone; RE2::FindAndConsume(&rest, time, &local, &zone);) all.push_back(local + zone);
-  static const RE2 unix_time(R"re((?:(?i:\bexp|expir[a-z]*|until|after|time|timestamp|date|[-_]at)|At)"? ?[=:] ?"?([12]\d{9})(?:\d{3})?\b)re");
+  static const RE2 unix_time(
+      R"re((?:(?i:\bexp|expir[a-z]*|until|after|time|timestamp|date|[-_]at)|At)"? ?[=:] ?"?([12]\d{9})(?:\d{3})?\b)re");
   rest = text;
-  for (std::string seconds; RE2::FindAndConsume(&rest, unix_time, &seconds);) all.push_back(runtime::format_rfc3339(runtime::WallTime(std::chrono::seconds(std::stoll(seconds)))));
+  for (std::string seconds; RE2::FindAndConsume(&rest, unix_time, &seconds);) {
+    all.push_back(runtime::format_rfc3339(runtime::WallTime(std::chrono::seconds(std::stoll(seconds)))));
+  }
   return all;
 }
 
@@ -100,7 +105,9 @@ Json SecretParts::of(const Json& secret) const {
     const std::string decoded = decoded_words(plain);
     const auto is_part = [&plain](const std::string& hash) { return plain.find(hash) != std::string::npos; };
     for (const auto& [other, hashes] : values_) {
-      if (std::ranges::any_of(hashes, is_part) || decoded.find(other) != std::string::npos) parts["derives"].push_back(check::short_digest_of(other));
+      if (std::ranges::any_of(hashes, is_part) || decoded.find(other) != std::string::npos) {
+        parts["derives"].push_back(check::short_digest_of(other));
+      }
       if (other == plain || plain.find(other) == std::string::npos) continue;
       parts["contains"].push_back(check::short_digest_of(other));
       RE2::GlobalReplace(&rest, RE2::QuoteMeta(other), "#");

@@ -12,8 +12,9 @@ class SecretParts {
  public:
   /// First, for each Secret that exists.
   void add(const Json& secret);
-  /// For each key: `value`, as it is recorded in other objects; its `lines`, if it has several; the values of Secrets that it `contains`, or `derives` by base64 or a hash without salt; the `rest` of its lines, without those and other passwords; and its `times`, as they are.
-  /// Certificates, keys and values above 64 KiB have only the first.
+  /// For each key: `value`, as it is recorded in other objects; its `lines`, if it has several; the values of Secrets that it `contains`,
+  /// or `derives` by base64 or a hash without salt; the `rest` of its lines, without those and other passwords; and its `times`, as they
+  /// are. Certificates, keys and values above 64 KiB have only the first.
   Json of(const Json& secret) const;
 
  private:

@@ -17,7 +17,9 @@ constexpr runtime::Duration side_read_timeout = 10s;
 
 bool edits_object(const history::ControllerCall& call) { return call.verb == "update" || call.verb == "patch"; }
 
-bool may_be_old_lock(const history::ControllerCall& call) { return call.group.empty() && (call.resource == "configmaps" || call.resource == "endpoints"); }
+bool may_be_old_lock(const history::ControllerCall& call) {
+  return call.group.empty() && (call.resource == "configmaps" || call.resource == "endpoints");
+}
 
 void note_old_lock(history::ControllerCall& call, const Json& object) {
   const Json lock = old_lock_in(object);
@@ -34,7 +36,9 @@ void note_trial_request(const PassingCall& passing) {
   const auto metadata = [&sent](const char* key) { return runtime::printable(text_at(sent, {"metadata", key}).substr(0, 400)); };
   if (may_be_old_lock(call)) note_old_lock(call, sent);
   call.conditional = edits_object(call) && !metadata("resourceVersion").empty();
-  if (call.verb == "delete") call.conditional = !text_at(sent, {"preconditions", "uid"}).empty() || !text_at(sent, {"preconditions", "resourceVersion"}).empty();
+  if (call.verb == "delete") {
+    call.conditional = !text_at(sent, {"preconditions", "uid"}).empty() || !text_at(sent, {"preconditions", "resourceVersion"}).empty();
+  }
   if (call.verb == "create" && call.name.empty()) call.name = metadata("name");
   if (call.verb == "create" && call.name.empty()) call.generate_name = metadata("generateName");
 }
@@ -45,7 +49,11 @@ void note_trial_answer(history::ControllerCall& call, std::string_view request, 
   if (!call.succeeded() || before.is_null()) return;
   call.changed_fields = driver::proxy::fields_changed(before, answer);
   // Somebody else may have written since the object was read.
-  if (call.verb == "patch") std::erase_if(call.changed_fields, [request](const std::string& field) { return request.find(field.substr(0, field.find_first_of(".["))) == std::string_view::npos; });
+  if (call.verb == "patch") {
+    std::erase_if(call.changed_fields, [request](const std::string& field) {
+      return request.find(field.substr(0, field.find_first_of(".["))) == std::string_view::npos;
+    });
+  }
 }
 
 Json patch_of_managers(const Json& object, bool with_ours) {
@@ -88,7 +96,9 @@ Task<void> TrialCalls::arm(DisturbancePoint& point) {
   point.reached.set();
 }
 
-DisturbancePoint& TrialCalls::point_of(const calls::Interceptor::RulePointer& rule) { return *std::ranges::find(points_, rule, &DisturbancePoint::rule); }
+DisturbancePoint& TrialCalls::point_of(const calls::Interceptor::RulePointer& rule) {
+  return *std::ranges::find(points_, rule, &DisturbancePoint::rule);
+}
 
 /// @return  see Interceptor::hit()
 std::optional<runtime::HttpResponse> TrialCalls::reach(const calls::Interceptor::RulePointer& rule, history::ControllerCall& call) {
@@ -127,14 +137,17 @@ void TrialCalls::note_activity(const history::ControllerCall& call) {
 
 /// False if the caller went away meanwhile.
 Task<bool> TrialCalls::wait_while_held(const PassingCall& passing) const {
-  while (interceptor_.holds(passing.call.pod) || (passing.call.is_work() && std::ranges::any_of(points_, &DisturbancePoint::holds_writes))) {
+  while (interceptor_.holds(passing.call.pod) ||
+         (passing.call.is_work() && std::ranges::any_of(points_, &DisturbancePoint::holds_writes))) {
     const bool is_gone = co_await passing.responder.disconnected().wait_for(runtime_, 20ms);
     if (is_gone) co_return false;
   }
   co_return true;
 }
 
-TrialCalls::Rules TrialCalls::rules_for(const history::ControllerCall& call) const { return call.dry_run ? Rules() : interceptor_.awaiting(as_call(call)); }
+TrialCalls::Rules TrialCalls::rules_for(const history::ControllerCall& call) const {
+  return call.dry_run ? Rules() : interceptor_.awaiting(as_call(call));
+}
 
 Task<void> TrialCalls::serve(const PassingCall& passing) {
   note_trial_request(passing);
@@ -171,14 +184,16 @@ Task<calls::Interceptor::RulePointer> TrialCalls::refusing_rule(const PassingCal
   co_return tried.succeeded() ? calls::Interceptor::refusing(rules, as_call(tried), can_conflict) : nullptr;
 }
 
-/// Gives the object another resource version by adding a field manager, and removing it again. Controllers would copy a label or an annotation to other objects.
+/// Gives the object another resource version by adding a field manager, and removing it again. Controllers would copy a label or an
+/// annotation to other objects.
 Task<void> TrialCalls::touch(const PassingCall& passing) const {
   std::string path(passing.request.path());
   if (!passing.call.subresource.empty()) path.resize(path.rfind('/'));
   for (const bool adds : {true, false}) {
     const Json object = co_await read(path);
     if (object.is_null()) co_return;
-    (void)co_await runtime::with_timeout(runtime_, side_read_timeout, admin_->raw("PATCH", path, patch_of_managers(object, adds).dump(), "application/merge-patch+json"));
+    (void)co_await runtime::with_timeout(
+        runtime_, side_read_timeout, admin_->raw("PATCH", path, patch_of_managers(object, adds).dump(), "application/merge-patch+json"));
   }
 }
 

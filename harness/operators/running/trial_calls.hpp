@@ -1,6 +1,7 @@
 /// @file trial_calls.hpp
 /// Hosts the interceptor for one controller's calls in a trial. It notes what each write changes, and tries a call before it refuses it.
-/// Promise: a call that would have failed anyway is never the one. A conflict is a real one, so the watch event that controllers may count on does come.
+/// Promise: a call that would have failed anyway is never the one. A conflict is a real one, so the watch event that controllers may count
+/// on does come.
 #pragma once
 
 #include "harness/calls/interceptor.hpp"
@@ -31,7 +32,8 @@ struct DisturbancePoint {
 class TrialCalls {
  public:
   /// @param admin  is there before the first call
-  TrialCalls(runtime::Runtime& runtime, const std::unique_ptr<client::KubernetesClient>& admin) : runtime_(runtime), admin_(admin), view_(runtime), interceptor_(runtime) {}
+  TrialCalls(runtime::Runtime& runtime, const std::unique_ptr<client::KubernetesClient>& admin)
+      : runtime_(runtime), admin_(admin), view_(runtime), interceptor_(runtime) {}
 
   DisturbancePoint& add(const scenario::Disturbance& wanted, calls::Effect effect);
   /// One without a call is reached at once.
@@ -58,7 +60,8 @@ class TrialCalls {
   std::optional<runtime::HttpResponse> reach(const calls::Interceptor::RulePointer& rule, history::ControllerCall& call);
   runtime::Task<Json> read(std::string path) const;
   runtime::Task<void> begin_lag(DisturbancePoint& point) const;
-  runtime::Task<calls::Interceptor::RulePointer> refusing_rule(const driver::proxy::PassingCall& passing, const Rules& rules, const Json& before) const;
+  runtime::Task<calls::Interceptor::RulePointer> refusing_rule(const driver::proxy::PassingCall& passing, const Rules& rules,
+                                                               const Json& before) const;
   runtime::Task<void> touch(const driver::proxy::PassingCall& passing) const;
   runtime::Task<void> carry_out(const driver::proxy::PassingCall& passing, Rules rules);
 

@@ -12,16 +12,17 @@ using core::guarantee::comes_to_rest;
 using history::Rested;
 
 const Base trial{
-    .scenarios = {"kubelet-crash"},
-    .adapt = [](scenario::Scenario& it) { lighten(it), it.name = "trial"; },
-    .amend = [](Editor& e) {
-      const operators::trial_samples::TrialStory story{{operators::trial_samples::object("secrets", "db")}, e.run.end};
-      story.tell(e, story.learned()); }};
+    .scenarios = {"kubelet-crash"}, .adapt = [](scenario::Scenario& it) { lighten(it), it.name = "trial"; }, .amend = [](Editor& e) {
+  const operators::trial_samples::TrialStory story{{operators::trial_samples::object("secrets", "db")}, e.run.end};
+  story.tell(e, story.learned());
+}};
 
 EDIT(same_end_state, an_object_is_missing, trial) {
   e.change<Rested>([](Rested& it) { it.objects.clear(); });
 }
-EDIT(no_extra_create_or_delete, a_claim_is_deleted, trial) { e.add(e.calm().begin, "claim", operators::trial_samples::life("marked", "persistentvolumeclaims", "1")); }
+EDIT(no_extra_create_or_delete, a_claim_is_deleted, trial) {
+  e.add(e.calm().begin, "claim", operators::trial_samples::life("marked", "persistentvolumeclaims", "1"));
+}
 EDIT(no_orphan, a_config_map_is_left, trial) {
   e.change<Rested>([](Rested& it) { it.objects.push_back(operators::trial_samples::object("configmaps", "db")); });
 }

@@ -19,7 +19,8 @@ TEST(TrialJudges, PassOnlyWithAllTheirEvidence) {
   history::RunRecord cut = whole, alone = whole;
   std::erase_if(cut.events, [](const history::Event& event) { return event.time > 30s; });
   for (history::Event& event : alone.events) event.fields.erase("baseline");
-  for (const GuaranteeType* const type : {&guarantee::same_end_state, &guarantee::no_extra_create_or_delete, &guarantee::no_orphan, &guarantee::no_stuck_finalizer, &guarantee::no_panic}) {
+  for (const GuaranteeType* const type : {&guarantee::same_end_state, &guarantee::no_extra_create_or_delete, &guarantee::no_orphan,
+                                          &guarantee::no_stuck_finalizer, &guarantee::no_panic}) {
     EXPECT_EQ(check::testing::judged(*type, whole).verdict, Verdict::pass) << type->name;
     EXPECT_EQ(check::testing::judged(*type, cut).verdict, Verdict::unknown) << type->name;
   }
@@ -75,7 +76,11 @@ TEST(TrialJudges, TellPanicsFromErrors) {
   };
   const Case cases[] = {
       {{"panic: boom", " /go/src/runtime/panic.go:770 +0x132", " /src/db/resize.go:41 +0x1f"}, 2, "no_panic: op panics in resize.go"},
-      {{R"(ERROR log/log.go:9 Observed a panic {"stacktrace": "f()\n\tsigs.k8s.io/controller-runtime@v0.19.0/c.go:1 +0x1\ng()\n\t/src/resize.go:41 +0x1f"})", "panic: runtime error: nil [recovered]"}, 0, "no_panic: op panics in resize.go"},
+      {{R"(ERROR log/log.go:9 Observed a panic {"stacktrace": "f()\n\tsigs.k8s.io/controller-runtime@v0.19.0/c.go:1 )"
+        R"(+0x1\ng()\n\t/src/resize.go:41 +0x1f"})",
+        "panic: runtime error: nil [recovered]"},
+       0,
+       "no_panic: op panics in resize.go"},
       {{"thread 'tokio' panicked at src/main.rs:3:5:"}, 0, "no_panic: op panics in main.rs"},
       {{"Traceback (most recent call last):", "KeyError: 'status'"}, 0, "no_panic: op panics"},
       {{"Traceback (most recent call last):", "ApiException: (500)"}, 0, ""},
@@ -116,10 +121,14 @@ TEST(TrialJudges, AllowOnlySlowTicksAtRest) {
 TEST(TrialJudges, NoticeARandomValueThatIsReplacedUnlessUndisturbedRunsReplaceItToo) {
   const auto story = [](const std::string& password, const std::string& replaced_key) {
     TrialStory trial{{object("secrets", "db", R"({"data": {"user": "admin", "password": ")" + password + "\"}}")}};
-    if (!replaced_key.empty()) trial.add(20s, "", history::ValueReplaced{.step = 1, .namespace_name = "shop", .name = "db", .key = replaced_key});
+    if (!replaced_key.empty()) {
+      trial.add(20s, "", history::ValueReplaced{.step = 1, .namespace_name = "shop", .name = "db", .key = replaced_key});
+    }
     return trial;
   };
-  const auto learned = [&story](const std::string& key) { return operators::learn_baseline(std::vector{story("digest:1a", key).finished(), story("digest:2b", "").finished()}); };
+  const auto learned = [&story](const std::string& key) {
+    return operators::learn_baseline(std::vector{story("digest:1a", key).finished(), story("digest:2b", "").finished()});
+  };
   EXPECT_EQ(symptoms(story("digest:3c", "password"), learned("")), "same_end_state: secrets shop/db data.password replaced");
   EXPECT_EQ(symptoms(story("digest:3c", "password"), learned("password")), "");
   EXPECT_EQ(symptoms(story("digest:3c", "user"), learned("")), "") << "the end state shows whether a fixed value is right";
@@ -132,10 +141,14 @@ TEST(TrialJudges, CountAProbeThatSucceedsInUndisturbedRuns) {
 }
 
 TEST(TrialJudges, IgnoreTheFieldsThatTheScenarioNamesAndNoOthers) {
-  const auto story = [](const char* json) { return TrialStory{.objects = {object("databases", "db", json)}, .ignored = {"data* status.conditions[Backup]", "databases status.last*Id"}}; };
+  const auto story = [](const char* json) {
+    return TrialStory{.objects = {object("databases", "db", json)},
+                      .ignored = {"data* status.conditions[Backup]", "databases status.last*Id"}};
+  };
   const operators::Baseline baseline = story(R"({"status": {"lastJobId": {"a": 1}, "lastJob": 1}})").learned();
   EXPECT_EQ(symptoms(story(R"({"status": {"lastJobId": {"a": 2}, "lastJob": 1, "conditions": [{"type": "Backup"}]}})"), baseline), "");
-  EXPECT_EQ(symptoms(story(R"({"status": {"lastJobId": {"a": 1}, "lastJob": 2}})"), baseline), "same_end_state: databases shop/db status.lastJob");
+  EXPECT_EQ(symptoms(story(R"({"status": {"lastJobId": {"a": 1}, "lastJob": 2}})"), baseline),
+            "same_end_state: databases shop/db status.lastJob");
   EXPECT_EQ(baseline.undecided().size(), 2U);
 }
 

@@ -17,9 +17,14 @@ void write_panic(Timeline& run, const Spot& spot) {
   run.add(run.end, "op", history::ControllerOutput{.pod = "b", .lines = {{spot.at / 1ms, "panic: at " + spot.where + ":1"}}});
 }
 
-void undisturbed_runs_panic(Timeline& run) { run.add(onset, "run", operators::TrialBegan{.disturbed = true, .baseline = operators::encode(TrialStory{.log = {"panic: at known.go:1"}}.learned())}); }
+void undisturbed_runs_panic(Timeline& run) {
+  run.add(onset, "run",
+          operators::TrialBegan{.disturbed = true, .baseline = operators::encode(TrialStory{.log = {"panic: at known.go:1"}}.learned())});
+}
 
-void write_cordon(Timeline& run, const Spot& spot) { run.add(spot.at, "after", core::Traces{.left = {{"Node/" + spot.where, std::string(core::Traces::cordon)}}}); }
+void write_cordon(Timeline& run, const Spot& spot) {
+  run.add(spot.at, "after", core::Traces{.left = {{"Node/" + spot.where, std::string(core::Traces::cordon)}}});
+}
 
 void undisturbed_runs_cordon(Timeline& run) {
   TrialStory story;
@@ -57,7 +62,14 @@ struct OlderSpec {
     run.add(5s, "owner", owner);
     run.add(12s, "child", child);
     run.add(time - 2ms, "op", history::Disturbed{.id = "disturbance-1", .how = "old_view", .step = 1, .resource = lagging});
-    run.add(time - 1ms, "op", history::ControllerCall{.pod = "a", .verb = "delete", .resource = resource, .namespace_name = "shop", .name = "db", .status = 200, .conditional = has_precondition});
+    run.add(time - 1ms, "op",
+            history::ControllerCall{.pod = "a",
+                                    .verb = "delete",
+                                    .resource = resource,
+                                    .namespace_name = "shop",
+                                    .name = "db",
+                                    .status = 200,
+                                    .conditional = has_precondition});
     run.add(time, "child", operators::trial_samples::life("removed", resource, "1", "owner"));
   }
 };
@@ -75,7 +87,9 @@ void write_conflicts(Timeline& run, const Spot& spot) {
 void write_collected(Timeline& run, const Spot& spot, Duration calls_every, Duration creations_every) {
   TrialStory{.end = run.end}.tell(run, std::nullopt);
   run.add(spot.at - 9s, "owner", operators::trial_samples::life("removed", "databases", "owner"));
-  for (Duration time = spot.at - 8s; time < spot.at; time += creations_every) run.add(time, "child", operators::trial_samples::life("created", "services", "1", "owner"));
+  for (Duration time = spot.at - 8s; time < spot.at; time += creations_every) {
+    run.add(time, "child", operators::trial_samples::life("created", "services", "1", "owner"));
+  }
   check::call_samples::repeat_call(run, {spot.at - 8s, spot.at}, calls_every, check::call_samples::patch("a"));
   for (history::Event& event : run.record.events) event.subject = event.subject == "op" ? spot.where : event.subject;
 }
@@ -84,7 +98,9 @@ void write_collected(Timeline& run, const Spot& spot, Duration calls_every, Dura
 void write_busy_api(Timeline& run, const Spot& spot, int busy_samples_after) {
   run.add(spot.at - 9s, "owner", operators::trial_samples::life("removed", "databases", "owner"));
   run.add(spot.at, "child", operators::trial_samples::life("created", "services", "1", "owner"));
-  for (int index = -12; index <= busy_samples_after + 1; ++index) run.sample(spot.at + index * 2s - 1s, std::string(core::api_revision_metric), std::max(index + 3, 0) * 10'000.0);
+  for (int index = -12; index <= busy_samples_after + 1; ++index) {
+    run.sample(spot.at + index * 2s - 1s, std::string(core::api_revision_metric), std::max(index + 3, 0) * 10'000.0);
+  }
 }
 
 void hurried_trial(Timeline& run) {
@@ -109,9 +125,12 @@ struct ShorterHistory {
 
   void write(Timeline& run, Duration time) const {
     using operators::trial_samples::object;
-    const auto database = [](const std::string& message) { return object("databases", "db", Json{{"status", {{"message", message}}}}.dump()); };
+    const auto database = [](const std::string& message) {
+      return object("databases", "db", Json{{"status", {{"message", message}}}}.dump());
+    };
     const std::string resource = "controllerrevisions.apps";
-    TrialStory undisturbed{{object(resource, "db-1", first), object(resource, "db-2", R"({"data": "second"})"), database("revision 2 is active")}};
+    TrialStory undisturbed{
+        {object(resource, "db-1", first), object(resource, "db-2", R"({"data": "second"})"), database("revision 2 is active")}};
     undisturbed.add(9s, "run", history::Rested{.step = 0, .reached = true, .objects = {object(resource, "db-1", first)}});
     TrialStory trial{.objects = {database(status)}, .end = time};
     for (const std::string& name : revisions) trial.objects.push_back(object(resource, name, revision));
@@ -141,16 +160,57 @@ void trial_on_this_machine(Timeline& run) {
 
 const Cases cases{
     {.waiver = "host_overloaded", .impairment = trial_on_this_machine, .offence = etcd_outage, .leaves_doubt = true},
-    {.waiver = "undisturbed_too", .impairment = undisturbed_runs_panic, .offence = {&trials::guarantee::no_panic, "panic", write_panic}, .from = std::nullopt, .until = 2h, .where = "known.go", .elsewhere = "new.go"},
-    {.waiver = "undisturbed_too", .impairment = undisturbed_runs_cordon, .offence = {&core::guarantee::no_traces_left, "cordon", write_cordon}, .from = std::nullopt, .where = "worker-2", .elsewhere = "control-plane-1"},
-    {.waiver = "replicas_follow", .impairment = disturbed_by("old_view"), .offence = {&trials::guarantee::no_extra_create_or_delete, "replica", write_extra_pod}, .until = 20s},
-    {.waiver = "replicas_follow", .impairment = disturbed_by("node_restarts"), .offence = {&trials::guarantee::no_extra_create_or_delete, "taken_back", write_taken_back}, .until = 20s},
-    {.waiver = "older_spec_followed", .impairment = disturbed_by("old_view"), .offence = {&trials::guarantee::no_extra_create_or_delete, "older_spec", [](Timeline& run, const Spot& spot) { OlderSpec().write(run, spot.at); }}, .until = 20s},
-    {.waiver = "conflicts_while_behind", .impairment = disturbed_by("unseen"), .offence = {&core::guarantee::no_hot_loop, "conflicts", write_conflicts}, .until = 11s, .where = "op", .elsewhere = "other"},
-    {.waiver = "collected_while_behind", .impairment = disturbed_by("old_view"), .offence = {&core::guarantee::no_hot_loop, "collected", [](Timeline& run, const Spot& spot) { write_collected(run, spot, 200ms, 200ms); }}, .until = 11s, .where = "op", .elsewhere = "other"},
-    {.waiver = "collector_busy_while_behind", .impairment = disturbed_by("unseen"), .offence = {&core::guarantee::api_writes_bounded, "collected", [](Timeline& run, const Spot& spot) { write_busy_api(run, spot, 3); }}, .until = 11s},
-    {.waiver = "steps_in_a_row", .impairment = hurried_trial, .offence = {&core::guarantee::no_hot_loop, "several_steps", write_calls_of_two_steps}, .until = 10s},
-    {.waiver = "shorter_history", .impairment = unseen_for_a_moment, .offence = {&trials::guarantee::same_end_state, "history", [](Timeline& run, const Spot& spot) { ShorterHistory().write(run, spot.at); }}},
+    {.waiver = "undisturbed_too",
+     .impairment = undisturbed_runs_panic,
+     .offence = {&trials::guarantee::no_panic, "panic", write_panic},
+     .from = std::nullopt,
+     .until = 2h,
+     .where = "known.go",
+     .elsewhere = "new.go"},
+    {.waiver = "undisturbed_too",
+     .impairment = undisturbed_runs_cordon,
+     .offence = {&core::guarantee::no_traces_left, "cordon", write_cordon},
+     .from = std::nullopt,
+     .where = "worker-2",
+     .elsewhere = "control-plane-1"},
+    {.waiver = "replicas_follow",
+     .impairment = disturbed_by("old_view"),
+     .offence = {&trials::guarantee::no_extra_create_or_delete, "replica", write_extra_pod},
+     .until = 20s},
+    {.waiver = "replicas_follow",
+     .impairment = disturbed_by("node_restarts"),
+     .offence = {&trials::guarantee::no_extra_create_or_delete, "taken_back", write_taken_back},
+     .until = 20s},
+    {.waiver = "older_spec_followed",
+     .impairment = disturbed_by("old_view"),
+     .offence = {&trials::guarantee::no_extra_create_or_delete, "older_spec",
+                 [](Timeline& run, const Spot& spot) { OlderSpec().write(run, spot.at); }},
+     .until = 20s},
+    {.waiver = "conflicts_while_behind",
+     .impairment = disturbed_by("unseen"),
+     .offence = {&core::guarantee::no_hot_loop, "conflicts", write_conflicts},
+     .until = 11s,
+     .where = "op",
+     .elsewhere = "other"},
+    {.waiver = "collected_while_behind",
+     .impairment = disturbed_by("old_view"),
+     .offence = {&core::guarantee::no_hot_loop, "collected",
+                 [](Timeline& run, const Spot& spot) { write_collected(run, spot, 200ms, 200ms); }},
+     .until = 11s,
+     .where = "op",
+     .elsewhere = "other"},
+    {.waiver = "collector_busy_while_behind",
+     .impairment = disturbed_by("unseen"),
+     .offence = {&core::guarantee::api_writes_bounded, "collected", [](Timeline& run, const Spot& spot) { write_busy_api(run, spot, 3); }},
+     .until = 11s},
+    {.waiver = "steps_in_a_row",
+     .impairment = hurried_trial,
+     .offence = {&core::guarantee::no_hot_loop, "several_steps", write_calls_of_two_steps},
+     .until = 10s},
+    {.waiver = "shorter_history",
+     .impairment = unseen_for_a_moment,
+     .offence = {&trials::guarantee::same_end_state, "history",
+                 [](Timeline& run, const Spot& spot) { ShorterHistory().write(run, spot.at); }}},
 };
 
 TEST(TrialWaivers, DoNotExcuseMoreCallsThanTheGarbageCollectorCauses) {
@@ -158,7 +218,8 @@ TEST(TrialWaivers, DoNotExcuseMoreCallsThanTheGarbageCollectorCauses) {
     Timeline run;
     disturbed_by("old_view")(run);
     write_collected(run, {.at = onset + 9s, .where = "op"}, 50ms, creations_every);
-    EXPECT_EQ(check::judge(core::guarantee::no_hot_loop, check::JudgedRun(run.finished()), check::waivers()).verdict, verdict) << creations_every.count();
+    EXPECT_EQ(check::judge(core::guarantee::no_hot_loop, check::JudgedRun(run.finished()), check::waivers()).verdict, verdict)
+        << creations_every.count();
   }
 }
 
@@ -168,7 +229,8 @@ TEST(TrialWaivers, DoNotExcuseTooManyCallsWithinOneStep) {
     TrialStory{.end = run.end}.tell(run, std::nullopt);
     hurried_trial(run);
     check::call_samples::repeat_call(run, {onset - 5s, onset + last}, 200ms, check::call_samples::patch("a"));
-    EXPECT_EQ(check::judge(core::guarantee::no_hot_loop, check::JudgedRun(run.finished()), check::waivers()).verdict, verdict) << last.count();
+    EXPECT_EQ(check::judge(core::guarantee::no_hot_loop, check::JudgedRun(run.finished()), check::waivers()).verdict, verdict)
+        << last.count();
   }
 }
 
@@ -177,7 +239,9 @@ TEST(TrialWaivers, DoNotExcuseAnApiThatStaysBusyAfterTheLastChangeOfAStep) {
     Timeline run;
     hurried_trial(run);
     run.add(onset + samples * 2s, "run", history::Rested{.step = 2, .reached = true, .quiet = samples * 2s - works_for});
-    for (int index = 0; index <= samples; ++index) run.sample(onset + index * 2s, std::string(core::api_revision_metric), std::min(index, busy_samples) * 10'000.0);
+    for (int index = 0; index <= samples; ++index) {
+      run.sample(onset + index * 2s, std::string(core::api_revision_metric), std::min(index, busy_samples) * 10'000.0);
+    }
     return check::judge(core::guarantee::api_writes_bounded, check::JudgedRun(run.finished()), check::waivers()).verdict;
   };
   EXPECT_EQ(verdict(9s, 5, 6), check::Verdict::pass);
@@ -190,7 +254,8 @@ TEST(TrialWaivers, DoNotExcuseAnApiThatStaysBusyAfterTheGarbageCollector) {
   Timeline run;
   disturbed_by("unseen")(run);
   write_busy_api(run, {onset + 5s}, 6);
-  EXPECT_EQ(check::judge(core::guarantee::api_writes_bounded, check::JudgedRun(run.finished()), check::waivers()).verdict, check::Verdict::fail);
+  EXPECT_EQ(check::judge(core::guarantee::api_writes_bounded, check::JudgedRun(run.finished()), check::waivers()).verdict,
+            check::Verdict::fail);
 }
 
 TEST(TrialWaivers, DoNotExcuseAHistoryThatASkippedStepDoesNotExplain) {
@@ -211,7 +276,9 @@ TEST(TrialWaivers, DoNotExcuseAHistoryThatASkippedStepDoesNotExplain) {
     Timeline run;
     unseen_for_a_moment(run);
     story.write(run, onset + 5s);
-    EXPECT_EQ(check::judge(trials::guarantee::same_end_state, check::JudgedRun(run.finished()), check::waivers()).verdict, check::Verdict::fail) << &story - stories;
+    EXPECT_EQ(check::judge(trials::guarantee::same_end_state, check::JudgedRun(run.finished()), check::waivers()).verdict,
+              check::Verdict::fail)
+        << &story - stories;
   }
 }
 
@@ -219,14 +286,21 @@ TEST(TrialWaivers, ExcuseAHistoryOnlyIfItLacksWholeRevisionsOfHiddenSteps) {
   using History = std::vector<std::string>;
   const auto objects = [](const History& revisions) {
     decltype(TrialStory::objects) all;
-    for (const std::string& one : revisions) all.push_back(operators::trial_samples::object("controllerrevisions.apps", "db-" + std::to_string(all.size()), one));
+    for (const std::string& one : revisions) {
+      all.push_back(operators::trial_samples::object("controllerrevisions.apps", "db-" + std::to_string(all.size()), one));
+    }
     return all;
   };
-  const std::string first = R"({"size": 1, "image": "a"})", second = R"({"size": 2, "image": "a", "tls": true})", third = R"({"size": 2, "image": "b", "tls": true})";
+  const std::string first = R"({"size": 1, "image": "a"})", second = R"({"size": 2, "image": "a", "tls": true})",
+                    third = R"({"size": 2, "image": "b", "tls": true})";
   const std::string without_tls = R"({"size": 2, "image": "b"})", old_size = R"({"size": 1, "image": "b"})";
   const std::string with_finalizer = R"({"size": 2, "image": "b", "tls": true, "metadata": {"finalizers": ["a"]}})";
-  const auto numbered = [](const std::string& revision, int number) { return R"({"revision": )" + std::to_string(number) + ", " + revision.substr(1); };
-  const auto labelled = [](const std::string& revision, const std::string& role) { return R"({"metadata": {"labels": {"role": ")" + role + "\"}}, " + revision.substr(1); };
+  const auto numbered = [](const std::string& revision, int number) {
+    return R"({"revision": )" + std::to_string(number) + ", " + revision.substr(1);
+  };
+  const auto labelled = [](const std::string& revision, const std::string& role) {
+    return R"({"metadata": {"labels": {"role": ")" + role + "\"}}, " + revision.substr(1);
+  };
   const std::string old = labelled(numbered(first, 1), "old"), old_second = labelled(numbered(second, 2), "old");
   const History three = {old, old_second, labelled(numbered(third, 3), "active")};
   struct Story {
@@ -234,27 +308,39 @@ TEST(TrialWaivers, ExcuseAHistoryOnlyIfItLacksWholeRevisionsOfHiddenSteps) {
     check::Verdict verdict = check::Verdict::fail;
     bool sees_step_1 = false;
   };
-  const Story stories[] = {{{first}, {first, second}, {first, second, third}, {first, third}, check::Verdict::pass},
-                           {{first}, {first, second}, {first, second, third}, {third}},
-                           {{first}, {first, second}, {first, second, third}, {third, first}},
-                           {{first}, {first, second}, {first, second, third}, {first, third}, check::Verdict::fail, true},
-                           {{first}, {first, second}, {first, second, first}, {first}, check::Verdict::fail, true},
-                           {{first}, {first, second}, {first, second, third}, {first, with_finalizer}},
-                           {{}, {first, second}, {first, second, third, old_size}, {third, old_size}, check::Verdict::pass},
-                           {{first}, {first, second}, {first, second, third}, {old_size, second}},
-                           {{}, {first}, {first, second}, {second}, check::Verdict::pass},
-                           {{numbered(first, 1)}, {numbered(first, 1), second}, {numbered(first, 1), second, numbered(third, 3)}, {numbered(first, 1), numbered(third, 2)}, check::Verdict::pass},
-                           {{numbered(first, 1)}, {numbered(first, 1), second}, {numbered(first, 1), second, numbered(third, 3)}, {numbered(first, 1), numbered(third, 1)}},
-                           {{old}, {old, old_second}, three, {old, labelled(numbered(third, 2), "active")}, check::Verdict::pass},
-                           {{old}, {old, old_second}, three, {old, labelled(numbered(third, 2), "old")}},
-                           {{old}, {old, old_second}, three, {old, numbered(third, 2)}},
-                           {{}, {numbered(first, 1)}, {numbered(first, 1), numbered(second, 2), numbered(third, 3)}, {numbered(second, 1), numbered(third, 2)}, check::Verdict::pass},
-                           {{}, {numbered(first, 1)}, {numbered(first, 1), numbered(second, 2), numbered(third, 3)}, {numbered(second, 2), numbered(third, 1)}},
-                           {{first}, {first, second}, {first, second, first}, {first}, check::Verdict::pass},
-                           {{first}, {first, second}, {first, second, first}, {first, second}},
-                           {{first}, {first, second}, {first, second, third}, {second, without_tls}},
-                           {{first}, {first, second}, {first, second, third}, {without_tls, third}},
-                           {{first}, {second}, {third}, {old_size}}};
+  const Story stories[] = {
+      {{first}, {first, second}, {first, second, third}, {first, third}, check::Verdict::pass},
+      {{first}, {first, second}, {first, second, third}, {third}},
+      {{first}, {first, second}, {first, second, third}, {third, first}},
+      {{first}, {first, second}, {first, second, third}, {first, third}, check::Verdict::fail, true},
+      {{first}, {first, second}, {first, second, first}, {first}, check::Verdict::fail, true},
+      {{first}, {first, second}, {first, second, third}, {first, with_finalizer}},
+      {{}, {first, second}, {first, second, third, old_size}, {third, old_size}, check::Verdict::pass},
+      {{first}, {first, second}, {first, second, third}, {old_size, second}},
+      {{}, {first}, {first, second}, {second}, check::Verdict::pass},
+      {{numbered(first, 1)},
+       {numbered(first, 1), second},
+       {numbered(first, 1), second, numbered(third, 3)},
+       {numbered(first, 1), numbered(third, 2)},
+       check::Verdict::pass},
+      {{numbered(first, 1)},
+       {numbered(first, 1), second},
+       {numbered(first, 1), second, numbered(third, 3)},
+       {numbered(first, 1), numbered(third, 1)}},
+      {{old}, {old, old_second}, three, {old, labelled(numbered(third, 2), "active")}, check::Verdict::pass},
+      {{old}, {old, old_second}, three, {old, labelled(numbered(third, 2), "old")}},
+      {{old}, {old, old_second}, three, {old, numbered(third, 2)}},
+      {{},
+       {numbered(first, 1)},
+       {numbered(first, 1), numbered(second, 2), numbered(third, 3)},
+       {numbered(second, 1), numbered(third, 2)},
+       check::Verdict::pass},
+      {{}, {numbered(first, 1)}, {numbered(first, 1), numbered(second, 2), numbered(third, 3)}, {numbered(second, 2), numbered(third, 1)}},
+      {{first}, {first, second}, {first, second, first}, {first}, check::Verdict::pass},
+      {{first}, {first, second}, {first, second, first}, {first, second}},
+      {{first}, {first, second}, {first, second, third}, {second, without_tls}},
+      {{first}, {first, second}, {first, second, third}, {without_tls, third}},
+      {{first}, {second}, {third}, {old_size}}};
   for (const Story& story : stories) {
     TrialStory undisturbed{objects(story.step_2)};
     undisturbed.add(8s, "run", history::Rested{.step = -1, .reached = true, .objects = objects(story.step_0)});
@@ -265,17 +351,25 @@ TEST(TrialWaivers, ExcuseAHistoryOnlyIfItLacksWholeRevisionsOfHiddenSteps) {
     if (story.sees_step_1) run.add(9s, "run", history::Rested{.step = 0, .reached = true, .objects = objects(story.step_1)});
     TrialStory{.objects = objects(story.trial), .end = onset + 5s}.tell(run, undisturbed.learned());
     run.add(onset, "op", history::Disturbed{.id = "disturbance-1", .how = "unseen", .resource = "databases"});
-    EXPECT_EQ(check::judge(trials::guarantee::same_end_state, check::JudgedRun(run.finished()), check::waivers()).verdict, story.verdict) << &story - stories;
+    EXPECT_EQ(check::judge(trials::guarantee::same_end_state, check::JudgedRun(run.finished()), check::waivers()).verdict, story.verdict)
+        << &story - stories;
   }
 }
 
 TEST(TrialWaivers, DoNotExcuseADeleteThatAnOlderSpecificationDoesNotJustify) {
-  const OlderSpec stories[] = {{.has_precondition = false}, {.was_there_before = true}, {.step_of_owner = 1}, {.lagging = "pods"}, {.resource = "persistentvolumeclaims"}, {.resource = "secrets"}};
+  const OlderSpec stories[] = {{.has_precondition = false},
+                               {.was_there_before = true},
+                               {.step_of_owner = 1},
+                               {.lagging = "pods"},
+                               {.resource = "persistentvolumeclaims"},
+                               {.resource = "secrets"}};
   for (const OlderSpec& story : stories) {
     Timeline run;
     disturbed_by("old_view")(run);
     story.write(run, onset + 5s);
-    EXPECT_EQ(check::judge(trials::guarantee::no_extra_create_or_delete, check::JudgedRun(run.finished()), check::waivers()).verdict, check::Verdict::fail) << &story - stories;
+    EXPECT_EQ(check::judge(trials::guarantee::no_extra_create_or_delete, check::JudgedRun(run.finished()), check::waivers()).verdict,
+              check::Verdict::fail)
+        << &story - stories;
   }
 }
 
@@ -287,7 +381,8 @@ TEST(TrialWaivers, DoNotExcuseAFloodOfConflictsOrOtherErrors) {
     history::ControllerCall call = check::call_samples::patch("a");
     call.status = status;
     check::call_samples::repeat_call(run, {onset, onset + 9s}, every, call);
-    EXPECT_EQ(check::judge(core::guarantee::no_hot_loop, check::JudgedRun(run.finished()), check::waivers()).verdict, check::Verdict::fail) << status;
+    EXPECT_EQ(check::judge(core::guarantee::no_hot_loop, check::JudgedRun(run.finished()), check::waivers()).verdict, check::Verdict::fail)
+        << status;
   }
 }
 

@@ -19,7 +19,9 @@ inline history::ObjectState object(const std::string& resource, const std::strin
   whole["metadata"]["creationTimestamp"] = "2027-01-01T00:00:00Z";
   return {.resource = resource, .namespace_name = "shop", .name = name, .text = whole.dump(), .written = true};
 }
-inline history::ObjectState stuck_object() { return object("databases", "db", R"({"metadata": {"deletionTimestamp": "2027-01-01T00:00:09Z", "finalizers": ["example.com/backup"]}})"); }
+inline history::ObjectState stuck_object() {
+  return object("databases", "db", R"({"metadata": {"deletionTimestamp": "2027-01-01T00:00:09Z", "finalizers": ["example.com/backup"]}})");
+}
 inline ObjectLife life(const std::string& change, const std::string& resource, const std::string& uid, const std::string& owner = "") {
   return {.change = change, .step = 1, .resource = resource, .namespace_name = "shop", .name = "db", .uid = uid, .owner_uid = owner};
 }
@@ -35,7 +37,10 @@ struct TrialStory {
 
   template <class T>
   void add(Duration time, std::string subject, T event) {
-    record.events.push_back({.time = time, .kind = std::string(T::kind), .subject = std::move(subject), .fields = history::EventFields::write(std::move(event))});
+    record.events.push_back({.time = time,
+                             .kind = std::string(T::kind),
+                             .subject = std::move(subject),
+                             .fields = history::EventFields::write(std::move(event))});
   }
 
   /// @param into      has add(), like this
@@ -44,7 +49,8 @@ struct TrialStory {
     into.add(1s, "run", TrialBegan{.disturbed = baseline.has_value(), .baseline = baseline ? encode(*baseline) : "", .ignored = ignored});
     into.add(10s, "run", history::StepBegan{.step = 1});
     into.add(11s, "op", check::call_samples::patch("a"));
-    into.add(end, "run", history::Rested{.step = 1, .reached = true, .last = true, .quiet = 12s, .objects = objects, .failing_probes = failing_probes});
+    into.add(end, "run",
+             history::Rested{.step = 1, .reached = true, .last = true, .quiet = 12s, .objects = objects, .failing_probes = failing_probes});
     history::ControllerOutput output{.pod = "a"};
     for (const std::string& line : log) output.lines.push_back({5000, line});
     into.add(end, "op", output);

@@ -28,12 +28,17 @@ class AnyOperator : public ::testing::Test {
     words.insert(words.begin(), SKIDPAD_BINARY_DIR "/skidpad");
     words.insert(words.end(), {"--out=" + out_, "--quiet"});
     const std::string path = (examples_ / "bin/python/bin").string() + ":" + std::getenv("PATH");
-    auto end = runtime::run_host_command({.words = words, .environment = {{"SKIDPAD_STATE", scratch_.path("state")}, {"PATH", path}}, .time_max = std::chrono::minutes(12)}).value();
+    auto end = runtime::run_host_command({.words = words,
+                                          .environment = {{"SKIDPAD_STATE", scratch_.path("state")}, {"PATH", path}},
+                                          .time_max = std::chrono::minutes(12)})
+                   .value();
     std::cout << end.output << end.error_output;
     return end;
   }
 
-  int explore(const std::string& file, const std::string& only) { return skidpad({"explore", file, "--for=11m", "--confirm-on=none", "--jobs=3", "--only=" + only}).code; }
+  int explore(const std::string& file, const std::string& only) {
+    return skidpad({"explore", file, "--for=11m", "--confirm-on=none", "--jobs=3", "--only=" + only}).code;
+  }
 
   void expect_each_kind_of_trial_to_pass(const std::string& file, bool holds_lease) {
     const std::string write = "`patch configmaps default/hello` in step 1";
@@ -51,13 +56,16 @@ class AnyOperator : public ::testing::Test {
     EXPECT_EQ(explore(examples_ / "greeter" / file, only), 0);
     const Ledger ledger = read_ledger(out_);
     for (const auto& [how, name] : trials) {
-      EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, HasSubstr(name)), Field(&TrialEntry::state, std::string(trial_state::passed))))) << name;
+      EXPECT_THAT(ledger.trials,
+                  Contains(AllOf(Field(&TrialEntry::name, HasSubstr(name)), Field(&TrialEntry::state, std::string(trial_state::passed)))))
+          << name;
     }
     EXPECT_GE(std::ranges::count(ledger.trials, trial_state::passed, &TrialEntry::state), std::ssize(trials));
   }
 
   /// A scenario for the greeter's manifests, in which this script is the operator. It calls by `api METHOD PATH [BODY]`.
-  std::string scenario_of(const std::string& script, const std::string& trial = "{}", const std::string& more_images = "", const std::string& more_install = "") {
+  std::string scenario_of(const std::string& script, const std::string& trial = "{}", const std::string& more_images = "",
+                          const std::string& more_install = "") {
     const std::string program = scratch_.write("operator.sh", R"sh(#!/bin/sh
 account=/var/run/secrets/kubernetes.io/serviceaccount server=$KUBERNETES_SERVICE_HOST:$KUBERNETES_SERVICE_PORT
 api() { curl -sf --noproxy '*' --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)" -H 'Content-Type: application/json' -X "$1" "https://$server$2" ${3:+-d "$3"} >/dev/null; }
@@ -66,8 +74,11 @@ create() { api POST /api/v1/namespaces/default/configmaps "{\"metadata\": {\"nam
 )sh" + script + "\nexec sleep infinity\n");
     fs::permissions(program, fs::perms::owner_exec, fs::perm_options::add);
     const std::string folder = examples_ / "greeter";
-    return scratch_.write("script.yaml", "topology: {etcd: 1, control_plane: 1, workers: 1}\nimages: {\"example.com/greeter*\": ./operator.sh" + more_images + "}\ninstall: [" + folder + "/config.yaml" + more_install +
-                                             "]\ncontrollers: {own: [{name: operator, deployment: greeter/greeter}]}\nfaults: [{kind: apply, file: " + folder + "/greeting.yaml}]\ntrial: " + trial + "\n");
+    return scratch_.write(
+        "script.yaml", "topology: {etcd: 1, control_plane: 1, workers: 1}\nimages: {\"example.com/greeter*\": ./operator.sh" + more_images +
+                           "}\ninstall: [" + folder + "/config.yaml" + more_install +
+                           "]\ncontrollers: {own: [{name: operator, deployment: greeter/greeter}]}\nfaults: [{kind: apply, file: " +
+                           folder + "/greeting.yaml}]\ntrial: " + trial + "\n");
   }
 
   const fs::path examples_ = SKIDPAD_SOURCE_DIR "/examples";
@@ -92,12 +103,15 @@ TEST_F(AnyOperator, ThatPassesTheProxyByHasNoVerdict) {
 }
 
 TEST_F(AnyOperator, WithALeaseForItsApplicationGetsTrialsButNotMistypedOnes) {
-  const std::string lease = R"(api POST /apis/coordination.k8s.io/v1/namespaces/default/leases '{"metadata": {"name": "app"}, "spec": {"leaseDurationSeconds": 1}}')";
+  const std::string lease = R"(api POST /apis/coordination.k8s.io/v1/namespaces/default/leases '{"metadata": {"name": "app"}, )"
+                            R"("spec": {"leaseDurationSeconds": 1}}')";
   const std::string file = scenario_of("await_greeting; " + lease + " && create a", "{patience: 8s}");
   EXPECT_EQ(explore(file, "killed:default/a,killed:mistyped"), 2);
   const Ledger ledger = read_ledger(out_);
-  EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, HasSubstr("default/a")), Field(&TrialEntry::state, std::string(trial_state::passed)))));
-  EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, "--only killed:mistyped"), Field(&TrialEntry::state, std::string(trial_state::unknown)))));
+  EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, HasSubstr("default/a")),
+                                            Field(&TrialEntry::state, std::string(trial_state::passed)))));
+  EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, "--only killed:mistyped"),
+                                            Field(&TrialEntry::state, std::string(trial_state::unknown)))));
 }
 
 TEST_F(AnyOperator, WhoseClientRepeatsCallsStillMeetsTheError) {
@@ -105,7 +119,8 @@ TEST_F(AnyOperator, WhoseClientRepeatsCallsStillMeetsTheError) {
 patiently() { for try in $(seq 11); do "$@" && return; sleep 0.6; done; false; }
 await_greeting; )sh";
   for (const auto& [work, code] : {std::pair("patiently create a", 1), std::pair("until patiently create a; do sleep 1; done", 0)}) {
-    const std::string file = scenario_of(library + work, "{patience: 5s, disturb: [{how: fails, process: operator, step: 1, call: create configmaps default/a}]}");
+    const std::string file = scenario_of(
+        library + work, "{patience: 5s, disturb: [{how: fails, process: operator, step: 1, call: create configmaps default/a}]}");
     fs::remove_all(out_);
     const auto end = skidpad({"run", file, "--driver=process"});
     EXPECT_EQ(end.code, code) << work;
@@ -137,8 +152,10 @@ spec: {containers: [{name: redis, image: redis, command: [redis-server, --protec
 {apiVersion: v1, kind: Service, metadata: {name: store}, spec: {selector: {app: store}, ports: [{port: 6379}]}}
 )");
   const std::string file = scenario_of("await_greeting; create a || redis-cli -h store.default FLUSHALL; create b",
-                                       "{disturb: [{how: killed, process: operator, step: 1, call: create configmaps default/a}]}", ", redis: redis-server", ", ./store.yaml");
-  std::ofstream(file, std::ios::app) << "data: {add: 'redis-cli -e SADD values {value}', read: redis-cli SMEMBERS values, replicas: {pods: app=store}}\n";
+                                       "{disturb: [{how: killed, process: operator, step: 1, call: create configmaps default/a}]}",
+                                       ", redis: redis-server", ", ./store.yaml");
+  std::ofstream(file, std::ios::app)
+      << "data: {add: 'redis-cli -e SADD values {value}', read: redis-cli SMEMBERS values, replicas: {pods: app=store}}\n";
   const auto end = skidpad({"run", file, "--driver=process"});
   EXPECT_EQ(end.code, 1);
   EXPECT_THAT(end.output, HasSubstr("acknowledged writes are lost"));
@@ -148,7 +165,8 @@ TEST_F(AnyOperator, ThatPutsWorkOffGetsTrialsOfThatWork) {
   EXPECT_EQ(explore(scenario_of("await_greeting; create now; sleep 18; create later"), "killed:later"), 0);
   const Ledger ledger = read_ledger(out_);
   EXPECT_GT(ledger.pause_seconds, 0);
-  EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, HasSubstr("default/later")), Field(&TrialEntry::state, std::string(trial_state::passed)))));
+  EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, HasSubstr("default/later")),
+                                            Field(&TrialEntry::state, std::string(trial_state::passed)))));
 }
 
 }  // namespace

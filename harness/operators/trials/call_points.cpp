@@ -24,7 +24,8 @@ void count_point(const CallPoint& point, PointCounts& counts) {
 }
 
 bool can_be_disturbed(const ControllerCall& call) {
-  const bool is_read = (call.verb == "get" || call.verb == "list") && !call.cached && !call.resource.empty() && !call.is_of_lease() && call.resource != "events";
+  const bool is_read = (call.verb == "get" || call.verb == "list") && !call.cached && !call.resource.empty() && !call.is_of_lease() &&
+                       call.resource != "events";
   return call.succeeded() && (is_read || call.is_work());
 }
 
@@ -44,11 +45,17 @@ class PointSurvey {
   PointSurvey(const history::RunRecord& record, const NamePattern& pattern_of) : pattern_of_(pattern_of) {
     for (const history::Event& event : record.events) {
       if (history::is_cleanup(event) || has_ended_) break;
-      if (event.kind == history::StepBegan::kind) found.last_step = static_cast<std::uint32_t>(history::typed<history::StepBegan>(event).step);
-      else if (event.kind == ControllerCall::kind) note(history::typed<ControllerCall>(event));
-      else if (event.kind == history::CallsBegan::kind) note(history::typed<history::CallsBegan>(event));
-      else if (event.kind == ObjectLife::kind) note(history::typed<ObjectLife>(event));
-      else if (event.kind == history::Rested::kind) note(history::typed<history::Rested>(event));
+      if (event.kind == history::StepBegan::kind) {
+        found.last_step = static_cast<std::uint32_t>(history::typed<history::StepBegan>(event).step);
+      } else if (event.kind == ControllerCall::kind) {
+        note(history::typed<ControllerCall>(event));
+      } else if (event.kind == history::CallsBegan::kind) {
+        note(history::typed<history::CallsBegan>(event));
+      } else if (event.kind == ObjectLife::kind) {
+        note(history::typed<ObjectLife>(event));
+      } else if (event.kind == history::Rested::kind) {
+        note(history::typed<history::Rested>(event));
+      }
     }
     for (const auto& [object, resource] : unowned_) {
       if (!created_by_calls_.contains(object)) found.inputs.insert(resource);
@@ -63,7 +70,9 @@ class PointSurvey {
   std::set<std::string> idle_writes;
 
  private:
-  static std::string object_key(const std::string& resource, const std::string& namespace_name, const std::string& name) { return resource + " " + namespace_name + "/" + name; }
+  static std::string object_key(const std::string& resource, const std::string& namespace_name, const std::string& name) {
+    return resource + " " + namespace_name + "/" + name;
+  }
 
   void note(const history::CallsBegan& began) {
     if (began.lease == history::CallsBegan::no_lease) without_election_.insert(began.subject);
@@ -72,13 +81,19 @@ class PointSurvey {
   void note(ControllerCall call) {
     const std::string resource = resource_text(call), object = object_key(resource, call.namespace_name, call.name);
     if (call.verb == "watch" && call.succeeded()) found.watched[call.subject].emplace(resource, found.last_step);
-    if (call.is_of_lease() && call.is_write() && call.about_node.empty() && !without_election_.contains(call.subject)) found.electing.insert(call.subject);
+    if (call.is_of_lease() && call.is_write() && call.about_node.empty() && !without_election_.contains(call.subject)) {
+      found.electing.insert(call.subject);
+    }
     if (!can_be_disturbed(call)) return;
-    if (call.verb == "update" && call.changed == false) idle_writes.insert("update " + call.resource + (call.subresource.empty() ? "" : "/" + call.subresource));
+    if (call.verb == "update" && call.changed == false) {
+      idle_writes.insert("update " + call.resource + (call.subresource.empty() ? "" : "/" + call.subresource));
+    }
     if (call.status == 201) created_by_calls_.insert(object);
     if (call.verb == "delete") deleted_[object].push_back(calls.size());
     std::string text = call_text(call);
-    if (const std::size_t gap = text.find(' ', call.verb.size() + 1); gap != std::string::npos) text = text.substr(0, gap + 1) + pattern_of_(resource, text.substr(gap + 1));
+    if (const std::size_t gap = text.find(' ', call.verb.size() + 1); gap != std::string::npos) {
+      text = text.substr(0, gap + 1) + pattern_of_(resource, text.substr(gap + 1));
+    }
     calls.push_back({.at = {.process = call.subject, .step = found.last_step, .call = std::move(text)}, .call = std::move(call)});
     count_point(calls.back(), counts);
   }
@@ -118,11 +133,14 @@ class PointSurvey {
   void note(const history::Rested& rested) {
     has_ended_ = rested.last;
     for (const history::ObjectState& state : rested.objects) {
-      const std::string object = object_key(state.resource, state.namespace_name, state.name), before = std::exchange(texts_[object], state.text);
+      const std::string object = object_key(state.resource, state.namespace_name, state.name),
+                        before = std::exchange(texts_[object], state.text);
       if (before == state.text) continue;
       found.changed[found.last_step][state.resource];
       // What `install` has created counts once it changes.
-      if (!before.empty() && state.resource != "nodes" && runtime::list_at(state.object(), {"metadata", "ownerReferences"}).empty()) unowned_[object] = state.resource;
+      if (!before.empty() && state.resource != "nodes" && runtime::list_at(state.object(), {"metadata", "ownerReferences"}).empty()) {
+        unowned_[object] = state.resource;
+      }
     }
     note_specifications(rested);
   }
@@ -136,7 +154,9 @@ class PointSurvey {
   std::map<std::string, std::vector<std::size_t>> deleted_;  ///< indexes of `calls`
 };
 
-bool is_bookkeeping_field(std::string_view field) { return field.ends_with("Time") || field.ends_with("eneration") || field.ends_with("message") || field.starts_with("metadata.annotations"); }
+bool is_bookkeeping_field(std::string_view field) {
+  return field.ends_with("Time") || field.ends_with("eneration") || field.ends_with("message") || field.starts_with("metadata.annotations");
+}
 
 /// Also those that only other runs made, and so have no point.
 std::vector<std::string> different_writes(const std::vector<CallPoint>& changes, const std::vector<PointSurvey>& runs) {
@@ -160,17 +180,21 @@ bool CallPoints::is_ignored(std::uint32_t step) const {
   const auto creates = [](const CallPoint& point) { return point.at.step > 0 && point.call.status == 201; };
   const auto acts = [step](const CallPoint& point) { return point.at.step == step && point.call.subresource != "status"; };
   const auto comes_or_goes = [](const auto& entry) { return entry.second.creates || entry.second.removes; };
-  return std::ranges::any_of(changes, creates) && std::ranges::none_of(changes, acts) && (!changed.contains(step) || std::ranges::none_of(changed.at(step), comes_or_goes));
+  return std::ranges::any_of(changes, creates) && std::ranges::none_of(changes, acts) &&
+         (!changed.contains(step) || std::ranges::none_of(changed.at(step), comes_or_goes));
 }
 
 CallPoints find_call_points(std::span<const history::RunRecord> undisturbed, const NamePattern& pattern_of) {
   std::vector<PointSurvey> runs;
   for (const history::RunRecord& record : undisturbed) runs.emplace_back(record, pattern_of);
   if (runs.empty()) return {};
-  const PointSurvey& guide = *std::ranges::max_element(runs, {}, [](const PointSurvey& run) { return std::pair(run.found.last_step, run.counts.size()); });
+  const PointSurvey& guide =
+      *std::ranges::max_element(runs, {}, [](const PointSurvey& run) { return std::pair(run.found.last_step, run.counts.size()); });
   CallPoints points = guide.found;
   for (const std::string& write : guide.idle_writes) {
-    if (std::ranges::all_of(runs, [&write](const PointSurvey& run) { return run.idle_writes.contains(write); })) points.idle_writes.push_back(write);
+    if (std::ranges::all_of(runs, [&write](const PointSurvey& run) { return run.idle_writes.contains(write); })) {
+      points.idle_writes.push_back(write);
+    }
   }
   PointCounts so_far;
   for (CallPoint point : guide.calls) {
@@ -178,7 +202,8 @@ CallPoints find_call_points(std::span<const history::RunRecord> undisturbed, con
     // The best name for a write is a field that it is the first to change, in every run.
     const auto doubt = [&](const std::string& field) {
       const PointKey key = key_of_point(point, field);
-      const bool is_rare = std::ranges::any_of(runs, [&](const PointSurvey& run) { return !run.counts.contains(key) || run.counts.at(key) < so_far.at(key); });
+      const bool is_rare = std::ranges::any_of(
+          runs, [&](const PointSurvey& run) { return !run.counts.contains(key) || run.counts.at(key) < so_far.at(key); });
       return std::tuple(is_rare, so_far.at(key), is_bookkeeping_field(field), field);
     };
     std::vector<std::string> fields = point.call.changed_fields;

@@ -43,7 +43,9 @@ struct CallPoints {
 };
 
 /// "update databases/status shop/orders, which sets status.phase"
-inline std::string write_name(const scenario::Disturbance& at) { return at.call.value_or("") + (at.sets ? ", which sets " + *at.sets : ""); }
+inline std::string write_name(const scenario::Disturbance& at) {
+  return at.call.value_or("") + (at.sets ? ", which sets " + *at.sets : "");
+}
 
 /// Puts `*` for the generated parts of [NAMESPACE/]NAME.
 using NamePattern = std::function<std::string(std::string_view resource, std::string_view name)>;

@@ -48,11 +48,15 @@ class ExampleOperator : public ::testing::Test {
     const std::string file = folder_ + "/operator/explore.yaml";
     std::string text = scenario::read_scenario_file(file);
     std::ofstream(file) << text.insert(text.find("[]") + 1, runtime::joined(arguments)) << "trial: {patience: 5s}\n";
-    std::vector<std::string> words{SKIDPAD_BINARY_DIR "/skidpad", "explore", file, "--out=" + folder_ + "/out", "--for=14m", "--no-extras", "--confirm-on=none", "--quiet", runtime::run_count("--jobs=6", "--jobs=8")};
+    std::vector<std::string> words{SKIDPAD_BINARY_DIR "/skidpad", "explore",   file,
+                                   "--out=" + folder_ + "/out",   "--for=14m", "--no-extras",
+                                   "--confirm-on=none",           "--quiet",   runtime::run_count("--jobs=6", "--jobs=8")};
     for (const auto& mistake : mistakes) {
       if (runtime::run_count(true, false)) words.push_back("--only=" + mistake.how + ":" + mistake.trial);
     }
-    end_ = runtime::run_host_command({.words = words, .environment = {{"SKIDPAD_STATE", folder_ + "/state"}}, .time_max = std::chrono::minutes(15)}).value();
+    end_ = runtime::run_host_command(
+               {.words = words, .environment = {{"SKIDPAD_STATE", folder_ + "/state"}}, .time_max = std::chrono::minutes(15)})
+               .value();
     std::cout << end_.output << end_.error_output;
     return read_ledger(folder_ + "/out");
   }
@@ -69,7 +73,9 @@ TEST_F(ExampleOperator, HasEachMistakeFoundByItsKindOfTrial) {
   EXPECT_EQ(end_.code, 1);
   for (const OperatorFinding& finding : ledger.findings) EXPECT_NE(finding.cause, undisturbed_trial);
   for (const auto& mistake : mistakes) {
-    EXPECT_THAT(ledger.findings, Contains(AllOf(Field(&OperatorFinding::trials, Contains(HasSubstr(mistake.trial))), Field(&OperatorFinding::symptoms, Contains(HasSubstr(mistake.guarantee)))))) << mistake.name;
+    EXPECT_THAT(ledger.findings, Contains(AllOf(Field(&OperatorFinding::trials, Contains(HasSubstr(mistake.trial))),
+                                                Field(&OperatorFinding::symptoms, Contains(HasSubstr(mistake.guarantee))))))
+        << mistake.name;
   }
 }
 
@@ -78,7 +84,9 @@ TEST_F(ExampleOperator, PassesTheSameTrialsWithoutItsMistakes) {
   EXPECT_EQ(end_.code, 0);
   EXPECT_TRUE(ledger.findings.empty());
   for (const auto& mistake : mistakes) {
-    EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, HasSubstr(mistake.trial)), Field(&TrialEntry::state, std::string(trial_state::passed))))) << mistake.trial;
+    EXPECT_THAT(ledger.trials, Contains(AllOf(Field(&TrialEntry::name, HasSubstr(mistake.trial)),
+                                              Field(&TrialEntry::state, std::string(trial_state::passed)))))
+        << mistake.trial;
   }
 }
 

@@ -6,7 +6,9 @@
 
 namespace skidpad::operators {
 
-SKIDPAD_FUZZ(known_findings, {"- scenario: db\n  cause: interrupted\n  note: \"a \\\"b\\\"\"\n  symptoms: [\"no_orphan: pods default/db-*\", x]\n", "- {scenario: a, cause: unseen, symptoms: c}\n"}) {
+SKIDPAD_FUZZ(known_findings,
+             {"- scenario: db\n  cause: interrupted\n  note: \"a \\\"b\\\"\"\n  symptoms: [\"no_orphan: pods default/db-*\", x]\n",
+              "- {scenario: a, cause: unseen, symptoms: c}\n"}) {
   KnownFindings known;
   try {
     known = parse_known_findings(input, "known.yaml");

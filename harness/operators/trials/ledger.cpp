@@ -14,7 +14,8 @@ constexpr std::size_t ledger_depth_max = 16;
 
 bool OperatorFinding::explains(const OperatorFinding& other) const {
   const auto covers = [](const std::vector<std::string>& all, const std::vector<std::string>& some) {
-    return std::ranges::all_of(some, [&all](const std::string& symptom) { return std::ranges::count(all, without_numbers(symptom), without_numbers) > 0; });
+    return std::ranges::all_of(
+        some, [&all](const std::string& symptom) { return std::ranges::count(all, without_numbers(symptom), without_numbers) > 0; });
   };
   // An object that is deleted once more says little, and so does a part of the symptoms. Then they must also share a step.
   const auto is_telling = [](const std::string& symptom) { return !symptom.starts_with("no_extra_create_or_delete"); };
@@ -33,11 +34,14 @@ void add_new_texts(const std::vector<std::string>& texts, std::vector<std::strin
 }
 
 Ledger read_ledger(const std::string& folder) {
-  const std::string file = folder + "/" + ledger_file_name, expected = "; expected a file that `skidpad explore` of this release has written";
+  const std::string file = folder + "/" + ledger_file_name,
+                    expected = "; expected a file that `skidpad explore` of this release has written";
   auto parsed = runtime::parse_json(history::read_file(file), ledger_depth_max);
   if (!parsed) throw UsageError(file + ": " + parsed.error().message + expected);
   Json& json = parsed.value();
-  if (runtime::text_at(json, {"format"}) != ledger_format || runtime::integer_at(json, {"format_version"}) != 1) throw UsageError(file + ": format: is unknown" + expected);
+  if (runtime::text_at(json, {"format"}) != ledger_format || runtime::integer_at(json, {"format_version"}) != 1) {
+    throw UsageError(file + ": format: is unknown" + expected);
+  }
   json.erase("format");
   json.erase("format_version");
   Ledger ledger;

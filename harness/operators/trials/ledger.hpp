@@ -1,5 +1,6 @@
 /// @file ledger.hpp
-/// What the exploration of an operator has planned, run and found. Its folder holds it as exploration.json, from which it resumes and is merged.
+/// What the exploration of an operator has planned, run and found. Its folder holds it as exploration.json, from which it resumes and is
+/// merged.
 #pragma once
 
 #include "harness/history/typed_event.hpp"
@@ -36,7 +37,8 @@ struct TrialEntry {
   /// Although it has run. It gets new tries when the exploration is resumed.
   bool lacks_verdict() const { return state == trial_state::unknown || state == trial_state::not_reached; }
   void fields(history::EventFields& f) {
-    f.required("name", name), f.sparse("extra", is_extra), f.required("state", state), f.sparse("reason", reason), f.sparse("directory", directory);
+    f.required("name", name), f.sparse("extra", is_extra), f.required("state", state), f.sparse("reason", reason),
+        f.sparse("directory", directory);
     f.sparse("cause", cause), f.sparse("symptoms", symptoms), f.sparse("write", write);
   }
 };
@@ -51,7 +53,8 @@ inline constexpr char not_confirmed[] = "not_confirmed";
 
 struct OperatorFinding {
   std::vector<std::string> trials;    ///< that show it; the first was repeated and kept
-  std::string cause;                  ///< "interrupted", "old_view", "unseen", "late_view", "frozen" or "undisturbed"; those of a pair joined by "+"
+  /// "interrupted", "old_view", "unseen", "late_view", "frozen" or "undisturbed"; those of a pair joined by "+".
+  std::string cause;
   std::vector<std::string> symptoms;  ///< "GUARANTEE: SYMPTOM", which came again when it was repeated
   std::string directory;              ///< of the run, from the exploration's folder
   std::int64_t failed = 0, runs = 0;  ///< of the first trial
@@ -67,7 +70,8 @@ struct OperatorFinding {
   /// Adds the trials and symptoms of one that it explains.
   void absorb(const OperatorFinding& other);
   void fields(history::EventFields& f) {
-    f.required("trials", trials), f.required("cause", cause), f.required("symptoms", symptoms), f.required("directory", directory), f.field("failed", failed), f.field("runs", runs);
+    f.required("trials", trials), f.required("cause", cause), f.required("symptoms", symptoms), f.required("directory", directory),
+        f.field("failed", failed), f.field("runs", runs);
     f.field("real", real), f.sparse("real_note", real_note), f.field("found_after_seconds", found_after_seconds), f.sparse("step", step);
   }
 };
@@ -90,10 +94,13 @@ struct Ledger {
   std::vector<std::int64_t> restless;    ///< steps after which such work did not end
   std::int64_t pause_seconds = 0;        ///< the longest before such work; 0 if there is none
   void fields(history::EventFields& f) {
-    f.required("scenario", scenario), f.required("digest", digest), f.field("arguments", arguments), f.field("shard", shard), f.field("shards", shards);
-    f.required("trials", trials), f.sparse("elsewhere", elsewhere), f.required("findings", findings), f.sparse("notes", notes), f.sparse("obstacle", obstacle);
+    f.required("scenario", scenario), f.required("digest", digest), f.field("arguments", arguments), f.field("shard", shard),
+        f.field("shards", shards);
+    f.required("trials", trials), f.sparse("elsewhere", elsewhere), f.required("findings", findings), f.sparse("notes", notes),
+        f.sparse("obstacle", obstacle);
     f.field("runs", runs), f.field("seconds", seconds), f.field("processor_seconds", processor_seconds), f.required("ended", has_ended);
-    f.sparse("writes", writes), f.sparse("undisturbed", undisturbed), f.sparse("unheard", unheard), f.sparse("restless", restless), f.sparse("pause_seconds", pause_seconds);
+    f.sparse("writes", writes), f.sparse("undisturbed", undisturbed), f.sparse("unheard", unheard), f.sparse("restless", restless),
+        f.sparse("pause_seconds", pause_seconds);
   }
 };
 

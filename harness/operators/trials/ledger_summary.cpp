@@ -34,7 +34,8 @@ std::vector<TrialEntry> merge_trials(const std::vector<LedgerPart>& parts, bool 
   };
   for (const LedgerPart& part : parts) std::ranges::for_each(part.ledger.trials, add);
   for (const LedgerPart& part : parts) {
-    const std::string reason = "shard " + std::to_string(part.ledger.shard) + " left it to another, whose own undisturbed runs did not lead to this trial";
+    const std::string reason =
+        "shard " + std::to_string(part.ledger.shard) + " left it to another, whose own undisturbed runs did not lead to this trial";
     for (const std::string& name : part.ledger.elsewhere) add({.name = name, .reason = has_all_shards ? reason : ""});
   }
   return all;
@@ -44,9 +45,16 @@ void require_same_exploration(const LedgerPart& part, const LedgerPart& first) {
   constexpr std::int64_t shard_count_max = 10'000;
   const Ledger& it = part.ledger;
   const std::string expected = "; expected the shards of one exploration";
-  if (it.shard < 1 || it.shard > it.shards || it.shards > shard_count_max) throw UsageError(part.folder + ": has no valid shard number" + expected);
-  if (it.digest != first.ledger.digest) throw UsageError(part.folder + ": explored another scenario, operator or choice of trials than " + first.folder + expected);
-  if (it.shards != first.ledger.shards) throw UsageError(part.folder + ": is one shard of " + std::to_string(it.shards) + ", and " + first.folder + " one of " + std::to_string(first.ledger.shards) + expected);
+  if (it.shard < 1 || it.shard > it.shards || it.shards > shard_count_max) {
+    throw UsageError(part.folder + ": has no valid shard number" + expected);
+  }
+  if (it.digest != first.ledger.digest) {
+    throw UsageError(part.folder + ": explored another scenario, operator or choice of trials than " + first.folder + expected);
+  }
+  if (it.shards != first.ledger.shards) {
+    throw UsageError(part.folder + ": is one shard of " + std::to_string(it.shards) + ", and " + first.folder + " one of " +
+                     std::to_string(first.ledger.shards) + expected);
+  }
 }
 
 }  // namespace
@@ -54,12 +62,16 @@ void require_same_exploration(const LedgerPart& part, const LedgerPart& first) {
 std::vector<OperatorFinding> unrepeated_failures(const Ledger& ledger) {
   std::vector<OperatorFinding> failures;
   for (const TrialEntry& trial : ledger.trials) {
-    if (trial.state == trial_state::failed_once) failures.push_back({.trials = {trial.name}, .cause = trial.cause + unrepeated_suffix, .symptoms = trial.symptoms});
+    if (trial.state == trial_state::failed_once) {
+      failures.push_back({.trials = {trial.name}, .cause = trial.cause + unrepeated_suffix, .symptoms = trial.symptoms});
+    }
   }
   return failures;
 }
 
-std::size_t suspect_count(const Ledger& ledger) { return static_cast<std::size_t>(std::ranges::count_if(ledger.trials, &TrialEntry::is_suspect)); }
+std::size_t suspect_count(const Ledger& ledger) {
+  return static_cast<std::size_t>(std::ranges::count_if(ledger.trials, &TrialEntry::is_suspect));
+}
 
 std::vector<std::string> untested_writes(const Ledger& ledger) {
   std::set<std::string> tested;
@@ -82,14 +94,22 @@ std::vector<std::string> gaps_of(const Ledger& ledger, const KnownFindings& know
   }
   std::vector<std::string> gaps;
   const bool is_empty_shard = planned == 0 && !ledger.elsewhere.empty();
-  if (!ledger.obstacle.empty()) gaps.push_back(ledger.obstacle);
-  else if (std::ranges::count(ledger.trials, undisturbed_trial, &TrialEntry::name) == std::ssize(ledger.trials) && !is_empty_shard) gaps.emplace_back("no trial was selected; --dry-run without --only lists them all");
-  else if (judged == 0 && !is_empty_shard) gaps.emplace_back("no trial came to a verdict");
-  else if (missed > 0 && 5 * missed >= planned) gaps.push_back(std::to_string(missed) + " of " + check::counted(planned, "trial") + " did not reach their disturbance");
-  const auto unrepeated = std::ranges::count_if(unrepeated_failures(ledger), [&](const OperatorFinding& failure) { return !is_known(known, ledger.scenario, failure); });
+  if (!ledger.obstacle.empty()) {
+    gaps.push_back(ledger.obstacle);
+  } else if (std::ranges::count(ledger.trials, undisturbed_trial, &TrialEntry::name) == std::ssize(ledger.trials) && !is_empty_shard) {
+    gaps.emplace_back("no trial was selected; --dry-run without --only lists them all");
+  } else if (judged == 0 && !is_empty_shard) {
+    gaps.emplace_back("no trial came to a verdict");
+  } else if (missed > 0 && 5 * missed >= planned) {
+    gaps.push_back(std::to_string(missed) + " of " + check::counted(planned, "trial") + " did not reach their disturbance");
+  }
+  const auto unrepeated = std::ranges::count_if(unrepeated_failures(ledger),
+                                                [&](const OperatorFinding& failure) { return !is_known(known, ledger.scenario, failure); });
   if (unrepeated > 0) gaps.push_back(check::counted(std::size_t(unrepeated), "failure") + " did not repeat");
   if (const std::size_t suspects = suspect_count(ledger)) gaps.push_back(check::counted(suspects, "suspect") + " not repeated yet");
-  if (!ledger.unheard.empty()) gaps.push_back(check::counted(ledger.unheard.size(), "step") + " not checked for work that the controller puts off");
+  if (!ledger.unheard.empty()) {
+    gaps.push_back(check::counted(ledger.unheard.size(), "step") + " not checked for work that the controller puts off");
+  }
   if (!ledger.has_ended) gaps.emplace_back("it was stopped");
   if (left > 0) gaps.push_back(check::counted(left, "trial") + " left to run");
   if (unknown > 0) gaps.push_back(check::counted(unknown, "trial") + " without a verdict");
@@ -110,7 +130,8 @@ Ledger merge_ledgers(const std::vector<LedgerPart>& parts) {
     for (const OperatorFinding& finding : it.findings) merge_finding(finding, all.findings);
     add_new_texts(it.notes, all.notes);
     add_new_texts(it.writes, all.writes);
-    std::ranges::copy_if(it.unheard, std::back_inserter(all.unheard), [&all](std::int64_t step) { return std::ranges::count(all.unheard, step) == 0; });
+    std::ranges::copy_if(it.unheard, std::back_inserter(all.unheard),
+                         [&all](std::int64_t step) { return std::ranges::count(all.unheard, step) == 0; });
     all.runs += it.runs;
     all.processor_seconds += it.processor_seconds;
     all.seconds = std::max(all.seconds, it.seconds);

@@ -22,13 +22,17 @@ std::vector<TrialCut> cuts_of(const scenario::Scenario& trial) {
 }
 
 std::optional<scenario::Scenario> cut_trial(const scenario::Scenario& trial, const TrialCut& cut) {
-  const auto renumbered = [&cut](std::uint32_t step) { return step - static_cast<std::uint32_t>(std::distance(cut.steps.begin(), cut.steps.lower_bound(step))); };
+  const auto renumbered = [&cut](std::uint32_t step) {
+    return step - static_cast<std::uint32_t>(std::distance(cut.steps.begin(), cut.steps.lower_bound(step)));
+  };
   scenario::Scenario smaller = trial;
   std::vector<scenario::Disturbance>& disturb = smaller.trial->disturb;
   for (auto step = cut.steps.rbegin(); step != cut.steps.rend(); ++step) smaller.faults.erase(smaller.faults.begin() + *step - 1);
   for (auto one = cut.disturbances.rbegin(); one != cut.disturbances.rend(); ++one) disturb.erase(disturb.begin() + *one - 1);
   if (smaller.faults.empty() || (disturb.empty() && !cut.disturbances.empty())) return std::nullopt;
-  if (cut.steps.contains(1)) smaller.faults.front().when = trial.faults.front().when, smaller.faults.front().awaited = trial.faults.front().awaited;
+  if (cut.steps.contains(1)) {
+    smaller.faults.front().when = trial.faults.front().when, smaller.faults.front().awaited = trial.faults.front().awaited;
+  }
   for (scenario::Disturbance& one : disturb) {
     if (cut.steps.contains(one.step) || cut.steps.contains(one.until.value_or(0))) return std::nullopt;
     one.step = renumbered(one.step);

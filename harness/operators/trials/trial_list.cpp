@@ -29,16 +29,23 @@ class TrialLister {
  public:
   explicit TrialLister(const CallPoints& points) : points_(points) {
     for (const CallPoint& point : points.changes) add_for_write(point);
-    for (const CallPoint& point : points.others) add(point.is_reliable && is_new({"other", point.at.process, *point.at.call}) ? Rank::extra : Rank::costly, {disturbed_by(disturbances::fails, point.at)});
+    for (const CallPoint& point : points.others) {
+      add(point.is_reliable && is_new({"other", point.at.process, *point.at.call}) ? Rank::extra : Rank::costly,
+          {disturbed_by(disturbances::fails, point.at)});
+    }
     for (const auto& [process, watched] : points.watched) {
       for (const auto& [step, resources] : points.changed) {
         for (const auto& [resource, change] : resources) {
-          if (step > 0 && watched.contains(resource) && watched.at(resource) <= step) add_for_change({.process = process, .step = step}, resource, change);
+          if (step > 0 && watched.contains(resource) && watched.at(resource) <= step) {
+            add_for_change({.process = process, .step = step}, resource, change);
+          }
         }
       }
     }
     for (const How how : scenario::disturbance_kinds()) {
-      if (const auto plan = disturbances::kind_of(how).plan) plan(points, [this](Rank rank, scenario::Disturbance one) { add(rank, {std::move(one)}); });
+      if (const auto plan = disturbances::kind_of(how).plan) {
+        plan(points, [this](Rank rank, scenario::Disturbance one) { add(rank, {std::move(one)}); });
+      }
     }
   }
 
@@ -62,15 +69,20 @@ class TrialLister {
   }
 
   bool is_new(std::vector<std::string> situation) { return situations_.insert(std::move(situation)).second; }
-  bool watches(const std::string& process, const std::string& resource) const { return points_.watched.contains(process) && points_.watched.at(process).contains(resource); }
-  bool changes_in(std::uint32_t step, const std::string& resource) const { return points_.changed.contains(step) && points_.changed.at(step).contains(resource); }
+  bool watches(const std::string& process, const std::string& resource) const {
+    return points_.watched.contains(process) && points_.watched.at(process).contains(resource);
+  }
+  bool changes_in(std::uint32_t step, const std::string& resource) const {
+    return points_.changed.contains(step) && points_.changed.at(step).contains(resource);
+  }
 
   /// Whether a step asks for less, and whether objects go. A scale-down makes the same write as a scale-up, but by other code.
   std::string direction_of(std::uint32_t step) const {
     if (!points_.changed.contains(step)) return "";
     const auto reduces = [this](const auto& entry) { return entry.second.reduces && points_.inputs.contains(entry.first); };
     const auto removes = [](const auto& entry) { return entry.second.removes; };
-    return std::string(std::ranges::any_of(points_.changed.at(step), reduces) ? "reduces" : "") + (std::ranges::any_of(points_.changed.at(step), removes) ? "removes" : "");
+    return std::string(std::ranges::any_of(points_.changed.at(step), reduces) ? "reduces" : "") +
+           (std::ranges::any_of(points_.changed.at(step), removes) ? "removes" : "");
   }
 
   /// The controller's next write in that step, other than of a status; null if there is none.
@@ -86,7 +98,8 @@ class TrialLister {
     const CallPoint* const next = write_after(point);
     const bool is_status = point.call.subresource == "status", deletes = point.call.verb.starts_with("delete");
     // The same write with the same one after it, in the same direction, is the same code again.
-    const bool is_different = point.is_reliable && is_new({"write", at.process, work_of(point), next != nullptr ? work_of(*next) : "", direction_of(at.step)});
+    const bool is_different =
+        point.is_reliable && is_new({"write", at.process, work_of(point), next != nullptr ? work_of(*next) : "", direction_of(at.step)});
     const auto ranked = [is_different](Rank rank) { return is_different ? rank : std::max(rank, Rank::repeated); };
     const Rank of_kill = next == nullptr ? Rank::usual : Rank::likely;
     add(ranked(deletes ? Rank::first : of_kill), {disturbed_by(disturbances::killed, at)});
@@ -113,18 +126,24 @@ class TrialLister {
     const bool opens_step = at.step > 0 && is_new({"view", at.process, step});
     if (opens_step) add(is_different ? Rank::usual : Rank::repeated, {disturbed_by(disturbances::old_view, at)});
     if (opens_step) add_views_of_predecessors(at);
-    if (point.made_again && is_new({"delete", at.process, step, resource})) add_old_views(Rank::first, lasting_until(*point.made_again, at));
-    else if (opens_step && at.step < points_.last_step) add_old_views(Rank::extra, lasting_until(at.step + 1, at));
+    if (point.made_again && is_new({"delete", at.process, step, resource})) {
+      add_old_views(Rank::first, lasting_until(*point.made_again, at));
+    } else if (opens_step && at.step < points_.last_step) {
+      add_old_views(Rank::extra, lasting_until(at.step + 1, at));
+    }
     if (!watches(at.process, resource) || !is_new({"late", at.process, point.call.verb, resource, point.call.subresource})) return;
     const bool may_do_twice = at.call->ends_with('*') || points_.inputs.contains(resource);
     add(may_do_twice ? Rank::usual : Rank::extra, {disturbed_by(disturbances::late_view, at, resource)});
   }
 
-  /// The controller takes a deleted object for the one that has its name now. It need not delete anything itself to do harm: it can hand out the old UID, or clean up outside the API.
+  /// The controller takes a deleted object for the one that has its name now. It need not delete anything itself to do harm: it can hand
+  /// out the old UID, or clean up outside the API.
   void add_views_of_predecessors(const scenario::Disturbance& at) {
     if (!points_.changed.contains(at.step)) return;
     for (const auto& [resource, change] : points_.changed.at(at.step)) {
-      if (change.made_again && points_.inputs.contains(resource) && watches(at.process, resource)) add(Rank::first, {disturbed_by(disturbances::old_view, lasting_until(*change.made_again, at), resource)});
+      if (change.made_again && points_.inputs.contains(resource) && watches(at.process, resource)) {
+        add(Rank::first, {disturbed_by(disturbances::old_view, lasting_until(*change.made_again, at), resource)});
+      }
     }
   }
 
@@ -140,8 +159,11 @@ class TrialLister {
     const bool changes_again = changes_in(at.step + 1, resource);
     if (points_.inputs.contains(resource)) {
       add(change.creates || change.removes ? Rank::usual : Rank::first, {disturbed_by(disturbances::old_view, at, resource)});
-      // No controller can act on a change that was undone before it looked. One that it refuses as an update, it may accept together with an earlier one.
-      if (changes_again && !points_.changed.at(at.step + 1).at(resource).undoes_last_step && !points_.is_ignored(at.step + 1)) add(Rank::likely, {disturbed_by(disturbances::unseen, lasting_until(at.step + 1, at), resource)});
+      // No controller can act on a change that was undone before it looked. One that it refuses as an update, it may accept together with
+      // an earlier one.
+      if (changes_again && !points_.changed.at(at.step + 1).at(resource).undoes_last_step && !points_.is_ignored(at.step + 1)) {
+        add(Rank::likely, {disturbed_by(disturbances::unseen, lasting_until(at.step + 1, at), resource)});
+      }
       if (change.removes) add(Rank::likely, {disturbed_by(disturbances::unseen, at, resource)});
       if (change.made_again && is_new({"predecessors", at.process, std::to_string(at.step)})) add_views_of_predecessors(at);
       return;
@@ -150,7 +172,9 @@ class TrialLister {
     const Rank of_others = is_different ? Rank::last : Rank::repeated;
     add(resource == "pods" && change.removes ? Rank::likely : of_others, {disturbed_by(disturbances::unseen, at, resource)});
     if (is_different) add(Rank::extra, {disturbed_by(disturbances::old_view, at, resource)});
-    if (changes_again && change.removes) add(Rank::repeated, {disturbed_by(disturbances::unseen, lasting_until(at.step + 1, at), resource)});
+    if (changes_again && change.removes) {
+      add(Rank::repeated, {disturbed_by(disturbances::unseen, lasting_until(at.step + 1, at), resource)});
+    }
   }
 
   const CallPoints& points_;

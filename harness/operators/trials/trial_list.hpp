@@ -9,7 +9,8 @@ namespace skidpad::operators {
 struct PlannedTrial {
   std::vector<scenario::Disturbance> disturb;
   bool is_extra = false;  ///< see TrialEntry
-  /// Other trials end one step after their disturbance, when the objects are as in undisturbed runs. These show what only the controller's memory has lost.
+  /// Other trials end one step after their disturbance, when the objects are as in undisturbed runs. These show what only the controller's
+  /// memory has lost.
   bool needs_all_steps = false;
 
   std::string name() const;

@@ -20,13 +20,22 @@ struct Story {
 
   template <class Event>
   Story& add(Event event) {
-    record.events.push_back({.kind = std::string(Event::kind), .subject = "operator", .fields = history::EventFields::write(std::move(event))});
+    record.events.push_back(
+        {.kind = std::string(Event::kind), .subject = "operator", .fields = history::EventFields::write(std::move(event))});
     return *this;
   }
   Story& step() { return add(history::StepBegan{.step = ++steps}); }
-  Story& life(const char* change, const char* resource) { return add(history::ObjectLife{.change = change, .resource = resource, .namespace_name = "shop", .name = "db"}); }
+  Story& life(const char* change, const char* resource) {
+    return add(history::ObjectLife{.change = change, .resource = resource, .namespace_name = "shop", .name = "db"});
+  }
   Story& call(const std::string& verb, const char* resource, std::vector<std::string> fields = {}) {
-    return add(history::ControllerCall{.verb = verb, .resource = resource, .namespace_name = "shop", .name = "db", .status = verb == "create" ? 201 : 200, .changed = verb != "update" || !fields.empty(), .changed_fields = fields});
+    return add(history::ControllerCall{.verb = verb,
+                                       .resource = resource,
+                                       .namespace_name = "shop",
+                                       .name = "db",
+                                       .status = verb == "create" ? 201 : 200,
+                                       .changed = verb != "update" || !fields.empty(),
+                                       .changed_fields = fields});
   }
 };
 
@@ -53,7 +62,8 @@ history::RunRecord created_twice() {
 
 TEST(TrialList, KillsOnceAfterEachDifferentWriteAndAfterDeletesFirst) {
   const auto trials = trials_of({created_twice(), created_twice()});
-  EXPECT_THAT(needed(trials, disturbances::killed), ElementsAre(HasSubstr("`delete services shop/db` in step 2"), HasSubstr("`create services shop/db` in step 1")));
+  EXPECT_THAT(needed(trials, disturbances::killed),
+              ElementsAre(HasSubstr("`delete services shop/db` in step 2"), HasSubstr("`create services shop/db` in step 1")));
   EXPECT_EQ(needed(trials, disturbances::fails).size(), 2U);
   EXPECT_EQ(needed(trials, disturbances::unanswered).size(), 2U);
   EXPECT_TRUE(needed(trials, disturbances::frozen).empty()) << "it has no Lease to lose";
@@ -65,22 +75,35 @@ TEST(TrialList, NeedsTheSameWriteAgainWhenAStepAsksForLess) {
   for (const int size : {1, 3, 5, 2, 1}) {
     story.step();
     if (story.steps > 1) story.call("update", "statefulsets", {"spec.replicas"});
-    story.add(history::Rested{.step = story.steps, .objects = {{.resource = "databases", .name = "db", .text = Json{{"metadata", Json::object()}, {"spec", {{"size", size}}}}.dump()}}});
+    story.add(history::Rested{
+        .step = story.steps,
+        .objects = {
+            {.resource = "databases", .name = "db", .text = Json{{"metadata", Json::object()}, {"spec", {{"size", size}}}}.dump()}}});
   }
   EXPECT_THAT(needed(trials_of({story.record}), disturbances::fails), ElementsAre(HasSubstr("in step 2"), HasSubstr("in step 4")));
 }
 
 TEST(TrialList, NeedsTheSameWriteAgainBeforeOtherWork) {
   Story story;
-  story.step().call("update", "databases", {"status.seen"}).add(history::ControllerCall{.verb = "patch", .resource = "services", .namespace_name = "shop", .name = "db", .status = 201, .changed = true});
-  for (const char* const field : {"spec.ports", "spec.ports", "spec.selector"}) story.step().call("update", "databases", {"status.seen"}).call("patch", "services", {field});
+  story.step()
+      .call("update", "databases", {"status.seen"})
+      .add(history::ControllerCall{
+          .verb = "patch", .resource = "services", .namespace_name = "shop", .name = "db", .status = 201, .changed = true});
+  for (const char* const field : {"spec.ports", "spec.ports", "spec.selector"}) {
+    story.step().call("update", "databases", {"status.seen"}).call("patch", "services", {field});
+  }
   std::vector<std::string> kills = needed(trials_of({story.record}), disturbances::killed);
   std::erase_if(kills, [](const std::string& name) { return name.find("status.seen") == std::string::npos; });
   EXPECT_THAT(kills, ElementsAre(HasSubstr("in step 1"), HasSubstr("in step 2"), HasSubstr("in step 4")));
 }
 
 TEST(TrialList, ShowsTheViewOfADeleteAgainWhenTheObjectIsBack) {
-  const std::vector<scenario::Disturbance> wanted{{.how = disturbances::old_view, .process = "operator", .step = 2, .call = "delete services shop/db", .resource = "databases", .until = 3}};
+  const std::vector<scenario::Disturbance> wanted{{.how = disturbances::old_view,
+                                                   .process = "operator",
+                                                   .step = 2,
+                                                   .call = "delete services shop/db",
+                                                   .resource = "databases",
+                                                   .until = 3}};
   EXPECT_THAT(trials_of({created_twice()}), Contains(testing::FieldsAre(wanted, false, false)));
 }
 
@@ -97,12 +120,15 @@ TEST(TrialList, ShowsAPredecessorEvenIfTheControllerDeletesNothing) {
 }
 
 TEST(TrialList, NamesAWriteByAFieldThatEveryRunChanges) {
-  const auto run = [](const char* random) { return Story().step().call("update", "services").call("update", "services", {random, "spec.ports"}).record; };
+  const auto run = [](const char* random) {
+    return Story().step().call("update", "services").call("update", "services", {random, "spec.ports"}).record;
+  };
   EXPECT_THAT(needed(trials_of({run("data.a1"), run("data.b2")}), disturbances::killed), ElementsAre(HasSubstr("that sets spec.ports")));
 }
 
 TEST(TrialList, DoesNotNeedAWriteThatOnlySomeRunsMake) {
-  const auto trials = trials_of({Story().step().call("create", "services").record, Story().step().call("create", "services").call("create", "secrets").record});
+  const auto trials = trials_of(
+      {Story().step().call("create", "services").record, Story().step().call("create", "services").call("create", "secrets").record});
   EXPECT_THAT(needed(trials, disturbances::killed), ElementsAre(Not(HasSubstr("secrets"))));
 }
 
@@ -137,12 +163,15 @@ TEST(TrialList, DoesNotGrowWithALoop) {
 }
 
 struct QueueOfTrials : testing::Test {
-  static PlannedTrial planned(How how, const char* call) { return {.disturb = {{.how = how, .process = "operator", .step = 1, .call = call}}, .is_extra = true}; }
+  static PlannedTrial planned(How how, const char* call) {
+    return {.disturb = {{.how = how, .process = "operator", .step = 1, .call = call}}, .is_extra = true};
+  }
   static TrialOutcome failing(std::vector<std::string> symptoms) { return {.symptoms = std::move(symptoms), .directory = "runs/1"}; }
   void run_new(const TrialOutcome& outcome) { queue.ended(queue.next_new().value(), outcome); }
   void repeat(const TrialOutcome& outcome) { queue.ended(queue.next_repeat().value(), outcome); }
 
-  const std::vector<PlannedTrial> plan{planned(disturbances::killed, "create pods"), planned(disturbances::fails, "create secrets"), planned(disturbances::old_view, "create pods")};
+  const std::vector<PlannedTrial> plan{planned(disturbances::killed, "create pods"), planned(disturbances::fails, "create secrets"),
+                                       planned(disturbances::old_view, "create pods")};
   Ledger ledger;
   TrialQueue queue{ledger, plan};
 };
@@ -193,7 +222,8 @@ TEST_F(QueueOfTrials, AnExtraDeleteInAnotherStepIsAnotherFinding) {
 }
 
 TEST(GroupOfTrials, TakesInAPartOfItsSymptomsOnlyFromTheSameStep) {
-  const OperatorFinding wide{.cause = "unseen", .symptoms = {"same_end_state: services db missing", "no_hot_loop: operator repeats create pods"}, .step = 2};
+  const OperatorFinding wide{
+      .cause = "unseen", .symptoms = {"same_end_state: services db missing", "no_hot_loop: operator repeats create pods"}, .step = 2};
   OperatorFinding part = wide, whole = wide;
   part.symptoms.pop_back();
   EXPECT_TRUE(wide.explains(part));
@@ -258,11 +288,13 @@ TEST_F(QueueOfTrials, AWriteIsTestedOnlyByAVerdictAtIt) {
 }
 
 TEST(TrialList, KeepsTheControllerDownInEachStepThatMakesItWriteAndFirstInADeletion) {
-  EXPECT_THAT(needed(trials_of({created_twice()}), disturbances::down), ElementsAre("operator is down during step 2", "operator is down during step 1", "operator is down during step 3"));
+  EXPECT_THAT(needed(trials_of({created_twice()}), disturbances::down),
+              ElementsAre("operator is down during step 2", "operator is down during step 1", "operator is down during step 3"));
 }
 
 TEST(TrialList, KnowsTheWritesOfAllRuns) {
-  const std::vector runs{Story().step().call("create", "services").call("update", "pods", {"spec.a"}).record, Story().step().call("create", "secrets").record};
+  const std::vector runs{Story().step().call("create", "services").call("update", "pods", {"spec.a"}).record,
+                         Story().step().call("create", "secrets").record};
   const CallPoints points = find_call_points(runs, [](std::string_view, std::string_view name) { return std::string(name); });
   EXPECT_THAT(points.writes, ElementsAre("create services shop/db", "update pods shop/db", "create secrets shop/db"));
 }

@@ -37,7 +37,9 @@ const PlannedTrial* TrialQueue::find(const std::string& name) const {
   return index < courses_.size() ? &courses_[index].planned : nullptr;
 }
 
-bool TrialQueue::is_open(std::size_t index) const { return !courses_[index].is_running && ledger_.trials[index].state == trial_state::left; }
+bool TrialQueue::is_open(std::size_t index) const {
+  return !courses_[index].is_running && ledger_.trials[index].state == trial_state::left;
+}
 
 bool TrialQueue::has_suspect() const {
   for (std::size_t index = 0; index < courses_.size(); ++index) {
@@ -61,7 +63,9 @@ std::optional<std::size_t> TrialQueue::next_repeat() {
   for (std::size_t index = 0; index < courses_.size(); ++index) {
     Course& course = courses_[index];
     if (!is_open(index) || course.symptoms.empty() || joins_finding(index)) continue;
-    const auto may_explain = [&course](const Course& other) { return other.is_running && other.as_finding().explains(course.as_finding()); };
+    const auto may_explain = [&course](const Course& other) {
+      return other.is_running && other.as_finding().explains(course.as_finding());
+    };
     if (std::ranges::any_of(courses_, may_explain)) continue;
     course.is_running = true;
     return index;
@@ -81,7 +85,9 @@ bool TrialQueue::joins_finding(std::size_t index) {
 
 void TrialQueue::drop_undisturbed(std::vector<std::string>& symptoms) const {
   for (const OperatorFinding& finding : ledger_.findings) {
-    if (finding.cause == undisturbed_trial) std::erase_if(symptoms, [&finding](const std::string& symptom) { return std::ranges::count(finding.symptoms, symptom) > 0; });
+    if (finding.cause == undisturbed_trial) {
+      std::erase_if(symptoms, [&finding](const std::string& symptom) { return std::ranges::count(finding.symptoms, symptom) > 0; });
+    }
   }
 }
 
@@ -91,7 +97,9 @@ void TrialQueue::ended(std::size_t index, TrialOutcome outcome) {
   course.is_running = false;
   ++course.runs;
   // The run's judges have already left out what a waiver excuses.
-  if (!outcome.symptoms.empty()) outcome.state = trial_state::unknown, outcome.reason = "it fails as undisturbed runs do: " + outcome.symptoms.front();
+  if (!outcome.symptoms.empty()) {
+    outcome.state = trial_state::unknown, outcome.reason = "it fails as undisturbed runs do: " + outcome.symptoms.front();
+  }
   drop_undisturbed(outcome.symptoms);
   drop_undisturbed(course.symptoms);
   if (course.symptoms.empty() && outcome.symptoms.empty()) {
@@ -101,7 +109,10 @@ void TrialQueue::ended(std::size_t index, TrialOutcome outcome) {
     entry.directory = entry.state == trial_state::unknown ? outcome.directory : "";
     return;
   }
-  if (!outcome.symptoms.empty()) entry = {.name = entry.name, .reason = outcome.symptoms.front(), .directory = outcome.directory, .write = entry.write};  // no longer extra
+  // No longer extra.
+  if (!outcome.symptoms.empty()) {
+    entry = {.name = entry.name, .reason = outcome.symptoms.front(), .directory = outcome.directory, .write = entry.write};
+  }
   const std::vector<std::string> again = shared_symptoms(outcome.symptoms, course.symptoms);
   if (course.symptoms.empty()) course.runs = 1;
   if (again.empty()) course.symptoms.insert(course.symptoms.end(), outcome.symptoms.begin(), outcome.symptoms.end());
@@ -126,10 +137,20 @@ void TrialQueue::undisturbed_ended(const TrialOutcome& outcome) {
   if (symptoms.empty()) return;
   const std::vector<std::string> again = shared_symptoms(symptoms, undisturbed_.symptoms);
   undisturbed_.symptoms.insert(undisturbed_.symptoms.end(), symptoms.begin(), symptoms.end());
-  if (!again.empty()) ledger_.findings.push_back({.trials = {undisturbed_trial}, .cause = undisturbed_trial, .symptoms = again, .directory = outcome.directory, .failed = 2, .runs = undisturbed_.runs, .found_after_seconds = ledger_.seconds});
+  if (!again.empty()) {
+    ledger_.findings.push_back({.trials = {undisturbed_trial},
+                                .cause = undisturbed_trial,
+                                .symptoms = again,
+                                .directory = outcome.directory,
+                                .failed = 2,
+                                .runs = undisturbed_.runs,
+                                .found_after_seconds = ledger_.seconds});
+  }
   drop_undisturbed(undisturbed_.symptoms);
   const auto known = std::ranges::find(ledger_.trials, undisturbed_trial, &TrialEntry::name);
-  TrialEntry& entry = known != ledger_.trials.end() ? *known : ledger_.trials.emplace_back(TrialEntry{.name = undisturbed_trial, .cause = undisturbed_trial});
+  TrialEntry& entry = known != ledger_.trials.end()
+                          ? *known
+                          : ledger_.trials.emplace_back(TrialEntry{.name = undisturbed_trial, .cause = undisturbed_trial});
   entry.symptoms = undisturbed_.symptoms;
   entry.state = entry.symptoms.empty() ? trial_state::found : trial_state::failed_once;
   entry.reason = entry.symptoms.empty() ? again.front() : entry.symptoms.back();

@@ -42,7 +42,14 @@ class TrialQueue {
     std::vector<std::string> symptoms;  ///< of all its runs
     bool is_running = false;
 
-    OperatorFinding as_finding() const { return {.trials = {planned.name()}, .cause = planned.cause(), .symptoms = symptoms, .failed = 2, .runs = runs, .step = planned.disturb.front().last_step()}; }
+    OperatorFinding as_finding() const {
+      return {.trials = {planned.name()},
+              .cause = planned.cause(),
+              .symptoms = symptoms,
+              .failed = 2,
+              .runs = runs,
+              .step = planned.disturb.front().last_step()};
+    }
   };
 
   bool is_open(std::size_t index) const;

@@ -1,6 +1,6 @@
 /// @file call_interceptor.hpp
-/// Stands between the simulator's programs and their surroundings: it hears of each HTTP request and each use of a file beforehand, and decides what becomes of it.
-/// Promise: a call that is only listened to takes the course that it would take without.
+/// Stands between the simulator's programs and their surroundings: it hears of each HTTP request and each use of a file beforehand, and
+/// decides what becomes of it. Promise: a call that is only listened to takes the course that it would take without.
 #pragma once
 
 #include <functional>

@@ -125,14 +125,16 @@ bool run_children(const std::vector<ChildRun>& runs, std::size_t at_once, const 
   return run_children([&]() { return count < runs.size() ? std::optional<ChildRun>(runs[count++]) : std::nullopt; }, at_once, ended, {});
 }
 
-bool run_children(const std::function<std::optional<ChildRun>()>& next, std::size_t at_once, const ChildEnded& ended, const std::function<void()>& meanwhile) {
+bool run_children(const std::function<std::optional<ChildRun>()>& next, std::size_t at_once, const ChildEnded& ended,
+                  const std::function<void()>& meanwhile) {
   return run_paced_children(next, at_once, ended, [&meanwhile] {
     if (meanwhile) meanwhile();
     return ChildrenGoOn::wait;
   });
 }
 
-bool run_paced_children(const std::function<std::optional<ChildRun>()>& next, std::size_t at_once, const ChildEnded& ended, const std::function<ChildrenGoOn()>& meanwhile) {
+bool run_paced_children(const std::function<std::optional<ChildRun>()>& next, std::size_t at_once, const ChildEnded& ended,
+                        const std::function<ChildrenGoOn()>& meanwhile) {
   catch_stop_signals();
   const ChildSignal signal;
   std::map<pid_t, std::size_t> running;

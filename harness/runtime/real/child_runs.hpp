@@ -25,7 +25,8 @@ bool run_children(const std::vector<ChildRun>& runs, std::size_t at_once, const 
 /// The same for runs that depend on how others ended.
 /// @param next       the next one to begin, counted from 0; none: nothing more, unless one that runs brings it about
 /// @param meanwhile  called some fifty times a second; may be empty
-bool run_children(const std::function<std::optional<ChildRun>()>& next, std::size_t at_once, const ChildEnded& ended, const std::function<void()>& meanwhile);
+bool run_children(const std::function<std::optional<ChildRun>()>& next, std::size_t at_once, const ChildEnded& ended,
+                  const std::function<void()>& meanwhile);
 
 enum class ChildrenGoOn {
   wait,
@@ -33,7 +34,8 @@ enum class ChildrenGoOn {
   stop        ///< those that run get SIGTERM
 };
 /// The same for a caller that begins and ends runs by the clock.
-bool run_paced_children(const std::function<std::optional<ChildRun>()>& next, std::size_t at_once, const ChildEnded& ended, const std::function<ChildrenGoOn()>& meanwhile);
+bool run_paced_children(const std::function<std::optional<ChildRun>()>& next, std::size_t at_once, const ChildEnded& ended,
+                        const std::function<ChildrenGoOn()>& meanwhile);
 
 /// The last error that a run without a result printed into its output; "" if there is none.
 std::string last_error(const std::string& output);

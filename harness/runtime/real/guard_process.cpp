@@ -13,7 +13,9 @@ namespace skidpad::runtime {
 
 GuardProcess::GuardProcess(std::vector<std::string> command) {
   std::array<int, 2> ends{};
-  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) throw std::system_error(errno, std::generic_category(), "starting " + command.front());
+  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
+    throw std::system_error(errno, std::generic_category(), "starting " + command.front());
+  }
   const FileDescriptor theirs(ends[0]);
   input_ = FileDescriptor(ends[1]);
   std::vector<char*> arguments(command.size() + 1, nullptr);

@@ -56,14 +56,18 @@ Result<pid_t> spawn_in_group(HostCommandSpec spec, std::array<int, 3> streams, p
   ::posix_spawnattr_setpgroup(&attributes, group);
   ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
   pid_t process = 0;
-  const int error = ::posix_spawnp(&process, spec.words.front().c_str(), &files, &attributes, as_c_strings(spec.words).data(), as_c_strings(variables).data());
+  const int error = ::posix_spawnp(&process, spec.words.front().c_str(), &files, &attributes, as_c_strings(spec.words).data(),
+                                   as_c_strings(variables).data());
   ::posix_spawnattr_destroy(&attributes);
   ::posix_spawn_file_actions_destroy(&files);
-  if (error != 0) return Error(error == ENOENT ? ErrorCode::not_found : ErrorCode::io, "start " + spec.words.front() + ": " + error_text(error));
+  if (error != 0) {
+    return Error(error == ENOENT ? ErrorCode::not_found : ErrorCode::io, "start " + spec.words.front() + ": " + error_text(error));
+  }
   return process;
 }
 
-/// Reads at most what the largest pipe holds, so that a command that never stops writing meets its time limit. Whether something was dropped.
+/// Reads at most what the largest pipe holds, so that a command that never stops writing meets its time limit. Whether something was
+/// dropped.
 bool read_command_pipe(FileDescriptor& pipe, std::string& bytes, std::size_t bytes_max) {
   std::array<char, 65536> chunk;
   bool is_cut = false;
@@ -86,7 +90,8 @@ Result<std::unique_ptr<HostCommand>> HostCommand::start(const HostCommandSpec& s
   TRY(CommandPipe output, open_command_pipe());
   TRY(CommandPipe error_output, open_command_pipe());
   std::unique_ptr<HostCommand> command(new HostCommand());
-  TRY(command->guard_, spawn_in_group({.words = {"/bin/sh", "-c", "trap '' HUP INT TERM; read -r line; kill -KILL 0"}}, {lifeline.reading.number(), -1, -1}, 0));
+  TRY(command->guard_, spawn_in_group({.words = {"/bin/sh", "-c", "trap '' HUP INT TERM; read -r line; kill -KILL 0"}},
+                                      {lifeline.reading.number(), -1, -1}, 0));
   TRY(command->process_, spawn_in_group(spec, {-1, output.writing.number(), error_output.writing.number()}, command->guard_));
   for (const CommandPipe* pipe : {&output, &error_output}) ::fcntl(pipe->reading.number(), F_SETFL, O_NONBLOCK);
   command->lifeline_ = std::move(lifeline.writing);

@@ -1,6 +1,7 @@
 /// @file host_command.hpp
 /// A command of the user's on this machine. It needs no event loop, so it also runs beside the simulator. Its time limit is in real time.
-/// Promise: its whole process group is killed when it ends, at the time limit, when its owner is destroyed, and when this program is killed.
+/// Promise: its whole process group is killed when it ends, at the time limit, when its owner is destroyed, and when this program is
+/// killed.
 #pragma once
 
 #include <sys/types.h>

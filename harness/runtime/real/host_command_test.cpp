@@ -8,7 +8,9 @@
 namespace skidpad::runtime::host_command_test {
 
 TEST(HostCommand, GivesBothStreamsAndTheExitCode) {
-  const HostCommandEnd end = run_host_command({.words = {"sh", "-c", "echo $HOME; pwd >&2; exit 3"}, .environment = {{"HOME", "here"}}, .working_directory = "/"}).value();
+  const HostCommandEnd end =
+      run_host_command({.words = {"sh", "-c", "echo $HOME; pwd >&2; exit 3"}, .environment = {{"HOME", "here"}}, .working_directory = "/"})
+          .value();
   EXPECT_EQ(end.output + end.error_output + std::to_string(end.code), "here\n/\n3");
   EXPECT_EQ(run_host_command({.words = {"no-such-program"}}).error().code, ErrorCode::not_found);
 }

@@ -30,7 +30,8 @@ std::int64_t number_in_file(const char* file, std::string_view word = "") {
 std::int64_t memory_left() {
   const std::int64_t of_host = number_in_file("/proc/meminfo", "MemAvailable:") * 1024, limit = number_in_file("/sys/fs/cgroup/memory.max");
   if (limit == 0) return of_host;
-  return std::min(of_host, limit - number_in_file("/sys/fs/cgroup/memory.stat", "anon") - number_in_file("/sys/fs/cgroup/memory.stat", "shmem"));
+  return std::min(of_host,
+                  limit - number_in_file("/sys/fs/cgroup/memory.stat", "anon") - number_in_file("/sys/fs/cgroup/memory.stat", "shmem"));
 }
 
 std::size_t processors_within_quota() {
@@ -58,7 +59,8 @@ void HostRoom::sample() {
     }
   }
   if (all == all_ticks_) return;
-  const double now = static_cast<double>(idle - std::exchange(idle_ticks_, idle)) / static_cast<double>(all - std::exchange(all_ticks_, all));
+  const double now =
+      static_cast<double>(idle - std::exchange(idle_ticks_, idle)) / static_cast<double>(all - std::exchange(all_ticks_, all));
   idle_share_ = std::min(now, idle_share_ + weight * (now - idle_share_));
 }
 
@@ -69,7 +71,8 @@ bool HostRoom::takes_another(std::size_t running) {
   sampled_at_ = now;
   sample();
   const bool has_idle_time = idle_share_ > trial_idle_share_min && processors_ == processor_count();
-  return running < processors_ * (has_idle_time ? trials_per_processor_max : trials_per_processor_min) && memory_left() > trial_memory_reserve;
+  return running < processors_ * (has_idle_time ? trials_per_processor_max : trials_per_processor_min) &&
+         memory_left() > trial_memory_reserve;
 }
 
 }  // namespace skidpad::runtime

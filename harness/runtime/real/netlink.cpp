@@ -19,13 +19,17 @@ std::string attribute(std::uint16_t type, const std::string& payload) {
 std::string link_named(const std::string& device) { return bytes(ifinfomsg{}) + attribute(IFLA_IFNAME, device + '\0'); }
 
 Result<void> request(std::uint16_t type, int flags, const std::string& body, const std::string& doing) {
-  const std::string message = bytes(nlmsghdr{static_cast<std::uint32_t>(NLMSG_LENGTH(body.size())), type, static_cast<std::uint16_t>(NLM_F_REQUEST | NLM_F_ACK | flags), 0, 0}) + body;
+  const std::string message = bytes(nlmsghdr{static_cast<std::uint32_t>(NLMSG_LENGTH(body.size())), type,
+                                             static_cast<std::uint16_t>(NLM_F_REQUEST | NLM_F_ACK | flags), 0, 0}) +
+                              body;
   struct {
     nlmsghdr header;
     nlmsgerr result;
   } answer{};
   const FileDescriptor kernel(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE));
-  if (!kernel || ::send(kernel.number(), message.data(), message.size(), 0) < 0 || ::recv(kernel.number(), &answer, sizeof answer, 0) < 0) answer.result.error = -errno;
+  if (!kernel || ::send(kernel.number(), message.data(), message.size(), 0) < 0 || ::recv(kernel.number(), &answer, sizeof answer, 0) < 0) {
+    answer.result.error = -errno;
+  }
   if (answer.result.error != 0) return Error(ErrorCode::io, doing + ": " + error_text(-answer.result.error));
   return success();
 }

@@ -10,7 +10,9 @@
 namespace skidpad::runtime::netlink {
 
 template <class Plain>
-std::string bytes(const Plain& value) { return {reinterpret_cast<const char*>(&value), sizeof value}; }
+std::string bytes(const Plain& value) {
+  return {reinterpret_cast<const char*>(&value), sizeof value};
+}
 std::string attribute(std::uint16_t type, const std::string& payload);
 /// The start of a request about a device.
 std::string link_named(const std::string& device);

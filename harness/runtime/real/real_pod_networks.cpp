@@ -48,24 +48,30 @@ Result<void> bring_up(const std::string& device) {
 
 Result<void> add_address(const std::string& address) {
   const ifaddrmsg single{AF_INET, 32, 0, RT_SCOPE_UNIVERSE, ::if_nametoindex(uplink)};
-  return netlink::request(RTM_NEWADDR, NLM_F_CREATE, bytes(single) + attribute(IFA_LOCAL, address_bytes(address)), "add address " + address);
+  return netlink::request(RTM_NEWADDR, NLM_F_CREATE, bytes(single) + attribute(IFA_LOCAL, address_bytes(address)),
+                          "add address " + address);
 }
 
 Result<void> add_route(const std::string& address, const std::string& device) {
   const rtmsg route{AF_INET, 32, 0, 0, RT_TABLE_MAIN, RTPROT_BOOT, RT_SCOPE_LINK, RTN_UNICAST, 0};
-  return netlink::request(RTM_NEWROUTE, NLM_F_CREATE, bytes(route) + attribute(RTA_DST, address_bytes(address)) + attribute(RTA_OIF, index_bytes(device)), "add a route to " + address);
+  return netlink::request(RTM_NEWROUTE, NLM_F_CREATE,
+                          bytes(route) + attribute(RTA_DST, address_bytes(address)) + attribute(RTA_OIF, index_bytes(device)),
+                          "add a route to " + address);
 }
 
 Result<void> add_default_route(const std::string& gateway) {
   TRY(add_route(gateway, uplink));
   const rtmsg route{AF_INET, 0, 0, 0, RT_TABLE_MAIN, RTPROT_BOOT, RT_SCOPE_UNIVERSE, RTN_UNICAST, 0};
-  return netlink::request(RTM_NEWROUTE, NLM_F_CREATE, bytes(route) + attribute(RTA_GATEWAY, address_bytes(gateway)), "add the default route");
+  return netlink::request(RTM_NEWROUTE, NLM_F_CREATE, bytes(route) + attribute(RTA_GATEWAY, address_bytes(gateway)),
+                          "add the default route");
 }
 
 /// By default, proxy ARP waits up to 0.8 s.
 Result<void> answer_arp_at_once() {
   const std::string parameters = attribute(NDTPA_IFINDEX, index_bytes(uplink)) + attribute(NDTPA_PROXY_DELAY, bytes(std::uint64_t{0}));
-  return netlink::request(RTM_SETNEIGHTBL, 0, bytes(ndtmsg{AF_INET, 0, 0}) + attribute(NDTA_NAME, bytes("arp_cache")) + attribute(NDTA_PARMS, parameters), "configure ARP");
+  return netlink::request(RTM_SETNEIGHTBL, 0,
+                          bytes(ndtmsg{AF_INET, 0, 0}) + attribute(NDTA_NAME, bytes("arp_cache")) + attribute(NDTA_PARMS, parameters),
+                          "configure ARP");
 }
 
 /// As containerd does. The setting belongs to the pod's namespace, and only this thread sees /proc/sys writable.
@@ -79,7 +85,9 @@ void let_any_user_bind_low_ports() {
 Result<void> set_up_pod_side(const std::string& address, const std::string& node_address) {
   const FileDescriptor node(::open(own_namespace, O_RDONLY | O_CLOEXEC));
   if (!node || ::unshare(CLONE_NEWNET) != 0) return failed("create a network namespace");
-  if (::mount(own_namespace, pod_network_path(address).c_str(), nullptr, MS_BIND, nullptr) != 0) return failed("keep the network namespace");
+  if (::mount(own_namespace, pod_network_path(address).c_str(), nullptr, MS_BIND, nullptr) != 0) {
+    return failed("keep the network namespace");
+  }
   TRY(netlink::create_veth_pair(uplink, device_of(address), node.number()));
   TRY(bring_up("lo"));
   TRY(bring_up(uplink));
@@ -136,7 +144,9 @@ Result<std::unique_ptr<Connection>> RealNetwork::connect_inside_pod(const std::s
   // On the loopback device the answer comes at once, unless the listener's queue is full.
   const timeval timeout{0, 100'000};
   ::setsockopt(socket.number(), SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout);
-  if (::connect(socket.number(), reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0) return Error(ErrorCode::refused, failed_call("connect", errno));
+  if (::connect(socket.number(), reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0) {
+    return Error(ErrorCode::refused, failed_call("connect", errno));
+  }
   ::fcntl(socket.number(), F_SETFL, O_NONBLOCK);
   set_stream_options(socket.number());
   return connection_over(loop_, socket.release());

@@ -13,7 +13,9 @@ namespace skidpad::runtime {
 class ScratchFolder {
  public:
   ScratchFolder() : path_(std::filesystem::temp_directory_path() / "skidpad-XXXXXX") {
-    if (::mkdtemp(path_.data()) == nullptr) throw UsageError(path_ + ": cannot be made; expected a folder in TMPDIR or /tmp that can be written");
+    if (::mkdtemp(path_.data()) == nullptr) {
+      throw UsageError(path_ + ": cannot be made; expected a folder in TMPDIR or /tmp that can be written");
+    }
   }
   ~ScratchFolder() {
     std::error_code ignored;

@@ -1,7 +1,7 @@
 /// @file source_ports.hpp
 /// Keeps new connections off the source ports of attempts that got no answer.
-/// A node's connection tracking remembers such an attempt for two minutes, together with the pod that kube-proxy chose for it. A later connection
-/// from the same port goes to that pod, even if the Service has dropped it (kubernetes/kubernetes#101607).
+/// A node's connection tracking remembers such an attempt for two minutes, together with the pod that kube-proxy chose for it. A later
+/// connection from the same port goes to that pod, even if the Service has dropped it (kubernetes/kubernetes#101607).
 #pragma once
 
 #include "harness/runtime/network.hpp"

@@ -16,7 +16,9 @@ class SourcePorts : public ::testing::Test {
   void SetUp() override {
     if (::access("/usr/sbin/nft", X_OK) != 0 || ::unshare(CLONE_NEWNET) != 0) GTEST_SKIP() << "needs root and nftables";
     shell("ip link set lo up; echo 0 >/proc/sys/net/ipv4/tcp_max_tw_buckets");
-    shell("nft 'add table node; add chain node services { type nat hook output priority -100; }; add chain node lost { type filter hook input priority 0; }'");
+    shell(
+        "nft 'add table node; add chain node services { type nat hook output priority -100; }; add chain node lost { type filter hook "
+        "input priority 0; }'");
     shell("nft add rule node lost tcp dport " + std::to_string(lost_pod) + " drop");
   }
 
@@ -30,7 +32,10 @@ class SourcePorts : public ::testing::Test {
     shell("echo " + std::to_string(first) + " " + std::to_string(first + count - 1) + " >/proc/sys/net/ipv4/ip_local_port_range");
     first += count;
   }
-  static void route_service_to(std::uint16_t pod) { shell("nft 'flush chain node services; add rule node services tcp dport " + std::to_string(service) + " dnat to 127.0.0.1:" + std::to_string(pod) + "'"); }
+  static void route_service_to(std::uint16_t pod) {
+    shell("nft 'flush chain node services; add rule node services tcp dport " + std::to_string(service) +
+          " dnat to 127.0.0.1:" + std::to_string(pod) + "'");
+  }
 
   std::unique_ptr<Listener> listen_at(std::uint16_t port) {
     ListenOptions options;

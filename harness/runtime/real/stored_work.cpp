@@ -24,9 +24,13 @@ std::filesystem::path& stored_work_folder() {
 }
 
 void make_own_store_folder(const std::filesystem::path& folder) {
-  const auto refusal = [&folder](const std::string& why) { return UsageError("--stored: " + folder.string() + ": " + why + "; expected a directory that only you can write to"); };
+  const auto refusal = [&folder](const std::string& why) {
+    return UsageError("--stored: " + folder.string() + ": " + why + "; expected a directory that only you can write to");
+  };
   struct stat facts{};
-  if ((::mkdir(folder.c_str(), 0700) != 0 && errno != EEXIST) || ::stat((folder / ".").c_str(), &facts) != 0) throw refusal(error_text(errno));
+  if ((::mkdir(folder.c_str(), 0700) != 0 && errno != EEXIST) || ::stat((folder / ".").c_str(), &facts) != 0) {
+    throw refusal(error_text(errno));
+  }
   // What is stored there gets run. A group may be the user's own, but then the inner folder must still be theirs.
   if (facts.st_uid != ::geteuid() || (facts.st_mode & S_IWOTH) != 0) throw refusal("another user can change it");
 }
@@ -48,7 +52,8 @@ std::string file_stamp(const std::filesystem::path& file) {
   struct stat facts{};
   (void)::stat(file.c_str(), &facts);
   std::ostringstream stamp;
-  stamp << file << ' ' << facts.st_dev << ' ' << facts.st_ino << ' ' << facts.st_size << ' ' << facts.st_ctim.tv_sec << ' ' << facts.st_ctim.tv_nsec << '\n';
+  stamp << file << ' ' << facts.st_dev << ' ' << facts.st_ino << ' ' << facts.st_size << ' ' << facts.st_ctim.tv_sec << ' '
+        << facts.st_ctim.tv_nsec << '\n';
   return stamp.str();
 }
 

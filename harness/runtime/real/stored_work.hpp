@@ -10,7 +10,8 @@
 
 namespace skidpad::runtime {
 
-/// For this process from now on; "" = nowhere. Throws UsageError unless the folder is, or can be made as, one that only this user can change.
+/// For this process from now on; "" = nowhere. Throws UsageError unless the folder is, or can be made as, one that only this user can
+/// change.
 void store_work_in(const std::filesystem::path& folder);
 
 /// The path, with what changes when the file is written, replaced or removed.

@@ -16,9 +16,9 @@ struct AtSecondFile final : CallInterceptor {
     if (path != "/tmp/second") return {};
     if (course != CallFate::Course::interrupted) return {.course = course};
     return {.course = course, .ended = [&process = static_cast<SimProcess&>(caller)](bool) {
-              process.signal(Signal::stop);
-              process.signal(Signal::kill);
-            }};
+      process.signal(Signal::stop);
+      process.signal(Signal::kill);
+    }};
   }
   CallFate::Course course;
 };

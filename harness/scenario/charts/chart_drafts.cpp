@@ -39,7 +39,9 @@ class Rendering {
       has_rollback_hooks_ |= is_hook_for(manifest.object, "rollback");
       if (!is_hook_for(manifest.object, "")) objects_.push_back(std::move(manifest.object));
     }
-    if (objects_.empty()) throw UsageError(chart.string() + with + ": renders no object; expected values that make some, as ci/NAME-values.yaml");
+    if (objects_.empty()) {
+      throw UsageError(chart.string() + with + ": renders no object; expected values that make some, as ci/NAME-values.yaml");
+    }
   }
 
   bool has_rollback_hooks() const { return has_rollback_hooks_; }
@@ -49,7 +51,8 @@ class Rendering {
     std::vector<Json> found;
     std::ranges::copy_if(objects_, std::back_inserter(found), [](const Json& object) {
       const std::string system = text_at(pod_template_in(object), {"spec", "nodeSelector", "kubernetes.io/os"}, "linux");
-      return is_workload_object(object) && text_at(object, {"apiVersion"}).starts_with("apps/") && replicas_of(object) > 0 && system == "linux";
+      return is_workload_object(object) && text_at(object, {"apiVersion"}).starts_with("apps/") && replicas_of(object) > 0 &&
+             system == "linux";
     });
     return found;
   }
@@ -77,7 +80,9 @@ class Rendering {
       names.insert(text_at(workload, {"kind"}) + "/" + client::name_of(workload));
       for (const Json& service : objects_) {
         const Json& selector = runtime::list_at(service, {"spec", "selector"});
-        if (service["kind"] != "Service" || selector.empty() || !client::Selector::from_map(selector).matches(pod_labels_of(workload))) continue;
+        if (service["kind"] != "Service" || selector.empty() || !client::Selector::from_map(selector).matches(pod_labels_of(workload))) {
+          continue;
+        }
         names.insert("Service/" + client::name_of(service));
       }
     }
@@ -91,7 +96,8 @@ class Rendering {
     for (const Json& workload : workloads()) {
       const Json& pod = runtime::find(pod_template_in(workload), {"spec"});
       const std::string text = pod.dump();
-      const bool is_apart = !runtime::list_at(pod, {"affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"}).empty();
+      const bool is_apart =
+          !runtime::list_at(pod, {"affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"}).empty();
       if (is_apart || text.find("\"hostPort\"") != std::string::npos) workers = std::clamp(replicas_of(workload) + 1, workers, workers_max);
       needs_zones |= text.find("topology.kubernetes.io/zone") != std::string::npos;
     }
@@ -127,14 +133,19 @@ std::vector<Trial> trials_of_workloads(const Rendering& rendering, const std::st
   std::set<std::string> names;
   for (const Json& workload : rendering.workloads()) {
     const std::string kind = text_at(workload, {"kind"}), title = kind + " " + as_yaml(client::name_of(workload));
-    const std::string name = client::name_of(workload) + (names.insert(client::name_of(workload)).second ? "" : "-" + std::to_string(trials.size()));
+    const std::string name =
+        client::name_of(workload) + (names.insert(client::name_of(workload)).second ? "" : "-" + std::to_string(trials.size()));
     const std::string place = client::namespace_of(workload).empty() ? home : client::namespace_of(workload);
-    const std::string target = "target: {pods: " + as_yaml(rendering.selector_of(workload)) + ", namespace: " + as_yaml(place) + ", count: 1}";
+    const std::string target =
+        "target: {pods: " + as_yaml(rendering.selector_of(workload)) + ", namespace: " + as_yaml(place) + ", count: 1}";
     trials.push_back({"pod-" + name, title + " recovers from the loss of a pod.", {"kind: delete_pods, " + target}});
     const std::string power_off = "kind: power_off, " + target + ", duration: " + long_enough_to_evict;
     trials.push_back({"node-" + name, title + " recovers from the loss of a node.", {power_off}, "replicas_spread"});
     if (kind == "DaemonSet") continue;
-    trials.push_back({"drain-" + name, "A node of " + title + " can be drained.", {"kind: drain_node, " + target + R"(, duration: "5s")"}, "drains_allowed"});
+    trials.push_back({"drain-" + name,
+                      "A node of " + title + " can be drained.",
+                      {"kind: drain_node, " + target + R"(, duration: "5s")"},
+                      "drains_allowed"});
   }
   return trials;
 }
@@ -142,15 +153,26 @@ std::vector<Trial> trials_of_workloads(const Rendering& rendering, const std::st
 std::vector<Trial> trials_of_release(const Rendering& rendering, bool has_published) {
   const bool has_workloads = !rendering.workloads().empty();
   const std::string upgrade = "kind: helm_upgrade", rollback = "when: recovered, kind: helm_rollback", early = ", background: true";
-  const std::string node_lost = std::string("kind: power_off, target: ") + (has_workloads ? "worker_with_workload" : "one_worker") + R"(, duration: )" + long_enough_to_evict;
+  const std::string node_lost = std::string("kind: power_off, target: ") + (has_workloads ? "worker_with_workload" : "one_worker") +
+                                R"(, duration: )" + long_enough_to_evict;
   std::vector<Trial> trials{
       {"power", "The release recovers from a power cut of the whole cluster.", {R"(kind: power_off, target: all_nodes, duration: "5s")"}},
-      {"reapply", "Upgrades to the same chart keep its passwords, and run its hooks again.", {upgrade, "when: recovered, " + upgrade}, references, stops_to_update}};
+      {"reapply",
+       "Upgrades to the same chart keep its passwords, and run its hooks again.",
+       {upgrade, "when: recovered, " + upgrade},
+       references,
+       stops_to_update}};
   if (has_published) {
     trials.push_back({"upgrade", "The last published version can be upgraded.", {upgrade}, references, stops_to_update, true});
     trials.push_back({"rollback", "That upgrade can be rolled back.", {upgrade, rollback}, references, stops_to_update, true});
-    trials.push_back({"upgrade-node-lost", "The upgrade completes although a node is lost.", {upgrade + early, node_lost}, "", is_any, true});
-    trials.push_back({"rollback-node-lost", "The rollback completes although a node is lost.", {upgrade, rollback + early, node_lost}, "", is_any, true});
+    trials.push_back(
+        {"upgrade-node-lost", "The upgrade completes although a node is lost.", {upgrade + early, node_lost}, "", is_any, true});
+    trials.push_back({"rollback-node-lost",
+                      "The rollback completes although a node is lost.",
+                      {upgrade, rollback + early, node_lost},
+                      "",
+                      is_any,
+                      true});
   }
   // Helm runs the hooks of the version that it returns to, so the rollback to the published one has run none of these.
   std::vector<std::string> last{upgrade};
@@ -173,7 +195,8 @@ class Drafter {
     std::map<std::string, std::string> sets = value_sets_of(request_.chart, package_);
     if (sets.empty()) sets[""];
     for (const auto& [file, text] : sets) add_set(file, text, sets.size() > 1);
-    std::string policy = "# What " + package_.identity.name + " must pass. Each scenario can also be run alone, with `skidpad run FILE`.\nscenarios:\n";
+    std::string policy =
+        "# What " + package_.identity.name + " must pass. Each scenario can also be run alone, with `skidpad run FILE`.\nscenarios:\n";
     for (const std::string& file : scenarios_) policy += "  - ./" + file + "\n";
     policy += std::string("drivers: [process]\n") + (earlier_ ? "upgrades: true\n" : "");
     files_[drafted_policy] = policy + "redundancy: false  # With true, a workload that is down after one loss fails.\n";
@@ -182,7 +205,8 @@ class Drafter {
 
  private:
   std::string path(const fs::path& given) const {
-    const std::string relative = fs::weakly_canonical(fs::absolute(given)).lexically_proximate(fs::weakly_canonical(fs::absolute(request_.folder)));
+    const std::string relative =
+        fs::weakly_canonical(fs::absolute(given)).lexically_proximate(fs::weakly_canonical(fs::absolute(request_.folder)));
     return as_yaml(relative.starts_with("..") || relative.starts_with('/') ? relative : "./" + relative);
   }
 
@@ -191,8 +215,10 @@ class Drafter {
     for (const std::string& image : request_.images) {
       const std::size_t sign = image.find('=');
       std::error_code ignored;
-      if (sign == 0 || sign == std::string::npos || !fs::exists(image.substr(sign + 1), ignored))
-        throw UsageError("--image: " + image + ": expected PATTERN=FILE, with a program, a folder of programs or an image archive that exists");
+      if (sign == 0 || sign == std::string::npos || !fs::exists(image.substr(sign + 1), ignored)) {
+        throw UsageError("--image: " + image +
+                         ": expected PATTERN=FILE, with a program, a folder of programs or an image archive that exists");
+      }
       const fs::path file = fs::absolute(image.substr(sign + 1));
       const std::string written = file.lexically_normal().lexically_proximate(fs::absolute(request_.folder).lexically_normal());
       sources[image.substr(0, sign)] = fs::is_directory(file) ? "{programs: " + path(file) + "}" : as_yaml("./" + written);
@@ -229,7 +255,8 @@ class Drafter {
   std::string text_of(const Trial& trial, const std::vector<Rendering>& renderings, const std::string& values) const {
     const std::string published = trial.begins_with_published ? ", published: " + path(request_.published) : "";
     std::string text = "# " + trial.hypothesis + "\ntopology: " + renderings.front().topology() + "\n" + images() + "install:\n";
-    text += "  - helm: {chart: " + path(request_.chart) + published + ", release: " + as_yaml(name_) + ", namespace: " + as_yaml(name_) + values + "}\nfaults:\n";
+    text += "  - helm: {chart: " + path(request_.chart) + published + ", release: " + as_yaml(name_) + ", namespace: " + as_yaml(name_) +
+            values + "}\nfaults:\n";
     for (const std::string& fault : trial.faults) text += "  - {" + fault + "}\n";
     text += "expect:\n  guarantees: [" + (trial.guarantee.empty() ? "" : trial.guarantee + ", ") + "nothing_left_behind]\n";
     std::set<std::string> limited;
@@ -254,7 +281,9 @@ class Drafter {
 
 std::map<std::string, std::string> value_sets_of(const std::filesystem::path& chart, const ChartPackage& package) {
   namespace fs = std::filesystem;
-  const auto is_set = [](const std::string& path) { return path.starts_with("ci/") && path.rfind('/') == 2 && path.ends_with("-values.yaml"); };
+  const auto is_set = [](const std::string& path) {
+    return path.starts_with("ci/") && path.rfind('/') == 2 && path.ends_with("-values.yaml");
+  };
   std::map<std::string, std::string> sets;
   std::ranges::copy_if(package.files, std::inserter(sets, sets.end()), [&](const auto& file) { return is_set(file.first); });
   std::error_code ignored;

@@ -6,7 +6,8 @@
 
 namespace skidpad::scenario {
 
-SKIDPAD_FUZZ(chart_package, {"name: shop\nversion: 1.4.0-rc.1+b\n", runtime::write_tar({{"shop/Chart.yaml", "name: shop\nversion: v1.10"}, {"shop/templates/a.yaml", ""}})}) {
+SKIDPAD_FUZZ(chart_package, {"name: shop\nversion: 1.4.0-rc.1+b\n",
+                             runtime::write_tar({{"shop/Chart.yaml", "name: shop\nversion: v1.10"}, {"shop/templates/a.yaml", ""}})}) {
   bool is_read = false;
   for (const std::string& bytes : {std::string(input), runtime::write_tar({{"shop/Chart.yaml", std::string(input)}})}) {
     try {

@@ -164,7 +164,9 @@ Task<Result<ChartRelease::Revision>> ChartRelease::prepare(const Version& versio
   std::erase_if(manifests, [&version](const Manifest& one) { return version.edits.value(edit_key(one.object), Json::array()).is_null(); });
   manifests = co_await placed(std::move(manifests));
   Revision revision{.loaded = version.loaded};
-  for (Manifest& manifest : manifests) (is_hook_for(manifest.object, "") ? revision.hooks : revision.objects).push_back(std::move(manifest));
+  for (Manifest& manifest : manifests) {
+    (is_hook_for(manifest.object, "") ? revision.hooks : revision.objects).push_back(std::move(manifest));
+  }
   co_return revision;
 }
 
@@ -214,7 +216,11 @@ Task<Result<void>> ChartRelease::run_helm(const Command& command, const Revision
     if (!is_first) co_await run_.runtime.sleep_for(run_.plan.timers.node_monitor_grace_period + 5s);
     const Instant began = run_.runtime.now();
     const HelmEnd end = co_await helm_.run(words, arguments, command.version.edits);
-    ran = {.verb = command.verb, .chart = target.loaded->identity.title(), .took = run_.runtime.now() - began, .exited = end.exited, .why = end.why};
+    ran = {.verb = command.verb,
+           .chart = target.loaded->identity.title(),
+           .took = run_.runtime.now() - began,
+           .exited = end.exited,
+           .why = end.why};
     ran.repeated = is_first && command.may_repeat && !end.why.empty();
     explain_failure(ran, target.all(), hooks_run_);
     const auto tasks_after = co_await looks_.live(tasks_before);
@@ -253,7 +259,9 @@ void ChartRelease::note_gaps_of_upgrade(const Revision& before) {
   };
   if (revisions_.back().loaded->chart != before.loaded->chart) {
     for (const Manifest& manifest : objects()) {
-      if (keeps_old_pods(manifest.object)) note(manifest, "its update strategy keeps pods of the earlier version, so the upgrade does not replace them");
+      if (keeps_old_pods(manifest.object)) {
+        note(manifest, "its update strategy keeps pods of the earlier version, so the upgrade does not replace them");
+      }
     }
     return;
   }

@@ -27,9 +27,10 @@ FaultType with_background(FaultType type) {
 }  // namespace
 
 FaultType helm_upgrade() {
-  return with_background(helm_step("helm_upgrade", "a step: `helm upgrade` of an installed chart",
-                                   "Helm gets the values of the entry again. Afterwards the steady state requires the objects of the new version. "
-                                   "Like any step, it excuses no outage."));
+  return with_background(
+      helm_step("helm_upgrade", "a step: `helm upgrade` of an installed chart",
+                "Helm gets the values of the entry again. Afterwards the steady state requires the objects of the new version. "
+                "Like any step, it excuses no outage."));
 }
 
 FaultType helm_rollback() {
@@ -38,7 +39,9 @@ FaultType helm_rollback() {
 
 FaultType helm_test() { return helm_step("helm_test", "a step: `helm test`", "A test whose container is a stand-in succeeds at once."); }
 
-FaultType helm_uninstall() { return helm_step("helm_uninstall", "a step: `helm uninstall`", "The release's objects leave the steady state."); }
+FaultType helm_uninstall() {
+  return helm_step("helm_uninstall", "a step: `helm uninstall`", "The release's objects leave the steady state.");
+}
 
 }  // namespace skidpad::fault::types
 
@@ -52,13 +55,19 @@ std::optional<Problem> find_problem_in_steps(const Scenario& scenario) {
     if (!step.is_helm_step()) continue;
     const std::string kind = step_field(i) + ".kind";
     const auto entry = entry_of_step(scenario, step);
-    if (!entry) return Problem{step_field(i) + ".release", "does not name one chart; expected the `release` of a `helm` entry of `install`"};
+    if (!entry) {
+      return Problem{step_field(i) + ".release", "does not name one chart; expected the `release` of a `helm` entry of `install`"};
+    }
     const HelmChart& chart = *scenario.install[*entry].helm;
     if (chart.is_remote()) return Problem{kind, "needs a chart on this machine; expected a path as `chart`, such as one from `helm pull`"};
     if (chart.is_rendered.value_or(false)) return Problem{kind, "needs a release; expected a chart without `render`"};
     if (uninstalled.contains(*entry)) return Problem{kind, "follows helm_uninstall; expected that to be the release's last step"};
-    if (step.is(fault::types::helm_rollback) && !upgraded.contains(*entry)) return Problem{kind, "has nothing to take back; expected a helm_upgrade before it"};
-    if (step.step.set && !step.step.set->text.starts_with('{')) return Problem{step_field(i) + ".set", "is not a map; expected one such as {image.tag: v2}"};
+    if (step.is(fault::types::helm_rollback) && !upgraded.contains(*entry)) {
+      return Problem{kind, "has nothing to take back; expected a helm_upgrade before it"};
+    }
+    if (step.step.set && !step.step.set->text.starts_with('{')) {
+      return Problem{step_field(i) + ".set", "is not a map; expected one such as {image.tag: v2}"};
+    }
     if (step.is(fault::types::helm_upgrade)) upgraded.insert(*entry);
     if (step.is(fault::types::helm_uninstall)) uninstalled.insert(*entry);
   }
@@ -79,7 +88,8 @@ std::optional<std::size_t> entry_of_step(const Scenario& scenario, const Fault& 
 }
 
 bool has_helm_steps(const Scenario& scenario, std::size_t entry) {
-  return std::ranges::any_of(scenario.faults, [&](const Fault& fault) { return fault.is_helm_step() && entry_of_step(scenario, fault) == entry; });
+  return std::ranges::any_of(scenario.faults,
+                             [&](const Fault& fault) { return fault.is_helm_step() && entry_of_step(scenario, fault) == entry; });
 }
 
 std::string why_chart_is_rendered(const Scenario& scenario, std::size_t entry) {
@@ -95,9 +105,12 @@ std::optional<Problem> find_chart_problem(const Scenario& scenario) {
   if (auto problem = find_problem_in_steps(scenario)) return problem;
   for (std::size_t i = 0; i < scenario.install.size(); ++i) {
     if (!scenario.install[i].helm || !scenario.install[i].helm->published) continue;
-    const auto upgrades_it = [&](const Fault& fault) { return fault.is(fault::types::helm_upgrade) && entry_of_step(scenario, fault) == i; };
+    const auto upgrades_it = [&](const Fault& fault) {
+      return fault.is(fault::types::helm_upgrade) && entry_of_step(scenario, fault) == i;
+    };
     if (std::ranges::any_of(scenario.faults, upgrades_it)) continue;
-    return Problem{install_field(i) + ".helm.published", "installs an earlier version, so `chart` would never run; expected a step helm_upgrade"};
+    return Problem{install_field(i) + ".helm.published",
+                   "installs an earlier version, so `chart` would never run; expected a step helm_upgrade"};
   }
   return std::nullopt;
 }

@@ -170,10 +170,12 @@ Task<void> ChartWatcher::install(std::size_t entry, const std::vector<InstallBat
     if (!type) run_.abort(field + ": " + type.error().message);
     Json patch;
     patch["spec"][job_lifetime] = job["spec"][job_lifetime];
-    const auto patched = co_await run_.admin->patch(type.value(), client::namespace_of(job), client::name_of(job), client::PatchType::merge, patch);
+    const auto patched =
+        co_await run_.admin->patch(type.value(), client::namespace_of(job), client::name_of(job), client::PatchType::merge, patch);
     if (!patched) run_.abort(field + ": " + patched.error().message);
   }
-  const std::string text = "Helm has installed " + charts.at(field).identity.title() + ", with " + check::counted(release.objects().size(), "object");
+  const std::string text =
+      "Helm has installed " + charts.at(field).identity.title() + ", with " + check::counted(release.objects().size(), "object");
   run_.recorder.event(run_.now(), history::event_kind::note, field, {{"text", text}});
   run_.observer.note(field + ": " + text);
 }

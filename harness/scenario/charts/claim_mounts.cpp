@@ -88,7 +88,9 @@ bool is_still_mounted(const Json& claim, const std::vector<Manifest>& before, co
     return !mount.is_of_claim && !mount.is_of_init && std::ranges::count(then, mount.place, &Mount::place) > 0;
   };
   if (std::ranges::any_of(now, takes_its_place)) return false;
-  std::erase_if(now, [&then](const Mount& mount) { return !mount.is_of_claim || (!mount.has_pod && mount.first_ordinal != then.front().first_ordinal); });
+  std::erase_if(now, [&then](const Mount& mount) {
+    return !mount.is_of_claim || (!mount.has_pod && mount.first_ordinal != then.front().first_ordinal);
+  });
   if (std::ranges::all_of(now, &Mount::is_of_init) && !std::ranges::all_of(then, &Mount::is_of_init)) return false;
   // An init container that sees the data may move it to another folder.
   return std::ranges::any_of(then, [&now](const Mount& old) {

@@ -30,7 +30,8 @@ TEST(ClaimsOfCustomResources, CountIfTheyAreInAPodTemplate) {
 
 TEST(ClaimMounts, TellWhetherTheProgramStillFindsItsData) {
   const Json claim{{"metadata", {{"name", "data-db-1"}}}};
-  const std::string elsewhere = R"({"name": "data", "mountPath": "/old"})", below = R"({"name": "data", "mountPath": "/data", "subPath": "v2"})";
+  const std::string elsewhere = R"({"name": "data", "mountPath": "/old"})",
+                    below = R"({"name": "data", "mountPath": "/data", "subPath": "v2"})";
   const std::pair<std::string, bool> cases[] = {{"{}", true},
                                                 {R"({"replicas": 1})", true},
                                                 {R"({"ordinals": {"start": 1}})", true},

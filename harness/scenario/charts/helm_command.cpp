@@ -32,7 +32,10 @@ Task<runtime::Result<void>> HelmCommand::add_post_renderer(runtime::HostCommandS
   CO_TRY(const runtime::HostCommandEnd version, co_await runtime::await_host_command(run_.runtime, asking));
   const std::string plugins = spec.environment.at("KUBECACHEDIR") + "/plugins", folder = plugins + "/skidpad";
   const std::string& program = run_.plan.options.skidpad_program;
-  const Json plugin{{"apiVersion", "v1"}, {"type", "postrenderer/v1"}, {"name", "skidpad"}, {"version", "1.0.0"}, {"runtime", "subprocess"}, {"runtimeConfig", {{"platformCommand", Json::array({{{"command", "${SKIDPAD_POST_RENDERER}"}}})}}}};
+  const Json plugin{
+      {"apiVersion", "v1"},      {"type", "postrenderer/v1"},
+      {"name", "skidpad"},       {"version", "1.0.0"},
+      {"runtime", "subprocess"}, {"runtimeConfig", {{"platformCommand", Json::array({{{"command", "${SKIDPAD_POST_RENDERER}"}}})}}}};
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   std::filesystem::permissions(plugins, std::filesystem::perms::owner_all, error);
@@ -42,7 +45,9 @@ Task<runtime::Result<void>> HelmCommand::add_post_renderer(runtime::HostCommandS
   const bool takes_program = version.output.starts_with("v3.");
   if (!takes_program) spec.environment.insert({{"HELM_PLUGINS", plugins}, {"SKIDPAD_POST_RENDERER", program}});
   spec.words.push_back("--post-renderer=" + (takes_program ? program : "skidpad"));
-  for (const std::string& argument : {std::string(post_render_verb), folder + "/edits.json"}) spec.words.push_back("--post-renderer-args=" + argument);
+  for (const std::string& argument : {std::string(post_render_verb), folder + "/edits.json"}) {
+    spec.words.push_back("--post-renderer-args=" + argument);
+  }
   co_return runtime::success();
 }
 

@@ -12,7 +12,8 @@ namespace skidpad::scenario {
 
 void explain_failure(history::HelmRan& ran, const std::vector<Manifest>& manifests, const std::set<std::string>& hooks_run) {
   if (ran.why.empty()) return;
-  static const RE2 immutable("immutable|cannot change roleRef|may not change|can not be less than|pod updates may not|only dynamically provisioned");
+  static const RE2 immutable(
+      "immutable|cannot change roleRef|may not change|can not be less than|pod updates may not|only dynamically provisioned");
   bool has_run_before = false;
   for (const Manifest& manifest : manifests) {
     const std::string name = RE2::QuoteMeta(client::name_of(manifest.object)), kind = runtime::text_at(manifest.object, {"kind"});

@@ -39,7 +39,9 @@ std::string edited(const std::string& document, const Json& edits) {
 }  // namespace
 }  // namespace post_rendering
 
-std::string edit_key(const Json& object) { return runtime::text_at(object, {"kind"}) + "/" + client::namespace_of(object) + "/" + client::name_of(object); }
+std::string edit_key(const Json& object) {
+  return runtime::text_at(object, {"kind"}) + "/" + client::namespace_of(object) + "/" + client::name_of(object);
+}
 
 std::string with_edits(const std::string& documents, const Json& edits) {
   std::istringstream lines(documents);

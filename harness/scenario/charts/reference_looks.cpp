@@ -16,7 +16,8 @@ using runtime::text_at;
 
 bool starts_no_pod(const Json& live) {
   const std::string kind = text_at(live, {"kind"});
-  return kind == "Job" || kind == "Pod" || runtime::bool_at(live, {"spec", "suspend"}) || runtime::integer_at(live, {"spec", "replicas"}, 1) == 0 ||
+  return kind == "Job" || kind == "Pod" || runtime::bool_at(live, {"spec", "suspend"}) ||
+         runtime::integer_at(live, {"spec", "replicas"}, 1) == 0 ||
          (kind == "DaemonSet" && runtime::integer_at(live, {"status", "desiredNumberScheduled"}) == 0);
 }
 
@@ -71,7 +72,8 @@ Task<void> look_at_references(RunContext& run, std::string subject) {
   if (subject != last_look) co_return;
   const history::Untested alone{.why = "it has no controller, so nothing replaces it after a drain or the loss of its node"};
   for (const Manifest& manifest : run.installed) {
-    const bool is_lasting_pod = manifest.object["kind"] == "Pod" && runtime::text_at(manifest.object, {"spec", "restartPolicy"}, "Always") == "Always";
+    const bool is_lasting_pod =
+        manifest.object["kind"] == "Pod" && runtime::text_at(manifest.object, {"spec", "restartPolicy"}, "Always") == "Always";
     if (is_lasting_pod) run.recorder.event(run.now(), manifest_title(manifest.object), alone);
   }
 }

@@ -36,7 +36,8 @@ std::string without_salted_hashes(std::string value) {
 }
 
 /// The object itself; or, if the new version gives it another name, one of its kind that had this key and is gone.
-const Manifest* predecessor_of(const Json& object, const std::string& key, const std::vector<Manifest>& before, const std::vector<Manifest>& rendered) {
+const Manifest* predecessor_of(const Json& object, const std::string& key, const std::vector<Manifest>& before,
+                               const std::vector<Manifest>& rendered) {
   if (const Manifest* same = find_object(before, object)) return same;
   const auto found = std::ranges::find_if(before, [&](const Manifest& one) {
     return one.object["kind"] == object["kind"] && passwords_in(one.object).contains(key) && find_object(rendered, one.object) == nullptr;
@@ -46,7 +47,8 @@ const Manifest* predecessor_of(const Json& object, const std::string& key, const
 
 /// A generated value is nowhere any more, and the new version generates one under a key that is new.
 std::vector<history::ChartFate> generated_under_other_keys(const std::vector<Manifest>& before, const std::vector<Manifest>& after,
-                                                           const std::vector<Manifest>& rendered, const LoadedChart& from, const LoadedChart& to) {
+                                                           const std::vector<Manifest>& rendered, const LoadedChart& from,
+                                                           const LoadedChart& to) {
   std::set<std::string> new_keys, values;
   for (const Manifest& manifest : after) {
     for (const auto& [key, value] : passwords_in(manifest.object)) new_keys.insert(key), values.insert(value);
@@ -87,13 +89,15 @@ std::vector<std::string> other_renewed_values(const Json& before, const Json& af
 bool is_nobodys_leftover(const Json& object) {
   const std::string kind = text_at(object, {"kind"}), name = client::name_of(object);
   const auto is_ours = [](const Json& entry) { return text_at(entry, {"manager"}) == "skidpad"; };
-  return kind == "Event" || kind == "Lease" || kind.ends_with("Metrics") || (kind == "ServiceAccount" && name == "default") || name == "kube-root-ca.crt" ||
-         !list_at(object, {"metadata", "ownerReferences"}).empty() || std::ranges::any_of(list_at(object, {"metadata", "managedFields"}), is_ours);
+  return kind == "Event" || kind == "Lease" || kind.ends_with("Metrics") || (kind == "ServiceAccount" && name == "default") ||
+         name == "kube-root-ca.crt" || !list_at(object, {"metadata", "ownerReferences"}).empty() ||
+         std::ranges::any_of(list_at(object, {"metadata", "managedFields"}), is_ours);
 }
 
 bool is_kept_on_purpose(const Manifest& left, const std::vector<Manifest>& manifests) {
   const auto made_it = [&left](const Manifest& one) { return one.object["kind"] == "StatefulSet" && uses_claim(one.object, left.object); };
-  const bool is_claim_of_set = left.object["kind"] == "PersistentVolumeClaim" && left.chart_file.empty() && std::ranges::any_of(manifests, made_it);
+  const bool is_claim_of_set =
+      left.object["kind"] == "PersistentVolumeClaim" && left.chart_file.empty() && std::ranges::any_of(manifests, made_it);
   const bool is_test = is_hook_for(left.object, "test") && !is_hook_for(left.object, "pre-") && !is_hook_for(left.object, "post-");
   return client::annotation(left.object, "helm.sh/resource-policy") == "keep" || is_claim_of_set || is_test || is_of_crds_folder(left);
 }
@@ -101,7 +105,9 @@ bool is_kept_on_purpose(const Manifest& left, const std::vector<Manifest>& manif
 }  // namespace
 }  // namespace release_looks
 
-bool asks_for(const RunContext& run, const char* guarantee) { return std::ranges::count(run.plan.scenario.expect.guarantees, guarantee) > 0; }
+bool asks_for(const RunContext& run, const char* guarantee) {
+  return std::ranges::count(run.plan.scenario.expect.guarantees, guarantee) > 0;
+}
 
 history::ChartObject chart_object(const Manifest& manifest) { return {subject_id(manifest.object), manifest.chart_file}; }
 
@@ -150,7 +156,8 @@ Task<runtime::Result<std::vector<Manifest>>> ReleaseLooks::claims_of(const std::
 }
 
 history::PasswordsCompared ReleaseLooks::compare_values(const std::vector<Manifest>& before, const std::vector<Manifest>& after,
-                                                        const std::vector<Manifest>& rendered, const LoadedChart& from, const LoadedChart& to) {
+                                                        const std::vector<Manifest>& rendered, const LoadedChart& from,
+                                                        const LoadedChart& to) {
   using namespace release_looks;
   const auto counts = [&](const std::string& name) {
     return to.generated.contains(name) || from.generated.contains(name) || (to.chart == from.chart && name.starts_with("Secret/"));
@@ -162,7 +169,8 @@ history::PasswordsCompared ReleaseLooks::compare_values(const std::vector<Manife
     std::map<std::string, std::string> now = live != nullptr ? passwords_in(live->object) : std::map<std::string, std::string>();
     bool has_new_certificate = false;
     for (const auto& [key, unused] : passwords_in(manifest.object)) {
-      const Manifest* const earlier = counts(value_name(manifest.object, key)) ? predecessor_of(manifest.object, key, before, rendered) : nullptr;
+      const Manifest* const earlier =
+          counts(value_name(manifest.object, key)) ? predecessor_of(manifest.object, key, before, rendered) : nullptr;
       std::map<std::string, std::string> then = earlier != nullptr ? passwords_in(earlier->object) : std::map<std::string, std::string>();
       if (then[key].empty()) continue;
       const bool is_there = now.contains(key), is_same = is_there && without_salted_hashes(now[key]) == without_salted_hashes(then[key]);
@@ -174,7 +182,8 @@ history::PasswordsCompared ReleaseLooks::compare_values(const std::vector<Manife
     const Manifest* const same = find_object(before, manifest.object);
     if (same == nullptr || live == nullptr) continue;
     for (const std::string& key : other_renewed_values(same->object, live->object, to)) {
-      const history::Untested unknown{.why = "each upgrade generates " + key + " anew, which is a mistake if it is a password or an identity"};
+      const history::Untested unknown{.why =
+                                          "each upgrade generates " + key + " anew, which is a mistake if it is a password or an identity"};
       run_.recorder.event(run_.now(), manifest_title(manifest.object), unknown);
     }
   }
@@ -182,7 +191,8 @@ history::PasswordsCompared ReleaseLooks::compare_values(const std::vector<Manife
 }
 
 Task<runtime::Result<history::ClaimsCompared>> ReleaseLooks::compare_claims(const std::vector<Manifest>& before,
-                                                                            const std::vector<Manifest>& first, const std::vector<Manifest>& manifests) {
+                                                                            const std::vector<Manifest>& first,
+                                                                            const std::vector<Manifest>& manifests) {
   CO_TRY(const std::vector<Manifest> after, co_await live(before));
   history::ClaimsCompared compared;
   for (const Manifest& claim : before) {
@@ -197,8 +207,8 @@ Task<runtime::Result<history::ClaimsCompared>> ReleaseLooks::compare_claims(cons
 
 Task<runtime::Result<std::vector<Json>>> ReleaseLooks::everything_around(std::string namespace_name) {
   using runtime::list_at, runtime::text_at;
-  static const std::set<std::string> of_cluster{"ClusterRole", "ClusterRoleBinding", "MutatingWebhookConfiguration", "PriorityClass",
-                                                "StorageClass", "IngressClass", "ValidatingWebhookConfiguration"};
+  static const std::set<std::string> of_cluster{"ClusterRole",  "ClusterRoleBinding", "MutatingWebhookConfiguration",  "PriorityClass",
+                                                "StorageClass", "IngressClass",       "ValidatingWebhookConfiguration"};
   const bool has_own_namespace = namespace_name != run_.plan.workload_namespace && namespace_name != "kube-system";
   std::vector<Json> objects;
   if (run_.driver.existing() != nullptr) co_return objects;
@@ -215,7 +225,8 @@ Task<runtime::Result<std::vector<Json>>> ReleaseLooks::everything_around(std::st
     for (const Json& resource : list_at(served, {"resources"})) {
       const std::string kind = text_at(resource, {"kind"});
       const Json& verbs = list_at(resource, {"verbs"});
-      const bool is_namespaced = runtime::bool_at(resource, {"namespaced"}), is_stored = std::find(verbs.begin(), verbs.end(), "watch") != verbs.end();
+      const bool is_namespaced = runtime::bool_at(resource, {"namespaced"}),
+                 is_stored = std::find(verbs.begin(), verbs.end(), "watch") != verbs.end();
       if (!is_stored || (is_namespaced ? !has_own_namespace : !of_cluster.contains(kind))) continue;
       const std::string path = root + (is_namespaced ? "/namespaces/" + namespace_name : "") + "/" + text_at(resource, {"name"});
       CO_TRY(const std::string text, co_await read(path));
@@ -239,7 +250,8 @@ Task<runtime::Result<history::ReleaseLeft>> ReleaseLooks::leftovers(const std::v
   CO_TRY(const std::vector<Json> around, co_await everything_around(std::move(namespace_name)));
   for (const Json& object : around) {
     const bool is_record = text_at(object, {"type"}).starts_with("helm.sh/");
-    const std::string owner = is_record ? text_at(client::labels_of(object), {"name"}) : client::annotation(object, "meta.helm.sh/release-name");
+    const std::string owner =
+        is_record ? text_at(client::labels_of(object), {"name"}) : client::annotation(object, "meta.helm.sh/release-name");
     if (others_.contains(client::uid_of(object)) || is_nobodys_leftover(object) || (!owner.empty() && owner != release)) continue;
     if (find_object(left, object) == nullptr) left.push_back({object});
   }

@@ -35,7 +35,8 @@ class ReleaseLooks {
   /// Before the installation: what is there does not belong to the release.
   Task<runtime::Result<void>> remember_others(std::string namespace_name);
   /// @param manifests  of all versions, with hooks
-  Task<runtime::Result<history::ReleaseLeft>> leftovers(const std::vector<Manifest>& manifests, std::string release, std::string namespace_name);
+  Task<runtime::Result<history::ReleaseLeft>> leftovers(const std::vector<Manifest>& manifests, std::string release,
+                                                        std::string namespace_name);
 
  private:
   /// Where the run can tell the release's objects from those of others.

@@ -21,7 +21,9 @@ history::ReplicasSeen replicas_now(const RunContext& run) {
   }
   for (auto& [id, workload] : workloads) workload.object.id = id;
   for (const Manifest& manifest : run.installed) {
-    if (const auto found = workloads.find(subject_id(manifest.object)); found != workloads.end()) found->second.object = chart_object(manifest);
+    if (const auto found = workloads.find(subject_id(manifest.object)); found != workloads.end()) {
+      found->second.object = chart_object(manifest);
+    }
   }
   history::ReplicasSeen seen{.workers = std::ssize(run.view->worker_names())};
   for (auto& [id, workload] : workloads) seen.workloads.push_back(std::move(workload));
@@ -56,9 +58,13 @@ std::string first_unscaled_workload(const RunContext& run) {
     if (!manifest.is_steady || manifest.object["kind"] != "HorizontalPodAutoscaler") continue;
     const Json& spec = runtime::find(manifest.object, {"spec"});
     for (const NeededObject& target : objects_needed_by(manifest.object)) {
-      const history::SubjectSeen* const workload = api_group_of(target.object) == "apps" ? run.subjects->find(subject_id(target.object)) : nullptr;
-      const std::int64_t size = workload != nullptr && target.object["kind"] != "DaemonSet" ? workload->wanted : 0;  // at 0 it is switched off
-      if (size == 0 || (size >= runtime::integer_at(spec, {"minReplicas"}, 1) && size <= runtime::integer_at(spec, {"maxReplicas"}))) continue;
+      const history::SubjectSeen* const workload =
+          api_group_of(target.object) == "apps" ? run.subjects->find(subject_id(target.object)) : nullptr;
+      // At 0 it is switched off.
+      const std::int64_t size = workload != nullptr && target.object["kind"] != "DaemonSet" ? workload->wanted : 0;
+      if (size == 0 || (size >= runtime::integer_at(spec, {"minReplicas"}, 1) && size <= runtime::integer_at(spec, {"maxReplicas"}))) {
+        continue;
+      }
       return manifest_title(target.object) + " asks for " + check::counted(std::size_t(size), "pod");
     }
   }

@@ -17,7 +17,8 @@ constexpr int data_read_patiences_max = 10;
 
 bool are_complete(const std::vector<ReplicaRead>& reads, const std::vector<std::int64_t>& wanted) {
   return std::ranges::all_of(reads, [&](const ReplicaRead& read) {
-    return read.values && reads.front().values && read.values.value() == reads.front().values.value() && std::ranges::includes(read.values.value(), wanted);
+    return read.values && reads.front().values && read.values.value() == reads.front().values.value() &&
+           std::ranges::includes(read.values.value(), wanted);
   });
 }
 
@@ -60,7 +61,8 @@ Task<void> DataReads::read_one(ReplicaRead& read, std::unique_ptr<PodClient>& cl
   read.values = Error(ErrorCode::corrupt, "printed more scattered values than a record can hold");
 }
 
-Task<std::vector<ReplicaRead>> DataReads::read_until_complete(std::vector<std::string> replicas, std::vector<std::int64_t> wanted, Duration patience) {
+Task<std::vector<ReplicaRead>> DataReads::read_until_complete(std::vector<std::string> replicas, std::vector<std::int64_t> wanted,
+                                                              Duration patience) {
   RunContext& run = site_.run;
   const Duration began = run.now(), settle = site_.spec.settle ? run.plan.resolved(*site_.spec.settle) : 10s;
   std::vector<std::unique_ptr<PodClient>> clients(replicas.size());
@@ -80,7 +82,9 @@ Task<std::vector<ReplicaRead>> DataReads::read_until_complete(std::vector<std::s
     }
     const bool are_all_read = std::ranges::all_of(reads, [](const ReplicaRead& read) { return read.values.has_value(); });
     const bool is_final = run.now() - progressed >= (are_all_read ? settle : std::max(settle, patience));
-    if (are_complete(reads, wanted) || is_final || run.now() - began >= data_read_patiences_max * std::max(settle, patience)) co_return reads;
+    if (are_complete(reads, wanted) || is_final || run.now() - began >= data_read_patiences_max * std::max(settle, patience)) {
+      co_return reads;
+    }
     co_await run.runtime.sleep_for(500ms);
   }
 }

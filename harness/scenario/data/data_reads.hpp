@@ -20,7 +20,8 @@ class DataReads {
   std::vector<std::string> replicas() const;
   /// Reads them side by side, again and again, until all have the same values and these include `wanted`. Gives up once no read has brought
   /// anything new for `settle`, or, while a read fails, for `patience`. Records nothing.
-  Task<std::vector<ReplicaRead>> read_until_complete(std::vector<std::string> replicas, std::vector<std::int64_t> wanted, Duration patience);
+  Task<std::vector<ReplicaRead>> read_until_complete(std::vector<std::string> replicas, std::vector<std::int64_t> wanted,
+                                                     Duration patience);
   void record(ReplicaRead read) const;
 
   /// Records a read of each, and gives up once there was no answer for `patience`. @param replica  "" for any client that answers

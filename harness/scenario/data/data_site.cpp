@@ -68,7 +68,8 @@ workload::StorePod DataSite::store_pod(const std::string& key) const {
 void DataSite::note_failure(const std::string& key, const Error& error, Duration called) {
   if (error.code != ErrorCode::timeout && error.code != ErrorCode::corrupt) return;
   const std::string why = Redactor().redact(error.message);
-  const Duration hung_for = error.code == ErrorCode::timeout ? std::max<Duration>(run.now() - called, std::chrono::milliseconds(1)) : Duration::zero();
+  const Duration hung_for =
+      error.code == ErrorCode::timeout ? std::max<Duration>(run.now() - called, std::chrono::milliseconds(1)) : Duration::zero();
   run.recorder.event(run.now(), title(key), history::DataClientFailed{.why = why, .hung_for = hung_for});
   if (error.code == ErrorCode::corrupt && broken.empty()) broken = "the client in " + title(key) + " failed: " + why;
 }

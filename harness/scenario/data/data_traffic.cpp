@@ -99,8 +99,7 @@ StoreRequest DataTraffic::next_request(const std::string& key) {
     request.key = chosen.key;
     request.from = chosen.last_seen.value_or(0);
     const bool compares = site_.spec.model == DataModel::cas_register && chosen.last_seen && random_.below(2) == 0;
-    request.operation = random_.below(2) == 0 ? StoreOperation::read : compares ? StoreOperation::cas
-                                                                                : StoreOperation::write;
+    request.operation = random_.below(2) == 0 ? StoreOperation::read : compares ? StoreOperation::cas : StoreOperation::write;
   }
   if (request.operation != StoreOperation::read) request.value = next_value_++;
   return request;

@@ -48,7 +48,9 @@ class DataWatcher final : public Watcher {
     for (bool is_told = false; site_->broken.empty() && run_.now() < std::max(deadline, began + std::max(patience(), gap_max));) {
       const std::string trouble = trouble_since(began, check::endpoints_delay);
       if (trouble.empty()) break;
-      if (run_.now() > began + 2s && !std::exchange(is_told, true)) run_.observer.note("data: waiting, because " + Redactor().redact(trouble));
+      if (run_.now() > began + 2s && !std::exchange(is_told, true)) {
+        run_.observer.note("data: waiting, because " + Redactor().redact(trouble));
+      }
       co_await run_.runtime.sleep_for(50ms);
     }
   }
@@ -91,10 +93,14 @@ class DataWatcher final : public Watcher {
     while (site_->pods(which).empty() && run_.now() < due) co_await run_.runtime.sleep_for(100ms);
     const std::vector<std::string> keys = site_->pods(which);
     const std::string matches = in_quotes(which.pods) + " matches " + check::counted(keys.size(), "pod");
-    if (keys.empty() || keys.size() > data_pods_max) run_.refuse(field + ".pods", matches + "; expected 1 to " + std::to_string(data_pods_max));
+    if (keys.empty() || keys.size() > data_pods_max) {
+      run_.refuse(field + ".pods", matches + "; expected 1 to " + std::to_string(data_pods_max));
+    }
     std::vector<std::string> names;
     for (const char* list : {"containers", "initContainers"}) {
-      for (const Json& container : runtime::list_at(*site_->pod(keys.front()), {"spec", list})) names.push_back(runtime::text_at(container, {"name"}));
+      for (const Json& container : runtime::list_at(*site_->pod(keys.front()), {"spec", list})) {
+        names.push_back(runtime::text_at(container, {"name"}));
+      }
     }
     if (!which.container || std::ranges::count(names, *which.container) > 0) co_return;
     run_.refuse(field + ".container", "is not a container of pod " + keys.front() + "; expected one of " + check::listed(names));
@@ -121,7 +127,8 @@ class DataWatcher final : public Watcher {
     std::vector<ReplicaRead> all = co_await reads.read_until_complete(reads.replicas(), std::move(wanted), patience());
     for (const ReplicaRead& read : all) {
       if (read.values) continue;
-      give_up("the client in " + site_->title(read.reader) + " could not read " + site_->title(read.replica) + ": " + read.values.error().message);
+      give_up("the client in " + site_->title(read.reader) + " could not read " + site_->title(read.replica) + ": " +
+              read.values.error().message);
     }
     co_return all;
   }
@@ -134,7 +141,9 @@ class DataWatcher final : public Watcher {
       const std::vector<std::int64_t> so_far = std::exchange(present, {});
       std::ranges::set_union(so_far, read.values.value(), std::back_inserter(present));
     }
-    if (!present.empty() && present.back() > std::int64_t{1} << 62) give_up("the store has the value " + std::to_string(present.back()) + ", which leaves no room");
+    if (!present.empty() && present.back() > std::int64_t{1} << 62) {
+      give_up("the store has the value " + std::to_string(present.back()) + ", which leaves no room");
+    }
     co_return present;
   }
 
@@ -154,8 +163,11 @@ class DataWatcher final : public Watcher {
 
   void record_beginning(const std::vector<std::int64_t>& present) {
     const DataSpec& spec = site_->spec;
-    const auto in_milliseconds = [this](const std::optional<TimeSpan>& span) { return std::chrono::ceil<std::chrono::milliseconds>(resolved(span)); };
-    history::DataBegan began{.registers = !spec.is_set(), .present = history::to_ranges(present), .lost_max = spec.lost_max, .every = site_->every};
+    const auto in_milliseconds = [this](const std::optional<TimeSpan>& span) {
+      return std::chrono::ceil<std::chrono::milliseconds>(resolved(span));
+    };
+    history::DataBegan began{
+        .registers = !spec.is_set(), .present = history::to_ranges(present), .lost_max = spec.lost_max, .every = site_->every};
     began.lost_within = in_milliseconds(spec.lost_within);
     began.gap_max = in_milliseconds(spec.gap_max);
     began.duplicates = spec.duplicates.value_or(false);

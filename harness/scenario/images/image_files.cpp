@@ -20,9 +20,13 @@ std::string head_of_image_file(const std::string& path) {
 }
 
 std::string trouble_with_image_program(const std::string& path, const std::string& head) {
-  if (!head.starts_with("#!") && !head.starts_with("\177ELF")) return "is not a program for Linux; expected an executable, a script whose first two bytes are #!, or an image archive";
+  if (!head.starts_with("#!") && !head.starts_with("\177ELF")) {
+    return "is not a program for Linux; expected an executable, a script whose first two bytes are #!, or an image archive";
+  }
   if (::access(path.c_str(), X_OK) != 0) return "is not executable; expected a program, so run chmod +x on it";
-  if (head.starts_with("#!") && head.substr(0, head.find('\n')).ends_with('\r')) return "has Windows line ends, with which Linux cannot start it; expected LF";
+  if (head.starts_with("#!") && head.substr(0, head.find('\n')).ends_with('\r')) {
+    return "has Windows line ends, with which Linux cannot start it; expected LF";
+  }
   return "";
 }
 
@@ -31,7 +35,9 @@ std::string trouble_with_image_program(const std::string& path, const std::strin
 std::string trouble_with_image_source(const std::string& pattern, ImageSource& source) {
   if (source.program) {
     const std::string head = head_of_image_file(*source.program);
-    if (source.programs || (!head.starts_with("\x1f\x8b") && head.compare(257, 5, "ustar") != 0)) return trouble_with_image_program(*source.program, head);
+    if (source.programs || (!head.starts_with("\x1f\x8b") && head.compare(257, 5, "ustar") != 0)) {
+      return trouble_with_image_program(*source.program, head);
+    }
     std::swap(source.program, source.archive);
   }
   const runtime::StoredWork check("sound image " + pattern + runtime::file_stamp(*source.archive));
@@ -43,7 +49,9 @@ std::string trouble_with_image_source(const std::string& pattern, ImageSource& s
 
 void add_image_files(Scenario& scenario, std::vector<NamedFile>& files) {
   for (auto& [pattern, source] : scenario.images) {
-    if (source.program || source.archive) files.push_back({image_key(pattern), source.program ? &*source.program : &*source.archive, FileUse::program});
+    if (source.program || source.archive) {
+      files.push_back({image_key(pattern), source.program ? &*source.program : &*source.archive, FileUse::program});
+    }
     if (source.programs) files.push_back({image_key(pattern) + ".programs", &*source.programs, FileUse::programs});
   }
 }
@@ -51,9 +59,16 @@ void add_image_files(Scenario& scenario, std::vector<NamedFile>& files) {
 void find_image_programs(Scenario& scenario, const std::filesystem::path& folder) {
   for (auto& [pattern, source] : scenario.images) {
     std::error_code error;
-    if (!source.program || source.program->find('/') != std::string::npos || std::filesystem::is_regular_file(folder / *source.program, error)) continue;
+    if (!source.program || source.program->find('/') != std::string::npos ||
+        std::filesystem::is_regular_file(folder / *source.program, error)) {
+      continue;
+    }
     const std::string found = runtime::find_on_path(*source.program);
-    if (found.empty()) throw UsageError(scenario_error(scenario, image_key(pattern), in_quotes(*source.program) + " is neither in the scenario's folder nor on PATH; expected " + std::string(image_file_rule().expected)));
+    if (found.empty()) {
+      throw UsageError(scenario_error(scenario, image_key(pattern),
+                                      in_quotes(*source.program) + " is neither in the scenario's folder nor on PATH; expected " +
+                                          std::string(image_file_rule().expected)));
+    }
     source.program = std::filesystem::absolute(found);
   }
 }
@@ -61,7 +76,9 @@ void find_image_programs(Scenario& scenario, const std::filesystem::path& folder
 void check_image_files(Scenario& scenario) {
   for (auto& [pattern, source] : scenario.images) {
     const std::string trouble = source.program || source.archive ? trouble_with_image_source(pattern, source) : "";
-    if (!trouble.empty()) throw UsageError(scenario_error(scenario, image_key(pattern), (source.program ? *source.program : *source.archive) + " " + trouble));
+    if (!trouble.empty()) {
+      throw UsageError(scenario_error(scenario, image_key(pattern), (source.program ? *source.program : *source.archive) + " " + trouble));
+    }
   }
 }
 

@@ -15,7 +15,9 @@ bool is_image_word(std::string_view text) {
 }
 
 bool is_image_token(std::string_view text, std::string_view marks) {
-  return !text.empty() && text.size() <= 500 && std::ranges::all_of(text, [marks](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || marks.find(c) != std::string_view::npos; });
+  return !text.empty() && text.size() <= 500 && std::ranges::all_of(text, [marks](char c) {
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 || marks.find(c) != std::string_view::npos;
+  });
 }
 
 }  // namespace
@@ -35,17 +37,20 @@ std::string short_form_of(const ImageSource& source) {
 }
 
 language::TextRule image_pattern_rule() {
-  return {"^[A-Za-z0-9*._:/@-]{1,500}$", [](std::string_view text) { return is_image_token(text, "*._:/@-"); }, "an image's name in which * stands for any text, such as \"example.com/app:*\""};
+  return {"^[A-Za-z0-9*._:/@-]{1,500}$", [](std::string_view text) { return is_image_token(text, "*._:/@-"); },
+          "an image's name in which * stands for any text, such as \"example.com/app:*\""};
 }
 
 language::TextRule image_file_rule() {
-  return {"^[^\\n\\t\\r]+$", [](std::string_view text) { return !text.empty() && is_image_word(text); }, "stand_in, a program such as ./bin/manager, or an archive such as ./app.tar"};
+  return {"^[^\\n\\t\\r]+$", [](std::string_view text) { return !text.empty() && is_image_word(text); },
+          "stand_in, a program such as ./bin/manager, or an archive such as ./app.tar"};
 }
 
 language::TextRule image_word_rule() { return {"^[^\\n\\t\\r]*$", is_image_word, "one line of text", true}; }
 
 language::TextRule image_variable_rule() {
-  return {"^[A-Za-z0-9._-]{1,500}$", [](std::string_view text) { return is_image_token(text, "._-"); }, "the name of an environment variable, such as LOG_LEVEL"};
+  return {"^[A-Za-z0-9._-]{1,500}$", [](std::string_view text) { return is_image_token(text, "._-"); },
+          "the name of an environment variable, such as LOG_LEVEL"};
 }
 
 }  // namespace skidpad::scenario

@@ -43,12 +43,27 @@ language::TextRule image_variable_rule();
 template <class Visitor>
 void describe(Visitor& visit, ImageSource& it) {
   using namespace language;
-  visit.field(Field{"program", Need::optional, "a program or script of this machine: a path from the scenario's folder, or a name on PATH. It replaces the first word of the container's `command`, unless that is a shell with `-c`. Beside `programs`, it is only the image's entrypoint"}, it.program, image_file_rule());
-  visit.field(Field{"programs", Need::optional, "a folder of this machine that comes first in the container's PATH. Commands run as written; a program at a path that does not exist is looked up in the folder"}, it.programs, image_file_rule());
-  visit.field(Field{"archive", Need::optional, "an OCI or `docker save` archive, plain or with gzip, which crun or runc runs; at most 16 GiB and 1,000,000 files when unpacked"}, it.archive, image_file_rule());
-  visit.field(Field{"args", Need::optional, "arguments that follow the container's own"}, it.args, ListRule<TextRule>{image_word_rule(), 0, 100, false});
-  visit.field(Field{"replace_args", Need::optional, "whether the container's own `command` and `args` are ignored; false when absent"}, it.replace_args, Plain{});
-  visit.field(Field{"env", Need::optional, "environment variables, which override the container's. They are recorded with the scenario, so they are no place for secrets"}, it.env, MapRule<TextRule>{image_variable_rule(), image_word_rule()});
+  visit.field(Field{"program", Need::optional,
+                    "a program or script of this machine: a path from the scenario's folder, or a name on PATH. It replaces the first word "
+                    "of the container's `command`, unless that is a shell with `-c`. Beside `programs`, it is only the image's entrypoint"},
+              it.program, image_file_rule());
+  visit.field(Field{"programs", Need::optional,
+                    "a folder of this machine that comes first in the container's PATH. Commands run as written; a program at a path that "
+                    "does not exist is looked up in the folder"},
+              it.programs, image_file_rule());
+  visit.field(
+      Field{
+          "archive", Need::optional,
+          "an OCI or `docker save` archive, plain or with gzip, which crun or runc runs; at most 16 GiB and 1,000,000 files when unpacked"},
+      it.archive, image_file_rule());
+  visit.field(Field{"args", Need::optional, "arguments that follow the container's own"}, it.args,
+              ListRule<TextRule>{image_word_rule(), 0, 100, false});
+  visit.field(Field{"replace_args", Need::optional, "whether the container's own `command` and `args` are ignored; false when absent"},
+              it.replace_args, Plain{});
+  visit.field(
+      Field{"env", Need::optional,
+            "environment variables, which override the container's. They are recorded with the scenario, so they are no place for secrets"},
+      it.env, MapRule<TextRule>{image_variable_rule(), image_word_rule()});
 }
 
 }  // namespace skidpad::scenario

@@ -28,7 +28,8 @@ client::machines::ImagePatterns image_patterns_of(const Scenario& scenario) {
   using client::machines::ImageKind;
   client::machines::ImagePatterns patterns;
   // A probe by `kubectl exec` must not pass on a container that runs nothing.
-  patterns.refuses_exec = scenario.data || !scenario.expect.commands.empty() || std::ranges::any_of(scenario.probes, [](const Probe& probe) { return !probe.command.empty(); });
+  patterns.refuses_exec = scenario.data || !scenario.expect.commands.empty() ||
+                          std::ranges::any_of(scenario.probes, [](const Probe& probe) { return !probe.command.empty(); });
   // Many operators run a script of their own image there, which their program cannot replace.
   patterns.skips_preparation = scenario.trial.has_value();
   for (const auto& [pattern, source] : scenario.images) {
@@ -48,9 +49,12 @@ void plan_images(RunPlan& plan, DriverName driver) {
   for (const auto& [pattern, source] : plan.scenario.images) {
     plan.header.images[pattern] = what_runs_for_image(source, driver);
     if (driver != DriverName::sim || source.is_stand_in()) continue;
-    plan.not_applicable = image_key(pattern) + " is " + (source.archive ? "an archive" : "a program") + ", which the simulator cannot run; use --driver process, or stand_in";
+    plan.not_applicable = image_key(pattern) + " is " + (source.archive ? "an archive" : "a program") +
+                          ", which the simulator cannot run; use --driver process, or stand_in";
   }
-  if (!plan.options.existing && (plan.cluster.for_applications || !plan.scenario.images.empty())) plan.cluster.image_patterns = to_text(image_patterns_of(plan.scenario));
+  if (!plan.options.existing && (plan.cluster.for_applications || !plan.scenario.images.empty())) {
+    plan.cluster.image_patterns = to_text(image_patterns_of(plan.scenario));
+  }
 }
 
 }  // namespace skidpad::scenario

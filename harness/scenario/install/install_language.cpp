@@ -23,7 +23,10 @@ void make_list(Entry* entry) {
 /// [a.b=1] becomes {a.b: 1}. As for helm, a fraction is text.
 void expand_assignments(Value& set) {
   if (set.is_scalar() && !set.text.starts_with('{')) wrap_value(set, "");
-  if (!set.is_list() || !std::ranges::all_of(set.entries, [](const Entry& item) { return item.value.text.find('=', 1) != std::string::npos; })) return;
+  if (!set.is_list() ||
+      !std::ranges::all_of(set.entries, [](const Entry& item) { return item.value.text.find('=', 1) != std::string::npos; })) {
+    return;
+  }
   set.kind = Value::Kind::map;
   for (Entry& item : set.entries) {
     std::string& text = item.value.text;
@@ -64,8 +67,13 @@ bool names_objects(std::string_view text) {
 }  // namespace install_forms
 
 TextRule file_path_rule() { return {"^[^\\x00-\\x1f]+$", install_forms::is_one_line, "a path such as ./manifests/app.yaml"}; }
-TextRule helm_word_rule() { return {"^[^\\x00-\\x1f]+$", install_forms::is_one_line, "one line of text, in quotes if it looks like a number"}; }
-TextRule skipped_object_rule() { return {"^[A-Z][A-Za-z0-9]{0,62}(/[^\\x00-\\x1f]+)?$", install_forms::names_objects, "a kind such as ServiceMonitor, or an object such as ConfigMap/settings"}; }
+TextRule helm_word_rule() {
+  return {"^[^\\x00-\\x1f]+$", install_forms::is_one_line, "one line of text, in quotes if it looks like a number"};
+}
+TextRule skipped_object_rule() {
+  return {"^[A-Z][A-Za-z0-9]{0,62}(/[^\\x00-\\x1f]+)?$", install_forms::names_objects,
+          "a kind such as ServiceMonitor, or an object such as ConfigMap/settings"};
+}
 
 void expand_install_shorthands(Value& document) {
   if (Entry* faults = document.find("faults")) {
@@ -87,7 +95,8 @@ void expand_install_shorthands(Value& document) {
 
 bool is_skipped(const InstallEntry& entry, const Json& object) {
   const std::string kind = runtime::text_at(object, {"kind"});
-  return std::ranges::count(entry.skip, kind) > 0 || std::ranges::count(entry.skip, kind + "/" + runtime::text_at(object, {"metadata", "name"})) > 0;
+  return std::ranges::count(entry.skip, kind) > 0 ||
+         std::ranges::count(entry.skip, kind + "/" + runtime::text_at(object, {"metadata", "name"})) > 0;
 }
 
 std::optional<Problem> find_install_problem(const Scenario& scenario) {
@@ -96,8 +105,12 @@ std::optional<Problem> find_install_problem(const Scenario& scenario) {
     const std::vector<std::string> keys = install_forms::source_keys(entry);
     if (keys.empty()) return Problem{install_field(i), "names nothing to install; expected one of file, kustomize, helm, object, objects"};
     if (keys.size() > 1) return Problem{install_field(i) + "." + keys[1], "is given beside `" + keys[0] + "`; expected an entry for each"};
-    if (entry.namespace_name && entry.namespace_name != entry.home()) return Problem{install_field(i) + ".namespace", "differs from helm.namespace; expected one of them"};
-    if (entry.helm && entry.helm->set && !entry.helm->set->text.starts_with('{')) return Problem{install_field(i) + ".helm.set", "is not a map; expected one such as {image.tag: v2}"};
+    if (entry.namespace_name && entry.namespace_name != entry.home()) {
+      return Problem{install_field(i) + ".namespace", "differs from helm.namespace; expected one of them"};
+    }
+    if (entry.helm && entry.helm->set && !entry.helm->set->text.starts_with('{')) {
+      return Problem{install_field(i) + ".helm.set", "is not a map; expected one such as {image.tag: v2}"};
+    }
   }
   return find_chart_problem(scenario);
 }
@@ -111,7 +124,8 @@ std::string describe_install(const Scenario& scenario) {
   for (std::size_t i = 0; scenario.loaded.files && i < scenario.install.size(); ++i) {
     const InstallEntry& entry = scenario.install[i];
     const std::string source = entry.helm ? entry.helm->chart : entry.file.value_or(entry.kustomize.value_or("the scenario"));
-    text += "  install   " + check::counted(scenario.loaded.files->install.at(i).size(), "object") + " from " + runtime::printable(source) + "\n";
+    text += "  install   " + check::counted(scenario.loaded.files->install.at(i).size(), "object") + " from " + runtime::printable(source) +
+            "\n";
   }
   return text;
 }

@@ -9,7 +9,8 @@ namespace skidpad::scenario {
 namespace {
 
 InstallStage built_in_stage_of(const Json& object) {
-  static const std::set<std::string> accounts{"ServiceAccount", "Role", "ClusterRole", "PriorityClass", "StorageClass", "RuntimeClass", "IngressClass", "ResourceQuota", "LimitRange", "PersistentVolume"};
+  static const std::set<std::string> accounts{"ServiceAccount", "Role",         "ClusterRole",   "PriorityClass", "StorageClass",
+                                              "RuntimeClass",   "IngressClass", "ResourceQuota", "LimitRange",    "PersistentVolume"};
   const std::string kind = runtime::text_at(object, {"kind"}), group = api_group_of(object);
   if (group.empty() && kind == "Namespace") return InstallStage::namespaces;
   if (group == "apiextensions.k8s.io") return InstallStage::definitions;
@@ -40,11 +41,14 @@ bool has_delete_policy(const Json& hook, std::string_view policy) {
 std::string object_identity(const Json& object) { return api_group_of(object) + "/" + manifest_title(object); }
 
 bool is_workload_object(const Json& object) {
-  static const std::set<std::string> kinds{"/Pod", "/ReplicationController", "apps/Deployment", "apps/StatefulSet", "apps/DaemonSet", "apps/ReplicaSet", "batch/Job"};
+  static const std::set<std::string> kinds{"/Pod",           "/ReplicationController", "apps/Deployment", "apps/StatefulSet",
+                                           "apps/DaemonSet", "apps/ReplicaSet",        "batch/Job"};
   return kinds.contains(api_group_of(object) + "/" + runtime::text_at(object, {"kind"}));
 }
 
-const Json& pod_template_in(const Json& workload) { return runtime::text_at(workload, {"kind"}) == "Pod" ? workload : runtime::find(workload, {"spec", "template"}); }
+const Json& pod_template_in(const Json& workload) {
+  return runtime::text_at(workload, {"kind"}) == "Pod" ? workload : runtime::find(workload, {"spec", "template"});
+}
 
 const Json& pod_spec_in(const Json& object) {
   const bool is_cron_job = runtime::text_at(object, {"kind"}) == "CronJob";
@@ -78,7 +82,8 @@ std::vector<InstallWave> waves_of(std::vector<Manifest> manifests) {
     follows_workload = follows_workload || stage == InstallStage::workloads;
     const bool is_later = stage > InstallStage::definitions;  // hooks need the first two
     const HelmHook hook = is_later ? hook_of(manifest.object) : HelmHook::none;
-    const long weight = hook == HelmHook::none ? 0 : std::strtol(client::annotation(manifest.object, "helm.sh/hook-weight").c_str(), nullptr, 10);
+    const long weight =
+        hook == HelmHook::none ? 0 : std::strtol(client::annotation(manifest.object, "helm.sh/hook-weight").c_str(), nullptr, 10);
     const std::string turn = hook != HelmHook::none && stage == InstallStage::workloads ? client::name_of(manifest.object) : "";
     const auto add = [&](HelmHook when, Manifest added) {
       InstallWave& wave = ordered.try_emplace({is_later, when, weight, stage, turn}, InstallWave{when, stage, {}}).first->second;

@@ -18,7 +18,9 @@ using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 using ::testing::Key;
 
-std::string object(const std::string& kind, const std::string& name, const std::string& api_version = "v1") { return "apiVersion: " + api_version + "\nkind: " + kind + "\nmetadata:\n  name: " + name + "\n"; }
+std::string object(const std::string& kind, const std::string& name, const std::string& api_version = "v1") {
+  return "apiVersion: " + api_version + "\nkind: " + kind + "\nmetadata:\n  name: " + name + "\n";
+}
 
 std::vector<std::string> titles(const std::vector<Manifest>& manifests) {
   std::vector<std::string> all;
@@ -28,7 +30,10 @@ std::vector<std::string> titles(const std::vector<Manifest>& manifests) {
 
 class InstallSources : public ::testing::Test {
  protected:
-  Scenario load(const std::string& install) const { return load_scenario(folder_.write("s.yaml", "install: " + install + "\nfaults: [{kind: kill_process, target: one_worker, process: kubelet}]\n")); }
+  Scenario load(const std::string& install) const {
+    return load_scenario(
+        folder_.write("s.yaml", "install: " + install + "\nfaults: [{kind: kill_process, target: one_worker, process: kubelet}]\n"));
+  }
   std::string error_of(const std::string& install) const {
     try {
       load(install);
@@ -47,8 +52,10 @@ TEST(ManifestFile, ReadsLikeTheCleanFileHoweverItWasSaved) {
   const std::string texts[] = {
       utf16,
       "\xEF\xBB\xBF---\r\n# none\r\n---\r\napiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: a}\r\n---\r\n",
-      "apiVersion: v1\nkind: List\nbase: &base {kind: ConfigMap, apiVersion: v0}\nitems: [{apiVersion: v1, <<: *base, metadata: {name: a}}]\n",
-      "{\n\t\"apiVersion\": \"v1\", \"kind\": \"ConfigMapList\", \"x\": \"\\ud83d\\ude00\", \"items\": [{\"metadata\": {\"name\": \"a\"}}]}",
+      "apiVersion: v1\nkind: List\nbase: &base {kind: ConfigMap, apiVersion: v0}\nitems: [{apiVersion: v1, <<: *base, metadata: {name: "
+      "a}}]\n",
+      "{\n\t\"apiVersion\": \"v1\", \"kind\": \"ConfigMapList\", \"x\": \"\\ud83d\\ude00\", \"items\": [{\"metadata\": {\"name\": "
+      "\"a\"}}]}",
   };
   for (const std::string& text : texts) {
     const std::vector<Manifest> read = parse_manifests(text, "f");
@@ -58,11 +65,17 @@ TEST(ManifestFile, ReadsLikeTheCleanFileHoweverItWasSaved) {
 }
 
 TEST(InstallOrder, PutsFirstWhatOthersNeed) {
-  const auto hook = [](const std::string& name, const std::string& when, const std::string& weight) { return object("Job", name, "batch/v1") + "  annotations: {helm.sh/hook: " + when + ", helm.sh/hook-weight: '" + weight + "'}\n"; };
+  const auto hook = [](const std::string& name, const std::string& when, const std::string& weight) {
+    return object("Job", name, "batch/v1") + "  annotations: {helm.sh/hook: " + when + ", helm.sh/hook-weight: '" + weight + "'}\n";
+  };
   std::string text;
-  for (const std::string& one : {hook("after", "post-install", "0"), object("Item", "i", "a.b/v1"), object("ValidatingWebhookConfiguration", "w", "admissionregistration.k8s.io/v1"), object("Pod", "p"), object("Secret", "s"), object("Secret", "s"),
-                                 object("ServiceAccount", "a"), hook("second", "pre-install", "2"), hook("first", "pre-install", "-5"), object("CustomResourceDefinition", "d", "apiextensions.k8s.io/v1") + "spec: {group: a.b}\n", object("Namespace", "ns")})
+  for (const std::string& one :
+       {hook("after", "post-install", "0"), object("Item", "i", "a.b/v1"),
+        object("ValidatingWebhookConfiguration", "w", "admissionregistration.k8s.io/v1"), object("Pod", "p"), object("Secret", "s"),
+        object("Secret", "s"), object("ServiceAccount", "a"), hook("second", "pre-install", "2"), hook("first", "pre-install", "-5"),
+        object("CustomResourceDefinition", "d", "apiextensions.k8s.io/v1") + "spec: {group: a.b}\n", object("Namespace", "ns")}) {
     text += "---\n" + one;
+  }
   std::string order;
   for (const InstallWave& wave : waves_of(parse_manifests(text, "f"))) {
     for (const Manifest& manifest : wave.manifests) order += runtime::text_at(manifest.object, {"metadata", "name"});
@@ -72,7 +85,9 @@ TEST(InstallOrder, PutsFirstWhatOthersNeed) {
 }
 
 TEST(InstallOrder, KeepsThatOfTheFileForCustomResources) {
-  const auto waves = waves_of(parse_manifests(object("Template", "t", "a.b/v1") + "---\n" + object("Role", "r", "a.b/v1") + "---\n" + object("Pod", "p") + "---\n" + object("Scaler", "s", "c.d/v1"), "f"));
+  const auto waves = waves_of(parse_manifests(object("Template", "t", "a.b/v1") + "---\n" + object("Role", "r", "a.b/v1") + "---\n" +
+                                                  object("Pod", "p") + "---\n" + object("Scaler", "s", "c.d/v1"),
+                                              "f"));
   ASSERT_EQ(waves.size(), 2U);
   EXPECT_THAT(titles(waves[0].manifests), ElementsAre("Template t", "Role r"));
   EXPECT_THAT(titles(waves[1].manifests), ElementsAre("Pod p", "Scaler s"));
@@ -131,7 +146,8 @@ TEST_F(InstallSources, DigestsTellWhichFileHasChanged) {
 TEST_F(InstallSources, ACommandFaultKeepsItsFolderAndTheDigestsOfItsScripts) {
   for (const char* name : {"stop", "check.py", "state"}) folder_.write(name, "a");
   std::filesystem::permissions(folder_.path("stop"), std::filesystem::perms::owner_all);
-  const std::string fault = "{kind: command, target: one_worker, duration: 1s, run: './stop {node} >state', witness: 'cd .;python3 \"check.py\"'}";
+  const std::string fault =
+      "{kind: command, target: one_worker, duration: 1s, run: './stop {node} >state', witness: 'cd .;python3 \"check.py\"'}";
   const Scenario loaded = load_scenario(folder_.write("s.yaml", "faults: [" + fault + "]\n"));
   EXPECT_THAT(loaded.loaded.files->digests, ElementsAre(Key("check.py"), Key("stop")));
   const Scenario moved = load_scenario(folder_.write("elsewhere/s.yaml", write_scenario(loaded)));
@@ -145,7 +161,8 @@ TEST_F(InstallSources, NoCopyHoldsASecret) {
   folder_.write("c.yaml", object("ConfigMap", "c"));
   Scenario loaded = load("[a.yaml, b.yaml, c.yaml]\nprobes: [{name: p, kind: command, command: [sh]}]");
   EXPECT_THAT(loaded.loaded.files->copies, ElementsAre(Key("install[2].file/objects.json")));
-  EXPECT_THAT(use_copies(loaded, {{"files/install[2].file/objects.json", ""}}, "/run", "/here"), ElementsAre("install[0].file", "install[1].file", "probes[0]"));
+  EXPECT_THAT(use_copies(loaded, {{"files/install[2].file/objects.json", ""}}, "/run", "/here"),
+              ElementsAre("install[0].file", "install[1].file", "probes[0]"));
 }
 
 TEST_F(InstallSources, NoCopyHoldsTheSecretOfAnotherEntry) {
@@ -164,7 +181,9 @@ TEST_F(InstallSources, NoCopyHoldsTheSecretOfAStep) {
 }
 
 TEST_F(InstallSources, AKustomizationIsTracedToItsFiles) {
-  if (runtime::find_on_path("kustomize").empty() && runtime::find_on_path("kubectl").empty()) GTEST_SKIP() << "neither kustomize nor kubectl is installed";
+  if (runtime::find_on_path("kustomize").empty() && runtime::find_on_path("kubectl").empty()) {
+    GTEST_SKIP() << "neither kustomize nor kubectl is installed";
+  }
   folder_.write("base/kustomization.yaml", "resources: [m.yaml]\n");
   folder_.write("base/m.yaml", "\n\n" + object("ConfigMap", "a"));
   folder_.write("top/kustomization.yaml", "namePrefix: my-\nresources: [../base]\n");
@@ -177,7 +196,8 @@ TEST_F(InstallSources, AChartComesWithItsDefinitionsAndWithoutItsTests) {
   if (runtime::find_on_path("helm").empty()) GTEST_SKIP() << "helm is not installed";
   folder_.write("chart/Chart.yaml", "{apiVersion: v2, name: shop, version: 1.0.0}");
   folder_.write("chart/crds/d.yaml", object("CustomResourceDefinition", "d"));
-  folder_.write("chart/templates/m.yaml", object("ConfigMap", "{{ .Release.Name }}-{{ .Release.Namespace }}-{{ .Values.a.b }}-{{ .Values.a.c }}"));
+  folder_.write("chart/templates/m.yaml",
+                object("ConfigMap", "{{ .Release.Name }}-{{ .Release.Namespace }}-{{ .Values.a.b }}-{{ .Values.a.c }}"));
   folder_.write("chart/templates/t.yaml", object("Pod", "t") + "  annotations: {helm.sh/hook: test}\n");
   folder_.write("v.yaml", "a: {b: 1, c: 2}");
   const auto files = load("[{helm: {chart: chart, namespace: ns, values: [v.yaml], set: {a: {c: 'x,y'}}}}]").loaded.files;

@@ -28,7 +28,12 @@ Duration patience_with(const runtime::Error& error, Duration with_outages) {
 class EntryInstaller {
  public:
   EntryInstaller(RunContext& run, ObjectApplier& applier, std::size_t index)
-      : run_(run), applier_(applier), entry_(run.plan.scenario.install[index]), field_(install_field(index)), due_(run.runtime.now() + run.plan.resolved(entry_.within.value_or(run.plan.scenario.steady_state.within))), objects_(run, field_, due_) {}
+      : run_(run),
+        applier_(applier),
+        entry_(run.plan.scenario.install[index]),
+        field_(install_field(index)),
+        due_(run.runtime.now() + run.plan.resolved(entry_.within.value_or(run.plan.scenario.steady_state.within))),
+        objects_(run, field_, due_) {}
 
   Task<void> install(std::vector<Manifest> manifests) {
     const Instant began = run_.runtime.now();
@@ -41,7 +46,8 @@ class EntryInstaller {
     co_await begin_phase(HelmHook::other);
     co_await objects_.until_ready();
     const auto took = std::chrono::duration_cast<std::chrono::milliseconds>(run_.runtime.now() - began);
-    const std::string text = check::counted(applied_, "object") + (entry_.is_awaited ? " ready" : " applied") + " after " + to_text(Duration(took));
+    const std::string text =
+        check::counted(applied_, "object") + (entry_.is_awaited ? " ready" : " applied") + " after " + to_text(Duration(took));
     run_.recorder.event(run_.now(), history::event_kind::note, field_, {{"text", text}});
     run_.observer.note(field_ + ": " + text);
   }
@@ -57,10 +63,13 @@ class EntryInstaller {
 
   Task<Result<Json>> apply_patiently(const Json& object) {
     const Instant began = run_.runtime.now();
-    const Duration with_outages = entry_.within || run_.driver.existing() != nullptr ? Duration::max() : 2 * operator_patience;  // our own clusters pull no images
+    // Our own clusters pull no images.
+    const Duration with_outages = entry_.within || run_.driver.existing() != nullptr ? Duration::max() : 2 * operator_patience;
     for (;;) {
       auto answer = co_await applier_.apply(object);
-      if (answer || run_.runtime.now() >= due_ || run_.runtime.now() - began >= patience_with(answer.error(), with_outages)) co_return answer;
+      if (answer || run_.runtime.now() >= due_ || run_.runtime.now() - began >= patience_with(answer.error(), with_outages)) {
+        co_return answer;
+      }
       co_await run_.runtime.sleep_for(250ms);
     }
   }
@@ -95,7 +104,8 @@ class EntryInstaller {
     co_return stored;
   }
 
-  /// These waits are bounded, as a workload may become ready only with its webhook configuration, its custom resource or the work of a hook.
+  /// These waits are bounded, as a workload may become ready only with its webhook configuration, its custom resource or the work of a
+  /// hook.
   Task<void> wait_before(const InstallWave& wave) {
     if (wave.stage == InstallStage::webhooks) co_await objects_.until_pods_exist_or(10s);
     if (wave.stage == InstallStage::custom_resources && has_webhooks_) co_await objects_.until_ready_or(operator_patience);
@@ -119,7 +129,9 @@ class EntryInstaller {
     for (bool is_first = true;; is_first = false) {
       const auto removed = co_await run_.admin->remove(type.value(), client::namespace_of(hook), client::name_of(hook), options);
       if (!removed && removed.error().code == runtime::ErrorCode::not_found) co_return;
-      if (run_.runtime.now() >= due_) run_.abort(field_ + ": deleting the hook " + manifest_title(hook) + ": " + (removed ? "it stays" : answer_in(removed.error())));
+      if (run_.runtime.now() >= due_) {
+        run_.abort(field_ + ": deleting the hook " + manifest_title(hook) + ": " + (removed ? "it stays" : answer_in(removed.error())));
+      }
       if (!is_first) co_await run_.runtime.sleep_for(250ms);
     }
   }
@@ -138,9 +150,13 @@ class EntryInstaller {
       Manifest& manifest = wave.manifests[i];
       const auto resolved = co_await applier_.type_of(manifest.object);
       const client::ResourceType& type = resolved.value();
-      const bool is_job = type == client::types::jobs, is_passing = is_hook && entry_.helm && has_delete_policy(manifest.object, "hook-succeeded");
-      if (wave.stage == InstallStage::definitions || (is_hook && (is_job || type == client::types::pods))) prerequisites.add(type, std::move(stored[i]));
-      else if (entry_.is_awaited && !is_passing) objects_.add(type, std::move(stored[i]));
+      const bool is_job = type == client::types::jobs,
+                 is_passing = is_hook && entry_.helm && has_delete_policy(manifest.object, "hook-succeeded");
+      if (wave.stage == InstallStage::definitions || (is_hook && (is_job || type == client::types::pods))) {
+        prerequisites.add(type, std::move(stored[i]));
+      } else if (entry_.is_awaited && !is_passing) {
+        objects_.add(type, std::move(stored[i]));
+      }
       place_in_namespace(manifest.object, type.scope, run_.plan.workload_namespace);
       manifest.is_steady = entry_.is_steady && !(is_hook && type.group != "apps");
       if (is_hook && entry_.helm) hooks_[object_identity(manifest.object)] = manifest.object;

@@ -27,7 +27,9 @@ class ManifestReader {
   explicit ManifestReader(std::string file) : file_(std::move(file)) {}
 
   std::vector<Manifest> read(std::string_view bytes) && {
-    if (bytes.size() > manifest_bytes_max) refuse({}, "is too large; expected at most " + std::to_string(manifest_bytes_max >> 20) + " MiB");
+    if (bytes.size() > manifest_bytes_max) {
+      refuse({}, "is too large; expected at most " + std::to_string(manifest_bytes_max >> 20) + " MiB");
+    }
     // The YAML parser reads all of a flow list before its values can be counted.
     if (std::cmp_greater(std::ranges::count(bytes, ','), manifest_values_max)) {
       read_as_json(std::string(bytes), "has too many values; expected at most " + std::to_string(manifest_values_max));
@@ -61,7 +63,9 @@ class ManifestReader {
   /// Further down the last of two equal keys counts, as for kubectl and helm. Here it would hide a whole object.
   void refuse_joined_documents(const Value& tree) const {
     for (const Entry& entry : tree.entries) {
-      if ((entry.key == "apiVersion" || entry.key == "kind") && tree.find(entry.key) != &entry) refuse(entry.key_position, entry.key + ": is given twice; expected a line `---` between two objects");
+      if ((entry.key == "apiVersion" || entry.key == "kind") && tree.find(entry.key) != &entry) {
+        refuse(entry.key_position, entry.key + ": is given twice; expected a line `---` between two objects");
+      }
     }
   }
 
@@ -90,7 +94,9 @@ class ManifestReader {
 
   void add_items(Json items, const std::shared_ptr<const Value>& owner, const Value* trees) {
     const bool has_places = trees != nullptr && trees->entries.size() == items.size();
-    for (std::size_t i = 0; i < items.size(); ++i) add(std::move(items[i]), has_places ? std::shared_ptr<const Value>(owner, &trees->entries[i].value) : nullptr);
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      add(std::move(items[i]), has_places ? std::shared_ptr<const Value>(owner, &trees->entries[i].value) : nullptr);
+    }
   }
 
   void add_list(Json list, const std::shared_ptr<const Value>& tree) {
@@ -108,9 +114,12 @@ class ManifestReader {
     if (!object.is_object()) refuse(position, "is a single value; expected a Kubernetes object with apiVersion and kind");
     if (object.empty()) return;
     for (const std::string key : {"apiVersion", "kind"}) {
-      if (runtime::text_at(object, {key}).empty()) refuse(position, key + ": is missing; expected a Kubernetes object with apiVersion and kind");
+      if (runtime::text_at(object, {key}).empty()) {
+        refuse(position, key + ": is missing; expected a Kubernetes object with apiVersion and kind");
+      }
     }
-    const bool is_list = runtime::text_at(object, {"kind"}).ends_with("List") && object.contains("items") && (object["items"].is_array() || object["items"].is_null());
+    const bool is_list = runtime::text_at(object, {"kind"}).ends_with("List") && object.contains("items") &&
+                         (object["items"].is_array() || object["items"].is_null());
     if (is_list) return add_list(std::move(object), tree);
     manifests_.push_back({std::move(object), file_, position.line, tree});
   }
@@ -141,9 +150,13 @@ std::string read_manifest_bytes(const std::filesystem::path& file) {
   std::error_code error;
   const std::uintmax_t size = std::filesystem::file_size(file, error);
   if (error) throw refusal("cannot be read (" + error.message() + "); expected a regular file");
-  if (size > manifest_bytes_max) throw refusal("has " + std::to_string(size) + " bytes; expected at most " + std::to_string(manifest_bytes_max >> 20) + " MiB");
+  if (size > manifest_bytes_max) {
+    throw refusal("has " + std::to_string(size) + " bytes; expected at most " + std::to_string(manifest_bytes_max >> 20) + " MiB");
+  }
   std::string bytes(size, '\0');
-  if (!std::ifstream(file, std::ios::binary).read(bytes.data(), static_cast<std::streamsize>(size))) throw refusal("cannot be read; expected a readable file");
+  if (!std::ifstream(file, std::ios::binary).read(bytes.data(), static_cast<std::streamsize>(size))) {
+    throw refusal("cannot be read; expected a readable file");
+  }
   return bytes;
 }
 
@@ -153,12 +166,20 @@ std::vector<std::filesystem::path> manifest_files_in(const std::filesystem::path
   std::vector<std::filesystem::path> files;
   std::size_t seen = 0;
   std::set folders{std::filesystem::canonical(path, ignored)};  // links may lead to one twice, or in a circle
-  for (std::filesystem::recursive_directory_iterator at(path, std::filesystem::directory_options::follow_directory_symlink, error), end; !error && at != end; at.increment(error)) {
-    if (++seen > manifest_folder_entries_max) throw UsageError(line_in_manifest(path.string(), {}, "holds more than " + std::to_string(manifest_folder_entries_max) + " files; expected a folder of manifests"));
+  for (std::filesystem::recursive_directory_iterator at(path, std::filesystem::directory_options::follow_directory_symlink, error), end;
+       !error && at != end; at.increment(error)) {
+    if (++seen > manifest_folder_entries_max) {
+      throw UsageError(line_in_manifest(
+          path.string(), {}, "holds more than " + std::to_string(manifest_folder_entries_max) + " files; expected a folder of manifests"));
+    }
     const std::string extension = boost::to_lower_copy(at->path().extension().string());
-    if (at->path().filename().string().starts_with('.')) at.disable_recursion_pending();
-    else if (at->is_directory(ignored) && !folders.insert(std::filesystem::canonical(at->path(), ignored)).second) at.disable_recursion_pending();
-    else if ((extension == ".yaml" || extension == ".yml" || extension == ".json") && !at->is_directory(ignored)) files.push_back(at->path());
+    if (at->path().filename().string().starts_with('.')) {
+      at.disable_recursion_pending();
+    } else if (at->is_directory(ignored) && !folders.insert(std::filesystem::canonical(at->path(), ignored)).second) {
+      at.disable_recursion_pending();
+    } else if ((extension == ".yaml" || extension == ".yml" || extension == ".json") && !at->is_directory(ignored)) {
+      files.push_back(at->path());
+    }
   }
   if (error) throw UsageError(line_in_manifest(path.string(), {}, "cannot be read (" + error.message() + "); expected a readable folder"));
   std::ranges::sort(files);
@@ -167,11 +188,15 @@ std::vector<std::filesystem::path> manifest_files_in(const std::filesystem::path
 
 std::vector<Manifest> read_manifests(const std::filesystem::path& path) {
   std::vector<Manifest> manifests;
-  for (const std::filesystem::path& file : manifest_files_in(path)) std::ranges::move(parse_manifests(read_manifest_bytes(file), file.string()), std::back_inserter(manifests));
+  for (const std::filesystem::path& file : manifest_files_in(path)) {
+    std::ranges::move(parse_manifests(read_manifest_bytes(file), file.string()), std::back_inserter(manifests));
+  }
   return manifests;
 }
 
-std::string manifest_title(const Json& object) { return runtime::text_at(object, {"kind"}) + (client::name_of(object).empty() ? "" : " " + client::key_of(object)); }
+std::string manifest_title(const Json& object) {
+  return runtime::text_at(object, {"kind"}) + (client::name_of(object).empty() ? "" : " " + client::key_of(object));
+}
 
 std::string manifest_error(const Manifest& manifest, const std::string& what) {
   const Position position = manifest.source ? locate(*manifest.source, field_named_in(what, *manifest.source)) : Position{manifest.line, 1};

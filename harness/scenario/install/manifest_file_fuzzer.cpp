@@ -5,13 +5,16 @@
 
 namespace skidpad::scenario {
 
-SKIDPAD_FUZZ(manifest_file, {"apiVersion: v1\nkind: A\nmetadata: &m {name: a}\nspec: {<<: *m, b: [spec.b]}\n---\n---\napiVersion: v1\nkind: Namespace\n", R"({"apiVersion": "v1", "kind": "PodList", "items": [{"metadata": {"name": "metadata.a[0]"}}]})"}) {
+SKIDPAD_FUZZ(manifest_file,
+             {"apiVersion: v1\nkind: A\nmetadata: &m {name: a}\nspec: {<<: *m, b: [spec.b]}\n---\n---\napiVersion: v1\nkind: Namespace\n",
+              R"({"apiVersion": "v1", "kind": "PodList", "items": [{"metadata": {"name": "metadata.a[0]"}}]})"}) {
   std::vector<Manifest> manifests;
   try {
     manifests = parse_manifests(input, "f");
   } catch (const UsageError& error) {
     const std::string line = error.what();
-    fuzzing::expect(line.starts_with("f:") && line.find('\n') == std::string::npos && line.find("; expected") != std::string::npos, "not one clear line: " + line);
+    fuzzing::expect(line.starts_with("f:") && line.find('\n') == std::string::npos && line.find("; expected") != std::string::npos,
+                    "not one clear line: " + line);
     return false;
   }
   for (const InstallWave& wave : waves_of(manifests)) {

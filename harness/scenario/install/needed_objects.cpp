@@ -82,7 +82,8 @@ class Needs {
 
   /// The autoscaler goes by the group, whatever the version.
   void add_target(const Json& target) {
-    add(text_at(target, {"kind"}), text_at(target, {"name"}), "", api_group_of(target) == "apps" ? "apps/v1" : text_at(target, {"apiVersion"}, "v1"));
+    add(text_at(target, {"kind"}), text_at(target, {"name"}), "",
+        api_group_of(target) == "apps" ? "apps/v1" : text_at(target, {"apiVersion"}, "v1"));
   }
 
   const Json& object_;
@@ -97,7 +98,8 @@ bool NeededObject::is_met_by(const Json& live) const {
   if (part.empty() || text_at(live, {"spec", "type"}) == "ExternalName") return true;
   const auto is_it = [this](const Json& port) { return port_in(port, "port") == key() || text_at(port, {"name"}) == key(); };
   const Json& ports = list_at(live, {"spec", "ports"});
-  return find(live, {"data"}).contains(key()) || find(live, {"binaryData"}).contains(key()) || std::any_of(ports.begin(), ports.end(), is_it);
+  return find(live, {"data"}).contains(key()) || find(live, {"binaryData"}).contains(key()) ||
+         std::any_of(ports.begin(), ports.end(), is_it);
 }
 
 std::vector<NeededObject> objects_needed_by(const Json& object) { return needed_objects::Needs(object).collect(); }

@@ -6,13 +6,16 @@ namespace skidpad::scenario {
 namespace {
 
 runtime::Error was_there_before(const std::string& what) {
-  return {runtime::ErrorCode::already_exists, what + " in the cluster already, and skidpad changes nothing that was there before; expected another name or namespace, or the object under `skip`"};
+  return {runtime::ErrorCode::already_exists, what +
+                                                  " in the cluster already, and skidpad changes nothing that was there before; expected "
+                                                  "another name or namespace, or the object under `skip`"};
 }
 
 bool is_claim_of_set(const std::string& claim, const Json& stateful_set) {
   const std::string stem = claim.substr(0, claim.find_last_not_of("0123456789") + 1);
   const Json& templates = runtime::list_at(stateful_set, {"spec", "volumeClaimTemplates"});
-  return std::any_of(templates.begin(), templates.end(), [&](const Json& one) { return stem == client::name_of(one) + "-" + client::name_of(stateful_set) + "-"; });
+  return std::any_of(templates.begin(), templates.end(),
+                     [&](const Json& one) { return stem == client::name_of(one) + "-" + client::name_of(stateful_set) + "-"; });
 }
 
 }  // namespace
@@ -28,7 +31,8 @@ std::string answer_in(const runtime::Error& error) {
 }
 
 Task<runtime::Result<client::ResourceType>> ObjectApplier::type_of(Json object) {
-  const std::string kind = runtime::text_at(object, {"kind"}), api_version = runtime::text_at(object, {"apiVersion"}), key = api_version + " " + kind;
+  const std::string kind = runtime::text_at(object, {"kind"}), api_version = runtime::text_at(object, {"apiVersion"}),
+                    key = api_version + " " + kind;
   if (const auto known = types_.find(key); known != types_.end()) co_return known->second;
   CO_TRY(const client::ResourceType type, co_await kinds_.resolve(kind, api_version));
   if (type.kind != kind) co_return runtime::Error(runtime::ErrorCode::invalid, "kind: is " + in_quotes(kind) + "; expected " + type.kind);
@@ -54,7 +58,9 @@ Task<runtime::Result<Json>> ObjectApplier::foreign_version_of(const client::Reso
   const std::string &run_namespace = run_.driver.existing()->run_namespace, &home = client::namespace_of(object);
   if (home == run_namespace) co_return Json();
   const auto there = co_await run_.admin->get(type, home, client::name_of(object));
-  if (there ? cluster::is_installed_by(there.value(), run_namespace) : there.error().code == runtime::ErrorCode::not_found) co_return Json();
+  if (there ? cluster::is_installed_by(there.value(), run_namespace) : there.error().code == runtime::ErrorCode::not_found) {
+    co_return Json();
+  }
   if (!there || home.empty()) co_return there;
   const auto around = co_await run_.admin->get(client::types::namespaces, "", home);
   if (around && cluster::is_installed_by(around.value(), run_namespace)) co_return Json();
@@ -68,7 +74,9 @@ Task<runtime::Result<void>> ObjectApplier::refuse_foreign_claims(const Json& obj
   beside.namespace_name = client::namespace_of(object);
   CO_TRY(const client::ObjectList claims, co_await run_.admin->list_all(client::types::persistent_volume_claims, std::move(beside)));
   for (const client::ObjectPointer& claim : claims.items) {
-    if (is_claim_of_set(client::name_of(*claim), object) && !cluster::is_installed_by(*claim, run_.driver.existing()->run_namespace)) co_return was_there_before("its claim " + client::name_of(*claim) + " is");
+    if (is_claim_of_set(client::name_of(*claim), object) && !cluster::is_installed_by(*claim, run_.driver.existing()->run_namespace)) {
+      co_return was_there_before("its claim " + client::name_of(*claim) + " is");
+    }
   }
   co_return runtime::success();
 }
@@ -76,8 +84,10 @@ Task<runtime::Result<void>> ObjectApplier::refuse_foreign_claims(const Json& obj
 Task<runtime::Result<Json>> ObjectApplier::send(const client::ResourceType& type, const Json& object, ApplyMode mode) {
   const std::string query = std::string("?fieldManager=skidpad&fieldValidation=Strict") + (mode == ApplyMode::dry_run ? "&dryRun=All" : "");
   const std::string body = object.dump(-1, ' ', false, Json::error_handler_t::replace);
-  auto answer = co_await run_.admin->raw("PATCH", type.path(client::namespace_of(object), client::name_of(object)) + query + "&force=true", body, "application/apply-patch+yaml");
-  // Server-side apply answers a misspelled field with status 500, and refuses some objects that can be created, such as a container with one variable twice.
+  auto answer = co_await run_.admin->raw("PATCH", type.path(client::namespace_of(object), client::name_of(object)) + query + "&force=true",
+                                         body, "application/apply-patch+yaml");
+  // Server-side apply answers a misspelled field with status 500, and refuses some objects that can be created, such as a container with
+  // one variable twice.
   if (!answer && answer.error().message.find("failed to create typed patch object") != std::string::npos) {
     const runtime::Error untyped(runtime::ErrorCode::invalid, answer.error().message, 400, "BadRequest");
     answer = co_await run_.admin->raw("POST", type.path(client::namespace_of(object)) + query, body);
@@ -92,13 +102,18 @@ Task<runtime::Result<Json>> ObjectApplier::apply(Json object, ApplyMode mode) {
   CO_TRY(const client::ResourceType type, co_await type_of(object));
   const cluster::ExistingCluster* existing = run_.driver.existing();
   place_in_namespace(object, type.scope, run_.plan.workload_namespace);
-  if (runtime::percent_encode(client::namespace_of(object)) != client::namespace_of(object)) co_return runtime::Error(runtime::ErrorCode::invalid, "metadata.namespace: is not a name; expected a DNS label");
-  for (const char* exported : {"uid", "resourceVersion", "managedFields", "creationTimestamp", "generation", "selfLink"}) object["metadata"].erase(exported);
+  if (runtime::percent_encode(client::namespace_of(object)) != client::namespace_of(object)) {
+    co_return runtime::Error(runtime::ErrorCode::invalid, "metadata.namespace: is not a name; expected a DNS label");
+  }
+  for (const char* exported : {"uid", "resourceVersion", "managedFields", "creationTimestamp", "generation", "selfLink"}) {
+    object["metadata"].erase(exported);
+  }
   try {
     for (const auto& watcher : run_.watchers) watcher->adjust_manifest(object);
     if (existing != nullptr) cluster::mark_as_installed(object, existing->run_namespace);
   } catch (const Json::type_error&) {
-    co_return runtime::Error(runtime::ErrorCode::invalid, "has a list, a map or a single value in the wrong place; expected the fields of a " + type.kind);
+    co_return runtime::Error(runtime::ErrorCode::invalid,
+                             "has a list, a map or a single value in the wrong place; expected the fields of a " + type.kind);
   }
   if (existing != nullptr) {
     CO_TRY(const Json foreign, co_await foreign_version_of(type, object));

@@ -22,7 +22,9 @@ class InstallPreparation {
     for (std::size_t i = 0; i < entries_.size(); ++i) add_batch(entries_[i], run_.plan.scenario.loaded.files->install.at(i));
     add_upgrades();
     co_await look_for_issuers();
-    for (std::size_t i = 0; i < batches_.size(); ++i) co_await place(batches_[i], entries_[entry_of(i)].home().value_or(run_.plan.workload_namespace));
+    for (std::size_t i = 0; i < batches_.size(); ++i) {
+      co_await place(batches_[i], entries_[entry_of(i)].home().value_or(run_.plan.workload_namespace));
+    }
     if (run_.driver.existing() != nullptr) co_await look_for_secrets();
     else sources_.is_stand_in = std::bind_front(runs_only_stand_ins, run_.plan.scenario.images);
     const auto issued = provide_certificates(batches_, sources_, run_.runtime.pki());
@@ -35,14 +37,18 @@ class InstallPreparation {
 
  private:
   void bridge_gaps() {
-    for (const auto& untested : bridge_stand_in_gaps(batches_, run_.plan.scenario.images)) run_.recorder.event(run_.now(), untested.subject, untested);
+    for (const auto& untested : bridge_stand_in_gaps(batches_, run_.plan.scenario.images)) {
+      run_.recorder.event(run_.now(), untested.subject, untested);
+    }
   }
 
   void add_batch(const InstallEntry& entry, std::vector<Manifest> manifests) {
     for (const Manifest& manifest : manifests) {
       if (runtime::text_at(manifest.object, {"kind"}) == "Namespace") namespaces_.insert(client::name_of(manifest.object));
     }
-    if (const auto home = entry.home(); home && namespaces_.insert(*home).second) manifests.push_back({{{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", *home}}}}, manifests.front().file});
+    if (const auto home = entry.home(); home && namespaces_.insert(*home).second) {
+      manifests.push_back({{{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", *home}}}}, manifests.front().file});
+    }
     batches_.push_back({std::move(manifests), entry.certificates});
   }
 
@@ -68,7 +74,8 @@ class InstallPreparation {
     const Json& containers = runtime::list_at(pod_template_in(object), {"spec", "containers"});
     return std::any_of(containers.begin(), containers.end(), [this](const Json& container) {
       const std::string image = runtime::text_at(container, {"image"});
-      const bool is_it = runtime::text_at(container, {"name"}) == "cert-manager-controller" || image.find("cert-manager-controller") != std::string::npos;
+      const bool is_it =
+          runtime::text_at(container, {"name"}) == "cert-manager-controller" || image.find("cert-manager-controller") != std::string::npos;
       return is_it && (run_.driver.existing() != nullptr || !is_stand_in(run_.plan.scenario.images, image));
     });
   }
@@ -78,28 +85,37 @@ class InstallPreparation {
     const auto openshift = co_await run_.admin->raw("GET", "/apis/operator.openshift.io/v1");
     sources_.has_service_ca = openshift.has_value();
     sources_.has_cert_manager = manager.has_value();
-    for (const InstallBatch& batch : batches_) sources_.has_cert_manager |= std::ranges::any_of(batch.manifests, [this](const Manifest& manifest) { return runs_cert_manager(manifest.object); });
+    for (const InstallBatch& batch : batches_) {
+      sources_.has_cert_manager |=
+          std::ranges::any_of(batch.manifests, [this](const Manifest& manifest) { return runs_cert_manager(manifest.object); });
+    }
   }
 
   Task<void> look_for_secrets() {
     for (const InstallBatch& batch : batches_) {
       for (const Manifest& manifest : batch.manifests) {
         for (const std::string& key : mounted_secrets(manifest.object)) {
-          const auto secret = co_await run_.admin->get(client::types::secrets, client::namespace_of(manifest.object), client::split_key(key).name);
+          const auto secret =
+              co_await run_.admin->get(client::types::secrets, client::namespace_of(manifest.object), client::split_key(key).name);
           if (secret) sources_.secrets.insert(key);
         }
       }
     }
   }
 
-  static std::string versioned_kind(const Json& object) { return runtime::text_at(object, {"apiVersion"}) + " " + runtime::text_at(object, {"kind"}); }
+  static std::string versioned_kind(const Json& object) {
+    return runtime::text_at(object, {"apiVersion"}) + " " + runtime::text_at(object, {"kind"});
+  }
 
   void learn_definition(const Json& object) {
     const std::string kind = runtime::text_at(object, {"kind"}), group = runtime::text_at(object, {"spec", "group"});
     if (kind == "APIService") aggregated_groups_.insert(group);
     if (kind != "CustomResourceDefinition") return;
-    const client::Scope scope = runtime::text_at(object, {"spec", "scope"}) == "Cluster" ? client::Scope::cluster : client::Scope::namespaced;
-    for (const Json& version : runtime::list_at(object, {"spec", "versions"})) coming_kinds_[group + "/" + runtime::text_at(version, {"name"}) + " " + runtime::text_at(object, {"spec", "names", "kind"})] = scope;
+    const client::Scope scope =
+        runtime::text_at(object, {"spec", "scope"}) == "Cluster" ? client::Scope::cluster : client::Scope::namespaced;
+    for (const Json& version : runtime::list_at(object, {"spec", "versions"})) {
+      coming_kinds_[group + "/" + runtime::text_at(version, {"name"}) + " " + runtime::text_at(object, {"spec", "names", "kind"})] = scope;
+    }
   }
 
   /// A kind that may yet be defined counts as namespaced until it is.
@@ -109,7 +125,9 @@ class InstallPreparation {
     const auto type = co_await applier_.type_of(manifest.object);
     if (type) co_return type.value().scope;
     const std::string group = api_group_of(manifest.object);
-    const bool has_hook = std::ranges::any_of(batch.manifests, [](const Manifest& one) { return is_workload_object(one.object) && hook_of(one.object) == HelmHook::pre_install; });
+    const bool has_hook = std::ranges::any_of(batch.manifests, [](const Manifest& one) {
+      return is_workload_object(one.object) && hook_of(one.object) == HelmHook::pre_install;
+    });
     const bool may_come = group.find('.') != std::string::npos && (pods_define_kinds_ || has_hook || aggregated_groups_.contains(group));
     if (!may_come || type.error().code != runtime::ErrorCode::not_found) give_up_manifest(run_, manifest, type.error());
     co_return coming_kinds_[versioned_kind(manifest.object)] = client::Scope::namespaced;
@@ -122,7 +140,9 @@ class InstallPreparation {
       place_in_namespace(manifest.object, scope, home);
       writes_.add(manifest.object);
     }
-    pods_define_kinds_ |= std::ranges::any_of(batch.manifests, [this](const Manifest& one) { return is_workload_object(one.object) && writes_.allows(one.object, "apiextensions.k8s.io", "customresourcedefinitions"); });
+    pods_define_kinds_ |= std::ranges::any_of(batch.manifests, [this](const Manifest& one) {
+      return is_workload_object(one.object) && writes_.allows(one.object, "apiextensions.k8s.io", "customresourcedefinitions");
+    });
   }
 
   /// An object whose Namespace is not there yet is tried in the run's. What may depend on the objects before it does not count.
@@ -137,7 +157,10 @@ class InstallPreparation {
     const runtime::Error& error = tried.error();
     const auto says = [&error](std::string_view words) { return error.message.find(words) != std::string::npos; };
     const bool is_invalid = error.code == runtime::ErrorCode::invalid && !says("admission webhook") && !says("AdmissionPolicy");
-    if (is_invalid || error.code == runtime::ErrorCode::already_exists || (error.code == runtime::ErrorCode::forbidden && says("\" cannot "))) give_up_manifest(run_, manifest, error);
+    if (is_invalid || error.code == runtime::ErrorCode::already_exists ||
+        (error.code == runtime::ErrorCode::forbidden && says("\" cannot "))) {
+      give_up_manifest(run_, manifest, error);
+    }
   }
 
   /// Also for Helm, whose error would not name the line.
@@ -177,12 +200,17 @@ bool is_outage(const runtime::Error& error) {
 }
 
 void give_up_manifest(const RunContext& run, const Manifest& manifest, const runtime::Error& error) {
-  const bool has_stand_in = run.driver.existing() == nullptr && std::ranges::any_of(run.plan.scenario.images, [](const auto& image) { return image.second.is_stand_in(); });
-  const std::string hint = has_stand_in && error.message.find("webhook") != std::string::npos ? "; if its pod is a stand-in, give its program under `images`, or its configuration under `skip`" : "";
+  const bool has_stand_in = run.driver.existing() == nullptr &&
+                            std::ranges::any_of(run.plan.scenario.images, [](const auto& image) { return image.second.is_stand_in(); });
+  const std::string hint = has_stand_in && error.message.find("webhook") != std::string::npos
+                               ? "; if its pod is a stand-in, give its program under `images`, or its configuration under `skip`"
+                               : "";
   if (is_outage(error)) run.abort("installing " + manifest_title(manifest.object) + ": " + answer_in(error) + hint);
   if (error.http_status != 0) run.refuse(manifest, "the API server refuses it: " + answer_in(error));
   const bool lacks_kind = error.code == runtime::ErrorCode::not_found;
-  run.refuse(manifest, error.message + (lacks_kind ? " by this entry or an earlier one; `skip: [" + runtime::text_at(manifest.object, {"kind"}) + "]` leaves it out" : ""));
+  run.refuse(manifest, error.message + (lacks_kind ? " by this entry or an earlier one; `skip: [" +
+                                                         runtime::text_at(manifest.object, {"kind"}) + "]` leaves it out"
+                                                   : ""));
 }
 
 }  // namespace skidpad::scenario

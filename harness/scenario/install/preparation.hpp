@@ -1,6 +1,7 @@
 /// @file preparation.hpp
 /// Fits what a scenario installs to the cluster: namespaces, kinds and certificates.
-/// Promise: it changes nothing. It refuses a kind that nothing will define, and on an existing cluster whatever a dry run shows to be wrong or in the way.
+/// Promise: it changes nothing. It refuses a kind that nothing will define, and on an existing cluster whatever a dry run shows to be wrong
+/// or in the way.
 #pragma once
 
 #include "harness/scenario/install/object_applier.hpp"

@@ -34,7 +34,9 @@ bool tells_of_missing_image(const std::string& pod) {
 
 void ReadinessWait::add(client::ResourceType type, Json object) {
   // A claim may wait for its first consumer, which a later entry brings.
-  if (type != client::types::persistent_volume_claims && !is_awaited_no_longer(object)) pending_.push_back({std::move(type), std::move(object)});
+  if (type != client::types::persistent_volume_claims && !is_awaited_no_longer(object)) {
+    pending_.push_back({std::move(type), std::move(object)});
+  }
 }
 
 Task<void> ReadinessWait::refresh(Pending& pending) {
@@ -45,7 +47,8 @@ Task<void> ReadinessWait::refresh(Pending& pending) {
 }
 
 Task<void> ReadinessWait::give_up(const Pending& pending, std::string how) {
-  const std::string summary = readiness_of(pending.object).ready ? object_title(pending.object) + " (still runs, but a hook must finish)" : "";
+  const std::string summary =
+      readiness_of(pending.object).ready ? object_title(pending.object) + " (still runs, but a hook must finish)" : "";
   history::StuckObject stuck = co_await explain_stuck(*run_.admin, pending.type, pending.object, summary);
   if (std::ranges::any_of(stuck.pods, tells_of_missing_image)) stuck.warnings.clear();  // they would only repeat it, or be outdated
   run_.recorder.event(run_.now(), stuck.subject, stuck);
@@ -70,7 +73,9 @@ Task<void> ReadinessWait::look_for_hopeless() {
   }
   if (run_.driver.existing() == nullptr) co_await give_up(pending, "needs an image that nothing in `images` stands for");
   if (!pending.lacks_image_since) pending.lacks_image_since = run_.runtime.now();
-  if (run_.runtime.now() - *pending.lacks_image_since >= std::chrono::minutes(1)) co_await give_up(pending, "needs an image that cannot be pulled");
+  if (run_.runtime.now() - *pending.lacks_image_since >= std::chrono::minutes(1)) {
+    co_await give_up(pending, "needs an image that cannot be pulled");
+  }
 }
 
 Task<void> ReadinessWait::until_ready_or(Duration patience) {

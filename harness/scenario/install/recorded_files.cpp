@@ -11,7 +11,8 @@
 namespace skidpad::scenario {
 namespace {
 
-void add_changes_of_folder(const std::filesystem::path& inner, const std::filesystem::path& folder, const std::map<std::string, std::string>& digests, std::set<std::string>& changed) {
+void add_changes_of_folder(const std::filesystem::path& inner, const std::filesystem::path& folder,
+                           const std::map<std::string, std::string>& digests, std::set<std::string>& changed) {
   std::error_code ignored;
   if (!std::filesystem::exists(inner, ignored)) return;
   for (const std::filesystem::path& file : manifest_files_in(inner)) {
@@ -23,7 +24,8 @@ void add_changes_of_folder(const std::filesystem::path& inner, const std::filesy
   }
 }
 
-bool has_other_predecessor(const HelmChart& helm, const std::string& field, const std::filesystem::path& folder, const std::map<std::string, std::string>& digests) {
+bool has_other_predecessor(const HelmChart& helm, const std::string& field, const std::filesystem::path& folder,
+                           const std::map<std::string, std::string>& digests) {
   std::error_code ignored;
   if (!std::filesystem::exists(folder / helm.chart, ignored) || !std::filesystem::exists(folder / *helm.published, ignored)) return false;
   const auto earlier = find_earlier_chart(folder / *helm.published, identity_of_chart(folder / helm.chart));
@@ -40,7 +42,9 @@ std::filesystem::path place_in(const std::filesystem::path& folder, const std::f
   return folder / path;
 }
 
-bool reaches_beyond_cluster(const Probe& probe) { return !probe.command.empty() || probe.url || (probe.host && probe.kind != ProbeKind::dns) || !secrets_of(probe).empty(); }
+bool reaches_beyond_cluster(const Probe& probe) {
+  return !probe.command.empty() || probe.url || (probe.host && probe.kind != ProbeKind::dns) || !secrets_of(probe).empty();
+}
 
 }  // namespace
 
@@ -53,7 +57,8 @@ void keep_copies(const Scenario& scenario, const std::filesystem::path& run_dire
   }
 }
 
-std::vector<std::string> changed_user_files(Scenario scenario, const std::filesystem::path& folder, const std::map<std::string, std::string>& digests) {
+std::vector<std::string> changed_user_files(Scenario scenario, const std::filesystem::path& folder,
+                                            const std::map<std::string, std::string>& digests) {
   std::set<std::string> changed;
   for (const auto& [name, then] : digests) {
     if (const std::string now = digest_of_user_file(folder / name); !now.empty() && now != then) changed.insert(name);
@@ -64,12 +69,15 @@ std::vector<std::string> changed_user_files(Scenario scenario, const std::filesy
   }
   for (std::size_t i = 0; i < scenario.install.size(); ++i) {
     const std::optional<HelmChart>& helm = scenario.install[i].helm;
-    if (helm && helm->published && has_other_predecessor(*helm, install_field(i), folder, digests)) changed.insert("version in " + *helm->published);
+    if (helm && helm->published && has_other_predecessor(*helm, install_field(i), folder, digests)) {
+      changed.insert("version in " + *helm->published);
+    }
   }
   return {changed.begin(), changed.end()};
 }
 
-std::vector<std::string> use_copies(Scenario& scenario, const std::map<std::string, std::string>& run_files, const std::filesystem::path& run_directory, const std::filesystem::path& folder) {
+std::vector<std::string> use_copies(Scenario& scenario, const std::map<std::string, std::string>& run_files,
+                                    const std::filesystem::path& run_directory, const std::filesystem::path& folder) {
   const auto copy_for = [&](const std::string& field) {
     const std::string prefix = std::string(copies_folder) + "/" + field + "/";
     const auto found = run_files.lower_bound(prefix);
@@ -89,7 +97,8 @@ std::vector<std::string> use_copies(Scenario& scenario, const std::map<std::stri
   for (const NamedFile& named : files_named_by(scenario)) {
     const std::string copy = named.use == FileUse::manifests ? copy_for(named.field) : "";
     std::error_code ignored;
-    const bool is_on_path = named.use == FileUse::program && named.path->find('/') == std::string::npos && !std::filesystem::exists(folder / *named.path, ignored);
+    const bool is_on_path = named.use == FileUse::program && named.path->find('/') == std::string::npos &&
+                            !std::filesystem::exists(folder / *named.path, ignored);
     if (copy.empty()) lacking.push_back(named.field);
     if (!is_on_path) *named.path = copy.empty() ? (scenario.trial ? place_in(folder, *named.path) : folder / *named.path).string() : copy;
   }

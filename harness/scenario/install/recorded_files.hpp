@@ -16,11 +16,13 @@ void keep_copies(const Scenario& scenario, const std::filesystem::path& run_dire
 /// The files that now differ from the digests, with those that were added to a folder of manifests or templates, or removed from it.
 /// Of any other file that is missing nothing can be said.
 /// @param folder  where the scenario's paths begin
-std::vector<std::string> changed_user_files(Scenario scenario, const std::filesystem::path& folder, const std::map<std::string, std::string>& digests);
+std::vector<std::string> changed_user_files(Scenario scenario, const std::filesystem::path& folder,
+                                            const std::map<std::string, std::string>& digests);
 
 /// Points a parsed scenario to the copies in a run directory, and its other paths into `folder`.
 /// @param run_files  by their paths below the run directory, where they need not be yet
 /// @return the fields that need more than the run has kept: files, programs, secrets or servers
-std::vector<std::string> use_copies(Scenario& scenario, const std::map<std::string, std::string>& run_files, const std::filesystem::path& run_directory, const std::filesystem::path& folder);
+std::vector<std::string> use_copies(Scenario& scenario, const std::map<std::string, std::string>& run_files,
+                                    const std::filesystem::path& run_directory, const std::filesystem::path& folder);
 
 }  // namespace skidpad::scenario

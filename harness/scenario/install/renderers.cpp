@@ -27,7 +27,9 @@ std::string complaint_in(const std::string& error_output) {
   std::istringstream lines(error_output);
   std::string complaint;
   for (std::string line; std::getline(lines >> std::ws, line);) {
-    if (!line.starts_with("# Warning") && !line.starts_with("WARNING") && !line.starts_with("Use --debug")) complaint += (complaint.empty() ? "" : " ") + line;
+    if (!line.starts_with("# Warning") && !line.starts_with("WARNING") && !line.starts_with("Use --debug")) {
+      complaint += (complaint.empty() ? "" : " ") + line;
+    }
   }
   return complaint.size() > length_max ? "..." + complaint.substr(complaint.size() - length_max) : complaint;
 }
@@ -37,9 +39,16 @@ Result<std::string> output_of(const std::vector<std::string>& words) {
   auto ran = runtime::run_host_command({.words = words, .time_max = std::chrono::minutes(2), .output_bytes_max = manifest_bytes_max});
   if (!ran) return Error(ran.error().code, "cannot " + ran.error().message + "; expected " + words[0] + " on the PATH");
   runtime::HostCommandEnd& end = ran.value();
-  if (end.timed_out) return Error(ErrorCode::timeout, tool + " was killed after 2 minutes; expected it to end sooner, or its output as a `file`");
-  if (end.code != 0) return Error(ErrorCode::invalid, tool + " ended with exit code " + std::to_string(end.code) + ": " + complaint_in(end.error_output) + "; expected sources that it accepts");
-  if (end.is_cut) return Error(ErrorCode::invalid, tool + " wrote too much; expected at most " + std::to_string(manifest_bytes_max >> 20) + " MiB");
+  if (end.timed_out) {
+    return Error(ErrorCode::timeout, tool + " was killed after 2 minutes; expected it to end sooner, or its output as a `file`");
+  }
+  if (end.code != 0) {
+    return Error(ErrorCode::invalid, tool + " ended with exit code " + std::to_string(end.code) + ": " + complaint_in(end.error_output) +
+                                         "; expected sources that it accepts");
+  }
+  if (end.is_cut) {
+    return Error(ErrorCode::invalid, tool + " wrote too much; expected at most " + std::to_string(manifest_bytes_max >> 20) + " MiB");
+  }
   return std::move(end.output);
 }
 
@@ -64,7 +73,8 @@ class KustomizeSources {
   Rendered trace(std::vector<Manifest> manifests) const {
     for (Manifest& manifest : manifests) {
       const Manifest* origin = origin_of(manifest.object);
-      manifest = origin == nullptr ? Manifest{std::move(manifest.object)} : Manifest{std::move(manifest.object), origin->file, origin->line, origin->source};
+      manifest = origin == nullptr ? Manifest{std::move(manifest.object)}
+                                   : Manifest{std::move(manifest.object), origin->file, origin->line, origin->source};
     }
     return {std::move(manifests), {files_.begin(), files_.end()}, has_remote_, secret_files_};
   }
@@ -78,7 +88,9 @@ class KustomizeSources {
     const auto parsed = runtime::parse_yaml(read_manifest_bytes(file), doubled);
     if (!parsed) return;
     for (const auto& member : parsed.value().items()) {
-      if (member.key() != "secretGenerator") add_texts(member.value(), folder, member.key() == "resources" || member.key() == "bases" || member.key() == "components");
+      if (member.key() != "secretGenerator") {
+        add_texts(member.value(), folder, member.key() == "resources" || member.key() == "bases" || member.key() == "components");
+      }
     }
     for (const Json& leaf : runtime::find(parsed.value(), {"secretGenerator"}).flatten()) {
       const std::string text = leaf.is_string() ? leaf.get<std::string>() : "";
@@ -125,7 +137,9 @@ void add_set_flags(const std::string& path, const Json& value, std::vector<std::
   if (!value.is_object() || (value.empty() && !path.empty())) return words.push_back("--set-json=" + path + "=" + value.dump());
   for (const auto& member : value.items()) {
     std::string inner = path + ".";
-    for (const char c : member.key()) inner += std::string_view(".,=[\\").find(c) == std::string_view::npos ? std::string{c} : std::string{'\\', c};
+    for (const char c : member.key()) {
+      inner += std::string_view(".,=[\\").find(c) == std::string_view::npos ? std::string{c} : std::string{'\\', c};
+    }
     add_set_flags(path.empty() ? member.key() : inner, member.value(), words);
   }
 }
@@ -141,7 +155,9 @@ std::vector<std::string> helm_command(std::vector<std::string> words, const Helm
 Result<std::string> release_name_of(const HelmChart& chart) {
   if (chart.release) return *chart.release;
   const fs::path file = fs::path(chart.chart) / "Chart.yaml";
-  TRY(const std::string text, !chart.is_remote() && is_file(file) ? Result<std::string>(read_manifest_bytes(file)) : output_of(helm_command({"helm", "show", "chart"}, chart, {chart.chart})));
+  TRY(const std::string text, !chart.is_remote() && is_file(file)
+                                  ? Result<std::string>(read_manifest_bytes(file))
+                                  : output_of(helm_command({"helm", "show", "chart"}, chart, {chart.chart})));
   const auto parsed = runtime::parse_yaml(text);
   return parsed ? text_at(parsed.value(), {"name"}, "release") : "release";
 }
@@ -151,7 +167,8 @@ std::vector<fs::path> files_of_chart(const HelmChart& chart) {
   if (chart.is_remote()) return files;
   if (is_file(chart.chart)) files.emplace_back(chart.chart);
   std::error_code error;
-  for (fs::recursive_directory_iterator at(chart.chart, fs::directory_options::follow_directory_symlink, error), end; !error && at != end; at.increment(error)) {
+  for (fs::recursive_directory_iterator at(chart.chart, fs::directory_options::follow_directory_symlink, error), end; !error && at != end;
+       at.increment(error)) {
     const bool is_run = is_file(at->path() / "run.json");
     if (at->path().filename().string().starts_with('.') || is_run) at.disable_recursion_pending();
     else if (is_file(at->path())) files.push_back(at->path());
@@ -173,16 +190,21 @@ void trace_to_templates(std::vector<Manifest>& manifests, const std::string& out
       if (std::exchange(file, named) != named) text = !chart.empty() && is_file(file) ? "\n" + read_manifest_bytes(file) : "";
     }
     const std::size_t at = text.find("\nkind: " + text_at(manifest.object, {"kind"}));
-    const std::size_t line = at == std::string::npos ? 1 : 1 + static_cast<std::size_t>(std::ranges::count(std::string_view(text).substr(0, at), '\n'));
+    const std::size_t line =
+        at == std::string::npos ? 1 : 1 + static_cast<std::size_t>(std::ranges::count(std::string_view(text).substr(0, at), '\n'));
     manifest = Manifest{std::move(manifest.object), text.empty() ? "" : file.string(), line, nullptr, true, source};
   }
 }
 
-/// What every supported release serves. `helm template` by itself tells a chart only the groups, so that it would fall back to removed versions.
+/// What every supported release serves. `helm template` by itself tells a chart only the groups, so that it would fall back to removed
+/// versions.
 std::string built_in_kinds() {
   static const std::map<std::string, std::vector<std::string>> kinds{
-      {"v1", {"ConfigMap", "Endpoints", "Event", "LimitRange", "Namespace", "Node", "PersistentVolume", "PersistentVolumeClaim", "Pod", "PodTemplate", "ReplicationController", "ResourceQuota", "Secret", "Service", "ServiceAccount"}},
-      {"admissionregistration.k8s.io/v1", {"MutatingWebhookConfiguration", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration"}},
+      {"v1",
+       {"ConfigMap", "Endpoints", "Event", "LimitRange", "Namespace", "Node", "PersistentVolume", "PersistentVolumeClaim", "Pod",
+        "PodTemplate", "ReplicationController", "ResourceQuota", "Secret", "Service", "ServiceAccount"}},
+      {"admissionregistration.k8s.io/v1",
+       {"MutatingWebhookConfiguration", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration"}},
       {"apiextensions.k8s.io/v1", {"CustomResourceDefinition"}},
       {"apiregistration.k8s.io/v1", {"APIService"}},
       {"apps/v1", {"ControllerRevision", "DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"}},
@@ -251,13 +273,19 @@ std::filesystem::path kustomization_in(const std::filesystem::path& folder) {
 
 runtime::Result<Rendered> render_kustomization(std::filesystem::path folder) {
   if (kustomization_in(folder.parent_path()) == folder) folder = folder.parent_path();
-  if (kustomization_in(folder).empty()) return runtime::Error(runtime::ErrorCode::invalid, folder.string() + " has no kustomization.yaml; expected a folder that has, or `file` for plain manifests");
-  return render_or_recall("kustomize " + folder.string(), {runtime::find_on_path("kustomize"), runtime::find_on_path("kubectl")}, Rendering::repeatable, [&folder] { return rendering::run_kustomize(folder); });
+  if (kustomization_in(folder).empty()) {
+    return runtime::Error(runtime::ErrorCode::invalid,
+                          folder.string() + " has no kustomization.yaml; expected a folder that has, or `file` for plain manifests");
+  }
+  return render_or_recall("kustomize " + folder.string(), {runtime::find_on_path("kustomize"), runtime::find_on_path("kubectl")},
+                          Rendering::repeatable, [&folder] { return rendering::run_kustomize(folder); });
 }
 
 std::vector<std::string> value_flags(const HelmChart& chart) {
   std::vector<std::string> words;
-  for (const std::string& file : chart.values) words.push_back("--values=" + (file.find(',') == std::string::npos ? file : '"' + file + '"'));
+  for (const std::string& file : chart.values) {
+    words.push_back("--values=" + (file.find(',') == std::string::npos ? file : '"' + file + '"'));
+  }
   if (chart.set) rendering::add_set_flags("", runtime::parse_json(chart.set->text).value(), words);
   return words;
 }

@@ -83,7 +83,8 @@ class Bridge {
   /// Only for stand-ins: a real program would read the placeholders.
   void add_secrets_of_jobs(InstallBatch& batch) {
     const auto job = std::ranges::find_if(batch.manifests, [this](const Manifest& one) {
-      return text_at(one.object, {"kind"}) == "Job" && runs_only_stand_ins(images_, one.object) && writes_.allows(one.object, "", "secrets");
+      return text_at(one.object, {"kind"}) == "Job" && runs_only_stand_ins(images_, one.object) &&
+             writes_.allows(one.object, "", "secrets");
     });
     if (job == batch.manifests.end()) return;
     const Manifest maker = *job;

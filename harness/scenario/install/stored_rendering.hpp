@@ -17,6 +17,7 @@ enum class Rendering {
 
 /// @param key    all but files that the result depends on
 /// @param files  that it depends on, beside the sources that `render` names
-runtime::Result<Rendered> render_or_recall(std::string key, const std::vector<std::filesystem::path>& files, Rendering kind, const std::function<runtime::Result<Rendered>()>& render);
+runtime::Result<Rendered> render_or_recall(std::string key, const std::vector<std::filesystem::path>& files, Rendering kind,
+                                           const std::function<runtime::Result<Rendered>()>& render);
 
 }  // namespace skidpad::scenario

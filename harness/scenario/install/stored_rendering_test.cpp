@@ -21,7 +21,9 @@ class StoredRuns : public ::testing::Test {
 
   /// The number of the rendering that the result comes from.
   int render(const std::string& key = "key", Rendering kind = Rendering::repeatable) {
-    const auto anew = [this] { return Rendered{{{Json{{"number", ++count_}}, "file", 7}}, {folder_.path("source")}, false, {folder_.path("secret")}}; };
+    const auto anew = [this] {
+      return Rendered{{{Json{{"number", ++count_}}, "file", 7}}, {folder_.path("source")}, false, {folder_.path("secret")}};
+    };
     const Manifest manifest = render_or_recall(key, {folder_.path("tool")}, kind, anew).value().manifests.at(0);
     EXPECT_EQ(manifest.file + std::to_string(manifest.line), "file7");
     return manifest.object["number"];
@@ -64,7 +66,8 @@ TEST_F(StoredRuns, DigestAChangedProgramAgain) {
 
 TEST_F(StoredRuns, UnpackAnImageOnce) {
   namespace samples = driver::images::samples;
-  const std::string archive = folder_.write("image.tar", runtime::pack_archive(samples::docker_files({samples::layer_of({{"app", "x"}})}, {{"User", "7"}})));
+  const std::string archive =
+      folder_.write("image.tar", runtime::pack_archive(samples::docker_files({samples::layer_of({{"app", "x"}})}, {{"User", "7"}})));
   for (const bool is_first : {true, false}) {
     client::machines::ImagePatterns patterns;
     const auto& image = patterns.substitutes["*"] = {client::machines::ImageKind::archive, archive};

@@ -52,8 +52,7 @@ std::string digest_of_folder(const std::filesystem::path& folder) {
 std::string trouble_with_named_file(const NamedFile& named) {
   const bool may_be_folder = named.use == FileUse::manifests || named.use == FileUse::source;
   const bool must_be_folder = named.use == FileUse::programs;
-  const std::string expected = std::string("; expected a ") + (must_be_folder ? "folder" : may_be_folder ? "file or folder"
-                                                                                                         : "file");
+  const std::string expected = std::string("; expected a ") + (must_be_folder ? "folder" : may_be_folder ? "file or folder" : "file");
   std::error_code error;
   const std::filesystem::file_type type = std::filesystem::status(*named.path, error).type();
   if (type == std::filesystem::file_type::not_found) return " does not exist" + expected + ", relative to the scenario's folder";
@@ -64,12 +63,18 @@ std::string trouble_with_named_file(const NamedFile& named) {
 }
 
 void resolve_named_file(const Scenario& scenario, const NamedFile& named, UserFiles& files) {
-  if (named.path->find("://") != std::string::npos) throw UsageError(scenario_error(scenario, named.field, "is a URL; expected a path on this machine, so download it first"));
+  if (named.path->find("://") != std::string::npos) {
+    throw UsageError(scenario_error(scenario, named.field, "is a URL; expected a path on this machine, so download it first"));
+  }
   const std::filesystem::path joined = files.folder / *named.path;
   std::error_code error;
-  const bool leaves_link = std::filesystem::exists(joined, error) && !std::filesystem::equivalent(joined, joined.lexically_normal(), error) && named.path->find("..") != std::string::npos;
+  const bool leaves_link = std::filesystem::exists(joined, error) &&
+                           !std::filesystem::equivalent(joined, joined.lexically_normal(), error) &&
+                           named.path->find("..") != std::string::npos;
   *named.path = leaves_link ? std::filesystem::weakly_canonical(joined, error) : joined.lexically_normal();
-  if (const std::string trouble = trouble_with_named_file(named); !trouble.empty()) throw UsageError(scenario_error(scenario, named.field, *named.path + trouble));
+  if (const std::string trouble = trouble_with_named_file(named); !trouble.empty()) {
+    throw UsageError(scenario_error(scenario, named.field, *named.path + trouble));
+  }
 }
 
 void digest_named_file(const NamedFile& named, UserFiles& files) {
@@ -104,7 +109,8 @@ void place_command_faults(Scenario& scenario, UserFiles& files) {
     const std::string directory = (files.folder / fault.settings.text("directory")).lexically_normal();
     std::error_code ignored;
     if (!std::filesystem::is_directory(directory, ignored)) {
-      throw UsageError(scenario_error(scenario, "faults[" + std::to_string(i) + "].directory", directory + " is not a folder; expected one, relative to the scenario's"));
+      throw UsageError(scenario_error(scenario, "faults[" + std::to_string(i) + "].directory",
+                                      directory + " is not a folder; expected one, relative to the scenario's"));
     }
     fault.settings.set("directory", directory);
     digest_scripts_of(fault, files);
@@ -117,7 +123,9 @@ void copy_named_file(const NamedFile& named, UserFiles& files) {
   if (named.use != FileUse::manifests || named.field.starts_with("install[") || std::filesystem::is_directory(file)) return;
   std::string bytes = read_manifest_bytes(file);
   const auto documents = runtime::parse_yaml_documents(bytes);
-  if (documents && std::ranges::none_of(documents.value(), may_hold_secret)) files.copies[named.field + "/" + file.filename().string()] = std::move(bytes);
+  if (documents && std::ranges::none_of(documents.value(), may_hold_secret)) {
+    files.copies[named.field + "/" + file.filename().string()] = std::move(bytes);
+  }
 }
 
 /// A secret of one file may stand in another, under a name that does not tell.
@@ -171,7 +179,9 @@ void load_user_files(Scenario& scenario, const std::filesystem::path& file, Valu
   }
   drop_copies_with_secrets(scenario, *files);
   for (const Fault& fault : scenario.faults) {
-    if (const std::string& chaos = fault.translated_from.file; !chaos.empty()) files->digests[digest_name(std::filesystem::absolute(chaos), files->folder)] = digest_of_user_file(chaos);
+    if (const std::string& chaos = fault.translated_from.file; !chaos.empty()) {
+      files->digests[digest_name(std::filesystem::absolute(chaos), files->folder)] = digest_of_user_file(chaos);
+    }
   }
   check_image_files(scenario);  // last, since it may move a path that `named_files` points to
 }
@@ -196,13 +206,16 @@ std::string scenario_error(const Scenario& scenario, const std::string& field, c
   return runtime::printable(ScenarioError(files != nullptr ? files->scenario_file : scenario.name + ".yaml", refusal).what());
 }
 
-std::string digest_name(const std::filesystem::path& file, const std::filesystem::path& folder) { return runtime::printable(file.lexically_normal().lexically_proximate(folder).string()); }
+std::string digest_name(const std::filesystem::path& file, const std::filesystem::path& folder) {
+  return runtime::printable(file.lexically_normal().lexically_proximate(folder).string());
+}
 
 std::string digest_of_user_file(const std::filesystem::path& file) {
   std::error_code error;
   if (std::filesystem::is_directory(file, error)) return digest_of_folder(file);
   if (!std::filesystem::is_regular_file(file, error)) return "";
-  if (std::filesystem::file_size(file, error) == 0) return runtime::to_hex(runtime::sha256(""));  // also those of /proc, which may never end
+  // Also those of /proc, which may never end.
+  if (std::filesystem::file_size(file, error) == 0) return runtime::to_hex(runtime::sha256(""));
   if (std::filesystem::file_size(file, error) < stored_digest_bytes_min) return digest_of_contents(file);
   const runtime::StoredWork work("digest " + runtime::file_stamp(file));
   if (const Json stored = work.find(); stored.is_string()) return stored;

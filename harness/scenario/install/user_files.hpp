@@ -1,6 +1,6 @@
 /// @file user_files.hpp
-/// The files of this machine that a scenario names. Loading makes their paths absolute, checks them, takes their digests and renders what is to be installed.
-/// Promise: only load_user_files() reads them or runs a program; a scenario that was merely parsed needs none of them.
+/// The files of this machine that a scenario names. Loading makes their paths absolute, checks them, takes their digests and renders what
+/// is to be installed. Promise: only load_user_files() reads them or runs a program; a scenario that was merely parsed needs none of them.
 #pragma once
 
 #include <filesystem>

@@ -39,7 +39,9 @@ std::vector<SecretVolume> secret_volumes(const Json& workload) {
   std::vector<SecretVolume> volumes;
   for (const Json& volume : list_at(pod_template_in(workload), {"spec", "volumes"})) {
     const auto add = [&](const Json& holder, std::string_view field) {
-      if (const std::string name = text_at(holder, {"secret", field}); !name.empty()) volumes.push_back({make_key(namespace_of(workload), name), text_at(volume, {"name"}), holder["secret"]});
+      if (const std::string name = text_at(holder, {"secret", field}); !name.empty()) {
+        volumes.push_back({make_key(namespace_of(workload), name), text_at(volume, {"name"}), holder["secret"]});
+      }
     };
     add(volume, "secretName");
     for (const Json& source : list_at(volume, {"projected", "sources"})) add(source, "name");
@@ -63,7 +65,9 @@ std::vector<Json*> client_configs(Json& object) {
   std::vector<Json*> configs;
   const std::string kind = text_at(object, {"kind"});
   if (kind == "APIService" && runtime::find(object, {"spec", "service"}).is_object()) configs.push_back(&object["spec"]);
-  if (kind == "CustomResourceDefinition" && runtime::find(object, {"spec", "conversion", "webhook", "clientConfig"}).is_object()) configs.push_back(&object["spec"]["conversion"]["webhook"]["clientConfig"]);
+  if (kind == "CustomResourceDefinition" && runtime::find(object, {"spec", "conversion", "webhook", "clientConfig"}).is_object()) {
+    configs.push_back(&object["spec"]["conversion"]["webhook"]["clientConfig"]);
+  }
   if (!kind.ends_with("WebhookConfiguration") || list_at(object, {"webhooks"}).empty()) return configs;
   for (Json& webhook : object["webhooks"]) {
     if (runtime::find(webhook, {"clientConfig"}).is_object()) configs.push_back(&webhook["clientConfig"]);
@@ -79,16 +83,20 @@ void append(Json& holder, const char* list, Json item) {
 /// At the two places where OLM mounts it.
 void mount_as_olm_does(Json& workload, const std::string& secret) {
   Json& spec = text_at(workload, {"kind"}) == "Pod" ? workload["spec"] : workload["spec"]["template"]["spec"];
-  for (const auto& [stem, folder] : std::map<std::string, std::string>{{"tls", "/tmp/k8s-webhook-server/serving-certs"}, {"apiserver", "/apiserver.local.config/certificates"}}) {
+  for (const auto& [stem, folder] : std::map<std::string, std::string>{{"tls", "/tmp/k8s-webhook-server/serving-certs"},
+                                                                       {"apiserver", "/apiserver.local.config/certificates"}}) {
     const Json items = {{{"key", "tls.crt"}, {"path", stem + ".crt"}}, {{"key", "tls.key"}, {"path", stem + ".key"}}};
     append(spec, "volumes", {{"name", "skidpad-cert-" + stem}, {"secret", {{"secretName", secret}, {"items", items}}}});
-    for (Json& container : spec["containers"]) append(container, "volumeMounts", {{"name", "skidpad-cert-" + stem}, {"mountPath", folder}, {"readOnly", true}});
+    for (Json& container : spec["containers"]) {
+      append(container, "volumeMounts", {{"name", "skidpad-cert-" + stem}, {"mountPath", folder}, {"readOnly", true}});
+    }
   }
 }
 
 class CertificatePlan {
  public:
-  CertificatePlan(std::vector<InstallBatch>& batches, const CertificateSources& sources) : batches_(batches), sources_(sources), provided_(sources.secrets) {
+  CertificatePlan(std::vector<InstallBatch>& batches, const CertificateSources& sources)
+      : batches_(batches), sources_(sources), provided_(sources.secrets) {
     for (const auto step : {&CertificatePlan::index, &CertificatePlan::order_requested, &CertificatePlan::connect}) {
       for (InstallBatch& batch : batches) {
         for (Manifest& manifest : batch.manifests) (this->*step)({&batch, &manifest});
@@ -106,12 +114,18 @@ class CertificatePlan {
       for (const auto& [key, order] : orders_) {
         TRY(Json data, data_for(order, authority, pki));
         issued.push_back(key);
-        if (const auto empty = secrets_.find(key); empty != secrets_.end()) (*empty->second)["data"] = std::move(data);
-        else secrets.emplace_back(order.cause.batch, Manifest{new_secret(key, std::move(data)), order.cause.manifest->file, order.cause.manifest->line});
+        if (const auto empty = secrets_.find(key); empty != secrets_.end()) {
+          (*empty->second)["data"] = std::move(data);
+        } else {
+          secrets.emplace_back(order.cause.batch,
+                               Manifest{new_secret(key, std::move(data)), order.cause.manifest->file, order.cause.manifest->line});
+        }
       }
     }
     for (auto& [batch, secret] : secrets) batch->manifests.push_back(std::move(secret));
-    for (InstallBatch& batch : batches_) std::erase_if(batch.manifests, [&](const Manifest& manifest) { return is_stood_in_for(manifest.object, batch, sources_); });
+    for (InstallBatch& batch : batches_) {
+      std::erase_if(batch.manifests, [&](const Manifest& manifest) { return is_stood_in_for(manifest.object, batch, sources_); });
+    }
     return issued;
   }
 
@@ -130,19 +144,32 @@ class CertificatePlan {
 
   static Json new_secret(const std::string& key, Json data) {
     const client::NamespacedName named = client::split_key(key);
-    return {{"apiVersion", "v1"}, {"kind", "Secret"}, {"metadata", {{"name", named.name}, {"namespace", named.namespace_name}}}, {"type", "kubernetes.io/tls"}, {"data", std::move(data)}};
+    return {{"apiVersion", "v1"},
+            {"kind", "Secret"},
+            {"metadata", {{"name", named.name}, {"namespace", named.namespace_name}}},
+            {"type", "kubernetes.io/tls"},
+            {"data", std::move(data)}};
   }
 
   static Result<Json> data_for(const Order& order, const runtime::KeyPair& authority, runtime::Pki& pki) {
-    runtime::CertificateSpec spec{.common_name = text_at(order.request, {"commonName"}, "skidpad-install").substr(0, 64), .dns_names = {order.dns_names.begin(), order.dns_names.end()}, .client = true, .server = true, .lifetime = lifetime};
+    runtime::CertificateSpec spec{.common_name = text_at(order.request, {"commonName"}, "skidpad-install").substr(0, 64),
+                                  .dns_names = {order.dns_names.begin(), order.dns_names.end()},
+                                  .client = true,
+                                  .server = true,
+                                  .lifetime = lifetime};
     const auto copy = [](const Json& texts, std::vector<std::string>& to) {
       for (const Json& text : texts) to.push_back(text_at(text, {}));
     };
     copy(list_at(order.request, {"dnsNames"}), spec.dns_names);
     copy(list_at(order.request, {"ipAddresses"}), spec.ip_addresses);
     copy(list_at(order.request, {"subject", "organizations"}), spec.organizations);
-    const auto pair = runtime::bool_at(order.request, {"isCA"}) && spec.dns_names.empty() ? Result<runtime::KeyPair>(authority) : pki.issue(authority, spec);
-    if (!pair) return runtime::Error(runtime::ErrorCode::invalid, manifest_error(*order.cause.manifest, "its certificate cannot be issued: " + pair.error().message + "; expected valid names and addresses"));
+    const auto pair = runtime::bool_at(order.request, {"isCA"}) && spec.dns_names.empty() ? Result<runtime::KeyPair>(authority)
+                                                                                          : pki.issue(authority, spec);
+    if (!pair) {
+      return runtime::Error(runtime::ErrorCode::invalid,
+                            manifest_error(*order.cause.manifest, "its certificate cannot be issued: " + pair.error().message +
+                                                                      "; expected valid names and addresses"));
+    }
     Json data;
     for (const std::string& key : order.data_keys) {
       const std::string& certificate = key.starts_with("ca") ? authority.certificate_pem : pair.value().certificate_pem;
@@ -165,12 +192,16 @@ class CertificatePlan {
     writes_.add(object);
     if (is_workload_object(object) && !list_at(pod_template_in(object), {"spec", "containers"}).empty()) workloads_.push_back(placed);
     if (kind == "/Service") services_[key_of(object)] = &object;
-    if (kind == "cert-manager.io/Certificate") certificates_[key_of(object)] = make_key(namespace_of(object), text_at(object, {"spec", "secretName"}));
+    if (kind == "cert-manager.io/Certificate") {
+      certificates_[key_of(object)] = make_key(namespace_of(object), text_at(object, {"spec", "secretName"}));
+    }
     if (kind != "/Secret") return;
     secrets_[key_of(object)] = &object;
     for (const char* field : {"data", "stringData"}) {
       const Json& data = list_at(object, {field});
-      if (std::any_of(data.begin(), data.end(), [](const Json& value) { return !text_at(value, {}).empty(); })) provided_.insert(key_of(object));
+      if (std::any_of(data.begin(), data.end(), [](const Json& value) { return !text_at(value, {}).empty(); })) {
+        provided_.insert(key_of(object));
+      }
     }
   }
 
@@ -185,10 +216,13 @@ class CertificatePlan {
     Json& object = placed.object();
     const std::string kind = api_group_of(object) + "/" + text_at(object, {"kind"});
     if (kind == "cert-manager.io/Certificate") {
-      if (Order* ordered = request(text_at(object, {"spec", "secretName"}), placed, sources_.has_cert_manager)) ordered->request = runtime::find(object, {"spec"});
+      if (Order* ordered = request(text_at(object, {"spec", "secretName"}), placed, sources_.has_cert_manager)) {
+        ordered->request = runtime::find(object, {"spec"});
+      }
     } else if (const std::string name = openshift_annotation(object, "serving-cert-secret-name"); kind == "/Service" && !name.empty()) {
       if (Order* ordered = request(name, placed, sources_.has_service_ca)) add_names(*ordered, key_of(object));
-    } else if (kind == "/ConfigMap" && openshift_annotation(object, "inject-cabundle") == "true" && placed.batch->certificates.value_or(!sources_.has_service_ca)) {
+    } else if (kind == "/ConfigMap" && openshift_annotation(object, "inject-cabundle") == "true" &&
+               placed.batch->certificates.value_or(!sources_.has_service_ca)) {
       bundles_.push_back(&object);
     }
   }
@@ -199,8 +233,12 @@ class CertificatePlan {
     const Json& selector = list_at(*service->second, {"spec", "selector"});
     std::vector<Placed> servers;
     for (const Placed& workload : workloads_) {
-      bool is_selected = !selector.empty() && text_at(workload.object(), {"kind"}) != "Job" && namespace_of(workload.object()) == namespace_of(*service->second);
-      for (const auto& label : selector.items()) is_selected = is_selected && runtime::find(pod_template_in(workload.object()), {"metadata", "labels", label.key()}) == label.value();
+      bool is_selected = !selector.empty() && text_at(workload.object(), {"kind"}) != "Job" &&
+                         namespace_of(workload.object()) == namespace_of(*service->second);
+      for (const auto& label : selector.items()) {
+        is_selected =
+            is_selected && runtime::find(pod_template_in(workload.object()), {"metadata", "labels", label.key()}) == label.value();
+      }
       if (is_selected && workload.batch->certificates.value_or(true)) servers.push_back(workload);
     }
     return servers;
@@ -212,10 +250,13 @@ class CertificatePlan {
     std::string resource = text_at(caller, {"kind"}) + "s";
     std::ranges::transform(resource, resource.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
     const std::vector<SecretVolume> volumes = secret_volumes(server.object());
-    const bool cannot_start = std::ranges::any_of(volumes, [this](const SecretVolume& volume) { return !runtime::bool_at(volume.source, {"optional"}) && !secrets_.contains(volume.secret) && !provided_.contains(volume.secret); });
+    const bool cannot_start = std::ranges::any_of(volumes, [this](const SecretVolume& volume) {
+      return !runtime::bool_at(volume.source, {"optional"}) && !secrets_.contains(volume.secret) && !provided_.contains(volume.secret);
+    });
     return std::ranges::any_of(workloads_, [&](Placed other) {
       if (sources_.is_stand_in && sources_.is_stand_in(other.object())) return false;
-      return other.batch == server.batch && !(cannot_start && other.manifest == server.manifest) && writes_.allows(other.object(), api_group_of(caller), resource);
+      return other.batch == server.batch && !(cannot_start && other.manifest == server.manifest) &&
+             writes_.allows(other.object(), api_group_of(caller), resource);
     });
   }
 
@@ -228,7 +269,8 @@ class CertificatePlan {
       return !orders_.contains(volume.secret) && !has_part(names, {"cert", "tls", "ssl", "webhook"});
     });
     const bool may_add = is_asked || !is_self_managed(caller, server);
-    if (volumes.empty() && may_add && !has_part(mount_paths(server.object(), ""), {"/tmp/k8s-webhook-server/serving-certs", "/apiserver.local.config"})) {
+    if (volumes.empty() && may_add &&
+        !has_part(mount_paths(server.object(), ""), {"/tmp/k8s-webhook-server/serving-certs", "/apiserver.local.config"})) {
       mount_as_olm_does(server.object(), client::split_key(service).name + "-cert");
       volumes.push_back({service + "-cert", "", Json()});
     }
@@ -252,14 +294,20 @@ class CertificatePlan {
   /// In base64; "" unless the manifests hold the Secret with one.
   std::string written_authority(const std::string& secret) const {
     const auto found = secrets_.find(secret);
-    return found == secrets_.end() ? "" : text_at(*found->second, {"data", "ca.crt"}, runtime::base64_encode(text_at(*found->second, {"stringData", "ca.crt"})));
+    return found == secrets_.end()
+               ? ""
+               : text_at(*found->second, {"data", "ca.crt"}, runtime::base64_encode(text_at(*found->second, {"stringData", "ca.crt"})));
   }
 
   void connect(Placed placed) {
     Json& caller = placed.object();
     const std::string secret = secret_asked_for(caller);
-    const bool asks_manager = !secret.empty() || !annotation(caller, "cert-manager.io/inject-ca-from").empty(), asks_openshift = openshift_annotation(caller, "inject-cabundle") == "true";
-    if (!placed.batch->certificates.value_or(!(asks_manager && sources_.has_cert_manager) && !(asks_openshift && sources_.has_service_ca))) return;
+    const bool asks_manager = !secret.empty() || !annotation(caller, "cert-manager.io/inject-ca-from").empty(),
+               asks_openshift = openshift_annotation(caller, "inject-cabundle") == "true";
+    if (!placed.batch->certificates.value_or(!(asks_manager && sources_.has_cert_manager) &&
+                                             !(asks_openshift && sources_.has_service_ca))) {
+      return;
+    }
     for (Json* config : client_configs(caller)) {
       const bool is_asked = asks_manager || asks_openshift;
       const bool has_authority = text_at(*config, {"caBundle"}).size() > 32;  // longer than placeholders such as Cg== and ${CA_BUNDLE}
@@ -291,7 +339,8 @@ class CertificatePlan {
 
 bool is_stood_in_for(const Json& object, const InstallBatch& batch, const CertificateSources& sources) {
   const std::string kind = runtime::text_at(object, {"kind"});
-  return api_group_of(object) == "cert-manager.io" && (kind == "Certificate" || kind == "Issuer" || kind == "ClusterIssuer") && batch.certificates.value_or(!sources.has_cert_manager);
+  return api_group_of(object) == "cert-manager.io" && (kind == "Certificate" || kind == "Issuer" || kind == "ClusterIssuer") &&
+         batch.certificates.value_or(!sources.has_cert_manager);
 }
 
 std::vector<std::string> mounted_secrets(const Json& workload) {
@@ -300,6 +349,9 @@ std::vector<std::string> mounted_secrets(const Json& workload) {
   return keys;
 }
 
-runtime::Result<std::vector<std::string>> provide_certificates(std::vector<InstallBatch>& batches, const CertificateSources& sources, runtime::Pki& pki) { return issuing::CertificatePlan(batches, sources).carry_out(pki); }
+runtime::Result<std::vector<std::string>> provide_certificates(std::vector<InstallBatch>& batches, const CertificateSources& sources,
+                                                               runtime::Pki& pki) {
+  return issuing::CertificatePlan(batches, sources).carry_out(pki);
+}
 
 }  // namespace skidpad::scenario

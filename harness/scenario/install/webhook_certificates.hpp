@@ -1,7 +1,7 @@
 /// @file webhook_certificates.hpp
-/// Does for manifests what cert-manager, OpenShift's service CA and OLM would do on a cluster: it issues certificates as Secrets, and puts their
-/// authority into webhook configurations, conversion webhooks and APIServices.
-/// Promise: a caBundle that the user wrote stays, unless an annotation asks for another. Not here: renewal; all are valid for ten years, from one authority.
+/// Does for manifests what cert-manager, OpenShift's service CA and OLM would do on a cluster: it issues certificates as Secrets, and puts
+/// their authority into webhook configurations, conversion webhooks and APIServices. Promise: a caBundle that the user wrote stays, unless
+/// an annotation asks for another. Not here: renewal; all are valid for ten years, from one authority.
 #pragma once
 
 #include <set>
@@ -33,6 +33,7 @@ bool is_stood_in_for(const Json& object, const InstallBatch& batch, const Certif
 std::vector<std::string> mounted_secrets(const Json& workload);
 
 /// Each object must have its namespace. @return the keys of the Secrets that were issued
-runtime::Result<std::vector<std::string>> provide_certificates(std::vector<InstallBatch>& batches, const CertificateSources& sources, runtime::Pki& pki);
+runtime::Result<std::vector<std::string>> provide_certificates(std::vector<InstallBatch>& batches, const CertificateSources& sources,
+                                                               runtime::Pki& pki);
 
 }  // namespace skidpad::scenario

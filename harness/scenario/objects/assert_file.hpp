@@ -1,6 +1,7 @@
 /// @file assert_file.hpp
 /// Reads KUTTL's assert and errors files, with TestAssert, and Chainsaw's assert and error files, with Test.
-/// Promise: whatever could change the result of such a file is either evaluated or refused by name. Their time limits and log collectors are not used.
+/// Promise: whatever could change the result of such a file is either evaluated or refused by name. Their time limits and log collectors
+/// are not used.
 #pragma once
 
 #include "harness/scenario/objects/object_rule.hpp"

@@ -20,7 +20,10 @@ std::string shortened(const std::string& text) {
   return runtime::printable(text.size() > length_max ? text.substr(0, length_max) + "..." : text);
 }
 std::string shown(const Json& value) { return shortened(value.dump(-1, ' ', false, Json::error_handler_t::replace)); }
-Found differs(const Json& actual, const std::string& expected) { return TreeMismatch{"", "is " + (actual.is_structured() ? std::string("an ") + actual.type_name() : shown(actual)) + ", expected " + expected}; }
+Found differs(const Json& actual, const std::string& expected) {
+  return TreeMismatch{
+      "", "is " + (actual.is_structured() ? std::string("an ") + actual.type_name() : shown(actual)) + ", expected " + expected};
+}
 
 Found below(const std::string& step, Found found) {
   if (found) found->path.insert(0, step);
@@ -53,7 +56,9 @@ AssertionTree list(const Json& expected, const Bindings& known) {
   for (const Json& item : expected) items.push_back(compile_assertion(item, known));
   return [items = std::move(items)](const Json& actual, Context& context) -> Found {
     if (!actual.is_array()) return differs(actual, "a list");
-    if (actual.size() != items.size()) return TreeMismatch{"", "has " + std::to_string(actual.size()) + " items, expected " + std::to_string(items.size())};
+    if (actual.size() != items.size()) {
+      return TreeMismatch{"", "has " + std::to_string(actual.size()) + " items, expected " + std::to_string(items.size())};
+    }
     for (std::size_t i = 0; i < items.size(); ++i) {
       if (Found found = items[i](actual[i], context)) return below("[" + std::to_string(i) + "]", std::move(found));
     }
@@ -91,7 +96,8 @@ AssertionTree member(const std::string& written, const Json& expected, Bindings 
   known.insert({{index_name, Json()}, {binding, Json()}});
   AssertionTree tree = compile_assertion(expected, known);
   if (!each.empty()) tree = for_each_item(std::move(tree), index_name);
-  return [expression = std::move(expression), tree = std::move(tree), key = unescaped(key), binding, may_be_absent = expected.is_null()](const Json& actual, Context& context) -> Found {
+  return [expression = std::move(expression), tree = std::move(tree), key = unescaped(key), binding, may_be_absent = expected.is_null()](
+             const Json& actual, Context& context) -> Found {
     if (!expression && !may_be_absent && !actual.contains(key)) return TreeMismatch{"." + key, "is missing"};
     const Json computed = expression ? expression(actual, context) : Json();
     const Json& value = expression ? computed : runtime::find(actual, {key});

@@ -1,6 +1,7 @@
 /// @file assertion_tree.hpp
-/// Compares an object with a partial one, as KUTTL and Chainsaw do: a map may have more keys, and a list must have the same length and order.
-/// Chainsaw adds `(expression)` as a key or value, `~.key` for each item, `key->name` to bind a value, and `\text\` for text as it stands.
+/// Compares an object with a partial one, as KUTTL and Chainsaw do: a map may have more keys, and a list must have the same length and
+/// order. Chainsaw adds `(expression)` as a key or value, `~.key` for each item, `key->name` to bind a value, and `\text\` for text as it
+/// stands.
 #pragma once
 
 #include <optional>

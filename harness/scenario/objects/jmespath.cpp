@@ -14,7 +14,24 @@ struct Sign {
   int power = 0;
 };
 /// A longer one stands before its prefix.
-constexpr Sign signs[] = {{"||", 2}, {"|", 1}, {"&&", 3}, {"==", comparison_power}, {"!=", comparison_power}, {"<=", comparison_power}, {">=", comparison_power}, {"<", comparison_power}, {">", comparison_power}, {"+", 6}, {"-", 6}, {"*", 7}, {"/", 7}, {"%", 7}, {"[]", flatten_power}, {"[?", filter_power}, {".", dot_power}, {"[", 55}};
+constexpr Sign signs[] = {{"||", 2},
+                          {"|", 1},
+                          {"&&", 3},
+                          {"==", comparison_power},
+                          {"!=", comparison_power},
+                          {"<=", comparison_power},
+                          {">=", comparison_power},
+                          {"<", comparison_power},
+                          {">", comparison_power},
+                          {"+", 6},
+                          {"-", 6},
+                          {"*", 7},
+                          {"/", 7},
+                          {"%", 7},
+                          {"[]", flatten_power},
+                          {"[?", filter_power},
+                          {".", dot_power},
+                          {"[", 55}};
 
 bool is_truthy(const Json& value) { return value != false && value != "" && !value.empty(); }
 
@@ -25,7 +42,9 @@ Expression constant(Json value) {
 }
 
 Expression then(Expression first, Expression second) {
-  return [first = std::move(first), second = std::move(second)](const Json& value, Context& context) { return second(first(value, context), context); };
+  return [first = std::move(first), second = std::move(second)](const Json& value, Context& context) {
+    return second(first(value, context), context);
+  };
 }
 
 Expression metered(Expression inner) {
@@ -52,10 +71,13 @@ Json sliced(const Json& list, std::optional<int> start, std::optional<int> stop,
   if (list.is_string()) throw Error("slices of strings are not supported");
   if (!list.is_array()) return nullptr;
   const std::int64_t size = std::ssize(list), lowest = step < 0 ? -1 : 0, highest = size + lowest;
-  const auto place = [&](std::optional<int> given, bool at_top) { return given ? std::clamp<std::int64_t>(*given < 0 ? *given + size : *given, lowest, highest) : at_top ? highest
-                                                                                                                                                                         : lowest; };
+  const auto place = [&](std::optional<int> given, bool at_top) {
+    return given ? std::clamp<std::int64_t>(*given < 0 ? *given + size : *given, lowest, highest) : at_top ? highest : lowest;
+  };
   Json part = Json::array();
-  for (std::int64_t at = place(start, step < 0), end = place(stop, step > 0); step > 0 ? at < end : at > end; at += step) part.push_back(list[static_cast<std::size_t>(at)]);
+  for (std::int64_t at = place(start, step < 0), end = place(stop, step > 0); step > 0 ? at < end : at > end; at += step) {
+    part.push_back(list[static_cast<std::size_t>(at)]);
+  }
   return part;
 }
 
@@ -86,7 +108,10 @@ class Parser {
   }
 
  private:
-  [[noreturn]] void refuse(std::string_view wanted) const { throw Error(std::string(wanted) + " is missing " + (rest_.empty() ? "at the end" : "before `" + std::string(rest_.substr(0, 20)) + "`")); }
+  [[noreturn]] void refuse(std::string_view wanted) const {
+    throw Error(std::string(wanted) + " is missing " +
+                (rest_.empty() ? "at the end" : "before `" + std::string(rest_.substr(0, 20)) + "`"));
+  }
   void skip_space() { rest_.remove_prefix(std::min(rest_.find_first_not_of(" \t\r\n"), rest_.size())); }
   bool sees(std::string_view text) {
     skip_space();
@@ -191,7 +216,10 @@ class Parser {
   }
 
   Expression binding(const std::string& word) const {
-    if (!known_.contains(word)) throw Error(word == "namespace" ? "$namespace needs the key `namespace` beside the file in the scenario" : "the binding $" + word + " is not defined");
+    if (!known_.contains(word)) {
+      throw Error(word == "namespace" ? "$namespace needs the key `namespace` beside the file in the scenario"
+                                      : "the binding $" + word + " is not defined");
+    }
     return [word](const Json&, Context& context) { return context.bindings[word]; };
   }
 

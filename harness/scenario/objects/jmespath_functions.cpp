@@ -33,7 +33,9 @@ Json sorted(const Call& call) {
   std::multimap<Json, Json> by_key;
   for (const Json& item : call.list()) {
     Json key = call.key_of(item);
-    if ((!key.is_number() && !key.is_string()) || (!by_key.empty() && by_key.begin()->first.is_string() != key.is_string())) throw Error("only numbers or strings can be ordered");
+    if ((!key.is_number() && !key.is_string()) || (!by_key.empty() && by_key.begin()->first.is_string() != key.is_string())) {
+      throw Error("only numbers or strings can be ordered");
+    }
     by_key.emplace(std::move(key), item);
   }
   return list_from(by_key, [](const auto& entry) { return entry.second; });
@@ -87,7 +89,8 @@ Json not_null(const Call& call) {
 }
 
 Json to_number(const Call& call) {
-  const runtime::Result<Json> value = call.values[0].is_string() ? runtime::parse_json(call.text(), 1) : runtime::Result<Json>(call.values[0]);
+  const runtime::Result<Json> value =
+      call.values[0].is_string() ? runtime::parse_json(call.text(), 1) : runtime::Result<Json>(call.values[0]);
   return value && value.value().is_number() ? value.value() : Json();
 }
 
@@ -111,7 +114,10 @@ struct Function {
 
 constexpr Function functions[] = {
     {"abs", "v", [](const Call& call) -> Json { return std::abs(call.number()); }},
-    {"avg", "v", [](const Call& call) { return call.list().empty() ? Json() : Json(sum(call).get<double>() / static_cast<double>(call.list().size())); }},
+    {"avg", "v",
+     [](const Call& call) {
+  return call.list().empty() ? Json() : Json(sum(call).get<double>() / static_cast<double>(call.list().size()));
+}},
     {"base64_decode", "v", from_base64},
     {"base64_encode", "v", [](const Call& call) -> Json { return runtime::base64_encode(call.text()); }},
     {"ceil", "v", [](const Call& call) -> Json { return std::ceil(call.number()); }},
@@ -154,7 +160,9 @@ Expression compile_call(const std::string& name, std::vector<std::pair<Expressio
   if (function == std::end(functions)) throw Error("the function " + name + "() is not supported");
   std::string given;
   for (const auto& [argument, is_reference] : arguments) given += is_reference ? '&' : 'v';
-  if (function->takes.empty() ? given.empty() || given.find('&') != std::string::npos : given != function->takes) throw Error(name + "() has the wrong number or kind of arguments");
+  if (function->takes.empty() ? given.empty() || given.find('&') != std::string::npos : given != function->takes) {
+    throw Error(name + "() has the wrong number or kind of arguments");
+  }
   return [function, arguments = std::move(arguments)](const Json& value, Context& context) {
     Call call{{}, nullptr, context};
     for (const auto& [argument, is_reference] : arguments) {

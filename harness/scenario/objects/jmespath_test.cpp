@@ -7,7 +7,8 @@
 namespace skidpad::scenario::jmespath_test {
 
 std::string value_of(const std::string& text) {
-  static const Json object = Json::parse(R"({"n":3,"a.b":"x","list":[{"t":"A","v":[1,2]},{"t":"B","v":[3]},{"t":"C"}],"map":{"x":{"v":{"w":1}},"y":{"v":{"w":2}}}})");
+  static const Json object = Json::parse(
+      R"({"n":3,"a.b":"x","list":[{"t":"A","v":[1,2]},{"t":"B","v":[3]},{"t":"C"}],"map":{"x":{"v":{"w":1}},"y":{"v":{"w":2}}}})");
   try {
     jmespath::Context context{{{"name", "B"}}, 1'000'000};
     return jmespath::compile(text, context.bindings)(object, context).dump();
@@ -56,7 +57,8 @@ TEST(Jmespath, RefusesWhatIsTooDeepOrGrowsTooMuch) {
 }
 
 TEST(Jmespath, ParenthesesAndAPipeChangeNoValue) {
-  const std::vector<std::string> pieces{"list", "map", "n", ".v", ".*", "[*]", "[]", "[0]", "[1:]", "[?t]", "|", "||", "==", "!", "@", "`1`", "'", "[", "]", "length(", ")", ","};
+  const std::vector<std::string> pieces{"list", "map", "n", ".v", ".*",  "[*]", "[]", "[0]", "[1:]",    "[?t]", "|",
+                                        "||",   "==",  "!", "@",  "`1`", "'",   "[",  "]",   "length(", ")",    ","};
   runtime::Random random(71);
   int valid = 0;
   for (int round = 0; round < 3000; ++round) {

@@ -13,21 +13,30 @@ using runtime::text_at;
 client::ResourceType type_of(const Json& resource, const std::string& api_version) {
   const std::size_t slash = api_version.find('/');
   const client::Scope scope = runtime::bool_at(resource, {"namespaced"}) ? client::Scope::namespaced : client::Scope::cluster;
-  return {slash == std::string::npos ? "" : api_version.substr(0, slash), api_version.substr(slash + 1), text_at(resource, {"name"}), text_at(resource, {"kind"}), scope};
+  return {slash == std::string::npos ? "" : api_version.substr(0, slash), api_version.substr(slash + 1), text_at(resource, {"name"}),
+          text_at(resource, {"kind"}), scope};
 }
 
 bool means(const std::string& written, const Json& resource, const client::ResourceType& type) {
   const std::size_t dot = written.find('.');
-  if (const std::string group = written.substr(dot + 1); dot != std::string::npos && group != type.group && group != type.version + "." + type.group) return false;
-  const auto is_it = [word = written.substr(0, dot)](const Json& name) { return name.is_string() && boost::iequals(word, name.get<std::string>()); };
+  if (const std::string group = written.substr(dot + 1);
+      dot != std::string::npos && group != type.group && group != type.version + "." + type.group) {
+    return false;
+  }
+  const auto is_it = [word = written.substr(0, dot)](const Json& name) {
+    return name.is_string() && boost::iequals(word, name.get<std::string>());
+  };
   const Json& short_names = runtime::list_at(resource, {"shortNames"});
-  return is_it(type.kind) || is_it(type.plural) || is_it(runtime::find(resource, {"singularName"})) || std::any_of(short_names.begin(), short_names.end(), is_it);
+  return is_it(type.kind) || is_it(type.plural) || is_it(runtime::find(resource, {"singularName"})) ||
+         std::any_of(short_names.begin(), short_names.end(), is_it);
 }
 
 runtime::Error not_served(const std::string& kind, const std::string& api_version, const std::vector<std::string>& served) {
   const std::vector<std::string_view> candidates(served.begin(), served.end());
   const std::string_view near = language::nearest(kind, candidates);
-  return {runtime::ErrorCode::not_found, "the cluster serves no kind " + language::in_quotes(kind) + (api_version.empty() ? "" : " in " + language::in_quotes(api_version)) + (near.empty() ? "" : ", did you mean " + language::in_quotes(near) + "?") +
+  return {runtime::ErrorCode::not_found, "the cluster serves no kind " + language::in_quotes(kind) +
+                                             (api_version.empty() ? "" : " in " + language::in_quotes(api_version)) +
+                                             (near.empty() ? "" : ", did you mean " + language::in_quotes(near) + "?") +
                                              "; expected a built-in kind, or one whose CustomResourceDefinition is installed"};
 }
 
@@ -63,14 +72,18 @@ runtime::Task<runtime::Result<client::ResourceType>> KindResolver::search(std::s
     if (!api_version.empty() && version != api_version) continue;
     const std::string path = (version == "v1" ? "/api/" : "/apis/") + version;
     const auto resources = co_await read(path);
-    if (!resources && resources.error().http_status != 0 && api_version.empty() && version != "v1") continue;  // an extension API server that is down
+    // An extension API server that is down.
+    if (!resources && resources.error().http_status != 0 && api_version.empty() && version != "v1") continue;
     if (!resources) co_return resources.error();
     for (const Json& resource : runtime::list_at(*resources.value(), {"resources"})) {
       const client::ResourceType type = kind_names::type_of(resource, version);
       if (type.plural.find('/') != std::string::npos) continue;
       served.push_back(type.kind);
       if (!kind_names::means(kind, resource, type) || (found && found->group == type.group)) continue;
-      if (found) co_return runtime::Error(runtime::ErrorCode::invalid, language::in_quotes(kind) + " is in several API groups; expected " + found->kind + "." + found->group + " or " + type.kind + "." + type.group);
+      if (found) {
+        co_return runtime::Error(runtime::ErrorCode::invalid, language::in_quotes(kind) + " is in several API groups; expected " +
+                                                                  found->kind + "." + found->group + " or " + type.kind + "." + type.group);
+      }
       const bool is_built_in = type.group.find('.') == std::string::npos || type.group.ends_with(".k8s.io");
       if (is_built_in) co_return type;
       found = type;

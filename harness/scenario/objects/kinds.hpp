@@ -27,6 +27,8 @@ class KindResolver {
 };
 
 /// Whether the error is the scenario's, and not the API's.
-inline bool is_bad_kind(const runtime::Error& error) { return error.code == runtime::ErrorCode::not_found || error.code == runtime::ErrorCode::invalid; }
+inline bool is_bad_kind(const runtime::Error& error) {
+  return error.code == runtime::ErrorCode::not_found || error.code == runtime::ErrorCode::invalid;
+}
 
 }  // namespace skidpad::scenario

@@ -14,7 +14,8 @@ void LiveObjects::replace(const std::vector<client::ObjectPointer>& objects) {
   std::vector<std::string> changed;
   for (const client::ObjectPointer& object : objects) {
     const client::ObjectPointer known = before.erase(client::key_of(*object));
-    const bool is_same = known && client::uid_of(*known) == client::uid_of(*object) && client::resource_version_of(*known) == client::resource_version_of(*object);
+    const bool is_same = known && client::uid_of(*known) == client::uid_of(*object) &&
+                         client::resource_version_of(*known) == client::resource_version_of(*object);
     store_.put(is_same ? known : object);
     if (!is_same) changed.push_back(client::key_of(*object));
   }
@@ -77,7 +78,9 @@ runtime::Task<runtime::Result<void>> LiveObjects::watch(std::string last_version
     if (!next.value()) co_return runtime::success();
     const client::WatchEvent& event = *next.value();
     const std::string& version = client::resource_version_of(*event.object);
-    if (!last_version.empty() && std::pair(version.size(), version) > std::pair(last_version.size(), last_version)) co_return runtime::success();
+    if (!last_version.empty() && std::pair(version.size(), version) > std::pair(last_version.size(), last_version)) {
+      co_return runtime::success();
+    }
     version_ = version;
     if (event.type == client::WatchEventType::bookmark) continue;
     if (event.type == client::WatchEventType::deleted) store_.erase(client::key_of(*event.object));

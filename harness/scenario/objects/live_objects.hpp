@@ -1,6 +1,6 @@
 /// @file live_objects.hpp
-/// The objects of one kind, by list and watch. Unlike an informer it knows when its copy may be stale: a watch can stay open and silent on an
-/// API server that has lost etcd, so only a consistent list counts as contact.
+/// The objects of one kind, by list and watch. Unlike an informer it knows when its copy may be stale: a watch can stay open and silent on
+/// an API server that has lost etcd, so only a consistent list counts as contact.
 #pragma once
 
 #include "harness/client/kubernetes/informer.hpp"
@@ -9,7 +9,8 @@ namespace skidpad::scenario {
 
 class LiveObjects {
  public:
-  LiveObjects(client::KubernetesClient& api, client::ResourceType type, client::ListOptions which) : api_(api), type_(std::move(type)), which_(std::move(which)) {}
+  LiveObjects(client::KubernetesClient& api, client::ResourceType type, client::ListOptions which)
+      : api_(api), type_(std::move(type)), which_(std::move(which)) {}
 
   /// With the keys that changed together, also after a list that changed nothing or failed. Must not wait.
   std::function<void(const std::vector<std::string>& keys, bool after_list)> on_change;

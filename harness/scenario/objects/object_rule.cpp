@@ -24,14 +24,16 @@ TestOutcome test_condition(const Json& object, const std::string& wanted) {
     if (!boost::iequals(runtime::text_at(condition, {"type"}), type)) continue;
     if (!boost::iequals(runtime::text_at(condition, {"status"}), status)) return {TestOutcome::unmet, "has " + condition_text(condition)};
     const Json& dated = condition.contains("observedGeneration") ? condition : runtime::find(object, {"status"});
-    return is_outdated(dated, object) ? TestOutcome{TestOutcome::error, "has the condition " + type + " only for an earlier generation"} : TestOutcome{};
+    return is_outdated(dated, object) ? TestOutcome{TestOutcome::error, "has the condition " + type + " only for an earlier generation"}
+                                      : TestOutcome{};
   }
   return {TestOutcome::unmet, "has no condition " + type};
 }
 
 std::string why_nothing_to_test(const ObjectCheck& check, bool asks_readiness, const Json& object) {
   if (asks_readiness && is_custom_resource(object) && runtime::find(object, {"status"}).empty()) return "never had a status";
-  const bool is_scaled_away = runtime::find(object, {"spec", "replicas"}) == 0 || runtime::find(object, {"status", "desiredNumberScheduled"}) == 0;
+  const bool is_scaled_away =
+      runtime::find(object, {"spec", "replicas"}) == 0 || runtime::find(object, {"status", "desiredNumberScheduled"}) == 0;
   if (asks_readiness && is_scaled_away) return "never asked for a pod";
   if (!check.condition) return "";
   const std::string type = check.condition->substr(0, check.condition->find('='));
@@ -40,7 +42,8 @@ std::string why_nothing_to_test(const ObjectCheck& check, bool asks_readiness, c
 }
 
 ObjectRule rule_of(const ObjectCheck& check) {
-  ObjectRule rule{check.kind.value_or(""), check.api_version.value_or(""), check.namespace_name.value_or(""), check.name.value_or(""), check.selector.value_or("")};
+  ObjectRule rule{check.kind.value_or(""), check.api_version.value_or(""), check.namespace_name.value_or(""), check.name.value_or(""),
+                  check.selector.value_or("")};
   rule.least = check.count ? check.count : check.count_min;
   rule.most = check.count ? check.count : check.count_max;
   const bool has_test = check.ready || check.condition || check.cel;
@@ -61,8 +64,13 @@ ObjectRule rule_of(const ObjectCheck& check) {
 }
 
 void require_known_methods(const cel::Node& node) {
-  if (node.kind == cel::NodeKind::method && !cel::is_method(node.name)) throw cel::CelError("the function " + node.name + "() is not supported");
-  if (node.kind == cel::NodeKind::method && node.name == "matches" && node.parts.back().value.is_string()) cel::call_method("", node.name, {node.parts.back().value});  // throws for a bad pattern
+  if (node.kind == cel::NodeKind::method && !cel::is_method(node.name)) {
+    throw cel::CelError("the function " + node.name + "() is not supported");
+  }
+  // Throws for a bad pattern.
+  if (node.kind == cel::NodeKind::method && node.name == "matches" && node.parts.back().value.is_string()) {
+    cel::call_method("", node.name, {node.parts.back().value});
+  }
   for (const cel::Node& part : node.parts) require_known_methods(part);
 }
 
@@ -91,7 +99,8 @@ CelTest::CelTest(std::string text, const std::vector<std::string>& variables) : 
   } catch (const client::cel::CelError& error) {
     constexpr std::string_view prefix = "ERROR: <input>:";
     const std::string line = runtime::printable(error.message.substr(0, error.message.find('\n')));
-    throw client::cel::CelError(line.starts_with(prefix) ? "does not compile at " + line.substr(prefix.size()) : "does not compile: " + line);
+    throw client::cel::CelError(line.starts_with(prefix) ? "does not compile at " + line.substr(prefix.size())
+                                                         : "does not compile: " + line);
   }
 }
 

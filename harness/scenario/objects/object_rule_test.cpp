@@ -13,9 +13,12 @@ namespace skidpad::scenario::object_rule_test {
 using ::testing::HasSubstr;
 using Texts = std::vector<std::string>;
 
-const std::string up = "{apiVersion: v1, kind: Pod, metadata: {namespace: shop, name: up}, spec: {containers: [{name: a}, {name: b}]}, status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}}";
+const std::string up =
+    "{apiVersion: v1, kind: Pod, metadata: {namespace: shop, name: up}, spec: {containers: [{name: a}, {name: b}]}, status: {phase: "
+    "Running, conditions: [{type: Ready, status: 'True'}]}}";
 const std::string down = "{apiVersion: v1, kind: Pod, metadata: {namespace: shop, name: down}}";
-const std::string leaving = "{apiVersion: v1, kind: Pod, metadata: {namespace: shop, name: leaving, deletionTimestamp: '2020-01-01T00:00:00Z'}}";
+const std::string leaving =
+    "{apiVersion: v1, kind: Pod, metadata: {namespace: shop, name: leaving, deletionTimestamp: '2020-01-01T00:00:00Z'}}";
 
 /// "holds", what is observed, or the error. @param file  the text of a.yaml
 std::string said(const std::string& check, const Texts& objects, const std::string& file = "") {
@@ -80,7 +83,8 @@ TEST(ObjectRule, IsRefusedAtLoadWithItsPlace) {
 }
 
 TEST(AssertFile, IsEvaluatedOrRefusedByName) {
-  const std::string pod = "apiVersion: v1\nkind: Pod\n", kuttl = "apiVersion: kuttl.dev/v1beta1\nkind: TestAssert\n", test = "apiVersion: chainsaw.kyverno.io/v1alpha1\nkind: Test\n";
+  const std::string pod = "apiVersion: v1\nkind: Pod\n", kuttl = "apiVersion: kuttl.dev/v1beta1\nkind: TestAssert\n",
+                    test = "apiVersion: chainsaw.kyverno.io/v1alpha1\nkind: Test\n";
   const std::string references = kuttl + "resourceRefs: [{apiVersion: v1, kind: Pod, name: up, ref: p}]\n";
   const std::pair<std::string, const char*> rows[] = {
       {kuttl + "timeout: 9\n---\n" + pod + "status: {phase: Running}", "holds"},
@@ -95,7 +99,9 @@ TEST(AssertFile, IsEvaluatedOrRefusedByName) {
       {references + "assertAny: [{celExpr: has(p.none)}]", "does not meet `has(p.none)`"},
       {kuttl + "commands: [{script: 'true'}]", "commands is not supported"},
       {kuttl + "timeout: 9", "asserts nothing"},
-      {test + "spec: {bindings: [{name: p, value: Running}], steps: [{try: [{assert: {resource: {apiVersion: v1, kind: Pod, status: {phase: ($p)}}}}]}]}", "holds"},
+      {test + "spec: {bindings: [{name: p, value: Running}], steps: [{try: [{assert: {resource: {apiVersion: v1, kind: Pod, status: "
+              "{phase: ($p)}}}}]}]}",
+       "holds"},
       {test + "spec: {steps: [{try: [{error: {file: 'run*.yaml'}}]}]}", "1 matching for running.yaml:1, expected at most 0"},
       {test + "spec: {steps: [{try: [{assert: {file: a.yaml}}]}]}", "Test is not supported in this file"},
       {test + "spec: {steps: [{try: [{script: {content: 'true'}}]}]}", "spec.steps[0].try[0].script is not supported"},
@@ -108,8 +114,10 @@ TEST(AssertFile, IsEvaluatedOrRefusedByName) {
 
 TEST(ObjectRule, QuotesNoValueOfASecret) {
   const std::string secret = "{apiVersion: v1, kind: Secret, metadata: {name: s}, data: {key: aHVzaA==}}";
-  EXPECT_EQ(said("assert: a.yaml", {secret}, "{apiVersion: v1, kind: Secret, metadata: {name: s}, data: {key: b3RoZXI=}}"), "Secret s does not match a.yaml:1");
-  EXPECT_EQ(said("kind: Secret, cel: 'self[self.data.key]'", {secret}), "Secret s does not meet `self[self.data.key]`: it cannot be evaluated");
+  EXPECT_EQ(said("assert: a.yaml", {secret}, "{apiVersion: v1, kind: Secret, metadata: {name: s}, data: {key: b3RoZXI=}}"),
+            "Secret s does not match a.yaml:1");
+  EXPECT_EQ(said("kind: Secret, cel: 'self[self.data.key]'", {secret}),
+            "Secret s does not meet `self[self.data.key]`: it cannot be evaluated");
 }
 
 }  // namespace skidpad::scenario::object_rule_test

@@ -45,7 +45,8 @@ Task<runtime::Result<std::size_t>> ObjectWatch::add(CompiledCheck check, Duratio
   co_return id;
 }
 
-std::optional<std::size_t> ObjectWatch::add_corrected(std::size_t original, const std::function<std::optional<Json>(const Json&)>& correct) {
+std::optional<std::size_t> ObjectWatch::add_corrected(std::size_t original,
+                                                      const std::function<std::optional<Json>(const Json&)>& correct) {
   const std::size_t id = checks_.size();
   for (const auto& [known, source] : checks_.at(original).rules) {
     if (!known.rule().test || (known.type() != client::types::pods && known.type().group != "apps")) continue;
@@ -115,8 +116,12 @@ Holding ObjectWatch::holding(std::size_t id) const {
   Holding result;
   for (const auto& [tally, objects] : check.rules) {
     firsts.push_back(tally.first());
-    if (objects->trouble().empty()) result = tally.holding();
-    else unread = {.known = false, .holds = false, .observed = tally.title() + " (cannot be read: " + runtime::printable(objects->trouble()) + ")"};
+    if (objects->trouble().empty()) {
+      result = tally.holding();
+    } else {
+      unread = {
+          .known = false, .holds = false, .observed = tally.title() + " (cannot be read: " + runtime::printable(objects->trouble()) + ")"};
+    }
     if (!result.holds) return result;
   }
   if (unread) return *unread;

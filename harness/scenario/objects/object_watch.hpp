@@ -28,7 +28,9 @@ class ObjectWatch {
   const client::ResourceType& first_type(std::size_t id) const { return checks_.at(id).rules.front().first.type(); }
   Holding holding(std::size_t id) const;
   /// As RuleTally has them, for the first rule of a check.
-  std::string why_unbound(std::size_t id) const { return checks_.at(id).rules.empty() ? "" : checks_.at(id).rules.front().first.why_unbound(); }
+  std::string why_unbound(std::size_t id) const {
+    return checks_.at(id).rules.empty() ? "" : checks_.at(id).rules.front().first.why_unbound();
+  }
   client::ObjectPointer first(std::size_t id) const { return checks_.at(id).rules.front().first.first(); }
   /// Follows a check a second time, on pods and workloads as `correct` returns them; none if it is about neither. Returns the new id.
   std::optional<std::size_t> add_corrected(std::size_t id, const std::function<std::optional<Json>(const Json&)>& correct);

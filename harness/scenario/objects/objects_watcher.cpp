@@ -34,7 +34,8 @@ class ObjectsWatcher final : public Watcher {
     }
     for (const OwnDeployment& own : scenario.controllers.own) {
       const client::NamespacedName place = client::split_key(own.deployment);
-      const Json deployment = {{"apiVersion", "apps/v1"}, {"kind", "Deployment"}, {"metadata", {{"namespace", place.namespace_name}, {"name", place.name}}}};
+      const Json deployment = {
+          {"apiVersion", "apps/v1"}, {"kind", "Deployment"}, {"metadata", {{"namespace", place.namespace_name}, {"name", place.name}}}};
       co_await steady_->join(deployment);
     }
     for (std::size_t i = 0; i < scenario.steady_state.objects.size(); ++i) {
@@ -58,7 +59,9 @@ class ObjectsWatcher final : public Watcher {
   void add_conditions(std::vector<Condition>& conditions) const override {
     steady_->add_condition(conditions);
     for (const Expected& one : expected_) {
-      if (one.seen.always && !is_recording_) conditions.push_back({.name = one.seen.subject, .ok = one.seen.holds == true, .observed = one.seen.observed});
+      if (one.seen.always && !is_recording_) {
+        conditions.push_back({.name = one.seen.subject, .ok = one.seen.holds == true, .observed = one.seen.observed});
+      }
     }
   }
 
@@ -66,7 +69,9 @@ class ObjectsWatcher final : public Watcher {
   void gave_up(const std::string& /*reason*/) override {
     for (const auto& [id, path] : selector_paths_) {
       const Holding holding = watch_->holding(id);
-      if (holding.known && holding.observed.ends_with("(not found)") && steady_->culprits().empty()) run_.refuse(path, "matches nothing: " + holding.observed + "; expected labels of objects that are there before the faults");
+      if (holding.known && holding.observed.ends_with("(not found)") && steady_->culprits().empty()) {
+        run_.refuse(path, "matches nothing: " + holding.observed + "; expected labels of objects that are there before the faults");
+      }
     }
   }
 
@@ -78,14 +83,24 @@ class ObjectsWatcher final : public Watcher {
 
   Task<void> look_before_faults() override {
     const Scenario& scenario = run_.plan.scenario;
-    if (std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->word == "apply" || fault.kind->word == "patch"; })) co_return;  // it may lead to a new namespace
-    for (std::size_t i = 0; i < scenario.steady_state.objects.size(); ++i) co_await require_namespace(scenario.steady_state.objects[i], object_check_path("steady_state", i));
-    for (std::size_t i = 0; i < scenario.expect.objects.size(); ++i) co_await require_namespace(scenario.expect.objects[i].check, object_check_path("expect", i));
+    // It may lead to a new namespace.
+    if (std::ranges::any_of(scenario.faults,
+                            [](const Fault& fault) { return fault.kind->word == "apply" || fault.kind->word == "patch"; })) {
+      co_return;
+    }
+    for (std::size_t i = 0; i < scenario.steady_state.objects.size(); ++i) {
+      co_await require_namespace(scenario.steady_state.objects[i], object_check_path("steady_state", i));
+    }
+    for (std::size_t i = 0; i < scenario.expect.objects.size(); ++i) {
+      co_await require_namespace(scenario.expect.objects[i].check, object_check_path("expect", i));
+    }
   }
 
   Task<void> settle() override {
     if (is_trial_of_steps(run_.plan.scenario) && run_.plan.scenario.defaults.has("deadline")) hopeless_from_ = run_.runtime.now() + 1min;
-    while (!was_cut_short() && std::ranges::any_of(expected_, [this](const Expected& one) { return is_awaited(one); })) co_await run_.runtime.sleep_for(100ms);
+    while (!was_cut_short() && std::ranges::any_of(expected_, [this](const Expected& one) { return is_awaited(one); })) {
+      co_await run_.runtime.sleep_for(100ms);
+    }
   }
 
   Task<void> audit() override {
@@ -98,7 +113,9 @@ class ObjectsWatcher final : public Watcher {
     watch_->on_change = nullptr;
     run_.subjects->on_change = nullptr;
     if (!run_.plan.scenario.trial) steady_->record_unfinished_jobs();
-    for (std::size_t i = 0; i < steady_ids_.size(); ++i) record_if_unbound("steady_state_after", object_check_path("steady_state", i), steady_ids_[i]);
+    for (std::size_t i = 0; i < steady_ids_.size(); ++i) {
+      record_if_unbound("steady_state_after", object_check_path("steady_state", i), steady_ids_[i]);
+    }
     for (const Expected& one : expected_) {
       if (one.seen.holds == true) record_if_unbound("objects_as_expected", one.seen.subject, one.id);
     }
@@ -110,7 +127,9 @@ class ObjectsWatcher final : public Watcher {
     if (!watch_) co_return;
     std::vector<Culprit> culprits = steady_->culprits();
     for (const auto& [id, index] : expected_by_id_) {
-      if (expected_[index].seen.last || expected_[index].seen.always) std::ranges::copy(watch_->holding(id).culprits, std::back_inserter(culprits));
+      if (expected_[index].seen.last || expected_[index].seen.always) {
+        std::ranges::copy(watch_->holding(id).culprits, std::back_inserter(culprits));
+      }
     }
     for (const Culprit& culprit : culprits) {
       if (explained_.size() == explained_max || !explained_.insert(object_title(*culprit.object)).second) continue;
@@ -129,7 +148,9 @@ class ObjectsWatcher final : public Watcher {
 
   void record_if_unbound(std::string_view guarantee, const std::string& path, std::size_t id) const {
     const std::string why = watch_->why_unbound(id);
-    if (!why.empty()) run_.recorder.event(run_.now(), guarantee, history::Unbound{.why = path + ": " + why + "; if that is meant, set may_match_nothing"});
+    if (!why.empty()) {
+      run_.recorder.event(run_.now(), guarantee, history::Unbound{.why = path + ": " + why + "; if that is meant, set may_match_nothing"});
+    }
   }
 
   /// Then the end that the scenario expects something of has not come.
@@ -148,7 +169,10 @@ class ObjectsWatcher final : public Watcher {
     const bool holds_on_nothing = check.errors_file || check.count == 0U || (check.count_max && check.count_min.value_or(0) == 0);
     if (!check.namespace_name || !holds_on_nothing) co_return;
     const auto found = co_await run_.admin->get(client::types::namespaces, "", *check.namespace_name);
-    if (!found && found.error().code == runtime::ErrorCode::not_found) run_.refuse(path + ".namespace", "the cluster has no namespace " + *check.namespace_name + "; expected one that is there before the faults");
+    if (!found && found.error().code == runtime::ErrorCode::not_found) {
+      run_.refuse(path + ".namespace",
+                  "the cluster has no namespace " + *check.namespace_name + "; expected one that is there before the faults");
+    }
   }
 
   Task<void> expect(const ObjectExpectation& expectation) {
@@ -187,8 +211,11 @@ class ObjectsWatcher final : public Watcher {
   void update(Expected& one) {
     Holding holding = watch_->holding(one.id);
     if (one.unless_stopped && holding.holds) {
-      if (Holding known = watch_->holding(*one.unless_stopped); !known.holds) holding = std::move(known);
-      else if (!watch_->holding(*one.if_observed).holds) holding = {.known = false, .observed = holding.observed + " rests on a status that a kubelet cannot update"};
+      if (Holding known = watch_->holding(*one.unless_stopped); !known.holds) {
+        holding = std::move(known);
+      } else if (!watch_->holding(*one.if_observed).holds) {
+        holding = {.known = false, .observed = holding.observed + " rests on a status that a kubelet cannot update"};
+      }
     }
     one.seen.about = holding.culprits.empty() ? "" : subject_id(*holding.culprits.front().object);
     if (one.seen.about.starts_with("Pod/")) one.seen.about = workload_of(*holding.culprits.front().object);
@@ -207,7 +234,8 @@ class ObjectsWatcher final : public Watcher {
     const Duration limit = one.seen.within > Duration::zero() ? one.seen.within : run_.plan.resolved(run_.plan.scenario.deadline);
     const Instant now = run_.runtime.now();
     if (one.seen.within == Duration::zero() && now > hopeless_from_) return false;
-    return !one.seen.always && now <= run_.first_fault.value_or(*run_.faults_began) + limit + hold && (one.seen.holds != true || now < one.since + hold);
+    return !one.seen.always && now <= run_.first_fault.value_or(*run_.faults_began) + limit + hold &&
+           (one.seen.holds != true || now < one.since + hold);
   }
 
   std::optional<ObjectWatch> watch_;

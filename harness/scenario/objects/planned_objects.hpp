@@ -10,7 +10,8 @@ namespace skidpad::scenario {
 /// It installs, applies or checks objects, or names controllers by their Deployments.
 bool is_about_objects(const Scenario& scenario);
 
-/// It checks objects while it loses workers for good, and names no controller that could bring these back. `nodes_ready` then has no default.
+/// It checks objects while it loses workers for good, and names no controller that could bring these back. `nodes_ready` then has no
+/// default.
 bool asks_objects_to_outlive_workers(const Scenario& scenario);
 
 void add_object_expectations(const Scenario& scenario, history::Expectations& expectations);

@@ -26,11 +26,16 @@ struct Counter {
 
 /// By the first counter of the status that is too low.
 Readiness by_counters(const Json& object, std::int64_t wanted, std::initializer_list<Counter> counters) {
-  const auto text = [&](Counter counter) { return std::to_string(integer_at(object, {"status", counter.field})) + " of " + std::to_string(wanted) + " " + std::string(counter.word); };
+  const auto text = [&](Counter counter) {
+    return std::to_string(integer_at(object, {"status", counter.field})) + " of " + std::to_string(wanted) + " " +
+           std::string(counter.word);
+  };
   for (const Counter counter : counters) {
     if (integer_at(object, {"status", counter.field}) < wanted) return in_progress(text(counter));
   }
-  if (const std::int64_t pods = integer_at(object, {"status", "replicas"}); pods > wanted) return in_progress(std::to_string(pods) + " pods instead of " + std::to_string(wanted));
+  if (const std::int64_t pods = integer_at(object, {"status", "replicas"}); pods > wanted) {
+    return in_progress(std::to_string(pods) + " pods instead of " + std::to_string(wanted));
+  }
   return current(text(*counters.begin()));
 }
 
@@ -42,21 +47,26 @@ Readiness by_condition(const Json& object, const std::string& type) {
 }
 
 Readiness of_deployment(const Json& object) {
-  Readiness pods = by_counters(object, replicas(object), {{"readyReplicas", "ready"}, {"updatedReplicas", "updated"}, {"availableReplicas", "available"}});
-  if (text_at(condition_of(object, "Progressing"), {"reason"}) == "ProgressDeadlineExceeded") return failed(pods.message + ", progress deadline exceeded");
+  Readiness pods = by_counters(object, replicas(object),
+                               {{"readyReplicas", "ready"}, {"updatedReplicas", "updated"}, {"availableReplicas", "available"}});
+  if (text_at(condition_of(object, "Progressing"), {"reason"}) == "ProgressDeadlineExceeded") {
+    return failed(pods.message + ", progress deadline exceeded");
+  }
   return pods.ready && condition_status(object, "Available") != "True" ? by_condition(object, "Available") : pods;
 }
 
 Readiness of_stateful_set(const Json& object) {
   Readiness pods = by_counters(object, replicas(object), {{"readyReplicas", "ready"}});
   if (!pods.ready || text_at(object, {"spec", "updateStrategy", "type"}) == "OnDelete") return pods;
-  const std::int64_t wanted = replicas(object) - integer_at(object, {"spec", "updateStrategy", "rollingUpdate", "partition"}), updated = integer_at(object, {"status", "updatedReplicas"});
+  const std::int64_t wanted = replicas(object) - integer_at(object, {"spec", "updateStrategy", "rollingUpdate", "partition"}),
+                     updated = integer_at(object, {"status", "updatedReplicas"});
   return updated < wanted ? in_progress(std::to_string(updated) + " of " + std::to_string(wanted) + " updated") : pods;
 }
 
 Readiness of_daemon_set(const Json& object) {
   if (integer_at(object, {"status", "observedGeneration"}) == 0) return in_progress("no status yet");
-  return by_counters(object, integer_at(object, {"status", "desiredNumberScheduled"}), {{"numberReady", "ready"}, {"updatedNumberScheduled", "updated"}, {"numberAvailable", "available"}});
+  return by_counters(object, integer_at(object, {"status", "desiredNumberScheduled"}),
+                     {{"numberReady", "ready"}, {"updatedNumberScheduled", "updated"}, {"numberAvailable", "available"}});
 }
 
 Readiness of_replica_set(const Json& object) {
@@ -75,7 +85,8 @@ Readiness of_pod(const Json& pod) {
 Readiness of_job(const Json& job) {
   if (condition_status(job, "Failed") == "True") return failed(condition_text(condition_of(job, "Failed")));
   if (condition_status(job, "Complete") == "True" || runtime::bool_at(job, {"spec", "suspend"})) return current();
-  return in_progress(std::to_string(integer_at(job, {"status", "succeeded"})) + " of " + std::to_string(integer_at(job, {"spec", "completions"}, 1)) + " completed");
+  return in_progress(std::to_string(integer_at(job, {"status", "succeeded"})) + " of " +
+                     std::to_string(integer_at(job, {"spec", "completions"}, 1)) + " completed");
 }
 
 Readiness of_claim(const Json& claim) {
@@ -83,7 +94,11 @@ Readiness of_claim(const Json& claim) {
   return phase == "Bound" ? current() : in_progress(phase);
 }
 
-Readiness of_service(const Json& service) { return text_at(service, {"spec", "type"}) == "LoadBalancer" && text_at(service, {"spec", "clusterIP"}).empty() ? in_progress("no cluster IP") : current(); }
+Readiness of_service(const Json& service) {
+  return text_at(service, {"spec", "type"}) == "LoadBalancer" && text_at(service, {"spec", "clusterIP"}).empty()
+             ? in_progress("no cluster IP")
+             : current();
+}
 
 Readiness of_definition(const Json& definition) {
   if (condition_status(definition, "NamesAccepted") == "False") return failed(condition_text(condition_of(definition, "NamesAccepted")));
@@ -106,10 +121,14 @@ Readiness of_any(const Json& object) {
       {"apiregistration.k8s.io/APIService", [](const Json& service) { return by_condition(service, "Available"); }},
   };
   if (client::is_deleting(object)) return in_progress("Terminating");
-  if (is_outdated(runtime::find(object, {"status"}), object)) return in_progress("its controller has not seen generation " + std::to_string(integer_at(object, {"metadata", "generation"})));
+  if (is_outdated(runtime::find(object, {"status"}), object)) {
+    return in_progress("its controller has not seen generation " + std::to_string(integer_at(object, {"metadata", "generation"})));
+  }
   if (condition_status(object, "Stalled") == "True") return failed(condition_text(condition_of(object, "Stalled")));
   if (condition_status(object, "Reconciling") == "True") return in_progress(condition_text(condition_of(object, "Reconciling")));
-  if (const auto rule = built_in.find(api_group_of(object) + "/" + text_at(object, {"kind"})); rule != built_in.end()) return rule->second(object);
+  if (const auto rule = built_in.find(api_group_of(object) + "/" + text_at(object, {"kind"})); rule != built_in.end()) {
+    return rule->second(object);
+  }
   for (const char* word : {"Failed", "Degraded", "Error"}) {
     if (condition_status(object, word) == "True") return in_progress(condition_text(condition_of(object, word)));
     for (const std::string field : {"phase", "state", "status", "health"}) {

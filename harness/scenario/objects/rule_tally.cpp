@@ -9,7 +9,8 @@ namespace {
 std::string culprit_summary(const Json& object, const std::string& why) {
   constexpr std::size_t length_max = 600;
   const Readiness readiness = readiness_of(object);
-  const std::string text = object_title(object) + (readiness.message.empty() ? "" : " (" + readiness.message + ")") + (why.empty() ? "" : " " + why);
+  const std::string text =
+      object_title(object) + (readiness.message.empty() ? "" : " (" + readiness.message + ")") + (why.empty() ? "" : " " + why);
   return runtime::printable(text.substr(0, length_max));
 }
 
@@ -21,7 +22,8 @@ RuleTally::RuleTally(ObjectRule rule, client::ResourceType type) : rule_(std::mo
 
 void RuleTally::set(const std::string& key, const client::ObjectPointer& object) {
   // A Job that has failed does not recover by being cleaned up.
-  if (const auto last = unmet_.find(key); !object && rule_.may_be_gone && last != unmet_.end() && client::condition_status(*last->second.object, "Failed") == "True") {
+  if (const auto last = unmet_.find(key);
+      !object && rule_.may_be_gone && last != unmet_.end() && client::condition_status(*last->second.object, "Failed") == "True") {
     last->second.why = "has failed and was removed";
     return;
   }
@@ -42,7 +44,8 @@ void RuleTally::test_again() {
 
 std::string RuleTally::title() const {
   if (!rule_.name.empty()) return type_.kind + " " + client::make_key(rule_.namespace_name, rule_.name);
-  return type_.kind + (rule_.selector.empty() ? "" : " with " + rule_.selector) + (rule_.namespace_name.empty() ? "" : " in " + rule_.namespace_name);
+  return type_.kind + (rule_.selector.empty() ? "" : " with " + rule_.selector) +
+         (rule_.namespace_name.empty() ? "" : " in " + rule_.namespace_name);
 }
 
 Holding RuleTally::blame(const std::string& headline, std::initializer_list<const Group*> groups) const {
@@ -51,8 +54,10 @@ Holding RuleTally::blame(const std::string& headline, std::initializer_list<cons
   std::size_t count = 0;
   for (const Group* group : groups) {
     count += group->size();
-    for (auto one = group->begin(); one != group->end() && holding.culprits.size() < culprits_max; ++one)
-      holding.culprits.push_back({type_, one->second.object, culprit_summary(*one->second.object, group == &met_ ? "is there" : one->second.why)});
+    for (auto one = group->begin(); one != group->end() && holding.culprits.size() < culprits_max; ++one) {
+      holding.culprits.push_back(
+          {type_, one->second.object, culprit_summary(*one->second.object, group == &met_ ? "is there" : one->second.why)});
+    }
   }
   if (count > 0) holding.observed += (headline.empty() ? "" : ": ") + holding.culprits.front().summary;
   if (count > 1) holding.observed += " and " + std::to_string(count - 1) + " more";
@@ -70,12 +75,16 @@ Holding RuleTally::holding() const {
   const bool means_all = !rule_.least && !rule_.most;
   const std::size_t least = rule_.least.value_or(means_all && !rule_.may_be_gone ? 1 : 0);
   const auto counted = [&](std::size_t count, const char* bound, std::size_t limit) {
-    return title() + " (" + std::to_string(count) + (rule_.test ? " matching" : " found") + (rule_.origin.empty() ? "" : " for " + rule_.origin) + ", expected " + (rule_.least == rule_.most ? "" : bound) + std::to_string(limit) + ")";
+    return title() + " (" + std::to_string(count) + (rule_.test ? " matching" : " found") +
+           (rule_.origin.empty() ? "" : " for " + rule_.origin) + ", expected " + (rule_.least == rule_.most ? "" : bound) +
+           std::to_string(limit) + ")";
   };
   if (least > 0 && met_.empty() && unmet_.empty() && errors_.empty() && leaving_.empty()) return not_found();
   if (means_all && !(unmet_.empty() && errors_.empty())) return blame("", {&errors_, &unmet_});
   if (met_.size() < least) return blame(counted(met_.size(), "at least ", least), {&errors_, &unmet_, &leaving_});
-  if (const std::size_t count = met_.size() + leaving_.size(); rule_.most && count > *rule_.most) return blame(counted(count, "at most ", *rule_.most), {&leaving_, &met_});
+  if (const std::size_t count = met_.size() + leaving_.size(); rule_.most && count > *rule_.most) {
+    return blame(counted(count, "at most ", *rule_.most), {&leaving_, &met_});
+  }
   if (rule_.most && !errors_.empty()) return blame("", {&errors_});
   return {.observed = title() + " (" + std::to_string(met_.size()) + " matching)"};
 }

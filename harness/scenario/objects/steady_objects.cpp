@@ -22,13 +22,18 @@ std::string trouble_in(const Holding& holding) {
 
 Task<void> SteadyObjects::join(Json object, Job job) {
   if (joined_.contains(steady_key_of(object))) co_return;
-  ObjectCheck ready{.kind = runtime::text_at(object, {"kind"}), .api_version = runtime::text_at(object, {"apiVersion"}), .namespace_name = client::namespace_of(object), .name = client::name_of(object)};
+  ObjectCheck ready{.kind = runtime::text_at(object, {"kind"}),
+                    .api_version = runtime::text_at(object, {"apiVersion"}),
+                    .namespace_name = client::namespace_of(object),
+                    .name = client::name_of(object)};
   CompiledCheck check = compile_check(ready, "");
   check.rules.front().may_be_gone = !runtime::find(object, {"spec", "ttlSecondsAfterFinished"}).is_null();
   const bool is_job = ready.kind == "Job" && api_group_of(object) == "batch";
   if (is_job && job == Job::must_not_fail) {
     check.rules.front().may_be_gone = true;
-    check.rules.front().test = [](const Json& now) { return TestOutcome{client::condition_status(now, "Failed") == "True" ? TestOutcome::unmet : TestOutcome::met}; };
+    check.rules.front().test = [](const Json& now) {
+      return TestOutcome{client::condition_status(now, "Failed") == "True" ? TestOutcome::unmet : TestOutcome::met};
+    };
   }
   const auto id = co_await watch_.add(std::move(check), std::chrono::seconds(10));
   if (!id) {
@@ -36,9 +41,12 @@ Task<void> SteadyObjects::join(Json object, Job job) {
     co_return;
   }
   const client::ResourceType& type = watch_.first_type(id.value());
-  joined_[steady_key_of(object)] = {id.value(), type.namespaced() ? client::namespace_of(object) : "", type.plural + "." + type.group, subject_id(object)};
+  joined_[steady_key_of(object)] = {id.value(), type.namespaced() ? client::namespace_of(object) : "", type.plural + "." + type.group,
+                                    subject_id(object)};
   // The scenario's own workload is judged as a layer.
-  if (!is_recording_ || !run_.subjects->is_named(subject_id(object)) || !run_.installed.empty()) run_.subjects->require(subject_id(object), true);
+  if (!is_recording_ || !run_.subjects->is_named(subject_id(object)) || !run_.installed.empty()) {
+    run_.subjects->require(subject_id(object), true);
+  }
   if (is_job || is_custom_resource(object) || type == client::types::persistent_volume_claims) by_status_[id.value()] = subject_id(object);
   include(id.value());
 }
@@ -47,7 +55,10 @@ void SteadyObjects::leave(const Json& object) {
   const std::string kind = runtime::text_at(object, {"kind"}), name = client::name_of(object), key = steady_key_of(object);
   const std::size_t count = std::erase_if(joined_, [&](const auto& entry) {
     const Joined& member = entry.second;
-    if (entry.first != key && !(kind == "Namespace" && member.namespace_name == name) && !(kind == "CustomResourceDefinition" && member.definition == name)) return false;
+    if (entry.first != key && !(kind == "Namespace" && member.namespace_name == name) &&
+        !(kind == "CustomResourceDefinition" && member.definition == name)) {
+      return false;
+    }
     run_.subjects->release(member.subject);
     members_.erase(member.id);
     broken_.erase(member.id);
@@ -88,7 +99,9 @@ void SteadyObjects::record() {
   history::Level level{.healthy = std::ssize(members_) - std::ssize(broken_), .wanted = std::ssize(members_)};
   for (auto one = broken_.begin(); one != broken_.end() && level.unhealthy.size() < broken_members_named_max; ++one) {
     const Holding& holding = one->second;
-    level.unhealthy.try_emplace(holding.culprits.empty() ? "check " + std::to_string(one->first) : object_title(*holding.culprits.front().object), holding.observed);
+    level.unhealthy.try_emplace(
+        holding.culprits.empty() ? "check " + std::to_string(one->first) : object_title(*holding.culprits.front().object),
+        holding.observed);
   }
   run_.recorder.event(run_.now(), std::string(history::objects_layer), level);
 }
@@ -98,15 +111,22 @@ void SteadyObjects::add_condition(std::vector<Condition>& conditions) const {
   std::string wrong = unread_.empty() ? unwatched_ : unread_.begin()->second;
   if (wrong.empty() && !broken_.empty()) wrong = broken_.begin()->second.observed;
   const std::string count = std::to_string(members_.size() - broken_.size()) + " of " + std::to_string(members_.size());
-  conditions.push_back({.name = std::string(history::objects_layer), .ok = wrong.empty(), .observed = wrong.empty() ? count : count + ": " + wrong, .expected = "all"});
+  conditions.push_back({.name = std::string(history::objects_layer),
+                        .ok = wrong.empty(),
+                        .observed = wrong.empty() ? count : count + ": " + wrong,
+                        .expected = "all"});
 }
 
 void SteadyObjects::record_unfinished_jobs() const {
   for (const auto& [id, subject] : by_status_) {
     const client::ObjectPointer job = subject.starts_with("Job/") && members_.contains(id) ? watch_.first(id) : nullptr;
     if (!job || api_group_of(*job) != "batch" || client::condition_status(*job, "Complete") == "True") continue;
-    if (readiness_of(*job).ready) run_.recorder.event(run_.now(), object_title(*job), history::Untested{.why = "it is suspended"});
-    else run_.recorder.event(run_.now(), "subjects_recovered", history::Unbound{.why = object_title(*job) + " has not finished; if it need not, set `steady: false`"});
+    if (readiness_of(*job).ready) {
+      run_.recorder.event(run_.now(), object_title(*job), history::Untested{.why = "it is suspended"});
+    } else {
+      run_.recorder.event(run_.now(), "subjects_recovered",
+                          history::Unbound{.why = object_title(*job) + " has not finished; if it need not, set `steady: false`"});
+    }
   }
 }
 

@@ -40,13 +40,15 @@ class Reader {
 
 bool belongs_to(const Json& object, const Uids& family) {
   const Json& owners = list_at(object, {"metadata", "ownerReferences"});
-  return family.contains(client::uid_of(object)) || std::any_of(owners.begin(), owners.end(), [&](const Json& owner) { return family.contains(text_at(owner, {"uid"})); });
+  return family.contains(client::uid_of(object)) ||
+         std::any_of(owners.begin(), owners.end(), [&](const Json& owner) { return family.contains(text_at(owner, {"uid"})); });
 }
 
 /// The object, and the workloads that it owns directly or through others.
 Task<Uids> family_of(Reader& reader, const Json& object) {
   Uids family{client::uid_of(object)};
-  const std::vector owners_first{client::types::deployments, client::types::stateful_sets, client::types::daemon_sets, client::types::jobs, client::types::replica_sets};
+  const std::vector owners_first{client::types::deployments, client::types::stateful_sets, client::types::daemon_sets, client::types::jobs,
+                                 client::types::replica_sets};
   for (const client::ResourceType& type : owners_first) {
     const Listed listed = co_await reader.list(type, client::namespace_of(object));
     for (const auto& one : listed) {
@@ -89,13 +91,17 @@ Task<std::string> explain_pod(Reader& reader, const Json& pod) {
 /// The newest for each reason.
 std::vector<std::string> warnings_about(const Uids& family, Listed events) {
   std::erase_if(events, [&](const auto& event) { return !family.contains(text_at(*event, {"involvedObject", "uid"})); });
-  std::ranges::stable_sort(events, std::greater(), [](const auto& event) { return std::max({text_at(*event, {"lastTimestamp"}), text_at(*event, {"eventTime"}), text_at(*event, {"series", "lastObservedTime"})}); });
+  std::ranges::stable_sort(events, std::greater(), [](const auto& event) {
+    return std::max({text_at(*event, {"lastTimestamp"}), text_at(*event, {"eventTime"}), text_at(*event, {"series", "lastObservedTime"})});
+  });
   std::vector<std::string> warnings;
   std::set<std::string> reasons{"FailedScheduling"};  // a pod that still waits says that itself
   for (const auto& event : events) {
     const std::string reason = text_at(*event, {"reason"});
-    if (warnings.size() < warnings_max && reasons.insert(reason).second)
-      warnings.push_back(reason + " on " + text_at(*event, {"involvedObject", "kind"}) + " " + text_at(*event, {"involvedObject", "name"}) + ": " + text_at(*event, {"message"}));
+    if (warnings.size() < warnings_max && reasons.insert(reason).second) {
+      warnings.push_back(reason + " on " + text_at(*event, {"involvedObject", "kind"}) + " " + text_at(*event, {"involvedObject", "name"}) +
+                         ": " + text_at(*event, {"message"}));
+    }
   }
   return warnings;
 }
@@ -103,10 +109,13 @@ std::vector<std::string> warnings_about(const Uids& family, Listed events) {
 }  // namespace
 }  // namespace stuck_objects
 
-runtime::Task<history::StuckObject> explain_stuck(client::KubernetesClient& api, client::ResourceType type, Json object, std::string summary) {
-  history::StuckObject stuck{.group = type.group, .resource = type.plural, .namespace_name = client::namespace_of(object), .name = client::name_of(object)};
+runtime::Task<history::StuckObject> explain_stuck(client::KubernetesClient& api, client::ResourceType type, Json object,
+                                                  std::string summary) {
+  history::StuckObject stuck{
+      .group = type.group, .resource = type.plural, .namespace_name = client::namespace_of(object), .name = client::name_of(object)};
   stuck.subject = type.kind + "/" + client::key_of(object);
-  stuck.summary = (summary.empty() ? object_title(object) + " (" + readiness_of(object).message + ")" : summary) + stuck_objects::finalizers_of(object);
+  stuck.summary =
+      (summary.empty() ? object_title(object) + " (" + readiness_of(object).message + ")" : summary) + stuck_objects::finalizers_of(object);
   if (client::uid_of(object).empty()) co_return stuck;
   stuck_objects::Reader reader(api);
   auto family = co_await stuck_objects::family_of(reader, object);

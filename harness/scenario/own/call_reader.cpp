@@ -34,11 +34,15 @@ Json outline_of_protobuf(std::string_view envelope) {
   if (!wire_fields(metadata, 9).empty()) object["metadata"]["deletionTimestamp"] = "set";
   object["metadata"]["deletionGracePeriodSeconds"] = static_cast<std::int64_t>(wire_field(metadata, 10).number);
   object["metadata"]["finalizers"] = Json::array_t(wire_fields(metadata, 14).size());
-  if (kind == "Lease") object["spec"] = {{"holderIdentity", text(spec, 1)}, {"leaseDurationSeconds", static_cast<std::int32_t>(wire_field(spec, 2).number)}};
+  if (kind == "Lease") {
+    object["spec"] = {{"holderIdentity", text(spec, 1)}, {"leaseDurationSeconds", static_cast<std::int32_t>(wire_field(spec, 2).number)}};
+  }
   if (kind == "Pod") object["spec"]["nodeName"] = text(spec, 10);
   if (kind == "Node") {
     object["spec"]["unschedulable"] = wire_field(spec, 4).number != 0;
-    for (const auto& taint : wire_fields(spec, 5)) object["spec"]["taints"].push_back({{"key", text(taint.bytes, 1)}, {"effect", text(taint.bytes, 3)}});
+    for (const auto& taint : wire_fields(spec, 5)) {
+      object["spec"]["taints"].push_back({{"key", text(taint.bytes, 1)}, {"effect", text(taint.bytes, 3)}});
+    }
   }
   return object;
 }
@@ -51,10 +55,12 @@ Json object_in_body(std::string_view body) {
   return parsed ? std::move(parsed.value()) : Json();
 }
 
-/// The write has removed its last finalizer. The answer then has the resource version from before. A namespace has finalizers in its `spec` too.
+/// The write has removed its last finalizer. The answer then has the resource version from before. A namespace has finalizers in its `spec`
+/// too.
 bool is_removed_by_write(const history::ControllerCall& call, const Json& stored) {
   if (call.resource == "namespaces" || text_at(stored, {"metadata", "deletionTimestamp"}).empty()) return false;
-  return runtime::list_at(stored, {"metadata", "finalizers"}).empty() && runtime::integer_at(stored, {"metadata", "deletionGracePeriodSeconds"}) == 0;
+  return runtime::list_at(stored, {"metadata", "finalizers"}).empty() &&
+         runtime::integer_at(stored, {"metadata", "deletionGracePeriodSeconds"}) == 0;
 }
 
 std::string fit_for_record(std::string_view text) { return runtime::printable(text.substr(0, 400)); }
@@ -75,7 +81,8 @@ std::vector<std::string> marks_of_node(const Json& node) {
   if (runtime::bool_at(node, {"spec", "unschedulable"})) marks.emplace_back("cordon");
   for (const Json& taint : runtime::list_at(node, {"spec", "taints"})) {
     const std::string key = text_at(taint, {"key"});
-    const bool is_stock = key.starts_with("node-role.kubernetes.io/") || (key.starts_with("node.kubernetes.io/") && key != "node.kubernetes.io/out-of-service");
+    const bool is_stock = key.starts_with("node-role.kubernetes.io/") ||
+                          (key.starts_with("node.kubernetes.io/") && key != "node.kubernetes.io/out-of-service");
     if (!is_stock && text_at(taint, {"effect"}) != "PreferNoSchedule") marks.push_back("taint " + fit_for_record(key));
   }
   return marks;
@@ -99,7 +106,9 @@ std::string CallReader::node_in_name(const std::string& name) const {
 
 std::string CallReader::node_concerned(const history::ControllerCall& call, const Json& object) const {
   std::string named = text_at(object, {"spec", "nodeName"});
-  if (call.group.empty() && call.resource == "pods" && (call.subresource == "eviction" || call.verb == "delete")) return named.empty() ? cluster_.node_of_pod(call.namespace_name, call.name) : fit_for_record(named);
+  if (call.group.empty() && call.resource == "pods" && (call.subresource == "eviction" || call.verb == "delete")) {
+    return named.empty() ? cluster_.node_of_pod(call.namespace_name, call.name) : fit_for_record(named);
+  }
   const bool is_custom = call.group.find('.') != std::string::npos && !call.group.ends_with(".k8s.io");
   if (!is_custom && !call.is_of_lease()) return "";
   return cluster_.has_node(named) ? named : node_in_name(call.name);
@@ -122,8 +131,12 @@ void CallReader::read(history::ControllerCall& call, std::string_view request, s
   if (!needs_bodies(call)) return;
   const Json sent = object_in_body(request), stored = object_in_body(answer);
   if (call.status == 403) call.denied = denial_in(call, stored);
-  if (call.verb == "create" && client::name_of(sent).empty() && call.generate_name.empty()) call.generate_name = fit_for_record(text_at(sent, {"metadata", "generateName"}));
-  if (call.name.empty() && call.verb == "create") call.name = fit_for_record(text_at(stored, {"metadata", "name"}, text_at(sent, {"metadata", "name"})));
+  if (call.verb == "create" && client::name_of(sent).empty() && call.generate_name.empty()) {
+    call.generate_name = fit_for_record(text_at(sent, {"metadata", "generateName"}));
+  }
+  if (call.name.empty() && call.verb == "create") {
+    call.name = fit_for_record(text_at(stored, {"metadata", "name"}, text_at(sent, {"metadata", "name"})));
+  }
   call.about_node = node_concerned(call, stored);
   if (!call.succeeded()) return;
   if (call.is_work()) call.changed = has_changed(call, sent, stored);

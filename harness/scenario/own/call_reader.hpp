@@ -26,7 +26,9 @@ class CallReader {
   explicit CallReader(const ClusterView& view);
 
   /// Whether read() looks at the bodies of a call with this verb, resource and status.
-  static bool needs_bodies(const history::ControllerCall& call) { return call.is_write() || call.status == 403 || (call.is_of_lease() && call.verb == "get"); }
+  static bool needs_bodies(const history::ControllerCall& call) {
+    return call.is_write() || call.status == 403 || (call.is_of_lease() && call.verb == "get");
+  }
   /// Adds the fields that come from the bodies, and the name of a created object. @param answer  of the API server; "" for an injected one
   void read(history::ControllerCall& call, std::string_view request, std::string_view answer);
 

@@ -5,7 +5,8 @@
 
 namespace skidpad::scenario {
 
-SKIDPAD_FUZZ(call_reader, {R"({"metadata": {"name": "a"}, "spec": {"holderIdentity": "b", "taints": [{"key": "c"}]}})", "\x0a\x06\x12\x04Node\x12\x09\x0a\x03\x0a\x01x\x12\x02\x20\x01"}) {
+SKIDPAD_FUZZ(call_reader, {R"({"metadata": {"name": "a"}, "spec": {"holderIdentity": "b", "taints": [{"key": "c"}]}})",
+                           "\x0a\x06\x12\x04Node\x12\x09\x0a\x03\x0a\x01x\x12\x02\x20\x01"}) {
   CallReader reader({[](const std::string& name) { return name == "a"; }, [](const std::string&, const std::string&) { return "a"; }});
   bool is_read = false;
   for (const std::string& body : {std::string(input), std::string("k8s\0", 4) + std::string(input)}) {

@@ -38,7 +38,8 @@ Task<std::string> why_not_served(client::KubernetesClient& api, std::string reso
   }
   if (is_served) co_return in_quotes(resource) + " has no subresource " + in_quotes(subresource) + "; expected one that the cluster serves";
   const std::string_view near = nearest(resource, plurals);
-  co_return "the cluster has no resource " + in_quotes(resource) + (near.empty() ? "" : ", did you mean " + in_quotes(near) + "?") + "; expected a plural name that `kubectl api-resources` lists";
+  co_return "the cluster has no resource " + in_quotes(resource) + (near.empty() ? "" : ", did you mean " + in_quotes(near) + "?") +
+      "; expected a plural name that `kubectl api-resources` lists";
 }
 
 }  // namespace
@@ -48,7 +49,8 @@ Task<void> check_called_resources(const RunContext& run, std::size_t first) {
   for (std::size_t index = first; index < faults.size() && !faults[index].kind->is_step; ++index) {
     if (faults[index].kind->needs_our != "kube-apiserver") continue;
     for (const std::string& named : fault::called_resources(faults[index].settings)) {
-      const std::string resource = named.substr(0, named.find('/')), subresource = named.substr(std::min(resource.size() + 1, named.size()));
+      const std::string resource = named.substr(0, named.find('/')),
+                        subresource = named.substr(std::min(resource.size() + 1, named.size()));
       if (driver::proxy::is_built_in_resource(resource, subresource) || is_in_bundled_role(run, named)) continue;
       std::string why = co_await why_not_served(*run.admin, resource, subresource);
       if (!why.empty()) {

@@ -11,7 +11,9 @@ namespace skidpad::scenario {
 namespace {
 
 /// Names from the API become parts of URLs and of file names.
-bool is_plain_log_name(std::string_view name) { return name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-._") == std::string_view::npos; }
+bool is_plain_log_name(std::string_view name) {
+  return name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-._") == std::string_view::npos;
+}
 
 Task<void> keep_container_log(RunContext& run, std::string target, std::string file) {
   auto reading = run.admin->raw("GET", std::move(target));
@@ -26,7 +28,8 @@ Task<void> keep_pod_logs(RunContext& run, std::string controller, client::Object
   for (const Json& container : containers) {
     const std::string name = runtime::text_at(container, {"name"}), file = client::name_of(*pod) + "_" + name;
     if (!is_plain_log_name(file)) continue;
-    const std::string target = "/api/v1/namespaces/" + client::namespace_of(*pod) + "/pods/" + client::name_of(*pod) + "/log?tailLines=50000&container=" + name;
+    const std::string target =
+        "/api/v1/namespaces/" + client::namespace_of(*pod) + "/pods/" + client::name_of(*pod) + "/log?tailLines=50000&container=" + name;
     const bool has_restarted = runtime::integer_at(container, {"restartCount"}) > 0;
     co_await keep_container_log(run, target, controller + "/" + file + ".log");
     if (has_restarted) co_await keep_container_log(run, target + "&previous=true", controller + "/" + file + ".previous.log");
@@ -40,7 +43,8 @@ Task<std::vector<client::ObjectPointer>> pods_of_controller(RunContext& run, con
   if (!deployment) co_return std::vector<client::ObjectPointer>();
   const auto selector = client::Selector::from_label_selector(runtime::find(deployment.value(), {"spec", "selector"}));
   auto pods = run.view->pod_informer().store().in_namespace(place);
-  std::erase_if(pods, [&selector](const client::ObjectPointer& pod) { return !selector || !selector.value().matches(client::labels_of(*pod)); });
+  std::erase_if(pods,
+                [&selector](const client::ObjectPointer& pod) { return !selector || !selector.value().matches(client::labels_of(*pod)); });
   co_return pods;
 }
 
@@ -84,11 +88,16 @@ Task<runtime::Result<std::string>> find_crash(RunContext& run) {
         const bool has_just_ended = !runtime::find(container, {"state", "terminated"}).is_null();
         const Json& end = runtime::find(container, {has_just_ended ? "state" : "lastState", "terminated"});
         const std::string name = runtime::text_at(container, {"name"});
-        if (end.is_null() || (runtime::bool_at(container, {"ready"}) && runtime::integer_at(container, {"restartCount"}) < 2) || !is_plain_log_name(name)) continue;
-        std::string target = client::types::pods.path(client::namespace_of(*pod), client::name_of(*pod), "log") + "?tailLines=200&container=" + name + (has_just_ended ? "" : "&previous=true");
+        if (end.is_null() || (runtime::bool_at(container, {"ready"}) && runtime::integer_at(container, {"restartCount"}) < 2) ||
+            !is_plain_log_name(name)) {
+          continue;
+        }
+        std::string target = client::types::pods.path(client::namespace_of(*pod), client::name_of(*pod), "log") +
+                             "?tailLines=200&container=" + name + (has_just_ended ? "" : "&previous=true");
         const auto log = co_await run.admin->raw("GET", std::move(target));
         const std::string words = log ? last_words_in(log.value()) : "";
-        co_return controller.name + crash_words + std::to_string(runtime::integer_at(end, {"exitCode"})) + (words.empty() ? "" : ": " + words) + "; ";
+        co_return controller.name + crash_words + std::to_string(runtime::integer_at(end, {"exitCode"})) +
+            (words.empty() ? "" : ": " + words) + "; ";
       }
     }
   }

@@ -1,6 +1,7 @@
 /// @file controller_logs.hpp
 /// Fetches the logs of the pods of `controllers.own` through the API, for the run directory.
-/// Limits: the last 50,000 lines of each container and of its previous instance. Pods that are gone, or on a node that is not Ready, have no logs.
+/// Limits: the last 50,000 lines of each container and of its previous instance. Pods that are gone, or on a node that is not Ready, have
+/// no logs.
 #pragma once
 
 #include "harness/scenario/run_context.hpp"

@@ -19,9 +19,13 @@ namespace {
 
 constexpr Duration own_election_max = 1min, own_first_call_max = 1min, own_poll_interval = 100ms;
 
-bool is_apps_deployment(const Json& object) { return text_at(object, {"kind"}) == "Deployment" && text_at(object, {"apiVersion"}).starts_with("apps/"); }
+bool is_apps_deployment(const Json& object) {
+  return text_at(object, {"kind"}) == "Deployment" && text_at(object, {"apiVersion"}).starts_with("apps/");
+}
 
-std::string account_of_deployment(const Json& deployment) { return text_at(deployment, {"spec", "template", "spec", "serviceAccountName"}, "default"); }
+std::string account_of_deployment(const Json& deployment) {
+  return text_at(deployment, {"spec", "template", "spec", "serviceAccountName"}, "default");
+}
 
 bool refuses_token(const Json& account) { return runtime::find(account, {"automountServiceAccountToken"}) == false; }
 
@@ -41,7 +45,8 @@ std::vector<std::string> deployments_to_install(const Scenario& scenario) {
 
 bool OwnControllers::is_needed(const RunPlan& plan) {
   const Controllers& controllers = plan.scenario.controllers;
-  return !controllers.own.empty() || std::ranges::any_of(controllers.settings, [&plan](const auto& named) { return calls_through_proxy(plan, named.first); });
+  return !controllers.own.empty() ||
+         std::ranges::any_of(controllers.settings, [&plan](const auto& named) { return calls_through_proxy(plan, named.first); });
 }
 
 const WatchedController* OwnControllers::find(std::string_view process) const {
@@ -79,8 +84,10 @@ void OwnControllers::begin_before_creation() {
   for (Json& object : run_.assets.objects) {
     const cluster::Addon* const addon = is_apps_deployment(object) ? cluster::find_addon(client::name_of(object)) : nullptr;
     if (addon == nullptr || !calls_through_proxy(run_.plan, addon->word)) continue;
-    const auto calls = addon->main == nullptr || run_.plan.scenario.trial ? WatchedController::Calls::recorded : WatchedController::Calls::unrecorded;
-    WatchedController& controller = add({.name = std::string(addon->word), .deployment = client::key_of(object)}, calls, run_.provider.server.address);
+    const auto calls =
+        addon->main == nullptr || run_.plan.scenario.trial ? WatchedController::Calls::recorded : WatchedController::Calls::unrecorded;
+    WatchedController& controller =
+        add({.name = std::string(addon->word), .deployment = client::key_of(object)}, calls, run_.provider.server.address);
     controller.follow(object);
     controller.demand_route();
     cluster::route_addon_through_proxy(object, controller.access());
@@ -101,7 +108,8 @@ Task<std::string> OwnControllers::address_for_pods() const {
     const auto connection = co_await run_.runtime.network().connect(to);
     if (connection && !connection.value()->local().address.starts_with("127.")) co_return connection.value()->local().address;
   }
-  throw RunAborted{"not_applicable", "the pods of controllers.own must reach a proxy on this machine, which has no route to the cluster's nodes"};
+  throw RunAborted{"not_applicable",
+                   "the pods of controllers.own must reach a proxy on this machine, which has no route to the cluster's nodes"};
 }
 
 void OwnControllers::refuse(const OwnDeployment& named, const std::string& what) const {
@@ -114,11 +122,14 @@ Task<Json> OwnControllers::existing_deployment(const OwnDeployment& named) const
   const auto [namespace_name, name] = client::split_key(named.deployment);
   auto found = co_await run_.admin->get(client::types::deployments, std::string(namespace_name), std::string(name));
   if (found) co_return std::move(found.value());
-  if (found.error().code != runtime::ErrorCode::not_found) run_.abort("reading Deployment " + named.deployment + ": " + found.error().message);
+  if (found.error().code != runtime::ErrorCode::not_found) {
+    run_.abort("reading Deployment " + named.deployment + ": " + found.error().message);
+  }
   std::vector<std::string> offered = deployments_to_install(run_.plan.scenario);
   offered.resize(std::min<std::size_t>(offered.size(), 5));
   for (std::string& key : offered) key = in_quotes(key);
-  refuse(named, "there is no Deployment " + named.deployment + "; expected one that the cluster has or `install` creates" + (offered.empty() ? "" : ", such as " + runtime::joined(offered, " or ")));
+  refuse(named, "there is no Deployment " + named.deployment + "; expected one that the cluster has or `install` creates" +
+                    (offered.empty() ? "" : ", such as " + runtime::joined(offered, " or ")));
 }
 
 Task<void> OwnControllers::before_install() {
@@ -126,7 +137,8 @@ Task<void> OwnControllers::before_install() {
   if (scenario.controllers.own.empty()) co_return;
   const std::vector<std::string> coming = deployments_to_install(scenario);
   for (const OwnDeployment& named : scenario.controllers.own) {
-    const bool may_come = std::ranges::any_of(coming, [&named](const std::string& key) { return key == named.deployment || named.deployment.ends_with("/" + key); });
+    const bool may_come = std::ranges::any_of(
+        coming, [&named](const std::string& key) { return key == named.deployment || named.deployment.ends_with("/" + key); });
     if (!may_come) (void)co_await existing_deployment(named);
   }
   const std::string address = co_await address_for_pods();
@@ -143,21 +155,28 @@ void OwnControllers::adjust_manifest(Json& object) {
   if (text_at(object, {"kind"}) == "ServiceAccount" && refuses_token(object)) accounts_without_token_.insert(client::key_of(object));
   if (!is_apps_deployment(object)) return;
   // In a cluster that was there before, the run's own namespace stands for `default`.
-  const std::string key = client::key_of(object), alias = client::namespace_of(object) == run_.plan.workload_namespace ? "default/" + client::name_of(object) : key;
+  const std::string key = client::key_of(object),
+                    alias = client::namespace_of(object) == run_.plan.workload_namespace ? "default/" + client::name_of(object) : key;
   for (WatchedController& controller : controllers_) {
     if (controller.named().deployment != key && controller.named().deployment != alias) continue;
     controller.follow(object);
     controller.demand_route();
-    cluster::route_through_proxy(object, controller.access(), !accounts_without_token_.contains(client::make_key(client::namespace_of(object), account_of_deployment(object))));
+    cluster::route_through_proxy(
+        object, controller.access(),
+        !accounts_without_token_.contains(client::make_key(client::namespace_of(object), account_of_deployment(object))));
   }
 }
 
 Task<void> OwnControllers::route_existing(WatchedController& controller) {
   const Json deployment = co_await existing_deployment(controller.named());
   const std::string& key = controller.named().deployment;
-  if (runtime::bool_at(deployment, {"spec", "paused"}) || runtime::integer_at(deployment, {"spec", "replicas"}) == 0) refuse(controller.named(), key + " is paused or has no replicas; expected a Deployment that can roll out pods");
-  const auto account = co_await run_.admin->get(client::types::service_accounts, client::namespace_of(deployment), account_of_deployment(deployment));
-  const auto noted = co_await cluster::write_down(*run_.admin, run_.driver.existing(), cluster::undo_of_proxy_route(deployment, to_text(controller.access().at)));
+  if (runtime::bool_at(deployment, {"spec", "paused"}) || runtime::integer_at(deployment, {"spec", "replicas"}) == 0) {
+    refuse(controller.named(), key + " is paused or has no replicas; expected a Deployment that can roll out pods");
+  }
+  const auto account =
+      co_await run_.admin->get(client::types::service_accounts, client::namespace_of(deployment), account_of_deployment(deployment));
+  const auto noted = co_await cluster::write_down(*run_.admin, run_.driver.existing(),
+                                                  cluster::undo_of_proxy_route(deployment, to_text(controller.access().at)));
   if (!noted) run_.abort(noted.error().message);
   controller.follow(deployment);
   run_.observer.note("restarting Deployment " + key + " behind the proxy at " + to_text(controller.access().at));
@@ -166,7 +185,8 @@ Task<void> OwnControllers::route_existing(WatchedController& controller) {
     else cluster::route_through_proxy(now, controller.access(), !account || !refuses_token(account.value()));
     return true;
   };
-  const auto updated = co_await run_.admin->update_with_retry(client::types::deployments, client::namespace_of(deployment), client::name_of(deployment), route);
+  const auto updated = co_await run_.admin->update_with_retry(client::types::deployments, client::namespace_of(deployment),
+                                                              client::name_of(deployment), route);
   if (!updated) run_.abort("changing Deployment " + key + ": " + updated.error().message);
   co_await await_route(controller);
   controller.demand_route();
@@ -180,10 +200,16 @@ Task<void> OwnControllers::await_route(const WatchedController& controller) cons
     if (!controller.unrouted_pod()) first_call_due = std::min(first_call_due, run_.runtime.now() + own_first_call_max);
     if (!controller.has_called() && run_.runtime.now() >= first_call_due) {
       const auto pods = controller.pods();
-      const std::string trouble = pods.empty() || client::is_pod_ready(*pods.back()) ? "" : " (" + client::name_of(*pods.back()) + ": " + client::pod_trouble(*pods.back()) + ")";
-      run_.abort("no call of " + controller.named().name + " has reached the proxy" + trouble + "; its pods must use the in-cluster configuration, and be able to connect to " + to_text(controller.access().at));
+      const std::string trouble = pods.empty() || client::is_pod_ready(*pods.back())
+                                      ? ""
+                                      : " (" + client::name_of(*pods.back()) + ": " + client::pod_trouble(*pods.back()) + ")";
+      run_.abort("no call of " + controller.named().name + " has reached the proxy" + trouble +
+                 "; its pods must use the in-cluster configuration, and be able to connect to " + to_text(controller.access().at));
     }
-    if (run_.runtime.now() >= due) run_.abort("Deployment " + controller.named().deployment + " did not roll out: pod " + client::name_of(*controller.unrouted_pod()) + " still runs without the proxy");
+    if (run_.runtime.now() >= due) {
+      run_.abort("Deployment " + controller.named().deployment + " did not roll out: pod " + client::name_of(*controller.unrouted_pod()) +
+                 " still runs without the proxy");
+    }
     co_await run_.runtime.sleep_for(own_poll_interval);
   }
 }
@@ -191,7 +217,9 @@ Task<void> OwnControllers::await_route(const WatchedController& controller) cons
 Task<void> OwnControllers::after_install() {
   // Where the control plane hosts itself, the bootstrapper has created the bundled controllers.
   for (const OwnDeployment& named : controllers_under_trial(run_.plan.scenario)) {
-    if (run_.plan.scenario.trial && find(named.name) == nullptr) add(named, WatchedController::Calls::recorded, run_.provider.server.address);
+    if (run_.plan.scenario.trial && find(named.name) == nullptr) {
+      add(named, WatchedController::Calls::recorded, run_.provider.server.address);
+    }
   }
   for (WatchedController& controller : controllers_) {
     if (!controller.is_followed()) co_await route_existing(controller);
@@ -228,16 +256,23 @@ std::vector<workload::ScrapeTarget> OwnControllers::scrape_targets() const {
   std::vector<workload::ScrapeTarget> targets;
   for (const OwnDeployment& named : run_.plan.scenario.controllers.own) {
     for (const client::ObjectPointer& pod : find(named.name)->pods()) {
-      if (auto target = client::is_pod_ready(*pod) ? metrics_of_pod(*pod) : std::nullopt) targets.emplace_back(std::move(*target)).job = named.name;
+      if (auto target = client::is_pod_ready(*pod) ? metrics_of_pod(*pod) : std::nullopt) {
+        targets.emplace_back(std::move(*target)).job = named.name;
+      }
     }
   }
   return targets;
 }
 
 Task<void> OwnControllers::start_scraper() {
-  scraper_ = {.interval = std::max<Duration>(scrape_interval(run_.plan.timers), 2s), .timeout = 1s, .prefixes = {""}, .targets = std::bind_front(&OwnControllers::scrape_targets, this)};
+  scraper_ = {.interval = std::max<Duration>(scrape_interval(run_.plan.timers), 2s),
+              .timeout = 1s,
+              .prefixes = {""},
+              .targets = std::bind_front(&OwnControllers::scrape_targets, this)};
   // The proxy shows its calls and who leads; and no judge may rely on what the controller itself says of them.
-  scraper_.skips = [](std::string_view name) { return name.ends_with("_bucket") || name.starts_with("go_") || name.starts_with("rest_client_") || name.starts_with("leader_election_"); };
+  scraper_.skips = [](std::string_view name) {
+    return name.ends_with("_bucket") || name.starts_with("go_") || name.starts_with("rest_client_") || name.starts_with("leader_election_");
+  };
   if (run_.driver.existing() != nullptr) {
     if (!run_.driver.existing()->spec.components.empty()) scraper_.proxy = run_.admin.get();
   } else if (std::ranges::any_of(scrape_targets(), &workload::ScrapeTarget::tls)) {

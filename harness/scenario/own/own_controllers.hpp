@@ -1,6 +1,7 @@
 /// @file own_controllers.hpp
 /// Puts a proxy between each controller of the user's and the API, and collects their metrics.
-/// Promise: a Deployment that was there before the run gets its former pod template back, also after the run was killed (cluster/object_undo.hpp).
+/// Promise: a Deployment that was there before the run gets its former pod template back, also after the run was killed
+/// (cluster/object_undo.hpp).
 #pragma once
 
 #include <list>

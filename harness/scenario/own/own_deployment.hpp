@@ -26,9 +26,16 @@ template <class Visitor>
 void describe(Visitor& visit, OwnDeployment& it) {
   using language::Field;
   using language::Need;
-  visit.field(Field{"name", Need::required, "its name in reports and in faults: `process: NAME` and `target: NAME_leader`"}, it.name, own_name_rule());
-  visit.field(Field{"deployment", Need::required, "its Deployment as NAMESPACE/NAME, from `install` or already in the cluster. Its pods call the API through skidpad's proxy until the run ends"}, it.deployment, namespaced_name_rule());
-  visit.field(Field{"lease", Need::optional, "the Lease of its leader election as NAMESPACE/NAME, or `none` if it writes Leases only for its application; taken from its calls when absent"}, it.lease, lease_rule());
+  visit.field(Field{"name", Need::required, "its name in reports and in faults: `process: NAME` and `target: NAME_leader`"}, it.name,
+              own_name_rule());
+  visit.field(Field{"deployment", Need::required,
+                    "its Deployment as NAMESPACE/NAME, from `install` or already in the cluster. Its pods call the API through skidpad's "
+                    "proxy until the run ends"},
+              it.deployment, namespaced_name_rule());
+  visit.field(Field{"lease", Need::optional,
+                    "the Lease of its leader election as NAMESPACE/NAME, or `none` if it writes Leases only for its application; taken "
+                    "from its calls when absent"},
+              it.lease, lease_rule());
   describe_conduct(visit, it.conduct);
 }
 

@@ -29,7 +29,9 @@ std::string metrics_address_of(const Json& pod) {
   if (const std::string port = client::annotation(pod, "prometheus.io/port"); !port.empty()) return ":" + port;
   for (const Json& container : list_at(pod, {"spec", "containers"})) {
     for (const Json& port : list_at(container, {"ports"})) {
-      if (text_at(port, {"name"}).find("metrics") != std::string::npos) return ":" + std::to_string(runtime::integer_at(port, {"containerPort"}));
+      if (text_at(port, {"name"}).find("metrics") != std::string::npos) {
+        return ":" + std::to_string(runtime::integer_at(port, {"containerPort"}));
+      }
     }
   }
   for (const char* flag : {"--secure-listen-address", "--metrics-bind-address", "--metrics-addr"}) {  // the first is kube-rbac-proxy's
@@ -43,9 +45,15 @@ std::string metrics_address_of(const Json& pod) {
 std::optional<workload::ScrapeTarget> metrics_of_pod(const Json& pod) {
   const auto bound = runtime::parse_endpoint(metrics_address_of(pod));
   if (!bound || bound.value().port == 0 || bound.value().address == "127.0.0.1") return std::nullopt;
-  workload::ScrapeTarget target{.at = {text_at(pod, {"status", "podIP"}), bound.value().port}, .pod = client::name_of(pod), .namespace_name = client::namespace_of(pod)};
-  const std::string path = client::annotation(pod, "prometheus.io/path"), scheme = client::annotation(pod, "prometheus.io/scheme"), secure = flag_of_pod(pod, "--metrics-secure");
-  if (path.starts_with('/') && std::ranges::all_of(path, [](unsigned char c) { return std::isalnum(c) != 0 || c == '/' || c == '-' || c == '_'; })) target.path = path;
+  workload::ScrapeTarget target{.at = {text_at(pod, {"status", "podIP"}), bound.value().port},
+                                .pod = client::name_of(pod),
+                                .namespace_name = client::namespace_of(pod)};
+  const std::string path = client::annotation(pod, "prometheus.io/path"), scheme = client::annotation(pod, "prometheus.io/scheme"),
+                    secure = flag_of_pod(pod, "--metrics-secure");
+  if (path.starts_with('/') &&
+      std::ranges::all_of(path, [](unsigned char c) { return std::isalnum(c) != 0 || c == '/' || c == '-' || c == '_'; })) {
+    target.path = path;
+  }
   target.tls = scheme.empty() ? secure == "true" || (secure != "false" && target.at.port % 1000 == 443) : scheme == "https";
   return target;
 }
@@ -53,7 +61,10 @@ std::optional<workload::ScrapeTarget> metrics_of_pod(const Json& pod) {
 runtime::Task<runtime::Result<std::string>> make_metrics_reader(client::KubernetesClient& admin) {
   const std::string name = "metrics-reader", role_name = "skidpad:" + name;
   const Json rule = {{"nonResourceURLs", Json::array({"/metrics"})}, {"verbs", Json::array({"get"})}};
-  const Json role = {{"apiVersion", "rbac.authorization.k8s.io/v1"}, {"kind", "ClusterRole"}, {"metadata", {{"name", role_name}}}, {"rules", Json::array({rule})}};
+  const Json role = {{"apiVersion", "rbac.authorization.k8s.io/v1"},
+                     {"kind", "ClusterRole"},
+                     {"metadata", {{"name", role_name}}},
+                     {"rules", Json::array({rule})}};
   const Json request = {{"apiVersion", "authentication.k8s.io/v1"}, {"kind", "TokenRequest"}, {"spec", {{"expirationSeconds", 24 * 3600}}}};
   CO_TRY(co_await admin.create(client::types::service_accounts, cluster::service_account(name)));
   CO_TRY(co_await admin.create(client::types::cluster_roles, role));

@@ -6,7 +6,8 @@
 
 namespace skidpad::scenario {
 
-/// By the annotations prometheus.io/*, a port whose name has "metrics" in it, or controller-runtime's flag. None if the pod shows none of these.
+/// By the annotations prometheus.io/*, a port whose name has "metrics" in it, or controller-runtime's flag. None if the pod shows none of
+/// these.
 std::optional<workload::ScrapeTarget> metrics_of_pod(const Json& pod);
 
 /// Creates a ServiceAccount that may get /metrics and nothing else. @return  its token

@@ -7,7 +7,9 @@ namespace skidpad::scenario {
 
 std::map<std::string, Conduct> conducts_of(const Scenario& scenario) {
   std::map<std::string, Conduct> all;
-  for (const OwnDeployment& controller : scenario.trial ? controllers_under_trial(scenario) : scenario.controllers.own) all[controller.name] = controller.conduct;
+  for (const OwnDeployment& controller : scenario.trial ? controllers_under_trial(scenario) : scenario.controllers.own) {
+    all[controller.name] = controller.conduct;
+  }
   if (!scenario.controllers.runs(cluster::own_controller_word)) return all;
   const Settings& keys = scenario.controllers.settings.at(cluster::own_controller_word);
   Conduct& conduct = all[cluster::own_controller_word];
@@ -20,13 +22,17 @@ std::map<std::string, Conduct> conducts_of(const Scenario& scenario) {
 std::optional<Duration> own_healer_wait(const Scenario& scenario, const std::function<Duration(Timer)>& timer_value) {
   std::optional<Duration> wait;
   for (const auto& [name, conduct] : conducts_of(scenario)) {
-    if (conduct.heals_nodes) wait = std::max(wait.value_or(Duration::zero()), resolve(conduct.heals_nodes->unhealthy_after.value_or(TimeSpan()), timer_value));
+    if (conduct.heals_nodes) {
+      wait = std::max(wait.value_or(Duration::zero()), resolve(conduct.heals_nodes->unhealthy_after.value_or(TimeSpan()), timer_value));
+    }
   }
   return wait;
 }
 
 history::ConductAsked as_recorded(const Conduct& conduct, const Topology& topology, const std::function<Duration(Timer)>& timer_value) {
-  const auto in_ms = [&](const std::optional<TimeSpan>& span) { return span ? std::optional<std::int64_t>(resolve(*span, timer_value) / std::chrono::milliseconds(1)) : std::nullopt; };
+  const auto in_ms = [&](const std::optional<TimeSpan>& span) {
+    return span ? std::optional<std::int64_t>(resolve(*span, timer_value) / std::chrono::milliseconds(1)) : std::nullopt;
+  };
   const ConductLimits& limits = conduct.limits;
   history::ConductAsked asked{.writes_per_second = limits.writes_per_second,
                               .rests_within_ms = in_ms(limits.rests_within),
@@ -39,14 +45,17 @@ history::ConductAsked as_recorded(const Conduct& conduct, const Topology& topolo
     asked.heals_nodes = true;
     asked.unhealthy_after_ms = in_ms(heals->unhealthy_after);
     asked.at_once = heals->at_once;
-    if (heals->max_unhealthy) asked.max_unhealthy = static_cast<std::int64_t>(resolve(*heals->max_unhealthy, node_count(topology, Role::worker)));
+    if (heals->max_unhealthy) {
+      asked.max_unhealthy = static_cast<std::int64_t>(resolve(*heals->max_unhealthy, node_count(topology, Role::worker)));
+    }
   }
   return asked;
 }
 
 void ask_for_conduct(const Scenario& scenario, history::Expectations& expectations) {
   if (conducts_of(scenario).empty()) return;
-  if (scenario.trial) expectations.guarantees.emplace_back(scenario.trial->disturb.empty() ? "no_panic" : "same_end_state");  // unknown if the record shows no trial
+  // Unknown if the record shows no trial.
+  if (scenario.trial) expectations.guarantees.emplace_back(scenario.trial->disturb.empty() ? "no_panic" : "same_end_state");
   for (const char* const name : {"only_lease_holder_writes", "no_hot_loop", "no_forbidden_call", "comes_to_rest"}) {
     if (std::ranges::count(expectations.guarantees, name) == 0) expectations.guarantees.emplace_back(name);
   }

@@ -35,7 +35,8 @@ Task<std::optional<DirectCalls>> ask_for_direct_calls(RunContext& run) {
     config.servers = {server};
     client::KubernetesClient one(run.runtime, std::move(config));
     const auto body = co_await runtime::with_timeout(run.runtime, patience, one.raw("GET", "/debug/direct-calls"));
-    const bool has_answered = body || body.error().code == runtime::ErrorCode::not_found || body.error().code == runtime::ErrorCode::forbidden;
+    const bool has_answered =
+        body || body.error().code == runtime::ErrorCode::not_found || body.error().code == runtime::ErrorCode::forbidden;
     if (has_answered && !found) found.emplace();
     if (body) add_direct_calls(body.value(), *found);
   }

@@ -1,6 +1,6 @@
 /// @file proxy_bypass.hpp
-/// Clients that ignore KUBERNETES_SERVICE_HOST would pass a controller's proxy by. This leads those that dial the API by name to it, and finds the others.
-/// Limits: only skidpad's own API server tells who has called it directly, and only since it last started.
+/// Clients that ignore KUBERNETES_SERVICE_HOST would pass a controller's proxy by. This leads those that dial the API by name to it, and
+/// finds the others. Limits: only skidpad's own API server tells who has called it directly, and only since it last started.
 #pragma once
 
 #include "harness/scenario/run_context.hpp"

@@ -11,7 +11,9 @@ namespace {
 std::string incarnation_of(const ObjectPointer& pod) {
   std::string text;
   if (!pod) return text;
-  for (const Json& status : runtime::list_at(*pod, {"status", "containerStatuses"})) text += runtime::find(status, {"restartCount"}).dump() + runtime::find(status, {"state", "running"}).dump();
+  for (const Json& status : runtime::list_at(*pod, {"status", "containerStatuses"})) {
+    text += runtime::find(status, {"restartCount"}).dump() + runtime::find(status, {"state", "running"}).dump();
+  }
   return text;
 }
 
@@ -33,16 +35,21 @@ void WatchedController::note_pod(const Json& pod) {
   if (demands_route_ && is_unrouted(pod)) gaps_.insert("pod " + client::name_of(pod) + " ran without the proxy");
   if (!owns(pod) || client::annotation(pod, cluster::proxy_annotation) != to_text(proxy_->endpoint())) return;
   const bool has_init_containers = !runtime::list_at(pod, {"spec", "initContainers"}).empty();
-  if (!has_init_containers) initialized_at_[client::key_of(pod)] = {};
-  else if (client::condition_status(pod, "Initialized") == "True") initialized_at_.try_emplace(client::key_of(pod), run_.runtime.wall_now());
-  else initialized_at_.erase(client::key_of(pod));
+  if (!has_init_containers) {
+    initialized_at_[client::key_of(pod)] = {};
+  } else if (client::condition_status(pod, "Initialized") == "True") {
+    initialized_at_.try_emplace(client::key_of(pod), run_.runtime.wall_now());
+  } else {
+    initialized_at_.erase(client::key_of(pod));
+  }
 }
 
 void WatchedController::note_direct_calls(const std::optional<DirectCalls>& calls) {
   if (!calls) gaps_.insert("no API server told whether calls have bypassed the proxy");
   for (const auto& [pod, call] : calls.value_or(DirectCalls())) {
     if (!initialized_at_.contains(pod) || call.at < initialized_at_.at(pod)) continue;
-    gaps_.insert("pod " + pod + " sent " + call.text + " to the API server and not to the proxy; its client must use KUBERNETES_SERVICE_HOST or kubernetes.default.svc");
+    gaps_.insert("pod " + pod + " sent " + call.text +
+                 " to the API server and not to the proxy; its client must use KUBERNETES_SERVICE_HOST or kubernetes.default.svc");
   }
 }
 
@@ -52,13 +59,17 @@ cluster::ProxyAccess WatchedController::access() const {
 }
 
 void WatchedController::follow(const Json& deployment) {
-  if (auto selector = client::Selector::from_label_selector(runtime::find(deployment, {"spec", "selector"}))) selector_ = std::move(selector.value());
+  if (auto selector = client::Selector::from_label_selector(runtime::find(deployment, {"spec", "selector"}))) {
+    selector_ = std::move(selector.value());
+  }
   if (is_followed()) return;
   history::CallsBegan began;
   began.namespace_name = namespace_ = client::namespace_of(deployment);
   began.deployment = deployment_ = client::name_of(deployment);
   began.replicas = runtime::integer_at(deployment, {"spec", "replicas"}, 1);
-  if (named_.deployment.starts_with("default/") && named_.lease.value_or("").starts_with("default/")) named_.lease->replace(0, named_.lease->find('/'), namespace_);
+  if (named_.deployment.starts_with("default/") && named_.lease.value_or("").starts_with("default/")) {
+    named_.lease->replace(0, named_.lease->find('/'), namespace_);
+  }
   began.lease = named_.lease.value_or("");
   if (is_recorded_) run_.recorder.event(run_.now(), named_.name, std::move(began));
 }
@@ -78,7 +89,8 @@ bool WatchedController::owns(const Json& pod) const {
 }
 
 bool WatchedController::is_unrouted(const Json& pod) const {
-  return owns(pod) && text_at(pod, {"status", "phase"}) == "Running" && client::annotation(pod, cluster::proxy_annotation) != to_text(proxy_->endpoint());
+  return owns(pod) && text_at(pod, {"status", "phase"}) == "Running" &&
+         client::annotation(pod, cluster::proxy_annotation) != to_text(proxy_->endpoint());
 }
 
 ObjectPointer WatchedController::unrouted_pod() const {
@@ -95,14 +107,19 @@ ObjectPointer WatchedController::find_pod(const std::string& name) const {
 
 std::vector<ObjectPointer> WatchedController::pods() const {
   std::vector<ObjectPointer> found = run_.view->pod_informer().store().in_namespace(namespace_);
-  std::erase_if(found, [this](const ObjectPointer& pod) { return !owns(*pod) || !client::is_pod_active(*pod) || text_at(*pod, {"spec", "nodeName"}).empty(); });
-  std::ranges::stable_sort(found, {}, [this](const ObjectPointer& pod) { return std::pair(client::name_of(*pod) != leader_, !client::is_pod_ready(*pod)); });
+  std::erase_if(found, [this](const ObjectPointer& pod) {
+    return !owns(*pod) || !client::is_pod_active(*pod) || text_at(*pod, {"spec", "nodeName"}).empty();
+  });
+  std::ranges::stable_sort(
+      found, {}, [this](const ObjectPointer& pod) { return std::pair(client::name_of(*pod) != leader_, !client::is_pod_ready(*pod)); });
   return found;
 }
 
 Duration WatchedController::own_delay() const {
   if (run_.plan.scenario.controllers.find_own(named_.name) == nullptr) return {};
-  return std::chrono::minutes(1) + (named_.conduct.heals_nodes ? run_.plan.resolved(named_.conduct.heals_nodes->unhealthy_after.value_or(TimeSpan())) : Duration::zero());
+  return std::chrono::minutes(1) + (named_.conduct.heals_nodes
+                                        ? run_.plan.resolved(named_.conduct.heals_nodes->unhealthy_after.value_or(TimeSpan()))
+                                        : Duration::zero());
 }
 
 bool WatchedController::is_led() const {
@@ -118,7 +135,8 @@ void WatchedController::settle_lease() {
 std::optional<Condition> WatchedController::leadership() const {
   const bool leads = is_led();
   if (!is_lease_settled_ || (!leads && pods().empty())) return std::nullopt;
-  return Condition{named_.name + "_leader", leads, leads ? leader_ : "is missing: no pod renews the Lease " + lease_, "a pod that renews the Lease"};
+  return Condition{named_.name + "_leader", leads, leads ? leader_ : "is missing: no pod renews the Lease " + lease_,
+                   "a pod that renews the Lease"};
 }
 
 std::optional<WatchedController::HeldLease> WatchedController::forget_lease_of(const std::string& pod) {
@@ -129,14 +147,17 @@ std::optional<WatchedController::HeldLease> WatchedController::forget_lease_of(c
 
 bool WatchedController::lacks_leader() const {
   const std::vector<ObjectPointer> all = pods();
-  return all.empty() || (elects_ ? client::name_of(*all.front()) != leader_ || !is_led() : text_at(*all.front(), {"status", "phase"}) != "Running");
+  return all.empty() ||
+         (elects_ ? client::name_of(*all.front()) != leader_ || !is_led() : text_at(*all.front(), {"status", "phase"}) != "Running");
 }
 
 /// A token that is not bound to a pod leaves the address, which is the node's where the pod network masquerades.
 driver::proxy::Caller WatchedController::identify(driver::proxy::Caller caller, const std::string& source_address) const {
   if (caller.pod.empty()) {
     std::vector<ObjectPointer> fitting = pods();
-    const auto is_elsewhere = [&](const ObjectPointer& pod) { return text_at(*pod, {"status", "podIP"}) != source_address && text_at(*pod, {"status", "hostIP"}) != source_address; };
+    const auto is_elsewhere = [&](const ObjectPointer& pod) {
+      return text_at(*pod, {"status", "podIP"}) != source_address && text_at(*pod, {"status", "hostIP"}) != source_address;
+    };
     if (fitting.size() > 1) std::erase_if(fitting, is_elsewhere);
     if (fitting.size() == 1) caller.pod = client::name_of(*fitting.front());
     if (!fitting.empty()) caller.node = text_at(*fitting.front(), {"spec", "nodeName"});
@@ -156,7 +177,8 @@ void WatchedController::note_call(history::ControllerCall call, std::string_view
 void WatchedController::note_election(const history::ControllerCall& call) {
   if (!call.is_of_lease() || !call.holder || !call.succeeded()) return;
   if (named_.lease ? named_.lease != client::make_key(call.namespace_name, call.name) : !call.about_node.empty()) return;
-  if (call.holder->empty() && !named_.lease && lease_ != client::make_key(call.namespace_name, call.name)) return;  // such as one that it makes for its application
+  // Such as one that it makes for its application.
+  if (call.holder->empty() && !named_.lease && lease_ != client::make_key(call.namespace_name, call.name)) return;
   elects_ = true;
   if (!call.is_write()) return;
   leader_ = call.holder->empty() ? "" : call.pod;

@@ -43,7 +43,8 @@ class WatchedController final : public fault::ProxiedController {
   bool lacks_leader() const;
   /// A Lease that it holds now is that of its election, whatever others it takes later.
   void settle_lease();
-  /// That a running process holds that Lease: pods are Ready long before one of them leads again. None without such a Lease, or without pods.
+  /// That a running process holds that Lease: pods are Ready long before one of them leads again. None without such a Lease, or without
+  /// pods.
   std::optional<Condition> leadership() const;
   struct HeldLease {
     std::string key, holder;

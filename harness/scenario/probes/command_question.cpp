@@ -1,4 +1,5 @@
-// Runs a program of this machine. It inherits few variables, because its output is recorded and skidpad can hide only the secrets that it knows.
+// Runs a program of this machine. It inherits few variables, because its output is recorded and skidpad can hide only the secrets that it
+// knows.
 #include "harness/runtime/last_line.hpp"
 #include "harness/scenario/probes/command_site.hpp"
 
@@ -15,7 +16,10 @@ class CommandQuestion final : public Question {
     CO_TRY(runtime::HostCommandSpec spec, co_await site_.spec());
     CO_TRY(complete(spec));
     const auto end = co_await runtime::await_host_command(run_.runtime, spec);
-    if (!end) co_return setting_.blame(ErrorCode::invalid, "command", end.error().message + "; expected a program, or a script whose interpreter is installed");
+    if (!end) {
+      co_return setting_.blame(ErrorCode::invalid, "command",
+                               end.error().message + "; expected a program, or a script whose interpreter is installed");
+    }
     co_return check(end.value());
   }
 
@@ -40,7 +44,9 @@ class CommandQuestion final : public Question {
   Result<void> check(const runtime::HostCommandEnd& end) const {
     const std::string output = runtime::last_line_of(end.output), complaint = runtime::last_line_of(end.error_output);
     const std::string& said = complaint.empty() ? output : complaint;
-    if (end.code != 0) return Error(ErrorCode::unavailable, subject() + " exited with " + std::to_string(end.code) + (said.empty() ? "" : ": " + said));
+    if (end.code != 0) {
+      return Error(ErrorCode::unavailable, subject() + " exited with " + std::to_string(end.code) + (said.empty() ? "" : ": " + said));
+    }
     auto matched = check_match(probe_, "the output", end.output);
     if (!matched && !output.empty()) matched.error().message += ", and ends with: " + output;
     return matched;

@@ -7,7 +7,8 @@ namespace {
 
 class DnsQuestion final : public Question {
  public:
-  explicit DnsQuestion(Setting setting) : setting_(setting), client_pod_(setting, {setting.run.plan.workload_namespace, client_pod_name}, "") {}
+  explicit DnsQuestion(Setting setting)
+      : setting_(setting), client_pod_(setting, {setting.run.plan.workload_namespace, client_pod_name}, "") {}
 
   std::string subject() const override { return *setting_.probe.host; }
 

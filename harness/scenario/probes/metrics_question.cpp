@@ -12,7 +12,11 @@ constexpr std::size_t scrapes_at_once = 16;
 class MetricsQuestion final : public Question {
  public:
   explicit MetricsQuestion(Setting setting)
-      : setting_(setting), probe_(setting.probe), requester_(setting), selector_(client::Selector::parse(*probe_.selector).value()), comparison_(workload::MetricComparison::parse(*probe_.query).value()) {}
+      : setting_(setting),
+        probe_(setting.probe),
+        requester_(setting),
+        selector_(client::Selector::parse(*probe_.selector).value()),
+        comparison_(workload::MetricComparison::parse(*probe_.query).value()) {}
 
   std::string subject() const override { return *probe_.query + " on " + *probe_.selector; }
 
@@ -21,7 +25,11 @@ class MetricsQuestion final : public Question {
     for (const auto& [key, pod] : setting_.run.view->pod_informer().store().objects()) {
       if (is_asked(*pod)) round.waiting.push_back(pod);
     }
-    if (round.waiting.empty()) co_return setting_.blame(ErrorCode::not_found, "selector", "no pod matches " + *probe_.selector + (probe_.namespace_name ? " in namespace " + *probe_.namespace_name : ""));
+    if (round.waiting.empty()) {
+      co_return setting_.blame(
+          ErrorCode::not_found, "selector",
+          "no pod matches " + *probe_.selector + (probe_.namespace_name ? " in namespace " + *probe_.namespace_name : ""));
+    }
     runtime::TaskGroup scrapers(co_await runtime::CurrentStop());
     for (std::size_t i = 0; i < scrapes_at_once && !round.waiting.empty(); ++i) scrapers.spawn("scraper", scrape_waiting(round));
     co_await scrapers.join();
@@ -39,7 +47,8 @@ class MetricsQuestion final : public Question {
   };
 
   bool is_asked(const Json& pod) const {
-    return (!probe_.namespace_name || probe_.namespace_name == client::namespace_of(pod)) && selector_.matches(client::labels_of(pod)) && !client::is_deleting(pod) && !client::is_pod_finished(pod);
+    return (!probe_.namespace_name || probe_.namespace_name == client::namespace_of(pod)) && selector_.matches(client::labels_of(pod)) &&
+           !client::is_deleting(pod) && !client::is_pod_finished(pod);
   }
 
   Result<std::uint16_t> port_of(const Json& pod) const {
@@ -53,7 +62,8 @@ class MetricsQuestion final : public Question {
       }
     }
     if (!probe_.port && numbers.size() == 1) return numbers.front();
-    return setting_.blame(ErrorCode::invalid, "port", "it has no port named " + name + "; expected the number of the port that serves its metrics");
+    return setting_.blame(ErrorCode::invalid, "port",
+                          "it has no port named " + name + "; expected the number of the port that serves its metrics");
   }
 
   Task<Result<std::vector<workload::MetricLine>>> scrape(client::ObjectPointer pod) {
@@ -61,7 +71,12 @@ class MetricsQuestion final : public Question {
     CO_TRY(require_real_program(setting_, *pod, port));
     const runtime::Endpoint at{runtime::text_at(*pod, {"status", "podIP"}), port};
     if (at.address.empty()) co_return Error(ErrorCode::unavailable, "it has no address yet");
-    const Destination to{.route = route_to_pod(setting_.run, client::key_of(*pod), at), .host = to_text(at), .server_name = at.address, .is_tls = probe_.tls.has_value(), .namespace_name = client::namespace_of(*pod), .target = probe_.metrics_path.value_or("/metrics")};
+    const Destination to{.route = route_to_pod(setting_.run, client::key_of(*pod), at),
+                         .host = to_text(at),
+                         .server_name = at.address,
+                         .is_tls = probe_.tls.has_value(),
+                         .namespace_name = client::namespace_of(*pod),
+                         .target = probe_.metrics_path.value_or("/metrics")};
     CO_TRY(const runtime::HttpResponse response, co_await requester_.send(to));
     CO_TRY(check_status(probe_, response.status));
     CO_TRY(auto series, workload::parse_metrics(response.body, to.target));

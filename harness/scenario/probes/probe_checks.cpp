@@ -26,16 +26,21 @@ bool names_credential(const std::string& name) {
 
 /// In a URL, a query, a form, JSON or a command line. `$NAME` only refers to one.
 bool holds_credential(const std::string& text) {
-  static const RE2 forms(R"((?i)://[^/@\s:]*:[^/\s$][^/\s]*@|authorization: *(bearer|basic) +[\w+/]|(^|[?&]|--)((access_)?token|password|client_secret|api[-_]?key)=[\w%]|"password" *: *"[^"$])");
+  static const RE2 forms(R"((?i)://[^/@\s:]*:[^/\s$][^/\s]*@|authorization: *(bearer|basic) +[\w+/]|(^|[?&]|--)((access_)?token|password|)"
+                         R"(client_secret|api[-_]?key)=[\w%]|"password" *: *"[^"$])");
   return RE2::PartialMatch(text, forms);
 }
 
-Problem written_secret(std::string key, const std::string& instead) { return {std::move(key), "looks like a credential, and the scenario's text is stored with every run; expected " + instead}; }
+Problem written_secret(std::string key, const std::string& instead) {
+  return {std::move(key), "looks like a credential, and the scenario's text is stored with every run; expected " + instead};
+}
 
 Finding check_written_secrets(const Probe& it) {
   const std::string source = "{env: VARIABLE}` or `{file: PATH}`";
   for (const auto& [name, value] : it.headers) {
-    if (names_credential(name) || value.starts_with("Bearer ")) return written_secret("headers." + name, "it under `secret_headers`, or a bearer token under `token`, as `" + source);
+    if (names_credential(name) || value.starts_with("Bearer ")) {
+      return written_secret("headers." + name, "it under `secret_headers`, or a bearer token under `token`, as `" + source);
+    }
   }
   for (const auto& [name, value] : it.env) {
     if (names_credential(name) || holds_credential(value)) return written_secret("env." + name, "it under `secret_env`, as `" + source);
@@ -46,7 +51,9 @@ Finding check_written_secrets(const Probe& it) {
   if (it.tls && it.tls->key && it.tls->key->find("-----") != std::string::npos) return written_secret("tls.key", "the path of a file");
   for (const auto& [key, named] : secrets_of(it)) {
     if (named->file.has_value() == named->env.has_value()) return Problem{key, "needs one source; expected `" + source};
-    if (named->env && !probe_keys::variable_name().matches(*named->env)) return Problem{key + ".env", "is not the name of an environment variable; expected one such as API_TOKEN, without $"};
+    if (named->env && !probe_keys::variable_name().matches(*named->env)) {
+      return Problem{key + ".env", "is not the name of an environment variable; expected one such as API_TOKEN, without $"};
+    }
   }
   return std::nullopt;
 }
@@ -58,21 +65,33 @@ Finding check_outside(const std::string& key, const std::string& host) {
 
 Finding check_url(const Probe& it, const std::string& key) {
   static const RE2 has_user("^[^/]*(//)?[^/]*@"), characters(R"([!"$-~]*)");
-  if (RE2::PartialMatch(*it.url, has_user) || holds_credential(*it.url)) return written_secret(key, "a URL without it, and `token`, or `username` and `password: {env: VARIABLE}`");
+  if (RE2::PartialMatch(*it.url, has_user) || holds_credential(*it.url)) {
+    return written_secret(key, "a URL without it, and `token`, or `username` and `password: {env: VARIABLE}`");
+  }
   const auto url = client::parse_url(*it.url);
-  if (!url || !RE2::FullMatch(*it.url, characters)) return Problem{key, "is not a URL; expected http:// or https://, a host, and optionally a port and a percent-encoded path"};
+  if (!url || !RE2::FullMatch(*it.url, characters)) {
+    return Problem{key, "is not a URL; expected http:// or https://, a host, and optionally a port and a percent-encoded path"};
+  }
   if (it.tls && !url.value().tls) return Problem{"tls", "has no effect on http://; expected https:// in `" + key + "`"};
   if (it.port || it.path != "/") return Problem{it.port ? "port" : "path", "is for a `service`; expected it as a part of `" + key + "`"};
   return check_outside(key, url.value().at.address);
 }
 
 Finding check_destination(const Probe& it) {
-  if (it.port && it.port->find_first_not_of("0123456789") == std::string::npos && probe_port_number(it) == 0) return Problem{"port", *it.port + " is out of range; expected 1 to 65535"};
-  if (it.kind == ProbeKind::dns && runtime::is_ipv4(it.host.value_or(""))) return Problem{"host", "is an address, which no name server is asked for; expected a name"};
-  static const std::map<ProbeKind, std::string> others{{ProbeKind::http, "url"}, {ProbeKind::tcp, "host"}, {ProbeKind::promql, "prometheus"}};
+  if (it.port && it.port->find_first_not_of("0123456789") == std::string::npos && probe_port_number(it) == 0) {
+    return Problem{"port", *it.port + " is out of range; expected 1 to 65535"};
+  }
+  if (it.kind == ProbeKind::dns && runtime::is_ipv4(it.host.value_or(""))) {
+    return Problem{"host", "is an address, which no name server is asked for; expected a name"};
+  }
+  static const std::map<ProbeKind, std::string> others{
+      {ProbeKind::http, "url"}, {ProbeKind::tcp, "host"}, {ProbeKind::promql, "prometheus"}};
   if (!others.contains(it.kind)) return std::nullopt;
   const std::string& other = others.at(it.kind);
-  if (it.service.has_value() == (it.url || it.host)) return Problem{"service", std::string(it.service ? "is one too many" : "is missing") + "; expected either `service` or `" + other + "`"};
+  if (it.service.has_value() == (it.url || it.host)) {
+    return Problem{"service",
+                   std::string(it.service ? "is one too many" : "is missing") + "; expected either `service` or `" + other + "`"};
+  }
   if (it.service) return std::nullopt;
   const std::string needs_service = "is for a `service`; expected no such key with `" + other + "`";
   if (it.namespace_name) return Problem{"namespace", needs_service};
@@ -86,39 +105,67 @@ Finding check_destination(const Probe& it) {
 Finding check_request(const Probe& it) {
   static const RE2 framing("(?i)content-length|transfer-encoding");
   for (const auto& [name, value] : it.headers) {
-    if (!value.empty() && !probe_keys::one_line().matches(value)) return Problem{"headers." + name, "has a line break or a control character; expected one line of text"};
+    if (!value.empty() && !probe_keys::one_line().matches(value)) {
+      return Problem{"headers." + name, "has a line break or a control character; expected one line of text"};
+    }
     if (RE2::FullMatch(name, framing)) return Problem{"headers." + name, "follows from `body`; expected no such header"};
   }
   if (it.body && !it.method) return Problem{"method", "is needed with `body`; expected one such as POST"};
-  if (it.username.has_value() != it.password.has_value()) return Problem{it.username ? "password" : "username", "is missing; expected both `username` and `password`"};
-  if (it.token.has_value() + it.password.has_value() + it.service_account.has_value() > 1) return Problem{it.token ? "token" : "password", "is one too many; expected only one of `token`, `password` and `service_account`"};
-  if (it.tls && it.tls->certificate.has_value() != it.tls->key.has_value()) return Problem{"tls", "has half a client certificate; expected both `certificate` and `key`"};
+  if (it.username.has_value() != it.password.has_value()) {
+    return Problem{it.username ? "password" : "username", "is missing; expected both `username` and `password`"};
+  }
+  if (it.token.has_value() + it.password.has_value() + it.service_account.has_value() > 1) {
+    return Problem{it.token ? "token" : "password", "is one too many; expected only one of `token`, `password` and `service_account`"};
+  }
+  if (it.tls && it.tls->certificate.has_value() != it.tls->key.has_value()) {
+    return Problem{"tls", "has half a client certificate; expected both `certificate` and `key`"};
+  }
   if (it.tls && it.tls->ca && it.tls->insecure) return Problem{"tls.insecure", "would make `ca` meaningless; expected one of the two"};
-  if (it.env.contains("KUBECONFIG") || it.secret_env.contains("KUBECONFIG")) return Problem{"env", "sets KUBECONFIG, which skidpad points at the run's cluster; expected other variables"};
+  if (it.env.contains("KUBECONFIG") || it.secret_env.contains("KUBECONFIG")) {
+    return Problem{"env", "sets KUBECONFIG, which skidpad points at the run's cluster; expected other variables"};
+  }
   return std::nullopt;
 }
 
 Finding check_expectation(const Probe& it) {
-  if (it.contains == "" || it.matches == "") return Problem{it.contains == "" ? "contains" : "matches", "is empty, so it checks nothing; expected some text"};
+  if (it.contains == "" || it.matches == "") {
+    return Problem{it.contains == "" ? "contains" : "matches", "is empty, so it checks nothing; expected some text"};
+  }
   if (it.method == "HEAD" && (it.contains || it.matches)) return Problem{"method", "gets no body to match; expected GET"};
   if (it.matches) {
-    if (const RE2 pattern(*it.matches, RE2::Quiet); !pattern.ok()) return Problem{"matches", "does not compile: " + Redactor().redact(pattern.error()) + "; expected RE2 syntax"};
+    if (const RE2 pattern(*it.matches, RE2::Quiet); !pattern.ok()) {
+      return Problem{"matches", "does not compile: " + Redactor().redact(pattern.error()) + "; expected RE2 syntax"};
+    }
   }
-  if (it.query && it.query->find_first_not_of(" \n") == std::string::npos) return Problem{"query", "is empty; expected a comparison such as `errors_total < 1`"};
+  if (it.query && it.query->find_first_not_of(" \n") == std::string::npos) {
+    return Problem{"query", "is empty; expected a comparison such as `errors_total < 1`"};
+  }
   if (it.kind != ProbeKind::metrics) return std::nullopt;
-  if (const auto comparison = workload::MetricComparison::parse(it.query.value_or("")); !comparison) return Problem{"query", Redactor().redact(comparison.error().message)};
-  if (const auto selector = client::Selector::parse(it.selector.value_or("")); !selector) return Problem{"selector", Redactor().redact(selector.error().message) + "; expected a label selector such as app=db"};
+  if (const auto comparison = workload::MetricComparison::parse(it.query.value_or("")); !comparison) {
+    return Problem{"query", Redactor().redact(comparison.error().message)};
+  }
+  if (const auto selector = client::Selector::parse(it.selector.value_or("")); !selector) {
+    return Problem{"selector", Redactor().redact(selector.error().message) + "; expected a label selector such as app=db"};
+  }
   return std::nullopt;
 }
 
 }  // namespace
 }  // namespace probe_checks
 
-bool asks_workload(const Scenario& scenario, const Probe& probe) { return probe.service && !probe.namespace_name && std::ranges::count(scenario.workload.deployments, probe.service, &WorkloadDeployment::service) > 0; }
+bool asks_workload(const Scenario& scenario, const Probe& probe) {
+  return probe.service && !probe.namespace_name &&
+         std::ranges::count(scenario.workload.deployments, probe.service, &WorkloadDeployment::service) > 0;
+}
 
 bool is_basic(const Scenario& scenario, const Probe& probe) {
   if (probe.kind == ProbeKind::api_read || probe.kind == ProbeKind::api_write) return true;
-  return asks_workload(scenario, probe) && probe == Probe{.name = probe.name, .service = probe.service, .path = probe.path, .from = probe.from, .interval = probe.interval, .timeout = probe.timeout};
+  return asks_workload(scenario, probe) && probe == Probe{.name = probe.name,
+                                                          .service = probe.service,
+                                                          .path = probe.path,
+                                                          .from = probe.from,
+                                                          .interval = probe.interval,
+                                                          .timeout = probe.timeout};
 }
 
 bool tolerates_failed_probes(const Scenario& scenario) {
@@ -126,7 +173,9 @@ bool tolerates_failed_probes(const Scenario& scenario) {
   return share && share->numerator < share->denominator;
 }
 
-bool counts_for_probe_success(const Scenario& scenario, const Probe& probe) { return is_basic(scenario, probe) || tolerates_failed_probes(scenario); }
+bool counts_for_probe_success(const Scenario& scenario, const Probe& probe) {
+  return is_basic(scenario, probe) || tolerates_failed_probes(scenario);
+}
 
 std::uint16_t probe_port_number(const Probe& probe) {
   const std::string text = probe.port.value_or("");
@@ -140,11 +189,16 @@ void give_default_times(Probe& probe) {
   if (probe.timeout.is_zero()) probe.timeout = probe_checks::span(is_costly ? "10s" : "2s");
 }
 
-std::optional<Problem> find_probe_problem(const Scenario& scenario, const Probe& probe, const std::function<bool(const TimeSpan&, const TimeSpan&)>& longer) {
+std::optional<Problem> find_probe_problem(const Scenario& scenario, const Probe& probe,
+                                          const std::function<bool(const TimeSpan&, const TimeSpan&)>& longer) {
   if (is_basic(scenario, probe)) return std::nullopt;
   const std::string timeout_max = "5m";
-  if (longer(probe.timeout, probe_checks::span(timeout_max))) return Problem{"timeout", "is " + to_text(probe.timeout) + ", so a probe that never ends would hold up the run; expected at most " + timeout_max};
-  for (const auto check : {probe_checks::check_written_secrets, probe_checks::check_destination, probe_checks::check_request, probe_checks::check_expectation}) {
+  if (longer(probe.timeout, probe_checks::span(timeout_max))) {
+    return Problem{"timeout",
+                   "is " + to_text(probe.timeout) + ", so a probe that never ends would hold up the run; expected at most " + timeout_max};
+  }
+  for (const auto check : {probe_checks::check_written_secrets, probe_checks::check_destination, probe_checks::check_request,
+                           probe_checks::check_expectation}) {
     if (auto found = check(probe)) return found;
   }
   return std::nullopt;
@@ -154,9 +208,13 @@ std::string why_probes_are_not_simulated(const Scenario& scenario) {
   if (!scenario.expect.commands.empty()) return "expect.commands cannot reach a simulated cluster; expected --driver=process";
   for (const Probe& probe : scenario.probes) {
     std::string_view why;
-    if (probe.kind == ProbeKind::command) why = "runs a command, which cannot reach a simulated cluster";
-    else if (probe.url || probe.kind == ProbeKind::promql || (probe.kind == ProbeKind::tcp && probe.host)) why = "asks a real server, which knows nothing of a simulated cluster";
-    else if (probe.tls && (probe.tls->ca || probe.tls->certificate || probe.from == Origin::pod)) why = "needs real TLS";
+    if (probe.kind == ProbeKind::command) {
+      why = "runs a command, which cannot reach a simulated cluster";
+    } else if (probe.url || probe.kind == ProbeKind::promql || (probe.kind == ProbeKind::tcp && probe.host)) {
+      why = "asks a real server, which knows nothing of a simulated cluster";
+    } else if (probe.tls && (probe.tls->ca || probe.tls->certificate || probe.from == Origin::pod)) {
+      why = "needs real TLS";
+    }
     if (!why.empty()) return "probe " + probe.name + " " + std::string(why) + "; expected --driver=process";
   }
   return "";

@@ -34,7 +34,8 @@ std::uint16_t probe_port_number(const Probe& probe);
 void give_default_times(Probe& probe);
 
 /// Its path is a key of the probe. @param longer  whether the first span is known to exceed the second
-std::optional<Problem> find_probe_problem(const Scenario& scenario, const Probe& probe, const std::function<bool(const TimeSpan&, const TimeSpan&)>& longer);
+std::optional<Problem> find_probe_problem(const Scenario& scenario, const Probe& probe,
+                                          const std::function<bool(const TimeSpan&, const TimeSpan&)>& longer);
 
 /// Why the probes cannot run in the simulator; "" if they can.
 std::string why_probes_are_not_simulated(const Scenario& scenario);

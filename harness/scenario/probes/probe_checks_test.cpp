@@ -11,13 +11,18 @@ namespace skidpad::scenario::probe_checks_test {
 using ::testing::HasSubstr;
 using ::testing::Not;
 
-Scenario with_probe(const std::string& keys) { return parse_scenario("faults: [{kind: power_off, target: one_worker}]\nprobes: [{name: p, kind: " + keys + "}]\n", "s.yaml"); }
+Scenario with_probe(const std::string& keys) {
+  return parse_scenario("faults: [{kind: power_off, target: one_worker}]\nprobes: [{name: p, kind: " + keys + "}]\n", "s.yaml");
+}
 
 TEST(ProbeChecks, EveryKindIsReadAsItIsWritten) {
-  for (const char* keys : {"http, service: web", "http, service: db, namespace: shop, port: 443, tls: {}, status: 401, headers: {X-Version: 2}, token: {env: T}",
-                           R"(http, url: "https://a/b?c=d", method: POST, body: " x\n", status: [200, 201], matches: '^\d+$')", "tcp, service: web, port: http", "dns, host: kubernetes.default",
-                           "command, command: ./log-in.sh", "command, command: [sleep, 1], secret_env: {A: {file: a}}", "promql, query: 'e < 1', prometheus: 'http://127.0.0.1:9090'",
-                           "metrics, selector: app=web, query: 'e{a=\"b\"} < 1'"}) {
+  for (const char* keys :
+       {"http, service: web",
+        "http, service: db, namespace: shop, port: 443, tls: {}, status: 401, headers: {X-Version: 2}, token: {env: T}",
+        R"(http, url: "https://a/b?c=d", method: POST, body: " x\n", status: [200, 201], matches: '^\d+$')",
+        "tcp, service: web, port: http", "dns, host: kubernetes.default", "command, command: ./log-in.sh",
+        "command, command: [sleep, 1], secret_env: {A: {file: a}}", "promql, query: 'e < 1', prometheus: 'http://127.0.0.1:9090'",
+        "metrics, selector: app=web, query: 'e{a=\"b\"} < 1'"}) {
     const Scenario scenario = with_probe(keys);
     EXPECT_TRUE(parse_scenario(write_scenario(scenario), "s.yaml") == scenario) << keys;
   }
@@ -52,7 +57,8 @@ TEST(ProbeChecks, BadInputNamesItsKeyAndNeverTheSecret) {
       with_probe(keys);
       ADD_FAILURE() << "accepted: " << keys;
     } catch (const ScenarioError& error) {
-      EXPECT_THAT(error.what(), ::testing::AllOf(HasSubstr("s.yaml:2:"), HasSubstr(std::string("probes[0].") + key + ": "), Not(HasSubstr("hunter2"))));
+      EXPECT_THAT(error.what(),
+                  ::testing::AllOf(HasSubstr("s.yaml:2:"), HasSubstr(std::string("probes[0].") + key + ": "), Not(HasSubstr("hunter2"))));
     }
   }
 }
@@ -62,9 +68,16 @@ TEST(Redactor, HidesEchoesHoweverTheyAreEncodedOrCut) {
   Redactor secrets;
   secrets.add(secret);
   secrets.add("1234");
-  for (const std::string& echo : {secret, secret.substr(3, 9), runtime::percent_encode(secret), runtime::base64_encode(secret), std::string("1234")}) EXPECT_EQ(secrets.redact("got " + echo + "\x1b."), "got [secret] .");
-  for (const char* user : {"a:", "ab:", "abc:"}) EXPECT_THAT(secrets.redact(runtime::base64_encode(user + secret)), ::testing::MatchesRegex(".{1,8}\\[secret\\].{0,4}"));
-  for (std::size_t before = 390; before < 410; ++before) EXPECT_THAT(secrets.redact(std::string(before, '.') + secret), Not(HasSubstr(".c")));
+  for (const std::string& echo :
+       {secret, secret.substr(3, 9), runtime::percent_encode(secret), runtime::base64_encode(secret), std::string("1234")}) {
+    EXPECT_EQ(secrets.redact("got " + echo + "\x1b."), "got [secret] .");
+  }
+  for (const char* user : {"a:", "ab:", "abc:"}) {
+    EXPECT_THAT(secrets.redact(runtime::base64_encode(user + secret)), ::testing::MatchesRegex(".{1,8}\\[secret\\].{0,4}"));
+  }
+  for (std::size_t before = 390; before < 410; ++before) {
+    EXPECT_THAT(secrets.redact(std::string(before, '.') + secret), Not(HasSubstr(".c")));
+  }
 }
 
 }  // namespace skidpad::scenario::probe_checks_test

@@ -44,7 +44,8 @@ class RunningProbe {
       if (has_succeeded_) record(called, client);
       if (answer && client == 0) add_clients(run_.now() - called);
       const Duration interval = run_.plan.resolved(probe_.interval);
-      (void)co_await wake_.wait_for(run_.runtime, std::max<Duration>(called + (error_ ? std::min<Duration>(interval, 5s) : interval) - run_.now(), 1ms));
+      (void)co_await wake_.wait_for(run_.runtime,
+                                    std::max<Duration>(called + (error_ ? std::min<Duration>(interval, 5s) : interval) - run_.now(), 1ms));
     }
   }
 
@@ -62,7 +63,8 @@ class RunningProbe {
 
   Task<void> ask_each_endpoint() {
     if (!reaches_endpoints_) co_return;
-    const Duration slow = forwarding_time_ + check::usual_latency(latencies_) + check::slow_answer(run_.plan.header.expectations, probe_.name);
+    const Duration slow =
+        forwarding_time_ + check::usual_latency(latencies_) + check::slow_answer(run_.plan.header.expectations, probe_.name);
     const auto answer = co_await question_->ask_each_endpoint(std::min(slow, setting_.timeout()));
     if (!answer) run_.proving->failed("probe " + probe_.name, setting_.secrets.redact(answer.error().message));
   }
@@ -75,9 +77,14 @@ class RunningProbe {
   void refuse_if_hopeless(bool is_last_look) const {
     if (has_succeeded_) return;
     const auto has_lasted = [&](Duration time) { return is_last_look || last_returned_ - failing_since_ >= time; };
-    if (!error_ && is_last_look) run_.refuse(probe_key(setting_.index), "has not ended within `steady_state.within`; expected a probe that ends");
+    if (!error_ && is_last_look) {
+      run_.refuse(probe_key(setting_.index), "has not ended within `steady_state.within`; expected a probe that ends");
+    }
     if (!error_) return;
-    if (error_->code == ErrorCode::timeout && has_lasted(hanging_max)) run_.refuse(probe_key(setting_.index), "never ends within its timeout of " + to_text(probe_.timeout) + ", before any fault; expected a probe that ends, or a longer `timeout`");
+    if (error_->code == ErrorCode::timeout && has_lasted(hanging_max)) {
+      run_.refuse(probe_key(setting_.index), "never ends within its timeout of " + to_text(probe_.timeout) +
+                                                 ", before any fault; expected a probe that ends, or a longer `timeout`");
+    }
     const std::string field = blamed_field(*error_);
     if (field.empty()) return;
     if (error_->code == ErrorCode::unsupported) throw RunAborted{"not_applicable", "probe " + probe_.name + ": " + error_->message};
@@ -89,17 +96,23 @@ class RunningProbe {
     const bool hangs = under_way_since_ && run_.now() - *under_way_since_ > 2 * slowest_success_ + 2s;
     std::string observed = hangs || !has_succeeded_ ? "is waiting for an answer" : "succeeds";
     if (error_) observed = (has_succeeded_ ? "fails: " : "has never succeeded: ") + error_->message;
-    return {.name = "probe " + probe_.name, .ok = has_succeeded_ && (is_counted_ || (!error_ && !hangs)), .observed = observed, .expected = "success"};
+    return {.name = "probe " + probe_.name,
+            .ok = has_succeeded_ && (is_counted_ || (!error_ && !hangs)),
+            .observed = observed,
+            .expected = "success"};
   }
 
  private:
-  /// Once the second success has shown how long an answer takes. With one request in flight, it would be luck whether a pod is stopped during one.
+  /// Once the second success has shown how long an answer takes. With one request in flight, it would be luck whether a pod is stopped
+  /// during one.
   void add_clients(Duration took) {
     constexpr std::int64_t unasked_max = 8;
     if (probe_.kind != ProbeKind::http || ++successes_ != 2) return;
     const Duration interval = run_.plan.resolved(probe_.interval);
     const std::int64_t clients = probe_.clients ? *probe_.clients : std::min(took / interval + 1, unasked_max);
-    for (std::int64_t client = 1; client < clients; ++client) run_.tasks.spawn("probe", run(std::size_t(client), std::max(took, interval) * client / clients));
+    for (std::int64_t client = 1; client < clients; ++client) {
+      run_.tasks.spawn("probe", run(std::size_t(client), std::max(took, interval) * client / clients));
+    }
   }
 
   void note(Duration called, const Result<void>& answer) {
@@ -127,7 +140,8 @@ class RunningProbe {
     Result<void> answer = runtime::success();
     if (error_) answer = *error_;
     workload::ProbeTally uncounted;
-    workload::record_probe(run_.recorder, is_counted_ ? run_.workload->probes() : uncounted, {.name = probe_.name, .target = target_, .client = client}, called, last_returned_, answer);
+    workload::record_probe(run_.recorder, is_counted_ ? run_.workload->probes() : uncounted,
+                           {.name = probe_.name, .target = target_, .client = client}, called, last_returned_, answer);
   }
 
   Setting setting_;
@@ -236,4 +250,6 @@ class ProbeWatcher final : public Watcher {
 }  // namespace
 }  // namespace skidpad::scenario::probes
 
-std::unique_ptr<skidpad::scenario::Watcher> skidpad::scenario::make_probe_watcher(RunContext& run) { return std::make_unique<probes::ProbeWatcher>(run); }
+std::unique_ptr<skidpad::scenario::Watcher> skidpad::scenario::make_probe_watcher(RunContext& run) {
+  return std::make_unique<probes::ProbeWatcher>(run);
+}

@@ -21,8 +21,8 @@ struct Setting {
   Redactor& secrets;
 
   Duration timeout() const { return run.plan.resolved(probe.timeout); }
-  /// An error that the scenario is to blame for if the probe has never succeeded: at once with `invalid`, and after a while with `not_found`.
-  /// With `unsupported`, the run is not applicable. @param key  of the probe; "" for all of it
+  /// An error that the scenario is to blame for if the probe has never succeeded: at once with `invalid`, and after a while with
+  /// `not_found`. With `unsupported`, the run is not applicable. @param key  of the probe; "" for all of it
   Error blame(ErrorCode code, const std::string& key, std::string what) const;
 };
 

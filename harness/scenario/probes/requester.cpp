@@ -23,7 +23,9 @@ Result<void> Requester::add_secrets(runtime::HttpHeaders& headers) {
     headers.set("Authorization", "Basic " + login);
   }
   for (const auto& [name, value] : headers.fields()) {
-    if (!value.empty() && !probe_keys::one_line().matches(value)) return Error(ErrorCode::invalid, "the value of the header " + name + " is not one line of text");
+    if (!value.empty() && !probe_keys::one_line().matches(value)) {
+      return Error(ErrorCode::invalid, "the value of the header " + name + " is not one line of text");
+    }
   }
   return runtime::success();
 }
@@ -35,9 +37,14 @@ Task<Result<std::string>> Requester::account_token(std::string namespace_name) {
   const std::string& account = *setting_.probe.service_account;
   const Json request = {{"apiVersion", "authentication.k8s.io/v1"}, {"kind", "TokenRequest"}, {"spec", {{"expirationSeconds", 3600}}}};
   const auto issued = co_await run.admin->subresource("POST", client::types::service_accounts, namespace_name, account, "token", request);
-  if (issued) token = {runtime::text_at(issued.value(), {"status", "token"}), run.runtime.now() + std::chrono::minutes(30)};
-  else if (issued.error().code == ErrorCode::not_found) co_return setting_.blame(ErrorCode::not_found, "service_account", "ServiceAccount " + client::make_key(namespace_name, account) + " does not exist");
-  else if (token.text.empty()) co_return issued.error();
+  if (issued) {
+    token = {runtime::text_at(issued.value(), {"status", "token"}), run.runtime.now() + std::chrono::minutes(30)};
+  } else if (issued.error().code == ErrorCode::not_found) {
+    co_return setting_.blame(ErrorCode::not_found, "service_account",
+                             "ServiceAccount " + client::make_key(namespace_name, account) + " does not exist");
+  } else if (token.text.empty()) {
+    co_return issued.error();
+  }
   setting_.secrets.add(token.text);
   co_return token.text;
 }
@@ -67,7 +74,9 @@ Task<Result<runtime::HttpResponse>> Requester::send(Destination to) {
 }
 
 Result<void> check_status(const Probe& probe, int status) {
-  if (probe.status.empty() ? status / 100 == 2 : std::ranges::count(probe.status, static_cast<std::uint32_t>(status)) > 0) return runtime::success();
+  if (probe.status.empty() ? status / 100 == 2 : std::ranges::count(probe.status, static_cast<std::uint32_t>(status)) > 0) {
+    return runtime::success();
+  }
   std::string wanted;
   for (const std::uint32_t good : probe.status) wanted += (wanted.empty() ? ", not " : " or ") + std::to_string(good);
   return Error(ErrorCode::unavailable, "answered " + std::to_string(status) + wanted);

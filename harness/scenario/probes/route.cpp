@@ -13,7 +13,8 @@ Task<Result<std::unique_ptr<runtime::Connection>>> dial(const Setting& setting, 
   runtime::Runtime& runtime = setting.run.runtime;
   options.to = route.beyond.value_or(route.first);
   options.timeout = setting.timeout() * 9 / 10;
-  auto connecting = route.beyond ? client::connect_through_proxy(runtime, "http://" + to_text(route.first), options) : runtime.network().connect(options);
+  auto connecting =
+      route.beyond ? client::connect_through_proxy(runtime, "http://" + to_text(route.first), options) : runtime.network().connect(options);
   auto connection = co_await std::move(connecting);
   if (connection) co_return connection;
   std::string_view why = connection.error().message;
@@ -23,7 +24,8 @@ Task<Result<std::unique_ptr<runtime::Connection>>> dial(const Setting& setting, 
   co_return Error(ErrorCode::refused, std::string(why));
 }
 
-Task<Result<runtime::HttpResponse>> exchange(const Setting& setting, Route route, std::optional<runtime::TlsClientOptions> tls, runtime::HttpRequest request) {
+Task<Result<runtime::HttpResponse>> exchange(const Setting& setting, Route route, std::optional<runtime::TlsClientOptions> tls,
+                                             runtime::HttpRequest request) {
   runtime::HttpClientOptions options;
   options.servers = {route.beyond.value_or(route.first)};
   options.tls = std::move(tls);
@@ -39,7 +41,8 @@ Task<Result<runtime::HttpResponse>> exchange(const Setting& setting, Route route
     if (bytes.empty()) co_return response;
     response.body += bytes;
   }
-  co_return setting.blame(ErrorCode::invalid, "", "the response has not ended after " + std::to_string(answer_bytes_max >> 20) + " MiB; expected one that ends");
+  co_return setting.blame(ErrorCode::invalid, "",
+                          "the response has not ended after " + std::to_string(answer_bytes_max >> 20) + " MiB; expected one that ends");
 }
 
 Task<Result<void>> open_forward(RunContext& run, client::ForwardedPort& port, Route route) {
@@ -63,7 +66,9 @@ Task<void> report_if_reachable(runtime::Runtime& runtime, std::string server, st
 
 bool is_pod_network_routed(const RunContext& run) { return run.driver.existing() == nullptr || !run.driver.host_gateway().empty(); }
 
-Route route_to_pod(const RunContext& run, const std::string& pod, runtime::Endpoint at) { return {.first = std::move(at), .pod = is_pod_network_routed(run) ? "" : pod}; }
+Route route_to_pod(const RunContext& run, const std::string& pod, runtime::Endpoint at) {
+  return {.first = std::move(at), .pod = is_pod_network_routed(run) ? "" : pod};
+}
 
 Route route_to_host(const RunContext& run, runtime::Endpoint at) {
   const auto gateway = client::parse_url(run.driver.host_gateway());
@@ -74,14 +79,20 @@ Route route_to_host(const RunContext& run, runtime::Endpoint at) {
 
 Result<void> require_real_program(const Setting& setting, const Json& pod, std::uint16_t port) {
   if (setting.run.driver.existing() != nullptr) return runtime::success();
-  const auto is_stand_in = [&setting](const Json& container) { return scenario::is_stand_in(setting.run.plan.scenario.images, runtime::text_at(container, {"image"})); };
+  const auto is_stand_in = [&setting](const Json& container) {
+    return scenario::is_stand_in(setting.run.plan.scenario.images, runtime::text_at(container, {"image"}));
+  };
   const auto declares_port = [port](const Json& container) {
-    return std::ranges::any_of(runtime::list_at(container, {"ports"}), [port](const Json& declared) { return runtime::integer_at(declared, {"containerPort"}) == port; });
+    return std::ranges::any_of(runtime::list_at(container, {"ports"}),
+                               [port](const Json& declared) { return runtime::integer_at(declared, {"containerPort"}) == port; });
   };
   const Json& containers = runtime::list_at(pod, {"spec", "containers"});
   const auto server = std::ranges::find_if(containers, declares_port);
   if (server != containers.end() ? !is_stand_in(*server) : !std::ranges::all_of(containers, is_stand_in)) return runtime::success();
-  return setting.blame(ErrorCode::unsupported, "", "pod " + client::key_of(pod) + " is a stand-in, which runs nothing and so proves nothing; expected a program or an archive in `images`, or a cluster with real images");
+  return setting.blame(ErrorCode::unsupported, "",
+                       "pod " + client::key_of(pod) +
+                           " is a stand-in, which runs nothing and so proves nothing; expected a program or an archive in `images`, or a "
+                           "cluster with real images");
 }
 
 Task<client::Kubeconfig> reachable_api(RunContext& run) {
@@ -110,7 +121,8 @@ Task<Result<void>> knock(const Setting& setting, Route route) {
   co_return co_await port.knock();
 }
 
-Task<Result<runtime::HttpResponse>> fetch(const Setting& setting, Route route, std::optional<runtime::TlsClientOptions> tls, runtime::HttpRequest request) {
+Task<Result<runtime::HttpResponse>> fetch(const Setting& setting, Route route, std::optional<runtime::TlsClientOptions> tls,
+                                          runtime::HttpRequest request) {
   client::ForwardedPort port(setting.run.runtime, co_await runtime::CurrentStop());
   if (!route.pod.empty()) {
     CO_TRY(co_await open_forward(setting.run, port, route));

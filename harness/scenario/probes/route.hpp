@@ -26,6 +26,7 @@ Task<client::Kubeconfig> reachable_api(RunContext& run);
 /// Opens a connection and closes it.
 Task<Result<void>> knock(const Setting& setting, Route route);
 /// One request over a new connection.
-Task<Result<runtime::HttpResponse>> fetch(const Setting& setting, Route route, std::optional<runtime::TlsClientOptions> tls, runtime::HttpRequest request);
+Task<Result<runtime::HttpResponse>> fetch(const Setting& setting, Route route, std::optional<runtime::TlsClientOptions> tls,
+                                          runtime::HttpRequest request);
 
 }  // namespace skidpad::scenario::probes

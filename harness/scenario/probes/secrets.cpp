@@ -24,9 +24,13 @@ constexpr std::size_t secret_bytes_max = 64 << 10, secret_piece_bytes = 8, redac
 Result<std::string> read_probe_file(const std::string& path, std::size_t bytes_max) {
   std::error_code error;
   const std::uintmax_t size = std::filesystem::file_size(path, error);
-  if (!error && size > bytes_max) return Error(ErrorCode::io, path + " has " + std::to_string(size) + " bytes; expected at most " + std::to_string(bytes_max));
+  if (!error && size > bytes_max) {
+    return Error(ErrorCode::io, path + " has " + std::to_string(size) + " bytes; expected at most " + std::to_string(bytes_max));
+  }
   std::string bytes(error ? 0 : size, '\0');
-  if (error || !std::ifstream(path, std::ios::binary).read(bytes.data(), std::ssize(bytes))) return Error(ErrorCode::io, path + " cannot be read; expected a regular file");
+  if (error || !std::ifstream(path, std::ios::binary).read(bytes.data(), std::ssize(bytes))) {
+    return Error(ErrorCode::io, path + " cannot be read; expected a regular file");
+  }
   bytes = runtime::word_of(std::move(bytes));
   if (bytes.empty() || bytes.find('\0') != std::string::npos) return Error(ErrorCode::io, path + " is empty or binary; expected text");
   return bytes;
@@ -38,7 +42,8 @@ Result<std::string> read_secret(const SecretSource& source) {
   std::string value = runtime::word_of(runtime::own_environment()[name]);
   if (!value.empty()) return value;
   const bool may_be_the_secret = std::ranges::any_of(name, [](char letter) { return letter >= 'a' && letter <= 'z'; });
-  return Error(ErrorCode::io, "the environment variable " + (may_be_the_secret ? "" : name + " ") + "is not set, or empty; expected the secret in it");
+  return Error(ErrorCode::io,
+               "the environment variable " + (may_be_the_secret ? "" : name + " ") + "is not set, or empty; expected the secret in it");
 }
 
 void Redactor::add_form(const std::string& form) {

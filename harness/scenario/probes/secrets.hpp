@@ -25,7 +25,8 @@ auto secrets_of(ProbeOrConst& probe) {
   return sources;
 }
 
-/// Hides any 8 bytes in a row of a secret, also in base64, hexadecimal, and as URLs and JSON escape it. Shorter secrets are hidden where they are whole.
+/// Hides any 8 bytes in a row of a secret, also in base64, hexadecimal, and as URLs and JSON escape it. Shorter secrets are hidden where
+/// they are whole.
 class Redactor {
  public:
   void add(const std::string& secret);

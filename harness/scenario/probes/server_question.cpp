@@ -14,9 +14,14 @@ std::string namespace_of_service(const Setting& setting) {
   if (asks_workload(run.plan.scenario, setting.probe)) return run.plan.workload_namespace;
   std::set<std::string> found;
   for (const Manifest& manifest : run.installed) {
-    if (runtime::text_at(manifest.object, {"kind"}) == "Service" && client::name_of(manifest.object) == setting.probe.service) found.insert(client::namespace_of(manifest.object));
+    if (runtime::text_at(manifest.object, {"kind"}) == "Service" && client::name_of(manifest.object) == setting.probe.service) {
+      found.insert(client::namespace_of(manifest.object));
+    }
   }
-  if (found.size() > 1) run.refuse(probe_key(setting.index) + ".service", "is installed in " + *found.begin() + " and in " + *found.rbegin() + "; expected a `namespace`");
+  if (found.size() > 1) {
+    run.refuse(probe_key(setting.index) + ".service",
+               "is installed in " + *found.begin() + " and in " + *found.rbegin() + "; expected a `namespace`");
+  }
   return found.empty() ? run.plan.workload_namespace : *found.begin();
 }
 
@@ -32,13 +37,16 @@ std::string promql_target(const std::string& base, const std::string& query) {
 class ServerQuestion final : public Question {
  public:
   explicit ServerQuestion(Setting setting) : setting_(setting), probe_(setting.probe), requester_(setting) {
-    if (probe_.service) way_.emplace(setting, client::NamespacedName{namespace_of_service(setting), *probe_.service}, probe_.port.value_or(""));
+    if (probe_.service) {
+      way_.emplace(setting, client::NamespacedName{namespace_of_service(setting), *probe_.service}, probe_.port.value_or(""));
+    }
   }
 
   std::string subject() const override {
     if (probe_.query) return *probe_.query;
     if (probe_.url) return *probe_.url;
-    return (way_ ? way_->host() : *probe_.host) + (probe_.port ? ":" + *probe_.port : "") + (probe_.kind == ProbeKind::http ? probe_.path : "") + (probe_.from == Origin::pod ? ", from a pod" : "");
+    return (way_ ? way_->host() : *probe_.host) + (probe_.port ? ":" + *probe_.port : "") +
+           (probe_.kind == ProbeKind::http ? probe_.path : "") + (probe_.from == Origin::pod ? ", from a pod" : "");
   }
 
   Task<Result<void>> ask() override {
@@ -83,14 +91,24 @@ class ServerQuestion final : public Question {
   Task<Result<Destination>> destination() {
     if (probe_.url) {
       CO_TRY(const client::Url url, client::parse_url(*probe_.url));
-      co_return Destination{.route = route_to_host(setting_.run, url.at), .host = url.host, .server_name = url.at.address, .is_tls = url.tls, .namespace_name = "", .target = url.target};
+      co_return Destination{.route = route_to_host(setting_.run, url.at),
+                            .host = url.host,
+                            .server_name = url.at.address,
+                            .is_tls = url.tls,
+                            .namespace_name = "",
+                            .target = url.target};
     }
     CO_TRY(const Route route, co_await route_to_service());
     co_return service_at(route);
   }
 
   Destination service_at(const Route& route) const {
-    return {.route = route, .host = way_->host(), .server_name = way_->host(), .is_tls = probe_.tls.has_value(), .namespace_name = way_->service().namespace_name, .target = probe_.path};
+    return {.route = route,
+            .host = way_->host(),
+            .server_name = way_->host(),
+            .is_tls = probe_.tls.has_value(),
+            .namespace_name = way_->service().namespace_name,
+            .target = probe_.path};
   }
 
   /// Secrets are hidden before the text is cut.

@@ -36,11 +36,16 @@ ServiceWay::ServiceWay(Setting setting, client::NamespacedName service, std::str
     : setting_(setting),
       service_(std::move(service)),
       port_(std::move(port)),
-      services_(*setting.run.admin, client::types::services, only(service_.namespace_name, &client::InformerOptions::field_selector, "metadata.name=" + service_.name)),
-      slices_(*setting.run.admin, client::types::endpoint_slices, only(service_.namespace_name, &client::InformerOptions::label_selector, std::string(service_name_label) + "=" + service_.name)) {
+      services_(*setting.run.admin, client::types::services,
+                only(service_.namespace_name, &client::InformerOptions::field_selector, "metadata.name=" + service_.name)),
+      slices_(
+          *setting.run.admin, client::types::endpoint_slices,
+          only(service_.namespace_name, &client::InformerOptions::label_selector, std::string(service_name_label) + "=" + service_.name)) {
   RunContext& run = setting.run;
   for (const cluster::NodePlan* node : safest_nodes_first(run.assets.plan, run.plan.scenario.blast_radius)) {
-    if (run.driver.existing() == nullptr || !run.driver.existing()->nodes_without_access.contains(node->name)) nodes_.push_back(node->address);
+    if (run.driver.existing() == nullptr || !run.driver.existing()->nodes_without_access.contains(node->name)) {
+      nodes_.push_back(node->address);
+    }
   }
   for (client::Informer* informer : {&services_, &slices_}) {
     informer->add_handler(client::on_any_change([this](const client::ObjectPointer&) { mirror_due_.set(); }));
@@ -56,9 +61,14 @@ const Json& ServiceWay::spec() const {
 
 Result<Json> ServiceWay::find_port() const {
   if (spec().is_null()) return setting_.blame(ErrorCode::not_found, "service", title() + " does not exist");
-  if (text_at(spec(), {"type"}) == "ExternalName") return setting_.blame(ErrorCode::invalid, "service", title() + " is only another name for a host; expected that host instead");
+  if (text_at(spec(), {"type"}) == "ExternalName") {
+    return setting_.blame(ErrorCode::invalid, "service", title() + " is only another name for a host; expected that host instead");
+  }
   const Json& ports = list_at(spec(), {"ports"});
-  if (const std::uint16_t number = probe_port_number(setting_.probe); ports.empty() && number != 0) return Json{{"port", number}, {"targetPort", number}};  // headless
+  // headless.
+  if (const std::uint16_t number = probe_port_number(setting_.probe); ports.empty() && number != 0) {
+    return Json{{"port", number}, {"targetPort", number}};
+  }
   std::string known;
   for (const Json& port : ports) {
     if (text_at(port, {"protocol"}, "TCP") != "TCP") continue;
@@ -67,7 +77,8 @@ Result<Json> ServiceWay::find_port() const {
     known += (known.empty() ? "" : ", ") + number + (name.empty() ? "" : " (" + name + ")");
   }
   if (known.empty()) return setting_.blame(ErrorCode::invalid, "port", title() + " has no TCP port; expected a Service with one");
-  return setting_.blame(ErrorCode::invalid, "port", title() + (port_.empty() ? " has several ports" : " has no TCP port " + port_) + "; expected one of " + known);
+  return setting_.blame(ErrorCode::invalid, "port",
+                        title() + (port_.empty() ? " has several ports" : " has no TCP port " + port_) + "; expected one of " + known);
 }
 
 /// As kube-proxy: the ready ones, or else those that still serve while they terminate.
@@ -79,7 +90,9 @@ std::vector<ServiceWay::Backend> ServiceWay::backends() const {
     const std::uint16_t target = target_port(*slice, port.value());
     if (target == 0 || text_at(*slice, {"addressType"}) != "IPv4") continue;
     for (const Json& endpoint : list_at(*slice, {"endpoints"})) {
-      const std::string pod = text_at(endpoint, {"targetRef", "kind"}) == "Pod" ? client::make_key(service_.namespace_name, text_at(endpoint, {"targetRef", "name"})) : "";
+      const std::string pod = text_at(endpoint, {"targetRef", "kind"}) == "Pod"
+                                  ? client::make_key(service_.namespace_name, text_at(endpoint, {"targetRef", "name"}))
+                                  : "";
       for (const Json& address : list_at(endpoint, {"addresses"})) {
         const Backend backend{{text_at(address, {}), target}, pod};
         if (runtime::bool_at(endpoint, {"conditions", "ready"}, true)) ready.insert(backend);
@@ -92,7 +105,9 @@ std::vector<ServiceWay::Backend> ServiceWay::backends() const {
 }
 
 Result<Json> ServiceWay::served_port() const {
-  if (!services_.has_synced() || !slices_.has_synced()) return Error(ErrorCode::unavailable, title() + " and its EndpointSlices could not be listed yet");
+  if (!services_.has_synced() || !slices_.has_synced()) {
+    return Error(ErrorCode::unavailable, title() + " and its EndpointSlices could not be listed yet");
+  }
   TRY(Json port, find_port());
   const std::vector<Backend> all = backends();
   if (all.empty()) return Error(ErrorCode::unavailable, title() + " has no ready endpoint");
@@ -108,7 +123,10 @@ Result<Route> ServiceWay::to_endpoint() {
   TRY(served_port());
   const std::vector<Backend> all = backends();
   const Backend& next = all[turn_++ % all.size()];
-  if (next.pod.empty() && !is_pod_network_routed(setting_.run)) return setting_.blame(ErrorCode::unsupported, "", title() + " has an endpoint that is not a pod, and the API server forwards only to pods");
+  if (next.pod.empty() && !is_pod_network_routed(setting_.run)) {
+    return setting_.blame(ErrorCode::unsupported, "",
+                          title() + " has an endpoint that is not a pod, and the API server forwards only to pods");
+  }
   return route_to_pod(setting_.run, next.pod, next.at);
 }
 
@@ -155,14 +173,20 @@ Task<void> ServiceWay::leave_broken_node() {
 /// Where the scenario's own checks do not count it, and where it is removed with the run.
 Json ServiceWay::mirror_metadata() const {
   const RunContext& run = setting_.run;
-  return {{"name", "skidpad-probe-" + std::to_string(setting_.index)}, {"namespace", run.driver.existing() != nullptr ? run.plan.workload_namespace : "kube-system"}};
+  return {{"name", "skidpad-probe-" + std::to_string(setting_.index)},
+          {"namespace", run.driver.existing() != nullptr ? run.plan.workload_namespace : "kube-system"}};
 }
 
 Task<Result<void>> ServiceWay::create_mirror() {
-  const Json mirror = {{"apiVersion", "v1"}, {"kind", "Service"}, {"metadata", mirror_metadata()}, {"spec", {{"type", "NodePort"}, {"ports", Json::array({{{"name", "probed"}, {"port", 80}}})}}}};
+  const Json mirror = {{"apiVersion", "v1"},
+                       {"kind", "Service"},
+                       {"metadata", mirror_metadata()},
+                       {"spec", {{"type", "NodePort"}, {"ports", Json::array({{{"name", "probed"}, {"port", 80}}})}}}};
   client::KubernetesClient& api = *setting_.run.admin;
   auto created = co_await api.create(client::types::services, mirror);
-  if (!created && created.error().code == ErrorCode::already_exists) created = co_await api.get(client::types::services, client::namespace_of(mirror), client::name_of(mirror));
+  if (!created && created.error().code == ErrorCode::already_exists) {
+    created = co_await api.get(client::types::services, client::namespace_of(mirror), client::name_of(mirror));
+  }
   if (!created) co_return wrap(created.error(), "creating a node port for " + title());
   mirror_port_ = port_at(created.value()["spec"]["ports"][0], "nodePort");
   setting_.run.tasks.spawn("mirror of " + title(), keep_mirror());
@@ -171,12 +195,19 @@ Task<Result<void>> ServiceWay::create_mirror() {
 
 Json ServiceWay::mirrored_slice() const {
   constexpr std::size_t endpoints_max = 1000;  // of one slice
-  Json slice = {{"apiVersion", "discovery.k8s.io/v1"}, {"kind", "EndpointSlice"}, {"metadata", mirror_metadata()}, {"addressType", "IPv4"}, {"endpoints", Json::array()}};
-  slice["metadata"]["labels"] = {{service_name_label, text_at(mirror_metadata(), {"name"})}, {"endpointslice.kubernetes.io/managed-by", "skidpad.dev"}};
+  Json slice = {{"apiVersion", "discovery.k8s.io/v1"},
+                {"kind", "EndpointSlice"},
+                {"metadata", mirror_metadata()},
+                {"addressType", "IPv4"},
+                {"endpoints", Json::array()}};
+  slice["metadata"]["labels"] = {{service_name_label, text_at(mirror_metadata(), {"name"})},
+                                 {"endpointslice.kubernetes.io/managed-by", "skidpad.dev"}};
   const std::vector<Backend> all = backends();
   if (!all.empty()) slice["ports"] = Json::array({{{"name", "probed"}, {"port", all.front().at.port}}});
   for (const Backend& backend : all) {
-    if (backend.at.port == all.front().at.port && slice["endpoints"].size() < endpoints_max) slice["endpoints"].push_back({{"addresses", Json::array({backend.at.address})}, {"conditions", {{"ready", true}}}});
+    if (backend.at.port == all.front().at.port && slice["endpoints"].size() < endpoints_max) {
+      slice["endpoints"].push_back({{"addresses", Json::array({backend.at.address})}, {"conditions", {{"ready", true}}}});
+    }
   }
   return slice;
 }
@@ -186,7 +217,8 @@ Task<void> ServiceWay::keep_mirror() {
   for (;;) {
     mirror_due_.reset();
     const Json slice = mirrored_slice();
-    auto written = co_await api.patch(client::types::endpoint_slices, client::namespace_of(slice), client::name_of(slice), client::PatchType::merge, slice);
+    auto written = co_await api.patch(client::types::endpoint_slices, client::namespace_of(slice), client::name_of(slice),
+                                      client::PatchType::merge, slice);
     if (!written && written.error().code == ErrorCode::not_found) written = co_await api.create(client::types::endpoint_slices, slice);
     if (written) co_await mirror_due_.wait();
     else co_await api.runtime().sleep_for(std::chrono::milliseconds(500));

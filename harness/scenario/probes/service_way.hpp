@@ -1,7 +1,8 @@
 /// @file service_way.hpp
 /// The way to one port of any Service, which follows its EndpointSlices.
 /// Requests go through a node's kube-proxy, so that they feel what pods feel. If the Service has no node port, a mirror of it gets one.
-/// Promise: no port is opened on the nodes of a remote cluster. Requests there go to each ready endpoint in turn, forwarded by the API server.
+/// Promise: no port is opened on the nodes of a remote cluster. Requests there go to each ready endpoint in turn, forwarded by the API
+/// server.
 #pragma once
 
 #include "harness/scenario/probes/route.hpp"

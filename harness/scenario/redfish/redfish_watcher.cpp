@@ -14,7 +14,9 @@ class RedfishWatcher final : public Watcher {
   using Watcher::Watcher;
 
   Task<void> before_install() override {
-    if (const std::string why = run_.driver.lacks(driver::Capability::power_machines); !why.empty()) throw RunAborted{"not_applicable", "redfish needs the power of the machines: " + why};
+    if (const std::string why = run_.driver.lacks(driver::Capability::power_machines); !why.empty()) {
+      throw RunAborted{"not_applicable", "redfish needs the power of the machines: " + why};
+    }
     const std::string address = co_await address_for_pods();
     if (run_.provider.token.empty()) run_.provider = run_.driver.user_access();
     const Json space = {{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", settings().namespace_name}}}};
@@ -42,7 +44,9 @@ class RedfishWatcher final : public Watcher {
       if (connection) address = connection.value()->local().address;
       break;
     }
-    if (address.empty() || address.starts_with("127.")) throw RunAborted{"not_applicable", "redfish needs an address other than loopback at which the nodes reach this machine"};
+    if (address.empty() || address.starts_with("127.")) {
+      throw RunAborted{"not_applicable", "redfish needs an address other than loopback at which the nodes reach this machine"};
+    }
     co_return address;
   }
 
@@ -78,11 +82,18 @@ class RedfishWatcher final : public Watcher {
     options.tls = runtime::TlsServerOptions{.certificate_pem = pair.certificate_pem, .key_pem = pair.key_pem, .client_ca_pem = ""};
     TRY(auto listener, run_.runtime.network().listen(std::move(options)));
     const runtime::Endpoint at{address, listener->local().port};
-    const std::string password = runtime::to_hex(runtime::sha256(authority.key_pem)).substr(0, 32);  // the run's random numbers follow from its seed, which is public
+    // The run's random numbers follow from its seed, which is public.
+    const std::string password = runtime::to_hex(runtime::sha256(authority.key_pem)).substr(0, 32);
     run_.tasks.spawn("redfish", serve(std::move(listener), password));
-    return std::vector<Json>{client::fixed_endpoint_slice(settings().namespace_name, service_name, at.address, at.port),
-                             secret(settings().secret, {{"--ip", cluster_ip}, {"--ipport", std::to_string(service_port)}, {"--username", user}, {"--password", password}, {"--ssl-insecure", ""}}),
-                             secret(settings().secret + "-login", {{"url", "https://" + cluster_ip}, {"username", user}, {"password", password}, {"ca.crt", authority.certificate_pem}})};
+    return std::vector<Json>{
+        client::fixed_endpoint_slice(settings().namespace_name, service_name, at.address, at.port),
+        secret(settings().secret, {{"--ip", cluster_ip},
+                                   {"--ipport", std::to_string(service_port)},
+                                   {"--username", user},
+                                   {"--password", password},
+                                   {"--ssl-insecure", ""}}),
+        secret(settings().secret + "-login",
+               {{"url", "https://" + cluster_ip}, {"username", user}, {"password", password}, {"ca.crt", authority.certificate_pem}})};
   }
 
   void note_reset(const std::string& machine, const std::string& type, const runtime::Result<void>& done) {
@@ -93,7 +104,8 @@ class RedfishWatcher final : public Watcher {
 
   Task<void> serve(std::unique_ptr<runtime::Listener> listener, std::string password) {
     const cluster::ExistingCluster* existing = run_.driver.existing();
-    client::RedfishServerOptions options{.provider = existing != nullptr ? run_.driver.user_access() : run_.provider, .user = user, .password = std::move(password)};
+    client::RedfishServerOptions options{
+        .provider = existing != nullptr ? run_.driver.user_access() : run_.provider, .user = user, .password = std::move(password)};
     if (existing != nullptr && !existing->is_disposable) options.switched_off_max = existing->touched_max;
     options.on_reset = std::bind_front(&RedfishWatcher::note_reset, this);
     client::RedfishServer redfish(run_.runtime, std::move(options));

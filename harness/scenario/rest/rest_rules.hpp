@@ -18,7 +18,8 @@ inline bool ends_at_rest(const Scenario& scenario, std::size_t index) {
   return has_rests(scenario);
 }
 
-/// A trial that only changes objects, and has only controllers of the user's. No node can fall silent unnoticed, and no suite needs traffic or metrics.
+/// A trial that only changes objects, and has only controllers of the user's. No node can fall silent unnoticed, and no suite needs traffic
+/// or metrics.
 inline bool is_trial_of_steps(const Scenario& scenario) {
   const auto is_step = [](const Fault& fault) { return fault.kind->is_step; };
   const auto runs = [&scenario](const auto& bundled) { return scenario.controllers.runs(bundled.first); };
@@ -30,13 +31,16 @@ struct RunCourse {
   bool scrapes_metrics = true;
   bool rests_unrecovered = false;  ///< the last wait for rest does not wait for the steady state too
   bool ends_without_rest = false;  ///< if that wait is given up, so is the one for the recovery
-  bool proves_subjects = true;     ///< it has a proving period
+  bool proves_subjects = true;  ///< it has a proving period
 };
 
 inline RunCourse course_of(const Scenario& scenario) {
   if (!scenario.trial) return {};
   const bool has_only_steps = is_trial_of_steps(scenario);
-  return {.scrapes_metrics = !has_only_steps, .rests_unrecovered = has_only_steps && has_rests(scenario), .ends_without_rest = true, .proves_subjects = false};
+  return {.scrapes_metrics = !has_only_steps,
+          .rests_unrecovered = has_only_steps && has_rests(scenario),
+          .ends_without_rest = true,
+          .proves_subjects = false};
 }
 
 }  // namespace skidpad::scenario

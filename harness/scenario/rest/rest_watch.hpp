@@ -1,7 +1,7 @@
 /// @file rest_watch.hpp
 /// Waits until a cluster is at rest after a step, and records that.
-/// Promise: a state that differs from the undisturbed one is recorded only after the trial's patience, counted in time in which no process had work.
-/// Limits: without undisturbed runs to compare with, a controller that pauses for longer than the quiet time seems at rest.
+/// Promise: a state that differs from the undisturbed one is recorded only after the trial's patience, counted in time in which no process
+/// had work. Limits: without undisturbed runs to compare with, a controller that pauses for longer than the quiet time seems at rest.
 #pragma once
 
 #include "harness/scenario/steady_state_watch.hpp"

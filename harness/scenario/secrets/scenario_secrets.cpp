@@ -33,7 +33,8 @@ void add_secrets_of_file(const std::filesystem::path& file, NameLike name_like, 
 }
 
 /// A failed check quotes what its file expects.
-void add_secrets_of_assert_files(Scenario scenario, const std::filesystem::path& folder, NameLike name_like, std::set<std::string>& secrets) {
+void add_secrets_of_assert_files(Scenario scenario, const std::filesystem::path& folder, NameLike name_like,
+                                 std::set<std::string>& secrets) {
   std::vector<NamedFile> files;
   add_assert_files(scenario, files);
   for (const NamedFile& named : files) {

@@ -89,7 +89,9 @@ std::vector<std::string> base64_parts_of(const std::string& secret) {
   return parts;
 }
 
-bool is_log_of_run(const std::filesystem::path& path) { return path.extension() == ".log" || *path.begin() == "logs" || *path.begin() == "controller-logs"; }
+bool is_log_of_run(const std::filesystem::path& path) {
+  return path.extension() == ".log" || *path.begin() == "logs" || *path.begin() == "controller-logs";
+}
 
 bool SecretMask::add(const std::string& secret) {
   if (secret.empty() || !secrets_.insert(secret).second) return false;
@@ -128,7 +130,9 @@ std::vector<SecretMask::Match> SecretMask::matches_in(std::string_view text) con
       for (const std::size_t size : sizes->second) {
         if (at + size <= text.size() && forms_.contains(text.substr(at, size))) matches.push_back({at, size});
       }
-      if (const std::size_t size = shortened_size(text.substr(at, *sizes->second.rbegin() + ellipsis.size()))) matches.push_back({at, size});
+      if (const std::size_t size = shortened_size(text.substr(at, *sizes->second.rbegin() + ellipsis.size()))) {
+        matches.push_back({at, size});
+      }
     }
   }
   return matches;
@@ -186,10 +190,12 @@ void SecretMask::hide_in_run(const std::filesystem::path& directory) const {
   std::error_code error, gone;
   const auto began = std::filesystem::last_write_time(directory / history::file_name::header, gone);
   constexpr auto options = std::filesystem::directory_options::skip_permission_denied;
-  for (std::filesystem::recursive_directory_iterator entry(directory, options, error), end; !error && entry != end; entry.increment(error)) {
+  for (std::filesystem::recursive_directory_iterator entry(directory, options, error), end; !error && entry != end;
+       entry.increment(error)) {
     const std::filesystem::path path = entry->path().lexically_relative(directory);
     // The folder may have been there before the run, with files of the user's.
-    const bool is_ours = *path.begin() == "logs" || *path.begin() == "controller-logs" || *path.begin() == "cluster" || path == "sim.log" || path == "upgrade.log";
+    const bool is_ours = *path.begin() == "logs" || *path.begin() == "controller-logs" || *path.begin() == "cluster" || path == "sim.log" ||
+                         path == "upgrade.log";
     if (!is_ours) entry.disable_recursion_pending();
     if (!is_ours || !is_log_of_run(path) || !is_regular_file(entry->symlink_status(gone)) || entry->last_write_time(gone) < began) continue;
     change_lines_in_place(entry->path(), [this](const std::string& line) { return hide(line); });

@@ -1,7 +1,8 @@
 /// @file secret_mask.hpp
 /// Overwrites known secrets with stars, in texts and in the files of a run directory.
 /// Promise: no length changes, and the trace stays one that the judges read alike. The cost is linear in the text.
-/// Limits: only whole secrets are found, and their beginnings before "...": as they are, in base64 or hexadecimal, or escaped for a URL or for JSON.
+/// Limits: only whole secrets are found, and their beginnings before "...": as they are, in base64 or hexadecimal, or escaped for a URL or
+/// for JSON.
 #pragma once
 
 #include <filesystem>

@@ -134,7 +134,9 @@ std::set<std::string> secret_values_in(const Json& object, NameLike name_like) {
     const std::string encoded = runtime::text_at(value, {});
     add_data_value(object, key, runtime::base64_decoded(encoded, runtime::Base64::lenient).value_or(encoded), found);
   }
-  for (const auto& [key, value] : runtime::list_at(object, {"stringData"}).items()) add_data_value(object, key, runtime::text_at(value, {}), found);
+  for (const auto& [key, value] : runtime::list_at(object, {"stringData"}).items()) {
+    add_data_value(object, key, runtime::text_at(value, {}), found);
+  }
   return found;
 }
 

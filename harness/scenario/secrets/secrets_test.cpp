@@ -10,20 +10,29 @@ namespace skidpad::scenario::secrets_test {
 TEST(SecretValues, AreCredentialsAndNotWhatSurroundsThem) {
   const std::vector<std::pair<std::string, std::set<std::string>>> cases = {
       {R"({"kind": "Secret", "data": {"password": "aHVudGVyMgo=", "port": "NTQzMg=="}})", {"hunter2"}},
-      {R"({"kind": "Secret", "stringData": {"license": "AB12-CD34", "user": "admin", "AUTH_ENABLED": "true", "provider": "rabbitmq"}})", {"AB12-CD34"}},
+      {R"({"kind": "Secret", "stringData": {"license": "AB12-CD34", "user": "admin", "AUTH_ENABLED": "true", "provider": "rabbitmq"}})",
+       {"AB12-CD34"}},
       {R"({"kind": "Secret", "stringData": {"app.ini": "[db]\npassword = s3cret\n"}})", {"s3cret", "password = s3cret"}},
-      {R"({"kind": "Secret", "stringData": {"tls.pem": "-----BEGIN CERTIFICATE-----\nAAAAAAAAAAAAAAAAAAAA\n-----END CERTIFICATE-----\n-----BEGIN PRIVATE KEY-----\nBBBBBBBBBBBBBBBBBBBB\n-----END PRIVATE KEY-----\n"}})",
+      {R"({"kind": "Secret", "stringData": {"tls.pem": "-----BEGIN CERTIFICATE-----\nAAAAAAAAAAAAAAAAAAAA\n-----END )"
+       R"(CERTIFICATE-----\n-----BEGIN PRIVATE KEY-----\nBBBBBBBBBBBBBBBBBBBB\n-----END PRIVATE KEY-----\n"}})",
        {"BBBBBBBBBBBBBBBBBBBB"}},
       {R"({"kind": "Secret", "stringData": {"codes": "ab12cd34e\nfg56hi78j\n"}})", {"ab12cd34e", "fg56hi78j"}},
       {R"({"kind": "Pod", "spec": {"args": ["--db-password", "r00tpw", "--ask-password", "--verbose", "--mode", "primary"]}})", {"r00tpw"}},
-      {R"({"kind": "Db", "spec": {"password": {"value": "nested"}, "adminPassword": 918273, "passwords": ["first"]}})", {"nested", "918273", "first"}},
+      {R"({"kind": "Db", "spec": {"password": {"value": "nested"}, "adminPassword": 918273, "passwords": ["first"]}})",
+       {"nested", "918273", "first"}},
       {R"({"kind": "Db", "spec": {"password": {"secretKeyRef": {"name": "db-auth"}}, "maxToken": 4096, "secrets": ["db-auth"]}})", {}},
       {R"({"kind": "ClusterSecret", "data": {"token": "YWJjZDEyMzQ="}})", {"abcd1234"}},
-      {R"({"kind": "Cache", "spec": {"rootPassword": "tiger", "apiToken": "Zx81kQ", "existingSecret": "cache-auth", "topologyKey": "zone"}})", {"tiger", "Zx81kQ"}},
-      {R"({"kind": "Pod", "spec": {"env": [{"name": "DB_PASSWORD", "value": "open sesame"}, {"name": "MODE", "value": "primary"}]}})", {"open sesame"}},
-      {R"x({"kind": "Pod", "spec": {"args": ["--db=mysql://root:r00tpw@db", "--api-key=k-9f8e7d", "--password=$(PASSWORD)", "--token=/var/run/token"]}})x", {"r00tpw", "k-9f8e7d"}},
+      {R"({"kind": "Cache", "spec": {"rootPassword": "tiger", "apiToken": "Zx81kQ", "existingSecret": "cache-auth", )"
+       R"("topologyKey": "zone"}})",
+       {"tiger", "Zx81kQ"}},
+      {R"({"kind": "Pod", "spec": {"env": [{"name": "DB_PASSWORD", "value": "open sesame"}, {"name": "MODE", "value": "primary"}]}})",
+       {"open sesame"}},
+      {R"x({"kind": "Pod", "spec": {"args": ["--db=mysql://root:r00tpw@db", "--api-key=k-9f8e7d", "--password=$(PASSWORD)", )x"
+       R"x("--token=/var/run/token"]}})x",
+       {"r00tpw", "k-9f8e7d"}},
       {R"({"kind": "Pod", "spec": {"args": ["-c", "run -v --password r00tpw --no-password shop --db-pass ${PASS}"]}})", {"r00tpw"}},
-      {R"({"kind": "Db", "spec": {"params": [{"key": "password", "value": "tiger"}], "dsn": "u:r00tpw@tcp(db:3306)/x"}})", {"tiger", "r00tpw"}},
+      {R"({"kind": "Db", "spec": {"params": [{"key": "password", "value": "tiger"}], "dsn": "u:r00tpw@tcp(db:3306)/x"}})",
+       {"tiger", "r00tpw"}},
       {R"({"kind": "Db", "spec": {"headers": {"Authorization": "Bearer ab12cd34ef"}, "title": "Basic Authentication"}})", {"ab12cd34ef"}},
       {R"({"kind": "Db", "spec": {"args": ["-H", "Authorization: Bearer opensesame"]}})", {"opensesame"}},
       {R"({"kind": "Db", "spec": {"passphrase": "open sesame"}})", {"open sesame"}},
@@ -47,7 +56,9 @@ TEST(SecretMask, HidesEveryFormAndOverlappingSecrets) {
   EXPECT_EQ(mask.hide("a pass word/1 and more b"), "a ******************** b");
   EXPECT_EQ(mask.hide("?p=pass%20word%2F1&"), "?p=***************&");
   EXPECT_EQ(mask.hide("/pass%20word/1?p=pass+word%2F1"), "/*************?p=*************");
-  for (const char* user : {"a:", "ab:", "abc:"}) EXPECT_THAT(mask.hide(runtime::base64_encode(user + std::string("pass word/1"))), ::testing::HasSubstr("************"));
+  for (const char* user : {"a:", "ab:", "abc:"}) {
+    EXPECT_THAT(mask.hide(runtime::base64_encode(user + std::string("pass word/1"))), ::testing::HasSubstr("************"));
+  }
   EXPECT_EQ(mask.hide("pass word"), "pass word");
 }
 
@@ -62,7 +73,8 @@ TEST(SecretMask, HidesASecretThatAMessageHasShortened) {
 TEST(SecretMask, LeavesTheNamesAndWordsThatJudgesRead) {
   SecretMask mask;
   for (const char* secret : {"ready", "shop-database", "0123456789ab"}) mask.add(secret);
-  const std::string line = R"({"subject":"Pod/shop-database-0","ready":"ready","message":"ready","holder":"0123456789ab","text":"not ready"})";
+  const std::string line =
+      R"({"subject":"Pod/shop-database-0","ready":"ready","message":"ready","holder":"0123456789ab","text":"not ready"})";
   EXPECT_EQ(mask.hide_in_event(line, {"shop-database"}),
             R"({"subject":"Pod/shop-database-0","ready":"ready","message":"*****","holder":"************","text":"not *****"})");
 }
@@ -86,7 +98,9 @@ TEST(SecretMask, LeavesTheObjectsOfATrialAsJson) {
 }
 
 TEST(SecretMask, KeepsDifferentSecretsInTheObjectsOfATrialDifferent) {
-  const auto line_with = [](const std::string& password) { return Json{{"kind", "rested"}, {"text", Json{{"url", password}}.dump()}}.dump(); };
+  const auto line_with = [](const std::string& password) {
+    return Json{{"kind", "rested"}, {"text", Json{{"url", password}}.dump()}}.dump();
+  };
   for (const std::string start : {"hunter2-abc", "hunter2-abcd", "hunter2-and-a-long-tail-"}) {
     SecretMask mask;
     for (const std::string& secret : {start + "1", start + "2", start.substr(1) + "1-overlap"}) mask.add(secret);

@@ -37,7 +37,10 @@ Result<void> check_containers_of(const Json& pod, const std::vector<std::string>
     for (const Json& container : runtime::list_at(pod, {"spec", list})) names.push_back(text_at(container, {"name"}));
   }
   for (const std::string& name : wanted) {
-    if (std::ranges::count(names, name) == 0) return Error(ErrorCode::invalid, "pod " + client::key_of(pod) + " has no container " + in_quotes(name) + "; expected " + runtime::joined(names, " or "));
+    if (std::ranges::count(names, name) == 0) {
+      return Error(ErrorCode::invalid,
+                   "pod " + client::key_of(pod) + " has no container " + in_quotes(name) + "; expected " + runtime::joined(names, " or "));
+    }
   }
   return runtime::success();
 }
@@ -55,7 +58,8 @@ std::string process_of_pod(const Json& pod) {
 
 }  // namespace
 
-Aimer::Aimer(client::KubernetesClient& api, const RunPlan& plan, const cluster::ClusterPlan& nodes, const cluster::ExistingCluster* existing)
+Aimer::Aimer(client::KubernetesClient& api, const RunPlan& plan, const cluster::ClusterPlan& nodes,
+             const cluster::ExistingCluster* existing)
     : api_(api), plan_(plan), nodes_(nodes), existing_(existing), own_namespaces_{plan.workload_namespace} {}
 
 Task<Result<std::vector<ObjectPointer>>> Aimer::list(client::ResourceType type, std::set<std::string> namespaces, std::string selector) {
@@ -101,7 +105,9 @@ Task<Result<std::vector<Aimer::Match>>> Aimer::matches(Selection selection) {
   for (const ObjectPointer& pod : pods) {
     const auto node = addresses.find(text_at(*pod, {"spec", "nodeName"}));
     if (node == addresses.end() || client::is_deleting(*pod) || client::is_pod_finished(*pod) || cluster::is_client_pod(*pod)) continue;
-    if (is_among(selection.names, *pod) && fields.matches(*pod) && annotations.matches(client::annotations_of(*pod))) found.push_back({{node->first, node->second}, pod});
+    if (is_among(selection.names, *pod) && fields.matches(*pod) && annotations.matches(client::annotations_of(*pod))) {
+      found.push_back({{node->first, node->second}, pod});
+    }
   }
   co_return found;
 }
@@ -116,7 +122,8 @@ Task<Result<void>> Aimer::check_names(Selection selection) {
     CO_TRY(const auto all, co_await list(type, namespaces, ""));
     for (const std::string& name : names) {
       if (std::ranges::any_of(all, [&name](const ObjectPointer& one) { return is_among({name}, *one); })) continue;
-      co_return Error(ErrorCode::invalid, "names " + in_quotes(name) + ", and there is no such " + type.kind + "; expected only names of " + type.plural + " that exist");
+      co_return Error(ErrorCode::invalid, "names " + in_quotes(name) + ", and there is no such " + type.kind + "; expected only names of " +
+                                              type.plural + " that exist");
     }
   }
   co_return runtime::success();
@@ -126,8 +133,10 @@ Task<Result<void>> Aimer::check_names(Selection selection) {
 Result<Aim> Aimer::first_of(std::vector<Match> matches, const Selection& selection, std::size_t count, std::string_view condition) const {
   if (matches.empty() || matches.size() < count) {
     const bool is_confined = cluster_outlives_run() && selection.pods && !selection.namespace_name && selection.namespaces.empty();
-    const std::string found = (matches.empty() ? "no" : "only " + std::to_string(matches.size())) + (selection.pods ? " pod" : " node") + (matches.size() > 1 ? "s" : "");
-    return Error(ErrorCode::invalid, to_text(selection) + " matches " + found + std::string(condition) + (is_confined ? " in the run's own namespaces" : "") + "; expected at least " +
+    const std::string found = (matches.empty() ? "no" : "only " + std::to_string(matches.size())) + (selection.pods ? " pod" : " node") +
+                              (matches.size() > 1 ? "s" : "");
+    return Error(ErrorCode::invalid, to_text(selection) + " matches " + found + std::string(condition) +
+                                         (is_confined ? " in the run's own namespaces" : "") + "; expected at least " +
                                          std::to_string(std::max<std::size_t>(count, 1)) + (is_confined ? ", or a `namespace`" : ""));
   }
   matches.resize(count);
@@ -144,10 +153,15 @@ Task<Result<Aim>> Aimer::select(const Fault& fault, Selection selection, runtime
   CO_TRY(std::vector<Match> found, co_await matches(selection));
   std::string_view condition;
   if ((fault.hits_pods() && fault.kind->touches.empty()) || !selection.containers.empty()) {
-    if (std::erase_if(found, [](const Match& match) { return text_at(*match.pod, {"status", "phase"}) != "Running"; }) > 0) condition = " in phase Running";
+    if (std::erase_if(found, [](const Match& match) { return text_at(*match.pod, {"status", "phase"}) != "Running"; }) > 0) {
+      condition = " in phase Running";
+    }
     for (const Match& match : found) CO_TRY(check_containers_of(*match.pod, selection.containers));
   } else if (fault.hits_pods()) {
-    if (std::erase_if(found, [](const Match& match) { return client::annotations_of(*match.pod).contains("kubernetes.io/config.mirror"); }) > 0) condition = " besides static pods, which the API cannot end";
+    if (std::erase_if(found,
+                      [](const Match& match) { return client::annotations_of(*match.pod).contains("kubernetes.io/config.mirror"); }) > 0) {
+      condition = " besides static pods, which the API cannot end";
+    }
   }
   const std::size_t count = number_to_draw(selection, found.size(), random);
   random.shuffle(found);
@@ -196,7 +210,8 @@ Task<Result<Aim>> Aimer::aim(const Fault& fault, Situation situation, runtime::R
     if (target.choice == Target::Choice::same_as) aim.pods = pods_hit_[target.fault];
     CO_TRY(aim, narrow_to_controller(std::move(aim), *fault.process, situation));
   }
-  const bool loader_has_checked = std::ranges::none_of(plan_.scenario.faults, [](const Fault& any) { return is_placed_by_cluster(any.target) || any.kind->is_step; });
+  const bool loader_has_checked =
+      std::ranges::none_of(plan_.scenario.faults, [](const Fault& any) { return is_placed_by_cluster(any.target) || any.kind->is_step; });
   if (loader_has_checked || fault.skips_time()) co_return aim;
   CO_TRY(check_radius(aim.nodes));
   co_return aim;
@@ -213,7 +228,8 @@ Task<Result<Aim>> Aimer::other_end(const Fault& fault, const Aim& target, Situat
   CO_TRY(co_await check_names(fault.from->selection));
   const std::size_t count = number_to_draw(fault.from->selection, found.size(), random);
   random.shuffle(found);
-  std::ranges::stable_partition(found, [&target](const Match& match) { return std::ranges::count(target.nodes, match.node.name, &fault::TargetMachine::name) == 0; });
+  std::ranges::stable_partition(
+      found, [&target](const Match& match) { return std::ranges::count(target.nodes, match.node.name, &fault::TargetMachine::name) == 0; });
   co_return first_of(std::move(found), fault.from->selection, count, "");
 }
 
@@ -237,12 +253,17 @@ std::string Aimer::why_outside(const std::string& node) const {
 Result<void> Aimer::check_radius(const std::vector<fault::TargetMachine>& nodes) const {
   std::set<std::string> touched = touched_;
   for (const fault::TargetMachine& node : nodes) {
-    if (const std::string limit = why_outside(node.name); !limit.empty()) return Error(ErrorCode::invalid, "would touch node " + node.name + ", which is outside " + limit + "; expected only nodes within that");
+    if (const std::string limit = why_outside(node.name); !limit.empty()) {
+      return Error(ErrorCode::invalid,
+                   "would touch node " + node.name + ", which is outside " + limit + "; expected only nodes within that");
+    }
     if (const cluster::NodePlan* planned = planned_as(node.name)) touched.insert(planned->name);
   }
   const std::size_t most = plan_.scenario.blast_radius.nodes;  // which the planner keeps within the inventory's nodes_max
   if (touched.size() <= most) return runtime::success();
-  return Error(ErrorCode::invalid, "would touch " + std::to_string(touched.size()) + " nodes" + (touched_.empty() ? "" : " together with the faults before") + ", and blast_radius.nodes is " + std::to_string(most) + "; expected fewer nodes, or a larger blast radius");
+  return Error(ErrorCode::invalid, "would touch " + std::to_string(touched.size()) + " nodes" +
+                                       (touched_.empty() ? "" : " together with the faults before") + ", and blast_radius.nodes is " +
+                                       std::to_string(most) + "; expected fewer nodes, or a larger blast radius");
 }
 
 void Aimer::note_hit(const std::string& fault_id, const Aim& aim) {
@@ -262,7 +283,8 @@ std::string pods_in_words(const std::vector<ObjectPointer>& pods) {
   constexpr std::size_t named_max = 10;
   std::vector<std::string> names;
   for (std::size_t i = 0; i < std::min(pods.size(), named_max); ++i) names.push_back(client::key_of(*pods[i]));
-  return (pods.size() == 1 ? "pod " : "pods ") + runtime::joined(names, ", ") + (pods.size() > named_max ? " and " + std::to_string(pods.size() - named_max) + " more" : "");
+  return (pods.size() == 1 ? "pod " : "pods ") + runtime::joined(names, ", ") +
+         (pods.size() > named_max ? " and " + std::to_string(pods.size() - named_max) + " more" : "");
 }
 
 std::string pods_without_link(const Aim& target, const Aim& from) {
@@ -271,7 +293,10 @@ std::string pods_without_link(const Aim& target, const Aim& from) {
   for (const ObjectPointer& pod : target.pods) {
     const std::string node = text_at(*pod, {"spec", "nodeName"});
     for (const std::string& other : by_node[node]) {
-      if (other != client::key_of(*pod)) return "pods " + client::key_of(*pod) + " and " + other + " are both on " + node + ", and skidpad disturbs only links between nodes; keep them apart with pod anti-affinity";
+      if (other != client::key_of(*pod)) {
+        return "pods " + client::key_of(*pod) + " and " + other + " are both on " + node +
+               ", and skidpad disturbs only links between nodes; keep them apart with pod anti-affinity";
+      }
     }
   }
   return "";

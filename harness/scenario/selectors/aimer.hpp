@@ -1,6 +1,7 @@
 /// @file aimer.hpp
 /// From the target of a fault to the nodes and pods that it means now. Selectors are looked up in the API.
-/// Promise: what is drawn depends only on the seed and on the names that match. A selector gets no node past the blast radius or the inventory.
+/// Promise: what is drawn depends only on the seed and on the names that match. A selector gets no node past the blast radius or the
+/// inventory.
 #pragma once
 
 #include "harness/scenario/run_plan.hpp"
@@ -28,7 +29,8 @@ class Aimer {
 
   /// Lists objects, and asks again for a minute while the API is away.
   /// @param namespaces  empty: all; on a cluster that outlives the run, only the run's own
-  runtime::Task<runtime::Result<std::vector<client::ObjectPointer>>> list(client::ResourceType type, std::set<std::string> namespaces, std::string selector);
+  runtime::Task<runtime::Result<std::vector<client::ObjectPointer>>> list(client::ResourceType type, std::set<std::string> namespaces,
+                                                                          std::string selector);
   /// One that the run has created.
   void add_own_namespace(const std::string& name) { own_namespaces_.insert(name); }
   bool is_own_namespace(const std::string& name) const { return own_namespaces_.contains(name); }
@@ -42,7 +44,8 @@ class Aimer {
   runtime::Task<runtime::Result<std::vector<Match>>> matches(Selection selection);
   runtime::Task<runtime::Result<void>> check_names(Selection selection);
   runtime::Task<runtime::Result<Aim>> select(const Fault& fault, Selection selection, runtime::Random& random);
-  runtime::Result<Aim> first_of(std::vector<Match> matches, const Selection& selection, std::size_t count, std::string_view condition) const;
+  runtime::Result<Aim> first_of(std::vector<Match> matches, const Selection& selection, std::size_t count,
+                                std::string_view condition) const;
   std::optional<Selection> pods_of_process(const Fault& fault) const;
   const cluster::NodePlan* planned_as(const std::string& node) const;
   std::string why_outside(const std::string& node) const;

@@ -11,8 +11,11 @@ std::vector<std::string> chaos_equalities(const ChaosField& map) {
   std::vector<std::string> all;
   for (const std::string& key : map.keys()) {
     const std::string pair = key + "=" + map[key].text("a text");
-    const bool is_one_pair = std::ranges::count(pair, '=') == 1 && pair.find_first_of(",! ") == std::string::npos && line_rule("").matches(pair);
-    if (!is_one_pair || !Parser::parse(pair)) map[key].refuse(in_quotes(pair) + " is malformed; expected a key and a value as in a selector");
+    const bool is_one_pair =
+        std::ranges::count(pair, '=') == 1 && pair.find_first_of(",! ") == std::string::npos && line_rule("").matches(pair);
+    if (!is_one_pair || !Parser::parse(pair)) {
+      map[key].refuse(in_quotes(pair) + " is malformed; expected a key and a value as in a selector");
+    }
     all.push_back(pair);
   }
   return all;
@@ -25,16 +28,20 @@ std::string chaos_labels(const ChaosField& selector) {
   for (const Json& item : list.json) {
     const ChaosField expression{list.manifest, item, list.path};
     expression.allow_only({"key", "operator", "values"});
-    const std::string key = expression["key"].text("a label"), operation = expression["operator"].word({"In", "NotIn", "Exists", "DoesNotExist"});
+    const std::string key = expression["key"].text("a label"),
+                      operation = expression["operator"].word({"In", "NotIn", "Exists", "DoesNotExist"});
     if (operation.ends_with("In")) {
       const std::set<std::string> values = expression["values"].names(line_rule("a label's value"));
-      all.push_back(key + (operation == "In" ? " in (" : " notin (") + runtime::joined(std::vector(values.begin(), values.end()), ",") + ")");
+      all.push_back(key + (operation == "In" ? " in (" : " notin (") + runtime::joined(std::vector(values.begin(), values.end()), ",") +
+                    ")");
     } else {
       expression.allow_only({"key", "operator"});
       all.push_back((operation == "Exists" ? "" : "!") + key);
     }
     const auto parsed = client::Selector::parse(all.back());
-    if (!parsed || parsed.value().requirements().size() != 1 || parsed.value().requirements().front().key != key) list.refuse(in_quotes(all.back()) + " is malformed; expected a label and its values");
+    if (!parsed || parsed.value().requirements().size() != 1 || parsed.value().requirements().front().key != key) {
+      list.refuse(in_quotes(all.back()) + " is malformed; expected a label and its values");
+    }
   }
   return runtime::joined(all, ",");
 }
@@ -43,7 +50,9 @@ std::string chaos_fields(const ChaosField& selector) {
   std::vector<std::string> all = chaos_equalities<client::FieldSelector>(selector["fieldSelectors"]);
   if (const ChaosField phases = selector["podPhaseSelectors"]; phases.is_set()) {
     const std::set<std::string> wanted = phases.names(line_rule("a phase"));
-    if (wanted.count("Pending") + wanted.count("Running") < wanted.size()) phases.refuse("has a phase that is not supported; expected Pending or Running");
+    if (wanted.count("Pending") + wanted.count("Running") < wanted.size()) {
+      phases.refuse("has a phase that is not supported; expected Pending or Running");
+    }
     if (wanted.size() == 1) all.push_back("status.phase=" + *wanted.begin());
   }
   return runtime::joined(all, ",");
@@ -56,7 +65,8 @@ std::string chaos_rate(const ChaosField& field) {
   std::ranges::transform(text, text.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
   std::erase(text, ' ');
   const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
-  static const std::map<std::string, double> units{{"bit", 1}, {"kbit", 1e3}, {"mbit", 1e6}, {"gbit", 1e9}, {"tbit", 1e12}, {"bps", 8}, {"kbps", 0x8p10}, {"mbps", 0x8p20}, {"gbps", 0x8p30}, {"tbps", 0x8p40}};
+  static const std::map<std::string, double> units{{"bit", 1}, {"kbit", 1e3},    {"mbit", 1e6},    {"gbit", 1e9},    {"tbit", 1e12},
+                                                   {"bps", 8}, {"kbps", 0x8p10}, {"mbps", 0x8p20}, {"gbps", 0x8p30}, {"tbps", 0x8p40}};
   const auto unit = units.find(text.substr(digits));
   double rate = unit == units.end() ? 0 : unit->second * parse_count(text.substr(0, digits)).value.value_or(0);
   for (const char* ours : {"kbit", "mbit", "gbit"}) {
@@ -76,7 +86,8 @@ std::string chaos_size(const ChaosField& field) {
   const double number = parse_count(text.substr(0, digits)).value.value_or(0);
   if (text.substr(digits) == "%" && number >= 1 && number <= 100) return text;
   if (text.ends_with('b')) text.pop_back();
-  static const std::map<std::string, double> units{{"", 1}, {"k", 1e3}, {"m", 1e6}, {"g", 1e9}, {"ki", 0x1p10}, {"mi", 0x1p20}, {"gi", 0x1p30}};
+  static const std::map<std::string, double> units{{"", 1},        {"k", 1e3},     {"m", 1e6},    {"g", 1e9},
+                                                   {"ki", 0x1p10}, {"mi", 0x1p20}, {"gi", 0x1p30}};
   const auto unit = units.find(text.substr(digits));
   const long mebibytes = unit == units.end() ? 0 : std::lround(number * unit->second / 0x1p20);
   if (mebibytes < 1 || mebibytes > 999'999) field.refuse("is " + in_quotes(field.text("")) + "; expected " + expected);
@@ -85,7 +96,8 @@ std::string chaos_size(const ChaosField& field) {
 
 class ChaosTranslator {
  public:
-  ChaosTranslator(ChaosField root, ChaosField spec, bool has_duration) : root_(std::move(root)), spec_(std::move(spec)), has_duration_(has_duration) {}
+  ChaosTranslator(ChaosField root, ChaosField spec, bool has_duration)
+      : root_(std::move(root)), spec_(std::move(spec)), has_duration_(has_duration) {}
 
   std::vector<Json> faults(const std::string& kind) && {
     if (kind == "PodChaos") read_pod_chaos();
@@ -113,14 +125,25 @@ class ChaosTranslator {
 
   Json pods_by_selectors(const ChaosField& selector) {
     Json target{{"pods", chaos_labels(selector)}};
-    if (selector["namespaces"].is_set()) target["namespaces"] = selector["namespaces"].names(object_rules::namespace_name());
-    else if (const ChaosField home = root_["metadata"]["namespace"]; home.is_set()) target["namespace"] = home.name(object_rules::namespace_name());
-    else if (target["pods"] == "") selector.refuse("has neither namespaces nor labels; expected one of the two");
-    else notes_.insert("the file names no namespace, so its selector is not limited to one");
-    if (selector["nodes"].is_set() && selector["nodeSelectors"].is_set()) selector["nodeSelectors"].refuse("is not supported together with `nodes`; expected one of the two");
+    if (selector["namespaces"].is_set()) {
+      target["namespaces"] = selector["namespaces"].names(object_rules::namespace_name());
+    } else if (const ChaosField home = root_["metadata"]["namespace"]; home.is_set()) {
+      target["namespace"] = home.name(object_rules::namespace_name());
+    } else if (target["pods"] == "") {
+      selector.refuse("has neither namespaces nor labels; expected one of the two");
+    } else {
+      notes_.insert("the file names no namespace, so its selector is not limited to one");
+    }
+    if (selector["nodes"].is_set() && selector["nodeSelectors"].is_set()) {
+      selector["nodeSelectors"].refuse("is not supported together with `nodes`; expected one of the two");
+    }
     if (selector["nodes"].is_set()) target["node_names"] = selector["nodes"].names();
-    if (selector["nodeSelectors"].is_set()) target["nodes"] = runtime::joined(chaos_equalities<client::Selector>(selector["nodeSelectors"]), ",");
-    if (selector["annotationSelectors"].is_set()) target["annotations"] = runtime::joined(chaos_equalities<client::Selector>(selector["annotationSelectors"]), ",");
+    if (selector["nodeSelectors"].is_set()) {
+      target["nodes"] = runtime::joined(chaos_equalities<client::Selector>(selector["nodeSelectors"]), ",");
+    }
+    if (selector["annotationSelectors"].is_set()) {
+      target["annotations"] = runtime::joined(chaos_equalities<client::Selector>(selector["annotationSelectors"]), ",");
+    }
     if (std::string fields = chaos_fields(selector); !fields.empty()) target["fields"] = std::move(fields);
     return target;
   }
@@ -129,7 +152,8 @@ class ChaosTranslator {
   Json target_in(const ChaosField& owner) {
     const ChaosField selector = owner["selector"];
     if (selector.json.is_null()) selector.refuse("is missing; expected a selector of pods");
-    selector.allow_only({"namespaces", "labelSelectors", "expressionSelectors", "annotationSelectors", "fieldSelectors", "podPhaseSelectors", "nodeSelectors", "nodes", "pods"});
+    selector.allow_only({"namespaces", "labelSelectors", "expressionSelectors", "annotationSelectors", "fieldSelectors",
+                         "podPhaseSelectors", "nodeSelectors", "nodes", "pods"});
     Json target = selector["pods"].is_set() ? pods_by_name(selector) : pods_by_selectors(selector);
     const std::string mode = owner["mode"].word({"one", "all", "fixed", "fixed-percent", "random-max-percent"});
     if (mode == "one") target["count"] = 1;
@@ -146,7 +170,10 @@ class ChaosTranslator {
 
   void read_duration() {
     const ChaosField duration = spec_["duration"];
-    if (!has_duration_ && !duration.is_set()) duration.refuse("is missing, so the experiment would never end; expected a duration here, or `duration` beside `chaos_mesh` in the scenario");
+    if (!has_duration_ && !duration.is_set()) {
+      duration.refuse(
+          "is missing, so the experiment would never end; expected a duration here, or `duration` beside `chaos_mesh` in the scenario");
+    }
     if (!has_duration_) fault_["duration"] = to_text(duration.duration());
   }
 
@@ -155,23 +182,31 @@ class ChaosTranslator {
     spec_.allow_only({"action", "mode", "value", "selector", "duration", "gracePeriod", "containerNames"});
     fault_["kind"] = action == "pod-kill" ? "delete_pods" : "kill_process";
     fault_["target"] = target_in(spec_);
-    if (action == "pod-kill") fault_["grace_period"] = to_text(std::chrono::seconds(spec_["gracePeriod"].is_set() ? spec_["gracePeriod"].number(0, 86'400) : 0));
-    else note_no_effect(spec_["gracePeriod"], "on " + action);
+    if (action == "pod-kill") {
+      fault_["grace_period"] = to_text(std::chrono::seconds(spec_["gracePeriod"].is_set() ? spec_["gracePeriod"].number(0, 86'400) : 0));
+    } else {
+      note_no_effect(spec_["gracePeriod"], "on " + action);
+    }
     if (action == "container-kill") fault_["target"]["containers"] = spec_["containerNames"].names();
     else note_no_effect(spec_["containerNames"], "on " + action);
     if (action != "pod-failure") return note_no_effect(spec_["duration"], "on " + action);
     read_duration();
-    notes_.insert("the containers are killed whenever they start, where Chaos Mesh replaces their images, so the kubelet's backoff outlasts the fault");
+    notes_.insert(
+        "the containers are killed whenever they start, where Chaos Mesh replaces their images, so the kubelet's backoff outlasts the "
+        "fault");
   }
 
   /// Without a random part there is nothing to correlate.
   void note_correlation(const ChaosField& field, bool is_random) {
-    if (field.is_set() && field.percentage().numerator > 0 && is_random) notes_.insert(field.path + " is not used: packets are hit independently");
+    if (field.is_set() && field.percentage().numerator > 0 && is_random) {
+      notes_.insert(field.path + " is not used: packets are hit independently");
+    }
   }
 
   void read_delay(const ChaosField& delay) {
     delay.allow_only({"latency", "jitter", "correlation"});
-    const Duration latency = delay["latency"].duration(), jitter = delay["jitter"].is_set() ? delay["jitter"].duration(true) : Duration::zero();
+    const Duration latency = delay["latency"].duration(),
+                   jitter = delay["jitter"].is_set() ? delay["jitter"].duration(true) : Duration::zero();
     if (jitter > latency) delay["jitter"].refuse("is longer than the latency; expected at most " + to_text(latency));
     note_correlation(delay["correlation"], jitter > Duration::zero());
     fault_["kind"] = "packet_delay";
@@ -198,7 +233,10 @@ class ChaosTranslator {
   }
 
   void read_network_chaos() {
-    if (spec_["action"].json == "netem") spec_["action"].refuse("\"netem\" is not supported; expected one document for each of its parts, with the action delay, loss, duplicate or corrupt");
+    if (spec_["action"].json == "netem") {
+      spec_["action"].refuse(
+          "\"netem\" is not supported; expected one document for each of its parts, with the action delay, loss, duplicate or corrupt");
+    }
     const std::string action = spec_["action"].word({"partition", "delay", "loss", "duplicate", "corrupt", "bandwidth"});
     std::vector<std::string> keys{"action", "mode", "value", "selector", "duration", "direction", "target"};
     if (action != "partition") keys.push_back(action);
@@ -245,8 +283,11 @@ class ChaosTranslator {
 
   void read_io_chaos() {
     const std::string action = spec_["action"].text("latency or fault");
-    if (action != "latency" && action != "fault") spec_["action"].refuse(in_quotes(action) + " is not supported; expected latency or fault. The nearest fault is disk_failing");
-    spec_.allow_only({"action", "mode", "value", "selector", "duration", "containerNames", "volumePath", "path", "methods", "percent", action == "fault" ? "errno" : "delay"});
+    if (action != "latency" && action != "fault") {
+      spec_["action"].refuse(in_quotes(action) + " is not supported; expected latency or fault. The nearest fault is disk_failing");
+    }
+    spec_.allow_only({"action", "mode", "value", "selector", "duration", "containerNames", "volumePath", "path", "methods", "percent",
+                      action == "fault" ? "errno" : "delay"});
     fault_["target"] = target_in(spec_);
     if (action == "latency") {
       fault_["kind"] = "slow_disk";
@@ -255,7 +296,9 @@ class ChaosTranslator {
       notes_.insert("each sync of the containers is delayed, and no other call");
     } else {
       const std::uint32_t error = spec_["errno"].number(1, 200);
-      if (error != EIO && error != ENOSPC) spec_["errno"].refuse("is not supported; expected 5 or 28, which are the faults disk_failing and disk_full");
+      if (error != EIO && error != ENOSPC) {
+        spec_["errno"].refuse("is not supported; expected 5 or 28, which are the faults disk_failing and disk_full");
+      }
       fault_["kind"] = error == EIO ? "disk_failing" : "disk_full";
       fault_["volume"] = spec_["volumePath"].name(line_rule("the mount path of a volume"));
       notes_.insert(error == EIO ? "the whole volume fails, and its containers are killed at the end" : "the whole volume is full");
@@ -267,7 +310,9 @@ class ChaosTranslator {
   }
 
   void read_dns_chaos() {
-    if (spec_["action"].json == "random") spec_["action"].refuse("\"random\" is not supported; expected error, which is the fault dns_failure");
+    if (spec_["action"].json == "random") {
+      spec_["action"].refuse("\"random\" is not supported; expected error, which is the fault dns_failure");
+    }
     spec_["action"].word({"error"});
     spec_.allow_only({"action", "mode", "value", "selector", "duration", "patterns", "containerNames"});
     fault_["kind"] = "dns_failure";
@@ -303,7 +348,9 @@ std::string chaos_kind(const ChaosField& field, std::vector<std::string> others)
   others.insert(others.begin(), chaos_experiment_kinds().begin(), chaos_experiment_kinds().end());
   const std::string expected = "one of " + runtime::joined(others, ", "), kind = field.text(expected);
   const bool is_known = nearest.contains(kind) || (kind.ends_with("Chaos") && std::ranges::count(others, kind) == 0);
-  if (is_known) field.refuse(in_quotes(kind) + " is not supported; expected " + expected + ". " + nearest.at(nearest.contains(kind) ? kind : "Task"));
+  if (is_known) {
+    field.refuse(in_quotes(kind) + " is not supported; expected " + expected + ". " + nearest.at(nearest.contains(kind) ? kind : "Task"));
+  }
   return field.word(others);
 }
 

@@ -9,7 +9,8 @@ namespace skidpad::scenario {
 
 /// The kinds that have a translation.
 const std::vector<std::string>& chaos_experiment_kinds();
-/// The word in this field. For another kind of Chaos Mesh, the refusal names skidpad's nearest fault. @param others  that may stand there too
+/// The word in this field. For another kind of Chaos Mesh, the refusal names skidpad's nearest fault. @param others  that may stand there
+/// too
 std::string chaos_kind(const ChaosField& field, std::vector<std::string> others = {});
 
 /// The faults as a scenario would write them; they begin together.

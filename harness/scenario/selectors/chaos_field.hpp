@@ -16,12 +16,16 @@ struct ChaosField {
   const Json& json;
   std::string path;
 
-  ChaosField operator[](std::string_view key) const { return {manifest, runtime::find(json, {key}), path + (path.empty() ? "" : ".") + std::string(key)}; }
+  ChaosField operator[](std::string_view key) const {
+    return {manifest, runtime::find(json, {key}), path + (path.empty() ? "" : ".") + std::string(key)};
+  }
   /// Of a list.
   ChaosField item(std::size_t index) const { return {manifest, json.at(index), path + "[" + std::to_string(index) + "]"}; }
   bool is_set() const { return !json.empty() && json != ""; }
 
-  [[noreturn]] void refuse(const std::string& what) const { throw ScenarioError(manifest.file, {Stage::sense, position(), runtime::printable(path.substr(0, 200)), runtime::printable(what)}); }
+  [[noreturn]] void refuse(const std::string& what) const {
+    throw ScenarioError(manifest.file, {Stage::sense, position(), runtime::printable(path.substr(0, 200)), runtime::printable(what)});
+  }
 
   /// Of its key, where the file has that.
   Position position() const {
@@ -31,7 +35,8 @@ struct ChaosField {
       rest.remove_prefix(entry->key.size());
       if (rest.empty()) return entry->key_position;
       map = &entry->value;
-      const std::size_t index = rest.starts_with('[') ? parse_count(rest.substr(1, rest.find(']') - 1)).value.value_or(UINT32_MAX) : SIZE_MAX;
+      const std::size_t index =
+          rest.starts_with('[') ? parse_count(rest.substr(1, rest.find(']') - 1)).value.value_or(UINT32_MAX) : SIZE_MAX;
       if (index < map->entries.size()) map = &map->entries[index].value;
       if (rest.find('.') == std::string_view::npos) break;
       rest.remove_prefix(rest.find('.') + 1);
@@ -48,12 +53,16 @@ struct ChaosField {
 
   void allow_only(const std::vector<std::string>& known) const {
     for (const std::string& key : keys()) {
-      if (std::ranges::count(known, key) == 0 && (*this)[key].is_set()) (*this)[key].refuse("is not supported here; expected one of " + runtime::joined(known, ", "));
+      if (std::ranges::count(known, key) == 0 && (*this)[key].is_set()) {
+        (*this)[key].refuse("is not supported here; expected one of " + runtime::joined(known, ", "));
+      }
     }
   }
 
   std::string text(const std::string& expected) const {
-    if (json.is_null() || json.is_structured()) refuse((json.is_null() ? "is missing; expected " : "is not a single value; expected ") + expected);
+    if (json.is_null() || json.is_structured()) {
+      refuse((json.is_null() ? "is missing; expected " : "is not a single value; expected ") + expected);
+    }
     return json.is_string() ? json.get<std::string>() : json.dump();
   }
 
@@ -93,7 +102,9 @@ struct ChaosField {
   Duration duration(bool zero_allowed = false) const {
     const std::string expected = "a duration such as 30s or 100ms", written = text(expected);
     const auto found = guess_time_span(written == "0" ? "0s" : written).value;
-    if (!found || !found->multiples.empty() || (found->is_zero() && !zero_allowed)) refuse("is " + in_quotes(written) + "; expected " + expected);
+    if (!found || !found->multiples.empty() || (found->is_zero() && !zero_allowed)) {
+      refuse("is " + in_quotes(written) + "; expected " + expected);
+    }
     return found->fixed;
   }
 };

@@ -10,11 +10,14 @@ constexpr Duration chaos_no_end = Duration::max();
 
 /// "IOChaos" has its spec in "ioChaos".
 std::string spec_key_of(std::string kind) {
-  std::transform(kind.begin(), kind.end() - std::ssize(std::string_view("Chaos")), kind.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  std::transform(kind.begin(), kind.end() - std::ssize(std::string_view("Chaos")), kind.begin(),
+                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
   return kind;
 }
 
-void add_note(Json& fault, const std::string& note) { fault["note"] = fault.contains("note") ? fault["note"].get<std::string>() + "; " + note : note; }
+void add_note(Json& fault, const std::string& note) {
+  fault["note"] = fault.contains("note") ? fault["note"].get<std::string>() + "; " + note : note;
+}
 
 class ChaosTimeline {
  public:
@@ -40,7 +43,9 @@ class ChaosTimeline {
     constexpr std::string_view every = "@every ";
     static const std::set<std::string> periods{"@yearly", "@annually", "@monthly", "@weekly", "@daily", "@midnight", "@hourly"};
     const bool is_cron = when.starts_with('@') ? periods.contains(when) : std::ranges::count(when, ' ') >= 4;
-    if (!is_cron && !when.starts_with(every)) spec["schedule"].refuse("is " + in_quotes(when) + "; expected a cron expression, or one such as @every 30s");
+    if (!is_cron && !when.starts_with(every)) {
+      spec["schedule"].refuse("is " + in_quotes(when) + "; expected a cron expression, or one such as @every 30s");
+    }
     const std::size_t before = faults_.count(begin);
     Duration over = add_experiment(kind, spec[spec_key_of(kind)], begin, end);
     if (end == chaos_no_end || !when.starts_with(every)) {
@@ -49,7 +54,8 @@ class ChaosTimeline {
       return end == chaos_no_end ? over : end;
     }
     const Json interval_text = when.substr(every.size());
-    const Duration interval = std::max<Duration>(ChaosField{spec.manifest, interval_text, spec["schedule"].path}.duration(), std::chrono::seconds(1));
+    const Duration interval =
+        std::max<Duration>(ChaosField{spec.manifest, interval_text, spec["schedule"].path}.duration(), std::chrono::seconds(1));
     for (Duration next = begin + interval; next < end; next += interval) {
       if (may_overlap || next >= over) over = add_experiment(kind, spec[spec_key_of(kind)], next, end);
       else count_step(spec);
@@ -60,12 +66,16 @@ class ChaosTimeline {
   Duration add_template(const ChaosField& templates, const ChaosField& name, Duration begin, Duration end, std::size_t depth = 0) {
     const ChaosField it = template_named(templates, name);
     count_step(it);
-    if (depth > chaos_depth_max) it.refuse("is nested too deeply, or in itself; expected at most " + std::to_string(chaos_depth_max) + " levels");
+    if (depth > chaos_depth_max) {
+      it.refuse("is nested too deeply, or in itself; expected at most " + std::to_string(chaos_depth_max) + " levels");
+    }
     const std::string kind = chaos_kind(it["templateType"], {"Serial", "Parallel", "Suspend", "Schedule"});
     const bool has_children = kind == "Serial" || kind == "Parallel";
-    it.allow_only({"name", "templateType", "deadline", has_children ? "children" : kind == "Schedule" ? "schedule"
-                                                                               : kind == "Suspend"    ? "name"
-                                                                                                      : spec_key_of(kind)});
+    it.allow_only({"name", "templateType", "deadline",
+                   has_children         ? "children"
+                   : kind == "Schedule" ? "schedule"
+                   : kind == "Suspend"  ? "name"
+                                        : spec_key_of(kind)});
     if (begin >= end) return end;
     if (it["deadline"].is_set() || kind == "Suspend") end = std::min(end, begin + it["deadline"].duration());
     if (kind == "Suspend") return end;
@@ -105,7 +115,9 @@ class ChaosTimeline {
   }
 
   void count_step(const ChaosField& where) {
-    if (++steps_ > chaos_steps_max) where.refuse("makes too many steps; expected at most " + std::to_string(chaos_steps_max) + " in one object");
+    if (++steps_ > chaos_steps_max) {
+      where.refuse("makes too many steps; expected at most " + std::to_string(chaos_steps_max) + " in one object");
+    }
   }
 
   ChaosField root_;
@@ -124,7 +136,9 @@ std::vector<Json> translate_chaos(const Manifest& manifest, const std::optional<
   if (pause.json == "true") pause.refuse("pauses the experiment; expected one that runs");
   ChaosTimeline timeline(root);
   const bool is_experiment = kind.ends_with("Chaos");
-  if (!is_experiment && duration && !duration->multiples.empty()) root["kind"].refuse("needs a plain `duration` beside it; expected one such as 60s");
+  if (!is_experiment && duration && !duration->multiples.empty()) {
+    root["kind"].refuse("needs a plain `duration` beside it; expected one such as 60s");
+  }
   const Duration end = duration && !is_experiment ? duration->fixed : chaos_no_end;
   if (is_experiment) timeline.add_experiment(kind, spec, {}, end, duration.has_value());
   if (kind == "Schedule") timeline.add_schedule(spec, {}, end);

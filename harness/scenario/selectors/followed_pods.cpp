@@ -8,8 +8,8 @@ namespace skidpad::scenario {
 
 using client::ObjectPointer;
 
-FollowedPods::FollowedPods(const client::Store& pods, const client::Store& nodes, language::Selection selection, std::vector<ObjectPointer> first,
-                           std::function<bool(const std::string&)> may_hit)
+FollowedPods::FollowedPods(const client::Store& pods, const client::Store& nodes, language::Selection selection,
+                           std::vector<ObjectPointer> first, std::function<bool(const std::string&)> may_hit)
     : pods_(pods),
       nodes_(nodes),
       selection_(std::move(selection)),
@@ -24,7 +24,9 @@ FollowedPods::FollowedPods(const client::Store& pods, const client::Store& nodes
 }
 
 bool FollowedPods::is_selected(const Json& pod) const {
-  const auto matches = [](const std::optional<std::string>& selector, const Json& labels) { return client::Selector::parse(selector.value_or("")).value().matches(labels); };
+  const auto matches = [](const std::optional<std::string>& selector, const Json& labels) {
+    return client::Selector::parse(selector.value_or("")).value().matches(labels);
+  };
   const ObjectPointer node = nodes_.find(runtime::text_at(pod, {"spec", "nodeName"}));
   if (!selection_.pods || !node || !namespaces_.contains(client::namespace_of(pod))) return false;
   if (client::is_deleting(pod) || client::is_pod_finished(pod) || cluster::is_client_pod(pod)) return false;

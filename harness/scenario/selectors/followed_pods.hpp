@@ -12,8 +12,8 @@ namespace skidpad::scenario {
 class FollowedPods {
  public:
   /// Both stores outlive it. @param may_hit  asked once for each newcomer, with its node's name
-  FollowedPods(const client::Store& pods, const client::Store& nodes, language::Selection selection, std::vector<client::ObjectPointer> first,
-               std::function<bool(const std::string&)> may_hit);
+  FollowedPods(const client::Store& pods, const client::Store& nodes, language::Selection selection,
+               std::vector<client::ObjectPointer> first, std::function<bool(const std::string&)> may_hit);
 
   std::vector<client::ObjectPointer> now();
 

@@ -15,7 +15,10 @@ Json witness_service() {
 Json witness_endpoints(const std::string& service, const std::string& address) {
   return {{"apiVersion", "discovery.k8s.io/v1"},
           {"kind", "EndpointSlice"},
-          {"metadata", {{"name", service}, {"namespace", "kube-system"}, {"labels", {{"kubernetes.io/service-name", service}, {"endpointslice.kubernetes.io/managed-by", "skidpad.dev"}}}}},
+          {"metadata",
+           {{"name", service},
+            {"namespace", "kube-system"},
+            {"labels", {{"kubernetes.io/service-name", service}, {"endpointslice.kubernetes.io/managed-by", "skidpad.dev"}}}}},
           {"addressType", "IPv4"},
           {"ports", Json::array({{{"name", "kubelet"}, {"port", witness_target_port}}})},
           {"endpoints", Json::array({{{"addresses", Json::array({address})}, {"conditions", {{"ready", true}}}}})}};
@@ -31,7 +34,8 @@ Task<void> send_over_link(RunContext& run, fault::TargetMachine from, fault::Tar
   if (!service) co_return;
   const std::string name = client::name_of(service.value());
   (void)co_await run.admin->create(client::types::endpoint_slices, witness_endpoints(name, to.address));
-  const auto port = static_cast<std::uint16_t>(runtime::integer_at(runtime::list_at(service.value(), {"spec", "ports"}).at(0), {"nodePort"}));
+  const auto port =
+      static_cast<std::uint16_t>(runtime::integer_at(runtime::list_at(service.value(), {"spec", "ports"}).at(0), {"nodePort"}));
   const runtime::ConnectOptions node_port{.to = {from.address, port}, .timeout = 100ms};
   while (!enough->is_set()) {
     const auto connection = co_await run.runtime.network().connect(node_port);

@@ -14,8 +14,10 @@ using runtime::Error;
 using runtime::ErrorCode;
 using runtime::Result;
 
-fault::PodsNow following(const RunContext& run, const Selection& selection, const Aim& aim, std::function<bool(const std::string&)> may_hit) {
-  const auto followed = std::make_shared<FollowedPods>(run.view->pod_informer().store(), run.view->node_informer().store(), selection, aim.pods, std::move(may_hit));
+fault::PodsNow following(const RunContext& run, const Selection& selection, const Aim& aim,
+                         std::function<bool(const std::string&)> may_hit) {
+  const auto followed = std::make_shared<FollowedPods>(run.view->pod_informer().store(), run.view->node_informer().store(), selection,
+                                                       aim.pods, std::move(may_hit));
   return [followed] { return followed->now(); };
 }
 
@@ -40,7 +42,8 @@ bool is_judged_by_its_node(const RunContext& run, const ObjectPointer& pod) {
   if (process != "workload" && process != "cluster_dns") return true;
   if (run.plan.scenario.controllers.kept_etcd() && fault::runs_etcd(*pod)) return true;
   return std::ranges::any_of(run.plan.scenario.controllers.own, [&](const OwnDeployment& own) {
-    return std::ranges::any_of(run.own->find(own.name)->pods(), [&pod](const ObjectPointer& its) { return client::uid_of(*its) == client::uid_of(*pod); });
+    return std::ranges::any_of(run.own->find(own.name)->pods(),
+                               [&pod](const ObjectPointer& its) { return client::uid_of(*its) == client::uid_of(*pod); });
   });
 }
 
@@ -66,14 +69,19 @@ Task<Result<ScopedFault>> scope_fault(RunContext& run, Aimer& aimer, std::size_t
   order.pods_now = following(run, wanted.target.selection, target, may_hit);
   if (wanted.from) order.other_end = other_end_of(run, *wanted.from, from);
   const auto may_widen = [&](const ObjectPointer& pod) { return type.on_pods.falls_back != nullptr && type.on_pods.falls_back(*pod); };
-  const bool falls_back = std::ranges::all_of(target.pods, may_widen) && run.driver.lacks(type.needs.value()).empty() && !wanted.settings.has("size");
+  const bool falls_back =
+      std::ranges::all_of(target.pods, may_widen) && run.driver.lacks(type.needs.value()).empty() && !wanted.settings.has("size");
   const auto is_component = [&run](const ObjectPointer& pod) { return is_judged_by_its_node(run, pod); };
 
   std::unique_ptr<fault::Fault> narrow = type.on_pods.make(order);
   Result<void> possible = runtime::success();
-  if (falls_back && std::ranges::any_of(target.pods, is_component)) possible = Error(ErrorCode::unsupported, "they are components or controllers under test");
-  else if (run.driver.simulated_world() != nullptr) possible = Error(ErrorCode::unsupported, "simulated pods have no network, volumes or processes of their own");
-  else possible = co_await narrow->check();
+  if (falls_back && std::ranges::any_of(target.pods, is_component)) {
+    possible = Error(ErrorCode::unsupported, "they are components or controllers under test");
+  } else if (run.driver.simulated_world() != nullptr) {
+    possible = Error(ErrorCode::unsupported, "simulated pods have no network, volumes or processes of their own");
+  } else {
+    possible = co_await narrow->check();
+  }
   if (possible) co_return ScopedFault{std::move(narrow), true};
   if (possible.error().code != ErrorCode::unsupported || !falls_back || wanted.settings.text("scope") == "pods") co_return possible.error();
   order.pods_now = nullptr;

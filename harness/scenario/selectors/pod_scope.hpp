@@ -16,7 +16,8 @@ struct ScopedFault {
 /// For the `make` of the run's fault with this index.
 fault::Order order_in_run(RunContext& run, std::size_t index, const fault::Scene& scene, const Aim& target, const Aim& from);
 
-/// For a fault that aims at pods. It changes nothing in the cluster. The error is `unsupported` if the driver can do neither, and `invalid` if the scenario is to blame.
+/// For a fault that aims at pods. It changes nothing in the cluster. The error is `unsupported` if the driver can do neither, and `invalid`
+/// if the scenario is to blame.
 /// @param aimer  outlives the fault
 Task<runtime::Result<ScopedFault>> scope_fault(RunContext& run, Aimer& aimer, std::size_t index, fault::Scene scene, Aim target, Aim from);
 

@@ -9,7 +9,8 @@ namespace skidpad::scenario {
 
 /// What faults need that name objects of the cluster. None of it calls the API for any other fault.
 struct ObjectAccess {
-  explicit ObjectAccess(RunContext& run) : aimer(*run.admin, run.plan, run.assets.plan, run.driver.existing()), steps(run, aimer), awaited(run) {}
+  explicit ObjectAccess(RunContext& run)
+      : aimer(*run.admin, run.plan, run.assets.plan, run.driver.existing()), steps(run, aimer), awaited(run) {}
   Aimer aimer;
   ObjectSteps steps;
   AwaitedWatch awaited;

@@ -7,7 +7,9 @@
 namespace skidpad::scenario {
 
 /// Whether only the run can tell the roles of its nodes, and so has to keep the blast radius.
-inline bool is_placed_by_cluster(const Target& target) { return target.choice == Target::Choice::selected || target.choice == Target::Choice::own_leader; }
+inline bool is_placed_by_cluster(const Target& target) {
+  return target.choice == Target::Choice::selected || target.choice == Target::Choice::own_leader;
+}
 
 /// By its name, with or without its namespace. Every object is among no names.
 bool is_among(const std::vector<std::string>& names, const Json& object);

@@ -7,7 +7,9 @@
 namespace skidpad::scenario {
 namespace {
 
-std::int64_t occurrences_of(const Json& event) { return std::max(runtime::integer_at(event, {"count"}, 1), runtime::integer_at(event, {"series", "count"})); }
+std::int64_t occurrences_of(const Json& event) {
+  return std::max(runtime::integer_at(event, {"count"}, 1), runtime::integer_at(event, {"series", "count"}));
+}
 
 /// One object is enough, unless the scenario gives a number.
 ObjectCheck for_any_object(ObjectCheck check) {
@@ -84,14 +86,19 @@ void AwaitedWatch::saw_event(const Json& event) {
   if (!wanted_ || wanted_->event != text_at(event, {"reason"})) return;
   const auto followed = std::ranges::find(followed_, *wanted_, &Followed::awaited);
   if (followed == followed_.end()) return;
-  const std::string kind = text_at(event, {"involvedObject", "kind"}), name = text_at(event, {"involvedObject", "name"}), home = client::namespace_of(event);
-  if ((!followed->kind.empty() && followed->kind != kind) || wanted_->object.name.value_or(name) != name || wanted_->object.namespace_name.value_or(home) != home) return;
+  const std::string kind = text_at(event, {"involvedObject", "kind"}), name = text_at(event, {"involvedObject", "name"}),
+                    home = client::namespace_of(event);
+  if ((!followed->kind.empty() && followed->kind != kind) || wanted_->object.name.value_or(name) != name ||
+      wanted_->object.namespace_name.value_or(home) != home) {
+    return;
+  }
   tell(kind + " " + client::make_key(text_at(event, {"involvedObject", "namespace"}), name) + ": " + *wanted_->event);
 }
 
 void AwaitedWatch::tell(const std::string& sight) {
   wanted_.reset();
-  run_.recorder.event(run_.now(), history::event_kind::note, std::string(awaited_prefix) + fault_id_, {{"text", runtime::printable(sight)}});
+  run_.recorder.event(run_.now(), history::event_kind::note, std::string(awaited_prefix) + fault_id_,
+                      {{"text", runtime::printable(sight)}});
 }
 
 }  // namespace skidpad::scenario

@@ -22,7 +22,9 @@ using namespace std::chrono_literals;
 
 namespace {
 
-std::string api_path_of(const client::ResourceType& type, const Json& object) { return type.path(client::namespace_of(object), client::name_of(object)); }
+std::string api_path_of(const client::ResourceType& type, const Json& object) {
+  return type.path(client::namespace_of(object), client::name_of(object));
+}
 
 /// Null if there is none.
 Task<Result<Json>> read_again(client::KubernetesClient& api, const client::ResourceType& type, const Json& object) {
@@ -39,9 +41,11 @@ bool has_controlling_owner(const Json& object) {
 
 /// Data goes with it, or its copy would lie where others can read it.
 bool is_beyond_undo(const Json& object) {
-  static const std::set<std::string> kinds{"Secret", "Namespace", "Node", "PersistentVolume", "PersistentVolumeClaim", "CustomResourceDefinition"};
+  static const std::set<std::string> kinds{
+      "Secret", "Namespace", "Node", "PersistentVolume", "PersistentVolumeClaim", "CustomResourceDefinition"};
   if (text_at(object, {"kind"}) == "Job" && !has_controlling_owner(object)) return true;  // a copy would run again
-  return kinds.contains(text_at(object, {"kind"})) || text_at(object, {"spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"}) == "Delete";
+  return kinds.contains(text_at(object, {"kind"})) ||
+         text_at(object, {"spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"}) == "Delete";
 }
 
 /// The garbage collector would delete them with it. Those of a pod are ephemeral.
@@ -58,11 +62,13 @@ Task<Result<bool>> owns_volume_claims(Aimer& aimer, const Json& object) {
 }
 
 bool scales_claims_away(const Json& before, const Json& after) {
-  return text_at(after, {"spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"}) == "Delete" && runtime::integer_at(after, {"spec", "replicas"}) < runtime::integer_at(before, {"spec", "replicas"});
+  return text_at(after, {"spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"}) == "Delete" &&
+         runtime::integer_at(after, {"spec", "replicas"}) < runtime::integer_at(before, {"spec", "replicas"});
 }
 
 Error cannot_be_undone(const Json& object) {
-  return {ErrorCode::invalid, object_title(object) + " is not the run's own, and this step could not be undone; expected an object that the scenario installs"};
+  return {ErrorCode::invalid,
+          object_title(object) + " is not the run's own, and this step could not be undone; expected an object that the scenario installs"};
 }
 
 }  // namespace
@@ -101,7 +107,8 @@ class ObjectSteps::Deletions final : public Watcher {
 
 class ObjectSteps::StepFault final : public fault::LastingFault {
  public:
-  StepFault(ObjectSteps& steps, std::size_t index) : steps_(steps), wanted_(steps.run_.plan.scenario.faults[index]), ends_at_rest_(ends_at_rest(steps.run_.plan.scenario, index)) {}
+  StepFault(ObjectSteps& steps, std::size_t index)
+      : steps_(steps), wanted_(steps.run_.plan.scenario.faults[index]), ends_at_rest_(ends_at_rest(steps.run_.plan.scenario, index)) {}
 
   Task<Result<void>> inject() override {
     auto made = co_await steps_.carry_out(wanted_, ApplyMode::real);
@@ -112,16 +119,21 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
     }
     CO_TRY(changes_, std::move(made));
     if (RestWatch* const rest = RestWatch::of(steps_.run_)) {
-      for (const Change& change : changes_) rest->note_step_on(change.type, change.after.is_null() ? change.before : change.after, change.before.is_null());
+      for (const Change& change : changes_) {
+        rest->note_step_on(change.type, change.after.is_null() ? change.before : change.after, change.before.is_null());
+      }
     }
     for (const Change& change : changes_) {
       steps_.run_.subjects->record_write(change.after.is_null() ? change.before : change.after);
-      const bool is_optional = !wanted_.settings.flag("steady") && !change.after.is_null() && !steps_.run_.subjects->is_named(subject_id(change.after));
+      const bool is_optional =
+          !wanted_.settings.flag("steady") && !change.after.is_null() && !steps_.run_.subjects->is_named(subject_id(change.after));
       if (is_optional) steps_.run_.subjects->require(subject_id(change.after), false);
     }
     // At rest nothing has to be ready. A deletion has to finish, which a trial judges by itself.
     Changes awaited = changes_;
-    if (ends_at_rest_) std::erase_if(awaited, [this](const Change& change) { return !change.after.is_null() || steps_.run_.plan.scenario.trial; });
+    if (ends_at_rest_) {
+      std::erase_if(awaited, [this](const Change& change) { return !change.after.is_null() || steps_.run_.plan.scenario.trial; });
+    }
     if (wanted_.settings.flag("steady")) co_await steps_.join_steady_state(awaited, wanted_.is(fault::types::apply_objects));
     co_return runtime::success();
   }
@@ -137,7 +149,9 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
         sighting.evidence = now.error().message;
         co_return sighting;
       }
-      if (const std::string what = difference(change, now.value()); !what.empty()) seen.push_back(object_title(change.before.is_null() ? change.after : change.before) + what);
+      if (const std::string what = difference(change, now.value()); !what.empty()) {
+        seen.push_back(object_title(change.before.is_null() ? change.after : change.before) + what);
+      }
     }
     record_workload_size();
     const std::string more = seen.size() > named_max ? "; and " + std::to_string(seen.size() - named_max) + " more" : "";
@@ -149,16 +163,23 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
 
  private:
   /// The API's validation may refuse it.
-  bool is_attempt() const { return wanted_.is(fault::types::patch_objects) && wanted_.is_optional.value_or(false) && waits_for_rest(wanted_); }
+  bool is_attempt() const {
+    return wanted_.is(fault::types::patch_objects) && wanted_.is_optional.value_or(false) && waits_for_rest(wanted_);
+  }
 
   /// Recovery counts the pods of the workload.
   void record_workload_size() const {
     RunContext& run = steps_.run_;
     const auto may_scale_it = [&run](const Change& change) {
-      return change.type == client::types::deployments && client::namespace_of(change.after) == run.plan.workload_namespace && std::ranges::count(run.plan.scenario.workload.deployments, client::name_of(change.after), &WorkloadDeployment::name) > 0;
+      return change.type == client::types::deployments && client::namespace_of(change.after) == run.plan.workload_namespace &&
+             std::ranges::count(run.plan.scenario.workload.deployments, client::name_of(change.after), &WorkloadDeployment::name) > 0;
     };
     const Health pods = run.view->pods();
-    if (std::ranges::any_of(changes_, may_scale_it)) run.recorder.event(run.now(), "workload", history::Level{.healthy = static_cast<std::int64_t>(pods.healthy), .wanted = static_cast<std::int64_t>(pods.wanted)});
+    if (std::ranges::any_of(changes_, may_scale_it)) {
+      run.recorder.event(
+          run.now(), "workload",
+          history::Level{.healthy = static_cast<std::int64_t>(pods.healthy), .wanted = static_cast<std::int64_t>(pods.wanted)});
+    }
   }
 
   /// Until its controller has seen the change, its status tells of the time before.
@@ -206,7 +227,8 @@ Task<void> ObjectSteps::check(std::size_t index, bool may_appear) {
 
 void ObjectSteps::refuse_bad_input(std::size_t index, const Error& error) const {
   const Fault& fault = run_.plan.scenario.faults[index];
-  const bool is_refusal = error.code == ErrorCode::invalid || error.code == ErrorCode::not_found || error.code == ErrorCode::already_exists || error.http_status == 403 || error.http_status == 415;
+  const bool is_refusal = error.code == ErrorCode::invalid || error.code == ErrorCode::not_found ||
+                          error.code == ErrorCode::already_exists || error.http_status == 403 || error.http_status == 415;
   if (!is_refusal || fault.is_optional.value_or(false)) return;
   const std::string what = (error.http_status == 0 ? "" : "the API refuses it: ") + answer_in(error);
   if (in_work_ && !in_work_->file.empty()) run_.refuse(*in_work_, what);
@@ -227,7 +249,9 @@ Task<Result<ObjectSteps::Changes>> ObjectSteps::carry_out(Fault fault, ApplyMode
     if (fault.settings.has("namespace")) place_in_namespace(manifest.object, client::Scope::namespaced, fault.settings.text("namespace"));
   }
   const bool applies = fault.is(fault::types::apply_objects);
-  const auto is_needed_by_others = [](const Manifest& manifest) { return manifest.object["kind"] == "Namespace" || manifest.object["kind"] == "CustomResourceDefinition"; };
+  const auto is_needed_by_others = [](const Manifest& manifest) {
+    return manifest.object["kind"] == "Namespace" || manifest.object["kind"] == "CustomResourceDefinition";
+  };
   std::ranges::stable_partition(manifests, [&](const Manifest& manifest) { return is_needed_by_others(manifest) == applies; });
   const bool makes_homes = applies && is_needed_by_others(manifests.front());
   const Instant served_by = run_.runtime.now() + 30s;
@@ -247,14 +271,17 @@ Task<Result<ObjectSteps::Changes>> ObjectSteps::carry_out(Fault fault, ApplyMode
 }
 
 /// A dry run says nothing about an object that an earlier step will have changed.
-bool ObjectSteps::is_worth_sending(const std::string& path, ApplyMode mode) { return mode == ApplyMode::real || checked_.insert(path).second; }
+bool ObjectSteps::is_worth_sending(const std::string& path, ApplyMode mode) {
+  return mode == ApplyMode::real || checked_.insert(path).second;
+}
 
 Task<Result<ObjectSteps::Changes>> ObjectSteps::change_selected(Fault fault, ApplyMode mode) {
   CO_TRY(Changes changes, co_await look_up(*fault.step.objects));
   CO_TRY(check_nodes(changes, mode));
   for (Change& change : changes) {
     if (!is_worth_sending(api_path_of(change.type, change.before), mode)) continue;
-    auto changing = fault.step.patch ? patch(change, Json::parse(fault.step.patch->text), fault.settings.text("type"), mode) : remove(change, mode);
+    auto changing =
+        fault.step.patch ? patch(change, Json::parse(fault.step.patch->text), fault.settings.text("type"), mode) : remove(change, mode);
     CO_TRY(co_await changing);
   }
   co_return changes;
@@ -265,7 +292,9 @@ Task<Result<ObjectSteps::Change>> ObjectSteps::change_named(Json manifest, bool 
   Change change;
   CO_TRY(change.type, co_await applier_.type_of(manifest));
   place_in_namespace(manifest, change.type.scope, run_.plan.workload_namespace);
-  if (change.type.namespaced() && !object_rules::namespace_name().matches(client::namespace_of(manifest))) co_return Error(ErrorCode::invalid, "metadata.namespace: is not a name; expected a DNS label");
+  if (change.type.namespaced() && !object_rules::namespace_name().matches(client::namespace_of(manifest))) {
+    co_return Error(ErrorCode::invalid, "metadata.namespace: is not a name; expected a DNS label");
+  }
   CO_TRY(change.before, co_await read_again(*run_.admin, change.type, manifest));
   if (!is_worth_sending(api_path_of(change.type, manifest), mode)) co_return change;
   if (!applies && change.before.is_null()) co_return Error(ErrorCode::not_found, "does not exist; expected an object to delete");
@@ -288,9 +317,13 @@ Task<Result<ObjectSteps::Changes>> ObjectSteps::look_up(StepObjects wanted) {
     before["apiVersion"] = type.api_version();  // the items of a list may lack these
     before["kind"] = type.kind;
   }
-  const std::string which = type.kind + " " + in_quotes(wanted.name ? *wanted.name : *wanted.selector) + (wanted.namespace_name ? " in namespace " + *wanted.namespace_name : "");
+  const std::string which = type.kind + " " + in_quotes(wanted.name ? *wanted.name : *wanted.selector) +
+                            (wanted.namespace_name ? " in namespace " + *wanted.namespace_name : "");
   if (found.empty()) co_return Error(ErrorCode::not_found, "matches no " + which + "; expected at least one object");
-  if (wanted.name && found.size() > 1) co_return Error(ErrorCode::invalid, "matches a " + which + " in " + std::to_string(found.size()) + " namespaces; expected a `namespace`");
+  if (wanted.name && found.size() > 1) {
+    co_return Error(ErrorCode::invalid,
+                    "matches a " + which + " in " + std::to_string(found.size()) + " namespaces; expected a `namespace`");
+  }
   co_return found;
 }
 
@@ -305,7 +338,8 @@ Result<void> ObjectSteps::check_nodes(const Changes& changes, ApplyMode mode) {
   Aim aim;
   for (const Change& change : changes) {
     if (change.type != client::types::nodes && change.type != client::types::pods) continue;
-    const std::string node = change.type == client::types::nodes ? client::name_of(change.before) : text_at(change.before, {"spec", "nodeName"});
+    const std::string node =
+        change.type == client::types::nodes ? client::name_of(change.before) : text_at(change.before, {"spec", "nodeName"});
     if (!node.empty()) aim.nodes.push_back({node, ""});
   }
   TRY(aimer_.check_radius(aim.nodes));
@@ -316,10 +350,13 @@ Result<void> ObjectSteps::check_nodes(const Changes& changes, ApplyMode mode) {
 /// Whether it stays in the cluster after the run.
 bool ObjectSteps::is_foreign(const Change& change) const {
   const cluster::ExistingCluster* const existing = run_.driver.existing();
-  return existing != nullptr && !change.before.is_null() && !aimer_.is_own_namespace(client::namespace_of(change.before)) && !cluster::is_installed_by(change.before, existing->run_namespace);
+  return existing != nullptr && !change.before.is_null() && !aimer_.is_own_namespace(client::namespace_of(change.before)) &&
+         !cluster::is_installed_by(change.before, existing->run_namespace);
 }
 
-cluster::ObjectUndo& ObjectSteps::undo_of(const Change& change) { return undos_.try_emplace(api_path_of(change.type, change.before), cluster::undo_of_steps(change.type, change.before)).first->second; }
+cluster::ObjectUndo& ObjectSteps::undo_of(const Change& change) {
+  return undos_.try_emplace(api_path_of(change.type, change.before), cluster::undo_of_steps(change.type, change.before)).first->second;
+}
 
 Task<Result<void>> ObjectSteps::apply(Change& change, Json manifest, ApplyMode mode) {
   if (is_foreign(change)) co_return co_await patch(change, std::move(manifest), "", mode);
@@ -333,7 +370,8 @@ Task<Result<void>> ObjectSteps::apply(Change& change, Json manifest, ApplyMode m
 }
 
 Task<Result<Json>> ObjectSteps::send_patch(const Change& change, Json body, std::string type, ApplyMode mode) {
-  const std::string target = api_path_of(change.type, change.before) + "?fieldManager=skidpad-patch&fieldValidation=Strict" + (mode == ApplyMode::dry_run ? "&dryRun=All" : "");
+  const std::string target = api_path_of(change.type, change.before) + "?fieldManager=skidpad-patch&fieldValidation=Strict" +
+                             (mode == ApplyMode::dry_run ? "&dryRun=All" : "");
   std::string format = type == "merge" ? "merge" : "strategic-merge";
   if (body.is_array()) format = "json";
   const Instant due = run_.runtime.now() + (run_.faults_began ? 1min : 0min);
@@ -357,14 +395,17 @@ Task<Result<void>> ObjectSteps::patch(Change& change, Json body, std::string typ
     CO_TRY(co_await cluster::write_down(*run_.admin, run_.driver.existing(), undo_of(change)));
   }
   CO_TRY(change.after, co_await send_patch(change, std::move(body), std::move(type), mode));
-  if (mode == ApplyMode::dry_run && is_foreign(change) && scales_claims_away(change.before, change.after)) co_return cannot_be_undone(change.before);
+  if (mode == ApplyMode::dry_run && is_foreign(change) && scales_claims_away(change.before, change.after)) {
+    co_return cannot_be_undone(change.before);
+  }
   co_return runtime::success();
 }
 
 Task<Result<void>> ObjectSteps::remove(const Change& change, ApplyMode mode) {
   const Json& object = change.before;
   const cluster::ExistingCluster* const existing = run_.driver.existing();
-  const bool holds_undos = existing != nullptr && change.type == client::types::namespaces && client::name_of(object) == existing->run_namespace;
+  const bool holds_undos =
+      existing != nullptr && change.type == client::types::namespaces && client::name_of(object) == existing->run_namespace;
   if (holds_undos || (is_foreign(change) && is_beyond_undo(object))) co_return cannot_be_undone(object);
   if (is_foreign(change)) {
     CO_TRY(const bool loses_data, co_await owns_volume_claims(aimer_, object));
@@ -388,9 +429,13 @@ Task<Result<void>> ObjectSteps::remove(const Change& change, ApplyMode mode) {
 Task<void> ObjectSteps::join_steady_state(const Changes& changes, bool is_applied) {
   const auto generation = [](const Json& object) { return runtime::integer_at(object, {"metadata", "generation"}); };
   for (const Change& change : changes) {
-    if (change.after.is_null()) deletions_->add(change);
-    else if (client::is_deleting(change.after)) continue;
-    else if (is_applied || (change.type != client::types::pods && generation(change.after) != generation(change.before))) co_await run_.objects->join(change.after);
+    if (change.after.is_null()) {
+      deletions_->add(change);
+    } else if (client::is_deleting(change.after)) {
+      continue;
+    } else if (is_applied || (change.type != client::types::pods && generation(change.after) != generation(change.before))) {
+      co_await run_.objects->join(change.after);
+    }
   }
 }
 

@@ -62,7 +62,8 @@ void describe(Visitor& visit, StepObjects& it) {
   using namespace language;
   visit.field(Field{"kind", Need::required, "as kubectl takes it"}, it.kind, object_rules::kind());
   visit.field(Field{"api_version", Need::optional, "the preferred version when absent"}, it.api_version, object_rules::api_version());
-  visit.field(Field{"namespace", Need::optional, "when absent, the namespaces in which a selector target looks"}, it.namespace_name, object_rules::namespace_name());
+  visit.field(Field{"namespace", Need::optional, "when absent, the namespaces in which a selector target looks"}, it.namespace_name,
+              object_rules::namespace_name());
   visit.field(Field{"name", Need::optional, "name of the object; required without `selector`"}, it.name, object_rules::name());
   visit.field(Field{"selector", Need::optional, "label selector, such as app=db"}, it.selector, object_rules::selector());
 }
@@ -71,18 +72,25 @@ template <class Visitor>
 void describe_step(Visitor& visit, std::string_view kind, Step& it) {
   using namespace language;
   if (kind == "helm_upgrade") {
-    visit.field(Field{"chart", Need::optional, "folder or .tgz to upgrade to; the entry's `chart` when absent"}, it.chart, object_rules::file());
-    visit.field(Field{"values", Need::optional, "files of values, which win over the entry's files"}, it.values, ListRule<TextRule>{object_rules::file(), 0, 50, false});
+    visit.field(Field{"chart", Need::optional, "folder or .tgz to upgrade to; the entry's `chart` when absent"}, it.chart,
+                object_rules::file());
+    visit.field(Field{"values", Need::optional, "files of values, which win over the entry's files"}, it.values,
+                ListRule<TextRule>{object_rules::file(), 0, 50, false});
     visit.field(Field{"set", Need::optional, "values that win over all others, such as `{image.tag: v2}`"}, it.set, Plain{});
   }
   if (kind.starts_with("helm_")) return;
   if (kind == "apply") {
-    visit.field(Field{"object", Need::optional, "one manifest, in place of `file`. It is stored with the scenario, so keep Secrets in a file"}, it.manifest, Plain{});
+    visit.field(
+        Field{"object", Need::optional, "one manifest, in place of `file`. It is stored with the scenario, so keep Secrets in a file"},
+        it.manifest, Plain{});
   } else {
-    visit.field(Field{"object", kind == "patch" ? Need::required : Need::optional, "`kind`, with `name` or a label `selector`, and optionally `namespace` and `api_version`"}, it.objects, Plain{});
+    visit.field(Field{"object", kind == "patch" ? Need::required : Need::optional,
+                      "`kind`, with `name` or a label `selector`, and optionally `namespace` and `api_version`"},
+                it.objects, Plain{});
   }
   if (kind == "patch") {
-    visit.field(Field{"patch", Need::required, "as for `kubectl patch -p`: a map, a list of operations, or a text that holds either"}, it.patch, Plain{});
+    visit.field(Field{"patch", Need::required, "as for `kubectl patch -p`: a map, a list of operations, or a text that holds either"},
+                it.patch, Plain{});
   } else {
     visit.field(Field{"file", Need::optional, "file or folder of manifests, relative to the scenario"}, it.file, object_rules::file());
   }
@@ -91,7 +99,10 @@ void describe_step(Visitor& visit, std::string_view kind, Step& it) {
 template <class Visitor>
 void describe(Visitor& visit, Awaited& it) {
   using namespace language;
-  visit.field(Field{"event", Need::optional, "reason of an Event that occurs after the previous fault; only `kind`, `namespace` and `name` go with it, and say what it is about"}, it.event, line_rule("the reason of an Event, such as Killing"));
+  visit.field(Field{"event", Need::optional,
+                    "reason of an Event that occurs after the previous fault; only `kind`, `namespace` and `name` go with it, and say what "
+                    "it is about"},
+              it.event, line_rule("the reason of an Event, such as Killing"));
   describe(visit, it.object);
 }
 

@@ -10,7 +10,8 @@ namespace {
 std::string running_instances(const Json& pod) {
   std::string text;
   for (const Json* status : container_statuses(pod)) {
-    text += runtime::text_at(*status, {"state", "running", "startedAt"}) + " " + std::to_string(runtime::integer_at(*status, {"restartCount"})) + ",";
+    text += runtime::text_at(*status, {"state", "running", "startedAt"}) + " " +
+            std::to_string(runtime::integer_at(*status, {"restartCount"})) + ",";
   }
   return text;
 }
@@ -115,7 +116,9 @@ std::string FaultReach::why_stopped(const Json& pod) const {
 }
 
 bool FaultReach::is_unobserved(const Json& pod) const {
-  const auto hides = [&pod](const Hit& hit) { return hit.silences && !hit.stops_pods && !hit.is_over && hit.pods.contains(client::uid_of(pod)); };
+  const auto hides = [&pod](const Hit& hit) {
+    return hit.silences && !hit.stops_pods && !hit.is_over && hit.pods.contains(client::uid_of(pod));
+  };
   return std::ranges::any_of(hits_, hides);
 }
 

@@ -37,12 +37,16 @@ bool Proving::is_unwell(const std::string& name) const {
 
 Task<void> Proving::prove(Instant due) {
   const Duration began = run_.now(), late = std::max(due - run_.start, began);
-  const auto is_unproven = [this](const auto& entry) { return is_unwell(entry.first) || run_.now() < entry.second.since + entry.second.needed; };
+  const auto is_unproven = [this](const auto& entry) {
+    return is_unwell(entry.first) || run_.now() < entry.second.since + entry.second.needed;
+  };
   for (bool is_announced = false;;) {
     if (std::ranges::none_of(sources_, is_unproven)) co_await run_.all(&Watcher::ask_each_endpoint);
     for (auto& [name, source] : sources_) {
       if (is_unwell(name) && run_.now() > late) co_return;  // its timeline shows that
-      if (source.needed > Duration::zero() && source.since > late && source.failed_at <= late) failed(name, check::is_workload_id(name) ? "its pods keep being replaced" : source.why);
+      if (source.needed > Duration::zero() && source.since > late && source.failed_at <= late) {
+        failed(name, check::is_workload_id(name) ? "its pods keep being replaced" : source.why);
+      }
       if (!std::exchange(source.is_news, false) || source.failed_at < began) continue;
       source.is_given_up = source.failed_at > late;
       run_.recorder.event(run_.now(), name, history::Relapse{.why = source.why, .last = source.is_given_up});

@@ -21,7 +21,10 @@ bool has_port(const Json& pod, const Json& port) {
   if (!target.is_string()) return true;
   for (const char* list : {"containers", "initContainers"}) {
     for (const Json& container : list_at(pod, {"spec", list})) {
-      if (std::ranges::any_of(list_at(container, {"ports"}), [&target](const Json& own) { return runtime::find(own, {"name"}) == target; })) return true;
+      if (std::ranges::any_of(list_at(container, {"ports"}),
+                              [&target](const Json& own) { return runtime::find(own, {"name"}) == target; })) {
+        return true;
+      }
     }
   }
   return false;
@@ -200,7 +203,9 @@ void SubjectBoard::update_workload(const std::string& id, Subject& subject) {
 /// A port that has had an endpoint must keep one, whatever the other ports have.
 void SubjectBoard::check_ports(const std::string& id, Subject& service) {
   for (const Json& port : runtime::list_at(*service.object, {"spec", "ports"})) {
-    const auto serves = [&port](const auto& member) { return member.second->trouble.empty() && subject_board::has_port(*member.second->object, port); };
+    const auto serves = [&port](const auto& member) {
+      return member.second->trouble.empty() && subject_board::has_port(*member.second->object, port);
+    };
     const std::int64_t number = runtime::integer_at(port, {"port"});
     const bool is_served = std::ranges::any_of(members_[id], serves), was_served = service.was_port_served[number] |= is_served;
     if (is_served || !was_served) continue;
@@ -237,7 +242,9 @@ void SubjectBoard::update_service(const std::string& id, Subject& subject) {
   if (!members.empty()) seen.workloads.clear();
   if (!subject.has_had_members && subject.object) seen.workloads = selected_without_replicas(*subject.object);
   for (const auto& [key, pod] : members) subject_board::add_once(seen.workloads, pod->workload);
-  const auto wants_pods = [this](const std::string& workload) { return has(workload) ? find(workload)->wanted > 0 : !members_[workload].empty(); };
+  const auto wants_pods = [this](const std::string& workload) {
+    return has(workload) ? find(workload)->wanted > 0 : !members_[workload].empty();
+  };
   const bool is_meant = subject.object ? !runtime::list_at(*subject.object, {"spec", "selector"}).empty() : is_required_by_name(id);
   seen.wanted = is_meant && std::ranges::any_of(seen.workloads, wants_pods) ? 1 : 0;
   count_pods(id, seen);

@@ -69,11 +69,14 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
     board_.begin_recording();
     if (scenario.install.empty() || scenario.defaults.has("expect") || scenario.defaults.has("expect.guarantees")) return;
     if (!scenario.defaults.has("workload") && !scenario.defaults.has("workload.traffic")) return;
-    const std::string why = "no client wrote to what the scenario installs; set `data` for that, or workload.traffic to judge the cluster's own store";
+    const std::string why =
+        "no client wrote to what the scenario installs; set `data` for that, or workload.traffic to judge the cluster's own store";
     for (const std::string& name : scenario.expect.guarantees) {
       const check::GuaranteeType* const type = check::find_guarantee_type(name);
       if (scenario.data && (name != "linearizable" || !scenario.data->is_set())) continue;  // data_intact judges that
-      if (type != nullptr && type->needs == check::Requirement::recorded_writes) run_.recorder.event(run_.now(), name, history::Unbound{.why = why});
+      if (type != nullptr && type->needs == check::Requirement::recorded_writes) {
+        run_.recorder.event(run_.now(), name, history::Unbound{.why = why});
+      }
     }
   }
 
@@ -81,13 +84,21 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
     std::vector<std::string> unasked;
     for (const Manifest& manifest : run_.installed) {
       const std::string id = subject_id(manifest.object);
-      const auto note = [&](const std::string& why) { run_.recorder.event(run_.now(), manifest_title(manifest.object), history::Untested{.why = why}); };
+      const auto note = [&](const std::string& why) {
+        run_.recorder.event(run_.now(), manifest_title(manifest.object), history::Untested{.why = why});
+      };
       for (const std::string& port : board_.ports_never_served(id)) note("its port " + port + " never had an endpoint");
       if (id.starts_with("CronJob/") && !board_.has(id)) note("none of its Jobs finished during the run");
-      if (api_group_of(manifest.object) == "apps" && board_.is_named(id) && board_.has(id) && board_.find(id)->wanted == 0) note("it asks for no pod");
+      if (api_group_of(manifest.object) == "apps" && board_.is_named(id) && board_.has(id) && board_.find(id)->wanted == 0) {
+        note("it asks for no pod");
+      }
       const history::SubjectSeen* const service = id.starts_with("Service/") ? board_.find(id) : nullptr;
-      if (service != nullptr && service->wanted == 0 && service->ready == 0 && !service->workloads.empty()) note("its workload asks for no pod");
-      if (service != nullptr && service->ready > 0 && !service->stand_in && service->probes.empty()) unasked.push_back(manifest_title(manifest.object));
+      if (service != nullptr && service->wanted == 0 && service->ready == 0 && !service->workloads.empty()) {
+        note("its workload asks for no pod");
+      }
+      if (service != nullptr && service->ready > 0 && !service->stand_in && service->probes.empty()) {
+        unasked.push_back(manifest_title(manifest.object));
+      }
     }
     record_stuck_cron_jobs();
     if (const std::string why = power_cuts_.why_writes_survived(run_.driver); !why.empty()) {
@@ -134,10 +145,14 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
     const auto take = [this, &informer, has_pods](const client::ObjectPointer& changed) {
       const std::string key = client::key_of(*changed), id = informer.type().kind + "/" + key;
       if (is_subject(id, *changed)) board_.set_object(id, informer.store().find(key));
-      if (has_pods && (more_informers_ || namespaces_.contains(client::namespace_of(*changed)))) board_.set_pod(key, informer.store().find(key));
+      if (has_pods && (more_informers_ || namespaces_.contains(client::namespace_of(*changed)))) {
+        board_.set_pod(key, informer.store().find(key));
+      }
     };
     informer.add_handler(client::on_any_change(take));
-    const auto compare = [this](const client::ObjectPointer& before, const client::ObjectPointer& pod) { troubles_.pod_changed(*before, *pod); };
+    const auto compare = [this](const client::ObjectPointer& before, const client::ObjectPointer& pod) {
+      troubles_.pod_changed(*before, *pod);
+    };
     if (has_pods) informer.add_handler({.updated = compare});
   }
 
@@ -147,9 +162,12 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
     for (const auto& [key, pod] : run_.view->pod_informer().store().objects()) {
       const Json& owner = client::controller_of(*pod);
       if (runtime::text_at(owner, {"kind"}) != "Job" || runtime::text_at(*pod, {"status", "phase"}) != "Pending") continue;
-      const std::string job = runtime::text_at(owner, {"name"}), id = "CronJob/" + client::make_key(client::namespace_of(*pod), job.substr(0, job.rfind('-')));
+      const std::string job = runtime::text_at(owner, {"name"}),
+                        id = "CronJob/" + client::make_key(client::namespace_of(*pod), job.substr(0, job.rfind('-')));
       const auto created = client::time_at(*pod, {"metadata", "creationTimestamp"});
-      if (!board_.is_required_by_name(id) || run_.plan.scenario.trial || !created || run_.runtime.wall_now() - *created < pending_max) continue;
+      if (!board_.is_required_by_name(id) || run_.plan.scenario.trial || !created || run_.runtime.wall_now() - *created < pending_max) {
+        continue;
+      }
       const std::string why = check::subject_title(id) + " has a Job whose pod is still " + readiness_of(*pod).message;
       return run_.recorder.event(run_.now(), "subjects_recovered", history::Unbound{.why = why});
     }
@@ -160,8 +178,11 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
     if (!more_informers_) return;
     const auto take = [this](const client::ObjectPointer& before, const client::ObjectPointer& job) {
       const Json& owner = client::controller_of(*job);
-      const std::string id = runtime::text_at(owner, {"kind"}) + "/" + client::make_key(client::namespace_of(*job), runtime::text_at(owner, {"name"}));
-      const auto became = [&](const char* type) { return client::condition_status(*job, type) == "True" && client::condition_status(*before, type) != "True"; };
+      const std::string id =
+          runtime::text_at(owner, {"kind"}) + "/" + client::make_key(client::namespace_of(*job), runtime::text_at(owner, {"name"}));
+      const auto became = [&](const char* type) {
+        return client::condition_status(*job, type) == "True" && client::condition_status(*before, type) != "True";
+      };
       if (!id.starts_with("CronJob/") || !board_.is_named(id)) return;
       if (became("Complete")) board_.set_status(id, "", true);
       if (became("Failed")) board_.set_status(id, "its last Job has " + condition_text(client::condition_of(*job, "Failed")), true);

@@ -64,7 +64,8 @@ void TroubleWatch::container_ended(const Json& pod, const Json& status) {
   if (ended.exit_code == 0 && is_meant_to_end(pod, ended.container)) return;
   ended.fault = reach_.killer_of(pod, ended.container, times_ended(status) - 1);
 
-  const std::string file = "_exited/" + runtime::percent_encode(client::namespace_of(pod) + "_" + ended.pod + "_" + ended.container) + ".log";
+  const std::string file =
+      "_exited/" + runtime::percent_encode(client::namespace_of(pod) + "_" + ended.pod + "_" + ended.container) + ".log";
   if (ended.fault.empty() && run_.plan.options.keep_log && (logs_.size() < logs_max || logs_.contains(file))) {
     ended.log = *logs_.insert(file).first;
     const std::string log = client::types::pods.path(client::namespace_of(pod)) + "/" + ended.pod + "/log?tailLines=1000&container=";
@@ -77,7 +78,8 @@ void TroubleWatch::container_ended(const Json& pod, const Json& status) {
   const auto began = client::time_at(end, {"startedAt"}), finished = client::time_at(end, {"finishedAt"});
   const Duration ran = began && finished ? *finished - *began : Duration::zero();
   const bool is_explained = run_.now() - reach_.last_disturbance() < std::min(ran - 1s, aftermath);
-  const std::string why = "container " + ended.container + " of pod " + ended.pod + (ended.reason == "OOMKilled" ? " was OOMKilled" : " exited with code " + std::to_string(ended.exit_code));
+  const std::string why = "container " + ended.container + " of pod " + ended.pod +
+                          (ended.reason == "OOMKilled" ? " was OOMKilled" : " exited with code " + std::to_string(ended.exit_code));
   proving_.failed(id, why, is_explained ? Duration::zero() : ran);
 }
 

@@ -31,7 +31,9 @@ EDIT(template_upgrades_allowed, nobody_has_asked, requested) {
 EDIT(template_upgrades_allowed, the_window_is_closed, automatic) {
   e.change<TemplateRequest>([hours = e.random.between(3h, 8h)](auto& it) { it.window_start = (it.window_start + hours) % 24h; });
 }
-EDIT(template_upgrades_prompt, the_upgrade_begins_minutes_late, requested) { e.stall(e.first<TemplateStatus>(is_upgrading).time - 1ns, e.random.between(3min, 10min)); }
+EDIT(template_upgrades_prompt, the_upgrade_begins_minutes_late, requested) {
+  e.stall(e.first<TemplateStatus>(is_upgrading).time - 1ns, e.random.between(3min, 10min));
+}
 EDIT(template_status_truthful, it_names_the_old_version_to_the_end, automatic) {
   e.change<TemplateStatus>([version = e.first<TemplateStatus>(is_upgrading).version](auto& it) { it.version = version; });
 }

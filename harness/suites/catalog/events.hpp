@@ -30,7 +30,8 @@ struct TemplatePublished : TypedEvent {
   bool withdrawn = false;
   bool no_release = false;  ///< the cluster cannot get its Kubernetes release
   void fields(EventFields& f) {
-    f.sparse("manager_min", manager_min), f.sparse("manager_max", manager_max), f.sparse("upgrade_from", upgrade_from), f.sparse("bad_field", bad_field);
+    f.sparse("manager_min", manager_min), f.sparse("manager_max", manager_max), f.sparse("upgrade_from", upgrade_from),
+        f.sparse("bad_field", bad_field);
     f.sparse("withdrawn", withdrawn), f.sparse("no_release", no_release);
   }
 };
@@ -47,7 +48,8 @@ struct TemplateRequest : StoredEvent {
   std::optional<bool> automatic;
   Duration window_start{}, window_length{};  ///< since midnight; no length: unchanged
   void fields(EventFields& f) {
-    f.field("revision", revision), f.sparse("version", version), f.sparse("action", action), f.sparse("manager", manager), f.sparse("automatic", automatic);
+    f.field("revision", revision), f.sparse("version", version), f.sparse("action", action), f.sparse("manager", manager),
+        f.sparse("automatic", automatic);
     f.milliseconds("window_start_ms", window_start), f.milliseconds("window_length_ms", window_length);
   }
 };
@@ -64,7 +66,8 @@ struct TemplateStatus : StoredEvent {
   std::vector<std::string> offers, failed;
   std::map<std::string, Refusal> refused;  ///< by version
   void fields(EventFields& f) {
-    f.field("revision", revision), f.sparse("wanted", wanted), f.sparse("action", action), f.field("state", state), f.field("version", version), f.sparse("target", target), f.sparse("previous", previous);
+    f.field("revision", revision), f.sparse("wanted", wanted), f.sparse("action", action), f.field("state", state),
+        f.field("version", version), f.sparse("target", target), f.sparse("previous", previous);
     f.sparse("offers", offers), f.sparse("failed", failed), f.sparse("refused", refused);
   }
 };
@@ -76,7 +79,10 @@ struct ReleaseOrder : StoredEvent {
   std::string failed;       ///< the last that the version operator rolled back
   bool by_catalog = false;  ///< the catalog controller wrote `desired`
   bool busy = false;        ///< an upgrade is under way, or the operator has not read `desired` yet
-  void fields(EventFields& f) { f.field("revision", revision), f.field("desired", desired), f.field("running", running), f.sparse("failed", failed), f.sparse("by_catalog", by_catalog), f.sparse("busy", busy); }
+  void fields(EventFields& f) {
+    f.field("revision", revision), f.field("desired", desired), f.field("running", running), f.sparse("failed", failed),
+        f.sparse("by_catalog", by_catalog), f.sparse("busy", busy);
+  }
 };
 
 }  // namespace skidpad::suites::catalog

@@ -18,7 +18,8 @@ class CatalogHints final : public Hints {
   void add_changes_of_mind(std::vector<ChangeOfMind>& all, const Scenario& scenario) const override {
     const Fault* const last = last_with(scenario, "automatic");
     if (last == nullptr || !last->is(types::change_template) || !last->settings.flag("automatic")) return;
-    all.push_back(for_a_while("automatic upgrades switched off", optional_fault(types::change_template, "all_nodes"), "automatic", false, true));
+    all.push_back(
+        for_a_while("automatic upgrades switched off", optional_fault(types::change_template, "all_nodes"), "automatic", false, true));
   }
 };
 

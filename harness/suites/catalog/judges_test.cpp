@@ -63,7 +63,8 @@ class CatalogStory : public check::testing::Story {
     save();
   }
   void fault(std::string_view kind, Duration lasts) {
-    event(history::event_kind::fault_injected, "fault", {{"fault_kind", kind}, {"process", "catalog"}, {"targets", Json::array({"control-plane-1"})}});
+    event(history::event_kind::fault_injected, "fault",
+          {{"fault_kind", kind}, {"process", "catalog"}, {"targets", Json::array({"control-plane-1"})}});
     wait(lasts);
     event(history::event_kind::fault_healed, "fault", Json::object());
   }
@@ -110,8 +111,9 @@ TEST(TemplateOffers, LeaveOutWhatIsIncompatibleAndSayWhy) {
     TemplatePublished published;
     const char* reason;
   };
-  for (const Case& one : {Case{{.manager_min = "v1.6.21"}, "ManagerVersion"}, Case{{.manager_max = "v1.6.9"}, "ManagerVersion"}, Case{{.upgrade_from = "v1.32.10"}, "UpgradeFrom"},
-                          Case{{.bad_field = ".catalog.typo"}, "Mistakes"}, Case{{.withdrawn = true}, "Withdrawn"}, Case{{.no_release = true}, "NoRelease"}}) {
+  for (const Case& one : {Case{{.manager_min = "v1.6.21"}, "ManagerVersion"}, Case{{.manager_max = "v1.6.9"}, "ManagerVersion"},
+                          Case{{.upgrade_from = "v1.32.10"}, "UpgradeFrom"}, Case{{.bad_field = ".catalog.typo"}, "Mistakes"},
+                          Case{{.withdrawn = true}, "Withdrawn"}, Case{{.no_release = true}, "NoRelease"}}) {
     const auto verdict = [&one](bool is_offered, const char* reason, const char* why) {
       CatalogStory story;
       story.request({.manager = "v1.6.20"});
@@ -143,7 +145,8 @@ TEST(TemplateUpgrades, BeginInsideTheWindowOnly) {
     Duration delay;
     const char *allowed, *prompt;
   };
-  for (const Case& one : {Case{59min, "outside_window", "not_applicable"}, Case{60min, "pass", "pass"}, Case{90min, "pass", "late"}, Case{121min, "outside_window", "late"}}) {
+  for (const Case& one : {Case{59min, "outside_window", "not_applicable"}, Case{60min, "pass", "pass"}, Case{90min, "pass", "late"},
+                          Case{121min, "outside_window", "late"}}) {
     CatalogStory story;
     story.offer();
     story.request({.automatic = true, .window_start = 13h, .window_length = 1h});

@@ -20,10 +20,12 @@ runtime::Task<void> send_catalog(runtime::HttpResponder& responder, std::string 
 
 runtime::Task<runtime::Duration> create_catalog(scenario::RunContext& run, runtime::Endpoint server) {
   const auto asked = run.plan.cluster.controllers.at("catalog").span("poll_interval");
-  const runtime::Duration poll = std::chrono::ceil<std::chrono::milliseconds>(asked ? asked->fixed : 3 * run.plan.timers.healer_poll_interval);
+  const runtime::Duration poll =
+      std::chrono::ceil<std::chrono::milliseconds>(asked ? asked->fixed : 3 * run.plan.timers.healer_poll_interval);
   Json object;
   object["metadata"]["name"] = "scenario";
-  object["spec"] = {{"source", "http://" + runtime::to_text(server) + "/catalog.tar.gz"}, {"pollInterval", runtime::format_go_duration(poll)}};
+  object["spec"] = {{"source", "http://" + runtime::to_text(server) + "/catalog.tar.gz"},
+                    {"pollInterval", runtime::format_go_duration(poll)}};
   co_await create_when_defined(run, catalogs, std::move(object));
   co_return poll;
 }

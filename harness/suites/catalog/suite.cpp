@@ -10,7 +10,8 @@ const Suite& suite() {
   using namespace guarantee;
   static const Suite described{
       .name = "catalog",
-      .guarantees = {&template_offers_exact, &template_upgrades_allowed, &template_upgrades_prompt, &template_status_truthful, &template_taken_whole, &template_batches_gated},
+      .guarantees = {&template_offers_exact, &template_upgrades_allowed, &template_upgrades_prompt, &template_status_truthful,
+                     &template_taken_whole, &template_batches_gated},
       .waivers = waivers(),
       .event_formats = event_formats,
       .watcher = watcher_for,

@@ -35,8 +35,11 @@ std::int64_t revision_of(const Fact& fact) {
 /// What was stored earlier had happened by the time that anything later was heard.
 void put_in_order(std::vector<Fact>& facts) {
   std::ranges::stable_sort(facts, {}, revision_of);
-  for (std::size_t index = facts.size(); index-- > 1 && revision_of(facts[index - 1]) != 0;) time_of(facts[index - 1]) = std::min(time_of(facts[index - 1]), time_of(facts[index]));
-  std::ranges::stable_sort(facts, {}, [](const Fact& fact) { return std::visit([](const TypedEvent& event) { return event.time; }, fact); });
+  for (std::size_t index = facts.size(); index-- > 1 && revision_of(facts[index - 1]) != 0;) {
+    time_of(facts[index - 1]) = std::min(time_of(facts[index - 1]), time_of(facts[index]));
+  }
+  std::ranges::stable_sort(facts, {},
+                           [](const Fact& fact) { return std::visit([](const TypedEvent& event) { return event.time; }, fact); });
 }
 
 }  // namespace
@@ -55,7 +58,8 @@ void Truth::apply(const TemplateRequest& event) {
   automatic = event.automatic.value_or(automatic);
   if (event.window_length > Duration::zero()) window_start = event.window_start, window_length = event.window_length;
   if (event.version.empty()) return;
-  // To ask for what has been begun changes nothing, nor does writing a value that the field has while the controller is about to replace it.
+  // To ask for what has been begun changes nothing, nor does writing a value that the field has while the controller is about to replace
+  // it.
   if (event.version == status.target && status.state != state::rolling_back) asked.clear();
   else if (event.version != status.wanted || status.state == state::active) asked = event.version;
 }
@@ -76,7 +80,8 @@ void Truth::apply(const TemplateStatus& event) {
 
 void Truth::apply(const ReleaseOrder& event) {
   const bool is_under_way = status.state == state::upgrading || status.state == state::rolling_back;
-  if (event.desired != order.desired && !event.by_catalog && is_under_way) asked.clear(), action.clear();  // the administrator has taken over
+  // The administrator has taken over.
+  if (event.desired != order.desired && !event.by_catalog && is_under_way) asked.clear(), action.clear();
   order = event;
   if (order.by_catalog && order.failed == order.desired) failed.insert(desired());
 }
@@ -85,14 +90,17 @@ std::vector<std::string> Truth::reasons_against(const std::string& version, cons
   if (!published.contains(version)) return {"Unknown"};
   if (!is_older(from, version)) return {"Older"};
   const TemplatePublished& it = published.at(version);
-  const bool manager_differs = !manager.empty() && ((!it.manager_min.empty() && is_older(manager, it.manager_min)) || (!it.manager_max.empty() && is_older(it.manager_max, manager)));
+  const bool manager_differs = !manager.empty() && ((!it.manager_min.empty() && is_older(manager, it.manager_min)) ||
+                                                    (!it.manager_max.empty() && is_older(it.manager_max, manager)));
   std::vector<std::string> reasons;
   if (it.withdrawn) reasons.emplace_back("Withdrawn");
   if (!it.bad_field.empty()) reasons.emplace_back("Mistakes");
   if (manager_differs) reasons.emplace_back("ManagerVersion");
   if (!it.upgrade_from.empty() && is_older(from, it.upgrade_from)) reasons.emplace_back("UpgradeFrom");
   if (it.no_release) reasons.emplace_back("NoRelease");
-  if (numbers_of(version).major != numbers_of(from).major || numbers_of(version).minor > numbers_of(from).minor + 1) reasons.emplace_back("SkipsMinorVersion");
+  if (numbers_of(version).major != numbers_of(from).major || numbers_of(version).minor > numbers_of(from).minor + 1) {
+    reasons.emplace_back("SkipsMinorVersion");
+  }
   return reasons;
 }
 
@@ -105,19 +113,24 @@ std::string Truth::next_automatic() const {
 }
 
 bool Truth::wants_back() const {
-  return (status.state == state::upgrading || status.state == state::upgraded) && (means_back(action) || (!asked.empty() && asked == status.previous));
+  return (status.state == state::upgrading || status.state == state::upgraded) &&
+         (means_back(action) || (!asked.empty() && asked == status.previous));
 }
 
 Duration Truth::window_age() const { return ((now - served.time + served.time_of_day - window_start) % day + day) % day; }
 
-Duration Truth::window_changes_in() const { return (is_window_open() && window_length > Duration::zero() && window_length < day ? window_length : day) - window_age(); }
+Duration Truth::window_changes_in() const {
+  return (is_window_open() && window_length > Duration::zero() && window_length < day ? window_length : day) - window_age();
+}
 
 Truth::Duty Truth::duty() const {
   if (wants_back()) return {"the rollback of " + status.target + " that the administrator asked for"};
   if (has_target_failed()) return {"the return from " + status.target + ", which has failed"};
   if (order.busy || (status.state != state::active && status.state != state::upgraded)) return {};
   if (!action.empty()) return {"the answer to the action " + action};
-  if (!asked.empty() && asked != running()) return fits(asked) ? Duty{"the upgrade to " + asked + " that the administrator asked for", asked} : Duty{};
+  if (!asked.empty() && asked != running()) {
+    return fits(asked) ? Duty{"the upgrade to " + asked + " that the administrator asked for", asked} : Duty{};
+  }
   const std::string next = automatic && is_window_open() ? next_automatic() : "";
   return next.empty() ? Duty{} : Duty{"the automatic upgrade to " + next, next};
 }
@@ -129,20 +142,31 @@ std::string Truth::wrong_with_offer(const std::string& version) const {
   if (is_offered) return version + " was offered in spite of " + runtime::joined(reasons, ", ");
   if (reasons.front() == "Older" || reasons.front() == "Unknown") return "";
   const auto refusal = status.refused.find(version);
-  if (refusal == status.refused.end() || refusal->second.why.empty() || std::ranges::count(reasons, refusal->second.reason) == 0) return version + " was not listed as refused for " + runtime::joined(reasons, " or ");
+  if (refusal == status.refused.end() || refusal->second.why.empty() || std::ranges::count(reasons, refusal->second.reason) == 0) {
+    return version + " was not listed as refused for " + runtime::joined(reasons, " or ");
+  }
   const std::string& field = published.at(version).bad_field;
-  return refusal->second.reason != "Mistakes" || refusal->second.why.find(field) != std::string::npos ? "" : "the refusal of " + version + " did not name the field " + field;
+  return refusal->second.reason != "Mistakes" || refusal->second.why.find(field) != std::string::npos
+             ? ""
+             : "the refusal of " + version + " did not name the field " + field;
 }
 
 std::string Truth::wrong_with_status() const {
-  if (status.version != running()) return "the status said that " + (status.version.empty() ? "nothing" : status.version) + " runs, and " + running() + " did";
-  const std::string goal = status.state == state::upgrading ? status.target : status.state == state::rolling_back ? status.previous
-                                                                                                                  : "";
-  if (!goal.empty() && desired() != goal) return "the status said " + status.state + " to " + goal + ", and the ClusterVersion asked for " + order.desired;
+  if (status.version != running()) {
+    return "the status said that " + (status.version.empty() ? "nothing" : status.version) + " runs, and " + running() + " did";
+  }
+  const std::string goal = status.state == state::upgrading ? status.target : status.state == state::rolling_back ? status.previous : "";
+  if (!goal.empty() && desired() != goal) {
+    return "the status said " + status.state + " to " + goal + ", and the ClusterVersion asked for " + order.desired;
+  }
   if (!goal.empty() && running() == goal && !order.busy) return "the status still said " + status.state + " when " + goal + " ran";
-  if (goal.empty() && order.by_catalog && desired() != running()) return "the status said " + status.state + " while the controller had the cluster go to " + order.desired;
+  if (goal.empty() && order.by_catalog && desired() != running()) {
+    return "the status said " + status.state + " while the controller had the cluster go to " + order.desired;
+  }
   for (const std::string& version : failed) {
-    if (std::ranges::count(status.failed, version) == 0 && !(order.busy && version == desired())) return "the status did not list " + version + " as failed";
+    if (std::ranges::count(status.failed, version) == 0 && !(order.busy && version == desired())) {
+      return "the status did not list " + version + " as failed";
+    }
   }
   for (const std::string& version : status.failed) {
     if (!failed.contains(version)) return "the status listed " + version + " as failed, which was never rolled back";

@@ -42,12 +42,16 @@ struct Truth {
   /// The newest that fits and has not failed; "" if there is none.
   std::string next_automatic() const;
   bool wants_back() const;
-  bool has_target_failed() const { return status.state == state::upgrading && !order.busy && desired() == status.target && version_for(order.failed) == status.target; }
+  bool has_target_failed() const {
+    return status.state == state::upgrading && !order.busy && desired() == status.target && version_for(order.failed) == status.target;
+  }
 
   /// Since the window last opened; less than a day.
   Duration window_age() const;
   /// Zero while it is open.
-  Duration window_closed_for() const { return window_length == Duration::zero() ? Duration::zero() : std::max(window_age() - window_length, Duration::zero()); }
+  Duration window_closed_for() const {
+    return window_length == Duration::zero() ? Duration::zero() : std::max(window_age() - window_length, Duration::zero());
+  }
   bool is_window_open() const { return window_length == Duration::zero() || window_age() < window_length; }
   /// Until it next opens or closes.
   Duration window_changes_in() const;

@@ -13,11 +13,12 @@ const ImpairmentKind catalog_hindered{
     [](const JudgedRun& run) { return hindrances_of(run, "catalog"); }};
 
 const ImpairmentKind catalog_clock_wrong{
-    "catalog_clock_wrong",
-    "A fault moves the clock of the catalog controller, or of a control plane node.",
-    [](const JudgedRun& run) {
-      return during(run, [&run](const FaultInterval& fault) { return fault.effects.has(Effect::clock_wrong) && (fault.process == "catalog" || (fault.process.empty() && run.hits_control_plane(fault))); });
-    }};
+    "catalog_clock_wrong", "A fault moves the clock of the catalog controller, or of a control plane node.", [](const JudgedRun& run) {
+  return during(run, [&run](const FaultInterval& fault) {
+    return fault.effects.has(Effect::clock_wrong) &&
+           (fault.process == "catalog" || (fault.process.empty() && run.hits_control_plane(fault)));
+  });
+}};
 
 Impairments find_sole_replacements(const JudgedRun& run) {
   Impairments found;
@@ -26,12 +27,16 @@ Impairments find_sole_replacements(const JudgedRun& run) {
     if ((seen->subject != "kube-apiserver" && seen->subject != "etcd") || seen->instances.size() != 1) continue;
     const std::string& revision = seen->instances.begin()->second.revision;
     const std::string before = std::exchange(revisions[seen->subject], revision);
-    if (!before.empty() && before != revision) found.push_back({{seen->since, seen->time}, {}, "the replacement of the only " + seen->subject});
+    if (!before.empty() && before != revision) {
+      found.push_back({{seen->since, seen->time}, {}, "the replacement of the only " + seen->subject});
+    }
   }
   return found;
 }
 
-const ImpairmentKind sole_instance_replaced{"sole_instance_replaced", "An upgrade to a template replaces the only API server or etcd member, as its mirror pod shows afterwards.", find_sole_replacements};
+const ImpairmentKind sole_instance_replaced{
+    "sole_instance_replaced", "An upgrade to a template replaces the only API server or etcd member, as its mirror pod shows afterwards.",
+    find_sole_replacements};
 
 }  // namespace
 
@@ -40,7 +45,10 @@ std::vector<Waiver> waivers() {
   return {
       {.name = "catalog_waits",
        .because = "The catalog controller cannot read or write while a fault affects it or the API.",
-       .covers = {{&template_offers_exact, "late"}, {&template_upgrades_prompt, "late"}, {&template_status_truthful, "outdated"}, {&template_upgrades_allowed, "ordered_late"}},
+       .covers = {{&template_offers_exact, "late"},
+                  {&template_upgrades_prompt, "late"},
+                  {&template_status_truthful, "outdated"},
+                  {&template_upgrades_allowed, "ordered_late"}},
        .impairment = &catalog_hindered,
        .after = {.leases = 1}},
       {.name = "window_misread",

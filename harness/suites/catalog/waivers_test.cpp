@@ -34,7 +34,8 @@ void write_outside_window(Timeline& run, const Spot& spot) {
   write_catalog(run);
   run.add(1s, "request", TemplateRequest{.automatic = true, .window_start = 12h, .window_length = 1h});
   run.add(1s, version_for(new_release), TemplatePublished{});
-  run.add(spot.at, "cluster", TemplateStatus{.state = "Upgrading", .version = active.version, .target = version_for(new_release), .previous = active.version});
+  run.add(spot.at, "cluster",
+          TemplateStatus{.state = "Upgrading", .version = active.version, .target = version_for(new_release), .previous = active.version});
 }
 const Offence outside_window{&template_upgrades_allowed, "outside_window", write_outside_window};
 
@@ -51,8 +52,14 @@ void replace_only_api_server(Timeline& run) {
 
 const Cases cases{
     {.waiver = "only_api_restarts", .impairment = replace_only_api_server, .offence = failed_reconciles, .from = -20s, .until = 15s},
-    {.waiver = "catalog_waits", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "catalog"), .offence = late_offer, .until = 1min + 15s},
-    {.waiver = "window_misread", .impairment = fault_for(1min, "process_clock_jump", {"control-plane-1"}, "catalog"), .offence = outside_window, .until = 1min + 10s},
+    {.waiver = "catalog_waits",
+     .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "catalog"),
+     .offence = late_offer,
+     .until = 1min + 15s},
+    {.waiver = "window_misread",
+     .impairment = fault_for(1min, "process_clock_jump", {"control-plane-1"}, "catalog"),
+     .offence = outside_window,
+     .until = 1min + 10s},
 };
 
 }  // namespace

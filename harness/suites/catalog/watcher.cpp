@@ -31,15 +31,22 @@ TemplateStatus status_in(const Json& object) {
                       .target = text_at(status, {"target"}),
                       .previous = text_at(status, {"previous"})};
   for (const Json& offer : list_at(status, {"offers"})) seen.offers.push_back(text_at(offer, {"version"}));
-  for (const Json& version : list_at(status, {"failed"})) seen.failed.push_back(version.is_string() ? version.get<std::string>() : version.dump());
-  for (const Json& refusal : list_at(status, {"refused"})) seen.refused[text_at(refusal, {"version"})] = {text_at(refusal, {"reason"}), text_at(refusal, {"why"})};
+  for (const Json& version : list_at(status, {"failed"})) {
+    seen.failed.push_back(version.is_string() ? version.get<std::string>() : version.dump());
+  }
+  for (const Json& refusal : list_at(status, {"refused"})) {
+    seen.refused[text_at(refusal, {"version"})] = {text_at(refusal, {"reason"}), text_at(refusal, {"why"})};
+  }
   return seen;
 }
 
 ReleaseOrder order_in(const Json& object) {
-  const auto wrote_desired = [](const Json& writer) { return text_at(writer, {"manager"}) == "catalog" && runtime::find(writer, {"fieldsV1", "f:spec"}).contains("f:desired"); };
+  const auto wrote_desired = [](const Json& writer) {
+    return text_at(writer, {"manager"}) == "catalog" && runtime::find(writer, {"fieldsV1", "f:spec"}).contains("f:desired");
+  };
   const Json& writers = list_at(object, {"metadata", "managedFields"});
-  const bool is_read = runtime::integer_at(object, {"status", "observedGeneration"}) >= runtime::integer_at(object, {"metadata", "generation"});
+  const bool is_read =
+      runtime::integer_at(object, {"status", "observedGeneration"}) >= runtime::integer_at(object, {"metadata", "generation"});
   return {.desired = text_at(object, {"spec", "desired"}),
           .running = text_at(object, {"status", "version"}),
           .failed = text_at(object, {"status", "failed", "version"}),
@@ -60,7 +67,9 @@ class CatalogWatcher final : public scenario::Watcher {
   explicit CatalogWatcher(scenario::RunContext& run) : Watcher(run), log_(run.runtime, run.recorder, run.start) {}
 
   void begin_before_creation() override {
-    if (has_catalog() && run_.driver.existing() != nullptr) throw scenario::RunAborted{"not_applicable", "the harness serves a catalog only to clusters that it creates"};
+    if (has_catalog() && run_.driver.existing() != nullptr) {
+      throw scenario::RunAborted{"not_applicable", "the harness serves a catalog only to clusters that it creates"};
+    }
   }
 
   Task<void> prepare() override {
@@ -80,11 +89,16 @@ class CatalogWatcher final : public scenario::Watcher {
   void add_conditions(std::vector<scenario::Condition>& conditions) const override {
     if (!has_catalog()) return;
     const std::string open = unsettled();
-    conditions.push_back({.name = "template_settled", .ok = open.empty(), .observed = open.empty() ? "nothing is due" : open, .expected = "a true status, and nothing due"});
+    conditions.push_back({.name = "template_settled",
+                          .ok = open.empty(),
+                          .observed = open.empty() ? "nothing is due" : open,
+                          .expected = "a true status, and nothing due"});
   }
 
  private:
-  bool has_catalog() const { return run_.plan.scenario.controllers.runs("catalog") && run_.plan.scenario.controllers.runs("version_operator"); }
+  bool has_catalog() const {
+    return run_.plan.scenario.controllers.runs("catalog") && run_.plan.scenario.controllers.runs("version_operator");
+  }
 
   std::string unsettled() const {
     Truth truth = truth_;
@@ -94,8 +108,11 @@ class CatalogWatcher final : public scenario::Watcher {
     for (const auto& [version, published] : truth.published) {
       if (std::string wrong = truth.wrong_with_offer(version); !wrong.empty()) return wrong;
     }
-    if (truth.status.state != state::active && truth.status.state != state::upgraded) return "the ClusterTemplate says " + truth.status.state;
-    const bool waits = truth.automatic && !truth.is_window_open() && truth.window_changes_in() <= window_awaited_max && !truth.next_automatic().empty();
+    if (truth.status.state != state::active && truth.status.state != state::upgraded) {
+      return "the ClusterTemplate says " + truth.status.state;
+    }
+    const bool waits =
+        truth.automatic && !truth.is_window_open() && truth.window_changes_in() <= window_awaited_max && !truth.next_automatic().empty();
     return waits ? "the window is about to open" : "";
   }
 
@@ -103,14 +120,19 @@ class CatalogWatcher final : public scenario::Watcher {
     client::InformerSet informers(*run_.admin);
     client::InformerOptions options;
     options.backoff_max = 1s;
-    informers.informer(cluster_templates, options).add_handler(client::on_any_change([this](const client::ObjectPointer& object) { tell_template(*object); }));
-    informers.informer(cluster::cluster_versions, options).add_handler(client::on_any_change([this](const client::ObjectPointer& object) { tell(client::name_of(*object), order_in(*object), object.get()); }));
+    informers.informer(cluster_templates, options).add_handler(client::on_any_change([this](const client::ObjectPointer& object) {
+      tell_template(*object);
+    }));
+    informers.informer(cluster::cluster_versions, options).add_handler(client::on_any_change([this](const client::ObjectPointer& object) {
+      tell(client::name_of(*object), order_in(*object), object.get());
+    }));
     options.namespace_name = source_namespace;
     options.field_selector = std::string("metadata.name=") + source_name;
     informers.informer(client::types::config_maps, options).add_handler(client::on_any_change([this](const client::ObjectPointer& object) {
       for (const auto& [version, text] : runtime::find(*object, {"data"}).items()) publish(version, written_in<TemplatePublished>(text));
     }));
-    runtime::HttpServer server(run_.runtime, [this](const runtime::HttpRequest&, runtime::HttpResponder& responder) { return send_catalog(responder, archive_); });
+    runtime::HttpServer server(
+        run_.runtime, [this](const runtime::HttpRequest&, runtime::HttpResponder& responder) { return send_catalog(responder, archive_); });
     runtime::StopState& stop = co_await runtime::CurrentStop();
     runtime::TaskGroup tasks(stop);
     informers.start(tasks);
@@ -134,7 +156,9 @@ class CatalogWatcher final : public scenario::Watcher {
   template <class T>
   bool tell(const std::string& subject, T event, const Json* object = nullptr) {
     if (!log_.note(subject, event)) return false;
-    if constexpr (std::is_base_of_v<StoredEvent, T>) event.revision = static_cast<std::int64_t>(client::version_number(text_at(*object, {"metadata", "resourceVersion"})));
+    if constexpr (std::is_base_of_v<StoredEvent, T>) {
+      event.revision = static_cast<std::int64_t>(client::version_number(text_at(*object, {"metadata", "resourceVersion"})));
+    }
     event.time = run_.now();
     event.subject = subject;
     run_.recorder.event(event.time, subject, event);

@@ -16,15 +16,17 @@ std::vector<EventFormat> event_formats() {
       event_format<history::PasswordsCompared>("step", "The `fate` of each generated value in an upgrade: `kept`, `changed` or `deleted`."),
       event_format<history::ClaimsCompared>("step", "The `fate` of each claim in an upgrade or rollback: `kept`, `deleted` or `unused`."),
       event_format<history::ReleaseLeft>("step", "What remains after `helm uninstall`. Those in `kept` remain on purpose."),
-      event_format<history::ReferencesSeen>("step, or `after`", "Each object that `needs` another one, which does not exist or lacks that `part`."),
-      event_format<history::BudgetsSeen>("`before`", "Each installed budget, with the `pods` that a drain would evict and the disruptions `allowed`."),
+      event_format<history::ReferencesSeen>("step, or `after`",
+                                            "Each object that `needs` another one, which does not exist or lacks that `part`."),
+      event_format<history::BudgetsSeen>("`before`",
+                                         "Each installed budget, with the `pods` that a drain would evict and the disruptions `allowed`."),
       event_format<history::ReplicasSeen>("`before`", "The node of each Ready pod of each workload."),
   };
 }
 
 const ImpairmentKind fault_in_force{"fault_in_force", "Any fault that is no step is in force.", [](const JudgedRun& run) {
-                                      return during(run, [](const FaultInterval& fault) { return !fault.is_step(); });
-                                    }};
+  return during(run, [](const FaultInterval& fault) { return !fault.is_step(); });
+}};
 
 Impairments find_earlier_version(const JudgedRun& run) {
   using history::HelmRan;
@@ -32,7 +34,9 @@ Impairments find_earlier_version(const JudgedRun& run) {
   const auto name_of = [](const HelmRan* ran) { return ran->chart.substr(0, ran->chart.rfind(' ')); };
   Impairments found;
   for (const HelmRan* const first : commands) {
-    const auto replaces_it = [&](const HelmRan* ran) { return ran->verb == "upgrade" && name_of(ran) == name_of(first) && ran->chart != first->chart; };
+    const auto replaces_it = [&](const HelmRan* ran) {
+      return ran->verb == "upgrade" && name_of(ran) == name_of(first) && ran->chart != first->chart;
+    };
     if (first->verb != "install" || std::ranges::none_of(commands, replaces_it)) continue;
     for (const HelmRan* const ran : commands) {
       if (ran->chart != first->chart || !ran->why.empty()) continue;
@@ -43,7 +47,8 @@ Impairments find_earlier_version(const JudgedRun& run) {
   return found;
 }
 
-const ImpairmentKind earlier_version{"earlier_version", "A release has the version of its chart that a step upgrades from.", find_earlier_version};
+const ImpairmentKind earlier_version{"earlier_version", "A release has the version of its chart that a step upgrades from.",
+                                     find_earlier_version};
 
 std::unique_ptr<scenario::Watcher> make_watcher(scenario::RunContext& run) { return std::make_unique<scenario::ChartWatcher>(run); }
 
@@ -54,8 +59,8 @@ const Suite& suite() {
   using namespace fault::types;
   static const Suite described{
       .name = "charts",
-      .guarantees = {&helm_succeeds, &immutable_fields_kept, &hooks_repeatable, &passwords_kept, &claims_kept, &uninstall_complete, &drains_allowed,
-                     &replicas_spread, &references_resolved},
+      .guarantees = {&helm_succeeds, &immutable_fields_kept, &hooks_repeatable, &passwords_kept, &claims_kept, &uninstall_complete,
+                     &drains_allowed, &replicas_spread, &references_resolved},
       .waivers = {{.name = "helm_interrupted",
                    .because = "A fault can end a hook's pod or one of Helm's calls. The second attempt must succeed.",
                    .covers = {{&helm_succeeds, "first_attempt"}},

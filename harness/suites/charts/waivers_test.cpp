@@ -9,7 +9,8 @@ namespace {
 
 void write_second_attempt(Timeline& run, const Spot& spot) {
   const Interval first = spot.span(1s);
-  run.add(first.end, "step", history::HelmRan{.verb = "upgrade", .took = first.length(), .exited = true, .repeated = true, .why = "a hook failed"});
+  run.add(first.end, "step",
+          history::HelmRan{.verb = "upgrade", .took = first.length(), .exited = true, .repeated = true, .why = "a hook failed"});
   run.add(first.end + 1min, "step", history::HelmRan{.verb = "upgrade", .exited = true});
 }
 

@@ -8,8 +8,9 @@
 namespace skidpad::suites::control_plane_healing {
 
 namespace guarantee {
-extern const GuaranteeType control_plane_one_at_a_time, removal_keeps_quorum, leadership_moved_first, members_match_machines, control_plane_patient,
-    control_plane_retries_limited, control_plane_in_order, refusals_explained, quorum_repair_safe, quorum_repair_keeps_newest;
+extern const GuaranteeType control_plane_one_at_a_time, removal_keeps_quorum, leadership_moved_first, members_match_machines,
+    control_plane_patient, control_plane_retries_limited, control_plane_in_order, refusals_explained, quorum_repair_safe,
+    quorum_repair_keeps_newest;
 }
 
 Waiver survivor_damaged();

@@ -19,7 +19,9 @@ struct QuorumRepairBegan : history::TypedEvent {
   std::vector<std::string> machines;              ///< for etcd that exist, in any state
   std::map<std::string, std::int64_t> revisions;  ///< the last that each member showed, including destroyed ones
   std::int64_t snapshot_revision = 0;             ///< of the provider's newest
-  void fields(history::EventFields& f) { f.required("machines", machines), f.required("revisions", revisions), f.required("snapshot_revision", snapshot_revision); }
+  void fields(history::EventFields& f) {
+    f.required("machines", machines), f.required("revisions", revisions), f.required("snapshot_revision", snapshot_revision);
+  }
 };
 
 /// The first look at a member that serves after its repair. Subject: its machine.

@@ -17,7 +17,9 @@ Impairments find_unusable_data(const JudgedRun& run) {
   return found;
 }
 
-const ImpairmentKind member_data_unusable{"member_data_unusable", "A fault has damaged or wiped an etcd member's data. Lasts until the next repair of the quorum has ended.", find_unusable_data};
+const ImpairmentKind member_data_unusable{
+    "member_data_unusable", "A fault has damaged or wiped an etcd member's data. Lasts until the next repair of the quorum has ended.",
+    find_unusable_data};
 
 }  // namespace
 

@@ -21,13 +21,19 @@ void damage_for_a_minute(Timeline& run) {
 }
 
 const Cases cases{
-    {.waiver = "survivor_damaged", .impairment = damage_for_a_minute, .offence = lossy_repair, .until = 1min, .where = "control-plane-1", .elsewhere = "control-plane-2"},
+    {.waiver = "survivor_damaged",
+     .impairment = damage_for_a_minute,
+     .offence = lossy_repair,
+     .until = 1min,
+     .where = "control-plane-1",
+     .elsewhere = "control-plane-2"},
 };
 
 TEST(DestroyedQuorum, ExcusesAnOutageThatWasNoticedLateButNotTheNext) {
   Timeline run;
   const auto verdict = [&run] { return check::judge(core::guarantee::no_outage_without_cause, check::JudgedRun(run.finished())).verdict; };
-  const history::Level healthy{.healthy = 3, .wanted = 3}, lost{.healthy = 0, .wanted = 3, .unhealthy = {{"control-plane-2", "does not answer"}}};
+  const history::Level healthy{.healthy = 3, .wanted = 3},
+      lost{.healthy = 0, .wanted = 3, .unhealthy = {{"control-plane-2", "does not answer"}}};
   run.add(0s, "etcd", healthy);
   run.inject(onset, std::nullopt, "destroy_machine", {"control-plane-2", "control-plane-3"});
   run.add(onset + 4s, "etcd", lost);

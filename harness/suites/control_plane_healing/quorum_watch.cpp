@@ -79,9 +79,11 @@ class QuorumWatch {
     past.revision = revision_before_;
     const auto read = co_await etcd.range(std::move(past));
     if (!read && read.error().code != runtime::ErrorCode::gone) co_return;
-    const auto manifest = co_await run_.driver.machines().read_file(machine, std::string(client::machines::static_pod_directory) + "/etcd.yaml");
+    const auto manifest =
+        co_await run_.driver.machines().read_file(machine, std::string(client::machines::static_pod_directory) + "/etcd.yaml");
     if (!manifest) co_return;
-    run_.recorder.event(run_.now(), machine, RepairedMember{.compacted = !read, .forced = manifest.value().find("--force-new-cluster") != std::string::npos});
+    run_.recorder.event(run_.now(), machine,
+                        RepairedMember{.compacted = !read, .forced = manifest.value().find("--force-new-cluster") != std::string::npos});
     to_inspect_.clear();
   }
 

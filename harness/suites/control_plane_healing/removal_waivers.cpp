@@ -9,16 +9,21 @@ namespace {
 Impairments find_deleted_machines(const JudgedRun& run) {
   const auto* const limits = run.last<ControlPlaneLimits>();
   if (limits == nullptr) return {};
-  Impairments found = during(run, [&run](const FaultInterval& fault) { return fault.effects.has(Effect::machine_gone) && run.hits_control_plane(fault); });
+  Impairments found =
+      during(run, [&run](const FaultInterval& fault) { return fault.effects.has(Effect::machine_gone) && run.hits_control_plane(fault); });
   const Timeline timeline(run, *limits);
   for (const MachineChange& deletion : timeline.deletions) {
     if (deletion.before->machine(deletion.machine).state != "Running") continue;
-    found.push_back({{deletion.after->time - deletion.after->gap, deletion.after->time}, {deletion.machine}, "the deletion of " + deletion.machine});
+    found.push_back(
+        {{deletion.after->time - deletion.after->gap, deletion.after->time}, {deletion.machine}, "the deletion of " + deletion.machine});
   }
   return found;
 }
 
-const ImpairmentKind control_plane_machine_deleted{"control_plane_machine_deleted", "In a run with the control-plane healer, a fault or a controller deletes a running control-plane or etcd machine.", find_deleted_machines};
+const ImpairmentKind control_plane_machine_deleted{
+    "control_plane_machine_deleted",
+    "In a run with the control-plane healer, a fault or a controller deletes a running control-plane or etcd machine.",
+    find_deleted_machines};
 
 Impairments find_unattended_joins(const JudgedRun& run) {
   std::vector<std::string> joined;
@@ -29,7 +34,10 @@ Impairments find_unattended_joins(const JudgedRun& run) {
   return found;
 }
 
-const ImpairmentKind join_unattended{"join_unattended", "A fault affects the control-plane healer, the control plane or the machine provider. Applies to new control-plane machines.", find_unattended_joins};
+const ImpairmentKind join_unattended{
+    "join_unattended",
+    "A fault affects the control-plane healer, the control plane or the machine provider. Applies to new control-plane machines.",
+    find_unattended_joins};
 
 }  // namespace
 
@@ -53,7 +61,9 @@ Waiver control_plane_node_deleted() {
 
 Waiver loss_unconfirmed() {
   return {.name = "loss_unconfirmed",
-          .because = "The healer believes that a machine is gone only when its Node is not Ready, and the controller-manager may first need a new leader.",
+          .because =
+              "The healer believes that a machine is gone only when its Node is not Ready, and the controller-manager may first need a new "
+              "leader.",
           .covers = {{&guarantee::refusals_explained, "unexplained"}},
           .impairment = &control_plane_machine_deleted,
           .scope = Scope::subject,
@@ -61,12 +71,13 @@ Waiver loss_unconfirmed() {
 }
 
 Waiver role_label_late() {
-  return {.name = "role_label_late",
-          .because = "A kubelet may not label its Node with a role, so a new machine's static pods run there before the healer can do that.",
-          .covers = {{&core::guarantee::planes_respected, ""}},
-          .impairment = &join_unattended,
-          .scope = Scope::subject,
-          .after = {.leases = 1, .backoff = true}};
+  return {
+      .name = "role_label_late",
+      .because = "A kubelet may not label its Node with a role, so a new machine's static pods run there before the healer can do that.",
+      .covers = {{&core::guarantee::planes_respected, ""}},
+      .impairment = &join_unattended,
+      .scope = Scope::subject,
+      .after = {.leases = 1, .backoff = true}};
 }
 
 }  // namespace skidpad::suites::control_plane_healing

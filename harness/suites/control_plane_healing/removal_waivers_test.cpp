@@ -34,16 +34,32 @@ void write_unexplained_wait(Timeline& run, const Spot& spot) {
   const Interval time = spot.over(90s);
   run.add(0s, "healer", history::ControlPlaneLimits{.seats = control_plane});
   run.add(time.begin, "seats", history::ControlPlaneLook{.machines = {{spot.where, {.seat = spot.where, .node = "Ready"}}}});
-  run.add(time.end, "seats", history::ControlPlaneLook{.machines = {{spot.where, {.seat = spot.where, .state = "Running"}}}, .members = {{"1", {}}}});
+  run.add(time.end, "seats",
+          history::ControlPlaneLook{.machines = {{spot.where, {.seat = spot.where, .state = "Running"}}}, .members = {{"1", {}}}});
 }
 const Offence unexplained_wait{&control_plane_healing::guarantee::refusals_explained, "unexplained", write_unexplained_wait};
 
 const Cases cases{
-    {.waiver = "loss_unconfirmed", .impairment = destroy_a_machine, .offence = unexplained_wait, .until = 65s, .where = "control-plane-1", .elsewhere = "control-plane-2"},
-    {.waiver = "role_label_late", .impairment = join_while_the_provider_fails, .offence = late_label, .until = 1min + 105s, .where = "control-plane-1-r1", .elsewhere = "control-plane-2"},
+    {.waiver = "loss_unconfirmed",
+     .impairment = destroy_a_machine,
+     .offence = unexplained_wait,
+     .until = 65s,
+     .where = "control-plane-1",
+     .elsewhere = "control-plane-2"},
+    {.waiver = "role_label_late",
+     .impairment = join_while_the_provider_fails,
+     .offence = late_label,
+     .until = 1min + 105s,
+     .where = "control-plane-1-r1",
+     .elsewhere = "control-plane-2"},
     {.waiver = "api_server_deleted", .impairment = delete_a_machine, .offence = api_unanswered, .from = -5s, .until = 40s},
     {.waiver = "api_server_deleted", .impairment = destroy_a_machine, .offence = api_unanswered, .from = -5s, .until = 40s},
-    {.waiver = "control_plane_node_deleted", .impairment = delete_a_machine, .offence = node_outage, .until = 55s, .where = "control-plane-1", .elsewhere = "control-plane-2"},
+    {.waiver = "control_plane_node_deleted",
+     .impairment = delete_a_machine,
+     .offence = node_outage,
+     .until = 55s,
+     .where = "control-plane-1",
+     .elsewhere = "control-plane-2"},
 };
 
 }  // namespace

@@ -13,12 +13,19 @@ namespace {
 
 std::vector<EventFormat> event_formats() {
   return {
-      event_format<ControlPlaneLimits>("`healer`", "The settings that the control-plane healer is judged by. `seats` are the first control-plane and etcd machines."),
-      event_format<ControlPlaneLook>("`seats`", "On each change: the provider's machines with their Nodes, and the member list of etcd's leader. `gap_ms` is the time since the previous check."),
-      event_format<EtcdLeaders>("`cluster`", "On each change: the members of the cluster's etcd that say they lead, each with the voters that it lists."),
-      event_format<QuorumRepairBegan>("`cluster`", "The etcd machines that exist, the last revision of each member, and that of the newest snapshot."),
-      event_format<RepairedMember>("a machine", "Whether its etcd is compacted past the revisions seen before the repair, and still has `--force-new-cluster`."),
-      event_format<history::SeatTaken>("a machine", "A new control-plane or etcd machine is running. Targets and health checks now mean this machine."),
+      event_format<ControlPlaneLimits>(
+          "`healer`", "The settings that the control-plane healer is judged by. `seats` are the first control-plane and etcd machines."),
+      event_format<ControlPlaneLook>("`seats`",
+                                     "On each change: the provider's machines with their Nodes, and the member list of etcd's leader. "
+                                     "`gap_ms` is the time since the previous check."),
+      event_format<EtcdLeaders>(
+          "`cluster`", "On each change: the members of the cluster's etcd that say they lead, each with the voters that it lists."),
+      event_format<QuorumRepairBegan>("`cluster`",
+                                      "The etcd machines that exist, the last revision of each member, and that of the newest snapshot."),
+      event_format<RepairedMember>(
+          "a machine", "Whether its etcd is compacted past the revisions seen before the repair, and still has `--force-new-cluster`."),
+      event_format<history::SeatTaken>("a machine",
+                                       "A new control-plane or etcd machine is running. Targets and health checks now mean this machine."),
   };
 }
 
@@ -32,7 +39,9 @@ void add_end_facts(const JudgedRun& run, EndFacts& facts) {
 }  // namespace
 
 ControlPlaneLimits limits_of(const language::Settings& settings, const history::Timers& timers) {
-  const auto span = [&](std::string_view key, Duration otherwise) { return settings.span(key).value_or(language::TimeSpan(otherwise)).fixed; };
+  const auto span = [&](std::string_view key, Duration otherwise) {
+    return settings.span(key).value_or(language::TimeSpan(otherwise)).fixed;
+  };
   return {.paused = settings.flag("paused"),
           .unhealthy_after = span("unhealthy_after", timers.healer_unhealthy_after),
           .never_joined_after = span("never_joined_after", timers.healer_never_joined_after),
@@ -46,8 +55,9 @@ const Suite& suite() {
   using namespace guarantee;
   static const Suite described{
       .name = "control-plane healing",
-      .guarantees = {&control_plane_one_at_a_time, &removal_keeps_quorum, &leadership_moved_first, &members_match_machines, &control_plane_patient,
-                     &control_plane_retries_limited, &control_plane_in_order, &refusals_explained, &quorum_repair_safe, &quorum_repair_keeps_newest},
+      .guarantees = {&control_plane_one_at_a_time, &removal_keeps_quorum, &leadership_moved_first, &members_match_machines,
+                     &control_plane_patient, &control_plane_retries_limited, &control_plane_in_order, &refusals_explained,
+                     &quorum_repair_safe, &quorum_repair_keeps_newest},
       .waivers = {api_server_deleted(), control_plane_node_deleted(), loss_unconfirmed(), role_label_late(), survivor_damaged()},
       .event_formats = event_formats,
       .watcher = watcher_for,

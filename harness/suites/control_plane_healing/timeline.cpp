@@ -26,24 +26,35 @@ void Timeline::add_removals(const ControlPlaneLook& look, Duration since) {
   const bool is_restored = look.members.size() == 1 && since < look.time - look.gap && touches_any(run.outages("etcd"), time);
   if (is_restored) return;
   for (const auto& [id, member] : last_list->members) {
-    if (!look.members.contains(id) && !was_step_of_move(run, "RemovingMember", member.machine, time)) removals.push_back({id, member.machine, member.learner, last_list, &look, time});
+    if (!look.members.contains(id) && !was_step_of_move(run, "RemovingMember", member.machine, time)) {
+      removals.push_back({id, member.machine, member.learner, last_list, &look, time});
+    }
   }
 }
 
 void Timeline::add_machine_changes(const ControlPlaneLook& before, const ControlPlaneLook& after) {
   using Moved = history::PlanesLook::Machine;
-  const auto opens_seat = [this](const std::string& name, const std::string& seat) { return name == seat && marked_machines(run, &Moved::added).contains(name); };
+  const auto opens_seat = [this](const std::string& name, const std::string& seat) {
+    return name == seat && marked_machines(run, &Moved::added).contains(name);
+  };
   for (const auto& [name, machine] : after.machines) {
-    if (!machine.state.empty() && before.machine(name).state.empty() && !opens_seat(name, machine.seat)) creations.push_back({name, machine.seat, &before, &after});
+    if (!machine.state.empty() && before.machine(name).state.empty() && !opens_seat(name, machine.seat)) {
+      creations.push_back({name, machine.seat, &before, &after});
+    }
   }
   const auto* const asked = run.last<core::MachineRequests>();
   if (asked == nullptr) return;
   const auto exists = [](const ControlPlaneLook::Machine& machine) { return !machine.state.empty() && machine.state != "Deleting"; };
   // The step alone is the mover's word. The mark is what planes_moved_safely judges a retirement by.
-  const auto was_retired = [&](const std::string& name) { return was_step_of_move(run, "RemovingMachine", name, {after.time - after.gap, after.time}) && marked_machines(run, &Moved::leaving).contains(name); };
+  const auto was_retired = [&](const std::string& name) {
+    return was_step_of_move(run, "RemovingMachine", name, {after.time - after.gap, after.time}) &&
+           marked_machines(run, &Moved::leaving).contains(name);
+  };
   for (const auto& request : asked->requests) {
     const ControlPlaneLook::Machine machine = before.machine(request.machine);
-    if (request.verb == "delete" && exists(machine) && !exists(after.machine(request.machine)) && !was_retired(request.machine)) deletions.push_back({request.machine, machine.seat, &before, &after});
+    if (request.verb == "delete" && exists(machine) && !exists(after.machine(request.machine)) && !was_retired(request.machine)) {
+      deletions.push_back({request.machine, machine.seat, &before, &after});
+    }
   }
 }
 
@@ -56,7 +67,9 @@ std::vector<Interval> Timeline::times(const std::string& machine, const Test& te
   for (const Seen& event : run.events) {
     if (event.time > end) break;
     if (const Level* const etcd = event.level("etcd")) is_member_down = etcd->unhealthy.contains(machine);
-    if (const auto* const look = event.as<ControlPlaneLook>(); look != nullptr && (seen || look->machines.contains(machine))) seen = look->machine(machine);
+    if (const auto* const look = event.as<ControlPlaneLook>(); look != nullptr && (seen || look->machines.contains(machine))) {
+      seen = look->machine(machine);
+    }
     if (seen) periods.set(event.time, test(*seen, is_member_down));
   }
   return periods.until(end);
@@ -64,12 +77,15 @@ std::vector<Interval> Timeline::times(const std::string& machine, const Test& te
 
 bool Timeline::was_known(const std::string& machine, Duration end, const Test& test) const {
   // A controller surveys right before each step, and waits 5 s at most for a silent member.
-  return std::ranges::any_of(times(machine, test), [end](Interval time) { return time.begin <= end - 5s - heard_late_max && time.end >= end; });
+  return std::ranges::any_of(times(machine, test),
+                             [end](Interval time) { return time.begin <= end - 5s - heard_late_max && time.end >= end; });
 }
 
 std::vector<const KubernetesEvent*> Timeline::reports(const std::string& machine, std::string_view reason) const {
   std::vector<const KubernetesEvent*> events = run.all<KubernetesEvent>();
-  std::erase_if(events, [&](const KubernetesEvent* event) { return event->source != "control-plane-healer" || event->subject != "Node/" + machine || event->reason != reason; });
+  std::erase_if(events, [&](const KubernetesEvent* event) {
+    return event->source != "control-plane-healer" || event->subject != "Node/" + machine || event->reason != reason;
+  });
   return events;
 }
 

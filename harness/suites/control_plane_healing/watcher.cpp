@@ -68,7 +68,8 @@ class SeatWatcher final : public scenario::Watcher {
         record(look);
       }
       // A fault that waits for the new machine must come before its etcd starts.
-      const bool is_booting = std::ranges::any_of(look.machines, [](const auto& machine) { return machine.second.state == "Provisioning"; });
+      const bool is_booting =
+          std::ranges::any_of(look.machines, [](const auto& machine) { return machine.second.state == "Provisioning"; });
       co_await run_.runtime.sleep_for(is_booting ? std::min<Duration>(interval, 250ms) : interval);
     }
   }
@@ -84,20 +85,29 @@ class SeatWatcher final : public scenario::Watcher {
 
   void add_machine(ControlPlaneLook& look, const client::machines::Machine& machine) {
     const std::string& name = machine.spec.name;
-    const auto seat = std::ranges::find_if(seats_, [&](const auto& one) { return client::machines::generation_in(one.first, name).has_value(); });
+    const auto seat =
+        std::ranges::find_if(seats_, [&](const auto& one) { return client::machines::generation_in(one.first, name).has_value(); });
     if (seat == seats_.end()) return;
     seat_of_[name] = seat->first;
-    if (machine.spec.address.empty()) std::erase_if(machine_at_, [&](const auto& known) { return last_.machine(known.second).state.empty(); });  // it may get any free one
-    else machine_at_[machine.spec.address] = name;
+    // It may get any free one.
+    if (machine.spec.address.empty()) {
+      std::erase_if(machine_at_, [&](const auto& known) { return last_.machine(known.second).state.empty(); });
+    } else {
+      machine_at_[machine.spec.address] = name;
+    }
     look.machines[name] = {.seat = seat->first, .state = std::string(client::machines::name(machine.state))};
-    const bool is_newer = client::machines::generation_in(seat->first, name) > client::machines::generation_in(seat->first, seat->second.name);
+    const bool is_newer =
+        client::machines::generation_in(seat->first, name) > client::machines::generation_in(seat->first, seat->second.name);
     if (is_newer && machine.state == MachineState::running) follow(seat->first, machine.spec);
   }
 
   /// The plan keeps the seat's address, which every client of the harness has; the driver redirects it.
   void follow(const std::string& seat, const cluster::MachineSpec& machine) {
     cluster::NodePlan& node = seats_.at(seat);
-    if (const auto planned = std::ranges::find(run_.assets.plan.nodes, node.name, &cluster::NodePlan::name); planned != run_.assets.plan.nodes.end()) planned->name = machine.name;
+    if (const auto planned = std::ranges::find(run_.assets.plan.nodes, node.name, &cluster::NodePlan::name);
+        planned != run_.assets.plan.nodes.end()) {
+      planned->name = machine.name;
+    }
     node.name = machine.name;
     run_.driver.follow(node.address, machine.address);
     const auto& templates = run_.assets.control_plane_templates;
@@ -123,7 +133,8 @@ class SeatWatcher final : public scenario::Watcher {
       const client::ObjectPointer pod = run_.view->pod_informer().store().find("kube-system", component + "-" + node);
       return pod && client::is_pod_ready(*pod);
     };
-    return (!roles.etcd || is_ready("etcd")) && (!roles.control_plane || (is_ready("kube-apiserver") && is_ready("kube-controller-manager") && is_ready("kube-scheduler")));
+    return (!roles.etcd || is_ready("etcd")) &&
+           (!roles.control_plane || (is_ready("kube-apiserver") && is_ready("kube-controller-manager") && is_ready("kube-scheduler")));
   }
 
   /// Begins with the member that led last.
@@ -140,7 +151,8 @@ class SeatWatcher final : public scenario::Watcher {
       if (!list) continue;
       look.leader = client::to_text(status.value().leader);
       for (const client::Member& member : list.value().members) {
-        look.members[client::to_text(member.id)] = {.machine = machine_of(member), .learner = member.is_learner, .started = !member.name.empty()};
+        look.members[client::to_text(member.id)] = {
+            .machine = machine_of(member), .learner = member.is_learner, .started = !member.name.empty()};
       }
       co_return;
     }

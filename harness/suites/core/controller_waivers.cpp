@@ -24,10 +24,10 @@ Impairments find_controllers_hit(const JudgedRun& run) {
   return hits;
 }
 
-const ImpairmentKind controller_hit{
-    "controller_hit",
-    "The control plane is impaired, or a fault affects the machine provider or the object store. A fault of a controller's process applies only to it.",
-    find_controllers_hit};
+const ImpairmentKind controller_hit{"controller_hit",
+                                    "The control plane is impaired, or a fault affects the machine provider or the object store. A fault "
+                                    "of a controller's process applies only to it.",
+                                    find_controllers_hit};
 
 Impairments find_candidacies(const JudgedRun& run) {
   Impairments found;
@@ -37,67 +37,76 @@ Impairments find_candidacies(const JudgedRun& run) {
   return found;
 }
 
-const ImpairmentKind first_candidacy{"first_candidacy", "The moment at which a pod of your controller first asks for its Lease.", find_candidacies};
+const ImpairmentKind first_candidacy{"first_candidacy", "The moment at which a pod of your controller first asks for its Lease.",
+                                     find_candidacies};
 
 Impairments find_certificates_due(const JudgedRun& run) {
   Impairments starts;
   std::set<std::string> pods;
   for (const auto* const call : run.all<ControllerCall>()) {
-    if (pods.insert(call->pod).second) starts.push_back({{call->sent(), std::max(call->sent(), run.period().begin)}, {call->pod}, "the start of " + call->pod});
+    if (pods.insert(call->pod).second) {
+      starts.push_back({{call->sent(), std::max(call->sent(), run.period().begin)}, {call->pod}, "the start of " + call->pod});
+    }
   }
   return starts + applied_to(during(run, [](const FaultInterval&) { return true; }), {pods.begin(), pods.end()});
 }
 
-const ImpairmentKind certificates_due{
-    "certificates_due",
-    "From the first call of a pod of your controller until the first steady state. Also any fault or step, which may restart it or change its objects.",
-    find_certificates_due};
+const ImpairmentKind certificates_due{"certificates_due",
+                                      "From the first call of a pod of your controller until the first steady state. Also any fault or "
+                                      "step, which may restart it or change its objects.",
+                                      find_certificates_due};
 
-const ImpairmentKind controller_stopped{
-    "controller_stopped",
-    "A fault kills or freezes the process of a controller.",
-    [](const JudgedRun& run) {
-      Impairments hits;
-      for (const FaultInterval& fault : run.faults) {
-        if (fault.layer == "controllers" && fault.effects.has_any({process_ended, process_frozen, pods_deleted})) hits = hits + process_hits(run, fault.process, [&fault](const FaultInterval& it) { return &it == &fault; });
-      }
-      return hits;
-    }};
+const ImpairmentKind controller_stopped{"controller_stopped", "A fault kills or freezes the process of a controller.",
+                                        [](const JudgedRun& run) {
+  Impairments hits;
+  for (const FaultInterval& fault : run.faults) {
+    if (fault.layer == "controllers" && fault.effects.has_any({process_ended, process_frozen, pods_deleted})) {
+      hits = hits + process_hits(run, fault.process, [&fault](const FaultInterval& it) { return &it == &fault; });
+    }
+  }
+  return hits;
+}};
 
 const ImpairmentKind lease_just_lost{
     "lease_just_lost",
-    "A pod of your controller has lost its Lease. Lasts for the Lease's duration, or `limits.steps_down_within`, from its last renewal; or from its first call after a long silence, if it then asks for the Lease. A pod that releases the Lease or exits has 2 s.",
+    "A pod of your controller has lost its Lease. Lasts for the Lease's duration, or `limits.steps_down_within`, from its last renewal; or "
+    "from its first call after a long silence, if it then asks for the Lease. A pod that releases the Lease or exits has 2 s.",
     [](const JudgedRun& run) {
-      Impairments found;
-      for (const CallRecord& controller : call_records(run)) {
-        for (const LeaseTerm& term : election_of(controller).terms) {
-          if (term.noticed_by) found.push_back({{term.time.end, *term.noticed_by}, {term.pod}, "the loss of the Lease"});
-        }
-      }
-      return found;
-    }};
+  Impairments found;
+  for (const CallRecord& controller : call_records(run)) {
+    for (const LeaseTerm& term : election_of(controller).terms) {
+      if (term.noticed_by) found.push_back({{term.time.end, *term.noticed_by}, {term.pod}, "the loss of the Lease"});
+    }
+  }
+  return found;
+}};
 
-const ImpairmentKind all_instances_down{
-    "all_instances_down",
-    "Faults have stopped every instance of a controller, or their nodes.",
-    [](const JudgedRun& run) {
-      Impairments all;
-      for (const std::string& job : run.expected.controllers_up) {
-        const auto stops_one = [&](const FaultInterval& fault) {
-          const std::string program = program_of(fault.process);
-          return (program == job && fault.effects.has_any({process_ended, process_frozen, pods_deleted})) || (run.hits_control_plane(fault) && fault.effects.has(node_silent));
-        };
-        Impairments hits;
-        for (const FaultInterval& fault : run.faults) {
-          const Duration backoff = std::min(fault.over() - fault.injected, run.timers.kubelet_backoff_max);
-          const Duration restart = fault.effects.has(process_frozen) ? Duration::zero() : backoff + run.timers.kubelet_relist_period + run.timers.kubelet_backoff_initial;
-          const bool stays_ready = fault.effects.has(process_frozen) && !fault.effects.has(node_silent);
-          if (stops_one(fault)) hits.push_back({{fault.injected, fault.over() + restart + (stays_ready ? Duration::zero() : 2 * run.timers.probe_period)}, fault.targets, fault.id});
-        }
-        for (const Impairment& down : at_once(hits, run.topology("control_plane") == 1 ? 1 : 2)) all.push_back({down.time, {job}, down.cause});
+const ImpairmentKind all_instances_down{"all_instances_down", "Faults have stopped every instance of a controller, or their nodes.",
+                                        [](const JudgedRun& run) {
+  Impairments all;
+  for (const std::string& job : run.expected.controllers_up) {
+    const auto stops_one = [&](const FaultInterval& fault) {
+      const std::string program = program_of(fault.process);
+      return (program == job && fault.effects.has_any({process_ended, process_frozen, pods_deleted})) ||
+             (run.hits_control_plane(fault) && fault.effects.has(node_silent));
+    };
+    Impairments hits;
+    for (const FaultInterval& fault : run.faults) {
+      const Duration backoff = std::min(fault.over() - fault.injected, run.timers.kubelet_backoff_max);
+      const Duration restart = fault.effects.has(process_frozen)
+                                   ? Duration::zero()
+                                   : backoff + run.timers.kubelet_relist_period + run.timers.kubelet_backoff_initial;
+      const bool stays_ready = fault.effects.has(process_frozen) && !fault.effects.has(node_silent);
+      if (stops_one(fault)) {
+        hits.push_back({{fault.injected, fault.over() + restart + (stays_ready ? Duration::zero() : 2 * run.timers.probe_period)},
+                        fault.targets,
+                        fault.id});
       }
-      return all;
-    }};
+    }
+    for (const Impairment& down : at_once(hits, run.topology("control_plane") == 1 ? 1 : 2)) all.push_back({down.time, {job}, down.cause});
+  }
+  return all;
+}};
 
 }  // namespace
 }  // namespace controller_waiver
@@ -118,7 +127,8 @@ std::vector<Waiver> controller_waivers() {
        .scope = Scope::subject,
        .after = {.fixed = 5s, .polls = 2}},
       {.name = "leader_steps_down",
-       .because = "A leader that was frozen or cut off learns only at its renew deadline that its Lease is lost. client-go does not stop its writes before.",
+       .because = "A leader that was frozen or cut off learns only at its renew deadline that its Lease is lost. client-go does not stop "
+                  "its writes before.",
        .covers = {{&only_lease_holder_writes, "not_the_holder"}},
        .impairment = &lease_just_lost,
        .scope = Scope::subject},

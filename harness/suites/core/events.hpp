@@ -41,7 +41,9 @@ struct EtcdData : TypedEvent {
     std::string node;
     std::optional<std::int64_t> hash, at, compacted;  ///< etcd's hash of all keys from `compacted` to `at`
     std::optional<std::int64_t> behind;               ///< its revision, though it served a linearizable read that must show more
-    void fields(EventFields& f) { f.required("node", node), f.sparse("hash", hash), f.sparse("at", at), f.sparse("compacted", compacted), f.sparse("behind", behind); }
+    void fields(EventFields& f) {
+      f.required("node", node), f.sparse("hash", hash), f.sparse("at", at), f.sparse("compacted", compacted), f.sparse("behind", behind);
+    }
   };
   std::int64_t revision = 0;
   std::vector<Member> members;
@@ -73,7 +75,10 @@ struct BudgetSeen : TypedEvent {
   std::vector<Pod> came;    ///< healthy since the event before
   std::vector<Pod> failed;  ///< no longer healthy
   std::vector<Pod> taken;   ///< healthy until somebody deleted them
-  void fields(EventFields& f) { f.required("healthy", healthy), f.required("demanded", demanded), f.sparse("came", came), f.sparse("failed", failed), f.sparse("taken", taken); }
+  void fields(EventFields& f) {
+    f.required("healthy", healthy), f.required("demanded", demanded), f.sparse("came", came), f.sparse("failed", failed),
+        f.sparse("taken", taken);
+  }
 };
 
 /// Subject: a Service.
@@ -134,14 +139,20 @@ struct MachineRequests : TypedEvent {
     std::string verb;  ///< create, delete, power, reinstall or exchange
     std::int64_t tries = 0, failures = 0;
     double failed_from = 0, failed_until = 0;  ///< the longest unbroken row of failures
-    void fields(EventFields& f) { f.required("machine", machine), f.required("verb", verb), f.required("tries", tries), f.required("failures", failures), f.sparse("failed_from", failed_from), f.sparse("failed_until", failed_until); }
+    void fields(EventFields& f) {
+      f.required("machine", machine), f.required("verb", verb), f.required("tries", tries), f.required("failures", failures),
+          f.sparse("failed_from", failed_from), f.sparse("failed_until", failed_until);
+    }
   };
   /// Of a static pod or a kubelet for another.
   struct Exchange {
     std::string machine, program, image;
     double asked = 0;
     std::optional<double> done;
-    void fields(EventFields& f) { f.required("machine", machine), f.required("program", program), f.field("image", image), f.field("asked", asked), f.sparse("done", done); }
+    void fields(EventFields& f) {
+      f.required("machine", machine), f.required("program", program), f.field("image", image), f.field("asked", asked),
+          f.sparse("done", done);
+    }
   };
   std::vector<Request> requests;
   std::vector<Exchange> exchanges;
@@ -157,7 +168,10 @@ struct Placement : TypedEvent {
   std::optional<std::int64_t> hosts;     ///< while it has no node: how many are of its plane
   std::string reason;                    ///< the scheduler's, likewise
   bool gone = false;
-  void fields(EventFields& f) { f.sparse("plane", plane), f.field("node", node), f.sparse("node_planes", node_planes), f.sparse("hosts", hosts), f.sparse("reason", reason), f.sparse("gone", gone); }
+  void fields(EventFields& f) {
+    f.sparse("plane", plane), f.field("node", node), f.sparse("node_planes", node_planes), f.sparse("hosts", hosts),
+        f.sparse("reason", reason), f.sparse("gone", gone);
+  }
 };
 
 }  // namespace skidpad::suites::core

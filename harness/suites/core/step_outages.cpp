@@ -14,7 +14,8 @@ using StepWrites = std::vector<const history::SubjectWritten*>;
 /// Whether the step wrote to the subject, or to one that the probe asks.
 bool is_changed_by(const JudgedRun& run, const StepWrites& writes, const std::string& name, const FaultInterval& step) {
   return std::ranges::any_of(writes, [&](const auto* write) {
-    const bool is_it = write->subject == name || (run.subjects.contains(write->subject) && run.subjects.at(write->subject).probes.contains(name));
+    const bool is_it =
+        write->subject == name || (run.subjects.contains(write->subject) && run.subjects.at(write->subject).probes.contains(name));
     return is_it && Interval{step.injected, step.over()}.contains(write->time);
   });
 }
@@ -22,7 +23,8 @@ bool is_changed_by(const JudgedRun& run, const StepWrites& writes, const std::st
 std::vector<Interval> mixed_outages(const JudgedRun& run, const StepWrites& writes, const Impairment& hit) {
   const std::string& name = hit.nodes.front();
   const auto fault = std::ranges::find(run.faults, hit.cause, &FaultInterval::id);
-  const bool has_an_end = fault != run.faults.end() && (fault->healed || !fault->effects.has_any({Effect::power_lost, Effect::machine_gone}));
+  const bool has_an_end =
+      fault != run.faults.end() && (fault->healed || !fault->effects.has_any({Effect::power_lost, Effect::machine_gone}));
   const Duration over = has_an_end ? fault->over() : run.end;
   std::vector<Interval> mixed;
   for (const FaultInterval& step : run.faults) {

@@ -26,7 +26,8 @@ Impairments find_subjects_reached(const JudgedRun& run) {
     Periods node_away;
     for (const auto* const state : subject.states) node_away.set(state->time, state->node_away && state->is_degraded());
     const auto until_healthy = [&](const Impairment& hit) {
-      return Impairment{until_step(run, {hit.time.begin, recovered_once(run, hit.time, subject.degraded)}, subject.down), {subject.id}, hit.cause};
+      return Impairment{
+          until_step(run, {hit.time.begin, recovered_once(run, hit.time, subject.degraded)}, subject.down), {subject.id}, hit.cause};
     };
     const auto has_reached = [&subject](const FaultInterval& fault) { return std::ranges::count(subject.last().faults, fault.id) > 0; };
     for (const Impairment& hit : during(run, has_reached) + seen_as("the loss or drain of a node", node_away.until(run.end))) {
@@ -48,10 +49,13 @@ const ImpairmentKind subject_reached{
     [](const JudgedRun& run) { return split_by_cause(run, find_subjects_reached(run)).of_faults; }};
 
 Impairments find_dependencies_hit(const JudgedRun& run) {
-  const auto is_felt = [](const FaultInterval& fault) { return !fault.is_step() && !fault.effects.has_any({Effect::barely_felt, Effect::time_skipped}); };
+  const auto is_felt = [](const FaultInterval& fault) {
+    return !fault.is_step() && !fault.effects.has_any({Effect::barely_felt, Effect::time_skipped});
+  };
   std::vector<Impairment> hits = during(run, is_felt) + run.impairments(impairment::api_outage);
   for (const Impairment& reached : run.impairments(subject_reached)) {
-    const auto same = std::ranges::find_if(hits, [&](const Impairment& hit) { return hit.cause == reached.cause && hit.time.touches(reached.time); });
+    const auto same =
+        std::ranges::find_if(hits, [&](const Impairment& hit) { return hit.cause == reached.cause && hit.time.touches(reached.time); });
     if (same == hits.end()) hits.push_back(reached);
     else same->time = {std::min(same->time.begin, reached.time.begin), std::max(same->time.end, reached.time.end)};
   }
@@ -66,7 +70,9 @@ Impairments find_dependencies_hit(const JudgedRun& run) {
   }
   for (const ProbeSummary& probe : run.probes) {
     const std::vector<Interval> gaps = probe.gap_times();
-    for (const Impairment& hit : hits) found.push_back({until_probed_step(run, lasting(hit, gaps), hit.time.end, gaps), {probe.probe}, hit.cause});
+    for (const Impairment& hit : hits) {
+      found.push_back({until_probed_step(run, lasting(hit, gaps), hit.time.end, gaps), {probe.probe}, hit.cause});
+    }
   }
   return found;
 }
@@ -86,7 +92,8 @@ Duration workload_moved(const JudgedRun& run, const Impairment& loss) {
     unnoticed.erase(event.node()->name());
     if (!unnoticed.empty()) continue;
     const std::vector<Interval>& lacking = find_layer(run.recovery, "workload")->lacking;
-    const auto lack = std::ranges::find_if(lacking, [&](Interval time) { return time.touches({event.time, event.time + run.timers.node_monitor_grace_period}); });
+    const auto lack = std::ranges::find_if(
+        lacking, [&](Interval time) { return time.touches({event.time, event.time + run.timers.node_monitor_grace_period}); });
     return lack == lacking.end() ? event.time : lack->end;
   }
   return run.end;
@@ -104,7 +111,8 @@ Impairments hits_of_own_workload(const JudgedRun& run) {
       return fault.effects.has(packets_spoiled) && !run.is_control_plane(node);
     };
     const bool deletes_pods = fault.effects.has(pods_deleted) && fault.process.empty();
-    return deletes_pods || fault.effects.has_any({node_drained, workload_changed, services_hit}) || std::ranges::any_of(fault.targets, is_in_the_way);
+    return deletes_pods || fault.effects.has_any({node_drained, workload_changed, services_hit}) ||
+           std::ranges::any_of(fault.targets, is_in_the_way);
   };
   Impairments hits = run.impairments(impairment::node_lost) + during(run, counts);
   std::erase_if(hits, [&run](const Impairment& hit) { return is_caused_by(run, hit, barely_felt); });
@@ -140,16 +148,19 @@ Impairments find_own_workload_hit(const JudgedRun& run) {
     }
   };
   for (const Impairment& hit : hits_of_own_workload(run)) add(hit, time_to_notice(run));
-  for (const Impairment& hit : run.impairments(impairment::api_stopped)) add(hit, Span{.fixed = 10s, .leases = 1, .graces = 1}.under(run.timers));
+  for (const Impairment& hit : run.impairments(impairment::api_stopped)) {
+    add(hit, Span{.fixed = 10s, .leases = 1, .graces = 1}.under(run.timers));
+  }
   return found;
 }
 
-const ImpairmentKind workload_hit{
-    "workload_hit",
-    "A fault affects nodes, their links, the cluster's DNS or the pods behind a Service of the scenario's `workload`, or stops an API server. "
-    "Lasts for up to two grace periods and 10 s more, but ends if a step takes the Service down. A destroyed machine counts until its pods are replaced. "
-    "Delays of up to 20 ms, losses of up to 1% and duplicates do not count.",
-    [](const JudgedRun& run) { return split_by_cause(run, find_own_workload_hit(run)).of_faults; }};
+const ImpairmentKind workload_hit{"workload_hit",
+                                  "A fault affects nodes, their links, the cluster's DNS or the pods behind a Service of the scenario's "
+                                  "`workload`, or stops an API server. "
+                                  "Lasts for up to two grace periods and 10 s more, but ends if a step takes the Service down. A destroyed "
+                                  "machine counts until its pods are replaced. "
+                                  "Delays of up to 20 ms, losses of up to 1% and duplicates do not count.",
+                                  [](const JudgedRun& run) { return split_by_cause(run, find_own_workload_hit(run)).of_faults; }};
 
 const ImpairmentKind outage_mixed{
     "outage_mixed",
@@ -157,7 +168,9 @@ const ImpairmentKind outage_mixed{
     "A change of its ConfigMaps or Secrets counts too. "
     "Or a step follows a fault, and an outage begins after that step. "
     "That time is taken out of `subject_reached`, `dependency_hit` and `workload_hit`.",
-    [](const JudgedRun& run) { return split_by_cause(run, find_subjects_reached(run) + find_dependencies_hit(run) + find_own_workload_hit(run)).mixed; }};
+    [](const JudgedRun& run) {
+  return split_by_cause(run, find_subjects_reached(run) + find_dependencies_hit(run) + find_own_workload_hit(run)).mixed;
+}};
 
 Impairments find_replicas_absent(const JudgedRun& run) {
   Impairments found;
@@ -175,8 +188,7 @@ Impairments find_replicas_absent(const JudgedRun& run) {
 }
 
 const ImpairmentKind replicas_absent{
-    "replicas_absent",
-    "A Service began with a workload that has `replicas: 0`, and a workload that it selects asks for no pod.",
+    "replicas_absent", "A Service began with a workload that has `replicas: 0`, and a workload that it selects asks for no pod.",
     find_replicas_absent};
 
 }  // namespace

@@ -35,7 +35,8 @@ void untainted_until_moved(Timeline& run) {
 void write_mixed_planes(Timeline& run, const Spot& spot) {
   run.record.header.topology["type"] = "separated-planes";
   const Interval time = spot.over(30s);
-  run.add(time.begin, "Pod/default/web", core::Placement{.plane = "worker", .node = spot.where, .node_planes = {"control_plane", "worker"}});
+  run.add(time.begin, "Pod/default/web",
+          core::Placement{.plane = "worker", .node = spot.where, .node_planes = {"control_plane", "worker"}});
   run.add(time.end, "Pod/default/web", core::Placement{.gone = true});
 }
 
@@ -93,7 +94,8 @@ void worker_destroyed_and_noticed(Timeline& run) {
   run.node(onset + 50s, "worker-1", false, "deleted");
 }
 
-const Offence service_outage{&no_outage_without_cause, "service", [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), spot.where); }};
+const Offence service_outage{&no_outage_without_cause, "service",
+                             [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), spot.where); }};
 
 void one_of_two_workloads_frozen(Timeline& run) {
   run.inject(onset, onset + 1min, "stop_process", {"worker-1"}, "workload");
@@ -120,7 +122,14 @@ const Offence early_write{&only_lease_holder_writes, "before_election", write_be
 
 void write_certificate(Timeline& run, const Spot& spot) {
   if (run.record.events.empty()) run.add(1s, "op", check::call_samples::lease_read(spot.where, "b"));
-  write_beside_leader(run, spot, {.pod = spot.where, .verb = "create", .resource = "secrets", .namespace_name = "ops", .name = "cert", .status = 201, .changed = true});
+  write_beside_leader(run, spot,
+                      {.pod = spot.where,
+                       .verb = "create",
+                       .resource = "secrets",
+                       .namespace_name = "ops",
+                       .name = "cert",
+                       .status = 201,
+                       .changed = true});
 }
 const Offence certificate_write{&only_lease_holder_writes, "certificate", write_certificate};
 
@@ -160,17 +169,25 @@ const Offence late_subject{&subjects_recovered, "late", write_late_subject};
 void write_controller_down(Timeline& run, const Spot& spot) {
   run.record.header.expectations.controllers_up = {spot.where};
   const Interval time = spot.over(30s);
-  for (const auto& [when, up] : {std::pair{time.begin, 1}, std::pair{time.begin + 10s, 0}, std::pair{time.end, 1}}) run.sample(when, "up", up, {{"job", spot.where}});
+  for (const auto& [when, up] : {std::pair{time.begin, 1}, std::pair{time.begin + 10s, 0}, std::pair{time.end, 1}}) {
+    run.sample(when, "up", up, {{"job", spot.where}});
+  }
 }
 const Offence controller_down{&controllers_up, "down", write_controller_down};
 
-void write_overdrawn(Timeline& run, const Spot& spot) { run.add(spot.at, "default/web", core::BudgetSeen{.healthy = 1, .demanded = 2, .taken = {{"web-1", spot.where}}}); }
+void write_overdrawn(Timeline& run, const Spot& spot) {
+  run.add(spot.at, "default/web", core::BudgetSeen{.healthy = 1, .demanded = 2, .taken = {{"web-1", spot.where}}});
+}
 const Offence overdrawn{&disruption_budget_kept, "overdrawn", write_overdrawn};
 
-void write_cordon_left(Timeline& run, const Spot& spot) { run.add(spot.at, "", core::Traces{.left = {{"Node/" + spot.where, std::string(core::Traces::cordon)}}}); }
+void write_cordon_left(Timeline& run, const Spot& spot) {
+  run.add(spot.at, "", core::Traces{.left = {{"Node/" + spot.where, std::string(core::Traces::cordon)}}});
+}
 const Offence cordon_left{&no_traces_left, "cordon", write_cordon_left};
 
-void write_file_gone(Timeline& run, const Spot& spot) { run.add(spot.at, "stray_files-0", core::Bystanders{.harmed = {{spot.where, "notes.txt is gone"}}}); }
+void write_file_gone(Timeline& run, const Spot& spot) {
+  run.add(spot.at, "stray_files-0", core::Bystanders{.harmed = {{spot.where, "notes.txt is gone"}}});
+}
 const Offence file_gone{&bystanders_unharmed, "harmed", write_file_gone};
 
 void write_failing_reconciles(Timeline& run, const Spot& spot) {
@@ -182,7 +199,13 @@ const Offence failing_reconciles{&looks_succeed, "failing", write_failing_reconc
 
 void write_unreported_error(Timeline& run, const Spot& spot) {
   const Interval time = spot.over(30s);
-  run.add(run.end, "", core::MachineRequests{.requests = {{.machine = spot.where, .verb = "delete", .tries = 4, .failures = 3, .failed_from = runtime::seconds(time.begin), .failed_until = runtime::seconds(time.end)}}});
+  run.add(run.end, "",
+          core::MachineRequests{.requests = {{.machine = spot.where,
+                                              .verb = "delete",
+                                              .tries = 4,
+                                              .failures = 3,
+                                              .failed_from = runtime::seconds(time.begin),
+                                              .failed_until = runtime::seconds(time.end)}}});
 }
 const Offence unreported_error{&trouble_told, "unreported", write_unreported_error};
 
@@ -192,43 +215,202 @@ const Cases cases{
     {.waiver = "clocks_leapt", .impairment = fault_for(1min, "skip_time", {}), .offence = controller_down, .until = 1min},
     {.waiver = "real_api_server_starts", .impairment = real_api_server_away, .offence = slow_recovery, .from = 30s, .until = 1min + 30s},
     {.waiver = "real_api_server_starts", .impairment = real_api_server_away, .offence = late_subject, .from = 30s, .until = 1min + 30s},
-    {.waiver = "real_api_server_awaited", .impairment = real_api_server_away, .offence = long_gap, .from = 30s, .until = 1min, .where = "api", .elsewhere = "web"},
-    {.waiver = "quorum_taken", .impairment = fault_for(1min, "power_off", two), .offence = etcd_outage, .until = 1min + 330s, .lasts = 6min},
-    {.waiver = "etcd_election", .impairment = fault_for(1min, "power_off", one), .offence = etcd_outage, .until = 1min + 5s, .longest = 20s},
+    {.waiver = "real_api_server_awaited",
+     .impairment = real_api_server_away,
+     .offence = long_gap,
+     .from = 30s,
+     .until = 1min,
+     .where = "api",
+     .elsewhere = "web"},
+    {.waiver = "quorum_taken",
+     .impairment = fault_for(1min, "power_off", two),
+     .offence = etcd_outage,
+     .until = 1min + 330s,
+     .lasts = 6min},
+    {.waiver = "etcd_election",
+     .impairment = fault_for(1min, "power_off", one),
+     .offence = etcd_outage,
+     .until = 1min + 5s,
+     .longest = 20s},
     {.waiver = "etcd_election", .impairment = member_never_back, .offence = etcd_outage, .until = 1min + 330s},
-    {.waiver = "quorum_slowed", .impairment = fault_for(1min, "slow_disk", two), .offence = etcd_outage, .until = 1min + 330s, .lasts = 6min, .leaves_doubt = true},
-    {.waiver = "api_taken", .impairment = fault_for(1min, "power_off", control_plane), .offence = api_outage, .from = -3s, .until = 2min + 90s, .lasts = 30s},
-    {.waiver = "api_failover", .impairment = fault_for(1min, "power_off", one), .offence = api_unanswered, .from = -3s, .until = 1min + 10s, .longest = 60s},
+    {.waiver = "quorum_slowed",
+     .impairment = fault_for(1min, "slow_disk", two),
+     .offence = etcd_outage,
+     .until = 1min + 330s,
+     .lasts = 6min,
+     .leaves_doubt = true},
+    {.waiver = "api_taken",
+     .impairment = fault_for(1min, "power_off", control_plane),
+     .offence = api_outage,
+     .from = -3s,
+     .until = 2min + 90s,
+     .lasts = 30s},
+    {.waiver = "api_failover",
+     .impairment = fault_for(1min, "power_off", one),
+     .offence = api_unanswered,
+     .from = -3s,
+     .until = 1min + 10s,
+     .longest = 60s},
     {.waiver = "api_failover", .impairment = fault_for(5min, "power_off", one), .offence = api_unanswered, .from = -3s, .until = 2min},
-    {.waiver = "kubelets_unheard", .impairment = fault_for(1min, "power_off", one), .offence = node_outage, .until = 1min + 75s, .lasts = 90s},
-    {.waiver = "real_kubelets_back_off", .impairment = api_away_from_real_kubelets, .offence = node_outage, .from = std::nullopt, .until = 1min + 110s, .lasts = 90s},
-    {.waiver = "local_kubelet_lists_again", .impairment = api_away_from_real_kubelets, .offence = node_outage, .from = std::nullopt, .until = 1min + 120s, .lasts = 90s, .where = "control-plane-1", .elsewhere = "worker-1"},
-    {.waiver = "local_kubelet_lists_again", .impairment = one_api_server_killed, .offence = node_outage, .from = std::nullopt, .until = 1min + 120s, .lasts = 90s, .where = "control-plane-1", .elsewhere = "control-plane-2"},
-    {.waiver = "kubelets_heard_late", .impairment = fault_for(1min, "slow_disk", one), .offence = node_outage, .until = 1min + 50s, .longest = 80s},
-    {.waiver = "node_replaced", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_replaced, .elsewhere = "worker-2"},
-    {.waiver = "planes_shared_by_owner", .impairment = untainted_until_moved, .offence = {&planes_respected, "planes_mixed", write_mixed_planes}, .from = std::nullopt, .until = 0s, .where = "control-plane-1", .elsewhere = "control-plane-2"},
-    {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
-    {.waiver = "pods_reached", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = subject_outage, .until = 63s, .where = "reached", .elsewhere = "other"},
-    {.waiver = "installed_without_replicas", .impairment = switch_off_workload, .offence = empty_service, .until = 1min, .where = "spare", .elsewhere = "other"},
-    {.waiver = "step_or_fault", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = outage_by_step, .until = 0s, .where = "reached", .elsewhere = "other", .leaves_doubt = true},
-    {.waiver = "dependency_down", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = subject_outage, .from = -3s, .until = 1min + 110s, .where = "program", .elsewhere = "other"},
-    {.waiver = "set_up_before_election", .impairment = candidate_starts, .offence = early_write, .from = -30s, .until = 0s, .where = "a", .elsewhere = "d"},
-    {.waiver = "certificates_set_up", .impairment = candidate_starts, .offence = certificate_write, .from = std::nullopt, .until = 1min, .where = "a", .elsewhere = "c"},
-    {.waiver = "certificates_set_up", .impairment = fault_for(10s, "power_off", {"worker-1"}), .offence = certificate_write, .until = 70s, .where = "c"},
-    {.waiver = "service_hit", .impairment = one_of_two_workloads_frozen, .offence = service_outage, .from = -3s, .until = 1min + 110s, .where = "web", .elsewhere = "other"},
-    {.waiver = "service_hit", .impairment = fault_for(1min, "stop_process", one, "kube_apiserver"), .offence = service_outage, .from = -3s, .until = 1min + 75s},
+    {.waiver = "kubelets_unheard",
+     .impairment = fault_for(1min, "power_off", one),
+     .offence = node_outage,
+     .until = 1min + 75s,
+     .lasts = 90s},
+    {.waiver = "real_kubelets_back_off",
+     .impairment = api_away_from_real_kubelets,
+     .offence = node_outage,
+     .from = std::nullopt,
+     .until = 1min + 110s,
+     .lasts = 90s},
+    {.waiver = "local_kubelet_lists_again",
+     .impairment = api_away_from_real_kubelets,
+     .offence = node_outage,
+     .from = std::nullopt,
+     .until = 1min + 120s,
+     .lasts = 90s,
+     .where = "control-plane-1",
+     .elsewhere = "worker-1"},
+    {.waiver = "local_kubelet_lists_again",
+     .impairment = one_api_server_killed,
+     .offence = node_outage,
+     .from = std::nullopt,
+     .until = 1min + 120s,
+     .lasts = 90s,
+     .where = "control-plane-1",
+     .elsewhere = "control-plane-2"},
+    {.waiver = "kubelets_heard_late",
+     .impairment = fault_for(1min, "slow_disk", one),
+     .offence = node_outage,
+     .until = 1min + 50s,
+     .longest = 80s},
+    {.waiver = "node_replaced",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = node_replaced,
+     .elsewhere = "worker-2"},
+    {.waiver = "planes_shared_by_owner",
+     .impairment = untainted_until_moved,
+     .offence = {&planes_respected, "planes_mixed", write_mixed_planes},
+     .from = std::nullopt,
+     .until = 0s,
+     .where = "control-plane-1",
+     .elsewhere = "control-plane-2"},
+    {.waiver = "node_taken",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = node_outage,
+     .until = 1min + 125s,
+     .elsewhere = "worker-2"},
+    {.waiver = "pods_reached",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = subject_outage,
+     .until = 63s,
+     .where = "reached",
+     .elsewhere = "other"},
+    {.waiver = "installed_without_replicas",
+     .impairment = switch_off_workload,
+     .offence = empty_service,
+     .until = 1min,
+     .where = "spare",
+     .elsewhere = "other"},
+    {.waiver = "step_or_fault",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = outage_by_step,
+     .until = 0s,
+     .where = "reached",
+     .elsewhere = "other",
+     .leaves_doubt = true},
+    {.waiver = "dependency_down",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = subject_outage,
+     .from = -3s,
+     .until = 1min + 110s,
+     .where = "program",
+     .elsewhere = "other"},
+    {.waiver = "set_up_before_election",
+     .impairment = candidate_starts,
+     .offence = early_write,
+     .from = -30s,
+     .until = 0s,
+     .where = "a",
+     .elsewhere = "d"},
+    {.waiver = "certificates_set_up",
+     .impairment = candidate_starts,
+     .offence = certificate_write,
+     .from = std::nullopt,
+     .until = 1min,
+     .where = "a",
+     .elsewhere = "c"},
+    {.waiver = "certificates_set_up",
+     .impairment = fault_for(10s, "power_off", {"worker-1"}),
+     .offence = certificate_write,
+     .until = 70s,
+     .where = "c"},
+    {.waiver = "service_hit",
+     .impairment = one_of_two_workloads_frozen,
+     .offence = service_outage,
+     .from = -3s,
+     .until = 1min + 110s,
+     .where = "web",
+     .elsewhere = "other"},
+    {.waiver = "service_hit",
+     .impairment = fault_for(1min, "stop_process", one, "kube_apiserver"),
+     .offence = service_outage,
+     .from = -3s,
+     .until = 1min + 75s},
     {.waiver = "service_hit", .impairment = worker_destroyed_and_noticed, .offence = service_outage, .from = -3s, .until = 50s + 110s},
-    {.waiver = "service_hit", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = service_outage, .from = -3s, .until = 1min + 110s},
-    {.waiver = "pods_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = overdrawn, .until = 1min + 100s, .elsewhere = "worker-2"},
-    {.waiver = "cordon_held", .impairment = fault_for(1min, "drain_node", {"worker-1"}), .offence = cordon_left, .until = 1min, .elsewhere = "worker-2"},
+    {.waiver = "service_hit",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = service_outage,
+     .from = -3s,
+     .until = 1min + 110s},
+    {.waiver = "pods_taken",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = overdrawn,
+     .until = 1min + 100s,
+     .elsewhere = "worker-2"},
+    {.waiver = "cordon_held",
+     .impairment = fault_for(1min, "drain_node", {"worker-1"}),
+     .offence = cordon_left,
+     .until = 1min,
+     .elsewhere = "worker-2"},
     {.waiver = "wiped_with_disk", .impairment = wiped_after_files_were_left, .offence = file_gone, .elsewhere = "worker-2"},
-    {.waiver = "metrics_out_of_reach", .impairment = api_away_from_real_kubelets, .offence = controller_down, .until = 1min, .where = "node-healer", .leaves_doubt = true},
-    {.waiver = "instances_stopped", .impairment = fault_for(1min, "kill_process", two, "node_healer"), .offence = controller_down, .until = 1min + 91s, .where = "node-healer", .elsewhere = "etcd-operator"},
-    {.waiver = "reconciles_hindered", .impairment = fault_for(1min, "stop_process", one, "node_healer"), .offence = failing_reconciles, .until = 1min + 25s, .where = "node-healer", .elsewhere = "etcd-operator"},
-    {.waiver = "reconciles_hindered", .impairment = fault_for(1min, "machines_unlisted", {}), .offence = failing_reconciles, .until = 1min + 25s},
-    {.waiver = "leader_steps_down", .impairment = leader_wakes, .offence = {&only_lease_holder_writes, "not_the_holder", write_without_lease}, .from = std::nullopt, .until = 15s, .where = "a", .elsewhere = "c"},
-    {.waiver = "roles_not_loaded", .impairment = fault_for(1min, "power_off", one), .offence = {&no_forbidden_call, "denied_for_a_time", write_passing_denial}, .until = 2min},
-    {.waiver = "nobody_to_report", .impairment = fault_for(1min, "stop_process", one, "node_healer"), .offence = unreported_error, .until = 1min + 15s},
+    {.waiver = "metrics_out_of_reach",
+     .impairment = api_away_from_real_kubelets,
+     .offence = controller_down,
+     .until = 1min,
+     .where = "node-healer",
+     .leaves_doubt = true},
+    {.waiver = "instances_stopped",
+     .impairment = fault_for(1min, "kill_process", two, "node_healer"),
+     .offence = controller_down,
+     .until = 1min + 91s,
+     .where = "node-healer",
+     .elsewhere = "etcd-operator"},
+    {.waiver = "reconciles_hindered",
+     .impairment = fault_for(1min, "stop_process", one, "node_healer"),
+     .offence = failing_reconciles,
+     .until = 1min + 25s,
+     .where = "node-healer",
+     .elsewhere = "etcd-operator"},
+    {.waiver = "reconciles_hindered",
+     .impairment = fault_for(1min, "machines_unlisted", {}),
+     .offence = failing_reconciles,
+     .until = 1min + 25s},
+    {.waiver = "leader_steps_down",
+     .impairment = leader_wakes,
+     .offence = {&only_lease_holder_writes, "not_the_holder", write_without_lease},
+     .from = std::nullopt,
+     .until = 15s,
+     .where = "a",
+     .elsewhere = "c"},
+    {.waiver = "roles_not_loaded",
+     .impairment = fault_for(1min, "power_off", one),
+     .offence = {&no_forbidden_call, "denied_for_a_time", write_passing_denial},
+     .until = 2min},
+    {.waiver = "nobody_to_report",
+     .impairment = fault_for(1min, "stop_process", one, "node_healer"),
+     .offence = unreported_error,
+     .until = 1min + 15s},
 };
 
 TEST(LocalKubeletListsAgain, NeedsARealKubeletAndAServerThatWasKilledForLong) {

@@ -26,7 +26,8 @@ namespace of_core = suites::core::guarantee;
 /// A disturbed trial of a user's operator waits for each cordon that undisturbed runs lack. After a fault, one may still go later.
 bool has_waited_for_cordons(const Scenario& scenario) {
   const auto is_step = [](const Fault& fault) { return fault.kind->is_step; };
-  return scenario.trial && !scenario.trial->disturb.empty() && !scenario.controllers.own.empty() && std::ranges::all_of(scenario.faults, is_step);
+  return scenario.trial && !scenario.trial->disturb.empty() && !scenario.controllers.own.empty() &&
+         std::ranges::all_of(scenario.faults, is_step);
 }
 
 class CoreWatcher final : public Watcher {
@@ -39,12 +40,19 @@ class CoreWatcher final : public Watcher {
     if (!conducts_of(run_.plan.scenario).empty()) conduct_.emplace(run_);
   }
 
-  void begin_with_workload() override { run_.tasks.spawn("api_writes", watch_api_writes(run_.runtime, *run_.view, run_.recorder, run_.start, scrape_interval(run_.plan.timers))); }
+  void begin_with_workload() override {
+    run_.tasks.spawn("api_writes",
+                     watch_api_writes(run_.runtime, *run_.view, run_.recorder, run_.start, scrape_interval(run_.plan.timers)));
+  }
 
   void begin_in_steady_state() override {
     for (const std::string& place : judged_namespaces(run_)) {
-      if (run_.asks_for(of_core::disruption_budget_kept)) run_.tasks.spawn("disruption_budget_watch", watch_disruption_budgets(*run_.admin, run_.recorder, run_.start, place));
-      if (run_.asks_for(of_core::lost_nodes_serve_nothing)) run_.tasks.spawn("endpoint_watch", watch_endpoints(*run_.admin, run_.recorder, run_.start, place));
+      if (run_.asks_for(of_core::disruption_budget_kept)) {
+        run_.tasks.spawn("disruption_budget_watch", watch_disruption_budgets(*run_.admin, run_.recorder, run_.start, place));
+      }
+      if (run_.asks_for(of_core::lost_nodes_serve_nothing)) {
+        run_.tasks.spawn("endpoint_watch", watch_endpoints(*run_.admin, run_.recorder, run_.start, place));
+      }
     }
   }
 
@@ -73,11 +81,15 @@ class CoreWatcher final : public Watcher {
       std::map<std::string, std::string> moved;
       for (const EtcdMemberPlace& member : members) {
         const auto machine = co_await run_.driver.machines().get(member.node);
-        if (machine && run_.driver.existing() == nullptr && machine.value().spec.address != member.at.address) moved[member.node] = machine.value().spec.address;
+        if (machine && run_.driver.existing() == nullptr && machine.value().spec.address != member.at.address) {
+          moved[member.node] = machine.value().spec.address;
+        }
       }
-      co_await look_at_etcd_member_lists(run_.runtime, run_.view->etcd_client().options(), members, std::move(moved), run_.recorder, run_.start);
+      co_await look_at_etcd_member_lists(run_.runtime, run_.view->etcd_client().options(), members, std::move(moved), run_.recorder,
+                                         run_.start);
     }
-    co_await look_at_etcd_data(run_.runtime, run_.view->etcd_client().options(), std::move(members), run_.recorder, run_.start, std::string(suites::core::own_etcd_subject));
+    co_await look_at_etcd_data(run_.runtime, run_.view->etcd_client().options(), std::move(members), run_.recorder, run_.start,
+                               std::string(suites::core::own_etcd_subject));
   }
 
   Task<void> audit() override {
@@ -87,10 +99,13 @@ class CoreWatcher final : public Watcher {
       const Duration patience = 2 * timers.termination_grace_period + timers.node_monitor_grace_period;
       co_await look_at_node_pods(*run_.admin, run_.driver.machines(), run_.recorder, run_.start, run_.runtime.now() + patience);
     }
-    const Duration blind_max = 2 * client::InformerOptions().backoff_max;  // is a controller whose watch broke again and again, whatever the timers
+    // Is a controller whose watch broke again and again, whatever the timers.
+    const Duration blind_max = 2 * client::InformerOptions().backoff_max;
     const Instant due = run_.runtime.now() + blind_max + timers.healer_unhealthy_after + 4 * timers.node_monitor_grace_period;
     // Where the cluster was there before, its owner's own cordons are, too.
-    if (run_.driver.existing() == nullptr) co_await look_at_traces(*run_.admin, strategies_, run_.recorder, run_.start, due, !has_waited_for_cordons(run_.plan.scenario));
+    if (run_.driver.existing() == nullptr) {
+      co_await look_at_traces(*run_.admin, strategies_, run_.recorder, run_.start, due, !has_waited_for_cordons(run_.plan.scenario));
+    }
     if (conduct_) co_await conduct_->look_at_machine_actions();
     co_await look_at_machine_requests(run_.runtime, run_.provider, run_.recorder, run_.start);
   }
@@ -128,4 +143,6 @@ class CoreWatcher final : public Watcher {
 }  // namespace
 }  // namespace skidpad::scenario
 
-std::unique_ptr<skidpad::scenario::Watcher> skidpad::suites::core::watcher_for(scenario::RunContext& run) { return std::make_unique<scenario::CoreWatcher>(run); }
+std::unique_ptr<skidpad::scenario::Watcher> skidpad::suites::core::watcher_for(scenario::RunContext& run) {
+  return std::make_unique<scenario::CoreWatcher>(run);
+}

@@ -16,12 +16,25 @@ void add_store(Editor& e) {
   std::vector<std::int64_t> values;
   for (std::int64_t value = first; value <= last; ++value) {
     values.push_back(value);
-    e.record.operations.push_back({.client = "db-0", .workload = history::data_subject, .operation = "data_add", .value = std::to_string(value), .call = value * 1s, .returned = value * 1s + 1ms, .outcome = history::Outcome::ok});
+    e.record.operations.push_back({.client = "db-0",
+                                   .workload = history::data_subject,
+                                   .operation = "data_add",
+                                   .value = std::to_string(value),
+                                   .call = value * 1s,
+                                   .returned = value * 1s + 1ms,
+                                   .outcome = history::Outcome::ok});
   }
   const Duration ended = last * 1s + 2ms;
   e.add(ended, history::data_subject, history::DataEnded{.replicas = {"db-0", "db-1"}});
   for (const char* replica : {"db-0", "db-1"}) {
-    e.record.operations.push_back({.client = replica, .workload = history::data_subject, .operation = "data_read", .target = replica, .observed = history::to_ranges(values), .call = ended, .returned = ended + 1ms, .outcome = history::Outcome::ok});
+    e.record.operations.push_back({.client = replica,
+                                   .workload = history::data_subject,
+                                   .operation = "data_read",
+                                   .target = replica,
+                                   .observed = history::to_ranges(values),
+                                   .call = ended,
+                                   .returned = ended + 1ms,
+                                   .outcome = history::Outcome::ok});
   }
 }
 
@@ -46,7 +59,9 @@ EDIT(data_writable, writes_fail_for_ten_seconds, with_store) {
     if (operation.operation == "data_add" && time.contains(operation.call)) operation.outcome = history::Outcome::unknown;
   }
 }
-EDIT_EVIDENCE(data_writable, the_client_dies, with_store) { e.add(e.recovered(1s).begin, "db-0", history::DataClientFailed{.why = "exited with 139"}); }
+EDIT_EVIDENCE(data_writable, the_client_dies, with_store) {
+  e.add(e.recovered(1s).begin, "db-0", history::DataClientFailed{.why = "exited with 139"});
+}
 
 }  // namespace
 }  // namespace skidpad::suites::data

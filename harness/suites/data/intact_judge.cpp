@@ -48,18 +48,28 @@ void judge_loss(const JudgedRun& run, const DataAccount& data, Findings& found) 
   });
   std::string text = std::to_string(data.lost.size()) + " of " + std::to_string(data.acknowledged) + " acknowledged writes ";
   text += (data.lost.size() == 1 ? "is lost: " : "are lost: ") + when_and_whose(run, data.lost);
-  if (limits.lost_max && std::ssize(data.lost) > *limits.lost_max) text += "; allowed " + std::to_string(*limits.lost_max);
-  else if (has_window && outside > 0) text += "; " + std::to_string(outside) + " of them not within " + describe(limits.lost_within) + " of a fault's beginning";
-  else if (limits.lost_max || has_window) return found.notes.push_back(text);
+  if (limits.lost_max && std::ssize(data.lost) > *limits.lost_max) {
+    text += "; allowed " + std::to_string(*limits.lost_max);
+  } else if (has_window && outside > 0) {
+    text += "; " + std::to_string(outside) + " of them not within " + describe(limits.lost_within) + " of a fault's beginning";
+  } else if (limits.lost_max || has_window) {
+    return found.notes.push_back(text);
+  }
   if (!data.unread.empty()) text += "; " + data.unread.front().first + " could not be read, and may be alone in having them";
-  if (!data.output_of_lost.empty()) text += ". Unlike the others, one printed `" + data.output_of_lost + "`; if that is an error, set data.add.acknowledged";
+  if (!data.output_of_lost.empty()) {
+    text += ". Unlike the others, one printed `" + data.output_of_lost + "`; if that is an error, set data.add.acknowledged";
+  }
   found.stated({"lost", data_subject}, {data.lost.front().acknowledged, data.lost.back().acknowledged}, std::move(text));
 }
 
 void judge_replica(const DataAccount& data, const ReplicaValues& one, Duration end, Findings& found) {
   const auto accuse = [&](std::string_view rule, const std::string& text) { found.stated({rule, data_subject}, {end, end}, text); };
-  if (!one.unexpected.empty()) accuse("unexpected", one.replica + " has " + values_in_words(one.unexpected) + " that no client added, or whose add had no_effect");
-  if (!one.duplicated.empty() && !data.began.duplicates) accuse("duplicated", one.replica + " has " + values_in_words(one.duplicated) + " more than once");
+  if (!one.unexpected.empty()) {
+    accuse("unexpected", one.replica + " has " + values_in_words(one.unexpected) + " that no client added, or whose add had no_effect");
+  }
+  if (!one.duplicated.empty() && !data.began.duplicates) {
+    accuse("duplicated", one.replica + " has " + values_in_words(one.duplicated) + " more than once");
+  }
   if (!one.missing.empty()) accuse("replicas_differ", one.replica + " lacks " + values_in_words(one.missing) + " that another replica has");
 }
 
@@ -67,7 +77,8 @@ void judge_replica(const DataAccount& data, const ReplicaValues& one, Duration e
 std::string judge_set(const JudgedRun& run, const DataAccount& data, Findings& found) {
   judge_loss(run, data, found);
   if (!data.lost_from_before.empty()) {
-    found.stated({"lost", data_subject}, {run.end, run.end}, "the store lost " + values_in_words(data.lost_from_before) + " that it had before the run");
+    found.stated({"lost", data_subject}, {run.end, run.end},
+                 "the store lost " + values_in_words(data.lost_from_before) + " that it had before the run");
   }
   for (const ReplicaValues& replica : data.replicas) judge_replica(data, replica, run.end, found);
   if (!data.unread.empty()) return data.unread.front().first + " could not be read at the end: " + data.unread.front().second;
@@ -88,7 +99,9 @@ std::string judge_registers(const JudgedRun& run, const DataAccount& data, Findi
   }
   LinearizabilityResult checked = check_map(operations);
   found.notes = std::move(checked.evidence);
-  if (checked.verdict == Verdict::fail) found.stated({"no_order", data_subject}, {data.began.time, run.end}, "not linearizable: " + checked.reason);
+  if (checked.verdict == Verdict::fail) {
+    found.stated({"no_order", data_subject}, {data.began.time, run.end}, "not linearizable: " + checked.reason);
+  }
   if (checked.verdict == Verdict::unknown) return checked.reason;
   const auto* const ended = run.last<history::DataEnded>();
   for (const std::string& replica : ended == nullptr || ended->replicas.empty() ? std::vector<std::string>{""} : ended->replicas) {
@@ -102,7 +115,10 @@ std::string judge_registers(const JudgedRun& run, const DataAccount& data, Findi
 
 Findings judge_intact(const JudgedRun& run) {
   Findings found;
-  if (!run.data) return std::ranges::count(run.expected.guarantees, guarantee::data_intact.name) > 0 ? found.cannot_tell("no client began") : found.left_out();
+  if (!run.data) {
+    return std::ranges::count(run.expected.guarantees, guarantee::data_intact.name) > 0 ? found.cannot_tell("no client began")
+                                                                                        : found.left_out();
+  }
   const DataAccount& data = *run.data;
   const std::string doubt = data.began.registers ? judge_registers(run, data, found) : judge_set(run, data, found);
   if (std::string about_clients = doubt_about_clients(run); !about_clients.empty()) {
@@ -111,7 +127,8 @@ Findings judge_intact(const JudgedRun& run) {
   }
   if (!doubt.empty()) return found.cannot_tell(doubt);
   if (data.began.registers) return found.held_if(run.is_whole(), data.tally() + ", and each key was linearizable");
-  return found.held_if(run.is_whole(), data.tally() + (data.lost.empty() ? "" : " as the scenario allows") + "; read from " + counted(data.replicas.size(), "replica"));
+  return found.held_if(run.is_whole(), data.tally() + (data.lost.empty() ? "" : " as the scenario allows") + "; read from " +
+                                           counted(data.replicas.size(), "replica"));
 }
 
 }  // namespace
@@ -121,7 +138,8 @@ const GuaranteeType guarantee::data_intact{
     .claim = "Your data store kept every acknowledged write, once, on every replica, and invented none",
     .when = "the scenario has `data`",
     .details =
-        "Reads the `data_` operations in history.jsonl. Registers must be linearizable instead. Unknown if a client failed, if no write was "
+        "Reads the `data_` operations in history.jsonl. Registers must be linearizable instead. Unknown if a client failed, if no write "
+        "was "
         "acknowledged near a fault, or if a replica or key could not be read at the end.",
     .extent = Extent::outcome,
     .judge_faults = judge_intact};

@@ -35,17 +35,31 @@ struct Store {
       recorder.fault_injected(30s, {.id = "cut", .kind = fault_kind, .effects = {Effect::node_silent}, .targets = {"worker-1"}});
       recorder.fault_healed(35s, "cut");
       for (const auto& [time, failure] : failures) recorder.event(time, "db-0", failure);
-      recorder.event(61s, history::data_subject, history::DataEnded{.replicas = began.registers ? register_replicas : std::vector<std::string>{"db-0", "db-1"}});
+      recorder.event(61s, history::data_subject,
+                     history::DataEnded{.replicas = began.registers ? register_replicas : std::vector<std::string>{"db-0", "db-1"}});
       if (is_cut_off) return;
       recorder.phase(70s, "cleanup");
       recorder.run_ended(70s, "completed", "");
     });
     for (int value = 1; value <= 60; ++value) {
       const Outcome outcome = outcomes.contains(value) ? outcomes.at(value) : Outcome::ok;
-      record.operations.push_back({.client = "db-0", .operation = began.registers ? "data_put" : "data_add", .key = began.registers ? "k" : "", .value = std::to_string(value), .call = value * 1s - 1ms, .returned = value * 1s, .outcome = outcome, .error = outcome == Outcome::ok ? "" : "read-only"});
+      record.operations.push_back({.client = "db-0",
+                                   .operation = began.registers ? "data_put" : "data_add",
+                                   .key = began.registers ? "k" : "",
+                                   .value = std::to_string(value),
+                                   .call = value * 1s - 1ms,
+                                   .returned = value * 1s,
+                                   .outcome = outcome,
+                                   .error = outcome == Outcome::ok ? "" : "read-only"});
     }
     for (const auto& [replica, values] : replicas) {
-      record.operations.push_back({.operation = "data_read", .target = replica, .observed = values, .call = 62s, .returned = 63s, .outcome = values ? Outcome::ok : Outcome::unknown, .error = values ? "" : "refused"});
+      record.operations.push_back({.operation = "data_read",
+                                   .target = replica,
+                                   .observed = values,
+                                   .call = 62s,
+                                   .returned = 63s,
+                                   .outcome = values ? Outcome::ok : Outcome::unknown,
+                                   .error = values ? "" : "refused"});
     }
     std::ranges::copy(others, std::back_inserter(record.operations));
     return record;
@@ -73,52 +87,66 @@ void hold(Store& store, const std::string& values) { store.replicas = {{"db-0", 
 void lose_three(Store& store) { hold(store, "1..28 32..60"); }
 
 TEST(DataIntact, AccusesEachWayInWhichASetCanBeWrong) {
-  expect_verdicts(guarantee::data_intact, {
-                                              {"sound", [](Store&) {}, Verdict::pass, "60 writes acknowledged, 0 lost; read from 2 replicas"},
-                                              {"lost", lose_three, Verdict::fail, "3 of 60 acknowledged writes are lost: those from 1 s before to 1 s after cut began, by the client in db-0"},
-                                              {"all lost", [](Store& it) { hold(it, ""); }, Verdict::fail, "60 of 60"},
-                                              {"unknown and absent", [](Store& it) { lose_three(it), it.fail(29, 31); }, Verdict::pass, "57 writes"},
-                                              {"unknown and present", [](Store& it) { it.fail(29, 31); }, Verdict::pass, "57 writes"},
-                                              {"refused and present", [](Store& it) { it.outcomes[7] = Outcome::failed; }, Verdict::fail, "1 value (7) that no client added"},
-                                              {"invented", [](Store& it) { hold(it, "1..61"); }, Verdict::fail, "(61) that no client added"},
-                                              {"there before", [](Store& it) { hold(it, "0..60"), it.began.present = "0"; }, Verdict::pass, ""},
-                                              {"there before, and lost", [](Store& it) { it.began.present = "-5..0", it.began.lost_max = 9; }, Verdict::fail, "lost 6 values (-5..0) that it had before"},
-                                              {"there before, and on one replica", [](Store& it) { it.replicas["db-0"] = "0..60", it.began.present = "0"; }, Verdict::fail, "db-1 lacks 1 value (0)"},
-                                              {"twice before", [](Store& it) { hold(it, "0 0..60"), it.began.present = "0 0"; }, Verdict::pass, ""},
-                                              {"once before", [](Store& it) { hold(it, "0 0..60"), it.began.present = "0"; }, Verdict::fail, "(0) more than once"},
-                                              {"twice", [](Store& it) { hold(it, "1..5 5..60"); }, Verdict::fail, "(5) more than once"},
-                                              {"replica behind", [](Store& it) { it.replicas["db-1"] = "1..58"; }, Verdict::fail, "db-1 lacks 2 values (59..60)"},
-                                              {"unknown on one replica", [](Store& it) { it.replicas["db-1"] = "1..59", it.fail(60, 60); }, Verdict::fail, "db-1 lacks"},
-                                          });
+  expect_verdicts(
+      guarantee::data_intact,
+      {
+          {"sound", [](Store&) {}, Verdict::pass, "60 writes acknowledged, 0 lost; read from 2 replicas"},
+          {"lost", lose_three, Verdict::fail,
+           "3 of 60 acknowledged writes are lost: those from 1 s before to 1 s after cut began, by the client in db-0"},
+          {"all lost", [](Store& it) { hold(it, ""); }, Verdict::fail, "60 of 60"},
+          {"unknown and absent", [](Store& it) { lose_three(it), it.fail(29, 31); }, Verdict::pass, "57 writes"},
+          {"unknown and present", [](Store& it) { it.fail(29, 31); }, Verdict::pass, "57 writes"},
+          {"refused and present", [](Store& it) { it.outcomes[7] = Outcome::failed; }, Verdict::fail, "1 value (7) that no client added"},
+          {"invented", [](Store& it) { hold(it, "1..61"); }, Verdict::fail, "(61) that no client added"},
+          {"there before", [](Store& it) { hold(it, "0..60"), it.began.present = "0"; }, Verdict::pass, ""},
+          {"there before, and lost", [](Store& it) { it.began.present = "-5..0", it.began.lost_max = 9; }, Verdict::fail,
+           "lost 6 values (-5..0) that it had before"},
+          {"there before, and on one replica", [](Store& it) { it.replicas["db-0"] = "0..60", it.began.present = "0"; }, Verdict::fail,
+           "db-1 lacks 1 value (0)"},
+          {"twice before", [](Store& it) { hold(it, "0 0..60"), it.began.present = "0 0"; }, Verdict::pass, ""},
+          {"once before", [](Store& it) { hold(it, "0 0..60"), it.began.present = "0"; }, Verdict::fail, "(0) more than once"},
+          {"twice", [](Store& it) { hold(it, "1..5 5..60"); }, Verdict::fail, "(5) more than once"},
+          {"replica behind", [](Store& it) { it.replicas["db-1"] = "1..58"; }, Verdict::fail, "db-1 lacks 2 values (59..60)"},
+          {"unknown on one replica", [](Store& it) { it.replicas["db-1"] = "1..59", it.fail(60, 60); }, Verdict::fail, "db-1 lacks"},
+      });
 }
 
 TEST(DataIntact, AllowsWhatTheScenarioAllowsAndNoMore) {
-  expect_verdicts(guarantee::data_intact, {
-                                              {"count", [](Store& it) { lose_three(it), it.began.lost_max = 3; }, Verdict::pass, "3 lost as the scenario allows"},
-                                              {"above the count", [](Store& it) { lose_three(it), it.began.lost_max = 2; }, Verdict::fail, "allowed 2"},
-                                              {"count of zero", [](Store& it) { lose_three(it), it.began.lost_max = 0, it.began.lost_within = 1min; }, Verdict::fail, "allowed 0"},
-                                              {"window", [](Store& it) { lose_three(it), it.began.lost_within = 1s; }, Verdict::pass, "3 lost"},
-                                              {"outside the window", [](Store& it) { lose_three(it), it.began.lost_within = 999ms; }, Verdict::fail, "2 of them not within"},
-                                              {"count but no window", [](Store& it) { lose_three(it), it.began.lost_max = 9, it.began.lost_within = 1ms; }, Verdict::fail, "not within"},
-                                              {"a loss is no difference", [](Store& it) { it.replicas["db-1"] = "1..59", it.began.lost_max = 9; }, Verdict::fail, "db-1 lacks"},
-                                              {"duplicates", [](Store& it) { hold(it, "1..5 5..60"), it.began.duplicates = true; }, Verdict::pass, ""},
-                                          });
+  expect_verdicts(
+      guarantee::data_intact,
+      {
+          {"count", [](Store& it) { lose_three(it), it.began.lost_max = 3; }, Verdict::pass, "3 lost as the scenario allows"},
+          {"above the count", [](Store& it) { lose_three(it), it.began.lost_max = 2; }, Verdict::fail, "allowed 2"},
+          {"count of zero", [](Store& it) { lose_three(it), it.began.lost_max = 0, it.began.lost_within = 1min; }, Verdict::fail,
+           "allowed 0"},
+          {"window", [](Store& it) { lose_three(it), it.began.lost_within = 1s; }, Verdict::pass, "3 lost"},
+          {"outside the window", [](Store& it) { lose_three(it), it.began.lost_within = 999ms; }, Verdict::fail, "2 of them not within"},
+          {"count but no window", [](Store& it) { lose_three(it), it.began.lost_max = 9, it.began.lost_within = 1ms; }, Verdict::fail,
+           "not within"},
+          {"a loss is no difference", [](Store& it) { it.replicas["db-1"] = "1..59", it.began.lost_max = 9; }, Verdict::fail, "db-1 lacks"},
+          {"duplicates", [](Store& it) { hold(it, "1..5 5..60"), it.began.duplicates = true; }, Verdict::pass, ""},
+      });
 }
 
 TEST(DataIntact, IsUnknownWithoutEvidence) {
-  expect_verdicts(guarantee::data_intact, {
-                                              {"one unread", [](Store& it) { it.replicas["db-1"].reset(); }, Verdict::unknown, "db-1 could not be read at the end: refused"},
-                                              {"none read", [](Store& it) { it.replicas.clear(); }, Verdict::unknown, "could not be read"},
-                                              {"unread, and lost on the other", [](Store& it) { lose_three(it), it.replicas["db-1"].reset(); }, Verdict::fail, "db-1 could not be read"},
-                                              {"no write near the fault", [](Store& it) { it.fail(20, 45); }, Verdict::unknown, "within 10 s of cut"},
-                                              {"one write near it", [](Store& it) { it.fail(21, 45); }, Verdict::pass, ""},
-                                              {"no write at all", [](Store& it) { it.fail(1, 60); }, Verdict::unknown, "no write was acknowledged"},
-                                              {"client died", [](Store& it) { it.failures = {{36s, {.why = "exited with 1"}}}; }, Verdict::unknown, "the client in db-0 failed at 36 s: exited with 1"},
-                                              {"hung after the fault", [](Store& it) { it.failures = {{51s, {.why = "", .hung_for = 5s}}}; }, Verdict::pass, ""},
-                                              {"hung when all was well", [](Store& it) { it.failures = {{52s, {.why = "", .hung_for = 5s}}}; }, Verdict::unknown, "the client in db-0 hung"},
-                                              {"client out of reach", [](Store& it) { it.through_api = true; }, Verdict::unknown, "only through the API"},
-                                              {"killed run", [](Store& it) { it.is_cut_off = true; }, Verdict::unknown, "the record ends"},
-                                          });
+  expect_verdicts(
+      guarantee::data_intact,
+      {
+          {"one unread", [](Store& it) { it.replicas["db-1"].reset(); }, Verdict::unknown, "db-1 could not be read at the end: refused"},
+          {"none read", [](Store& it) { it.replicas.clear(); }, Verdict::unknown, "could not be read"},
+          {"unread, and lost on the other", [](Store& it) { lose_three(it), it.replicas["db-1"].reset(); }, Verdict::fail,
+           "db-1 could not be read"},
+          {"no write near the fault", [](Store& it) { it.fail(20, 45); }, Verdict::unknown, "within 10 s of cut"},
+          {"one write near it", [](Store& it) { it.fail(21, 45); }, Verdict::pass, ""},
+          {"no write at all", [](Store& it) { it.fail(1, 60); }, Verdict::unknown, "no write was acknowledged"},
+          {"client died", [](Store& it) { it.failures = {{36s, {.why = "exited with 1"}}}; }, Verdict::unknown,
+           "the client in db-0 failed at 36 s: exited with 1"},
+          {"hung after the fault", [](Store& it) { it.failures = {{51s, {.why = "", .hung_for = 5s}}}; }, Verdict::pass, ""},
+          {"hung when all was well", [](Store& it) { it.failures = {{52s, {.why = "", .hung_for = 5s}}}; }, Verdict::unknown,
+           "the client in db-0 hung"},
+          {"client out of reach", [](Store& it) { it.through_api = true; }, Verdict::unknown, "only through the API"},
+          {"killed run", [](Store& it) { it.is_cut_off = true; }, Verdict::unknown, "the record ends"},
+      });
 }
 
 TEST(DataIntact, AsksRegistersToBeLinearizable) {
@@ -126,7 +154,13 @@ TEST(DataIntact, AsksRegistersToBeLinearizable) {
     return [=](Store& it) {
       it.began.registers = true;
       it.replicas.clear();
-      it.others = {{.client = "db-1", .operation = "data_get", .key = "k", .observed = value, .call = time, .returned = time, .outcome = Outcome::ok}};
+      it.others = {{.client = "db-1",
+                    .operation = "data_get",
+                    .key = "k",
+                    .observed = value,
+                    .call = time,
+                    .returned = time,
+                    .outcome = Outcome::ok}};
     };
   };
   expect_verdicts(guarantee::data_intact, {
@@ -153,14 +187,18 @@ TEST(DataIntact, AllowsNoLossAroundAStep) {
 }
 
 TEST(DataWritable, MeasuresTheLongestGap) {
-  expect_verdicts(guarantee::data_writable, {
-                                                {"none", [](Store&) {}, Verdict::pass, "never paused"},
-                                                {"at the limit", [](Store& it) { it.fail(31, 39), it.began.gap_max = 10s; }, Verdict::pass, "at most 10 s"},
-                                                {"above it", [](Store& it) { it.fail(31, 40), it.began.gap_max = 10s; }, Verdict::fail, "for 11 s from 30 s, allowed 10 s; the client in db-0: read-only"},
-                                                {"for good", [](Store& it) { it.fail(31, 60); }, Verdict::unknown, "to the end"},
-                                                {"for good, with a limit", [](Store& it) { it.fail(31, 60), it.began.gap_max = 10s; }, Verdict::fail, "allowed 10 s"},
-                                                {"the client's doing", [](Store& it) { it.fail(31, 60), it.began.gap_max = 10s, it.failures = {{36s, {.why = "died"}}}; }, Verdict::unknown, "db-0"},
-                                            });
+  expect_verdicts(
+      guarantee::data_writable,
+      {
+          {"none", [](Store&) {}, Verdict::pass, "never paused"},
+          {"at the limit", [](Store& it) { it.fail(31, 39), it.began.gap_max = 10s; }, Verdict::pass, "at most 10 s"},
+          {"above it", [](Store& it) { it.fail(31, 40), it.began.gap_max = 10s; }, Verdict::fail,
+           "for 11 s from 30 s, allowed 10 s; the client in db-0: read-only"},
+          {"for good", [](Store& it) { it.fail(31, 60); }, Verdict::unknown, "to the end"},
+          {"for good, with a limit", [](Store& it) { it.fail(31, 60), it.began.gap_max = 10s; }, Verdict::fail, "allowed 10 s"},
+          {"the client's doing", [](Store& it) { it.fail(31, 60), it.began.gap_max = 10s, it.failures = {{36s, {.why = "died"}}}; },
+           Verdict::unknown, "db-0"},
+      });
 }
 
 TEST(DataWritable, CountsAGapAgainstTheRecoveryLimit) {

@@ -26,7 +26,8 @@ Findings judge_writable(const JudgedRun& run) {
   const std::optional<Duration> due = recovery_due(run);
   for (const Interval& gap : data.gaps) {
     const auto evidence = [&](const std::string& limit) {
-      return "no write was acknowledged for " + describe(gap.length()) + " from " + describe(gap.begin) + ", " + limit + last_errors_in(run, gap);
+      return "no write was acknowledged for " + describe(gap.length()) + " from " + describe(gap.begin) + ", " + limit +
+             last_errors_in(run, gap);
     };
     const Duration gap_max = data.began.gap_max;
     const bool has_ended = &gap != &data.gaps.back() || !data.is_last_gap_open;
@@ -38,23 +39,25 @@ Findings judge_writable(const JudgedRun& run) {
   }
   // The client may as well ask a replica that is no longer the primary.
   if (data.is_last_gap_open && !data.gaps.empty()) {
-    return found.cannot_tell("no write was acknowledged from " + describe(data.gaps.back().begin) + " to the end" + last_errors_in(run, data.gaps.back()));
+    return found.cannot_tell("no write was acknowledged from " + describe(data.gaps.back().begin) + " to the end" +
+                             last_errors_in(run, data.gaps.back()));
   }
   if (data.acknowledged == 0) return found.cannot_tell("no write was acknowledged");
-  return found.held_if(run.is_whole(), data.gaps.empty() ? "writes never paused" : "writes paused for at most " + describe(longest_of(data.gaps)));
+  return found.held_if(run.is_whole(),
+                       data.gaps.empty() ? "writes never paused" : "writes paused for at most " + describe(longest_of(data.gaps)));
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::data_writable{
-    .name = "data_writable",
-    .claim = "Your data store acknowledged writes again, in time",
-    .when = "the scenario has `data`",
-    .details =
-        "A gap is a time in which no client had a write acknowledged. It fails beyond `data.gap_max`, or if it ends after the limit of the recovery time. "
-        "One that never ends is otherwise unknown, because the clients may be to blame.",
-    .extent = Extent::outcome,
-    .judge_faults = judge_writable,
-    .traits = about_recovery};
+const GuaranteeType guarantee::data_writable{.name = "data_writable",
+                                             .claim = "Your data store acknowledged writes again, in time",
+                                             .when = "the scenario has `data`",
+                                             .details =
+                                                 "A gap is a time in which no client had a write acknowledged. It fails beyond "
+                                                 "`data.gap_max`, or if it ends after the limit of the recovery time. "
+                                                 "One that never ends is otherwise unknown, because the clients may be to blame.",
+                                             .extent = Extent::outcome,
+                                             .judge_faults = judge_writable,
+                                             .traits = about_recovery};
 
 }  // namespace skidpad::suites::data

@@ -22,7 +22,8 @@ bool is_quorum_destroyed(const JudgedRun& run) {
   return std::ranges::any_of(run.faults, [&](const FaultInterval& loss) {
     if (!loss.effects.has_any(history::data_lost) || std::chrono::abs(members->time - loss.injected) > run.look) return false;
     const auto hits_another = [&](const FaultInterval& other) {
-      return other.effects.has(Effect::member_hit) && !other.effects.has(Effect::etcd_changed) && other.targets != loss.targets && std::ranges::any_of(other.targets, [&silent](const std::string& node) { return silent.contains(node); });
+      return other.effects.has(Effect::member_hit) && !other.effects.has(Effect::etcd_changed) && other.targets != loss.targets &&
+             std::ranges::any_of(other.targets, [&silent](const std::string& node) { return silent.contains(node); });
     };
     return touches_any(during(run, hits_another), {loss.injected - run.look, loss.injected});
   });
@@ -36,7 +37,10 @@ bool is_all_data_destroyed(const JudgedRun& run) {
   const std::vector<Remediation> replaced = remediations(run);
   return std::ranges::all_of(served->members, [&](const Member& member) {
     const bool was_replaced = std::ranges::count(replaced, member.node, &Remediation::node) > 0;
-    const auto takes_its_data = [&](const FaultInterval& fault) { return fault.is_on(member.node) && (fault.effects.has_any(history::data_lost) || (fault.effects.has(Effect::node_silent) && was_replaced)); };
+    const auto takes_its_data = [&](const FaultInterval& fault) {
+      return fault.is_on(member.node) &&
+             (fault.effects.has_any(history::data_lost) || (fault.effects.has(Effect::node_silent) && was_replaced));
+    };
     return !member.voter || touches_any(during(run, takes_its_data), {served->time - heard_late_max, Duration::max()});
   });
 }
@@ -44,8 +48,12 @@ bool is_all_data_destroyed(const JudgedRun& run) {
 }  // namespace
 
 std::string why_beyond_repair(const JudgedRun& run) {
-  if (is_quorum_destroyed(run)) return "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";
-  return is_all_data_destroyed(run) ? "its faults together destroyed the data of all voters of the etcd operator's cluster, and there is no backup" : "";
+  if (is_quorum_destroyed(run)) {
+    return "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";
+  }
+  return is_all_data_destroyed(run)
+             ? "its faults together destroyed the data of all voters of the etcd operator's cluster, and there is no backup"
+             : "";
 }
 
 }  // namespace skidpad::suites::etcd_operator

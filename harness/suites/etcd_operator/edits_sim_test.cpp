@@ -11,15 +11,20 @@ using namespace guarantee;
 using core::guarantee::no_outage_without_cause;
 using core::guarantee::only_writes_since_snapshot_lost;
 
-const Base lost_member{.scenarios = {"managed-etcd-leader-disk-lost", "managed-etcd-disk-lost", "managed-etcd-dead-host"}, .hold = 150s, .adapt = lighten};
+const Base lost_member{
+    .scenarios = {"managed-etcd-leader-disk-lost", "managed-etcd-disk-lost", "managed-etcd-dead-host"}, .hold = 150s, .adapt = lighten};
 const Base lost_quorum{.scenarios = {"managed-etcd-quorum-destroyed", "managed-etcd-newest-survivor"}};
 const Base backed_up{.scenarios = {"managed-etcd-backups-withdrawn"}, .hold = 100s};
-const Base restored{.scenarios = {"managed-etcd-restore", "managed-etcd-restore-beside-frozen-kubelet", "managed-etcd-restore-after-wrong-clock"}, .hold = 5s};
+const Base restored{
+    .scenarios = {"managed-etcd-restore", "managed-etcd-restore-beside-frozen-kubelet", "managed-etcd-restore-after-wrong-clock"},
+    .hold = 5s};
 const Base upgraded{.scenarios = {"managed-etcd-upgrade", "managed-etcd-upgrade-awaits-backup"}};
 const Base paused{.scenarios = {"managed-etcd-paused-without-quorum", "managed-etcd-paused"}};
 const Base fragmented{.scenarios = {"managed-etcd-fragmented"}, .adapt = lighten};
 const Base single_backup{.scenarios = {"managed-etcd-single-backup"}, .hold = 5s};
-const Base second_cluster{.scenarios = {"managed-etcd-second-cluster"}, .hold = 5s, .adapt = [](scenario::Scenario& it) { lighten(it), it.faults.resize(1), it.faults.front().duration = Duration(2min); }};
+const Base second_cluster{.scenarios = {"managed-etcd-second-cluster"}, .hold = 5s, .adapt = [](scenario::Scenario& it) {
+  lighten(it), it.faults.resize(1), it.faults.front().duration = Duration(2min);
+}};
 
 const std::string cluster = "data";
 
@@ -54,7 +59,8 @@ EDIT(etcd_keeps_serving, it_stops_and_the_operator_says_so, lost_quorum) {
   const Interval time = e.calm(20s);
   silence(e, time);
   e.refuse_requests(time, true);
-  e.spell<ClusterStatus>(cluster, time, [](auto& it) { it.phase = "QuorumLost", it.available = false, it.ready = 0, it.ready_members.clear(); });
+  e.spell<ClusterStatus>(cluster, time,
+                         [](auto& it) { it.phase = "QuorumLost", it.available = false, it.ready = 0, it.ready_members.clear(); });
   e.add(time.begin, "EtcdCluster/" + cluster, KubernetesEvent{.reason = "QuorumLost"});
 }
 EDIT(no_healthy_voter_removed, a_follower_is_removed, lost_member) { alter_follower(e, e.calm(5s), removed); }
@@ -63,13 +69,18 @@ EDIT(etcd_changed_one_by_one, two_learners_join_at_once, lost_member) {
   join(e, time, {.id = "a", .name = "data-8", .node = "worker-8"});
   join(e, time, {.id = "b", .name = "data-9", .node = "worker-9"});
 }
-EDIT(etcd_changed_one_by_one, a_member_joins_as_a_voter, lost_member) { join(e, e.calm(2s), {.id = "a", .node = "worker-9", .voter = true}); }
-EDIT(etcd_changed_one_by_one, two_members_share_a_host, lost_member) { join(e, e.calm(2s), {.id = "a", .name = "data-9", .node = e.pick(e.state<EtcdMembers>(cluster, e.run.period().begin).members).node}); }
+EDIT(etcd_changed_one_by_one, a_member_joins_as_a_voter, lost_member) {
+  join(e, e.calm(2s), {.id = "a", .node = "worker-9", .voter = true});
+}
+EDIT(etcd_changed_one_by_one, two_members_share_a_host, lost_member) {
+  join(e, e.calm(2s), {.id = "a", .name = "data-9", .node = e.pick(e.state<EtcdMembers>(cluster, e.run.period().begin).members).node});
+}
 EDIT(etcd_changed_one_by_one, a_dead_member_is_kept, lost_member) { alter_follower(e, e.calm(2min), silent); }
 EDIT(etcd_changed_one_by_one, a_member_is_given_up_at_once, lost_member) {
   const Interval time = e.calm(20s);
   alter_follower(e, time, silent);
-  e.spell<EtcdMembers>(cluster, {time.begin + 10s, time.end - 1s}, [](auto& it) { std::erase_if(it.members, [](const Member& member) { return !member.healthy; }); });
+  e.spell<EtcdMembers>(cluster, {time.begin + 10s, time.end - 1s},
+                       [](auto& it) { std::erase_if(it.members, [](const Member& member) { return !member.healthy; }); });
 }
 EDIT(etcd_whole_in_time, a_member_is_missing_for_minutes, lost_member) { alter_follower(e, e.calm(135s), removed); }
 EDIT(etcd_prompt, an_upgrade_does_not_begin, lost_member) {
@@ -99,12 +110,15 @@ EDIT(etcd_members_cleared, its_secret_stays, lost_member) {
 
 Interval pause(Editor& e) {
   const Duration begin = e.first<ClusterStatus>([](auto& it) { return it.paused; }).time;
-  return {begin + e.run.timers.healer_poll_interval + 1s, e.first<ClusterStatus>([&](auto& it) { return it.time > begin && !it.paused; }).time - 5s};
+  return {begin + e.run.timers.healer_poll_interval + 1s,
+          e.first<ClusterStatus>([&](auto& it) { return it.time > begin && !it.paused; }).time - 5s};
 }
 EDIT(left_alone_while_paused, a_pod_is_created, paused) {
   e.spell<MemberPods>(cluster, e.within(pause(e), 1s), [](auto& it) { it.pods.push_back({"data-9", "uid-9", "worker-1", "Pending"}); });
 }
-EDIT(left_alone_while_paused, a_member_is_added, paused) { join(e, from(pause(e).begin + e.random.between(0s, 5s)), {.id = "a", .name = "data-9", .node = "worker-9"}); }
+EDIT(left_alone_while_paused, a_member_is_added, paused) {
+  join(e, from(pause(e).begin + e.random.between(0s, 5s)), {.id = "a", .name = "data-9", .node = "worker-9"});
+}
 
 // What the operator says.
 
@@ -114,7 +128,11 @@ EDIT(etcd_status_truthful, it_hides_an_alarm, lost_member) {
   e.spell<EtcdMembers>(cluster, e.calm(1min), [](auto& it) { it.alarm = true; });
 }
 EDIT(etcd_status_exact, a_field_is_wrong, lost_member) {
-  e.spell<ClusterStatus>(cluster, e.calm(1min), e.pick(std::vector<Editor::Change<ClusterStatus>>{[](auto& it) { it.version = "3.3.0"; }, [](auto& it) { it.ready_members.back() = "data-9"; }, [](auto& it) { ++it.voters; }, [](auto& it) { it.available = false; }, [](auto& it) { it.degraded = true; }, [](auto& it) { it.progressing = true; }, [](auto& it) { it.said_paused = true; }}));
+  e.spell<ClusterStatus>(cluster, e.calm(1min), e.pick(std::vector<Editor::Change<ClusterStatus>>{[](auto& it) {
+    it.version = "3.3.0";
+  }, [](auto& it) { it.ready_members.back() = "data-9"; }, [](auto& it) { ++it.voters; }, [](auto& it) {
+    it.available = false;
+  }, [](auto& it) { it.degraded = true; }, [](auto& it) { it.progressing = true; }, [](auto& it) { it.said_paused = true; }}));
 }
 EDIT(etcd_status_exact, the_phase_is_wrong, lost_member) {
   e.spell<ClusterStatus>(cluster, e.calm(2min), [phase = e.pick(std::vector{"Failed", "QuorumLost"})](auto& it) { it.phase = phase; });
@@ -123,10 +141,12 @@ EDIT(etcd_changes_told, a_change_of_members_has_no_event, lost_member) {
   e.drop<KubernetesEvent>([reason = e.pick(std::vector{"NewMemberAdded", "MemberPromoted"})](auto& it) { return it.reason == reason; });
 }
 EDIT(etcd_changes_told, an_outage_or_a_recovery_has_no_event, lost_quorum) {
-  e.drop<KubernetesEvent>([reason = e.pick(std::vector{"QuorumLost", "RecoveryStarted", "RecoveryFinished"})](auto& it) { return it.reason == reason; });
+  e.drop<KubernetesEvent>(
+      [reason = e.pick(std::vector{"QuorumLost", "RecoveryStarted", "RecoveryFinished"})](auto& it) { return it.reason == reason; });
 }
 EDIT(etcd_metrics_exact, a_gauge_is_wrong, lost_member) {
-  e.samples(e.pick(std::vector{"etcd_operator_members_ready", "etcd_operator_members_wanted", "etcd_operator_quorum_lost"}), e.calm(1min), [](auto& it) { ++it.value; });
+  e.samples(e.pick(std::vector{"etcd_operator_members_ready", "etcd_operator_members_wanted", "etcd_operator_quorum_lost"}), e.calm(1min),
+            [](auto& it) { ++it.value; });
 }
 EDIT(etcd_metrics_exact, it_counts_no_step, lost_member) {
   e.samples("controller_etcd_operator_actions_total", always, [](auto& it) { it.value = 0; });
@@ -143,7 +163,9 @@ EDIT(no_needless_recovery, a_healthy_cluster_is_started_again, lost_member) {
 EDIT(no_needless_recovery, a_backup_is_preferred_to_a_survivor, lost_quorum) {
   e.change<EtcdRecovery>([](auto& it) { it.from_backup = true; });
 }
-EDIT(no_needless_recovery, one_restore_is_followed_by_another_restart, restored) { e.add(e.run.end - 1s, cluster, EtcdRecovery{.id = "r9", .member = "data-9"}); }
+EDIT(no_needless_recovery, one_restore_is_followed_by_another_restart, restored) {
+  e.add(e.run.end - 1s, cluster, EtcdRecovery{.id = "r9", .member = "data-9"});
+}
 EDIT(recovery_grace_kept, it_does_not_wait, lost_quorum) {
   e.change<ClusterStatus>([](auto& it) { it.grace = "10m0s"; });
 }
@@ -166,15 +188,20 @@ EDIT(left_alone_without_quorum, the_survivor_is_stopped, lost_quorum) {
 EDIT(etcd_old_data_kept, the_survivors_data_is_gone, lost_quorum) {
   e.change<OldData>([](auto& it) { std::ranges::find(it.members, true, &OldData::Member::kept)->kept = false; });
 }
-EDIT(etcd_revisions_rise, a_read_goes_back, lost_quorum) { e.add(e.within(e.run.period()).begin, cluster, history::EtcdRevisionBack{.from = 120, .to = 119}); }
+EDIT(etcd_revisions_rise, a_read_goes_back, lost_quorum) {
+  e.add(e.within(e.run.period()).begin, cluster, history::EtcdRevisionBack{.from = 120, .to = 119});
+}
 EDIT(etcd_revisions_rise, watchers_are_not_told_to_list_again, lost_quorum) { e.drop<history::EtcdRelist>(); }
 EDIT(only_writes_since_snapshot_lost, a_write_after_the_restore_is_dropped, restored) { e.drop_write(e.is_final_read()); }
 EDIT(only_writes_since_snapshot_lost, the_revision_is_not_raised, restored) {
   const EtcdRecovery recovery = e.first<EtcdRecovery>();
-  for (Operation* const write : e.operations([&](auto& it) { return is_put(it) && it.revision > recovery.raised_to; })) *write->revision -= recovery.raised_to - recovery.restored_revision;
+  for (Operation* const write : e.operations([&](auto& it) { return is_put(it) && it.revision > recovery.raised_to; })) {
+    *write->revision -= recovery.raised_to - recovery.restored_revision;
+  }
 }
 EDIT(restores_finish, it_never_ends_or_fails, restored) {
-  e.change<RestoreStatus>([phase = e.pick(std::vector{"Running", "Failed"})](auto& it) { it.phase = it.phase == "Finished" ? phase : it.phase; });
+  e.change<RestoreStatus>(
+      [phase = e.pick(std::vector{"Running", "Failed"})](auto& it) { it.phase = it.phase == "Finished" ? phase : it.phase; });
 }
 EDIT(restores_finish, it_is_called_finished_at_once, restored) {
   e.change_one(e.first<RestoreStatus>(), [](auto& it) { it.phase = "Finished"; });
@@ -255,9 +282,12 @@ EDIT(upgrade_in_order, the_leader_goes_first, upgraded) {
   const EtcdMembers stop = stops(e).front();
   each_member(e, {0s, stop.time - 1ns}, [&](auto& it) { it.leader = stop.find(it.id) != nullptr && !stop.find(it.id)->healthy; });
 }
-EDIT(etcd_keeps_serving, two_of_three_are_stopped_at_once_for_an_upgrade, upgraded) { silence(e, {stops(e).at(0).time, stops(e).at(1).time + 5s}); }
+EDIT(etcd_keeps_serving, two_of_three_are_stopped_at_once_for_an_upgrade, upgraded) {
+  silence(e, {stops(e).at(0).time, stops(e).at(1).time + 5s});
+}
 EDIT(upgrade_in_order, it_skips_a_minor_version, upgraded) {
-  each_member(e, always, [wanted = e.last<ClusterStatus>().version](auto& it) { it.version = it.version == wanted ? "3.6.0" : it.version; });
+  each_member(e, always,
+              [wanted = e.last<ClusterStatus>().version](auto& it) { it.version = it.version == wanted ? "3.6.0" : it.version; });
 }
 EDIT(upgrade_in_order, no_backup_comes_first, upgraded) {
   e.drop<Backups>([&](auto& it) { return it.time > e.run.faults.front().injected; });
@@ -270,7 +300,8 @@ EDIT(etcd_defragmented, all_at_once, fragmented) {
   each_member(e, from(first_defragmented(e)), [](auto& it) { it.fragmented = false; });
 }
 EDIT(etcd_defragmented, the_leader_goes_first, fragmented) {
-  const EtcdMembers look = e.first<EtcdMembers>([](auto& it) { return std::ranges::count_if(it.members, &Member::fragmented) == 2 && it.serving_count() == 3; });
+  const EtcdMembers look =
+      e.first<EtcdMembers>([](auto& it) { return std::ranges::count_if(it.members, &Member::fragmented) == 2 && it.serving_count() == 3; });
   each_member(e, always, [&](auto& it) { it.leader = !look.find(it.id)->fragmented; });
 }
 EDIT(etcd_defragmented, the_leader_is_forgotten, fragmented) {

@@ -27,9 +27,12 @@ struct ClusterStatus : TypedEvent {
   std::int64_t defragment_failures = 0;  ///< in a row
 
   void fields(EventFields& f) {
-    f.field("generation", generation), f.field("paused", paused), f.field("may_recover", may_recover), f.field("grace", grace), f.field("wanted_version", wanted_version);
-    f.field("available", available), f.field("degraded", degraded), f.field("progressing", progressing), f.field("said_paused", said_paused);
-    f.field("phase", phase), f.field("version", version), f.field("ready", ready), f.field("voters", voters), f.field("ready_members", ready_members);
+    f.field("generation", generation), f.field("paused", paused), f.field("may_recover", may_recover), f.field("grace", grace),
+        f.field("wanted_version", wanted_version);
+    f.field("available", available), f.field("degraded", degraded), f.field("progressing", progressing),
+        f.field("said_paused", said_paused);
+    f.field("phase", phase), f.field("version", version), f.field("ready", ready), f.field("voters", voters),
+        f.field("ready_members", ready_members);
     f.sparse("defragments", defragments), f.sparse("defragment_failures", defragment_failures);
   }
   bool is_recovering() const { return phase == "Recovering"; }
@@ -42,7 +45,9 @@ struct Backups : TypedEvent {
     std::string name;
     std::int64_t revision = 0;
     bool whole = false, damaged = false;  ///< neither: it could not be read, or is no backup
-    void fields(EventFields& f) { f.required("name", name), f.sparse("revision", revision), f.field("whole", whole), f.sparse("damaged", damaged); }
+    void fields(EventFields& f) {
+      f.required("name", name), f.sparse("revision", revision), f.field("whole", whole), f.sparse("damaged", damaged);
+    }
   };
   bool answers = true;  ///< the store does
   std::vector<Object> objects;
@@ -55,8 +60,10 @@ struct Backups : TypedEvent {
   runtime::Duration since_last_look{};
 
   void fields(EventFields& f) {
-    f.field("answers", answers), f.field("objects", objects), f.sparse("of_former_cluster", of_former_cluster), f.field("claimed", claimed), f.field("every_seconds", every_seconds);
-    f.field("count_max", count_max), f.sparse("unwanted", unwanted), f.field("said_stale", said_stale), f.field("failures", failures), f.milliseconds("since_last_look_ms", since_last_look);
+    f.field("answers", answers), f.field("objects", objects), f.sparse("of_former_cluster", of_former_cluster), f.field("claimed", claimed),
+        f.field("every_seconds", every_seconds);
+    f.field("count_max", count_max), f.sparse("unwanted", unwanted), f.field("said_stale", said_stale), f.field("failures", failures),
+        f.milliseconds("since_last_look_ms", since_last_look);
   }
   /// Revisions by name.
   std::map<std::string, std::int64_t> whole() const {
@@ -75,7 +82,9 @@ struct RestoreStatus : TypedEvent {
   static constexpr std::string_view kind = "etcd_restore";
   std::string uid, phase, cluster, reason;
   std::int64_t revision = 0;  ///< of its backup
-  void fields(EventFields& f) { f.field("uid", uid), f.field("phase", phase), f.field("cluster", cluster), f.field("reason", reason), f.field("revision", revision); }
+  void fields(EventFields& f) {
+    f.field("uid", uid), f.field("phase", phase), f.field("cluster", cluster), f.field("reason", reason), f.field("revision", revision);
+  }
   bool has_ended() const { return phase == "Finished" || phase == "Failed"; }
 };
 
@@ -85,7 +94,9 @@ struct MemberPods : TypedEvent {
   struct Pod {
     std::string name, uid, node, phase;
     bool deleting = false;
-    void fields(EventFields& f) { f.field("name", name), f.field("uid", uid), f.field("node", node), f.field("phase", phase), f.field("deleting", deleting); }
+    void fields(EventFields& f) {
+      f.field("name", name), f.field("uid", uid), f.field("node", node), f.field("phase", phase), f.field("deleting", deleting);
+    }
   };
   std::vector<Pod> pods;
   std::vector<std::string> secrets;
@@ -111,7 +122,10 @@ struct Outcome : TypedEvent {
   std::optional<std::int64_t> size, serving;   ///< of a cluster; serving: members that answered a linearizable read
   std::optional<std::int64_t> claimed, whole;  ///< of a backup: how many its status names, and how many of them the store holds unharmed
   std::string phase, reason;                   ///< the operator's
-  void fields(EventFields& f) { f.sparse("size", size), f.sparse("serving", serving), f.sparse("claimed", claimed), f.sparse("whole", whole), f.sparse("phase", phase), f.field("reason", reason); }
+  void fields(EventFields& f) {
+    f.sparse("size", size), f.sparse("serving", serving), f.sparse("claimed", claimed), f.sparse("whole", whole), f.sparse("phase", phase),
+        f.field("reason", reason);
+  }
 };
 
 }  // namespace skidpad::suites::etcd_operator

@@ -14,28 +14,37 @@ void add_for_etcd_operator(std::vector<Disturbance>& kinds) {
     kinds.push_back({.kind = types::slow_disk, .target = target, .length = Length::long_one});
     kinds.push_back({.kind = types::stop_process, .target = target, .process = "etcd", .length = Length::long_one});
     kinds.push_back({.kind = types::runtime_stopped, .target = target, .length = Length::long_one});
-    for (const fault::Kind word : {types::delete_pods, types::fail_pods}) kinds.push_back({.kind = word, .target = target, .process = "etcd", .length = Length::of_its_own});
+    for (const fault::Kind word : {types::delete_pods, types::fail_pods}) {
+      kinds.push_back({.kind = word, .target = target, .process = "etcd", .length = Length::of_its_own});
+    }
   }
-  kinds.push_back({.kind = types::delete_pods, .target = "all_workers", .process = "etcd", .length = Length::of_its_own});  // during a recovery nobody leads
+  // During a recovery nobody leads.
+  kinds.push_back({.kind = types::delete_pods, .target = "all_workers", .process = "etcd", .length = Length::of_its_own});
   kinds.push_back({.kind = types::add_etcd, .target = "one_worker", .length = Length::long_one});
   kinds.insert(kinds.end(), 2, {.kind = types::etcd_times_out, .target = "all_workers", .length = Length::long_one});
   kinds.insert(kinds.end(), 2, {.kind = types::backup_store, .target = "control_plane_0", .length = Length::long_one});
-  kinds.push_back({.kind = types::backup_store, .target = "control_plane_0", .length = Length::long_one, .key = "trouble", .value = "hiccuping"});
+  kinds.push_back(
+      {.kind = types::backup_store, .target = "control_plane_0", .length = Length::long_one, .key = "trouble", .value = "hiccuping"});
 }
 
 std::vector<Blow> blows_for_etcd_operator(const TimedStep& step, const Scenario& scenario) {
-  const bool has_no_leader = step.trigger.find(":re") != std::string::npos || step.trigger.ends_with(":quorum_lost") || step.trigger.ends_with(":no_backup");
+  const bool has_no_leader =
+      step.trigger.find(":re") != std::string::npos || step.trigger.ends_with(":quorum_lost") || step.trigger.ends_with(":no_backup");
   const bool has_no_pods = step.trigger.ends_with(":recovery_step:restore");
   std::vector<Blow> blows;
   if (!has_no_pods) blows.push_back(blow_of(0.6, types::delete_pods, "all_workers", 0, "etcd"));
-  for (const std::string& worker : each_of("worker", scenario.topology.workers)) blows.push_back(blow_of(has_no_leader ? 0.6 : 1.2, types::power_off, worker, noticed_graces));
+  for (const std::string& worker : each_of("worker", scenario.topology.workers)) {
+    blows.push_back(blow_of(has_no_leader ? 0.6 : 1.2, types::power_off, worker, noticed_graces));
+  }
   if (has_no_leader) {
     if (!has_no_pods) blows.push_back(blow_of(1, types::disk_full, "all_workers", hiccup_graces));
     blows.push_back(blow_of(1, types::power_off, "all_workers", hiccup_graces));
     return blows;
   }
   blows.push_back(blow_of(0.7, types::stop_process, "managed_etcd_leader", hiccup_graces, "etcd"));
-  if (scenario.controllers.kept_etcd().value().size > 1) blows.push_back(blow_of(0.7, types::partition, "managed_etcd_follower", hiccup_graces));
+  if (scenario.controllers.kept_etcd().value().size > 1) {
+    blows.push_back(blow_of(0.7, types::partition, "managed_etcd_follower", hiccup_graces));
+  }
   return blows;
 }
 
@@ -47,13 +56,17 @@ void add_for_etcd(std::vector<ChangeOfMind>& all, const Scenario& scenario) {
   const Fault* const resized = last_with(scenario, "size");
   const std::uint32_t size = resized == nullptr ? etcd->size : resized->settings.count("size").value_or(etcd->size);
   for (const std::uint32_t other : {1U, 3U, 5U}) {
-    if (other != size && other <= scenario.topology.workers) all.push_back(for_a_while("the etcd cluster's size set to " + std::to_string(other), wish, "size", other, size));
+    if (other != size && other <= scenario.topology.workers) {
+      all.push_back(for_a_while("the etcd cluster's size set to " + std::to_string(other), wish, "size", other, size));
+    }
   }
 }
 
 /// Then the operator must not be made to sign certificates.
 bool has_wrong_operator_clock(const Scenario& scenario) {
-  return std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("offset") && fault.process.value_or("etcd_operator") == "etcd_operator"; });
+  return std::ranges::any_of(scenario.faults, [](const Fault& fault) {
+    return fault.settings.has("offset") && fault.process.value_or("etcd_operator") == "etcd_operator";
+  });
 }
 
 std::string managed_etcd_by_tls(Scenario& scenario, Random&) {
@@ -65,7 +78,9 @@ std::string managed_etcd_by_tls(Scenario& scenario, Random&) {
 
 /// A new version of etcd can be taken back only while some member still has the old one.
 bool delays_taking_back(const Scenario& scenario) {
-  const auto comes_between = [](const Fault& before, const Fault& fault) { return fault.settings.text("version") == "first" && before.kind->word != fault.kind->word && before.is_optional.value_or(false); };
+  const auto comes_between = [](const Fault& before, const Fault& fault) {
+    return fault.settings.text("version") == "first" && before.kind->word != fault.kind->word && before.is_optional.value_or(false);
+  };
   return std::adjacent_find(scenario.faults.begin(), scenario.faults.end(), comes_between) != scenario.faults.end();
 }
 
@@ -85,8 +100,12 @@ bool hurries_hindered_operator(const Scenario& scenario) {
 
 /// Whoever watches the members turns to any worker when they are silent, and might find their copy there.
 bool hits_members_beside_copy(const Scenario& scenario) {
-  const auto hits_members = [](const Fault& fault) { return fault.is_optional.value_or(false) && fault.effects().has(history::Effect::member_hit) && !fault.effects().has_any({history::Effect::backups_troubled, history::Effect::restore_asked}); };
-  return std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("into"); }) && std::ranges::any_of(scenario.faults, hits_members);
+  const auto hits_members = [](const Fault& fault) {
+    return fault.is_optional.value_or(false) && fault.effects().has(history::Effect::member_hit) &&
+           !fault.effects().has_any({history::Effect::backups_troubled, history::Effect::restore_asked});
+  };
+  return std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("into"); }) &&
+         std::ranges::any_of(scenario.faults, hits_members);
 }
 
 class EtcdOperatorHints final : public Hints {
@@ -99,13 +118,17 @@ class EtcdOperatorHints final : public Hints {
   void add_failing_helpers(std::vector<Fault>& all, const Scenario& scenario, std::optional<runtime::Ratio> chance) const override {
     if (std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.effects().has(history::Effect::steps_unsure); })) return;
     if (scenario.controllers.kept_etcd()) all.push_back(hitting(optional_fault(types::etcd_times_out, "all_workers"), chance));
-    if (std::ranges::any_of(scenario.releases, [](const auto& release) { return !release.etcd.empty(); })) all.push_back(hitting(optional_fault(types::etcd_times_out, "all_etcd"), chance));
+    if (std::ranges::any_of(scenario.releases, [](const auto& release) { return !release.etcd.empty(); })) {
+      all.push_back(hitting(optional_fault(types::etcd_times_out, "all_etcd"), chance));
+    }
   }
 
   void add_to_day(Day day, std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {
     const auto troubles_store = [](const Fault& fault) { return fault.effects().has(history::Effect::backups_troubled); };
     const auto etcd = scenario.controllers.kept_etcd();
-    if (day != Day::bad || !etcd || !etcd->backup_every || std::ranges::any_of(scenario.faults, troubles_store) || !random.chance({1, 2})) return;
+    if (day != Day::bad || !etcd || !etcd->backup_every || std::ranges::any_of(scenario.faults, troubles_store) || !random.chance({1, 2})) {
+      return;
+    }
     all.push_back(optional_fault(types::backup_store, "control_plane_0"));
     all.back().settings.set("trouble", std::string(random.chance({2, 3}) ? "hiccuping" : "unlisted"));
   }
@@ -119,7 +142,9 @@ class EtcdOperatorHints final : public Hints {
     if (!etcd || !step.trigger.starts_with("etcd_operator:")) return "";
     std::string sizes = std::to_string(etcd->size);
     for (const Fault& fault : scenario.faults) {
-      if (const auto size = fault.is(types::change_etcd) ? fault.settings.count("size") : std::nullopt) sizes += " to " + std::to_string(*size);
+      if (const auto size = fault.is(types::change_etcd) ? fault.settings.count("size") : std::nullopt) {
+        sizes += " to " + std::to_string(*size);
+      }
     }
     return sizes + (step.trigger.find(":recovery_") != std::string::npos && etcd->backup_every ? " with backups" : "");
   }

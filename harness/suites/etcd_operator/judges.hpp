@@ -12,9 +12,11 @@ using namespace std::chrono_literals;
 using Member = EtcdMembers::Member;
 
 namespace guarantee {
-extern const GuaranteeType no_healthy_voter_removed, etcd_changed_one_by_one, no_needless_recovery, etcd_status_truthful, etcd_status_exact, recovery_grace_kept, old_cluster_ended,
-    left_alone_without_quorum, left_alone_while_paused, upgrade_in_order, backups_kept, backups_on_time, backups_current, etcd_revisions_rise, restores_finish, etcd_whole_in_time,
-    etcd_prompt, added_etcd_serves, single_backup_taken, etcd_defragmented, etcd_old_data_kept, etcd_members_cleared, etcd_changes_told, etcd_metrics_exact, etcd_keeps_serving;
+extern const GuaranteeType no_healthy_voter_removed, etcd_changed_one_by_one, no_needless_recovery, etcd_status_truthful, etcd_status_exact,
+    recovery_grace_kept, old_cluster_ended, left_alone_without_quorum, left_alone_while_paused, upgrade_in_order, backups_kept,
+    backups_on_time, backups_current, etcd_revisions_rise, restores_finish, etcd_whole_in_time, etcd_prompt, added_etcd_serves,
+    single_backup_taken, etcd_defragmented, etcd_old_data_kept, etcd_members_cleared, etcd_changes_told, etcd_metrics_exact,
+    etcd_keeps_serving;
 }
 
 std::vector<Waiver> waivers();
@@ -22,9 +24,12 @@ std::vector<Waiver> waivers();
 inline std::int64_t quorum_of(std::int64_t voters) { return voters / 2 + 1; }
 
 /// Whether the operator reports that a recovery has come to this step, such as "Restore".
-inline bool is_recovery_step(const Seen& event, const std::string& step) { return event.reported("RecoveryStep") != nullptr && event.reported("RecoveryStep")->message.ends_with(": " + step); }
+inline bool is_recovery_step(const Seen& event, const std::string& step) {
+  return event.reported("RecoveryStep") != nullptr && event.reported("RecoveryStep")->message.ends_with(": " + step);
+}
 
-/// Two steps of the operator are a tenth of its poll interval apart; where we look more often we see who led when it was stopped or removed.
+/// Two steps of the operator are a tenth of its poll interval apart; where we look more often we see who led when it was stopped or
+/// removed.
 inline bool steps_are_seen(const history::Timers& timers) { return timers.healer_poll_interval / 10 > 500ms; }
 
 /// When no member served.

@@ -16,7 +16,9 @@ void add_end_facts(const JudgedRun& run, EndFacts& facts) {
     facts[of_it + "version"] = status->version;
     facts[of_it + "phase"] = status->phase;
   }
-  for (const RestoreStatus* const restore : run.all<RestoreStatus>()) facts["etcd_restore of " + restore->subject + ", phase"] = restore->phase;
+  for (const RestoreStatus* const restore : run.all<RestoreStatus>()) {
+    facts["etcd_restore of " + restore->subject + ", phase"] = restore->phase;
+  }
 }
 
 }  // namespace
@@ -26,22 +28,43 @@ const Suite& suite() {
   using namespace fault::types;
   static const Suite described{
       .name = "etcd operator",
-      .guarantees = {
-          &no_healthy_voter_removed, &etcd_changed_one_by_one, &no_needless_recovery, &etcd_status_truthful, &etcd_status_exact,
-          &recovery_grace_kept, &old_cluster_ended, &left_alone_without_quorum, &left_alone_while_paused, &upgrade_in_order,
-          &backups_kept, &backups_on_time, &backups_current, &etcd_revisions_rise, &restores_finish,
-          &etcd_whole_in_time, &etcd_prompt, &added_etcd_serves, &single_backup_taken, &etcd_defragmented,
-          &etcd_old_data_kept, &etcd_members_cleared, &etcd_changes_told, &etcd_metrics_exact, &etcd_keeps_serving},
+      .guarantees = {&no_healthy_voter_removed,
+                     &etcd_changed_one_by_one,
+                     &no_needless_recovery,
+                     &etcd_status_truthful,
+                     &etcd_status_exact,
+                     &recovery_grace_kept,
+                     &old_cluster_ended,
+                     &left_alone_without_quorum,
+                     &left_alone_while_paused,
+                     &upgrade_in_order,
+                     &backups_kept,
+                     &backups_on_time,
+                     &backups_current,
+                     &etcd_revisions_rise,
+                     &restores_finish,
+                     &etcd_whole_in_time,
+                     &etcd_prompt,
+                     &added_etcd_serves,
+                     &single_backup_taken,
+                     &etcd_defragmented,
+                     &etcd_old_data_kept,
+                     &etcd_members_cleared,
+                     &etcd_changes_told,
+                     &etcd_metrics_exact,
+                     &etcd_keeps_serving},
       .waivers = waivers(),
       .event_formats = event_formats,
       .watcher = watcher_for,
-      .faults = {change_etcd, add_etcd, empty_etcd_status, restore_etcd, backup_store, damage_backup, former_backup, back_up_etcd, corrupt_data, corrupt_alarm, fragment_etcd, rush_etcd, etcd_times_out},
+      .faults = {change_etcd, add_etcd, empty_etcd_status, restore_etcd, backup_store, damage_backup, former_backup, back_up_etcd,
+                 corrupt_data, corrupt_alarm, fragment_etcd, rush_etcd, etcd_times_out},
       .hints = &hints(),
       .add_end_facts = add_end_facts,
-      .end_facts = {
-          {"etcd_status of NAME, FIELD", "the EtcdCluster's last `available`, `ready`, `voters`, `version` or `phase`"},
-          {"etcd_restore of NAME, phase", "the EtcdRestore's last phase"},
-      },
+      .end_facts =
+          {
+              {"etcd_status of NAME, FIELD", "the EtcdCluster's last `available`, `ready`, `voters`, `version` or `phase`"},
+              {"etcd_restore of NAME, phase", "the EtcdRestore's last phase"},
+          },
   };
   return described;
 }

@@ -10,7 +10,8 @@ using enum history::Effect;
 
 /// Requests to the operator and troubles of its store name members as their targets, and do nothing to them.
 bool hits_member(const FaultInterval& fault) {
-  return fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, pods_deleted}) && !fault.effects.has_any({etcd_changed, restore_asked, backups_troubled, etcd_fragmented, member_accused});
+  return fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, pods_deleted}) &&
+         !fault.effects.has_any({etcd_changed, restore_asked, backups_troubled, etcd_fragmented, member_accused});
 }
 
 /// Faults of other nodes do nothing to the cluster, unless a fault on links keeps its operator away from it.
@@ -20,7 +21,8 @@ Impairments on_members(const JudgedRun& run, const FaultFilter& counts) {
     for (const Member& member : look->members) hosts.insert(member.node);
   }
   return during(run, [&](const FaultInterval& fault) {
-    return counts(fault) && ((fault.effects.has(packets_spoiled) && run.hits_control_plane(fault)) || std::ranges::any_of(fault.targets, [&hosts](const std::string& node) { return hosts.contains(node); }));
+    return counts(fault) && ((fault.effects.has(packets_spoiled) && run.hits_control_plane(fault)) ||
+                             std::ranges::any_of(fault.targets, [&hosts](const std::string& node) { return hosts.contains(node); }));
   });
 }
 
@@ -28,27 +30,27 @@ const ImpairmentKind operator_hindered{
     "etcd_operator_hindered",
     "The control plane is impaired, or a fault affects the etcd operator or makes etcd's answers to it unreliable.",
     [](const JudgedRun& run) {
-      Impairments found = hindrances_of(run, "etcd_operator") + during(run, Effects{steps_unsure});
+  Impairments found = hindrances_of(run, "etcd_operator") + during(run, Effects{steps_unsure});
       // After a step of etcd that timed out it looks again soon.
-      for (Impairment& one : found) one.fails_calls = one.fails_calls && !is_caused_by(run, one, steps_unsure);
-      return found;
-    }};
+  for (Impairment& one : found) one.fails_calls = one.fails_calls && !is_caused_by(run, one, steps_unsure);
+  return found;
+}};
 
-const ImpairmentKind member_hit_kind{
-    "member_hit",
-    "A fault affects a member of the operator's cluster, its node or its links.",
-    [](const JudgedRun& run) { return on_members(run, hits_member); }};
+const ImpairmentKind member_hit_kind{"member_hit", "A fault affects a member of the operator's cluster, its node or its links.",
+                                     [](const JudgedRun& run) { return on_members(run, hits_member); }};
 
-const ImpairmentKind any_node_hit{"node_hit", "A fault affects a node, its links or its member of etcd.", [](const JudgedRun& run) { return during(run, hits_member); }};
+const ImpairmentKind any_node_hit{"node_hit", "A fault affects a node, its links or its member of etcd.",
+                                  [](const JudgedRun& run) { return during(run, hits_member); }};
 
 const ImpairmentKind member_unreliable{
     "member_unreliable",
     "A fault slows a member of the operator's cluster or degrades its network, so that it responds to some clients and not to others.",
-    [](const JudgedRun& run) { return on_members(run, [](const FaultInterval& fault) { return fault.effects.has_any({member_slowed, packets_spoiled}); }); }};
+    [](const JudgedRun& run) {
+  return on_members(run, [](const FaultInterval& fault) { return fault.effects.has_any({member_slowed, packets_spoiled}); });
+}};
 
 const ImpairmentKind member_stopped{
-    "member_stopped",
-    "A fault stops, cuts off or damages a member of the operator's cluster.",
+    "member_stopped", "A fault stops, cuts off or damages a member of the operator's cluster.",
     [](const JudgedRun& run) { return on_members(run, [](const FaultInterval& fault) { return hits_member(fault) && !is_mild(fault); }); }};
 
 /// A majority is right, whatever etcd says.
@@ -61,34 +63,33 @@ Impairments find_minority_accused(const JudgedRun& run) {
       if (other.time.contains(alarm.time.begin)) accused.insert(other.nodes.begin(), other.nodes.end());
     }
     std::int64_t voters = 0;
-    for (const EtcdMembers* const look : run.all<EtcdMembers>()) voters = look->serves && look->time <= alarm.time.begin ? look->voter_count() : voters;
+    for (const EtcdMembers* const look : run.all<EtcdMembers>()) {
+      voters = look->serves && look->time <= alarm.time.begin ? look->voter_count() : voters;
+    }
     // Where alarms end one by one, a few are accused for a moment.
     found.push_back({2 * std::ssize(accused) < voters ? alarm.time : Interval{alarm.time.end, alarm.time.end}, alarm.nodes, alarm.cause});
   }
   return found;
 }
-const ImpairmentKind minority_accused{"minority_accused", "etcd raises a CORRUPT alarm for fewer than half of the voters.", find_minority_accused};
+const ImpairmentKind minority_accused{"minority_accused", "etcd raises a CORRUPT alarm for fewer than half of the voters.",
+                                      find_minority_accused};
 
-const ImpairmentKind no_quorum{
-    "no_member_serves",
-    "No member of the operator's cluster answers a linearizable read.",
-    [](const JudgedRun& run) { return seen_as("an outage of the operator's etcd", silences_of(run)); }};
+const ImpairmentKind no_quorum{"no_member_serves", "No member of the operator's cluster answers a linearizable read.",
+                               [](const JudgedRun& run) { return seen_as("an outage of the operator's etcd", silences_of(run)); }};
 
-const ImpairmentKind members_refuse{
-    "members_refuse",
-    "A fault stops a member of the operator's cluster or raises an alarm; or no member serves.",
-    [](const JudgedRun& run) {
-      Impairments silences = run.impairments(no_quorum);
-      std::erase_if(silences, [&run](const Impairment& silence) { return silence.time.end <= run.period().begin; });
-      return run.impairments(member_stopped) + during(run, Effects{member_accused}) + silences;
-    }};
+const ImpairmentKind members_refuse{"members_refuse",
+                                    "A fault stops a member of the operator's cluster or raises an alarm; or no member serves.",
+                                    [](const JudgedRun& run) {
+  Impairments silences = run.impairments(no_quorum);
+  std::erase_if(silences, [&run](const Impairment& silence) { return silence.time.end <= run.period().begin; });
+  return run.impairments(member_stopped) + during(run, Effects{member_accused}) + silences;
+}};
 
-const ImpairmentKind store_troubled{
-    "store_troubled",
-    "A fault affects the object store or damages a backup in it.",
-    [](const JudgedRun& run) { return during(run, Effects{backups_troubled}); }};
+const ImpairmentKind store_troubled{"store_troubled", "A fault affects the object store or damages a backup in it.",
+                                    [](const JudgedRun& run) { return during(run, Effects{backups_troubled}); }};
 
-const ImpairmentKind backup_spoiled{"backup_damaged", "A fault has damaged a backup, until it is reverted.", [](const JudgedRun& run) { return during(run, Effects{backup_damaged}); }};
+const ImpairmentKind backup_spoiled{"backup_damaged", "A fault has damaged a backup, until it is reverted.",
+                                    [](const JudgedRun& run) { return during(run, Effects{backup_damaged}); }};
 
 /// Each request explains what its own EtcdRestore does: the first that appears after it.
 Impairments find_restore_requested(const JudgedRun& run) {
@@ -115,12 +116,15 @@ Impairments find_restore_requested(const JudgedRun& run) {
   }
   return found;
 }
-const ImpairmentKind restore_requested{"restore_requested", "An administrator has asked for a restore of this cluster, while that EtcdRestore is under way.", find_restore_requested};
+const ImpairmentKind restore_requested{"restore_requested",
+                                       "An administrator has asked for a restore of this cluster, while that EtcdRestore is under way.",
+                                       find_restore_requested};
 
 /// The last look may be older than a removal. That counts only if the operator had reported it by then, and the next look confirms it.
 std::vector<Member> voters_at(const JudgedRun& run, const EtcdMembers& last_look, Duration time) {
   const auto looks = run.all<EtcdMembers>();
-  const auto next = std::ranges::find_if(looks, [&](const EtcdMembers* look) { return look->subject == last_look.subject && look->serves && look->time > time; });
+  const auto next = std::ranges::find_if(
+      looks, [&](const EtcdMembers* look) { return look->subject == last_look.subject && look->serves && look->time > time; });
   const auto events = run.all<history::KubernetesEvent>();
   std::vector<Member> voters = last_look.members;
   std::erase_if(voters, [&](const Member& member) {
@@ -129,7 +133,8 @@ std::vector<Member> voters_at(const JudgedRun& run, const EtcdMembers& last_look
       return event->time >= last_look.time && event->time <= time && event->message.starts_with("Member " + member.label() + " ");
     };
     if (!member.voter) return true;
-    return next != looks.end() && std::ranges::count((*next)->members, member.id, &Member::id) == 0 && std::ranges::any_of(events, reports_removal);
+    return next != looks.end() && std::ranges::count((*next)->members, member.id, &Member::id) == 0 &&
+           std::ranges::any_of(events, reports_removal);
   });
   return voters;
 }
@@ -142,7 +147,10 @@ Impairments find_majority_hit(const JudgedRun& run) {
     if (before == nullptr) continue;
     // The last look may be older than the loss of a member.
     const auto is_hit = [&](const Member& member) {
-      return std::ranges::any_of(run.faults, [&](const FaultInterval& fault) { return (hits_member(fault) || fault.effects.has(member_accused)) && fault.is_on(member.node) && Interval{fault.injected, fault.over() + run.look}.contains(hit.time.begin); });
+      return std::ranges::any_of(run.faults, [&](const FaultInterval& fault) {
+        return (hits_member(fault) || fault.effects.has(member_accused)) && fault.is_on(member.node) &&
+               Interval{fault.injected, fault.over() + run.look}.contains(hit.time.begin);
+      });
     };
     const std::vector<Member> voters = voters_at(run, *before, hit.time.begin);
     const auto away = std::ranges::count_if(voters, [&](const Member& member) { return !member.healthy || is_hit(member); });
@@ -150,21 +158,25 @@ Impairments find_majority_hit(const JudgedRun& run) {
   }
   return found;
 }
-const ImpairmentKind majority_hit{"majority_hit", "A fault affects a member of the operator's cluster, and the healthy, unaffected voters do not form a quorum.", find_majority_hit};
-const ImpairmentKind quorum_away{
-    "quorum_away",
-    "No member of the operator's cluster serves, or the voters that no fault affects do not form a quorum.",
-    [](const JudgedRun& run) { return run.impairments(majority_hit) + run.impairments(no_quorum); }};
+const ImpairmentKind majority_hit{
+    "majority_hit", "A fault affects a member of the operator's cluster, and the healthy, unaffected voters do not form a quorum.",
+    find_majority_hit};
+const ImpairmentKind quorum_away{"quorum_away",
+                                 "No member of the operator's cluster serves, or the voters that no fault affects do not form a quorum.",
+                                 [](const JudgedRun& run) { return run.impairments(majority_hit) + run.impairments(no_quorum); }};
 
 Impairments find_unsettled(const JudgedRun& run) {
   Periods unsettled;
   for (const ClusterStatus* const status : run.all<ClusterStatus>()) {
-    unsettled.set(status->time, !status->available || status->progressing || status->degraded || (!status->wanted_version.empty() && status->wanted_version != status->version));
+    unsettled.set(status->time, !status->available || status->progressing || status->degraded ||
+                                    (!status->wanted_version.empty() && status->wanted_version != status->version));
   }
   const Impairments hits = run.impairments(member_hit_kind) + during(run, Effects{member_accused});
   return applied_to(seen_as("an EtcdCluster that does not match its spec", unsettled.until(run.end)) + hits, {"etcd-operator"});
 }
-const ImpairmentKind unsettled{"etcd_cluster_unsettled", "A fault affects a member, or the status of the EtcdCluster does not match its spec. Applies to the etcd operator.", find_unsettled};
+const ImpairmentKind unsettled{
+    "etcd_cluster_unsettled",
+    "A fault affects a member, or the status of the EtcdCluster does not match its spec. Applies to the etcd operator.", find_unsettled};
 
 /// Its clients are those of the traffic of kind etcd.
 Impairments find_left_down(const JudgedRun& run) {
@@ -183,36 +195,42 @@ Impairments find_left_down(const JudgedRun& run) {
   }
   return found;
 }
-const ImpairmentKind left_down{"etcd_cluster_left_down", "A fault has destroyed the quorum's data, and the operator has no backup or may not recover.", find_left_down};
+const ImpairmentKind left_down{"etcd_cluster_left_down",
+                               "A fault has destroyed the quorum's data, and the operator has no backup or may not recover.",
+                               find_left_down};
 
-const ImpairmentKind data_destroyed{
-    "data_destroyed",
-    "A fault has wiped or damaged a node's data, or deleted its Node object. The data stays lost.",
-    [](const JudgedRun& run) { return from_then_on(run, history::data_lost); }};
+const ImpairmentKind data_destroyed{"data_destroyed",
+                                    "A fault has wiped or damaged a node's data, or deleted its Node object. The data stays lost.",
+                                    [](const JudgedRun& run) { return from_then_on(run, history::data_lost); }};
 
 const ImpairmentKind spec_changed{
-    "spec_changed",
-    "An administrator writes to the EtcdCluster or starts a restore: a reconcile that is under way fails with a conflict.",
+    "spec_changed", "An administrator writes to the EtcdCluster or starts a restore: a reconcile that is under way fails with a conflict.",
     [](const JudgedRun& run) { return during(run, Effects{etcd_changed, restore_asked}); }};
 
 Impairments find_defragmentation_given_up(const JudgedRun& run) {
   const std::vector<const ClusterStatus*> statuses = run.all<ClusterStatus>();
   const auto third = std::ranges::find_if(statuses, [](const ClusterStatus* status) { return status->defragment_failures >= 3; });
-  const auto failures = std::ranges::count_if(run.events, [](const Seen& event) { return event.reported("DefragmentationFailed") != nullptr; });
-  return third == statuses.end() || failures == 0 ? Impairments() : seen_as("failed defragmentations", {{(*third)->time, (*third)->time + 1h}});
+  const auto failures =
+      std::ranges::count_if(run.events, [](const Seen& event) { return event.reported("DefragmentationFailed") != nullptr; });
+  return third == statuses.end() || failures == 0 ? Impairments()
+                                                  : seen_as("failed defragmentations", {{(*third)->time, (*third)->time + 1h}});
 }
-const ImpairmentKind defragmentation_given_up{"defragmentation_given_up", "The hour after the third defragmentation in a row has failed.", find_defragmentation_given_up};
+const ImpairmentKind defragmentation_given_up{"defragmentation_given_up", "The hour after the third defragmentation in a row has failed.",
+                                              find_defragmentation_given_up};
 
 Impairments find_pause_ends(const JudgedRun& run) {
   std::vector<Interval> moments;
   const ClusterStatus* before = nullptr;
   for (const ClusterStatus* const now : run.all<ClusterStatus>()) {
-    if (before != nullptr && before->paused && (!now->paused || now->generation > before->generation + 1)) moments.push_back({now->time, now->time});
+    if (before != nullptr && before->paused && (!now->paused || now->generation > before->generation + 1)) {
+      moments.push_back({now->time, now->time});
+    }
     before = now;
   }
   return seen_as("the end of the pause", moments);
 }
-const ImpairmentKind pause_ends{"pause_ends", "The moment at which skidpad sees that the EtcdCluster is no longer paused, or has changed twice.", find_pause_ends};
+const ImpairmentKind pause_ends{
+    "pause_ends", "The moment at which skidpad sees that the EtcdCluster is no longer paused, or has changed twice.", find_pause_ends};
 
 Impairments find_hosts_not_ready(const JudgedRun& run) {
   std::map<std::string, Periods> absences;
@@ -238,10 +256,9 @@ Impairments find_store_failures_in_restore(const JudgedRun& run) {
   }
   return found;
 }
-const ImpairmentKind store_fails_in_restore{
-    "store_fails_in_restore",
-    "A fault of the object store that began after the last request for a restore.",
-    find_store_failures_in_restore};
+const ImpairmentKind store_fails_in_restore{"store_fails_in_restore",
+                                            "A fault of the object store that began after the last request for a restore.",
+                                            find_store_failures_in_restore};
 
 }  // namespace
 
@@ -251,35 +268,85 @@ std::vector<Waiver> waivers() {
   return {
       {.name = "operator_held_up",
        .because = "The etcd operator cannot act or write its status, and then backs off.",
-       .covers = {{&etcd_changed_one_by_one, "never_removed"}, {&etcd_changed_one_by_one, "alarm_left"}, {&etcd_status_truthful, "overstated"}, {&etcd_status_truthful, "false_hope"}, {&etcd_status_exact, ""}, {&etcd_whole_in_time, ""}, {&etcd_members_cleared, ""}, {&etcd_prompt, ""}, {&added_etcd_serves, "late"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&backups_on_time, "late"}, {&backups_on_time, "stale_unsaid"}, {&backups_on_time, "said_stale"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "quorum_gauge"}, {&etcd_metrics_exact, "backup_age"}, {&restores_finish, "stopped_unread"}},
+       .covers = {{&etcd_changed_one_by_one, "never_removed"},
+                  {&etcd_changed_one_by_one, "alarm_left"},
+                  {&etcd_status_truthful, "overstated"},
+                  {&etcd_status_truthful, "false_hope"},
+                  {&etcd_status_exact, ""},
+                  {&etcd_whole_in_time, ""},
+                  {&etcd_members_cleared, ""},
+                  {&etcd_prompt, ""},
+                  {&added_etcd_serves, "late"},
+                  {&single_backup_taken, "late"},
+                  {&etcd_defragmented, "never"},
+                  {&backups_on_time, "late"},
+                  {&backups_on_time, "stale_unsaid"},
+                  {&backups_on_time, "said_stale"},
+                  {&etcd_metrics_exact, "gauge"},
+                  {&etcd_metrics_exact, "quorum_gauge"},
+                  {&etcd_metrics_exact, "backup_age"},
+                  {&restores_finish, "stopped_unread"}},
        .impairment = &operator_hindered,
        .after = {.leases = 1, .backoff = true}},
       {.name = "operator_lost_track",
        .because = "An operator that is interrupted in the middle of a step may not report, count or finish it.",
-       .covers = {{&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, "counter"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_many"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "no_backoff"}, {&backups_current, ""}, {&etcd_defragmented, "failed"}, {&backups_kept, "uncounted_passed_over"}},
+       .covers = {{&etcd_changes_told, "unreported"},
+                  {&etcd_metrics_exact, "counter"},
+                  {&backups_on_time, "too_often"},
+                  {&backups_on_time, "one_too_many"},
+                  {&backups_on_time, "too_many"},
+                  {&backups_on_time, "failures_kept"},
+                  {&backups_on_time, "no_backoff"},
+                  {&backups_current, ""},
+                  {&etcd_defragmented, "failed"},
+                  {&backups_kept, "uncounted_passed_over"}},
        .impairment = &operator_hindered,
        .before = {.fixed = 5s, .polls = 2},
        .after = {.fixed = 5s, .polls = 2}},
       {.name = "members_held_up",
        .because = "Members cannot join, leave or be changed while a fault affects one of them.",
-       .covers = {{&etcd_whole_in_time, ""}, {&etcd_members_cleared, ""}, {&etcd_prompt, "promotion"}, {&restores_finish, "stopped_unread"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&etcd_defragmented, "failed"}, {&etcd_metrics_exact, "gauge"}, {&etcd_status_exact, ""}},
+       .covers = {{&etcd_whole_in_time, ""},
+                  {&etcd_members_cleared, ""},
+                  {&etcd_prompt, "promotion"},
+                  {&restores_finish, "stopped_unread"},
+                  {&single_backup_taken, "late"},
+                  {&etcd_defragmented, "never"},
+                  {&etcd_defragmented, "failed"},
+                  {&etcd_metrics_exact, "gauge"},
+                  {&etcd_status_exact, ""}},
        .impairment = &member_hit_kind,
        .before = {.fixed = 3s},
        .after = {.fixed = 5s, .polls = 2}},
       {.name = "members_seen_late",
        .because = "skidpad polls every worker and waits for an affected one, so it may miss a leader change or see two steps at once.",
-       .covers = {{&etcd_defragmented, "former_leader_first"}, {&etcd_defragmented, "no_pause"}, {&restores_finish, "not_whole"}, {&upgrade_in_order, "leader_stopped"}},
+       .covers = {{&etcd_defragmented, "former_leader_first"},
+                  {&etcd_defragmented, "no_pause"},
+                  {&restores_finish, "not_whole"},
+                  {&upgrade_in_order, "leader_stopped"}},
        .impairment = &any_node_hit,
        .before = {.fixed = 3s},
        .after = {.fixed = 5s}},
       {.name = "answers_differ",
        .because = "The operator and the harness may get different answers from the same members.",
-       .covers = {{&looks_succeed, ""}, {&etcd_status_truthful, "overstated"}, {&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, ""}, {&backups_current, ""}, {&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&etcd_changed_one_by_one, "never_removed"}, {&etcd_changed_one_by_one, "added_beside_unhealthy"}, {&etcd_changed_one_by_one, "given_up_early"}},
+       .covers = {{&looks_succeed, ""},
+                  {&etcd_status_truthful, "overstated"},
+                  {&etcd_changes_told, "unreported"},
+                  {&etcd_metrics_exact, ""},
+                  {&backups_current, ""},
+                  {&backups_on_time, "late"},
+                  {&backups_on_time, "too_often"},
+                  {&etcd_changed_one_by_one, "never_removed"},
+                  {&etcd_changed_one_by_one, "added_beside_unhealthy"},
+                  {&etcd_changed_one_by_one, "given_up_early"}},
        .impairment = &member_unreliable,
        .after = {.fixed = 5s, .polls = 2}},
       {.name = "member_taken",
        .because = "A fault stopped this member, not the operator.",
-       .covers = {{&no_healthy_voter_removed, ""}, {&upgrade_in_order, "stopped_together"}, {&upgrade_in_order, "stopped_in_vain"}, {&upgrade_in_order, "one_of_two"}, {&left_alone_without_quorum, ""}},
+       .covers = {{&no_healthy_voter_removed, ""},
+                  {&upgrade_in_order, "stopped_together"},
+                  {&upgrade_in_order, "stopped_in_vain"},
+                  {&upgrade_in_order, "one_of_two"},
+                  {&left_alone_without_quorum, ""}},
        .impairment = &member_stopped,
        .scope = Scope::subject,
        .after = {.fixed = 5s, .polls = 2}},
@@ -291,7 +358,17 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 3s}},
       {.name = "needs_quorum",
        .because = "Without a quorum the operator can take no backup and change no member.",
-       .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "failures_kept"}, {&etcd_members_cleared, ""}, {&etcd_defragmented, "never"}, {&etcd_revisions_rise, "no_relist"}, {&single_backup_taken, "late"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "backup_age"}, {&etcd_prompt, "promotion"}},
+       .covers = {{&backups_on_time, "late"},
+                  {&backups_on_time, "too_often"},
+                  {&backups_on_time, "one_too_many"},
+                  {&backups_on_time, "failures_kept"},
+                  {&etcd_members_cleared, ""},
+                  {&etcd_defragmented, "never"},
+                  {&etcd_revisions_rise, "no_relist"},
+                  {&single_backup_taken, "late"},
+                  {&etcd_metrics_exact, "gauge"},
+                  {&etcd_metrics_exact, "backup_age"},
+                  {&etcd_prompt, "promotion"}},
        .impairment = &quorum_away},
       {.name = "majority_taken",
        .because = "The faults themselves removed the quorum of the operator's cluster.",
@@ -300,7 +377,8 @@ std::vector<Waiver> waivers() {
        .before = {.fixed = 3s},
        .after = {.fixed = 5s}},
       {.name = "members_elect",
-       .because = "When a fault affects a member of the operator's cluster, the others may have to elect a leader, and its clients have to fail over.",
+       .because = "When a fault affects a member of the operator's cluster, the others may have to elect a leader, and its clients have to "
+                  "fail over.",
        .covers = {{&etcd_keeps_serving, ""}, {&no_outage_without_cause, "etcd_client"}},
        .impairment = &member_hit_kind,
        .before = {.fixed = 3s},
@@ -334,7 +412,20 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject},
       {.name = "store_away",
        .because = "Backups cannot be stored, read or deleted.",
-       .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "too_many"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "said_stale"}, {&backups_kept, "counted_missing"}, {&backups_kept, "damaged"}, {&backups_kept, "newest_gone"}, {&backups_kept, "older_kept"}, {&backups_kept, "former_deleted"}, {&backups_current, ""}, {&etcd_prompt, "upgrade"}, {&etcd_metrics_exact, "backup_age"}},
+       .covers = {{&backups_on_time, "late"},
+                  {&backups_on_time, "too_often"},
+                  {&backups_on_time, "too_many"},
+                  {&backups_on_time, "one_too_many"},
+                  {&backups_on_time, "failures_kept"},
+                  {&backups_on_time, "said_stale"},
+                  {&backups_kept, "counted_missing"},
+                  {&backups_kept, "damaged"},
+                  {&backups_kept, "newest_gone"},
+                  {&backups_kept, "older_kept"},
+                  {&backups_kept, "former_deleted"},
+                  {&backups_current, ""},
+                  {&etcd_prompt, "upgrade"},
+                  {&etcd_metrics_exact, "backup_age"}},
        .impairment = &store_troubled,
        .after = {.fixed = 3s}},
       {.name = "newest_backup_damaged",
@@ -354,7 +445,10 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject},
       {.name = "reconcile_overtaken",
        .because = "A reconcile that conflicts with another write has to be repeated.",
-       .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_status_exact, ""}, {&etcd_metrics_exact, "gauge"}, {&etcd_changed_one_by_one, "voter_unlearned"}},
+       .covers = {{&etcd_status_truthful, "overstated"},
+                  {&etcd_status_exact, ""},
+                  {&etcd_metrics_exact, "gauge"},
+                  {&etcd_changed_one_by_one, "voter_unlearned"}},
        .impairment = &spec_changed,
        .after = {.fixed = 3s}},
       {.name = "rests_after_failures",

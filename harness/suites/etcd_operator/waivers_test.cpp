@@ -17,7 +17,9 @@ const Names workers{"worker-1", "worker-2", "worker-3"};
 /// A healthy voter on each worker.
 EtcdMembers three_voters() {
   EtcdMembers look{.serves = true, .wanted = 3};
-  for (const std::string& node : workers) look.members.push_back({.id = node, .name = "data-on-" + node, .node = node, .voter = true, .healthy = true});
+  for (const std::string& node : workers) {
+    look.members.push_back({.id = node, .name = "data-on-" + node, .node = node, .voter = true, .healthy = true});
+  }
   return look;
 }
 
@@ -65,7 +67,8 @@ void write_silent_member(Timeline& run, Interval time) {
   look.members.front().healthy = false;
   run.add(time.begin, "data", look);
 }
-const Offence overstated{&etcd_status_truthful, "overstated", [](Timeline& run, const Spot& spot) { write_silent_member(run, spot.over(25s)); }};
+const Offence overstated{&etcd_status_truthful, "overstated",
+                         [](Timeline& run, const Spot& spot) { write_silent_member(run, spot.over(25s)); }};
 const Offence too_few{&etcd_whole_in_time, "too_few", [](Timeline& run, const Spot& spot) { write_silent_member(run, spot.over(125s)); }};
 
 void write_unreported_member(Timeline& run, const Spot& spot) {
@@ -80,7 +83,8 @@ const Offence unreported_member{&etcd_changes_told, "unreported", write_unreport
 void write_voter_removed(Timeline& run, const Spot& spot) {
   EtcdMembers look = three_voters();
   run.add(0s, "data", look);
-  *std::ranges::find(look.members, spot.where, &EtcdMembers::Member::node) = {.id = "successor", .name = "data-4", .node = "worker-4", .voter = true, .healthy = true};
+  *std::ranges::find(look.members, spot.where, &EtcdMembers::Member::node) = {
+      .id = "successor", .name = "data-4", .node = "worker-4", .voter = true, .healthy = true};
   run.add(spot.at, "data", look);
 }
 const Offence voter_removed{&no_healthy_voter_removed, "removed", write_voter_removed};
@@ -96,7 +100,8 @@ void write_backups(Timeline& run, const std::vector<Duration>& times) {
   look.unwanted = true;
   run.add(times.back(), "data", look);
 }
-const Offence late_backup{&backups_on_time, "late", [](Timeline& run, const Spot& spot) { write_backups(run, {spot.over(70s).begin, spot.over(70s).end}); }};
+const Offence late_backup{&backups_on_time, "late",
+                          [](Timeline& run, const Spot& spot) { write_backups(run, {spot.over(70s).begin, spot.over(70s).end}); }};
 
 /// The judge looks for a cause from 13 s before the first of three.
 void write_early_backup(Timeline& run, const Spot& spot) {
@@ -106,15 +111,23 @@ void write_early_backup(Timeline& run, const Spot& spot) {
 const Offence early_backup{&backups_on_time, "too_often", write_early_backup};
 
 void write_unserved(Timeline& run, const Spot& spot) {
-  for (const Duration call : {spot.at - 5s, spot.at}) run.record.operations.push_back({.workload = spot.where, .operation = "put", .call = call, .returned = call, .outcome = history::Outcome::failed});
+  for (const Duration call : {spot.at - 5s, spot.at}) {
+    run.record.operations.push_back(
+        {.workload = spot.where, .operation = "put", .call = call, .returned = call, .outcome = history::Outcome::failed});
+  }
   run.add(spot.at, "steady_state_after", history::PhaseBegan{});
 }
 const Offence unserved{&core::guarantee::clients_served_again, "unserved", write_unserved};
 
-void write_forbidden_recovery(Timeline& run, const Spot& spot) { run.add(spot.at, "data", ClusterStatus{.may_recover = false, .grace = "10m", .phase = "Recovering"}); }
+void write_forbidden_recovery(Timeline& run, const Spot& spot) {
+  run.add(spot.at, "data", ClusterStatus{.may_recover = false, .grace = "10m", .phase = "Recovering"});
+}
 const Offence forbidden_recovery{&recovery_grace_kept, "not_allowed", write_forbidden_recovery};
 
-void write_old_data_gone(Timeline& run, const Spot& spot) { run.add(spot.at, "data", etcd_operator::OldData{.recovery = "1", .members = {{"data-1", spot.where, false}, {"data-3", "worker-3", true}}}); }
+void write_old_data_gone(Timeline& run, const Spot& spot) {
+  run.add(spot.at, "data",
+          etcd_operator::OldData{.recovery = "1", .members = {{"data-1", spot.where, false}, {"data-3", "worker-3", true}}});
+}
 const Offence old_data_gone{&etcd_old_data_kept, "gone", write_old_data_gone};
 
 /// One member was defragmented long ago. Another still waits for it when the run ends.
@@ -129,7 +142,9 @@ void write_never_defragmented(Timeline& run, const Spot& spot) {
 const Offence never_defragmented{&etcd_defragmented, "never", write_never_defragmented, true};
 
 void write_older_restored(Timeline& run, const Spot& spot) {
-  run.add(0s, "data", Backups{.objects = {{.name = "older", .revision = 10, .whole = true}, {.name = "newer", .revision = 20, .whole = true}}, .claimed = {"older", "newer"}});
+  run.add(0s, "data",
+          Backups{.objects = {{.name = "older", .revision = 10, .whole = true}, {.name = "newer", .revision = 20, .whole = true}},
+                  .claimed = {"older", "newer"}});
   run.add(spot.span(10s).begin, "EtcdCluster/data", history::KubernetesEvent{.reason = "RecoveryStarted"});
   run.add(spot.span(10s).end, "data", history::EtcdRecovery{.from_backup = true, .snapshot_revision = 10});
 }
@@ -141,12 +156,16 @@ void write_silence(Timeline& run, Interval time) {
   run.add(time.end, "data", three_voters());
 }
 const Offence silence{&etcd_keeps_serving, "silent", [](Timeline& run, const Spot& spot) { write_silence(run, spot.beginning()); }};
-const Offence long_silence{&etcd_keeps_serving, "silent", [](Timeline& run, const Spot& spot) { write_silence(run, {spot.at, spot.at + 1min}); }};
+const Offence long_silence{&etcd_keeps_serving, "silent",
+                           [](Timeline& run, const Spot& spot) { write_silence(run, {spot.at, spot.at + 1min}); }};
 
 void write_writes_refused(Timeline& run, const Spot& spot) {
   run.add(0s, "data", three_voters());
-  for (const auto& [call, outcome] : {std::pair{spot.outage().begin, history::Outcome::failed}, std::pair{spot.outage().end, history::Outcome::ok}})
-    run.record.operations.push_back({.workload = "etcd-0", .operation = "put", .target = "etcd", .call = call, .returned = call, .outcome = outcome});
+  for (const auto& [call, outcome] :
+       {std::pair{spot.outage().begin, history::Outcome::failed}, std::pair{spot.outage().end, history::Outcome::ok}}) {
+    run.record.operations.push_back(
+        {.workload = "etcd-0", .operation = "put", .target = "etcd", .call = call, .returned = call, .outcome = outcome});
+  }
 }
 const Offence writes_refused{&core::guarantee::no_outage_without_cause, "etcd_client", write_writes_refused};
 
@@ -161,7 +180,8 @@ const Offence not_whole{&restores_finish, "not_whole", write_not_whole};
 
 void write_changed_in_pause(Timeline& run, const Spot& spot) {
   run.add(0s, "data", ClusterStatus{.paused = true});
-  if (spot.at > onset) run.record.events.front().time -= 1min, run.add(onset - 59s, "data", ClusterStatus{.paused = true});  // a second pause
+  // A second pause.
+  if (spot.at > onset) run.record.events.front().time -= 1min, run.add(onset - 59s, "data", ClusterStatus{.paused = true});
   run.add(spot.at, "data", etcd_operator::MemberPods{.pods = {{.uid = "new"}}});
 }
 const Offence changed_in_pause{&left_alone_while_paused, "changed", write_changed_in_pause};
@@ -186,29 +206,86 @@ void write_stopped_unread(Timeline& run, const Spot& spot) {
 const Offence stopped_unread{&restores_finish, "stopped_unread", write_stopped_unread};
 
 const Cases cases{
-    {.waiver = "majority_taken", .impairment = fault_for(1min, "power_off", {"worker-1", "worker-2"}), .offence = long_silence, .from = -3s, .until = 1min + 5s},
-    {.waiver = "members_elect", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = silence, .from = -3s, .until = 1min + 10s, .longest = 20s},
-    {.waiver = "clients_cut_off", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = writes_refused, .from = -3s, .until = 1min + 60s, .lasts = 30s},
-    {.waiver = "members_seen_late", .impairment = fault_for(1min, "power_off", {"worker-4"}), .offence = not_whole, .from = -3s, .until = 1min + 5s},
-    {.waiver = "operator_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "etcd_operator"), .offence = overstated, .until = 1min + 15s},
-    {.waiver = "operator_lost_track", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "etcd_operator"), .offence = unreported_member, .from = -25s, .until = 1min + 25s},
-    {.waiver = "members_held_up", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = too_few, .from = -3s, .until = 1min + 25s},
+    {.waiver = "majority_taken",
+     .impairment = fault_for(1min, "power_off", {"worker-1", "worker-2"}),
+     .offence = long_silence,
+     .from = -3s,
+     .until = 1min + 5s},
+    {.waiver = "members_elect",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = silence,
+     .from = -3s,
+     .until = 1min + 10s,
+     .longest = 20s},
+    {.waiver = "clients_cut_off",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = writes_refused,
+     .from = -3s,
+     .until = 1min + 60s,
+     .lasts = 30s},
+    {.waiver = "members_seen_late",
+     .impairment = fault_for(1min, "power_off", {"worker-4"}),
+     .offence = not_whole,
+     .from = -3s,
+     .until = 1min + 5s},
+    {.waiver = "operator_held_up",
+     .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "etcd_operator"),
+     .offence = overstated,
+     .until = 1min + 15s},
+    {.waiver = "operator_lost_track",
+     .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "etcd_operator"),
+     .offence = unreported_member,
+     .from = -25s,
+     .until = 1min + 25s},
+    {.waiver = "members_held_up",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = too_few,
+     .from = -3s,
+     .until = 1min + 25s},
     {.waiver = "answers_differ", .impairment = fault_for(1min, "slow_disk", {"worker-1"}), .offence = overstated, .until = 1min + 25s},
-    {.waiver = "member_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = voter_removed, .until = 1min + 25s, .elsewhere = "worker-2"},
-    {.waiver = "corrupt_member_removed", .impairment = fault_for(1min, "corrupt_alarm", {"worker-1"}), .offence = voter_removed, .until = 1min + 3s, .elsewhere = "worker-2"},
+    {.waiver = "member_taken",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = voter_removed,
+     .until = 1min + 25s,
+     .elsewhere = "worker-2"},
+    {.waiver = "corrupt_member_removed",
+     .impairment = fault_for(1min, "corrupt_alarm", {"worker-1"}),
+     .offence = voter_removed,
+     .until = 1min + 3s,
+     .elsewhere = "worker-2"},
     {.waiver = "needs_quorum", .impairment = silent_for_a_minute, .offence = late_backup, .until = 1min},
-    {.waiver = "backup_waits_for_member", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = late_backup, .until = 1min, .longest = 20s},
+    {.waiver = "backup_waits_for_member",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = late_backup,
+     .until = 1min,
+     .longest = 20s},
     {.waiver = "schedule_leapt", .impairment = fault_for(1min, "skip_time", {}), .offence = early_backup, .until = 1min + 20s},
-    {.waiver = "operator_has_work", .impairment = said_for(1min, &ClusterStatus::progressing), .offence = restless, .until = 1min, .where = "etcd-operator", .elsewhere = "node-healer"},
-    {.waiver = "nothing_to_serve_from", .impairment = lost_without_leave_to_recover, .offence = unserved, .where = "etcd-1", .elsewhere = "kv-1"},
+    {.waiver = "operator_has_work",
+     .impairment = said_for(1min, &ClusterStatus::progressing),
+     .offence = restless,
+     .until = 1min,
+     .where = "etcd-operator",
+     .elsewhere = "node-healer"},
+    {.waiver = "nothing_to_serve_from",
+     .impairment = lost_without_leave_to_recover,
+     .offence = unserved,
+     .where = "etcd-1",
+     .elsewhere = "kv-1"},
     {.waiver = "store_away", .impairment = fault_for(1min, "backup_store", workers), .offence = late_backup, .until = 1min + 3s},
     {.waiver = "newest_backup_damaged", .impairment = fault_for(1min, "damage_backup", workers), .offence = older_restored, .until = 1min},
     {.waiver = "restore_was_asked_for", .impairment = restored_in_a_minute, .offence = forbidden_recovery, .from = -3s, .until = 1min + 3s},
-    {.waiver = "data_went_with_node", .impairment = fault_once("reinstall_machine", {"worker-1"}), .offence = old_data_gone, .elsewhere = "worker-2"},
+    {.waiver = "data_went_with_node",
+     .impairment = fault_once("reinstall_machine", {"worker-1"}),
+     .offence = old_data_gone,
+     .elsewhere = "worker-2"},
     {.waiver = "reconcile_overtaken", .impairment = fault_once("change_etcd", workers), .offence = overstated, .until = 3s},
     {.waiver = "rests_after_failures", .impairment = three_defragmentations_failed, .offence = never_defragmented, .until = 1h},
     {.waiver = "unpause_heard_late", .impairment = unpaused, .offence = changed_in_pause, .from = -3s, .until = 0s},
-    {.waiver = "member_evicted", .impairment = host_away_for_a_minute, .offence = stopped_without_quorum, .until = 1min, .elsewhere = "worker-2"},
+    {.waiver = "member_evicted",
+     .impairment = host_away_for_a_minute,
+     .offence = stopped_without_quorum,
+     .until = 1min,
+     .elsewhere = "worker-2"},
     {.waiver = "store_failed_later", .impairment = fault_for(1min, "backup_store", workers), .offence = stopped_unread, .until = 1min},
 };
 

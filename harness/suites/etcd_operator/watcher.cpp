@@ -23,13 +23,17 @@ class EtcdOperatorWatcher final : public Watcher {
     const Duration grace = settings->grace ? run_.plan.resolved(*settings->grace) : timers.healer_poll_interval * 60;
     const Duration backup_every = settings->backup_every ? run_.plan.resolved(*settings->backup_every) : Duration::zero();
     const Duration poll = std::clamp<Duration>(timers.healer_poll_interval / 20, 200ms, 500ms);
-    etcd_ = std::make_unique<ManagedEtcd>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, run_.driver.machines(), *settings, timers, poll, grace, backup_every, *run_.view);
+    etcd_ = std::make_unique<ManagedEtcd>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, run_.driver.machines(),
+                                          *settings, timers, poll, grace, backup_every, *run_.view);
     run_.managed_etcd = etcd_.get();
     auto created = co_await etcd_->create(run_.managed_etcd_version, due, run_.driver.existing());
     if (!created) run_.abort(created.error().message);
     run_.tasks.spawn("managed_etcd", etcd_->run());
     while (etcd_->health().healthy < etcd_->health().wanted || (backup_every > Duration::zero() && !etcd_->has_backup())) {
-      if (run_.runtime.now() > due) run_.abort("the etcd operator's cluster is not whole: " + std::to_string(etcd_->health().healthy) + " of " + std::to_string(etcd_->health().wanted) + " voters, or it has no backup");
+      if (run_.runtime.now() > due) {
+        run_.abort("the etcd operator's cluster is not whole: " + std::to_string(etcd_->health().healthy) + " of " +
+                   std::to_string(etcd_->health().wanted) + " voters, or it has no backup");
+      }
       co_await run_.runtime.sleep_for(50ms);
     }
   }
@@ -47,7 +51,8 @@ class EtcdOperatorWatcher final : public Watcher {
     for (const std::string& node : etcd_->nodes()) {
       if (std::string address = run_.view->node_address(node); !address.empty()) members.push_back({node, {std::move(address), 2379}});
     }
-    co_await look_at_etcd_data(run_.runtime, etcd_->client_options(), std::move(members), run_.recorder, run_.start, cluster::managed_etcd_cluster);
+    co_await look_at_etcd_data(run_.runtime, etcd_->client_options(), std::move(members), run_.recorder, run_.start,
+                               cluster::managed_etcd_cluster);
   }
 
  private:
@@ -57,4 +62,6 @@ class EtcdOperatorWatcher final : public Watcher {
 }  // namespace
 }  // namespace skidpad::scenario
 
-std::unique_ptr<skidpad::scenario::Watcher> skidpad::suites::etcd_operator::watcher_for(scenario::RunContext& run) { return std::make_unique<scenario::EtcdOperatorWatcher>(run); }
+std::unique_ptr<skidpad::scenario::Watcher> skidpad::suites::etcd_operator::watcher_for(scenario::RunContext& run) {
+  return std::make_unique<scenario::EtcdOperatorWatcher>(run);
+}

@@ -16,7 +16,8 @@ void shorten(scenario::Scenario& wanted) {
 void add_quorum(Editor& e) {
   e.change<CheckSeen>([](auto& spec) { spec.strategy = "recreateOnQuorum"; });
 }
-const Base recreated{.scenarios = {"health-recreate"}, .hold = 60s, .asks = {&bad_health_input_refused}, .adapt = shorten, .amend = add_quorum};
+const Base recreated{
+    .scenarios = {"health-recreate"}, .hold = 60s, .asks = {&bad_health_input_refused}, .adapt = shorten, .amend = add_quorum};
 
 const std::string web = "default/web", broken = web + "/web-0", other = web + "/web-1";
 
@@ -37,7 +38,9 @@ Duration kill_as_api_server_stops(Editor& e) {
   e.spell<MemberSeen>(other, {time.end - 1s, time.end}, [](auto& member) { member.killed = member.instance; });
   return time.end - 1s;
 }
-void add_agents_removal(Editor& e, Duration time) { e.add(time, web, AuditLineSeen{.reason = "Removing", .line = "removing web-1 (container, while the API was away)", .by_agent = true}); }
+void add_agents_removal(Editor& e, Duration time) {
+  e.add(time, web, AuditLineSeen{.reason = "Removing", .line = "removing web-1 (container, while the API was away)", .by_agent = true});
+}
 
 EDIT(health_reporters, one_is_missing, recreated) {
   e.spell<MemberStatus>(other, e.calm(11s), [](auto& status) { status.reporters.erase("control-plane-1"); });
@@ -107,7 +110,9 @@ EDIT(unhealthy_replaced, the_address_changes, recreated) {
 EDIT(health_quorum_kept, the_scale_is_larger, recreated) {
   e.change<CheckSeen>([](auto& spec) { spec.scale = 4; });
 }
-EDIT(health_quorum_kept, another_member_had_failed_unnoticed, recreated) { fail_probes_of(e, other, {order_time(e) - 3s, order_time(e) + 1s}); }
+EDIT(health_quorum_kept, another_member_had_failed_unnoticed, recreated) {
+  fail_probes_of(e, other, {order_time(e) - 3s, order_time(e) + 1s});
+}
 EDIT(health_quorum_kept, the_next_does_not_wait, recreated) {
   e.change<CheckSeen>([](auto& spec) { spec.quorum = 1; });
   e.drop<ProbeAnswer>([time = order_time(e)](const auto& answer) { return answer.subject == broken && answer.time > time; });
@@ -131,7 +136,9 @@ EDIT(host_loss_noticed, four_pings_are_enough, recreated) {
   fail_probes_of(e, "worker-1", time);
   e.add(time.end, "Node/worker-1", KubernetesEvent{.reason = "HostReconnecting", .source = "health-checker"});
 }
-EDIT(host_loss_noticed, a_host_is_removed_unasked, recreated) { e.add(e.calm().begin, "Node/worker-1", KubernetesEvent{.reason = "HostRemoved", .source = "health-checker"}); }
+EDIT(host_loss_noticed, a_host_is_removed_unasked, recreated) {
+  e.add(e.calm().begin, "Node/worker-1", KubernetesEvent{.reason = "HostRemoved", .source = "health-checker"});
+}
 
 EDIT(bad_health_input_refused, a_spec_is_accepted, recreated) {
   e.change_one(e.any<BadSpecTried>(), [](auto& tried) { tried.outcome = "accepted"; });
@@ -139,7 +146,9 @@ EDIT(bad_health_input_refused, a_spec_is_accepted, recreated) {
 EDIT(bad_health_input_refused, the_quorum_is_above_the_scale, recreated) {
   e.change<CheckSeen>([](auto& spec) { spec.quorum = 4; });
 }
-EDIT(bad_health_input_refused, an_annotation_gets_no_event, recreated) { e.add(e.calm().begin, "default/web-1", AnnotationsSeen{.invalid = "port"}); }
+EDIT(bad_health_input_refused, an_annotation_gets_no_event, recreated) {
+  e.add(e.calm().begin, "default/web-1", AnnotationsSeen{.invalid = "port"});
+}
 EDIT(bad_health_input_refused, a_replay_gets_no_event, recreated) {
   e.add(e.calm().begin, "worker-1", HostSeen{.exists = true, .false_reports = "replayed"});
   e.add(e.calm().begin, "worker-1", ProbeAnswer{.result = "error"});

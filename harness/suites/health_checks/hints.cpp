@@ -27,14 +27,19 @@ class HealthCheckHints final : public Hints {
     if (!scenario.controllers.runs(health_checks::checker_word) || scenario.topology.workers == 0) return;
     add_silent_worker(all);
     all.push_back({.kind = types::clock_jump, .target = "one_worker", .length = Length::long_one});
-    if (!scenario.workload.deployments.empty()) all.push_back({.kind = types::stop_process, .target = "worker_with_workload", .process = "workload"});
+    if (!scenario.workload.deployments.empty()) {
+      all.push_back({.kind = types::stop_process, .target = "worker_with_workload", .process = "workload"});
+    }
   }
 
   /// A second member fails, or a host or its agent goes away.
   std::vector<Blow> blows_at(const TimedStep& step, const Scenario& scenario) const override {
     if (!step.trigger.starts_with("health_checker:")) return {};
-    std::vector<Blow> blows{blow_at_pod(1, types::kill_process, "app=health-agent", 0), blow_at_pod(1, types::stop_process, "app=health-agent", hiccup_graces)};
-    for (const scenario::WorkloadDeployment& deployment : scenario.workload.deployments) blows.push_back(blow_at_pod(2, types::stop_process, "app=" + deployment.name, hiccup_graces));
+    std::vector<Blow> blows{blow_at_pod(1, types::kill_process, "app=health-agent", 0),
+                            blow_at_pod(1, types::stop_process, "app=health-agent", hiccup_graces)};
+    for (const scenario::WorkloadDeployment& deployment : scenario.workload.deployments) {
+      blows.push_back(blow_at_pod(2, types::stop_process, "app=" + deployment.name, hiccup_graces));
+    }
     for (const std::string& worker : each_of("worker", std::min(scenario.topology.workers, 3U))) {
       for (const fault::Kind kind : {types::power_off, types::partition}) blows.push_back(blow_of(0.5, kind, worker, noticed_graces));
     }

@@ -11,8 +11,8 @@ using namespace check;
 using namespace std::chrono_literals;
 
 namespace guarantee {
-extern const GuaranteeType health_reporters, health_states_true, healthy_left_alone, unhealthy_replaced, health_quorum_kept, replacements_limited, replacements_audited, host_loss_noticed,
-    bad_health_input_refused;
+extern const GuaranteeType health_reporters, health_states_true, healthy_left_alone, unhealthy_replaced, health_quorum_kept,
+    replacements_limited, replacements_audited, host_loss_noticed, bad_health_input_refused;
 }
 
 std::vector<Waiver> waivers();

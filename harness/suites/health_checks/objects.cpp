@@ -42,7 +42,9 @@ std::map<std::string, std::string> texts_at(const Json& object, std::string_view
   return texts;
 }
 
-bool is_marked(const Json& object, runtime::WallTime now) { return client::time_at(object, {"metadata", "annotations", "health.skidpad.dev/recovering-until"}) > now; }
+bool is_marked(const Json& object, runtime::WallTime now) {
+  return client::time_at(object, {"metadata", "annotations", "health.skidpad.dev/recovering-until"}) > now;
+}
 
 bool is_in_work(const Json& object) {
   const auto has = [&object](const char* name) { return client::annotations_of(object).contains(std::string("skidpad.dev/") + name); };
@@ -57,7 +59,9 @@ const Json& checked_container(const Json& pod, const Json& spec) {
   for (const std::string_view list : {"containers", "initContainers"}) {
     for (const Json& container : list_at(pod, {"spec", list})) {
       if (list != "containers" && !container.contains("restartPolicy")) continue;
-      if (named.empty() ? std::ranges::any_of(list_at(container, {"ports"}), is_its_port) : text_at(container, {"name"}) == named) return container;
+      if (named.empty() ? std::ranges::any_of(list_at(container, {"ports"}), is_its_port) : text_at(container, {"name"}) == named) {
+        return container;
+      }
     }
   }
   const Json& containers = list_at(pod, {"spec", "containers"});
@@ -72,7 +76,9 @@ void add_container(MemberSeen& member, const Json& container, const Json& status
   if (container.contains("livenessProbe") || container.contains("startupProbe")) return;
   for (const std::string_view state : {"lastState", "state"}) {
     const Json& end = runtime::find(status, {state, "terminated"});
-    if (integer_at(end, {"exitCode"}) == exit_code_of_sigkill && text_at(end, {"reason"}) == "Error") member.killed = text_at(end, {"containerID"});
+    if (integer_at(end, {"exitCode"}) == exit_code_of_sigkill && text_at(end, {"reason"}) == "Error") {
+      member.killed = text_at(end, {"containerID"});
+    }
   }
 }
 
@@ -100,28 +106,36 @@ CheckSeen read_spec(const Json& check) {
 
 CheckStatus read_status(const Json& check) {
   const Json& json = runtime::find(check, {"status"});
-  CheckStatus status{.state = text_at(json, {"state"}),
-                     .refusal = client::condition_status(check, "Accepted") == "False" ? text_at(client::condition_of(check, "Accepted"), {"reason"}) : "",
-                     .requested = integer_at(json, {"requested"}),
-                     .created = integer_at(json, {"created"}),
-                     .unhealthy = integer_at(json, {"unhealthy"}),
-                     .bad = integer_at(json, {"bad"}),
-                     .incomplete = integer_at(json, {"incomplete"}),
-                     .replacements = integer_at(json, {"replacements"}),
-                     .hosts = texts_at(json, "hosts")};
-  if (const Json& open = runtime::find(json, {"replacement"}); open.is_object())
-    status.replacement = {integer_at(open, {"number"}), text_at(open, {"member"}), text_at(open, {"instance"}), text_at(open, {"method"}), text_at(open, {"step"})};
+  CheckStatus status{
+      .state = text_at(json, {"state"}),
+      .refusal = client::condition_status(check, "Accepted") == "False" ? text_at(client::condition_of(check, "Accepted"), {"reason"}) : "",
+      .requested = integer_at(json, {"requested"}),
+      .created = integer_at(json, {"created"}),
+      .unhealthy = integer_at(json, {"unhealthy"}),
+      .bad = integer_at(json, {"bad"}),
+      .incomplete = integer_at(json, {"incomplete"}),
+      .replacements = integer_at(json, {"replacements"}),
+      .hosts = texts_at(json, "hosts")};
+  if (const Json& open = runtime::find(json, {"replacement"}); open.is_object()) {
+    status.replacement = {integer_at(open, {"number"}), text_at(open, {"member"}), text_at(open, {"instance"}), text_at(open, {"method"}),
+                          text_at(open, {"step"})};
+  }
   return status;
 }
 
 MemberStatus read_member_status(const Json& member) {
-  return {.state = text_at(member, {"state"}), .instance = text_at(member, {"instance"}), .recovery = text_at(member, {"recovery"}), .reporters = texts_at(member, "reporters")};
+  return {.state = text_at(member, {"state"}),
+          .instance = text_at(member, {"instance"}),
+          .recovery = text_at(member, {"recovery"}),
+          .reporters = texts_at(member, "reporters")};
 }
 
 MemberSeen member_of_node(const Json& node, runtime::WallTime now) {
   const Json& labels = client::labels_of(node);
-  MemberSeen member{.uid = client::uid_of(node), .node = client::name_of(node), .running = true, .host_network = true, .marked = is_marked(node, now)};
-  member.may_recover = is_in_work(node) || labels.contains("node-role.kubernetes.io/control-plane") || labels.contains("node-role.kubernetes.io/etcd");
+  MemberSeen member{
+      .uid = client::uid_of(node), .node = client::name_of(node), .running = true, .host_network = true, .marked = is_marked(node, now)};
+  member.may_recover =
+      is_in_work(node) || labels.contains("node-role.kubernetes.io/control-plane") || labels.contains("node-role.kubernetes.io/etcd");
   for (const Json& address : list_at(node, {"status", "addresses"})) {
     if (member.address.empty() && text_at(address, {"type"}) == "InternalIP") member.address = text_at(address, {"address"});
   }
@@ -150,9 +164,13 @@ MemberSeen member_of_pod(const Json& pod, const Json& node, const Json& spec, ru
 
 std::string owning_workload(const Json& pod) {
   const std::string& name = client::name_of(pod);
-  if (client::annotations_of(pod).contains("kubernetes.io/config.mirror")) return "StaticPod/" + name.substr(0, name.rfind("-" + text_at(pod, {"spec", "nodeName"})));
-  const std::string kind = text_at(client::controller_of(pod), {"kind"}, "Pod"), owner = text_at(client::controller_of(pod), {"name"}, name);
-  return kind == "ReplicaSet" && client::labels_of(pod).contains("pod-template-hash") ? "Deployment/" + owner.substr(0, owner.rfind('-')) : kind + "/" + owner;
+  if (client::annotations_of(pod).contains("kubernetes.io/config.mirror")) {
+    return "StaticPod/" + name.substr(0, name.rfind("-" + text_at(pod, {"spec", "nodeName"})));
+  }
+  const std::string kind = text_at(client::controller_of(pod), {"kind"}, "Pod"),
+                    owner = text_at(client::controller_of(pod), {"name"}, name);
+  return kind == "ReplicaSet" && client::labels_of(pod).contains("pod-template-hash") ? "Deployment/" + owner.substr(0, owner.rfind('-'))
+                                                                                      : kind + "/" + owner;
 }
 
 CheckAnnotations check_annotations(const Json& pod) {
@@ -175,13 +193,21 @@ std::string invalid_annotation(const CheckAnnotations& annotations) {
 }
 
 std::vector<std::string> unheeded_annotations(const CheckAnnotations& annotations, const CheckSeen& spec) {
-  const std::map<std::string_view, std::int64_t> numbers{{"port", spec.port}, {"healthy-threshold", spec.healthy_threshold}, {"unhealthy-threshold", spec.unhealthy_threshold}, {"quorum", spec.quorum}};
-  const std::map<std::string_view, Duration> times{{"interval", spec.interval}, {"response-timeout", spec.timeout}, {"initializing-timeout", spec.initializing}, {"reinitializing-timeout", spec.reinitializing}};
+  const std::map<std::string_view, std::int64_t> numbers{{"port", spec.port},
+                                                         {"healthy-threshold", spec.healthy_threshold},
+                                                         {"unhealthy-threshold", spec.unhealthy_threshold},
+                                                         {"quorum", spec.quorum}};
+  const std::map<std::string_view, Duration> times{{"interval", spec.interval},
+                                                   {"response-timeout", spec.timeout},
+                                                   {"initializing-timeout", spec.initializing},
+                                                   {"reinitializing-timeout", spec.reinitializing}};
   const std::map<std::string_view, bool> flags{{"tls", spec.tls}, {"loopback", spec.loopback}, {"retain-ip", spec.retain_ip}};
   std::vector<std::string> names;
   for (const auto& [name, value] : annotations) {
-    const bool differs = (numbers.contains(name) && number_in(value).value_or(numbers.at(name)) != numbers.at(name)) || (times.contains(name) && time_in(value, times.at(name)) != times.at(name)) ||
-                         (flags.contains(name) && value == (flags.at(name) ? "false" : "true")) || (name == "strategy" && value != spec.strategy);
+    const bool differs = (numbers.contains(name) && number_in(value).value_or(numbers.at(name)) != numbers.at(name)) ||
+                         (times.contains(name) && time_in(value, times.at(name)) != times.at(name)) ||
+                         (flags.contains(name) && value == (flags.at(name) ? "false" : "true")) ||
+                         (name == "strategy" && value != spec.strategy);
     if (differs) names.push_back(name);
   }
   const auto line = annotations.find("request-line");

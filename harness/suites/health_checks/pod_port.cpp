@@ -6,7 +6,10 @@ using runtime::Result;
 using runtime::Task;
 
 PodPort::PodPort(driver::Driver& driver, client::KubernetesClient& admin, PortPlace place)
-    : admin_(admin), place_(std::move(place)), is_forwarded_(!place_.pod.empty() && driver.existing() != nullptr && driver.host_gateway().empty()), http_(admin.runtime(), client_options()) {}
+    : admin_(admin),
+      place_(std::move(place)),
+      is_forwarded_(!place_.pod.empty() && driver.existing() != nullptr && driver.host_gateway().empty()),
+      http_(admin.runtime(), client_options()) {}
 
 runtime::HttpClientOptions PodPort::client_options() {
   runtime::HttpClientOptions options{.servers = {place_.at}, .dial = std::bind_front(&PodPort::dial, this)};
@@ -34,7 +37,9 @@ Task<Result<std::unique_ptr<runtime::Connection>>> PodPort::dial(runtime::Connec
   co_return co_await admin_.runtime().network().connect(std::move(options));
 }
 
-Task<Result<runtime::HttpResponse>> PodPort::request(runtime::HttpRequest request, runtime::Duration timeout) { return http_.request(std::move(request), timeout); }
+Task<Result<runtime::HttpResponse>> PodPort::request(runtime::HttpRequest request, runtime::Duration timeout) {
+  return http_.request(std::move(request), timeout);
+}
 
 Task<Result<void>> PodPort::knock(runtime::Duration timeout) {
   runtime::Runtime& runtime = admin_.runtime();

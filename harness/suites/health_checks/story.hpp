@@ -86,7 +86,8 @@ class Story {
 
   /// A violation for each of the times that is longer than allowed.
   void limit(Findings& found, const Charge& charge, const Times& times, Duration allowed, const std::string& evidence) const;
-  void limit(Findings& found, std::string_view rule, const MemberStory& member, const Times& times, Duration allowed, const std::string& what) const;
+  void limit(Findings& found, std::string_view rule, const MemberStory& member, const Times& times, Duration allowed,
+             const std::string& what) const;
   /// Left out if the run has no HealthCheck, and unknown if it lacks the evidence.
   Findings conclude(Findings& found, std::string reason) const;
 };

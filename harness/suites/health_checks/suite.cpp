@@ -10,7 +10,8 @@ const Suite& suite() {
   using namespace guarantee;
   static const Suite described{
       .name = "health checks",
-      .guarantees = {&health_reporters, &health_states_true, &healthy_left_alone, &unhealthy_replaced, &health_quorum_kept, &replacements_limited, &replacements_audited, &host_loss_noticed, &bad_health_input_refused},
+      .guarantees = {&health_reporters, &health_states_true, &healthy_left_alone, &unhealthy_replaced, &health_quorum_kept,
+                     &replacements_limited, &replacements_audited, &host_loss_noticed, &bad_health_input_refused},
       .waivers = waivers(),
       .event_formats = event_formats,
       .watcher = watcher_for,

@@ -72,7 +72,9 @@ struct Series {
   std::vector<Duration> changes_of(Part part) const {
     std::vector<Duration> moments;
     for (std::size_t index = 0; index < changes.size(); ++index) {
-      if (index == 0 || std::invoke(part, *changes[index]) != std::invoke(part, *changes[index - 1])) moments.push_back(changes[index]->time);
+      if (index == 0 || std::invoke(part, *changes[index]) != std::invoke(part, *changes[index - 1])) {
+        moments.push_back(changes[index]->time);
+      }
     }
     return moments;
   }

@@ -13,19 +13,21 @@ Impairments api_server_losses(const JudgedRun& run) {
     if (level->subject == "api" && std::exchange(healthy, level->healthy) > level->healthy) moments.push_back({level->time, level->time});
   }
   for (const KubernetesEvent* const event : run.all<KubernetesEvent>()) {  // an exchange may fit between two polls
-    if (event->time > run.period().begin && event->reason == "Killing" && event->subject.starts_with("Pod/kube-apiserver-")) moments.push_back({event->time, event->time});
+    if (event->time > run.period().begin && event->reason == "Killing" && event->subject.starts_with("Pod/kube-apiserver-")) {
+      moments.push_back({event->time, event->time});
+    }
   }
   return seen_as("the loss of an API server", moments);
 }
 
 bool hits_agent(const FaultInterval& fault) {
   const auto is_agent = [](const std::string& subject) { return subject.starts_with("Pod/kube-system/health-agent-"); };
-  return fault.process == "health_agent" || (fault.effects.has_any({Effect::process_ended, Effect::process_frozen, Effect::pods_deleted}) && std::ranges::any_of(fault.blast_radius, is_agent));
+  return fault.process == "health_agent" || (fault.effects.has_any({Effect::process_ended, Effect::process_frozen, Effect::pods_deleted}) &&
+                                             std::ranges::any_of(fault.blast_radius, is_agent));
 }
 
 const ImpairmentKind watches_broken{
-    "health_watches_broken",
-    "The API is impaired, or an API server has just been stopped or become unready.",
+    "health_watches_broken", "The API is impaired, or an API server has just been stopped or become unready.",
     [](const JudgedRun& run) { return run.impairments(impairment::api_impaired) + api_server_losses(run); }};
 
 const ImpairmentKind checker_hindered{
@@ -35,64 +37,74 @@ const ImpairmentKind checker_hindered{
 
 const ImpairmentKind checker_starting{
     "health_checker_starting",
-    "Until the health checker has its first leader, or the cluster its first steady state; and the moment of each later change of its leader, once an administrator has asked for an upgrade or a drain.",
+    "Until the health checker has its first leader, or the cluster its first steady state; and the moment of each later change of its "
+    "leader, once an administrator has asked for an upgrade or a drain.",
     [](const JudgedRun& run) {
-      const std::vector<Duration> changes = run.handovers(program_of(checker_word));
-      std::vector<Interval> times;
-      if (!changes.empty()) times.push_back({0s, run.period().length() > 0s ? std::min(changes.front(), run.period().begin) : changes.front()});
-      for (const Duration time : changes) {
-        if (touches_any(from_then_on(run, {Effect::upgrade_asked, Effect::node_drained}), {time, time})) times.push_back({time - run.timers.leader_lease_duration, time});
-      }
-      return seen_as("the start of the health checker", times);
-    }};
+  const std::vector<Duration> changes = run.handovers(program_of(checker_word));
+  std::vector<Interval> times;
+  if (!changes.empty()) times.push_back({0s, run.period().length() > 0s ? std::min(changes.front(), run.period().begin) : changes.front()});
+  for (const Duration time : changes) {
+    if (touches_any(from_then_on(run, {Effect::upgrade_asked, Effect::node_drained}), {time, time})) {
+      times.push_back({time - run.timers.leader_lease_duration, time});
+    }
+  }
+  return seen_as("the start of the health checker", times);
+}};
 
 const ImpairmentKind views_apart{
     "health_views_apart",
     "A fault cuts or degrades links between nodes, starves a node of CPU, memory or disk time, or hits a health agent.",
     [](const JudgedRun& run) {
-      return during(run, [](const FaultInterval& fault) {
-        const bool cuts_links = fault.effects.has(Effect::node_silent) && fault.process.empty() && !fault.effects.has_any({Effect::power_lost, Effect::machine_gone});
-        return cuts_links || is_mild(fault) || hits_agent(fault);
-      });
-    }};
+  return during(run, [](const FaultInterval& fault) {
+    const bool cuts_links = fault.effects.has(Effect::node_silent) && fault.process.empty() &&
+                            !fault.effects.has_any({Effect::power_lost, Effect::machine_gone});
+    return cuts_links || is_mild(fault) || hits_agent(fault);
+  });
+}};
 
 const ImpairmentKind host_hit{
     "health_host_hit",
     "A fault ends processes or pods on a node. If it hits the kubelet, the Node or the disk, for `node_monitor_grace_period` longer.",
     [](const JudgedRun& run) {
-      using enum Effect;
-      Impairments of_kubelet = during(run, [](const FaultInterval& fault) { return fault.process == "kubelet" || fault.effects.has_any({node_silent, node_deleted, disk_lost, files_unwritable}); });
-      for (Impairment& hit : of_kubelet) hit.time.end += run.timers.node_monitor_grace_period;
-      return of_kubelet + during(run, Effects{process_ended, pods_deleted, member_damaged});
-    }};
+  using enum Effect;
+  Impairments of_kubelet = during(run, [](const FaultInterval& fault) {
+    return fault.process == "kubelet" || fault.effects.has_any({node_silent, node_deleted, disk_lost, files_unwritable});
+  });
+  for (Impairment& hit : of_kubelet) hit.time.end += run.timers.node_monitor_grace_period;
+  return of_kubelet + during(run, Effects{process_ended, pods_deleted, member_damaged});
+}};
 
-const ImpairmentKind anything_hit{
-    "health_anything_hit",
-    "Any fault that has an effect on the cluster.",
-    [](const JudgedRun& run) { return during(run, [](const FaultInterval& fault) { return fault.effects != Effects(); }); }};
+const ImpairmentKind anything_hit{"health_anything_hit", "Any fault that has an effect on the cluster.", [](const JudgedRun& run) {
+  return during(run, [](const FaultInterval& fault) { return fault.effects != Effects(); });
+}};
 
 std::set<std::string> checked_components(const JudgedRun& run) {
   constexpr std::string_view programs[] = {"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"};
   std::set<std::string> subjects;
   for (const MemberSeen* const seen : run.all<MemberSeen>()) {
     const std::string name = member_of(seen->subject);
-    const auto runs = [&name](std::string_view program) { return name.starts_with(program) || name.starts_with("kube-" + std::string(program)); };
-    if (seen->subject.starts_with("kube-system/") && name != seen->node && std::ranges::any_of(programs, runs)) subjects.insert(seen->subject);
+    const auto runs = [&name](std::string_view program) {
+      return name.starts_with(program) || name.starts_with("kube-" + std::string(program));
+    };
+    if (seen->subject.starts_with("kube-system/") && name != seen->node && std::ranges::any_of(programs, runs)) {
+      subjects.insert(seen->subject);
+    }
   }
   return subjects;
 }
 
-const ImpairmentKind checked_member_hit{
-    "health_member_hit",
-    "A fault has an effect on the member's node. For etcd and the components of the control plane, also a fault that takes etcd or the API away.",
-    [](const JudgedRun& run) {
-      const std::set<std::string> components = checked_components(run);
-      Impairments of_api = during(run, [&run](const FaultInterval& fault) {
-        return hits_api(run, fault) && touches_any(run.impairments(impairment::api_outage), {fault.injected, fault.over() + outage_noticed_after});
-      });
-      for (Impairment& hit : of_api) hit.nodes.assign(components.begin(), components.end());
-      return run.impairments(anything_hit) + of_api;
-    }};
+const ImpairmentKind checked_member_hit{"health_member_hit",
+                                        "A fault has an effect on the member's node. For etcd and the components of the control plane, "
+                                        "also a fault that takes etcd or the API away.",
+                                        [](const JudgedRun& run) {
+  const std::set<std::string> components = checked_components(run);
+  Impairments of_api = during(run, [&run](const FaultInterval& fault) {
+    return hits_api(run, fault) &&
+           touches_any(run.impairments(impairment::api_outage), {fault.injected, fault.over() + outage_noticed_after});
+  });
+  for (Impairment& hit : of_api) hit.nodes.assign(components.begin(), components.end());
+  return run.impairments(anything_hit) + of_api;
+}};
 
 Impairments find_recoveries_hindered(const JudgedRun& run) {
   std::set<std::string> members, of_etcd;
@@ -101,39 +113,42 @@ Impairments find_recoveries_hindered(const JudgedRun& run) {
     if (status->recovery.find("etcd") != std::string::npos) of_etcd.insert(status->subject);
   }
   const Impairments shared = during(run, [&run](const FaultInterval& fault) {
-    return fault.effects.has_any({Effect::provider_failing, Effect::backups_troubled}) || (fault.effects != Effects() && run.hits_control_plane(fault));
+    return fault.effects.has_any({Effect::provider_failing, Effect::backups_troubled}) ||
+           (fault.effects != Effects() && run.hits_control_plane(fault));
   });
   const Impairments& any = run.impairments(anything_hit);
   return any + applied_to(any, {of_etcd.begin(), of_etcd.end()}) + applied_to(shared, {members.begin(), members.end()});
 }
 
-const ImpairmentKind recovery_hindered{
-    "health_recovery_hindered",
-    "A fault affects the member's node, the control plane, the machine provider or the object store. For a member of etcd, any node counts.",
-    find_recoveries_hindered};
+const ImpairmentKind recovery_hindered{"health_recovery_hindered",
+                                       "A fault affects the member's node, the control plane, the machine provider or the object store. "
+                                       "For a member of etcd, any node counts.",
+                                       find_recoveries_hindered};
 
-const ImpairmentKind clock_off{
-    "health_clock_wrong",
-    "A fault moves the clock of the health checker, or of a control plane node.",
-    [](const JudgedRun& run) {
-      return during(run, [&run](const FaultInterval& fault) { return fault.effects.has(Effect::clock_wrong) && run.hits_control_plane(fault) && (fault.process.empty() || fault.process == checker_word); });
-    }};
+const ImpairmentKind clock_off{"health_clock_wrong", "A fault moves the clock of the health checker, or of a control plane node.",
+                               [](const JudgedRun& run) {
+  return during(run, [&run](const FaultInterval& fault) {
+    return fault.effects.has(Effect::clock_wrong) && run.hits_control_plane(fault) &&
+           (fault.process.empty() || fault.process == checker_word);
+  });
+}};
 
-const ImpairmentKind restart_delayed{
-    "container_in_backoff",
-    "A container has ended that was restarted before, for the kubelet's back-off: its first wait, doubled for each further restart up to its longest. A real kubelet may take 15 s more.",
-    [](const JudgedRun& run) {
-      const Duration resync = run.header.driver == "kind" || run.header.driver == "remote" ? 15s : 0s;
-      std::map<std::string, const MemberSeen*> last;
-      Impairments found;
-      for (const MemberSeen* const now : run.all<MemberSeen>()) {
-        const MemberSeen* const before = std::exchange(last[now->subject], now);
-        if (before == nullptr || !before->running || now->running || now->restarts <= 0) continue;
-        const Duration wait = std::min(run.timers.kubelet_backoff_initial * (1 << std::min<std::int64_t>(now->restarts - 1, 16)), run.timers.kubelet_backoff_max);
-        found.push_back({{now->time, now->time + wait + resync}, {now->subject}, "the kubelet's back-off"});
-      }
-      return found;
-    }};
+const ImpairmentKind restart_delayed{"container_in_backoff",
+                                     "A container has ended that was restarted before, for the kubelet's back-off: its first wait, doubled "
+                                     "for each further restart up to its longest. A real kubelet may take 15 s more.",
+                                     [](const JudgedRun& run) {
+  const Duration resync = run.header.driver == "kind" || run.header.driver == "remote" ? 15s : 0s;
+  std::map<std::string, const MemberSeen*> last;
+  Impairments found;
+  for (const MemberSeen* const now : run.all<MemberSeen>()) {
+    const MemberSeen* const before = std::exchange(last[now->subject], now);
+    if (before == nullptr || !before->running || now->running || now->restarts <= 0) continue;
+    const Duration wait =
+        std::min(run.timers.kubelet_backoff_initial * (1 << std::min<std::int64_t>(now->restarts - 1, 16)), run.timers.kubelet_backoff_max);
+    found.push_back({{now->time, now->time + wait + resync}, {now->subject}, "the kubelet's back-off"});
+  }
+  return found;
+}};
 
 using Rules = std::vector<Waiver::Covered>;
 
@@ -149,12 +164,15 @@ Rules rules_of(std::initializer_list<std::pair<const GuaranteeType*, std::vector
 
 std::vector<Waiver> waivers() {
   using namespace guarantee;
-  const Rules delays = rules_of({{&health_reporters, {"too_few", "not_own_host", "barred", "lost"}},
-                                 {&health_states_true, {"unnoticed", "not_cleared", "false_alarm", "healthy_too_soon", "window_overrun", "window_cut", "mark_ignored", "mark_outlived", "member_overlooked"}},
-                                 {&unhealthy_replaced, {"not_begun", "not_ended", "not_running"}},
-                                 {&replacements_audited, {"missing"}},
-                                 {&host_loss_noticed, {"too_late", "too_soon"}},
-                                 {&bad_health_input_refused, {"quorum_accepted", "quorum_refused", "annotation_ignored", "report_accepted"}}});
+  const Rules delays =
+      rules_of({{&health_reporters, {"too_few", "not_own_host", "barred", "lost"}},
+                {&health_states_true,
+                 {"unnoticed", "not_cleared", "false_alarm", "healthy_too_soon", "window_overrun", "window_cut", "mark_ignored",
+                  "mark_outlived", "member_overlooked"}},
+                {&unhealthy_replaced, {"not_begun", "not_ended", "not_running"}},
+                {&replacements_audited, {"missing"}},
+                {&host_loss_noticed, {"too_late", "too_soon"}},
+                {&bad_health_input_refused, {"quorum_accepted", "quorum_refused", "annotation_ignored", "report_accepted"}}});
   return {
       {.name = "health_checker_waits",
        .because = "Statuses are out of date while a fault affects the health checker or the API, and until its watches are back.",
@@ -167,11 +185,14 @@ std::vector<Waiver> waivers() {
        .impairment = &checker_starting},
       {.name = "health_steps_unseen",
        .because = "When its watches break, the harness sees only the last of several statuses, and sees it late.",
-       .covers = rules_of({{&health_states_true, {"outvoted", "wrong_window"}}, {&replacements_audited, {"untrue", "twice"}}, {&healthy_left_alone, {"order_unseen"}}}),
+       .covers = rules_of({{&health_states_true, {"outvoted", "wrong_window"}},
+                           {&replacements_audited, {"untrue", "twice"}},
+                           {&healthy_left_alone, {"order_unseen"}}}),
        .impairment = &watches_broken,
        .after = {.fixed = 30s}},
       {.name = "health_views_differ",
-       .because = "The harness reaches pods and agents that the reporters and the health checker do not. A container that its own host reaches must still not be ended.",
+       .because = "The harness reaches pods and agents that the reporters and the health checker do not. A container that its own host "
+                  "reaches must still not be ended.",
        .covers = rules_of({{&health_reporters, {"too_few", "not_own_host"}},
                            {&health_states_true, {"unnoticed", "not_cleared", "false_alarm", "healthy_too_soon", "window_overrun"}},
                            {&healthy_left_alone, {"reachable"}},
@@ -182,7 +203,8 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 30s, .graces = 1}},
       {.name = "checked_member_taken",
        .because = "The fault itself ended the container, or kept its kubelet from starting it and reporting that.",
-       .covers = rules_of({{&healthy_left_alone, {"killed", "order_unseen"}}, {&unhealthy_replaced, {"not_begun", "not_ended", "not_running", "address_lost"}}}),
+       .covers = rules_of({{&healthy_left_alone, {"killed", "order_unseen"}},
+                           {&unhealthy_replaced, {"not_begun", "not_ended", "not_running", "address_lost"}}}),
        .impairment = &host_hit,
        .scope = Scope::subject,
        .after = {.fixed = 10s}},

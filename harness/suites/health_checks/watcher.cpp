@@ -52,16 +52,20 @@ class HealthCheckWatcher final : public scenario::Watcher {
     informers_.emplace(*run_.admin);
     client::Informer& checks = informer(health_check_type);
     const auto saw = [this](const ObjectPointer& check) { record_status(client::key_of(*check), *check); };
-    checks.add_handler({.added = saw, .updated = [saw](const ObjectPointer&, const ObjectPointer& now) { saw(now); }, .deleted = [this](const ObjectPointer& last) { record_status(client::key_of(*last), Json()); }});
+    checks.add_handler({.added = saw, .updated = [saw](const ObjectPointer&, const ObjectPointer& now) {
+      saw(now);
+    }, .deleted = [this](const ObjectPointer& last) { record_status(client::key_of(*last), Json()); }});
     client::InformerOptions of_checks = scenario::eagerly_in("");
     of_checks.field_selector = "involvedObject.kind=HealthCheck";
     client::Informer& events = informers_->informer(client::types::events, of_checks);
     events.add_handler({.added = [this, &events](const ObjectPointer& event) {
       if (events.has_synced() || run_.driver.existing() == nullptr) record_audit(*event);
     }});
-    const std::array surveyed{&checks, &run_.view->pod_informer(), &run_.view->node_informer(), &informer(client::types::deployments), &informer(client::types::stateful_sets)};
+    const std::array surveyed{&checks, &run_.view->pod_informer(), &run_.view->node_informer(), &informer(client::types::deployments),
+                              &informer(client::types::stateful_sets)};
     for (client::Informer* const one : surveyed) one->add_handler(client::on_any_change([this](const ObjectPointer&) { changed_.set(); }));
-    stores_.emplace(SurveyedStores{surveyed[0]->store(), surveyed[1]->store(), surveyed[2]->store(), surveyed[3]->store(), surveyed[4]->store()});
+    stores_.emplace(
+        SurveyedStores{surveyed[0]->store(), surveyed[1]->store(), surveyed[2]->store(), surveyed[3]->store(), surveyed[4]->store()});
   }
 
   Task<void> before_install() override {
@@ -77,9 +81,15 @@ class HealthCheckWatcher final : public scenario::Watcher {
     if (!informers_->has_synced()) stuck.emplace_back("HealthChecks cannot be listed");
     for (const auto& [key, spec] : survey_.checks) add_stuck(key, stuck);
     for (const auto& [pod, seen] : survey_.annotations) {
-      if (!run_.faults_began) stuck.push_back("pod " + pod + " is not checked as its annotation " + (seen.invalid.empty() ? seen.unheeded : seen.invalid) + " asks");
+      if (!run_.faults_began) {
+        stuck.push_back("pod " + pod + " is not checked as its annotation " + (seen.invalid.empty() ? seen.unheeded : seen.invalid) +
+                        " asks");
+      }
     }
-    conditions.push_back({.name = "health_checks", .ok = stuck.empty(), .observed = stuck.empty() ? "all are healthy" : listed(stuck, 3), .expected = "all are healthy"});
+    conditions.push_back({.name = "health_checks",
+                          .ok = stuck.empty(),
+                          .observed = stuck.empty() ? "all are healthy" : listed(stuck, 3),
+                          .expected = "all are healthy"});
   }
 
   Task<void> look_before_faults() override {
@@ -98,13 +108,17 @@ class HealthCheckWatcher final : public scenario::Watcher {
   void record_status(const std::string& key, const Json& check) {
     Account& account = accounts_[key];
     account.members.clear();
-    for (const Json& member : runtime::list_at(check, {"status", "members"})) account.members[key + "/" + text_at(member, {"name"})] = read_member_status(member);
+    for (const Json& member : runtime::list_at(check, {"status", "members"})) {
+      account.members[key + "/" + text_at(member, {"name"})] = read_member_status(member);
+    }
     account.recorded_members.update(run_, account.members);
     account.recorded.update(run_, {{key, read_status(check)}});
   }
 
   void record_audit(const Json& event) {
-    AuditLineSeen seen{.reason = text_at(event, {"reason"}), .line = text_at(event, {"message"}), .by_agent = text_at(event, {"source", "component"}) == "health-agent"};
+    AuditLineSeen seen{.reason = text_at(event, {"reason"}),
+                       .line = text_at(event, {"message"}),
+                       .by_agent = text_at(event, {"source", "component"}) == "health-agent"};
     constexpr std::string_view steps[] = {"Removing", "Creating", "Reconciled", "ReplacementFailed", "ReplacementCalledOff"};
     if (std::ranges::count(steps, seen.reason) == 0) return;
     const runtime::WallTime now = run_.runtime.wall_now();
@@ -120,7 +134,8 @@ class HealthCheckWatcher final : public scenario::Watcher {
     for (;;) {
       changed_.reset();
       survey_ = take_survey(*stores_, run_.runtime.wall_now());
-      for (auto& [subject, member] : survey_.members) member.may_recover |= !run_.view->is_worker(member.node);  // a joining node gets its role label late
+      // A joining node gets its role label late.
+      for (auto& [subject, member] : survey_.members) member.may_recover |= !run_.view->is_worker(member.node);
       checks.update(run_, survey_.checks);
       members.update(run_, survey_.members);
       hosts.update(run_, survey_.hosts);
@@ -137,7 +152,8 @@ class HealthCheckWatcher final : public scenario::Watcher {
   bool may_dial(const std::string& node) const {
     const cluster::ExistingCluster* const existing = run_.driver.existing();
     if (existing == nullptr || run_.driver.name() == "kind") return true;
-    return !existing->nodes_without_access.contains(node) && std::ranges::count(run_.assets.plan.nodes, run_.view->node_address(node), &cluster::NodePlan::address) > 0;
+    return !existing->nodes_without_access.contains(node) &&
+           std::ranges::count(run_.assets.plan.nodes, run_.view->node_address(node), &cluster::NodePlan::address) > 0;
   }
 
   std::map<std::string, ProbeOrder> probe_orders() const {
@@ -147,11 +163,17 @@ class HealthCheckWatcher final : public scenario::Watcher {
       if (member.address.empty() || (spec.of_hosts && !may_dial(member.node))) continue;
       const bool is_at_node = spec.of_hosts || (member.host_network && !spec.loopback && may_dial(member.node));
       const std::string pod = is_at_node ? "" : subject.substr(0, subject.find('/') + 1) + member_of(subject);
-      orders[subject] = {{pod, {member.address, static_cast<std::uint16_t>(spec.port)}, spec.tls}, spec.request_line, spec.interval / 4, spec.timeout, member.host_network};
+      orders[subject] = {{pod, {member.address, static_cast<std::uint16_t>(spec.port)}, spec.tls},
+                         spec.request_line,
+                         spec.interval / 4,
+                         spec.timeout,
+                         member.host_network};
     }
     for (const auto& [node, host] : survey_.hosts) {
       const std::string address = run_.view->node_address(node);
-      if (!address.empty() && may_dial(node)) orders[node] = {{"", {address, agent_port}}, "GET /readyz", settings_.ping / 4, std::max<Duration>(settings_.ping / 2, 2s), true};
+      if (!address.empty() && may_dial(node)) {
+        orders[node] = {{"", {address, agent_port}}, "GET /readyz", settings_.ping / 4, std::max<Duration>(settings_.ping / 2, 2s), true};
+      }
     }
     return orders;
   }
@@ -162,16 +184,23 @@ class HealthCheckWatcher final : public scenario::Watcher {
     if (!check || (run_.faults_began && client::namespace_of(*check) == "kube-system" && !run_.view->is_api_sound())) return;
     const CheckStatus status = read_status(*check);
     const std::string title = "HealthCheck " + key;
-    if (runtime::integer_at(*check, {"status", "observedGeneration"}) != runtime::integer_at(*check, {"metadata", "generation"})) return stuck.push_back(title + " has no current status");
+    if (runtime::integer_at(*check, {"status", "observedGeneration"}) != runtime::integer_at(*check, {"metadata", "generation"})) {
+      return stuck.push_back(title + " has no current status");
+    }
     if (status.refusal == "QuorumAboveScale" && run_.faults_began) return;
-    if (!status.refusal.empty()) return stuck.push_back(title + " is refused: " + text_at(client::condition_of(*check, "Accepted"), {"message"}));
+    if (!status.refusal.empty()) {
+      return stuck.push_back(title + " is refused: " + text_at(client::condition_of(*check, "Accepted"), {"message"}));
+    }
     const CheckSeen& spec = survey_.checks.at(key);
     for (auto each = survey_.members.lower_bound(key + "/"); each != survey_.members.end() && each->first.starts_with(key + "/"); ++each) {
       const auto& [subject, member] = *each;
       const ObjectPointer node = stores_->nodes.find(member.node);
       if (!node || !client::is_node_ready(*node)) continue;
       const std::string trouble = trouble_of(subject, member, status);
-      if (!trouble.empty()) stuck.push_back(title + (spec.of_hosts ? ": node " : ": pod ") + member_of(subject) + " on port " + std::to_string(spec.port) + " " + trouble);
+      if (!trouble.empty()) {
+        stuck.push_back(title + (spec.of_hosts ? ": node " : ": pod ") + member_of(subject) + " on port " + std::to_string(spec.port) +
+                        " " + trouble);
+      }
     }
   }
 
@@ -181,8 +210,11 @@ class HealthCheckWatcher final : public scenario::Watcher {
     if (found == members.end() || (!member.instance.empty() && found->second.instance != member.instance)) return "is not checked yet";
     const MemberStatus& status = found->second;
     const std::string result = probes_.result_of(subject);
-    if (status.state == "healthy" && (result == "ok" || result.empty())) return of_check.replacement && of_check.replacement->member == member_of(subject) ? "is being replaced" : "";
-    return "is " + status.state + " (down for " + std::to_string(status.votes("down")) + " of " + counted(status.reporters.size(), "reporter") + (result.empty() ? "" : "; skidpad's own probe: " + result) +
+    if (status.state == "healthy" && (result == "ok" || result.empty())) {
+      return of_check.replacement && of_check.replacement->member == member_of(subject) ? "is being replaced" : "";
+    }
+    return "is " + status.state + " (down for " + std::to_string(status.votes("down")) + " of " +
+           counted(status.reporters.size(), "reporter") + (result.empty() ? "" : "; skidpad's own probe: " + result) +
            (status.recovery.empty() ? "" : "; " + status.recovery) + ")";
   }
 

@@ -9,20 +9,27 @@ namespace skidpad::suites::node_healing {
 namespace {
 
 bool was_hindered(const JudgedRun& run) {
-  return std::ranges::any_of(run.faults, [&run](const FaultInterval& fault) { return run.hits_control_plane(fault) || fault.effects.has_any({Effect::provider_failing, Effect::machines_delayed}); });
+  return std::ranges::any_of(run.faults, [&run](const FaultInterval& fault) {
+    return run.hits_control_plane(fault) || fault.effects.has_any({Effect::provider_failing, Effect::machines_delayed});
+  });
 }
 
 /// Up to the runner's last look at the steady state.
 auto before_audit(const JudgedRun& run) {
-  return run.events | std::views::take_while([end = run.phase("steady_state_after").value_or(run.end)](const Seen& event) { return event.time <= end; });
+  return run.events |
+         std::views::take_while([end = run.phase("steady_state_after").value_or(run.end)](const Seen& event) { return event.time <= end; });
 }
 
 bool is_fuse_blown(const JudgedRun& run) {
   std::set<std::string> lost, begun;  // workers that wait for their replacement, and those that do not
   bool is_restricted = false;
   for (const Seen& event : run.events) {
-    if (const FaultInterval* const fault = run.fault_at(event); fault != nullptr && fault->effects.has(Effect::machine_gone)) lost.insert(fault->targets.begin(), fault->targets.end());
-    if (const ObjectSeen* const node = event.node(); node != nullptr && node->wish == "replace" && !begun.contains(node->name())) lost.insert(node->name());
+    if (const FaultInterval* const fault = run.fault_at(event); fault != nullptr && fault->effects.has(Effect::machine_gone)) {
+      lost.insert(fault->targets.begin(), fault->targets.end());
+    }
+    if (const ObjectSeen* const node = event.node(); node != nullptr && node->wish == "replace" && !begun.contains(node->name())) {
+      lost.insert(node->name());
+    }
     const auto* const step = event.as<RemediationStep>();
     if (step == nullptr) continue;
     if (step->state == "started" && lost.erase(step->subject) > 0) begun.insert(step->subject);
@@ -46,7 +53,11 @@ bool is_zone_lost_at_once(const JudgedRun& run) {
     std::multiset<Duration> times;
     for (const auto& node : nodes) {
       if (!node.second) continue;
-      if (std::ranges::none_of(run.faults, [&node](const FaultInterval& fault) { return fault.effects.has(Effect::node_silent) && fault.is_on(node.first); })) return false;
+      if (std::ranges::none_of(run.faults, [&node](const FaultInterval& fault) {
+        return fault.effects.has(Effect::node_silent) && fault.is_on(node.first);
+      })) {
+        return false;
+      }
       times.insert(*node.second);
     }
     if (times.empty()) continue;
@@ -90,7 +101,9 @@ bool is_replacement_held_for_good(const JudgedRun& run) {
 
 std::string why_beyond_repair(const JudgedRun& run) {
   if (is_zone_lost_at_once(run)) return "its faults together made all workers of a zone unreachable at once, and those are not replaced";
-  if (is_replacement_held_for_good(run)) return "the administrator paused a replacement permanently before the delayed node healer had finished";
+  if (is_replacement_held_for_good(run)) {
+    return "the administrator paused a replacement permanently before the delayed node healer had finished";
+  }
   if (has_healer_given_up(run)) return "no new machines were available until the node healer had run out of retries";
   return is_fuse_blown(run) ? "while the node healer was delayed, more workers were lost than max_unhealthy allows" : "";
 }

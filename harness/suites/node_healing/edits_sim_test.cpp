@@ -30,7 +30,9 @@ void drop_orders(Editor& e) {
   e.drop<KubernetesEvent>([](auto& it) { return it.reason == "MachineCreated"; });
 }
 
-EDIT(one_remediation_at_a_time, a_second_one_starts, silent_worker) { start(e, e.bystander(), e.within({step(e, "started").time, step(e, "finished").time - 1ms}).begin); }
+EDIT(one_remediation_at_a_time, a_second_one_starts, silent_worker) {
+  start(e, e.bystander(), e.within({step(e, "started").time, step(e, "finished").time - 1ms}).begin);
+}
 EDIT(fuse_respected, it_replaces_in_a_mass_loss, mass_loss) {
   e.change_one(step(e, "restricted"), [](auto& it) { it.state = "started"; });
 }
@@ -47,10 +49,14 @@ EDIT(fuse_told, it_says_so_again, mass_loss) {
   const RemediationStep told = step(e, "restricted");
   e.add(told.time + e.random.between(10s, 1min), told.subject, told);
 }
-EDIT(dark_zone_left_alone, it_replaces_a_worker_of_the_zone, dark_zone) { start(e, silence(e).name(), silence(e).time + e.random.between(10s, 5min)); }
+EDIT(dark_zone_left_alone, it_replaces_a_worker_of_the_zone, dark_zone) {
+  start(e, silence(e).name(), silence(e).time + e.random.between(10s, 5min));
+}
 
 EDIT(healer_patient, it_replaces_a_ready_worker, silent_worker) { start(e, e.bystander(), e.calm().begin); }
-EDIT(healer_patient, it_does_not_wait, silent_worker) { start(e, silence(e).name(), e.within({silence(e).time, step(e, "started").time - 15s}).begin); }
+EDIT(healer_patient, it_does_not_wait, silent_worker) {
+  start(e, silence(e).name(), e.within({silence(e).time, step(e, "started").time - 15s}).begin);
+}
 EDIT(healer_patient, it_gives_a_new_machine_no_time, silent_worker) {
   e.change_one(step(e, "finished"), [](auto& it) { it.state = "failed", it.reason = "it has not become Ready within 10m0s"; });
 }
@@ -59,7 +65,9 @@ EDIT(healer_persistent, it_does_not_report_its_order, silent_worker) { drop_orde
 EDIT(healer_persistent, it_orders_minutes_late, silent_worker) {
   e.stall(e.first<KubernetesEvent>([](auto& it) { return it.reason == "MachineCreated"; }).time - 1ns, e.random.between(2min, 10min));
 }
-EDIT(healer_persistent, it_waits_for_a_machine_without_end, silent_worker) { e.stall(step(e, "finished").time - 10s, e.random.between(15min, 1h)); }
+EDIT(healer_persistent, it_waits_for_a_machine_without_end, silent_worker) {
+  e.stall(step(e, "finished").time - 10s, e.random.between(15min, 1h));
+}
 EDIT(urgent_replaced_first, a_request_has_to_wait, queue) {
   const RemediationStep asked = e.last<RemediationStep>([](auto& it) { return it.reason.find("annotated") != std::string::npos; });
   const std::string other = e.any<RemediationStep>([&](auto& it) { return it.state == "started" && it.time > asked.time; }).subject;
@@ -72,7 +80,8 @@ EDIT(replaced_nodes_cleared, it_is_not_cordoned, silent_worker) {
   e.change<ObjectSeen>([](auto& it) { it.unschedulable = false; });
 }
 EDIT(replaced_nodes_cleared, a_pod_stays, on_request) {
-  const std::string pod = e.any<ObjectSeen>([node = step(e, "started").subject](auto& it) { return it.node == node && it.is_deleted(); }).subject;
+  const std::string pod =
+      e.any<ObjectSeen>([node = step(e, "started").subject](auto& it) { return it.node == node && it.is_deleted(); }).subject;
   e.drop<ObjectSeen>([&](auto& it) { return it.subject == pod && it.is_deleted(); });
 }
 EDIT(drained_before_replaced, a_pod_is_not_evicted, on_request) {
@@ -80,7 +89,9 @@ EDIT(drained_before_replaced, a_pod_is_not_evicted, on_request) {
   const std::string pod = e.any<ObjectSeen>([&](auto& it) { return it.node == begun.subject && it.layer == "workload"; }).subject;
   e.drop<ObjectSeen>([&](auto& it) { return it.subject == pod && it.time >= begun.time; });
 }
-EDIT(machine_gone_first, the_node_is_deleted_first, locked) { e.delete_node(silence(e).name(), step(e, "started").time + e.random.between(1s, 10s)); }
+EDIT(machine_gone_first, the_node_is_deleted_first, locked) {
+  e.delete_node(silence(e).name(), step(e, "started").time + e.random.between(1s, 10s));
+}
 EDIT(machine_gone_first, a_pod_is_deleted_first, locked) {
   ObjectSeen pod = e.any<ObjectSeen>([node = silence(e).name()](auto& it) { return it.node == node && it.phase == "Running"; });
   pod.change = "deleted";
@@ -94,7 +105,8 @@ EDIT(owner_heeded, it_replaces_a_worker_that_is_to_be_left_alone, mass_loss) {
 EDIT(owner_heeded, it_uncordons_a_drained_node, drained) {
   const FaultInterval& drain = e.run.faults.front();
   if (!drain.effects.has(Effect::node_drained)) throw Unfit("no drain");
-  e.spell<ObjectSeen>("Node/" + drain.targets.front(), from(e.within({drain.injected + 1s, *drain.healed - 4s}).begin), [](auto& it) { it.unschedulable = false; });
+  e.spell<ObjectSeen>("Node/" + drain.targets.front(), from(e.within({drain.injected + 1s, *drain.healed - 4s}).begin),
+                      [](auto& it) { it.unschedulable = false; });
 }
 
 EDIT(healer_metrics_exact, the_gauge_misses_the_lost_worker, silent_worker) {
@@ -122,12 +134,14 @@ EDIT(machines_match_nodes, a_worker_is_missing, silent_worker) {
   e.change<Machines>([&](auto& it) { std::erase(it.machines, e.pick(it.machines)), it.nodes = it.machines; });
 }
 EDIT(machines_match_nodes, the_replacement_lacks_a_label, silent_worker) {
-  e.change<Machines>([&](auto& it) { (e.random.chance({1, 2}) ? it.unlabelled : it.in_no_pool).push_back(step(e, "started").subject + "-r1"); });
+  e.change<Machines>(
+      [&](auto& it) { (e.random.chance({1, 2}) ? it.unlabelled : it.in_no_pool).push_back(step(e, "started").subject + "-r1"); });
 }
 
 EDIT(workload_spread, the_drained_worker_stays_empty, drained) {
   const std::string empty = e.run.faults.front().targets.front(), other = empty == "worker-1" ? "worker-2" : "worker-1";
-  e.change<ObjectSeen>(from(e.run.faults.front().over()), [&](auto& it) { it.node = it.node == empty && it.layer == "workload" ? other : it.node; });
+  e.change<ObjectSeen>(from(e.run.faults.front().over()),
+                       [&](auto& it) { it.node = it.node == empty && it.layer == "workload" ? other : it.node; });
 }
 EDIT(workload_spread, the_first_move_is_minutes_late, drained) {
   e.stall(e.first<KubernetesEvent>([](auto& it) { return it.reason == "PodSpread"; }).time - 1s, e.random.between(10min, 30min));

@@ -12,9 +12,9 @@ using namespace check;
 using namespace std::chrono_literals;
 
 namespace guarantee {
-extern const GuaranteeType one_remediation_at_a_time, fuse_respected, healer_patient, healer_persistent, healer_prompt, replaced_nodes_cleared, drained_before_replaced,
-    machine_gone_first, urgent_replaced_first, fuse_told, healer_metrics_exact, nodes_replaced_exactly, owner_heeded, machines_match_nodes, dark_zone_left_alone, workload_spread,
-    moves_bounded, single_writer;
+extern const GuaranteeType one_remediation_at_a_time, fuse_respected, healer_patient, healer_persistent, healer_prompt,
+    replaced_nodes_cleared, drained_before_replaced, machine_gone_first, urgent_replaced_first, fuse_told, healer_metrics_exact,
+    nodes_replaced_exactly, owner_heeded, machines_match_nodes, dark_zone_left_alone, workload_spread, moves_bounded, single_writer;
 }
 
 std::vector<Waiver> waivers();
@@ -23,14 +23,17 @@ std::vector<Waiver> waivers();
 inline Duration healers_wait_after(int failures) { return std::min<Duration>(10s * (1 << std::clamp(failures - 1, 0, 5)), 5min); }
 
 /// How many workers may be unhealthy while the healer still acts.
-inline std::size_t unhealthy_workers_max(const Observed& run) { return static_cast<std::size_t>(std::max<std::int64_t>(1, run.expected.unhealthy_nodes_max.value_or(0))); }
+inline std::size_t unhealthy_workers_max(const Observed& run) {
+  return static_cast<std::size_t>(std::max<std::int64_t>(1, run.expected.unhealthy_nodes_max.value_or(0)));
+}
 
 /// The subject under which a worker and its replacements are one.
 inline std::string lineage_of(const std::string& worker) { return "the place of " + place_of(worker); }
 
 /// Whether a replacement in that worker's place had begun and not finished.
 inline bool was_being_replaced(const std::vector<Remediation>& all, const std::string& worker, Duration now) {
-  const auto last = std::find_if(all.rbegin(), all.rend(), [&](const Remediation& one) { return place_of(one.node) == place_of(worker) && one.started < now; });
+  const auto last = std::find_if(all.rbegin(), all.rend(),
+                                 [&](const Remediation& one) { return place_of(one.node) == place_of(worker) && one.started < now; });
   return last != all.rend() && !(last->finished && last->ended < now);
 }
 

@@ -7,7 +7,8 @@ namespace {
 
 bool has_only_terminated_containers(const Json& pod) {
   const Json& statuses = runtime::list_at(pod, {"status", "containerStatuses"});
-  return !statuses.empty() && std::all_of(statuses.begin(), statuses.end(), [](const Json& status) { return runtime::find(status, {"state"}).contains("terminated"); });
+  return !statuses.empty() && std::all_of(statuses.begin(), statuses.end(),
+                                          [](const Json& status) { return runtime::find(status, {"state"}).contains("terminated"); });
 }
 
 bool is_stopped_for_deletion(const Json& pod) { return client::is_deleting(pod) && has_only_terminated_containers(pod); }
@@ -53,7 +54,10 @@ runtime::Task<std::string> StatefulPodWatch::drop_stopped_copies() {
     const std::string& name = machine.spec.name;
     if (started_on.contains(name) || !boots_.contains(name)) boots_[name] = machine.boot_count;
     const bool has_power = machine.state != client::machines::MachineState::off || !machine.last_error.empty();
-    if (has_power && machine.state != client::machines::MachineState::provisioning && boots_[name] == machine.boot_count && !is_ready(name)) unheard.insert(name);
+    if (has_power && machine.state != client::machines::MachineState::provisioning && boots_[name] == machine.boot_count &&
+        !is_ready(name)) {
+      unheard.insert(name);
+    }
   }
   for (auto& [pod, nodes] : orphans_) std::erase_if(nodes, [&unheard](const std::string& node) { return !unheard.contains(node); });
   std::erase_if(orphans_, [](const auto& pod) { return pod.second.empty(); });

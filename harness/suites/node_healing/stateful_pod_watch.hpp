@@ -1,6 +1,7 @@
 /// @file stateful_pod_watch.hpp
-/// Records on which machines the pods of users' StatefulSets run. Their processes have no mark, so it goes by the API and the machines' power.
-/// Limits: a pod that is deleted on a Ready node counts as stopped. On any other node it runs on until the machine is off, gone or restarted.
+/// Records on which machines the pods of users' StatefulSets run. Their processes have no mark, so it goes by the API and the machines'
+/// power. Limits: a pod that is deleted on a Ready node counts as stopped. On any other node it runs on until the machine is off, gone or
+/// restarted.
 #pragma once
 
 #include "harness/scenario/run_context.hpp"

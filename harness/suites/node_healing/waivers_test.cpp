@@ -27,7 +27,8 @@ void worker_joins_after_a_minute(Timeline& run) {
   run.node(onset + 1min, "worker-3", true, "added");
 }
 
-const Offence late_order{&healer_persistent, "no_order", [](Timeline& run, const Spot& spot) { write_replacement(run, spot.over(90s), spot.where); }};
+const Offence late_order{&healer_persistent, "no_order",
+                         [](Timeline& run, const Spot& spot) { write_replacement(run, spot.over(90s), spot.where); }};
 
 void write_given_up_early(Timeline& run, const Spot& spot) {
   run.add(spot.span(10s).begin, spot.where, RemediationStep{.state = "started"});
@@ -55,7 +56,9 @@ void write_not_drained(Timeline& run, const Spot& spot) {
 }
 const Offence not_drained{&drained_before_replaced, "not_drained", write_not_drained};
 
-void write_unlabelled(Timeline& run, const Spot& spot) { run.add(spot.at, "", node_healing::Machines{.wanted = 1, .machines = {spot.where}, .nodes = {spot.where}, .unlabelled = {spot.where}}); }
+void write_unlabelled(Timeline& run, const Spot& spot) {
+  run.add(spot.at, "", node_healing::Machines{.wanted = 1, .machines = {spot.where}, .nodes = {spot.where}, .unlabelled = {spot.where}});
+}
 const Offence unlabelled{&machines_match_nodes, "unlabelled", write_unlabelled};
 
 /// Of three workers two are there, or all.
@@ -82,16 +85,49 @@ void write_moved_twice(Timeline& run, const Spot& spot) {
 const Offence moved_twice{&moves_bounded, "once_more", write_moved_twice};
 
 const Cases cases{
-    {.waiver = "healer_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 1min + 15s},
-    {.waiver = "healer_held_up", .impairment = fault_for(10min, "disturb_calls", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 10min + 465s},
+    {.waiver = "healer_held_up",
+     .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"),
+     .offence = late_order,
+     .until = 1min + 15s},
+    {.waiver = "healer_held_up",
+     .impairment = fault_for(10min, "disturb_calls", {"control-plane-1"}, "node_healer"),
+     .offence = late_order,
+     .until = 10min + 465s},
     {.waiver = "provider_away", .impairment = fault_for(1min, "machines_unlisted", {}), .offence = late_order, .until = 1min + 90s},
-    {.waiver = "healer_lost_track", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = given_up_early, .until = 1min + 15s},
-    {.waiver = "machine_known_gone", .impairment = fault_once("destroy_machine", {"worker-1"}), .offence = replaced_too_soon, .elsewhere = "worker-2"},
-    {.waiver = "deleted_by_fault", .impairment = node_deleted_for_a_minute, .offence = not_cordoned, .until = 1min, .elsewhere = "worker-2"},
-    {.waiver = "silenced_while_drained", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = not_drained, .until = 1min + 60s, .elsewhere = "worker-2"},
-    {.waiver = "labels_went_with_node", .impairment = fault_once("delete_node", {"worker-1"}), .offence = unlabelled, .elsewhere = "worker-1-r1"},
-    {.waiver = "worker_replaced", .impairment = replaced_in_a_minute, .offence = node_outage, .from = -3s, .until = 1min, .elsewhere = "worker-2"},
-    {.waiver = "healer_has_work", .impairment = replaced_in_a_minute, .offence = restless, .until = 1min, .where = "node-healer", .elsewhere = "etcd-operator"},
+    {.waiver = "healer_lost_track",
+     .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"),
+     .offence = given_up_early,
+     .until = 1min + 15s},
+    {.waiver = "machine_known_gone",
+     .impairment = fault_once("destroy_machine", {"worker-1"}),
+     .offence = replaced_too_soon,
+     .elsewhere = "worker-2"},
+    {.waiver = "deleted_by_fault",
+     .impairment = node_deleted_for_a_minute,
+     .offence = not_cordoned,
+     .until = 1min,
+     .elsewhere = "worker-2"},
+    {.waiver = "silenced_while_drained",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = not_drained,
+     .until = 1min + 60s,
+     .elsewhere = "worker-2"},
+    {.waiver = "labels_went_with_node",
+     .impairment = fault_once("delete_node", {"worker-1"}),
+     .offence = unlabelled,
+     .elsewhere = "worker-1-r1"},
+    {.waiver = "worker_replaced",
+     .impairment = replaced_in_a_minute,
+     .offence = node_outage,
+     .from = -3s,
+     .until = 1min,
+     .elsewhere = "worker-2"},
+    {.waiver = "healer_has_work",
+     .impairment = replaced_in_a_minute,
+     .offence = restless,
+     .until = 1min,
+     .where = "node-healer",
+     .elsewhere = "etcd-operator"},
     {.waiver = "machine_not_joined", .impairment = worker_joins_after_a_minute, .offence = wrong_gauge, .until = 1min + 40s},
     {.waiver = "machine_not_joined", .impairment = fault_once("add_worker", {}), .offence = wrong_gauge, .until = 60min + 40s},
     {.waiver = "worker_ordered", .impairment = fault_once("add_worker", {}), .offence = machines_ordered, .where = "7", .elsewhere = "8"},

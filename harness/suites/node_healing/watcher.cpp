@@ -23,7 +23,9 @@ class NodeHealingWatcher final : public Watcher {
 
   void begin_with_workload() override {
     if (stateful_pods_) run_.tasks.spawn("stateful_pods", stateful_pods_->run());
-    if (std::ranges::any_of(run_.plan.scenario.workload.deployments, &WorkloadDeployment::stateful)) run_.tasks.spawn("writers", suites::node_healing::watch_writers(run_));
+    if (std::ranges::any_of(run_.plan.scenario.workload.deployments, &WorkloadDeployment::stateful)) {
+      run_.tasks.spawn("writers", suites::node_healing::watch_writers(run_));
+    }
   }
 
   /// Where the scheduler put a pod back, whoever spreads them has to wait before the next try.
@@ -49,13 +51,18 @@ class NodeHealingWatcher final : public Watcher {
  private:
   suites::node_healing::Machines count(const std::vector<client::machines::Machine>& machines) const {
     suites::node_healing::Machines seen{.nodes = run_.view->worker_names()};
-    seen.wanted = static_cast<std::int64_t>(run_.view->nodes_added()) + std::ranges::count_if(run_.assets.machines, [](const auto& machine) { return is_worker_machine(machine.labels); });
+    seen.wanted = static_cast<std::int64_t>(run_.view->nodes_added()) +
+                  std::ranges::count_if(run_.assets.machines, [](const auto& machine) { return is_worker_machine(machine.labels); });
     for (const auto& machine : machines) {
-      if (is_worker_machine(machine.spec.labels) && machine.state != client::machines::MachineState::deleting) seen.machines.push_back(machine.spec.name);
+      if (is_worker_machine(machine.spec.labels) && machine.state != client::machines::MachineState::deleting) {
+        seen.machines.push_back(machine.spec.name);
+      }
     }
     const std::vector<Fault>& faults = run_.plan.scenario.faults;
     for (std::size_t index = 0; index < faults.size(); ++index) {
-      if (faults[index].effects().has(history::Effect::pool_changed)) seen.pools_asked[faults[index].id(index)] = faults[index].settings.text("pool");
+      if (faults[index].effects().has(history::Effect::pool_changed)) {
+        seen.pools_asked[faults[index].id(index)] = faults[index].settings.text("pool");
+      }
     }
     return seen;
   }
@@ -68,7 +75,9 @@ class NodeHealingWatcher final : public Watcher {
       const Json& labels = client::labels_of(*run_.view->node_informer().store().find(name));
       if (!seen.pools_asked.empty()) seen.pools[name] = runtime::text_at(labels, {cluster::pool_label}, "none");
       if (std::ranges::count(planned, name, &cluster::NodePlan::name) > 0 || name.starts_with(cluster::added_worker_prefix)) continue;
-      if (!labels.contains("node-role.kubernetes.io/worker") || (is_zoned && !labels.contains("topology.kubernetes.io/zone"))) seen.unlabelled.push_back(name);
+      if (!labels.contains("node-role.kubernetes.io/worker") || (is_zoned && !labels.contains("topology.kubernetes.io/zone"))) {
+        seen.unlabelled.push_back(name);
+      }
       if (!labels.contains(cluster::pool_label) && run_.driver.existing() == nullptr) seen.in_no_pool.push_back(name);
     }
   }
@@ -82,7 +91,10 @@ class NodeHealingWatcher final : public Watcher {
     std::map<std::string, std::map<std::string, std::size_t>> counts;  // by owner and worker
     for (const client::ObjectPointer& pod : run_.view->pod_informer().store().in_namespace(run_.plan.workload_namespace)) {
       auto& by_node = counts.try_emplace(runtime::text_at(client::controller_of(*pod), {"name"}), open).first->second;
-      if (const auto node = by_node.find(runtime::text_at(*pod, {"spec", "nodeName"})); node != by_node.end() && client::is_pod_ready(*pod)) ++node->second;
+      if (const auto node = by_node.find(runtime::text_at(*pod, {"spec", "nodeName"}));
+          node != by_node.end() && client::is_pod_ready(*pod)) {
+        ++node->second;
+      }
     }
     return std::ranges::all_of(counts, [](const auto& owner) {
       const auto [least, most] = std::ranges::minmax_element(owner.second, {}, [](const auto& node) { return node.second; });
@@ -96,4 +108,6 @@ class NodeHealingWatcher final : public Watcher {
 }  // namespace
 }  // namespace skidpad::scenario
 
-std::unique_ptr<skidpad::scenario::Watcher> skidpad::suites::node_healing::watcher_for(scenario::RunContext& run) { return std::make_unique<scenario::NodeHealingWatcher>(run); }
+std::unique_ptr<skidpad::scenario::Watcher> skidpad::suites::node_healing::watcher_for(scenario::RunContext& run) {
+  return std::make_unique<scenario::NodeHealingWatcher>(run);
+}

@@ -36,7 +36,8 @@ runtime::Task<void> watch_writers(scenario::RunContext& run) {
   for (;;) {
     Writers seen = co_await sweep_for_writers(run.driver.machines());
     // A pod may have moved, or a machine may have gone, in the middle of a sweep.
-    const bool is_doubtful = !seen.unread.empty() || std::ranges::any_of(seen.machines, [](const auto& pod) { return pod.second.size() > 1; });
+    const bool is_doubtful =
+        !seen.unread.empty() || std::ranges::any_of(seen.machines, [](const auto& pod) { return pod.second.size() > 1; });
     if (is_doubtful) seen = co_await sweep_for_writers(run.driver.machines());
     const Json fields = history::EventFields::write(seen);
     if (std::exchange(recorded, fields) != fields) run.recorder.event(run.now(), "workload", std::move(seen));

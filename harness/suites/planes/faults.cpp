@@ -30,7 +30,9 @@ class MoveRequest final : public fault::LastingFault {
   MoveRequest(fault::Scene scene, Json change) : scene_(std::move(scene)), patch_({{"spec", std::move(change)}}) {}
 
   runtime::Task<runtime::Result<void>> inject() override {
-    const auto ask = [this] { return scene_.admin.patch(cluster_topologies, "", client::cluster_topology_name, client::PatchType::merge, patch_); };
+    const auto ask = [this] {
+      return scene_.admin.patch(cluster_topologies, "", client::cluster_topology_name, client::PatchType::merge, patch_);
+    };
     const auto changed = co_await fault::ask_until_answered(scene_.driver.runtime(), ask);
     if (!changed) co_return runtime::wrap(changed.error(), "changing the ClusterTopology");
     co_return runtime::success();
@@ -59,14 +61,20 @@ class MoveRequest final : public fault::LastingFault {
 
 /// The fault's key for the field that a refusal begins with.
 fault::Objection objection_from(const std::string& refusal) {
-  static const std::map<std::string, std::string> keys = {{"spec.etcd", "etcd"}, {"spec.controlPlane", "control_plane"}, {"spec.workers", "workers"}, {"spec.etcdScalePolicy.min", "etcd_min"}, {"spec.etcdScalePolicy.max", "etcd_max"}};
+  static const std::map<std::string, std::string> keys = {{"spec.etcd", "etcd"},
+                                                          {"spec.controlPlane", "control_plane"},
+                                                          {"spec.workers", "workers"},
+                                                          {"spec.etcdScalePolicy.min", "etcd_min"},
+                                                          {"spec.etcdScalePolicy.max", "etcd_max"}};
   const std::size_t colon = refusal.find(": ");
   const auto key = keys.find(refusal.substr(0, colon));
   return key == keys.end() ? fault::Objection{"", refusal} : fault::Objection{key->second, refusal.substr(colon + 2)};
 }
 
 std::optional<fault::Objection> check_move(const fault::Circumstances& it) {
-  if (!it.controllers.contains("plane_mover")) return fault::Objection{"kind", "the plane mover does not run; expected controllers.plane_mover"};
+  if (!it.controllers.contains("plane_mover")) {
+    return fault::Objection{"kind", "the plane mover does not run; expected controllers.plane_mover"};
+  }
   const Json spec = cluster::topology_spec_of(it.settings);
   if (!it.settings.has("to")) {
     if (spec.size() == 1 && it.settings.has("paused")) return std::nullopt;
@@ -79,10 +87,14 @@ std::optional<fault::Objection> check_move(const fault::Circumstances& it) {
 std::vector<language::Key> move_keys() {
   const language::CountRule size{1, client::plane_size_max};
   std::vector<language::Key> keys = {
-      {"to", Need::optional, "the deployment type; required unless the fault only sets `paused`", language::one_of(words(cluster::TopologyType{}))},
-      {"etcd", Need::optional, "an odd number of members, or with a scale policy of hosts for them; 3 when absent, or 1 if standalone", size},
-      {"control_plane", Need::optional, "machines with an API server; when absent 1 if standalone, 2 if separated, and otherwise 3 or one for each member", size},
-      {"workers", Need::optional, "worker machines; when absent as many as there are, and at least 1 if separated", language::CountRule{0, client::topology_workers_max}},
+      {"to", Need::optional, "the deployment type; required unless the fault only sets `paused`",
+       language::one_of(words(cluster::TopologyType{}))},
+      {"etcd", Need::optional, "an odd number of members, or with a scale policy of hosts for them; 3 when absent, or 1 if standalone",
+       size},
+      {"control_plane", Need::optional,
+       "machines with an API server; when absent 1 if standalone, 2 if separated, and otherwise 3 or one for each member", size},
+      {"workers", Need::optional, "worker machines; when absent as many as there are, and at least 1 if separated",
+       language::CountRule{0, client::topology_workers_max}},
       {"paused", Need::optional, "whether the move waits before its next step from now on", language::FlagRule{}}};
   std::ranges::copy(cluster::etcd_scale_policy_keys(), std::back_inserter(keys));
   return keys;
@@ -93,7 +105,9 @@ std::vector<language::Key> move_keys() {
 fault::FaultType move_planes() {
   return {.word = "move_planes",
           .about = "an administrator's action: the ClusterTopology asks for another deployment type or size",
-          .details = "Its target has no effect on the move: write `control_plane_0`. The targets of later faults count in the new topology, and `when: recovered` waits for the end of the move.",
+          .details =
+              "Its target has no effect on the move: write `control_plane_0`. The targets of later faults count in the new topology, and "
+              "`when: recovered` waits for the end of the move.",
           .witness = "the object as stored in etcd",
           .keys = move_keys(),
           .needs = driver::Capability::separate_loopback,
@@ -101,7 +115,9 @@ fault::FaultType move_planes() {
           .touches = "ClusterTopology",
           .touches_how = "changes the ClusterTopology",
           .object = check_move,
-          .make = [](fault::Order order) -> std::unique_ptr<fault::Fault> { return std::make_unique<MoveRequest>(order.scene, wished_change(order.settings)); }};
+          .make = [](fault::Order order) -> std::unique_ptr<fault::Fault> {
+    return std::make_unique<MoveRequest>(order.scene, wished_change(order.settings));
+  }};
 }
 
 }  // namespace skidpad::suites::planes

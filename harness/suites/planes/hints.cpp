@@ -13,8 +13,10 @@ class PlaneHints final : public Hints {
  public:
   std::vector<Blow> blows_at(const TimedStep& step, const Scenario&) const override {
     if (!step.trigger.starts_with("plane_mover:")) return {};
-    return {blow_of(1, fault::types::power_off, "plane_mover_leader", noticed_graces), blow_of(1, fault::types::partition, "plane_mover_leader", noticed_graces),
-            blow_of(1, fault::types::power_off, "etcd_leader", noticed_graces), blow_of(1, fault::types::power_off, "any_node", noticed_graces)};
+    return {blow_of(1, fault::types::power_off, "plane_mover_leader", noticed_graces),
+            blow_of(1, fault::types::partition, "plane_mover_leader", noticed_graces),
+            blow_of(1, fault::types::power_off, "etcd_leader", noticed_graces),
+            blow_of(1, fault::types::power_off, "any_node", noticed_graces)};
   }
 
   void add_changes_of_mind(std::vector<ChangeOfMind>& all, const Scenario& scenario) const override {

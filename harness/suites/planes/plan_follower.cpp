@@ -12,7 +12,11 @@ using SeenMachine = history::PlanesLook::Machine;
 
 void add_to_plan(scenario::RunContext& run, const std::string& name, const SeenMachine& machine) {
   const bool is_worker = machine.role == "worker";
-  run.assets.plan.nodes.push_back({.name = name, .address = machine.address, .pod_cidr = client::machines::pod_cidr_of(machine.address), .control_plane = machine.role == "control-plane", .worker = is_worker});
+  run.assets.plan.nodes.push_back({.name = name,
+                                   .address = machine.address,
+                                   .pod_cidr = client::machines::pod_cidr_of(machine.address),
+                                   .control_plane = machine.role == "control-plane",
+                                   .worker = is_worker});
   run.assets.machines.push_back(is_worker ? run.assets.worker_template : cluster::MachineSpec());
   run.assets.machines.back().name = name;
 }
@@ -40,7 +44,9 @@ bool follow_roles(NodePlan& node, const history::PlanesLook& look, const std::ve
 void redirect_aliases(scenario::RunContext& run) {
   const auto spread = [&run](const std::vector<std::string>& aliases, const std::vector<const NodePlan*>& nodes) {
     // The newest first: clients know the oldest by their own addresses.
-    for (std::size_t index = 0; index < aliases.size() && !nodes.empty(); ++index) run.driver.redirect(aliases[index], nodes[nodes.size() - 1 - index % nodes.size()]->address);
+    for (std::size_t index = 0; index < aliases.size() && !nodes.empty(); ++index) {
+      run.driver.redirect(aliases[index], nodes[nodes.size() - 1 - index % nodes.size()]->address);
+    }
   };
   spread(run.assets.api_aliases, run.assets.plan.control_plane_nodes());
   spread(run.assets.etcd_aliases, run.assets.plan.etcd_nodes());
@@ -52,7 +58,10 @@ bool follow_plan(scenario::RunContext& run, const history::PlanesLook& look, con
   for (const auto& [name, machine] : look.machines) {
     const auto node = std::ranges::find_if(nodes, [&name](const NodePlan& one) { return generation_in(one.name, name).has_value(); });
     const bool is_planned = node != nodes.end();
-    if (!machine.leaving && !machine.address.empty() && (!is_planned || node->name != name)) run.driver.redirect(machine.address, machine.address);  // it may be that of a retired one
+    // It may be that of a retired one.
+    if (!machine.leaving && !machine.address.empty() && (!is_planned || node->name != name)) {
+      run.driver.redirect(machine.address, machine.address);
+    }
     if (is_planned && machine.leaving) drop_from_plan(run, node);
     else if (!is_planned && machine.added && machine.healthy && !machine.standby) add_to_plan(run, name, machine);
     else if (!is_planned || !follow_roles(*node, look, seats)) continue;

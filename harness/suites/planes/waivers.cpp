@@ -11,13 +11,16 @@ Impairments find_retirements(const JudgedRun& run) {
   Impairments found;
   for (const auto& [name, since] : marked_machines(run, &PlanesLook::Machine::leaving)) {
     Periods present;
-    for (const PlanesLook* const look : run.all<PlanesLook>()) present.set(look->time, look->time >= since && look->machines.contains(name));
+    for (const PlanesLook* const look : run.all<PlanesLook>()) {
+      present.set(look->time, look->time >= since && look->machines.contains(name));
+    }
     for (const Interval time : present.until(run.end)) found.push_back({time, {name}, "the retirement of " + name});
   }
   return found;
 }
 
-const ImpairmentKind machine_retiring{"machine_retiring", "The plane mover has marked a drained machine as leaving, until its Node is gone.", find_retirements};
+const ImpairmentKind machine_retiring{"machine_retiring",
+                                      "The plane mover has marked a drained machine as leaving, until its Node is gone.", find_retirements};
 
 Impairments find_unattended_additions(const JudgedRun& run) {
   std::vector<std::string> added;
@@ -28,7 +31,10 @@ Impairments find_unattended_additions(const JudgedRun& run) {
   return found;
 }
 
-const ImpairmentKind addition_unattended{"addition_unattended", "A fault affects the plane mover, the control plane or the machine provider. Applies to machines that a move added.", find_unattended_additions};
+const ImpairmentKind addition_unattended{
+    "addition_unattended",
+    "A fault affects the plane mover, the control plane or the machine provider. Applies to machines that a move added.",
+    find_unattended_additions};
 
 }  // namespace
 
@@ -42,7 +48,8 @@ std::vector<Waiver> waivers() {
        .impairment = &machine_retiring,
        .scope = Scope::subject},
       {.name = "added_node_unlabelled",
-       .because = "A kubelet may not label its Node with a role, so a new machine's static pods run there before the plane mover can do that.",
+       .because =
+           "A kubelet may not label its Node with a role, so a new machine's static pods run there before the plane mover can do that.",
        .covers = {{&core::guarantee::planes_respected, ""}},
        .impairment = &addition_unattended,
        .scope = Scope::subject,

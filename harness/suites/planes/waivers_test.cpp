@@ -17,14 +17,21 @@ void add_while_the_provider_fails(Timeline& run) {
 
 void write_late_label(Timeline& run, const Spot& spot) {
   const Interval time = spot.over(30s);
-  run.add(time.begin, "kube-system/kube-apiserver", core::Placement{.plane = "control-plane", .node = spot.where, .node_planes = {"worker"}});
-  run.add(time.end, "kube-system/kube-apiserver", core::Placement{.plane = "control-plane", .node = spot.where, .node_planes = {"control-plane"}});
+  run.add(time.begin, "kube-system/kube-apiserver",
+          core::Placement{.plane = "control-plane", .node = spot.where, .node_planes = {"worker"}});
+  run.add(time.end, "kube-system/kube-apiserver",
+          core::Placement{.plane = "control-plane", .node = spot.where, .node_planes = {"control-plane"}});
 }
 const Offence late_label{&core::guarantee::planes_respected, "misplaced", write_late_label};
 
 const Cases cases{
     {.waiver = "node_retired", .impairment = retire_a_worker, .offence = node_outage, .until = 1min, .elsewhere = "worker-2"},
-    {.waiver = "added_node_unlabelled", .impairment = add_while_the_provider_fails, .offence = late_label, .until = 1min + 105s, .where = "control-plane-4", .elsewhere = "control-plane-2"},
+    {.waiver = "added_node_unlabelled",
+     .impairment = add_while_the_provider_fails,
+     .offence = late_label,
+     .until = 1min + 105s,
+     .where = "control-plane-4",
+     .elsewhere = "control-plane-2"},
 };
 
 }  // namespace

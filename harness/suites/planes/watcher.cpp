@@ -28,7 +28,8 @@ void add_node(PlanesLook::Machine& machine, const Json& node) {
     if (key.starts_with(role_prefix)) machine.planes.push_back(key.substr(role_prefix.size()));
   }
   const Json& taints = runtime::list_at(node, {"spec", "taints"});
-  machine.tainted = std::any_of(taints.begin(), taints.end(), [](const Json& taint) { return text_at(taint, {"key"}).starts_with(role_prefix); });
+  machine.tainted =
+      std::any_of(taints.begin(), taints.end(), [](const Json& taint) { return text_at(taint, {"key"}).starts_with(role_prefix); });
 }
 
 void add_pod(PlanesLook::Machine& machine, const Json& pod) {
@@ -42,7 +43,9 @@ void add_pod(PlanesLook::Machine& machine, const Json& pod) {
   if (client::comes_back_to_its_node(pod) || client::controller_of(pod).is_null()) return;
   const std::string plane = scenario::plane_of_pod(pod);
   const cluster::Addon* const controller = cluster::find_addon(text_at(labels, {"app"}));
-  if (plane == "control-plane" && controller != nullptr && controller->main != nullptr) machine.controllers.emplace_back(controller->program);
+  if (plane == "control-plane" && controller != nullptr && controller->main != nullptr) {
+    machine.controllers.emplace_back(controller->program);
+  }
   if (plane == "worker" && !scenario::chooses_its_plane(pod)) ++machine.pods;
 }
 
@@ -53,7 +56,8 @@ class PlanesWatcher final : public scenario::Watcher {
   void begin_before_creation() override {
     if (run_.assets.api_aliases.empty()) return;
     std::vector<cluster::NodePlan>& nodes = run_.assets.plan.nodes;
-    nodes.reserve(nodes.size() + 2 * client::plane_size_max + client::topology_workers_max);  // other watchers point into it while they wait
+    // Other watchers point into it while they wait.
+    nodes.reserve(nodes.size() + 2 * client::plane_size_max + client::topology_workers_max);
     redirect_aliases(run_);
     topology_.emplace(*run_.admin, client::cluster_topologies, scenario::eagerly_in(""));
     topology_->add_handler(client::on_any_change([this](const client::ObjectPointer& object) { record_wish(*object); }));
@@ -74,7 +78,12 @@ class PlanesWatcher final : public scenario::Watcher {
     const Json before = history::EventFields::write(wish_);
     const Json& status = runtime::find(object, {"status"});
     const auto goal = client::topology_goal(runtime::find(object, {"spec"}));
-    if (goal) wish_ = {.type = goal.value().type, .etcd = goal.value().etcd, .control_plane = goal.value().control_plane, .workers = goal.value().workers};
+    if (goal) {
+      wish_ = {.type = goal.value().type,
+               .etcd = goal.value().etcd,
+               .control_plane = goal.value().control_plane,
+               .workers = goal.value().workers};
+    }
     wish_.invalid = !goal;
     wish_.generation = runtime::integer_at(object, {"metadata", "generation"});
     wish_.paused = runtime::bool_at(object, {"spec", "paused"});
@@ -84,7 +93,8 @@ class PlanesWatcher final : public scenario::Watcher {
     if (history::EventFields::write(wish_) != before) run_.recorder.event(run_.now(), "cluster", wish_);
 
     seats_ = client::topology_seats(object);
-    for (client::TopologySeat& seat : seats_) seat.etcd = seat.etcd || (wish_.step == "AddingMember" && wish_.seat == seat.name);  // it counts as soon as it votes
+    // It counts as soon as it votes.
+    for (client::TopologySeat& seat : seats_) seat.etcd = seat.etcd || (wish_.step == "AddingMember" && wish_.seat == seat.name);
     is_at_rest_ = wish_.phase == "Paused" || (!wish_.phase.empty() && runtime::bool_at(status, {"reached"}));
     const std::string message = text_at(status, {"message"});
     progress_ = wish_.phase.empty() ? "not answered yet" : wish_.phase + (message.empty() ? "" : " (" + message + ")");
@@ -100,7 +110,9 @@ class PlanesWatcher final : public scenario::Watcher {
         co_await add_members(look, machines.value());
         add_machines(look, machines.value());
         look.gap = run_.now() - std::exchange(looked, run_.now());
-        if (std::tie(look.machines, look.members, look.leader) != std::tie(last_.machines, last_.members, last_.leader)) run_.recorder.event(run_.now(), "cluster", look);
+        if (std::tie(look.machines, look.members, look.leader) != std::tie(last_.machines, last_.members, last_.leader)) {
+          run_.recorder.event(run_.now(), "cluster", look);
+        }
         has_moved = follow_plan(run_, look, seats_) || has_moved;
         last_ = std::move(look);
       }
@@ -117,18 +129,21 @@ class PlanesWatcher final : public scenario::Watcher {
       const client::ObjectPointer node = nodes.find(name), server = pods.find("kube-system", "kube-apiserver-" + name);
       const bool serves = role != "control-plane" || (server && client::is_pod_ready(*server));
       if (role == "hollow" || name.starts_with(cluster::added_worker_prefix)) continue;
-      look.machines[name] = {.role = role,
-                             .address = machine.spec.address,
-                             .healthy = machine.state == client::machines::MachineState::running && node && client::is_node_ready(*node) && serves,
-                             .added = is_marked(machine, label::added),
-                             .standby = is_marked(machine, label::standby),
-                             .leaving = is_marked(machine, label::leaving)};
+      look.machines[name] = {
+          .role = role,
+          .address = machine.spec.address,
+          .healthy = machine.state == client::machines::MachineState::running && node && client::is_node_ready(*node) && serves,
+          .added = is_marked(machine, label::added),
+          .standby = is_marked(machine, label::standby),
+          .leaving = is_marked(machine, label::leaving)};
     }
     for (const auto& [name, node] : nodes.objects()) {
       if (look.machines.contains(name) || last_.machines.contains(name)) add_node(look.machines[name], *node);
     }
     for (const auto& [key, pod] : pods.objects()) {
-      if (const auto machine = look.machines.find(text_at(*pod, {"spec", "nodeName"})); machine != look.machines.end()) add_pod(machine->second, *pod);
+      if (const auto machine = look.machines.find(text_at(*pod, {"spec", "nodeName"})); machine != look.machines.end()) {
+        add_pod(machine->second, *pod);
+      }
     }
   }
 
@@ -144,7 +159,9 @@ class PlanesWatcher final : public scenario::Watcher {
       if (!list) continue;
       look.leader = machine.spec.address;
       for (const client::Member& member : list.value().members) {
-        for (const std::string& url : member.peer_urls) look.members[address_in(url)] = member.is_learner ? "learner" : (member.name.empty() ? "unstarted_voter" : "voter");
+        for (const std::string& url : member.peer_urls) {
+          look.members[address_in(url)] = member.is_learner ? "learner" : (member.name.empty() ? "unstarted_voter" : "voter");
+        }
       }
       co_return;
     }

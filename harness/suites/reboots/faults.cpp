@@ -14,10 +14,14 @@ const std::array holds{
 };
 
 std::optional<fault::Objection> check_action(const fault::Circumstances& it) {
-  if (!it.controllers.contains("reboot_coordinator")) return fault::Objection{"kind", "the reboot coordinator does not run; expected controllers.reboot_coordinator"};
+  if (!it.controllers.contains("reboot_coordinator")) {
+    return fault::Objection{"kind", "the reboot coordinator does not run; expected controllers.reboot_coordinator"};
+  }
   const auto opens_after = it.settings.span("opens_after");
   if (opens_after && it.settings.text("by") != "window") return fault::Objection{"opens_after", "only a window opens; expected by: window"};
-  if (opens_after && it.longer(*opens_after, language::TimeSpan(std::chrono::hours(18)))) return fault::Objection{"opens_after", "the window of the day before would still be open; expected at most 18h"};
+  if (opens_after && it.longer(*opens_after, language::TimeSpan(std::chrono::hours(18)))) {
+    return fault::Objection{"opens_after", "the window of the day before would still be open; expected at most 18h"};
+  }
   return std::nullopt;
 }
 
@@ -25,7 +29,8 @@ std::unique_ptr<fault::Fault> make_hold(fault::Order order) {
   const std::string by = order.settings.text("by");
   std::string value = by == "pause" ? "true" : "false";
   if (by == "window") {
-    const runtime::Duration closed_for = order.resolved(order.settings.span("opens_after").value_or(language::TimeSpan(std::chrono::hours(12))));
+    const runtime::Duration closed_for =
+        order.resolved(order.settings.span("opens_after").value_or(language::TimeSpan(std::chrono::hours(12))));
     value = runtime::format_rfc3339(order.scene.driver.runtime().wall_now() + closed_for).substr(11, 8) + "/6h";
   }
   return fault::make_node_setting(order, "annotation " + std::string(language::meaning(holds, by)), value);

@@ -17,7 +17,9 @@ extern const GuaranteeType reboots_coordinated, drained_before_reboot, reboots_c
 std::vector<Waiver> waivers();
 
 /// How often the watcher lists the machines.
-inline Duration watch_interval(const history::Timers& timers) { return std::max<Duration>(timers.healer_poll_interval / 10, std::chrono::milliseconds(100)); }
+inline Duration watch_interval(const history::Timers& timers) {
+  return std::max<Duration>(timers.healer_poll_interval / 10, std::chrono::milliseconds(100));
+}
 
 struct Reboot {
   std::string node;

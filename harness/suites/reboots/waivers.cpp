@@ -7,30 +7,26 @@ namespace skidpad::suites::reboots {
 namespace {
 
 const ImpairmentKind node_rebooting{
-    "node_rebooting",
-    "A node is rebooted on request, until it is back, and for at most three times `healer_unhealthy_after`.",
+    "node_rebooting", "A node is rebooted on request, until it is back, and for at most three times `healer_unhealthy_after`.",
     [](const JudgedRun& run) {
-      Impairments found;
-      for (const auto& [node, time] : reboots_of(run)) {
-        const Duration end = std::min(time.end, time.begin + history::reboot_timeout(run.timers));
-        if (state_at<RebootWish>(run, node, time.begin).needed) found.push_back({{time.begin, end}, {node}, "the reboot of " + node});
-      }
-      return found;
-    }};
+  Impairments found;
+  for (const auto& [node, time] : reboots_of(run)) {
+    const Duration end = std::min(time.end, time.begin + history::reboot_timeout(run.timers));
+    if (state_at<RebootWish>(run, node, time.begin).needed) found.push_back({{time.begin, end}, {node}, "the reboot of " + node});
+  }
+  return found;
+}};
 
 const ImpairmentKind control_plane_rebooting{
-    "control_plane_rebooting",
-    "The moment at which a control plane node goes down for a requested reboot.",
-    [](const JudgedRun& run) {
-      Impairments found = run.impairments(node_rebooting);
-      std::erase_if(found, [&run](const Impairment& reboot) { return !run.is_control_plane(reboot.nodes.front()); });
-      for (Impairment& reboot : found) reboot.time.end = reboot.time.begin;
-      return found;
-    }};
+    "control_plane_rebooting", "The moment at which a control plane node goes down for a requested reboot.", [](const JudgedRun& run) {
+  Impairments found = run.impairments(node_rebooting);
+  std::erase_if(found, [&run](const Impairment& reboot) { return !run.is_control_plane(reboot.nodes.front()); });
+  for (Impairment& reboot : found) reboot.time.end = reboot.time.begin;
+  return found;
+}};
 
 const ImpairmentKind coordinator_hindered{
-    "coordinator_hindered",
-    "The control plane is impaired, or a fault affects the reboot coordinator or the machine provider.",
+    "coordinator_hindered", "The control plane is impaired, or a fault affects the reboot coordinator or the machine provider.",
     [](const JudgedRun& run) { return hindrances_of(run, "reboot_coordinator") + during(run, Effects{Effect::provider_failing}); }};
 
 }  // namespace

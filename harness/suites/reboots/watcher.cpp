@@ -11,7 +11,8 @@ bool is_closed(const std::string& window, runtime::WallTime now) {
   const std::size_t slash = window.find('/');
   runtime::WallTime first;
   Duration length{};
-  const bool is_readable = runtime::parse_rfc3339("1970-01-01T" + window.substr(0, slash) + "Z", first) && runtime::parse_go_duration(window.substr(slash + 1), length);
+  const bool is_readable = runtime::parse_rfc3339("1970-01-01T" + window.substr(0, slash) + "Z", first) &&
+                           runtime::parse_go_duration(window.substr(slash + 1), length);
   return is_readable && (now - first) % std::chrono::hours(24) >= length;
 }
 
@@ -41,9 +42,15 @@ class RebootWatcher final : public scenario::Watcher {
     if (!node_leases_) return;
     std::vector<std::string> open;
     for (const auto& [name, node] : run_.view->node_informer().store().objects()) {
-      if (client::annotation(*node, "skidpad.dev/reboot-needed") == "true" || client::annotations_of(*node).contains("skidpad.dev/reboot-step")) open.push_back(name);
+      if (client::annotation(*node, "skidpad.dev/reboot-needed") == "true" ||
+          client::annotations_of(*node).contains("skidpad.dev/reboot-step")) {
+        open.push_back(name);
+      }
     }
-    conditions.push_back({.name = "reboots_done", .ok = open.empty(), .observed = open.empty() ? "none is open" : "open on " + listed(open), .expected = "none is open"});
+    conditions.push_back({.name = "reboots_done",
+                          .ok = open.empty(),
+                          .observed = open.empty() ? "none is open" : "open on " + listed(open),
+                          .expected = "none is open"});
   }
 
  private:

@@ -18,7 +18,8 @@ struct ScaledWorkload : TypedEvent {
   bool locked = false, ready = false;  ///< the policy's conditions
   bool gone = false;
   void fields(EventFields& f) {
-    f.field("min", min), f.field("max", max), f.field("increment", increment), f.field("replicas", replicas), f.field("generation", generation);
+    f.field("min", min), f.field("max", max), f.field("increment", increment), f.field("replicas", replicas),
+        f.field("generation", generation);
     f.sparse("by_others", by_others), f.sparse("locked", locked), f.sparse("ready", ready), f.sparse("gone", gone);
   }
 };
@@ -29,7 +30,10 @@ struct ScaledPod : TypedEvent {
   std::string workload, node;
   std::int64_t rank = 0;  ///< higher is newer: the second of its creation, or its ordinal in a StatefulSet
   bool healthy = false, unschedulable = false, gone = false;
-  void fields(EventFields& f) { f.required("workload", workload), f.sparse("node", node), f.sparse("rank", rank), f.sparse("healthy", healthy), f.sparse("unschedulable", unschedulable), f.sparse("gone", gone); }
+  void fields(EventFields& f) {
+    f.required("workload", workload), f.sparse("node", node), f.sparse("rank", rank), f.sparse("healthy", healthy),
+        f.sparse("unschedulable", unschedulable), f.sparse("gone", gone);
+  }
 };
 
 /// Subject: cluster.

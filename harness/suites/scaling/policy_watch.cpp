@@ -31,22 +31,29 @@ std::set<std::string> held_by_checks(const std::vector<ObjectPointer>& pods, con
   for (const ObjectPointer& check : checks) {
     if (runtime::find(*check, {"spec"}).contains("hostService")) continue;
     std::set<std::string> healthy;
-    for (const Json& member : list_at(*check, {"status", "members"})) (text_at(member, {"state"}) == "healthy" ? healthy : held).insert(text_at(member, {"uid"}));
+    for (const Json& member : list_at(*check, {"status", "members"})) {
+      (text_at(member, {"state"}) == "healthy" ? healthy : held).insert(text_at(member, {"uid"}));
+    }
     const auto selector = client::Selector::from_label_selector(runtime::find(*check, {"spec", "selector"}));
     for (const ObjectPointer& pod : pods) {
-      if (selector && selector.value().matches(client::labels_of(*pod)) && !healthy.contains(client::uid_of(*pod))) held.insert(client::uid_of(*pod));
+      if (selector && selector.value().matches(client::labels_of(*pod)) && !healthy.contains(client::uid_of(*pod))) {
+        held.insert(client::uid_of(*pod));
+      }
     }
     passed.merge(healthy);
   }
   for (const ObjectPointer& pod : pods) {
-    if (client::annotations_of(*pod).contains("health.skidpad.dev/port") && !passed.contains(client::uid_of(*pod))) held.insert(client::uid_of(*pod));
+    if (client::annotations_of(*pod).contains("health.skidpad.dev/port") && !passed.contains(client::uid_of(*pod))) {
+      held.insert(client::uid_of(*pod));
+    }
   }
   return held;
 }
 
 bool lacks_host(const Json& pod) {
   const Json& scheduled = client::condition_of(pod, "PodScheduled");
-  return text_at(scheduled, {"reason"}) == "Unschedulable" && text_at(scheduled, {"message"}).find("unbound immediate") == std::string::npos;
+  return text_at(scheduled, {"reason"}) == "Unschedulable" &&
+         text_at(scheduled, {"message"}).find("unbound immediate") == std::string::npos;
 }
 
 OpenHosts open_hosts_among(const client::Store& nodes) {
@@ -87,7 +94,9 @@ PolicyWatch::PolicyWatch(scenario::RunContext& run)
     if (integer_at(*before, {"metadata", "generation"}) != integer_at(*now, {"metadata", "generation"})) look();
   };
   for (client::Informer* informer : {&policies_, &deployments_, &stateful_sets_}) informer->add_handler(specs);
-  for (client::Informer* informer : {&policies_, &checks_, &run.view->pod_informer(), &run.view->node_informer()}) informer->add_handler(later);
+  for (client::Informer* informer : {&policies_, &checks_, &run.view->pod_informer(), &run.view->node_informer()}) {
+    informer->add_handler(later);
+  }
 }
 
 runtime::Task<void> PolicyWatch::run() {
@@ -111,13 +120,16 @@ void PolicyWatch::look() {
   std::map<std::string, std::string> pods;
   unsettled_.clear();
   for (const ObjectPointer& policy : policies) {
-    const std::string kind = text_at(*policy, {"spec", "target", "kind"}), key = client::make_key(client::namespace_of(*policy), text_at(*policy, {"spec", "target", "name"}));
+    const std::string kind = text_at(*policy, {"spec", "target", "kind"}),
+                      key = client::make_key(client::namespace_of(*policy), text_at(*policy, {"spec", "target", "name"}));
     const ObjectPointer workload = (kind == "StatefulSet" ? stateful_sets_ : deployments_).store().find(key);
     const std::string subject = kind + "/" + key;
     if (workload == nullptr || !workloads.insert(subject).second) continue;
     tell_pods(subject, *workload, pods);
     const ScaledWorkload seen = workload_under(*policy, *workload);
-    if (!seen.ready) unsettled_ = subject + " has " + std::to_string(seen.replicas) + " replicas: " + text_at(*policy, {"status", "state"}, "no status");
+    if (!seen.ready) {
+      unsettled_ = subject + " has " + std::to_string(seen.replicas) + " replicas: " + text_at(*policy, {"status", "state"}, "no status");
+    }
     log_.tell(subject, seen);
   }
   for (const std::string& subject : std::exchange(workloads_, std::move(workloads))) {
@@ -133,7 +145,8 @@ void PolicyWatch::tell_pods(const std::string& subject, const Json& workload, st
   const bool has_ordinals = subject.starts_with("StatefulSet/");
   std::vector<ObjectPointer> own = run_.view->pod_informer().store().in_namespace(home);
   std::erase_if(own, [&](const ObjectPointer& pod) {
-    const std::string owner = client::name_of(workload) + (has_ordinals ? "" : "-" + text_at(client::labels_of(*pod), {"pod-template-hash"}));
+    const std::string owner =
+        client::name_of(workload) + (has_ordinals ? "" : "-" + text_at(client::labels_of(*pod), {"pod-template-hash"}));
     return !client::is_pod_active(*pod) || text_at(client::controller_of(*pod), {"name"}) != owner;
   });
   const std::set<std::string> held = held_by_checks(own, checks_.store().in_namespace(home));

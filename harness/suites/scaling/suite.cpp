@@ -14,8 +14,12 @@ const ImpairmentKind scaler_hindered{
 
 std::vector<EventFormat> event_formats() {
   return {
-      event_format<ScaledWorkload>("Kind/namespace/name", "A workload and its ScalePolicy. `by_others`: the controller did not set these replicas. `locked` and `ready` are the policy's conditions."),
-      event_format<ScaledPod>("namespace/name", "A pod of such a workload. `healthy`: Ready, and healthy by its HealthChecks. `rank`: its second of creation, or its ordinal."),
+      event_format<ScaledWorkload>("Kind/namespace/name",
+                                   "A workload and its ScalePolicy. `by_others`: the controller did not set these replicas. `locked` and "
+                                   "`ready` are the policy's conditions."),
+      event_format<ScaledPod>(
+          "namespace/name",
+          "A pod of such a workload. `healthy`: Ready, and healthy by its HealthChecks. `rank`: its second of creation, or its ordinal."),
       event_format<OpenHosts>("`cluster`", "The nodes that are Ready and not cordoned, while there is a ScalePolicy."),
       event_format<ServiceAnswers>("Service", "Which pods answered a round of requests from the client pod, and which were Ready."),
   };

@@ -15,7 +15,10 @@ void write_late_start(Timeline& run, const Spot& spot) {
 const Offence late_start{&scaling::guarantee::scaled_by_policy, "late", write_late_start};
 
 const Cases cases{
-    {.waiver = "scaling_waits", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "health_checker"), .offence = late_start, .until = 1min + 15s},
+    {.waiver = "scaling_waits",
+     .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "health_checker"),
+     .offence = late_start,
+     .until = 1min + 15s},
 };
 
 }  // namespace

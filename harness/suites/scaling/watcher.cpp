@@ -21,7 +21,10 @@ class ScalingWatcher final : public scenario::Watcher {
 
   void add_conditions(std::vector<scenario::Condition>& conditions) const override {
     if (!policies_ || policies_->unsettled().empty()) return;
-    conditions.push_back({.name = "scale_policies", .ok = false, .observed = policies_->unsettled(), .expected = "all pods healthy, at the maximum or out of hosts"});
+    conditions.push_back({.name = "scale_policies",
+                          .ok = false,
+                          .observed = policies_->unsettled(),
+                          .expected = "all pods healthy, at the maximum or out of hosts"});
   }
 
   Task<void> prepare() override {
@@ -80,7 +83,9 @@ class ScalingWatcher final : public scenario::Watcher {
   std::set<std::string> ready_pods(const std::string& app) const {
     std::set<std::string> names;
     for (const client::ObjectPointer& pod : run_.view->pod_informer().store().in_namespace(run_.plan.workload_namespace)) {
-      if (runtime::text_at(client::labels_of(*pod), {"app"}) == app && client::is_pod_ready(*pod) && !client::is_deleting(*pod)) names.insert(client::name_of(*pod));
+      if (runtime::text_at(client::labels_of(*pod), {"app"}) == app && client::is_pod_ready(*pod) && !client::is_deleting(*pod)) {
+        names.insert(client::name_of(*pod));
+      }
     }
     return names;
   }

@@ -8,7 +8,9 @@ namespace {
 using namespace edits;
 using namespace guarantee;
 
-const Base one_node{.scenarios = {"checkpoint-grace-interrupted", "apiserver-pod-loss", "one-control-plane-node-lost"}, .hold = 5s, .adapt = [](scenario::Scenario& it) { it.faults.front().at = Duration(150s); }};
+const Base one_node{.scenarios = {"checkpoint-grace-interrupted", "apiserver-pod-loss", "one-control-plane-node-lost"},
+                    .hold = 5s,
+                    .adapt = [](scenario::Scenario& it) { it.faults.front().at = Duration(150s); }};
 const Base three_nodes{.scenarios = {"etcd-moves-into-pods"}, .hold = 5s};
 const Base rescued{.scenarios = {"rescuer-restarts"}, .hold = 100s};
 const Base renewed{.scenarios = {"certificates-renewed-after-a-full-disk", "certificates-renewed-again"}, .hold = 5s};
@@ -19,7 +21,9 @@ const Base by_hand{.scenarios = {"bootstrapper-by-hand"}, .hold = 5s};
 EDIT(bootstrapped, it_is_given_up, one_node) {
   e.change<Bootstrapped>([](auto& it) { it.error = "kube-scheduler never became Ready"; });
 }
-EDIT(secrets_private, a_key_can_be_read, three_nodes) { e.add(e.within({0s, e.run.end}).begin, e.any<OpenSecrets>().subject, OpenSecrets{.files = {"/etc/kubernetes/pki/ca.key"}}); }
+EDIT(secrets_private, a_key_can_be_read, three_nodes) {
+  e.add(e.within({0s, e.run.end}).begin, e.any<OpenSecrets>().subject, OpenSecrets{.files = {"/etc/kubernetes/pki/ca.key"}});
+}
 
 Pivot departure(Editor& e) {
   const Pivot came = e.first<Pivot>([](auto& it) { return it.temporary > 0; });
@@ -38,13 +42,17 @@ EDIT(no_double_control_plane, two_api_servers_share_a_port, one_node) {
   e.spell<ApiServers>(e.any<ApiServers>().subject, e.calm(130s), [](auto& it) { it.ports["6443"] = 2; });
 }
 EDIT(no_double_control_plane, a_temporary_one_comes_up, one_node) {
-  e.spell<ApiServers>(e.any<ApiServers>().subject, e.within({e.run.period().begin, e.run.faults.front().injected}, 20s), [](auto& it) { it.ports[std::string(temporary_port)] = 1; });
+  e.spell<ApiServers>(e.any<ApiServers>().subject, e.within({e.run.period().begin, e.run.faults.front().injected}, 20s),
+                      [](auto& it) { it.ports[std::string(temporary_port)] = 1; });
 }
 EDIT(no_double_control_plane, the_temporary_one_stays_for_minutes, one_node) {
-  e.spell<ApiServers>(e.any<ApiServers>().subject, {departure(e).time, e.run.end - 1s}, [](auto& it) { it.ports[std::string(temporary_port)] = 1; });
+  e.spell<ApiServers>(e.any<ApiServers>().subject, {departure(e).time, e.run.end - 1s},
+                      [](auto& it) { it.ports[std::string(temporary_port)] = 1; });
 }
 
-bool has_first(const EtcdHandover& look) { return std::ranges::count(look.members, EtcdHandover::first_member, &EtcdHandover::Member::name) > 0; }
+bool has_first(const EtcdHandover& look) {
+  return std::ranges::count(look.members, EtcdHandover::first_member, &EtcdHandover::Member::name) > 0;
+}
 Duration handover(Editor& e) { return e.first<EtcdHandover>(std::not_fn(has_first)).time; }
 EDIT(etcd_handed_over, the_first_member_never_leaves, three_nodes) { e.drop<EtcdHandover>(std::not_fn(has_first)); }
 EDIT(etcd_handed_over, it_leaves_as_the_leader, three_nodes) {
@@ -58,7 +66,9 @@ EDIT(etcd_handed_over, it_leaves_before_another_votes, three_nodes) {
 EDIT(etcd_handed_over, writes_stop, three_nodes) { e.refuse_requests({handover(e) - e.random.between(0s, 3s), handover(e) + 15s}, false); }
 EDIT_EVIDENCE(etcd_handed_over, no_write_ever_succeeds, three_nodes) { e.refuse_requests({0s, *e.run.phase("faults") + 20s}, false); }
 
-void alter_drill(Editor& e, const Editor::Test<BootstrapperDrill>& test, const Editor::Change<BootstrapperDrill>& alter) { e.change_one(e.any<BootstrapperDrill>(test), alter); }
+void alter_drill(Editor& e, const Editor::Test<BootstrapperDrill>& test, const Editor::Change<BootstrapperDrill>& alter) {
+  e.change_one(e.any<BootstrapperDrill>(test), alter);
+}
 EDIT(bootstrapper_exact, it_does_the_opposite, by_hand) {
   alter_drill(e, nullptr, [](auto& it) { it.exit_code = it.exit_code == 0; });
 }
@@ -74,7 +84,8 @@ EDIT(bootstrapper_exact, it_leaves_half_of_its_work, by_hand) {
 /// Alters the checkpoint of an API server for 40 idle seconds or more.
 void alter_checkpoint(Editor& e, const Editor::Change<Checkpoint>& alter) {
   const Interval time = e.within({*e.run.phase("faults") + 5s, e.run.faults.front().injected - 6s}, e.random.between(40s, 2min));
-  e.spell<Checkpoint>(e.any<Checkpoint>([&](auto& it) { return !is_checkpointer(it.subject) && it.time < time.begin; }).subject, time, alter);
+  e.spell<Checkpoint>(e.any<Checkpoint>([&](auto& it) { return !is_checkpointer(it.subject) && it.time < time.begin; }).subject, time,
+                      alter);
 }
 EDIT(checkpoints_follow, a_ready_pod_has_none, one_node) {
   alter_checkpoint(e, [](auto& it) { it.copy = it.data = "none"; });
@@ -117,7 +128,8 @@ EDIT(rescues_patient, it_stays_lost, rescued) { e.stall(rescue(e).time - 1s, e.r
 
 /// The first one of a server.
 CertificateShown renewal(Editor& e) {
-  return e.any<CertificateShown>([&](auto& it) { return it.error.empty() && it.begins > 0 && it.time < std::chrono::seconds(e.first<CertificateShown>().ends); });
+  return e.any<CertificateShown>(
+      [&](auto& it) { return it.error.empty() && it.begins > 0 && it.time < std::chrono::seconds(e.first<CertificateShown>().ends); });
 }
 EDIT(certificates_renewed, one_comes_too_late, renewed) {
   e.drop<CertificateShown>([late = renewal(e)](auto& it) { return it.subject == late.subject && it.time == late.time; });

@@ -33,14 +33,17 @@ struct Pivot : TypedEvent {
   /// The node's own API server is; while there is a temporary one, also its controller-manager, scheduler and checkpointer.
   bool ready = false;
   runtime::Duration since_last_look{};  ///< when the temporary one has left
-  void fields(EventFields& f) { f.required("temporary", temporary), f.field("ready", ready), f.milliseconds("since_last_look_ms", since_last_look); }
+  void fields(EventFields& f) {
+    f.required("temporary", temporary), f.field("ready", ready), f.milliseconds("since_last_look_ms", since_last_look);
+  }
 };
 
 /// From the files on a node. Subject: NAMESPACE/POD of the parent.
 struct Checkpoint : TypedEvent {
   static constexpr std::string_view kind = "checkpoint";
   std::string node;
-  /// ready (and a checkpointer beside it), there, bound (no kubelet took notice yet), gone, unseen (no API server answers) or unknown (a copy is all there is).
+  /// ready (and a checkpointer beside it), there, bound (no kubelet took notice yet), gone, unseen (no API server answers) or unknown (a
+  /// copy is all there is).
   std::string parent;
   std::string copy;  ///< none, inactive or active
   /// Of the Secrets and ConfigMaps that the parent mounts: none, partial, stale, surplus (old versions beside them) or whole.
@@ -50,7 +53,8 @@ struct Checkpoint : TypedEvent {
   bool ready = false;              ///< the parent is, without a checkpointer beside it
   bool leaves = false;
   void fields(EventFields& f) {
-    f.field("node", node), f.required("parent", parent), f.required("copy", copy), f.field("data", data), f.field("flaws", flaws), f.field("running", running), f.sparse("ready", ready), f.sparse("leaves", leaves);
+    f.field("node", node), f.required("parent", parent), f.required("copy", copy), f.field("data", data), f.field("flaws", flaws),
+        f.field("running", running), f.sparse("ready", ready), f.sparse("leaves", leaves);
   }
   bool is_parent_there() const { return parent == "ready" || parent == "there" || parent == "bound"; }
 };
@@ -105,7 +109,9 @@ struct BootstrapperDrill : TypedEvent {
   std::string said;                ///< its log
   std::vector<std::string> names;  ///< what a refusal must name
   std::vector<std::string> wrong;  ///< what was found amiss afterwards
-  void fields(EventFields& f) { f.required("wanted", wanted), f.field("exit_code", exit_code), f.field("said", said), f.field("names", names), f.field("wrong", wrong); }
+  void fields(EventFields& f) {
+    f.required("wanted", wanted), f.field("exit_code", exit_code), f.field("said", said), f.field("names", names), f.field("wrong", wrong);
+  }
 };
 
 }  // namespace skidpad::suites::self_hosting

@@ -8,12 +8,20 @@ namespace {
 
 /// It has no leader, and runs on every node of a control plane that hosts itself.
 void add_checkpointer(std::vector<Disturbance>& kinds, const Scenario& scenario) {
-  for (const fault::Kind word : {types::stray_files, types::stray_secret}) kinds.push_back({.kind = word, .target = "one_control_plane", .length = Length::long_one});
+  for (const fault::Kind word : {types::stray_files, types::stray_secret}) {
+    kinds.push_back({.kind = word, .target = "one_control_plane", .length = Length::long_one});
+  }
   // Short-lived certificates would run out meanwhile.
-  kinds.insert(kinds.end(), 2, {.kind = types::config_disk_full, .target = "one_control_plane", .length = scenario.topology.certificate_lifetime ? Length::brief : Length::long_one});
-  kinds.insert(kinds.end(), 2, {.kind = types::kill_process, .target = "one_control_plane", .process = "checkpointer", .length = Length::of_its_own});
+  kinds.insert(kinds.end(), 2,
+               {.kind = types::config_disk_full,
+                .target = "one_control_plane",
+                .length = scenario.topology.certificate_lifetime ? Length::brief : Length::long_one});
+  kinds.insert(kinds.end(), 2,
+               {.kind = types::kill_process, .target = "one_control_plane", .process = "checkpointer", .length = Length::of_its_own});
   kinds.insert(kinds.end(), 2, {.kind = types::mislead_checkpointer, .target = "one_control_plane"});
-  for (const char* process : {"kube_scheduler", "kube_controller_manager"}) kinds.push_back({.kind = types::fail_pods, .target = "one_control_plane", .process = process, .length = Length::of_its_own});
+  for (const char* process : {"kube_scheduler", "kube_controller_manager"}) {
+    kinds.push_back({.kind = types::fail_pods, .target = "one_control_plane", .process = process, .length = Length::of_its_own});
+  }
 }
 
 bool hosts_itself(const Scenario& scenario) { return scenario.topology.hosting == scenario::Hosting::self_hosted; }

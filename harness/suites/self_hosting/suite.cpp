@@ -11,9 +11,8 @@ const Suite& suite() {
   using namespace fault::types;
   static const Suite described{
       .name = "self hosting",
-      .guarantees = {
-          &checkpoints_settled, &bootstrapped, &pivoted_when_ready, &no_double_control_plane, &secrets_private,
-          &checkpoints_follow, &rescues_patient, &etcd_handed_over, &certificates_renewed, &bootstrapper_exact},
+      .guarantees = {&checkpoints_settled, &bootstrapped, &pivoted_when_ready, &no_double_control_plane, &secrets_private,
+                     &checkpoints_follow, &rescues_patient, &etcd_handed_over, &certificates_renewed, &bootstrapper_exact},
       .waivers = waivers(),
       .event_formats = event_formats,
       .watcher = watcher_for,

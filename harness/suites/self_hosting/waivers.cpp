@@ -10,7 +10,8 @@ namespace {
 using enum history::Effect;
 
 bool is_misleading(const FaultInterval& fault) { return fault.effects.has(calls_failing) && fault.process.empty(); }
-const ImpairmentKind checkpointer_misled{"checkpointer_misled", "A fault gives a node's checkpointer wrong answers in place of the API's.", [](const JudgedRun& run) { return during(run, is_misleading); }};
+const ImpairmentKind checkpointer_misled{"checkpointer_misled", "A fault gives a node's checkpointer wrong answers in place of the API's.",
+                                         [](const JudgedRun& run) { return during(run, is_misleading); }};
 
 Impairments find_checkpointer_hit(const JudgedRun& run) {
   std::set<std::string> nodes;
@@ -23,13 +24,18 @@ Impairments find_checkpointer_hit(const JudgedRun& run) {
     if (fault.is_mishap() && fault.effects.has(calls_failing)) hit.nodes.insert(hit.nodes.end(), nodes.begin(), nodes.end());
     // A frozen kubelet restarts no checkpointer.
     for (const FaultInterval& other : run.faults) {
-      if (fault.effects.has(process_ended) && other.process == "kubelet" && other.targets == fault.targets && other.injected <= hit.time.end) hit.time.end = std::max(hit.time.end, other.over());
+      if (fault.effects.has(process_ended) && other.process == "kubelet" && other.targets == fault.targets &&
+          other.injected <= hit.time.end) {
+        hit.time.end = std::max(hit.time.end, other.over());
+      }
     }
     hits.push_back(std::move(hit));
   }
   return hits;
 }
-const ImpairmentKind checkpointer_hit{"checkpointer_hit", "A fault stops a node's checkpointer or fails its calls, powers the node off, or prevents writes to its disk.", find_checkpointer_hit};
+const ImpairmentKind checkpointer_hit{
+    "checkpointer_hit", "A fault stops a node's checkpointer or fails its calls, powers the node off, or prevents writes to its disk.",
+    find_checkpointer_hit};
 
 /// Until the node's own checkpointer is back, nobody makes the copies that went with the disk.
 Impairments find_reinstalling(const JudgedRun& run) {
@@ -40,26 +46,30 @@ Impairments find_reinstalling(const JudgedRun& run) {
     for (const Checkpoint* const look : run.all<Checkpoint>()) {
       if (look->time <= wipe.time.begin || !is_checkpointer(look->subject) || std::ranges::count(wipe.nodes, look->node) == 0) continue;
       if (look->copy == "none") emptied.insert(look->node);
-      if (look->copy == "active" && emptied.contains(look->node) && back.insert(look->node).second && back.size() == wipe.nodes.size()) wipe.time.end = std::min(wipe.time.end, look->time);
+      if (look->copy == "active" && emptied.contains(look->node) && back.insert(look->node).second && back.size() == wipe.nodes.size()) {
+        wipe.time.end = std::min(wipe.time.end, look->time);
+      }
     }
   }
   return wipes;
 }
-const ImpairmentKind reinstalling{"reinstalling", "A fault has wiped a node's disk, until its checkpointer has made its own copy again.", find_reinstalling};
+const ImpairmentKind reinstalling{"reinstalling", "A fault has wiped a node's disk, until its checkpointer has made its own copy again.",
+                                  find_reinstalling};
 
 const ImpairmentKind control_plane_wiped{
-    "control_plane_wiped",
-    "A fault wipes the disk of a control plane node, and half of them or more have been wiped by then.",
+    "control_plane_wiped", "A fault wipes the disk of a control plane node, and half of them or more have been wiped by then.",
     [](const JudgedRun& run) {
-      std::set<std::string> wiped;
-      return during(run, [&](const FaultInterval& fault) {
-        if (!fault.effects.has(disk_lost) || !run.hits_control_plane(fault)) return false;
-        std::ranges::copy_if(fault.targets, std::inserter(wiped, wiped.end()), [&run](const std::string& node) { return run.is_control_plane(node); });
-        return 2 * std::ssize(wiped) >= run.topology("control_plane").value_or(1);
-      });
-    }};
+  std::set<std::string> wiped;
+  return during(run, [&](const FaultInterval& fault) {
+    if (!fault.effects.has(disk_lost) || !run.hits_control_plane(fault)) return false;
+    std::ranges::copy_if(fault.targets, std::inserter(wiped, wiped.end()),
+                         [&run](const std::string& node) { return run.is_control_plane(node); });
+    return 2 * std::ssize(wiped) >= run.topology("control_plane").value_or(1);
+  });
+}};
 
-const ImpairmentKind disk_wiped{"disk_being_wiped", "A fault wipes a node's disk.", [](const JudgedRun& run) { return during(run, Effects{disk_lost}); }};
+const ImpairmentKind disk_wiped{"disk_being_wiped", "A fault wipes a node's disk.",
+                                [](const JudgedRun& run) { return during(run, Effects{disk_lost}); }};
 
 Impairments find_program_frozen(const JudgedRun& run) {
   Impairments found;
@@ -68,7 +78,9 @@ Impairments find_program_frozen(const JudgedRun& run) {
     const std::string program = program_of(fault.process);
     std::set<std::string> pods;
     for (const Checkpoint* const look : run.all<Checkpoint>()) {
-      if (fault.is_on(look->node) && (program == "workload" || look->subject.find("/" + program) != std::string::npos)) pods.insert(look->subject);
+      if (fault.is_on(look->node) && (program == "workload" || look->subject.find("/" + program) != std::string::npos)) {
+        pods.insert(look->subject);
+      }
     }
     found.push_back({{fault.injected, fault.over()}, {pods.begin(), pods.end()}, fault.id});
   }
@@ -76,22 +88,27 @@ Impairments find_program_frozen(const JudgedRun& run) {
 }
 const ImpairmentKind program_frozen{"program_frozen", "A fault freezes the process of a pod that has a checkpoint.", find_program_frozen};
 
-const ImpairmentKind no_api_server{"no_api_server", "No API server is ready.", [](const JudgedRun& run) { return seen_as("an outage of the API", run.outages("api")); }};
+const ImpairmentKind no_api_server{"no_api_server", "No API server is ready.",
+                                   [](const JudgedRun& run) { return seen_as("an outage of the API", run.outages("api")); }};
 
-const ImpairmentKind bootstrap_hit{
-    "bootstrap_hit",
-    "A fault affects the API or skidpad-bootstrap.",
-    [](const JudgedRun& run) { return run.impairments(impairment::api_hit) + during(run, [](const FaultInterval& fault) { return fault.process == "skidpad_bootstrap"; }); }};
+const ImpairmentKind bootstrap_hit{"bootstrap_hit", "A fault affects the API or skidpad-bootstrap.", [](const JudgedRun& run) {
+  return run.impairments(impairment::api_hit) +
+         during(run, [](const FaultInterval& fault) { return fault.process == "skidpad_bootstrap"; });
+}};
 
 bool has_left_at(const JudgedRun& run, const Pivot& look) {
   const Pivot* before = nullptr;
-  for (const Pivot* const earlier : run.all<Pivot>()) before = earlier->subject == look.subject && earlier->time < look.time ? earlier : before;
+  for (const Pivot* const earlier : run.all<Pivot>()) {
+    before = earlier->subject == look.subject && earlier->time < look.time ? earlier : before;
+  }
   return before != nullptr && before->temporary > 0;
 }
 
 Impairments find_temporary_hit(const JudgedRun& run) {
   const auto ends_just_before_pivot = [&run](const FaultInterval& fault) {
-    const auto leaves = [&fault](const Pivot* look) { return look->temporary == 0 && Interval{fault.injected, fault.over() + 20s}.contains(look->time); };
+    const auto leaves = [&fault](const Pivot* look) {
+      return look->temporary == 0 && Interval{fault.injected, fault.over() + 20s}.contains(look->time);
+    };
     return fault.process == "skidpad_bootstrap" && std::ranges::any_of(run.all<Pivot>(), leaves);
   };
   Impairments hits = run.impairments(impairment::api_hit) + during(run, ends_just_before_pivot);
@@ -103,19 +120,28 @@ Impairments find_temporary_hit(const JudgedRun& run) {
   }
   return hits;
 }
-const ImpairmentKind temporary_hit{"temporary_control_plane_hit", "A fault affects the node of the temporary control plane, or skidpad-bootstrap in the last 20 s before the pivot, or any part of the control plane after it.", find_temporary_hit};
+const ImpairmentKind temporary_hit{"temporary_control_plane_hit",
+                                   "A fault affects the node of the temporary control plane, or skidpad-bootstrap in the last 20 s before "
+                                   "the pivot, or any part of the control plane after it.",
+                                   find_temporary_hit};
 
 /// A scheduler or controller-manager that hangs is just what a rescue is for.
 Impairments find_rescue_hindered(const JudgedRun& run) {
   Impairments hits = run.impairments(checkpointer_hit);
-  std::erase_if(hits, [&run](const Impairment& hit) { return std::ranges::none_of(hit.nodes, [&run](const std::string& node) { return run.is_control_plane(node); }); });
+  std::erase_if(hits, [&run](const Impairment& hit) {
+    return std::ranges::none_of(hit.nodes, [&run](const std::string& node) { return run.is_control_plane(node); });
+  });
   return hits + during(run, [&run](const FaultInterval& fault) {
-           const bool is_frozen = fault.effects.has(process_frozen);
-           if (fault.process == "kubelet") return !is_frozen || fault.targets.size() > 1 || run.topology("control_plane") < 3;
-           return hits_api(run, fault) || fault.effects.has_any({scheduler_unwanted, node_drained}) || (fault.layer == "controllers" && !is_frozen);
-         });
+    const bool is_frozen = fault.effects.has(process_frozen);
+    if (fault.process == "kubelet") return !is_frozen || fault.targets.size() > 1 || run.topology("control_plane") < 3;
+    return hits_api(run, fault) || fault.effects.has_any({scheduler_unwanted, node_drained}) ||
+           (fault.layer == "controllers" && !is_frozen);
+  });
 }
-const ImpairmentKind rescue_hindered{"rescue_hindered", "A fault affects the API or a checkpointer, or kills a scheduler or controller-manager, or an administrator scales it to zero.", find_rescue_hindered};
+const ImpairmentKind rescue_hindered{
+    "rescue_hindered",
+    "A fault affects the API or a checkpointer, or kills a scheduler or controller-manager, or an administrator scales it to zero.",
+    find_rescue_hindered};
 
 Impairments find_server_hit(const JudgedRun& run) {
   Impairments hits = during(run, [&run](const FaultInterval& fault) { return hits_api(run, fault); });
@@ -125,12 +151,16 @@ Impairments find_server_hit(const JudgedRun& run) {
   }
   for (const CertificateShown* const shown : run.all<CertificateShown>()) {
     for (Impairment& hit : hits) {
-      if (shown->node.empty() && !shown->error.empty()) hit.nodes.push_back(shown->subject);  // earlier releases did not record where a server is
+      // Earlier releases did not record where a server is.
+      if (shown->node.empty() && !shown->error.empty()) hit.nodes.push_back(shown->subject);
     }
   }
   return hits;
 }
-const ImpairmentKind server_hit{"server_hit", "A fault affects a control plane node, or the API server or etcd member on it; or etcd has no quorum, without which API servers exit.", find_server_hit};
+const ImpairmentKind server_hit{
+    "server_hit",
+    "A fault affects a control plane node, or the API server or etcd member on it; or etcd has no quorum, without which API servers exit.",
+    find_server_hit};
 
 Impairments find_bootstrap_retries(const JudgedRun& run) {
   const Impairments losses = during(run, Effects{power_lost, disk_lost});
@@ -160,7 +190,8 @@ Impairments find_successors_unseen(const JudgedRun& run) {
   }
   return found;
 }
-const ImpairmentKind successor_unseen{"successor_unseen", "The tolerance `checkpoint_seen_late` before skidpad sees a node's checkpointer pod.", find_successors_unseen};
+const ImpairmentKind successor_unseen{
+    "successor_unseen", "The tolerance `checkpoint_seen_late` before skidpad sees a node's checkpointer pod.", find_successors_unseen};
 
 Impairments find_server_pods_ready(const JudgedRun& run) {
   std::vector<Interval> moments;
@@ -169,7 +200,8 @@ Impairments find_server_pods_ready(const JudgedRun& run) {
   }
   return seen_as("a new API server", moments);
 }
-const ImpairmentKind server_pod_ready{"api_server_pod_ready", "The moment at which skidpad sees that an API server's pod is Ready.", find_server_pods_ready};
+const ImpairmentKind server_pod_ready{"api_server_pod_ready", "The moment at which skidpad sees that an API server's pod is Ready.",
+                                      find_server_pods_ready};
 
 Impairments find_servers_back(const JudgedRun& run) {
   std::vector<Interval> moments;
@@ -191,7 +223,8 @@ Impairments find_no_server_pod(const JudgedRun& run) {
   }
   return seen_as("an outage of the API", moments);
 }
-const ImpairmentKind no_server_pod{"no_api_server_pod", "A checkpoint or its pod changes while no API server's pod is Ready.", find_no_server_pod};
+const ImpairmentKind no_server_pod{"no_api_server_pod", "A checkpoint or its pod changes while no API server's pod is Ready.",
+                                   find_no_server_pod};
 
 }  // namespace
 
@@ -201,7 +234,18 @@ std::vector<Waiver> waivers() {
   return {
       {.name = "checkpointer_held_up",
        .because = "The node's checkpointer does not run, or cannot read or write.",
-       .covers = {{&checkpoints_follow, "missing"}, {&checkpoints_follow, "idle"}, {&checkpoints_follow, "doubled"}, {&checkpoints_follow, "unstartable"}, {&checkpoints_follow, "partial"}, {&checkpoints_follow, "premature"}, {&checkpoints_follow, "stale"}, {&checkpoints_follow, "litter"}, {&checkpoints_follow, "stopped_in_grace"}, {&checkpoints_follow, "stopped_in_vain"}, {&checkpoints_follow, "removed_late"}, {&no_double_control_plane, "doubled"}},
+       .covers = {{&checkpoints_follow, "missing"},
+                  {&checkpoints_follow, "idle"},
+                  {&checkpoints_follow, "doubled"},
+                  {&checkpoints_follow, "unstartable"},
+                  {&checkpoints_follow, "partial"},
+                  {&checkpoints_follow, "premature"},
+                  {&checkpoints_follow, "stale"},
+                  {&checkpoints_follow, "litter"},
+                  {&checkpoints_follow, "stopped_in_grace"},
+                  {&checkpoints_follow, "stopped_in_vain"},
+                  {&checkpoints_follow, "removed_late"},
+                  {&no_double_control_plane, "doubled"}},
        .impairment = &checkpointer_hit,
        .scope = Scope::subject,
        .after = {.fixed = 3s}},
@@ -225,7 +269,10 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 5s}},
       {.name = "node_cut_off",
        .because = "The node's checkpointer cannot reach the API, and the API does not show its pods as Ready.",
-       .covers = {{&checkpoints_follow, "removed_late"}, {&checkpoints_follow, "stopped_in_vain"}, {&no_double_control_plane, "doubled"}, {&pivoted_when_ready, "left_without"}},
+       .covers = {{&checkpoints_follow, "removed_late"},
+                  {&checkpoints_follow, "stopped_in_vain"},
+                  {&no_double_control_plane, "doubled"},
+                  {&pivoted_when_ready, "left_without"}},
        .impairment = &impairment::node_unreachable,
        .scope = Scope::subject,
        .after = {.fixed = 3s}},
@@ -240,7 +287,8 @@ std::vector<Waiver> waivers() {
        .impairment = &program_frozen,
        .scope = Scope::subject},
       {.name = "bootstrapped_again",
-       .because = "A control plane that has lost its disks needs a temporary one again, and the holders of its restored Leases no longer exist.",
+       .because =
+           "A control plane that has lost its disks needs a temporary one again, and the holders of its restored Leases no longer exist.",
        .covers = {{&pivoted_when_ready, "came_back"}, {&pivoted_when_ready, "lease_kept"}},
        .impairment = &control_plane_wiped,
        .after = {.fixed = 300s}},

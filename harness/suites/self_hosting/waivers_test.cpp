@@ -31,10 +31,14 @@ void write_unsound(Timeline& run, const Spot& spot, const Checkpoint& unsound) {
   run.add(spot.over(12500ms).begin, scheduler, unsound);
   run.add(spot.over(12500ms).end, scheduler, sound(spot.where));
 }
-void write_missing(Timeline& run, const Spot& spot) { write_unsound(run, spot, {.node = spot.where, .parent = "ready", .copy = "none", .data = "none", .running = 1}); }
+void write_missing(Timeline& run, const Spot& spot) {
+  write_unsound(run, spot, {.node = spot.where, .parent = "ready", .copy = "none", .data = "none", .running = 1});
+}
 const Offence missing{&checkpoints_follow, "missing", write_missing};
 
-void write_idle(Timeline& run, const Spot& spot) { write_unsound(run, spot, {.node = spot.where, .parent = "there", .copy = "inactive", .data = "whole", .running = 0}); }
+void write_idle(Timeline& run, const Spot& spot) {
+  write_unsound(run, spot, {.node = spot.where, .parent = "there", .copy = "inactive", .data = "whole", .running = 0});
+}
 const Offence idle{&checkpoints_follow, "idle", write_idle};
 
 /// The violation is the part of the grace period, less a look and a half, in which the parent was still there.
@@ -70,12 +74,16 @@ void write_came_back(Timeline& run, const Spot& spot) {
 const Offence came_back{&pivoted_when_ready, "came_back", write_came_back};
 
 void write_left_leading(Timeline& run, const Spot& spot) {
-  self_hosting::EtcdHandover look{.members = {{"etcd-1", true, true}, {"etcd-2", true, true}, {"etcd-3", true, true}, {"bootstrap", true, true}}, .led_by_first = true};
+  self_hosting::EtcdHandover look{
+      .members = {{"etcd-1", true, true}, {"etcd-2", true, true}, {"etcd-3", true, true}, {"bootstrap", true, true}}, .led_by_first = true};
   run.add(0s, "etcd", look);
   look.members.pop_back();
   run.add(spot.at, "etcd", look);
   run.add(spot.at + 20s, "faults", history::PhaseBegan{});
-  for (const Duration call : {spot.at, spot.at + 10s}) run.record.operations.push_back({.workload = "handover", .operation = "put", .call = call, .returned = call, .outcome = history::Outcome::ok});
+  for (const Duration call : {spot.at, spot.at + 10s}) {
+    run.record.operations.push_back(
+        {.workload = "handover", .operation = "put", .call = call, .returned = call, .outcome = history::Outcome::ok});
+  }
 }
 const Offence left_leading{&etcd_handed_over, "left_leading", write_left_leading};
 
@@ -83,7 +91,9 @@ void write_left_lost(Timeline& run, const Spot& spot) {
   const Interval time = spot.over(6min);
   run.add(0s, "faults", history::PhaseBegan{});
   run.add(0s, "Pod/pod-checkpointer-b8m4q", KubernetesEvent{.reason = "Started"});
-  for (const auto& [when, is_ready] : {std::pair{Duration::zero(), true}, std::pair{time.begin, false}, std::pair{time.end, true}}) run.add(when, "Pod/" + scheduler, history::ObjectSeen{.change = "modified", .healthy = is_ready});
+  for (const auto& [when, is_ready] : {std::pair{Duration::zero(), true}, std::pair{time.begin, false}, std::pair{time.end, true}}) {
+    run.add(when, "Pod/" + scheduler, history::ObjectSeen{.change = "modified", .healthy = is_ready});
+  }
   run.add(time.end - 10s, "Deployment/kube-scheduler", KubernetesEvent{.reason = "Rescued"});
 }
 const Offence left_lost{&rescues_patient, "left_lost", write_left_lost};
@@ -98,7 +108,9 @@ const Offence failed_handshake{&certificates_renewed, "handshake", write_failed_
 
 void write_told_twice(Timeline& run, const Spot& spot) {
   run.add(0s, scheduler, sound(here));
-  for (int count = 0; count < 2; ++count) run.add(spot.at, "Pod/kube-scheduler-5d4f9c-x7k2p", KubernetesEvent{.reason = "CheckpointActivated", .source = "pod-checkpointer"});
+  for (int count = 0; count < 2; ++count) {
+    run.add(spot.at, "Pod/kube-scheduler-5d4f9c-x7k2p", KubernetesEvent{.reason = "CheckpointActivated", .source = "pod-checkpointer"});
+  }
 }
 const Offence told_twice{&checkpoints_follow, "two_checkpointers", write_told_twice};
 
@@ -138,7 +150,9 @@ void write_unconfirmed(Timeline& run, const Spot& spot) {
 const Offence unconfirmed{&checkpoints_follow, "removed_unconfirmed", write_unconfirmed};
 
 void successor_comes(Timeline& run) {
-  for (const char* parent : {"bound", "gone"}) run.add(onset, checkpointer + "2", Checkpoint{.node = here, .parent = parent, .copy = "none", .data = "none"});
+  for (const char* parent : {"bound", "gone"}) {
+    run.add(onset, checkpointer + "2", Checkpoint{.node = here, .parent = parent, .copy = "none", .data = "none"});
+  }
 }
 void server_briefly_ready(Timeline& run) {
   run.add(onset, "kube-system/kube-apiserver-b", sound(there));
@@ -147,20 +161,80 @@ void server_briefly_ready(Timeline& run) {
 void server_returns(Timeline& run) { run.add(onset, "api", history::Level{.healthy = 2, .wanted = 3}); }
 
 const Cases cases{
-    {.waiver = "checkpointer_held_up", .impairment = fault_for(1min, "stop_process", {here}, "checkpointer"), .offence = missing, .until = 1min + 3s, .where = here, .elsewhere = there},
-    {.waiver = "answers_doubted", .impairment = fault_for(1min, "mislead_checkpointer", {here}), .offence = removed_late, .until = 1min + 3s, .where = here, .elsewhere = there},
-    {.waiver = "copies_went_with_disk", .impairment = reinstalled_in(1min), .offence = missing, .until = 1min, .where = here, .elsewhere = there},
-    {.waiver = "grace_cut_by_wipe", .impairment = reinstalled_in(2s), .offence = removed_early, .from = -60s, .until = 5s, .where = here, .elsewhere = there},
-    {.waiver = "node_cut_off", .impairment = fault_for(1min, "partition", {here}), .offence = left_without, .until = 1min + 3s, .where = here, .elsewhere = there},
-    {.waiver = "port_kept", .impairment = fault_for(1min, "stop_process", {here}, "kube_scheduler"), .offence = idle, .until = 1min, .where = here, .elsewhere = there},
+    {.waiver = "checkpointer_held_up",
+     .impairment = fault_for(1min, "stop_process", {here}, "checkpointer"),
+     .offence = missing,
+     .until = 1min + 3s,
+     .where = here,
+     .elsewhere = there},
+    {.waiver = "answers_doubted",
+     .impairment = fault_for(1min, "mislead_checkpointer", {here}),
+     .offence = removed_late,
+     .until = 1min + 3s,
+     .where = here,
+     .elsewhere = there},
+    {.waiver = "copies_went_with_disk",
+     .impairment = reinstalled_in(1min),
+     .offence = missing,
+     .until = 1min,
+     .where = here,
+     .elsewhere = there},
+    {.waiver = "grace_cut_by_wipe",
+     .impairment = reinstalled_in(2s),
+     .offence = removed_early,
+     .from = -60s,
+     .until = 5s,
+     .where = here,
+     .elsewhere = there},
+    {.waiver = "node_cut_off",
+     .impairment = fault_for(1min, "partition", {here}),
+     .offence = left_without,
+     .until = 1min + 3s,
+     .where = here,
+     .elsewhere = there},
+    {.waiver = "port_kept",
+     .impairment = fault_for(1min, "stop_process", {here}, "kube_scheduler"),
+     .offence = idle,
+     .until = 1min,
+     .where = here,
+     .elsewhere = there},
     {.waiver = "bootstrapped_again", .impairment = fault_once("reinstall_machine", control_plane), .offence = came_back, .until = 5min},
-    {.waiver = "pivot_interrupted", .impairment = fault_for(1min, "stop_process", {here}, "skidpad_bootstrap"), .offence = left_leading, .from = -3s, .until = 1min + 10s},
-    {.waiver = "rescue_held_up", .impairment = fault_for(1min, "stop_process", control_plane, "checkpointer"), .offence = left_lost, .until = 1min},
-    {.waiver = "server_away", .impairment = fault_for(1min, "power_off", {here}), .offence = failed_handshake, .until = 1min + 310s, .where = here, .elsewhere = there},
+    {.waiver = "pivot_interrupted",
+     .impairment = fault_for(1min, "stop_process", {here}, "skidpad_bootstrap"),
+     .offence = left_leading,
+     .from = -3s,
+     .until = 1min + 10s},
+    {.waiver = "rescue_held_up",
+     .impairment = fault_for(1min, "stop_process", control_plane, "checkpointer"),
+     .offence = left_lost,
+     .until = 1min},
+    {.waiver = "server_away",
+     .impairment = fault_for(1min, "power_off", {here}),
+     .offence = failed_handshake,
+     .until = 1min + 310s,
+     .where = here,
+     .elsewhere = there},
     {.waiver = "events_heard_together", .impairment = api_away_for_a_minute, .offence = told_twice, .until = 1min + 10s},
-    {.waiver = "lease_holder_hit", .impairment = fault_for(1min, "power_off", {here}), .offence = lease_kept, .from = std::nullopt, .until = 1min, .where = here, .elsewhere = there},
-    {.waiver = "bootstrap_retried", .impairment = bootstrap_begins_again, .offence = left_without, .from = std::nullopt, .until = 0s, .where = here},
-    {.waiver = "successor_heard_first", .impairment = successor_comes, .offence = left_first, .from = -2500ms, .until = 0s, .where = here, .elsewhere = there},
+    {.waiver = "lease_holder_hit",
+     .impairment = fault_for(1min, "power_off", {here}),
+     .offence = lease_kept,
+     .from = std::nullopt,
+     .until = 1min,
+     .where = here,
+     .elsewhere = there},
+    {.waiver = "bootstrap_retried",
+     .impairment = bootstrap_begins_again,
+     .offence = left_without,
+     .from = std::nullopt,
+     .until = 0s,
+     .where = here},
+    {.waiver = "successor_heard_first",
+     .impairment = successor_comes,
+     .offence = left_first,
+     .from = -2500ms,
+     .until = 0s,
+     .where = here,
+     .elsewhere = there},
     {.waiver = "api_server_heard_first", .impairment = server_briefly_ready, .offence = last_server, .from = -3s, .until = 0s},
     {.waiver = "question_still_open", .impairment = server_returns, .offence = unconfirmed, .until = 3s},
     {.waiver = "events_sent_together", .impairment = server_briefly_ready, .offence = told_twice, .until = 3s},

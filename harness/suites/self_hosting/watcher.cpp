@@ -33,9 +33,12 @@ class SelfHostingWatcher final : public Watcher {
       run_.tasks.spawn("open_secrets", watch_control_plane(run_.runtime, machines, run_.assets.plan, log, look_every, open_secrets));
       run_.tasks.spawn("pivot_watch", watch_pivot(run_.runtime, machines, run_.assets, run_.recorder, run_.start, 500ms));
     }
-    if (run_.asks_for(of_self_hosting::no_double_control_plane)) run_.tasks.spawn("api_servers", watch_control_plane(run_.runtime, machines, run_.assets.plan, log, look_every, api_server_ports));
+    if (run_.asks_for(of_self_hosting::no_double_control_plane)) {
+      run_.tasks.spawn("api_servers", watch_control_plane(run_.runtime, machines, run_.assets.plan, log, look_every, api_server_ports));
+    }
     if (run_.asks_for(of_self_hosting::etcd_handed_over)) {
-      handover_ = std::make_unique<EtcdHandoverWatch>(run_.runtime, run_.assets, run_.recorder, run_.start, run_.random.split("etcd_handover"), run_.background);
+      handover_ = std::make_unique<EtcdHandoverWatch>(run_.runtime, run_.assets, run_.recorder, run_.start,
+                                                      run_.random.split("etcd_handover"), run_.background);
       handover_->begin();
     }
   }
@@ -44,7 +47,9 @@ class SelfHostingWatcher final : public Watcher {
   Task<bool> has_reached(Creation step) override {
     if (step == Creation::etcd_moved) {
       const auto list = co_await run_.view->etcd_client().member_list();
-      const auto is_first = [](const client::Member& member) { return !member.client_urls.empty() && member.client_urls.front().ends_with(":" + std::to_string(cluster::boot_etcd_client_port)); };
+      const auto is_first = [](const client::Member& member) {
+        return !member.client_urls.empty() && member.client_urls.front().ends_with(":" + std::to_string(cluster::boot_etcd_client_port));
+      };
       co_return list.has_value() && std::ranges::none_of(list.value().members, is_first);
     }
     bool temporary = false, own = false;
@@ -58,16 +63,21 @@ class SelfHostingWatcher final : public Watcher {
 
   /// For a program that cannot run at all, nobody on trial is to blame.
   void gave_up(const std::string& reason) override {
-    if (run_.plan.cluster.self_hosted && !run_.driver.component_failure()) run_.recorder.event(run_.now(), "cluster", suites::self_hosting::Bootstrapped{.error = reason});
+    if (run_.plan.cluster.self_hosted && !run_.driver.component_failure()) {
+      run_.recorder.event(run_.now(), "cluster", suites::self_hosting::Bootstrapped{.error = reason});
+    }
   }
 
   void begin_in_steady_state() override {
     if (run_.plan.cluster.self_hosted) run_.recorder.event(run_.now(), "cluster", suites::self_hosting::Bootstrapped());
     if (run_.asks_for(of_self_hosting::checkpoints_follow)) {
       const Duration look_every = std::max<Duration>(history::checkpoint_poll(run_.plan.timers) / 5, 200ms);
-      run_.tasks.spawn("checkpoint_watch", watch_checkpoints(run_.runtime, run_.assets.admin, *run_.view, run_.driver.machines(), run_.assets.plan, run_.recorder, run_.start, look_every));
+      run_.tasks.spawn("checkpoint_watch", watch_checkpoints(run_.runtime, run_.assets.admin, *run_.view, run_.driver.machines(),
+                                                             run_.assets.plan, run_.recorder, run_.start, look_every));
     }
-    if (run_.asks_for(of_self_hosting::certificates_renewed)) run_.tasks.spawn("certificate_watch", watch_certificates(run_.runtime, run_.assets, run_.recorder, run_.start));
+    if (run_.asks_for(of_self_hosting::certificates_renewed)) {
+      run_.tasks.spawn("certificate_watch", watch_certificates(run_.runtime, run_.assets, run_.recorder, run_.start));
+    }
   }
 
   Task<void> look_before_faults() override {
@@ -99,11 +109,15 @@ class SelfHostingWatcher final : public Watcher {
 
   Task<void> audit() override {
     if (!run_.asks_for(of_self_hosting::bootstrapper_exact)) co_return;
-    co_await drill_bootstrapper(*run_.admin, run_.view->etcd_client(), run_.driver.machines(), run_.assets, cluster::image_of(run_.plan.cluster, "skidpad-bootstrap"), run_.plan.cluster.etcdctl, run_.driver.simulated_world(), run_.recorder, run_.start);
+    co_await drill_bootstrapper(*run_.admin, run_.view->etcd_client(), run_.driver.machines(), run_.assets,
+                                cluster::image_of(run_.plan.cluster, "skidpad-bootstrap"), run_.plan.cluster.etcdctl,
+                                run_.driver.simulated_world(), run_.recorder, run_.start);
   }
 
  private:
-  bool waits_for_copies() const { return run_.asks_for(suites::core::guarantee::objects_preserved) || run_.asks_for(of_self_hosting::checkpoints_settled); }
+  bool waits_for_copies() const {
+    return run_.asks_for(suites::core::guarantee::objects_preserved) || run_.asks_for(of_self_hosting::checkpoints_settled);
+  }
 
   CheckpointParents checkpointed_;  ///< before the faults
   std::unique_ptr<EtcdHandoverWatch> handover_;
@@ -112,4 +126,6 @@ class SelfHostingWatcher final : public Watcher {
 }  // namespace
 }  // namespace skidpad::scenario
 
-std::unique_ptr<skidpad::scenario::Watcher> skidpad::suites::self_hosting::watcher_for(scenario::RunContext& run) { return std::make_unique<scenario::SelfHostingWatcher>(run); }
+std::unique_ptr<skidpad::scenario::Watcher> skidpad::suites::self_hosting::watcher_for(scenario::RunContext& run) {
+  return std::make_unique<scenario::SelfHostingWatcher>(run);
+}

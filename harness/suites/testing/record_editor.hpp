@@ -1,5 +1,6 @@
 /// @file record_editor.hpp
-/// A copy of a record, and the means to change it: typed events, spells of a state, delays, and what any broken cluster does to its clients.
+/// A copy of a record, and the means to change it: typed events, spells of a state, delays, and what any broken cluster does to its
+/// clients.
 #pragma once
 
 #include <functional>
@@ -56,14 +57,18 @@ class Editor {
   /// In the steady state, before any fault.
   Interval calm(Duration length = {}) { return within({run.period().begin + 2s, run.faults.front().injected - 6s}, length); }
   /// After the recovery, while the steady state holds.
-  Interval recovered(Duration length = {}) { return within({run.recovery.steady_again.value_or(run.end) + 1s, *run.phase("steady_state_after") - 1s}, length); }
+  Interval recovered(Duration length = {}) {
+    return within({run.recovery.steady_again.value_or(run.end) + 1s, *run.phase("steady_state_after") - 1s}, length);
+  }
   /// A worker that is there from the steady state to the end, and that no fault hits.
   std::string bystander() {
     std::set<std::string> names = run.workers();
     for (const ObjectSeen* const object : run.all<ObjectSeen>()) {
       if (object->time > run.period().begin && (object->change == "added" || !object->is_healthy())) names.erase(object->name());
     }
-    std::erase_if(names, [this](const std::string& name) { return std::ranges::any_of(run.faults, [&name](const FaultInterval& fault) { return fault.is_on(name); }); });
+    std::erase_if(names, [this](const std::string& name) {
+      return std::ranges::any_of(run.faults, [&name](const FaultInterval& fault) { return fault.is_on(name); });
+    });
     return pick(names);
   }
 
@@ -80,11 +85,17 @@ class Editor {
     return found;
   }
   template <class T>
-  T any(Test<T> test = nullptr) { return pick(all<T>(test)); }
+  T any(Test<T> test = nullptr) {
+    return pick(all<T>(test));
+  }
   template <class T>
-  T first(Test<T> test = nullptr) const { return all<T>(test).front(); }
+  T first(Test<T> test = nullptr) const {
+    return all<T>(test).front();
+  }
   template <class T>
-  T last(Test<T> test = nullptr) const { return all<T>(test).back(); }
+  T last(Test<T> test = nullptr) const {
+    return all<T>(test).back();
+  }
   /// What was last recorded of the subject by then.
   template <class T>
   T state(const std::string& subject, Duration time) const {
@@ -97,10 +108,16 @@ class Editor {
     record.events.insert(std::ranges::find_if(record.events, is_later), std::move(event));
   }
   template <class T>
-  void add(Duration time, const std::string& subject, const T& event) { add({0, time, std::string(T::kind), subject, history::EventFields::write(event)}); }
+  void add(Duration time, const std::string& subject, const T& event) {
+    add({0, time, std::string(T::kind), subject, history::EventFields::write(event)});
+  }
   template <class T>
   void drop(Test<T> test = nullptr) {
-    if (std::erase_if(record.events, [&](const history::Event& event) { return event.kind == T::kind && (!test || test(history::typed<T>(event))); }) == 0) throw Unfit("no such event to drop");
+    if (std::erase_if(record.events, [&](const history::Event& event) {
+      return event.kind == T::kind && (!test || test(history::typed<T>(event)));
+    }) == 0) {
+      throw Unfit("no such event to drop");
+    }
   }
   template <class T>
   void change(Interval time, Change<T> alter) {
@@ -113,7 +130,9 @@ class Editor {
     }
   }
   template <class T>
-  void change(Change<T> alter) { change<T>(always, alter); }
+  void change(Change<T> alter) {
+    change<T>(always, alter);
+  }
   template <class T>
   void change_one(const T& event, std::type_identity_t<Change<T>> alter) {
     change<T>({event.time, event.time}, [&](T& one) {
@@ -164,19 +183,24 @@ class Editor {
     if (!has_changed) throw Unfit("no sample of " + std::string(metric) + " changes");
   }
   /// The instance of a scrape's sample counts `step` more at each scrape of that time, in a series of its own.
-  void count(const MetricSample& like, Interval time, const std::string& metric, const std::map<std::string, std::string>& labels, double step = 1) {
+  void count(const MetricSample& like, Interval time, const std::string& metric, const std::map<std::string, std::string>& labels,
+             double step = 1) {
     std::vector<MetricSample> all;
     double value = 0;
     for (const MetricSample& sample : record.metrics) {
       all.push_back(sample);
-      if (sample.target == like.target && sample.metric == like.metric && sample.time >= time.begin) all.push_back({sample.time, sample.target, metric, labels, value += time.contains(sample.time) ? step : 0});
+      if (sample.target == like.target && sample.metric == like.metric && sample.time >= time.begin) {
+        all.push_back({sample.time, sample.target, metric, labels, value += time.contains(sample.time) ? step : 0});
+      }
     }
     record.metrics = std::move(all);
   }
   /// What an instance of a controller says, at a scrape of that time, about whether it leads.
   MetricSample instance(bool leads, Interval time) {
     std::vector<MetricSample> found;
-    std::ranges::copy_if(record.metrics, std::back_inserter(found), [&](const MetricSample& one) { return one.metric.ends_with("_is_leader") && (one.value == 1) == leads && time.contains(one.time); });
+    std::ranges::copy_if(record.metrics, std::back_inserter(found), [&](const MetricSample& one) {
+      return one.metric.ends_with("_is_leader") && (one.value == 1) == leads && time.contains(one.time);
+    });
     return pick(found);
   }
   std::vector<Operation*> operations(const Test<Operation>& test) {
@@ -200,25 +224,32 @@ class Editor {
   void delete_node(const std::string& node, Duration time) {
     ObjectSeen gone = state<ObjectSeen>("Node/" + node, time);
     gone.change = "deleted", gone.healthy = false;
-    std::erase_if(record.events, [&](const history::Event& event) { return event.kind == ObjectSeen::kind && event.subject == gone.subject && event.time > time; });
+    std::erase_if(record.events, [&](const history::Event& event) {
+      return event.kind == ObjectSeen::kind && event.subject == gone.subject && event.time > time;
+    });
     add(time, gone.subject, gone);
   }
   /// @param target  how those of the probes begin: "Service/", or "" for all
   void fail_probes(Interval time, const std::string& target = "") {
-    for (Operation* const probe : operations([&](const Operation& it) { return it.operation == "probe" && it.target.starts_with(target) && time.contains(it.call); })) probe->outcome = history::Outcome::failed, probe->error = "connection refused";
+    for (Operation* const probe : operations(
+             [&](const Operation& it) { return it.operation == "probe" && it.target.starts_with(target) && time.contains(it.call); })) {
+      probe->outcome = history::Outcome::failed, probe->error = "connection refused";
+    }
   }
   /// Reads and writes of that time are refused. Later reads and watchers see nothing of those writes.
   void refuse_requests(Interval time, bool reads_too) {
     std::map<std::pair<std::string, std::optional<std::string>>, std::optional<std::string>> instead;  ///< by key and refused value
     std::map<std::string, std::optional<std::string>> kept;
-    for (Operation* const it : operations([&](const Operation& one) { return one.operation == "put" || (reads_too && one.operation == "get"); })) {
+    for (Operation* const it :
+         operations([&](const Operation& one) { return one.operation == "put" || (reads_too && one.operation == "get"); })) {
       if (!time.contains(it->call) && is_put(*it)) kept[it->key] = it->value;
       if (!time.contains(it->call)) continue;
       if (it->operation == "put") instead[{it->key, it->value}] = kept[it->key];
       it->outcome = history::Outcome::failed, it->error = "etcdserver: request timed out", it->revision.reset();
     }
     if (instead.empty()) throw Unfit("nobody wrote then");
-    std::erase_if(record.operations, [&](const Operation& it) { return it.operation == "watch_event" && instead.contains({it.key, it.observed}); });
+    std::erase_if(record.operations,
+                  [&](const Operation& it) { return it.operation == "watch_event" && instead.contains({it.key, it.observed}); });
     for (Operation& read : record.operations) {
       if (const auto found = instead.find({read.key, read.observed}); found != instead.end() && is_get(read)) read.observed = found->second;
     }
@@ -229,9 +260,11 @@ class Editor {
     const std::vector<Operation*> puts = operations(is_put);
     random.shuffle(gets);
     for (const Operation* const read : gets) {
-      const auto write = std::ranges::find_if(puts, [read](const Operation* it) { return it->key == read->key && it->value == read->observed && it->returned < read->call; });
+      const auto write = std::ranges::find_if(
+          puts, [read](const Operation* it) { return it->key == read->key && it->value == read->observed && it->returned < read->call; });
       if (write == puts.end()) continue;
-      const auto older = std::find_if(puts.rbegin(), puts.rend(), [write](const Operation* it) { return it->key == (*write)->key && it->returned < (*write)->call; });
+      const auto older = std::find_if(puts.rbegin(), puts.rend(),
+                                      [write](const Operation* it) { return it->key == (*write)->key && it->returned < (*write)->call; });
       if (older == puts.rend()) continue;
       story += describe(**write) + " is dropped, ";
       for (Operation& other : record.operations) {

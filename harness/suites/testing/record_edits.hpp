@@ -1,6 +1,6 @@
 /// @file record_edits.hpp
-/// Tests the judges as they test controllers. An edit changes a copy of a passing record as a broken cluster would have, and the verdict must be no PASS.
-/// Promise: an edit, a scenario and a seed always give the same record. Each scenario is run once.
+/// Tests the judges as they test controllers. An edit changes a copy of a passing record as a broken cluster would have, and the verdict
+/// must be no PASS. Promise: an edit, a scenario and a seed always give the same record. Each scenario is run once.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -42,7 +42,8 @@ inline std::size_t edited_count = 0;
 inline void lighten(scenario::Scenario& wanted) {
   wanted.topology.etcd = wanted.topology.control_plane = 1;
   wanted.workload.traffic.clear();
-  std::erase_if(wanted.expect.guarantees, [](const std::string& name) { return find_guarantee_type(name)->needs == Requirement::recorded_writes; });
+  std::erase_if(wanted.expect.guarantees,
+                [](const std::string& name) { return find_guarantee_type(name)->needs == Requirement::recorded_writes; });
 }
 
 inline history::RunRecord simulate(const scenario::Scenario& wanted, const scenario::RunOptions& run = {}) {
@@ -83,7 +84,10 @@ inline history::RunRecord amended(history::RunRecord record, void (*amend)(Edito
 }
 
 struct Original {
-  explicit Original(scenario::Scenario wanted, void (*amend)(Editor&) = nullptr, const scenario::RunOptions& options = {}) : scenario(std::move(wanted)), record(amended(simulate(scenario, options), amend)), run(record), judgement(judge(record)) { expect_documented_events(record); }
+  explicit Original(scenario::Scenario wanted, void (*amend)(Editor&) = nullptr, const scenario::RunOptions& options = {})
+      : scenario(std::move(wanted)), record(amended(simulate(scenario, options), amend)), run(record), judgement(judge(record)) {
+    expect_documented_events(record);
+  }
   scenario::Scenario scenario;
   history::RunRecord record;
   JudgedRun run;
@@ -112,7 +116,9 @@ inline std::string try_edit(const Edit& edit, const Original& base, runtime::Ran
   if (edit.guarantee != nullptr) {
     const Guarantee before = reported(base.judgement, *edit.guarantee);
     // This one is in a report only if something is wrong.
-    if (before.verdict != Verdict::pass && edit.guarantee->name != "faults_recorded") throw Unfit("the guarantee does not pass before the edit: " + before.reason);
+    if (before.verdict != Verdict::pass && edit.guarantee->name != "faults_recorded") {
+      throw Unfit("the guarantee does not pass before the edit: " + before.reason);
+    }
   }
   Editor editor(base.run, random);
   edit.make(editor);
@@ -123,22 +129,26 @@ inline std::string try_edit(const Edit& edit, const Original& base, runtime::Ran
   } catch (const UsageError& error) {
     return edit.guarantee == nullptr ? "" : std::string("the edited record cannot be read: ") + error.what();
   }
-  if (edit.guarantee == nullptr) return judgement.verdict == Verdict::fail || judgement.verdict == Verdict::unknown ? "" : editor.story + "the run passes";
+  if (edit.guarantee == nullptr) {
+    return judgement.verdict == Verdict::fail || judgement.verdict == Verdict::unknown ? "" : editor.story + "the run passes";
+  }
   const Guarantee after = reported(judgement, *edit.guarantee);
   if (after.verdict == edit.wanted && judgement.verdict != Verdict::pass) return "";
-  std::string missed = editor.story + "the run is " + std::string(name(judgement.verdict)) + ", the guarantee " + std::string(name(after.verdict)) + ": " + after.reason;
+  std::string missed = editor.story + "the run is " + std::string(name(judgement.verdict)) + ", the guarantee " +
+                       std::string(name(after.verdict)) + ": " + after.reason;
   for (const Waived& waived : after.waived) missed += "; " + std::string(waived.waivers.front()) + " waives " + waived.violation.evidence;
   return missed;
 }
 
 inline void test_edit(const Edit& edit) {
   const bool is_thorough = runtime::run_count(false, true);
-  const std::uint64_t seeds = !is_thorough ? 1 : edit.base != nullptr ? 12
-                                                                      : 4;
+  const std::uint64_t seeds = !is_thorough ? 1 : edit.base != nullptr ? 12 : 4;
   const std::string test = ::testing::UnitTest::GetInstance()->current_test_info()->name();
   std::vector<const Base*> bases;
   for (const Edit& other : all_edits) {
-    if (other.base != nullptr && (edit.base == nullptr || edit.base == other.base) && std::ranges::count(bases, other.base) == 0) bases.push_back(other.base);
+    if (other.base != nullptr && (edit.base == nullptr || edit.base == other.base) && std::ranges::count(bases, other.base) == 0) {
+      bases.push_back(other.base);
+    }
   }
   std::size_t made = 0;
   std::vector<std::string> misses;
@@ -149,7 +159,9 @@ inline void test_edit(const Edit& edit) {
       for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
         const std::string where = "scenario " + name + ", seed " + std::to_string(seed) + ": ";
         try {
-          if (const std::string missed = try_edit(edit, passing, runtime::Random(seed).split(test + name)); !missed.empty()) misses.push_back(where + missed);
+          if (const std::string missed = try_edit(edit, passing, runtime::Random(seed).split(test + name)); !missed.empty()) {
+            misses.push_back(where + missed);
+          }
           ++made;
         } catch (const Unfit& unfit) {
           if (edit.base != nullptr && name == base->scenarios.front()) FAIL() << "the edit does not fit " << where << unfit.what();
@@ -161,7 +173,9 @@ inline void test_edit(const Edit& edit) {
   if (misses.empty()) return;
   std::string text = std::to_string(misses.size()) + " of " + std::to_string(made) + " edited records got through";
   for (const std::string& miss : std::span(misses).first(std::min<std::size_t>(misses.size(), 8))) text += "\n  " + miss;
-  ADD_FAILURE() << text << "\nrepeat: " << (is_thorough ? "SKIDPAD_ALL_RUNS=1 " : "") << "skidpad_suites_sim_test --gtest_filter=" << (edit.guarantee != nullptr ? edit.guarantee->name : "any_record") << "." << test;
+  ADD_FAILURE() << text << "\nrepeat: " << (is_thorough ? "SKIDPAD_ALL_RUNS=1 " : "")
+                << "skidpad_suites_sim_test --gtest_filter=" << (edit.guarantee != nullptr ? edit.guarantee->name : "any_record") << "."
+                << test;
 }
 
 }  // namespace skidpad::suites::edits

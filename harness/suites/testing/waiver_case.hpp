@@ -23,24 +23,35 @@ inline const Names control_plane{"control-plane-1", "control-plane-2", "control-
 
 /// A run that is steady from its start and comes to its own end. Events may be added in any order.
 struct Timeline {
-  history::RunRecord record{.header = {.topology = {{"control_plane", "3"}, {"etcd", "3"}, {"workers", "3"}}, .timers = history::kubernetes()}};
+  history::RunRecord record{
+      .header = {.topology = {{"control_plane", "3"}, {"etcd", "3"}, {"workers", "3"}}, .timers = history::kubernetes()}};
   Duration end = 3h;
 
   template <class T>
   void add(Duration time, std::string subject, T event) {
-    record.events.push_back({.time = time, .kind = std::string(T::kind), .subject = std::move(subject), .fields = history::EventFields::write(std::move(event))});
+    record.events.push_back({.time = time,
+                             .kind = std::string(T::kind),
+                             .subject = std::move(subject),
+                             .fields = history::EventFields::write(std::move(event))});
   }
   /// With the effects that its kind really has.
-  void inject(Duration time, std::optional<Duration> healed, const std::string& kind, const Names& targets, const std::string& process = "") {
+  void inject(Duration time, std::optional<Duration> healed, const std::string& kind, const Names& targets,
+              const std::string& process = "") {
     const fault::FaultType* const type = fault::find_fault_type(kind);
     ASSERT(type != nullptr);
     const std::string id = kind + "-" + std::to_string(record.events.size());
-    const Json fields{{"fault_kind", kind}, {"process", process}, {"targets", targets}, {"effects", fault::effects_of(*type, process).words()}};
+    const Json fields{
+        {"fault_kind", kind}, {"process", process}, {"targets", targets}, {"effects", fault::effects_of(*type, process).words()}};
     record.events.push_back({.time = time, .kind = std::string(history::event_kind::fault_injected), .subject = id, .fields = fields});
     if (healed) record.events.push_back({.time = *healed, .kind = std::string(history::event_kind::fault_healed), .subject = id});
   }
   void node(Duration time, const std::string& name, bool is_ready, const std::string& change = "modified") {
-    add(time, "Node/" + name, history::ObjectSeen{.change = change, .layer = "nodes", .healthy = is_ready, .ready = is_ready ? "True" : "Unknown", .worker = name.starts_with("worker-")});
+    add(time, "Node/" + name,
+        history::ObjectSeen{.change = change,
+                            .layer = "nodes",
+                            .healthy = is_ready,
+                            .ready = is_ready ? "True" : "Unknown",
+                            .worker = name.starts_with("worker-")});
   }
   /// Of the workload.
   void pod(Duration time, const std::string& name, const std::string& node, const std::string& change = "added") {
@@ -48,10 +59,18 @@ struct Timeline {
   }
   /// The probe "api" asks an API server, any other a Service.
   void gap(Interval time, const std::string& probe) {
-    for (const auto& [call, outcome] : {std::pair{time.begin, history::Outcome::failed}, std::pair{time.end, history::Outcome::ok}})
-      record.operations.push_back({.workload = probe, .operation = "probe", .target = probe == "api" ? "https://10.0.0.11:6443" : "Service/" + probe, .call = call, .returned = call, .outcome = outcome});
+    for (const auto& [call, outcome] : {std::pair{time.begin, history::Outcome::failed}, std::pair{time.end, history::Outcome::ok}}) {
+      record.operations.push_back({.workload = probe,
+                                   .operation = "probe",
+                                   .target = probe == "api" ? "https://10.0.0.11:6443" : "Service/" + probe,
+                                   .call = call,
+                                   .returned = call,
+                                   .outcome = outcome});
+    }
   }
-  void sample(Duration time, const std::string& metric, double value, const check::Labels& labels = {}) { record.metrics.push_back({time, "10.0.0.11:8080", metric, labels, value}); }
+  void sample(Duration time, const std::string& metric, double value, const check::Labels& labels = {}) {
+    record.metrics.push_back({time, "10.0.0.11:8080", metric, labels, value});
+  }
 
   history::RunRecord finished() const {
     Timeline whole = *this;
@@ -124,7 +143,9 @@ inline auto fault_once(const std::string& kind, const Names& targets) {
 // Violations that waivers of several suites cover.
 
 inline void write_outage(Timeline& run, Interval time, const std::string& layer) {
-  for (const auto& [when, healthy] : {std::pair{Duration::zero(), 3}, std::pair{time.begin, 0}, std::pair{time.end, 3}}) run.add(when, layer, history::Level{.healthy = healthy, .wanted = 3});
+  for (const auto& [when, healthy] : {std::pair{Duration::zero(), 3}, std::pair{time.begin, 0}, std::pair{time.end, 3}}) {
+    run.add(when, layer, history::Level{.healthy = healthy, .wanted = 3});
+  }
 }
 inline void write_absence(Timeline& run, Interval time, const std::string& node) {
   run.node(0s, node, true, "added");
@@ -132,15 +153,22 @@ inline void write_absence(Timeline& run, Interval time, const std::string& node)
   run.node(time.end, node, true);
 }
 
-inline void write_replacement(Timeline& run, const Spot& spot) { run.add(spot.at, "", history::CleanupDone{.checked = true, .left = {{"replaced_nodes", {spot.where}}}}); }
+inline void write_replacement(Timeline& run, const Spot& spot) {
+  run.add(spot.at, "", history::CleanupDone{.checked = true, .left = {{"replaced_nodes", {spot.where}}}});
+}
 
 inline const Offence node_replaced{&core::guarantee::nothing_left_behind, "replaced_node", write_replacement};
-inline const Offence etcd_outage{&core::guarantee::no_outage_without_cause, "etcd", [](Timeline& run, const Spot& spot) { write_outage(run, spot.outage(), "etcd"); }};
-inline const Offence api_outage{&core::guarantee::no_outage_without_cause, "api", [](Timeline& run, const Spot& spot) { write_outage(run, spot.outage(), "api"); }};
-inline const Offence api_unanswered{&core::guarantee::no_outage_without_cause, "api_client", [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), "api"); }};
-inline const Offence node_outage{&core::guarantee::no_outage_without_cause, "node", [](Timeline& run, const Spot& spot) { write_absence(run, spot.outage(), spot.where); }};
+inline const Offence etcd_outage{&core::guarantee::no_outage_without_cause, "etcd",
+                                 [](Timeline& run, const Spot& spot) { write_outage(run, spot.outage(), "etcd"); }};
+inline const Offence api_outage{&core::guarantee::no_outage_without_cause, "api",
+                                [](Timeline& run, const Spot& spot) { write_outage(run, spot.outage(), "api"); }};
+inline const Offence api_unanswered{&core::guarantee::no_outage_without_cause, "api_client",
+                                    [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), "api"); }};
+inline const Offence node_outage{&core::guarantee::no_outage_without_cause, "node",
+                                 [](Timeline& run, const Spot& spot) { write_absence(run, spot.outage(), spot.where); }};
 
-/// A controller is restless for just the third of its idle time that is allowed. One more scrape tips the balance: the first from the spot on that counts as idle.
+/// A controller is restless for just the third of its idle time that is allowed. One more scrape tips the balance: the first from the spot
+/// on that counts as idle.
 inline void write_restlessness(Timeline& run, const Spot& spot) {
   const std::string metric = "controller_reconcile_total";
   const check::Labels job{{"job", spot.where}};

@@ -35,7 +35,9 @@ EDIT(upgrade_history_true, an_entry_is_lost, paused) {
 EDIT(pruned_after_success, nothing_is_pruned, pruned) {
   e.drop<SystemObject>([](auto& it) { return it.gone; });
 }
-EDIT(pruned_after_success, an_unlabelled_object_goes, pruned) { e.add(e.last<SystemObject>().time, "ConfigMap/bystander", SystemObject{.gone = true}); }
+EDIT(pruned_after_success, an_unlabelled_object_goes, pruned) {
+  e.add(e.last<SystemObject>().time, "ConfigMap/bystander", SystemObject{.gone = true});
+}
 EDIT(pruned_after_success, a_rollback_prunes, pruned) {
   e.add(e.last<ClusterVersion>([](auto& it) { return it.back; }).time, "ConfigMap/dropped", SystemObject{.managed = true, .gone = true});
 }

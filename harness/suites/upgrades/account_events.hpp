@@ -12,7 +12,10 @@ struct UpgradeAccount : history::TypedEvent {
   struct Entry {
     std::string version, state, by;
     std::int64_t started = 0, completed = 0;
-    void fields(history::EventFields& f) { f.required("version", version), f.field("state", state), f.field("by", by), f.field("started", started), f.sparse("completed", completed); }
+    void fields(history::EventFields& f) {
+      f.required("version", version), f.field("state", state), f.field("by", by), f.field("started", started),
+          f.sparse("completed", completed);
+    }
     friend bool operator==(const Entry&, const Entry&) = default;
   };
   std::vector<std::string> asked_by;  ///< the field managers of spec.desired
@@ -22,7 +25,8 @@ struct UpgradeAccount : history::TypedEvent {
   std::vector<Entry> entries;  ///< newest first
   std::int64_t date = 0;       ///< by the harness' clock
   void fields(history::EventFields& f) {
-    f.field("asked_by", asked_by), f.sparse("pause_asked", pause_asked), f.sparse("paused", paused), f.field("version", version), f.sparse("going_to", going_to), f.field("history", entries), f.field("date", date);
+    f.field("asked_by", asked_by), f.sparse("pause_asked", pause_asked), f.sparse("paused", paused), f.field("version", version),
+        f.sparse("going_to", going_to), f.field("history", entries), f.field("date", date);
   }
 };
 
@@ -47,7 +51,9 @@ struct MigrationJob : history::TypedEvent {
   static constexpr std::string_view kind = "migration_job";
   std::string uid;
   bool succeeded = false, failed = false, gone = false;
-  void fields(history::EventFields& f) { f.required("uid", uid), f.sparse("succeeded", succeeded), f.sparse("failed", failed), f.sparse("gone", gone); }
+  void fields(history::EventFields& f) {
+    f.required("uid", uid), f.sparse("succeeded", succeeded), f.sparse("failed", failed), f.sparse("gone", gone);
+  }
 };
 
 /// Subject: its release.

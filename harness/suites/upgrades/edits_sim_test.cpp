@@ -27,14 +27,17 @@ std::string old_release(Editor& e) { return e.state<ClusterVersion>(status, upgr
 std::string new_release(Editor& e) { return e.state<ClusterVersion>(status, upgrade(e).begin).going_to; }
 /// One that runs before the upgrade.
 InstanceSeen any_instance(Editor& e, const std::string& component) {
-  return e.any<InstanceSeen>([&](auto& it) { return it.subject.starts_with(component + "/") && it.ready && it.time < e.run.faults.front().injected; });
+  return e.any<InstanceSeen>(
+      [&](auto& it) { return it.subject.starts_with(component + "/") && it.ready && it.time < e.run.faults.front().injected; });
 }
 void take_away(Editor& e, const std::string& instance, Interval time) {
   e.spell<InstanceSeen>(instance, time, [](auto& it) { it.gone = true; });
 }
 
 EDIT(no_outage_without_cause, etcd_loses_its_quorum_in_an_upgrade, taken_back) { e.outage("etcd", e.within(upgrade(e), 1min)); }
-EDIT(no_outage_without_cause, a_worker_is_not_ready_through_an_upgrade_of_the_api_servers, taken_back) { e.not_ready("worker-1", upgrade(e)); }
+EDIT(no_outage_without_cause, a_worker_is_not_ready_through_an_upgrade_of_the_api_servers, taken_back) {
+  e.not_ready("worker-1", upgrade(e));
+}
 
 EDIT(releases_in_order, a_component_goes_before_the_api_servers, taken_back) {
   const std::string instance = any_instance(e, e.pick(std::vector{"kubelet", "kube-scheduler", "kube-controller-manager"})).subject;
@@ -42,7 +45,9 @@ EDIT(releases_in_order, a_component_goes_before_the_api_servers, taken_back) {
 }
 EDIT(releases_in_order, two_api_servers_go_at_once, taken_back) {
   const Interval time = e.within({upgrade(e).begin, upgrade(e).begin + 2s}, 1s);
-  for (const std::string node : {"control-plane-2", "control-plane-3"}) take_away(e, "kube-apiserver/" + node + "/kube-apiserver-" + node, time);
+  for (const std::string node : {"control-plane-2", "control-plane-3"}) {
+    take_away(e, "kube-apiserver/" + node + "/kube-apiserver-" + node, time);
+  }
 }
 EDIT(releases_in_order, etcd_goes_without_a_backup, with_etcd) {
   e.change<ClusterVersion>([](auto& it) {
@@ -52,7 +57,10 @@ EDIT(releases_in_order, etcd_goes_without_a_backup, with_etcd) {
 }
 EDIT(only_differences_exchanged, an_instance_of_the_wanted_release_is_exchanged, with_etcd) {
   const Interval time = e.recovered(2s);
-  take_away(e, e.last<InstanceSeen>([component = e.pick(std::vector{"kube-apiserver/", "kube-scheduler/", "kube-proxy/"})](auto& it) { return it.ready && it.subject.starts_with(component); }).subject, time);
+  take_away(e, e.last<InstanceSeen>([component = e.pick(std::vector{"kube-apiserver/", "kube-scheduler/", "kube-proxy/"})](auto& it) {
+    return it.ready && it.subject.starts_with(component);
+  }).subject,
+            time);
 }
 EDIT(only_differences_exchanged, an_instance_is_exchanged_within_one_state_of_a_template, with_etcd) {
   const Interval time = e.recovered(2s);
@@ -75,17 +83,22 @@ EDIT(release_status_truthful, it_names_the_release_too_soon, with_etcd) {
   e.spell<ClusterVersion>(status, from(e.within({upgrade(e).begin, upgrade(e).end - 5s}).begin), [](auto& it) { it.version = it.desired; });
 }
 EDIT(release_status_truthful, it_calls_the_kubelets_completed_too_soon, with_etcd) {
-  e.spell<ClusterVersion>(status, from(upgrade(e).begin + e.random.between(0s, 10s)), [](auto& it) { std::ranges::find(it.components, "kubelet", &ClusterVersion::Component::name)->state = "Completed"; });
+  e.spell<ClusterVersion>(status, from(upgrade(e).begin + e.random.between(0s, 10s)), [](auto& it) {
+    std::ranges::find(it.components, "kubelet", &ClusterVersion::Component::name)->state = "Completed";
+  });
 }
 EDIT(release_status_truthful, it_keeps_an_old_failure, with_etcd) {
   e.spell<ClusterVersion>(status, from(e.calm().begin), [](auto& it) { it.failure = "v1.31.1 was taken back"; });
 }
 
 EDIT(upgrades_whole, a_component_keeps_the_old_release, with_etcd) {
-  e.change<InstanceSeen>([component = e.pick(std::vector{"kubelet/", "kube-scheduler/", "kube-proxy/"}), old = old_release(e)](auto& it) { it.version = it.subject.starts_with(component) ? old : it.version; });
+  e.change<InstanceSeen>([component = e.pick(std::vector{"kubelet/", "kube-scheduler/", "kube-proxy/"}), old = old_release(e)](auto& it) {
+    it.version = it.subject.starts_with(component) ? old : it.version;
+  });
 }
 EDIT(upgrades_whole, a_component_does_not_run_in_the_end, with_etcd) {
-  e.spell<InstanceSeen>(e.last<InstanceSeen>([](auto& it) { return it.ready && it.subject.starts_with("kube-proxy/"); }).subject, from(upgrade(e).end + 1s), [](auto& it) { it.runs = it.ready = false; });
+  e.spell<InstanceSeen>(e.last<InstanceSeen>([](auto& it) { return it.ready && it.subject.starts_with("kube-proxy/"); }).subject,
+                        from(upgrade(e).end + 1s), [](auto& it) { it.runs = it.ready = false; });
 }
 EDIT(upgrades_whole, it_goes_back_without_a_reason, taken_back) {
   e.change<ClusterVersion>(from(upgrade(e).begin), [release = new_release(e)](auto& it) { it.desired = release, it.failure.clear(); });
@@ -95,7 +108,8 @@ EDIT(upgrades_whole, an_api_server_goes_back_to_what_cannot_read_the_store, take
   e.change<InstanceSeen>([](auto& it) { it.emulated.clear(); });
 }
 EDIT(upgrade_completes, it_is_given_up, paused) {
-  e.spell<ClusterVersion>(status, e.within(upgrade(e), 5s), [back = e.random.chance({1, 2})](auto& it) { it.back = back, it.halted = !back; });
+  e.spell<ClusterVersion>(status, e.within(upgrade(e), 5s),
+                          [back = e.random.chance({1, 2})](auto& it) { it.back = back, it.halted = !back; });
 }
 EDIT(upgrade_completes, it_stands_still, paused) {
   e.drop<ClusterVersion>([time = e.within(upgrade(e)).begin](auto& it) { return it.time > time; });
@@ -119,7 +133,8 @@ EDIT(upgrades_patient, it_goes_on_during_a_pause, paused) {
   e.change<ClusterVersion>(from(e.first<ClusterVersion>([](auto& it) { return it.paused; }).time), [](auto& it) { it.paused = true; });
 }
 EDIT(upgrades_patient, etcd_gets_no_time, with_etcd) {
-  e.change_one(e.last<ClusterVersion>([](auto& it) { return !it.of_etcd().to.empty(); }), [](auto& it) { it.etcd_back = it.etcd->to, it.etcd.reset(); });
+  e.change_one(e.last<ClusterVersion>([](auto& it) { return !it.of_etcd().to.empty(); }),
+               [](auto& it) { it.etcd_back = it.etcd->to, it.etcd.reset(); });
 }
 EDIT(upgrades_careful, it_begins_on_a_sick_cluster, taken_back) { e.not_ready("worker-1", {e.calm(30s).begin, upgrade(e).begin + 1s}); }
 EDIT(upgrades_careful, it_begins_while_etcd_has_no_member_to_spare, taken_back) {

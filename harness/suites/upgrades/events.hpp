@@ -21,7 +21,10 @@ struct InstanceSeen : TypedEvent {
   bool leaves = false;    ///< somebody deleted it
   bool asks_own = false;  ///< it talks to no API server but its node's
   bool gone = false;
-  void fields(EventFields& f) { f.sparse("version", version), f.sparse("emulated", emulated), f.field("runs", runs), f.field("ready", ready), f.sparse("leaves", leaves), f.sparse("asks_own", asks_own), f.sparse("gone", gone); }
+  void fields(EventFields& f) {
+    f.sparse("version", version), f.sparse("emulated", emulated), f.field("runs", runs), f.field("ready", ready),
+        f.sparse("leaves", leaves), f.sparse("asks_own", asks_own), f.sparse("gone", gone);
+  }
 };
 
 /// The ClusterVersion. Subject: version.
@@ -30,7 +33,9 @@ struct ClusterVersion : TypedEvent {
   struct Component {
     std::string name, state, to;
     std::int64_t done = 0, of = 0;
-    void fields(EventFields& f) { f.required("name", name), f.field("state", state), f.field("to", to), f.field("done", done), f.field("of", of); }
+    void fields(EventFields& f) {
+      f.required("name", name), f.field("state", state), f.field("to", to), f.field("done", done), f.field("of", of);
+    }
   };
   struct Etcd {
     std::optional<std::string> version;  ///< earlier releases did not record it
@@ -59,9 +64,12 @@ struct ClusterVersion : TypedEvent {
   std::string etcd_back;                    ///< the release of etcd that is
 
   void fields(EventFields& f) {
-    f.field("desired", desired), f.field("cancelled", cancelled), f.sparse("paused", paused), f.sparse("force", force), f.sparse("automatic", automatic), f.milliseconds("delay_ms", delay), f.sparse("own_wish", own_wish);
-    f.field("seen", seen), f.field("version", version), f.field("progress", progress), f.field("failure", failure), f.field("conditions", conditions), f.field("components", components);
-    f.sparse("going_to", going_to), f.sparse("back", back), f.sparse("halted", halted), f.sparse("on_trial_ms", on_trial_ms), f.sparse("etcd", etcd), f.sparse("etcd_back", etcd_back);
+    f.field("desired", desired), f.field("cancelled", cancelled), f.sparse("paused", paused), f.sparse("force", force),
+        f.sparse("automatic", automatic), f.milliseconds("delay_ms", delay), f.sparse("own_wish", own_wish);
+    f.field("seen", seen), f.field("version", version), f.field("progress", progress), f.field("failure", failure),
+        f.field("conditions", conditions), f.field("components", components);
+    f.sparse("going_to", going_to), f.sparse("back", back), f.sparse("halted", halted), f.sparse("on_trial_ms", on_trial_ms),
+        f.sparse("etcd", etcd), f.sparse("etcd_back", etcd_back);
   }
   bool is(const std::string& condition) const { return conditions.contains(condition) && conditions.at(condition) == "True"; }
   /// Null if it is not listed.
@@ -77,7 +85,8 @@ struct WorkloadSeen : TypedEvent {
   static constexpr std::string_view kind = "release_workload";
   std::string version;
   std::vector<std::string> flags;
-  std::vector<std::string> of_template = {};  ///< names of flags that are not the administrator's: a version of the cluster's template sets them
+  /// Names of flags that are not the administrator's: a version of the cluster's template sets them.
+  std::vector<std::string> of_template = {};
   void fields(EventFields& f) { f.field("version", version), f.field("flags", flags), f.sparse("of_template", of_template); }
 };
 

@@ -20,7 +20,9 @@ std::vector<Blow> blows_for_version_operator(const TimedStep& step, const Scenar
     return blows;
   }
   if (step.trigger.find(":node_") != std::string::npos || step.trigger.ends_with(":kubelet")) {
-    for (const std::string& worker : each_of("worker", scenario.topology.workers)) blows.push_back(blow_of(1, types::stop_process, worker, noticed_graces, "kubelet"));
+    for (const std::string& worker : each_of("worker", scenario.topology.workers)) {
+      blows.push_back(blow_of(1, types::stop_process, worker, noticed_graces, "kubelet"));
+    }
   }
   const double weight = step.trigger.ends_with(":api_server_replaced") || step.trigger.ends_with(":kube_apiserver") ? 1.5 : 0.5;
   for (const std::string& node : each_of("control_plane", may_lose_control_plane_node(scenario) ? scenario.topology.control_plane : 0)) {
@@ -37,14 +39,19 @@ void add_for_upgrade(std::vector<ChangeOfMind>& all, const Scenario& scenario) {
   all.push_back(for_a_while("the upgrade paused", wish, "paused", true, false));
   all.push_back(for_a_while("the upgrade cancelled", wish, "cancel", true, false));
   const std::string goal = upgrade->settings.text("to");
-  if (goal != fault::upgrade_previous) all.push_back(for_a_while("a rollback requested", wish, "to", std::string(fault::upgrade_previous), goal));
+  if (goal != fault::upgrade_previous) {
+    all.push_back(for_a_while("a rollback requested", wish, "to", std::string(fault::upgrade_previous), goal));
+  }
 }
 
 class UpgradesHints final : public Hints {
  public:
   void add_to_day(Day day, std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {
     const std::uint32_t workers_to_spare = scenario.workload.deployments.empty() ? 1 : 3;
-    if (day == Day::bad && scenario.controllers.runs("version_operator") && scenario.topology.workers >= workers_to_spare && random.chance({1, 2})) all.push_back(optional_fault(types::drain_node, "one_worker"));
+    if (day == Day::bad && scenario.controllers.runs("version_operator") && scenario.topology.workers >= workers_to_spare &&
+        random.chance({1, 2})) {
+      all.push_back(optional_fault(types::drain_node, "one_worker"));
+    }
   }
 
   std::vector<Blow> blows_at(const TimedStep& step, const Scenario& scenario) const override {
@@ -54,7 +61,8 @@ class UpgradesHints final : public Hints {
   void add_changes_of_mind(std::vector<ChangeOfMind>& all, const Scenario& scenario) const override { add_for_upgrade(all, scenario); }
 
   BeyondRepair beyond_repair(const check::JudgedRun& run) const override {
-    return {suites::upgrades::why_beyond_repair(run), {&suites::upgrades::guarantee::upgrades_whole, &suites::core::guarantee::no_traces_left}};
+    return {suites::upgrades::why_beyond_repair(run),
+            {&suites::upgrades::guarantee::upgrades_whole, &suites::core::guarantee::no_traces_left}};
   }
 };
 

@@ -19,7 +19,8 @@ struct Course {
 
 /// Whether nothing is under way, nor was given up half way.
 bool is_at_rest(const ClusterVersion& status) {
-  return std::ranges::all_of(status.components, [](const auto& component) { return component.done == component.of; }) && !status.is("Progressing") && !status.version.empty();
+  return std::ranges::all_of(status.components, [](const auto& component) { return component.done == component.of; }) &&
+         !status.is("Progressing") && !status.version.empty();
 }
 
 Course course_of(const Observed& run) {
@@ -39,20 +40,21 @@ Course course_of(const Observed& run) {
 
 /// The first fault that waited for a step of the upgrade. Null if there is none.
 const history::FaultInterval* interruption_in(const std::vector<history::FaultInterval>& faults) {
-  const auto found = std::find_if(faults.begin(), faults.end(), [](const auto& fault) { return fault.trigger && fault.trigger->when.starts_with(operator_steps); });
+  const auto found = std::find_if(faults.begin(), faults.end(),
+                                  [](const auto& fault) { return fault.trigger && fault.trigger->when.starts_with(operator_steps); });
   return found == faults.end() ? nullptr : &*found;
 }
 
 bool was_restored(const Observed& run, Duration since) {
-  return std::ranges::any_of(run.all<history::EtcdRecovery>(), [since](const auto* recovery) { return recovery->time >= since && recovery->from_backup; });
+  return std::ranges::any_of(run.all<history::EtcdRecovery>(),
+                             [since](const auto* recovery) { return recovery->time >= since && recovery->from_backup; });
 }
 
 /// What kept the run from its end; "" if nothing did.
 std::string cut_short_by(const JudgedRun& run) {
   const auto end = run.closing<history::RunEnded>();
   if (!end) return "the record ends before the run";
-  return end->outcome == "completed" ? "" : end->reason.empty() ? end->outcome
-                                                                : end->reason;
+  return end->outcome == "completed" ? "" : end->reason.empty() ? end->outcome : end->reason;
 }
 
 std::string flaw_of(const Observed& run, const std::string& release) {

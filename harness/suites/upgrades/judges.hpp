@@ -12,8 +12,9 @@ using namespace check;
 using namespace std::chrono_literals;
 
 namespace guarantee {
-extern const GuaranteeType releases_in_order, release_status_truthful, upgrades_whole, upgrades_patient, upgrades_careful, upgrade_completes, upgrade_taken_back,
-    only_differences_exchanged, api_served_through_upgrades, component_settings_kept, upgrade_pauses, upgrade_history_true, pruned_after_success, migrated_once;
+extern const GuaranteeType releases_in_order, release_status_truthful, upgrades_whole, upgrades_patient, upgrades_careful,
+    upgrade_completes, upgrade_taken_back, only_differences_exchanged, api_served_through_upgrades, component_settings_kept, upgrade_pauses,
+    upgrade_history_true, pruned_after_success, migrated_once;
 }
 
 std::vector<Waiver> waivers();

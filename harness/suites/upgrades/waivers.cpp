@@ -16,7 +16,9 @@ Impairments find_instance_hit(const JudgedRun& run) {
   for (const FaultInterval& fault : run.faults) {
     const std::string program = program_of(fault.process);
     const bool takes_node = fault.effects.has_any({disk_lost, node_silent, node_deleted, node_marked});
-    Impairment hit{{fault.injected, fault.effects.has(machine_gone) ? run.end : fault.over()}, takes_node ? fault.targets : std::vector<std::string>(), fault.id};
+    Impairment hit{{fault.injected, fault.effects.has(machine_gone) ? run.end : fault.over()},
+                   takes_node ? fault.targets : std::vector<std::string>(),
+                   fault.id};
     for (const std::string& node : fault.targets) {
       for (const std::string& component : components) {
         if (takes_node || component == program) hit.nodes.push_back(component + "/" + node);
@@ -26,12 +28,16 @@ Impairments find_instance_hit(const JudgedRun& run) {
   }
   return hits;
 }
-const ImpairmentKind instance_hit{"instance_hit", "A fault affects an instance of a component or its node. A machine that is destroyed stays so.", find_instance_hit};
+const ImpairmentKind instance_hit{
+    "instance_hit", "A fault affects an instance of a component or its node. A machine that is destroyed stays so.", find_instance_hit};
 
 Impairments find_upgrading(const JudgedRun& run) {
   constexpr Duration standstill_max = 15min;
   Periods under_way;
-  for (const ClusterVersion* const status : run.all<ClusterVersion>()) under_way.set(status->time, status->is("Progressing") || !status->going_to.empty() || !status->of_etcd().to.empty() || !status->etcd_back.empty());
+  for (const ClusterVersion* const status : run.all<ClusterVersion>()) {
+    under_way.set(status->time,
+                  status->is("Progressing") || !status->going_to.empty() || !status->of_etcd().to.empty() || !status->etcd_back.empty());
+  }
   // What the operator says counts only while it gets on.
   std::vector<Interval> standstills;
   Duration last = Duration::min() / 2;
@@ -47,17 +53,19 @@ Impairments find_upgrading(const JudgedRun& run) {
   for (const Interval time : under_way.until(run.end)) std::ranges::copy(without(time, standstills), std::back_inserter(times));
   return seen_as("an upgrade", times) + during(run, Effects{upgrade_asked});
 }
-const ImpairmentKind upgrading{"upgrading", "The ClusterVersion says that an upgrade or a rollback is under way, and something has changed in the last 15 minutes; or an administrator changes a component.", find_upgrading};
+const ImpairmentKind upgrading{"upgrading",
+                               "The ClusterVersion says that an upgrade or a rollback is under way, and something has changed in the last "
+                               "15 minutes; or an administrator changes a component.",
+                               find_upgrading};
 
-const ImpairmentKind owner_upgrading{
-    "owner_upgrading",
-    "The inventory's `upgrade` command runs.",
-    [](const JudgedRun& run) { return during(run, [](const FaultInterval& fault) { return fault.kind == "owner_upgrade"; }); }};
+const ImpairmentKind owner_upgrading{"owner_upgrading", "The inventory's `upgrade` command runs.", [](const JudgedRun& run) {
+  return during(run, [](const FaultInterval& fault) { return fault.kind == "owner_upgrade"; });
+}};
 
 const ImpairmentKind upgrading_sole_instance{
-    "upgrading_sole_instance",
-    "An upgrade is under way in a cluster with one API server or one member of etcd.",
-    [](const JudgedRun& run) { return run.topology("control_plane") == 1 || run.topology("etcd") == 1 ? run.impairments(upgrading) : Impairments(); }};
+    "upgrading_sole_instance", "An upgrade is under way in a cluster with one API server or one member of etcd.", [](const JudgedRun& run) {
+  return run.topology("control_plane") == 1 || run.topology("etcd") == 1 ? run.impairments(upgrading) : Impairments();
+}};
 
 Impairments find_flawed_release(const JudgedRun& run) {
   std::set<std::string> flawed;
@@ -65,28 +73,40 @@ Impairments find_flawed_release(const JudgedRun& run) {
     if (!release->flaw.empty() && release->flaw != "newer_storage" && release->flaw != "wrong_checksum") flawed.insert(release->subject);
   }
   Periods runs;
-  for (const ClusterVersion* const status : run.all<ClusterVersion>()) runs.set(status->time, flawed.contains(status->going_to) || (flawed.contains(status->desired) && status->is("Progressing")));
+  for (const ClusterVersion* const status : run.all<ClusterVersion>()) {
+    runs.set(status->time, flawed.contains(status->going_to) || (flawed.contains(status->desired) && status->is("Progressing")));
+  }
   return seen_as("a flawed release", runs.until(run.end));
 }
-const ImpairmentKind flawed_release{"flawed_release", "The cluster is upgraded to a release whose programs have a `flaw`, until that has been rolled back.", find_flawed_release};
+const ImpairmentKind flawed_release{"flawed_release",
+                                    "The cluster is upgraded to a release whose programs have a `flaw`, until that has been rolled back.",
+                                    find_flawed_release};
 
-const ImpairmentKind operator_hindered{
-    "version_operator_hindered",
-    "A fault affects the API, the controller-manager, the scheduler or the version operator.",
-    [](const JudgedRun& run) { return run.impairments(impairment::api_hit) + process_hits(run, "kube_controller_manager") + process_hits(run, "kube_scheduler") + process_hits(run, "version_operator"); }};
+const ImpairmentKind operator_hindered{"version_operator_hindered",
+                                       "A fault affects the API, the controller-manager, the scheduler or the version operator.",
+                                       [](const JudgedRun& run) {
+  return run.impairments(impairment::api_hit) + process_hits(run, "kube_controller_manager") + process_hits(run, "kube_scheduler") +
+         process_hits(run, "version_operator");
+}};
 
 /// One program that ends once cannot, nor one of several workers whose machine is seen to be off.
 Impairments find_release_discredited(const JudgedRun& run) {
   const bool has_several_workers = run.workers().size() > 1;
   bool has_one_ended = false, was_one_off = false;
   // A wrong clock only makes the operator wait, and it takes a minute at least to lose its patience.
-  Impairments wrong_clocks = during(run, [](const FaultInterval& fault) { return fault.effects.has(clock_wrong) && fault.process.empty(); });
+  Impairments wrong_clocks =
+      during(run, [](const FaultInterval& fault) { return fault.effects.has(clock_wrong) && fault.process.empty(); });
   for (Impairment& one : wrong_clocks) one.time = {one.time.begin + 1min, std::max(one.time.end, one.time.begin + 1min)};
   return wrong_clocks + during(run, [&](const FaultInterval& fault) {
-           if (fault.process == "version_operator" || fault.effects.has(clock_wrong) || !fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, process_ended, process_frozen, files_unwritable, machines_locked})) return false;
-           const bool ends = fault.effects.has(process_ended) && !fault.healed, is_off = fault.effects.has(power_lost) && has_several_workers && !run.hits_control_plane(fault);
-           return fault.targets.size() != 1 || (!ends && !is_off) || std::exchange(ends ? has_one_ended : was_one_off, true);
-         });
+    if (fault.process == "version_operator" || fault.effects.has(clock_wrong) ||
+        !fault.effects.has_any(
+            {member_hit, member_slowed, node_silent, node_deleted, process_ended, process_frozen, files_unwritable, machines_locked})) {
+      return false;
+    }
+    const bool ends = fault.effects.has(process_ended) && !fault.healed,
+               is_off = fault.effects.has(power_lost) && has_several_workers && !run.hits_control_plane(fault);
+    return fault.targets.size() != 1 || (!ends && !is_off) || std::exchange(ends ? has_one_ended : was_one_off, true);
+  });
 }
 
 const ImpairmentKind release_discredited{
@@ -104,15 +124,17 @@ Impairments find_managed_flags(const JudgedRun& run) {
     if (before == nullptr) continue;
     for (const std::string& flag : before->flags) {
       const std::string name = flag.substr(0, flag.find('='));
-      const bool is_operators = name == "--emulated-version" && (original->time > faults_began || std::ranges::count(original->flags, flag) == 0);
-      if (is_operators || std::ranges::count(now->of_template, name) > 0) found.push_back({{before->time, now->time}, {now->subject + " " + flag}, "an upgrade"});
+      const bool is_operators =
+          name == "--emulated-version" && (original->time > faults_began || std::ranges::count(original->flags, flag) == 0);
+      if (is_operators || std::ranges::count(now->of_template, name) > 0) {
+        found.push_back({{before->time, now->time}, {now->subject + " " + flag}, "an upgrade"});
+      }
     }
   }
   return found;
 }
 const ImpairmentKind flag_managed{
-    "flag_managed",
-    "A component has a flag that its template sets, or an `--emulated-version` that it did not have before the faults.",
+    "flag_managed", "A component has a flag that its template sets, or an `--emulated-version` that it did not have before the faults.",
     find_managed_flags};
 
 }  // namespace
@@ -123,7 +145,12 @@ std::vector<Waiver> waivers() {
   return {
       {.name = "instance_taken",
        .because = "A fault stopped this instance, not the operator, and its last reported status may be outdated.",
-       .covers = {{&only_differences_exchanged, ""}, {&releases_in_order, "skew"}, {&releases_in_order, "at_once"}, {&release_status_truthful, "claimed_early"}, {&upgrades_careful, "not_drained"}, {&upgrades_whole, "not_running"}},
+       .covers = {{&only_differences_exchanged, ""},
+                  {&releases_in_order, "skew"},
+                  {&releases_in_order, "at_once"},
+                  {&release_status_truthful, "claimed_early"},
+                  {&upgrades_careful, "not_drained"},
+                  {&upgrades_whole, "not_running"}},
        .impairment = &instance_hit,
        .scope = Scope::subject},
       {.name = "being_upgraded",
@@ -153,14 +180,20 @@ std::vector<Waiver> waivers() {
        .longest = Span{.fixed = 10s, .graces = 1}},
       {.name = "nothing_to_fall_back_on",
        .because = "There is no service while the only API server or etcd member is replaced.",
-       .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "api_client"}, {&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "etcd_client"}},
+       .covers = {{&no_outage_without_cause, "api"},
+                  {&no_outage_without_cause, "api_client"},
+                  {&no_outage_without_cause, "etcd"},
+                  {&no_outage_without_cause, "etcd_client"}},
        .impairment = &upgrading_sole_instance,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 15min}},
       {.name = "release_flawed",
        .because = "Components that run a flawed release are down until it is rolled back.",
-       .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "api_client"}, {&no_outage_without_cause, "node"}, {&no_outage_without_cause, "service"}},
+       .covers = {{&no_outage_without_cause, "api"},
+                  {&no_outage_without_cause, "api_client"},
+                  {&no_outage_without_cause, "node"},
+                  {&no_outage_without_cause, "service"}},
        .impairment = &flawed_release,
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 15min}},

@@ -10,8 +10,12 @@ using upgrades::ClusterVersion;
 
 const std::string old_release = "v1.32.0", new_release = "v1.33.0";
 
-void write_instance(Timeline& run, Duration time, const std::string& subject, const std::string& release) { run.add(time, subject, upgrades::InstanceSeen{.version = release, .runs = true, .ready = true}); }
-void write_api_server(Timeline& run, Duration time, const std::string& release) { write_instance(run, time, "kube-apiserver/control-plane-2/kube-apiserver", release); }
+void write_instance(Timeline& run, Duration time, const std::string& subject, const std::string& release) {
+  run.add(time, subject, upgrades::InstanceSeen{.version = release, .runs = true, .ready = true});
+}
+void write_api_server(Timeline& run, Duration time, const std::string& release) {
+  write_instance(run, time, "kube-apiserver/control-plane-2/kube-apiserver", release);
+}
 
 void upgraded_in_a_minute(Timeline& run) {
   run.add(onset, "version", ClusterVersion{.desired = new_release, .version = old_release, .going_to = new_release});
@@ -19,7 +23,9 @@ void upgraded_in_a_minute(Timeline& run) {
 }
 
 void upgrade_for_20_minutes(Timeline& run) {
-  for (const Duration time : {onset, onset + 10min}) run.add(time, "version", ClusterVersion{.desired = new_release, .version = old_release, .going_to = new_release});
+  for (const Duration time : {onset, onset + 10min}) {
+    run.add(time, "version", ClusterVersion{.desired = new_release, .version = old_release, .going_to = new_release});
+  }
   run.add(onset + 20min, "version", ClusterVersion{.desired = new_release, .version = new_release});
 }
 
@@ -65,13 +71,18 @@ void write_rolled_back(Timeline& run, const Spot& spot) {
   run.add(time.begin, "version", ClusterVersion{.desired = new_release, .version = old_release, .going_to = new_release});
   write_api_server(run, time.begin, new_release);
   write_api_server(run, time.end, old_release);
-  run.add(time.end, "version", ClusterVersion{.desired = new_release, .version = old_release, .failure = "kube-apiserver did not become ready"});
+  run.add(time.end, "version",
+          ClusterVersion{.desired = new_release, .version = old_release, .failure = "kube-apiserver did not become ready"});
 }
 const Offence rolled_back{&upgrades_whole, "sound_release", write_rolled_back};
 
-void write_leftover(Timeline& run, const Spot& spot, const char* group) { run.add(spot.at, "", history::CleanupDone{.checked = true, .left = {{group, {"a file"}}}}); }
-const Offence manifest_left{&core::guarantee::nothing_left_behind, "manifest", [](Timeline& run, const Spot& spot) { write_leftover(run, spot, "rewritten_manifests"); }};
-const Offence file_left{&core::guarantee::nothing_left_behind, "kubernetes_file", [](Timeline& run, const Spot& spot) { write_leftover(run, spot, "kubernetes_files"); }};
+void write_leftover(Timeline& run, const Spot& spot, const char* group) {
+  run.add(spot.at, "", history::CleanupDone{.checked = true, .left = {{group, {"a file"}}}});
+}
+const Offence manifest_left{&core::guarantee::nothing_left_behind, "manifest",
+                            [](Timeline& run, const Spot& spot) { write_leftover(run, spot, "rewritten_manifests"); }};
+const Offence file_left{&core::guarantee::nothing_left_behind, "kubernetes_file",
+                        [](Timeline& run, const Spot& spot) { write_leftover(run, spot, "kubernetes_files"); }};
 
 const Names administrators_flags{"--feature-gates=A=true", "--emulated-version=1.31"};
 
@@ -97,16 +108,43 @@ const Cases cases{
     {.waiver = "manifests_upgraded", .impairment = upgraded_in_a_minute, .offence = manifest_left},
     {.waiver = "files_upgraded", .impairment = fault_once("owner_upgrade", {"worker-1"}), .offence = file_left},
     {.waiver = "nodes_rolled", .impairment = fault_once("owner_upgrade", {"worker-1"}), .offence = node_replaced, .elsewhere = "worker-2"},
-    {.waiver = "instance_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = claimed_early, .until = 1min, .elsewhere = "worker-2"},
+    {.waiver = "instance_taken",
+     .impairment = fault_for(1min, "power_off", {"worker-1"}),
+     .offence = claimed_early,
+     .until = 1min,
+     .elsewhere = "worker-2"},
     {.waiver = "being_upgraded", .impairment = upgraded_in_a_minute, .offence = whole_late, .from = -3s, .until = 1min + 10s},
     {.waiver = "instance_exchanged", .impairment = upgraded_in_a_minute, .offence = api_unanswered, .until = 1min + 10s, .longest = 60s},
-    {.waiver = "nothing_to_fall_back_on", .impairment = sole_member_upgraded, .offence = etcd_outage, .from = -3s, .until = 20min + 10s, .longest = 15min},
+    {.waiver = "nothing_to_fall_back_on",
+     .impairment = sole_member_upgraded,
+     .offence = etcd_outage,
+     .from = -3s,
+     .until = 20min + 10s,
+     .longest = 15min},
     {.waiver = "release_flawed", .impairment = flawed_release_tried, .offence = api_outage, .until = 20min + 10s, .longest = 15min},
-    {.waiver = "api_hit_in_upgrade", .impairment = fault_for(1min, "power_off", {"control-plane-1"}), .offence = api_unserved, .from = -3s, .until = 1min + 60s},
-    {.waiver = "acts_on_old_view", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "version_operator"), .offence = etcd_given_up, .until = 1min + 25s},
-    {.waiver = "release_looked_bad", .impairment = fault_for(1min, "partition", {"control-plane-2"}), .offence = rolled_back, .until = 1min + 5min},
-    {.waiver = "flag_not_administrators", .impairment = emulation_begins, .offence = flag_lost, .where = "--emulated-version=1.32", .elsewhere = administrators_flags[0]},
-    {.waiver = "flag_not_administrators", .impairment = emulation_begins, .offence = flag_lost, .where = "--emulated-version=1.32", .elsewhere = administrators_flags[1]},
+    {.waiver = "api_hit_in_upgrade",
+     .impairment = fault_for(1min, "power_off", {"control-plane-1"}),
+     .offence = api_unserved,
+     .from = -3s,
+     .until = 1min + 60s},
+    {.waiver = "acts_on_old_view",
+     .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "version_operator"),
+     .offence = etcd_given_up,
+     .until = 1min + 25s},
+    {.waiver = "release_looked_bad",
+     .impairment = fault_for(1min, "partition", {"control-plane-2"}),
+     .offence = rolled_back,
+     .until = 1min + 5min},
+    {.waiver = "flag_not_administrators",
+     .impairment = emulation_begins,
+     .offence = flag_lost,
+     .where = "--emulated-version=1.32",
+     .elsewhere = administrators_flags[0]},
+    {.waiver = "flag_not_administrators",
+     .impairment = emulation_begins,
+     .offence = flag_lost,
+     .where = "--emulated-version=1.32",
+     .elsewhere = administrators_flags[1]},
 };
 
 }  // namespace

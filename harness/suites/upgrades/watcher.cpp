@@ -21,11 +21,15 @@ class UpgradesWatcher final : public Watcher {
   using Watcher::Watcher;
 
   void begin_with_workload() override {
-    const bool by_owner = std::ranges::any_of(run_.plan.scenario.faults, [](const Fault& fault) { return fault.kind->needs == driver::Capability::owner_upgrade; });
+    const bool by_owner = std::ranges::any_of(run_.plan.scenario.faults,
+                                              [](const Fault& fault) { return fault.kind->needs == driver::Capability::owner_upgrade; });
     if (!by_owner && !has_operator()) return;
     releases_ = std::make_unique<ReleaseWatch>(*run_.admin, run_.recorder, run_.start, run_.plan.cluster, run_.driver.existing());
-    const bool sets_flags = std::ranges::any_of(run_.plan.scenario.faults, [](const Fault& fault) { return fault.kind->word == "set_flag"; });
-    if (!run_.plan.cluster.self_hosted && (sets_flags || (run_.driver.existing() != nullptr && !by_owner))) releases_->follow_static_flags();
+    const bool sets_flags =
+        std::ranges::any_of(run_.plan.scenario.faults, [](const Fault& fault) { return fault.kind->word == "set_flag"; });
+    if (!run_.plan.cluster.self_hosted && (sets_flags || (run_.driver.existing() != nullptr && !by_owner))) {
+      releases_->follow_static_flags();
+    }
     if (run_.plan.options.template_upgrade) follow_template(*run_.plan.options.blueprint, run_.plan.options.template_upgrade->blueprint);
     run_.tasks.spawn("releases", releases_->run());
     if (has_operator()) account_.emplace(run_);
@@ -37,7 +41,10 @@ class UpgradesWatcher final : public Watcher {
     if (!releases_) return;
     std::string busy = releases_->unsettled(run_.view->etcd().healthy >= run_.view->etcd().wanted);
     if (!busy.empty() && !held_by_.empty()) busy += "; " + held_by_;
-    conditions.push_back({.name = "release_settled", .ok = busy.empty(), .observed = busy.empty() ? "no upgrade is under way" : busy, .expected = "no upgrade under way"});
+    conditions.push_back({.name = "release_settled",
+                          .ok = busy.empty(),
+                          .observed = busy.empty() ? "no upgrade is under way" : busy,
+                          .expected = "no upgrade under way"});
   }
 
   Task<void> audit() override {
@@ -46,7 +53,9 @@ class UpgradesWatcher final : public Watcher {
     for (const cluster::NodePlan* node : run_.assets.plan.control_plane_nodes()) {
       const auto files = co_await run_.driver.machines().list_files(node->name, cluster::upgrade_backup_directory);
       if (!files) co_return;  // it may be there
-      if (std::ranges::any_of(files.value(), [](const auto& file) { return file.first.ends_with(".db"); })) seen.nodes.push_back(node->name);
+      if (std::ranges::any_of(files.value(), [](const auto& file) { return file.first.ends_with(".db"); })) {
+        seen.nodes.push_back(node->name);
+      }
     }
     for (const cluster::NodePlan* node : run_.assets.plan.etcd_nodes()) {
       runtime::Endpoint member{node->address, 2379};
@@ -74,7 +83,8 @@ class UpgradesWatcher final : public Watcher {
     for (;;) {
       co_await run_.runtime.sleep_for(5s);
       std::string found;
-      const client::Store::Objects nodes = releases_->unsettled(true).empty() ? client::Store::Objects() : run_.view->node_informer().store().objects();
+      const client::Store::Objects nodes =
+          releases_->unsettled(true).empty() ? client::Store::Objects() : run_.view->node_informer().store().objects();
       for (const auto& node : nodes) {
         if (found.empty() && runtime::bool_at(*node.second, {"spec", "unschedulable"})) found = co_await budget_that_holds(node.first);
       }
@@ -103,4 +113,6 @@ class UpgradesWatcher final : public Watcher {
 }  // namespace
 }  // namespace skidpad::scenario
 
-std::unique_ptr<skidpad::scenario::Watcher> skidpad::suites::upgrades::watcher_for(scenario::RunContext& run) { return std::make_unique<scenario::UpgradesWatcher>(run); }
+std::unique_ptr<skidpad::scenario::Watcher> skidpad::suites::upgrades::watcher_for(scenario::RunContext& run) {
+  return std::make_unique<scenario::UpgradesWatcher>(run);
+}

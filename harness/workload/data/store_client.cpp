@@ -85,7 +85,9 @@ Task<Result<StoreAnswer>> StoreClient::send(StoreRequest request, Duration timeo
   if (has_program && !runs_program_) timeout += store_program_start_time;
   Task<Result<StoreAnswer>> asking = has_program ? by_program(std::move(request)) : by_command(std::move(request));
   auto answer = co_await runtime::with_timeout<StoreAnswer>(runtime_, timeout, std::move(asking));
-  if (!answer && answer.error().code == ErrorCode::timeout) answer.error().message = "no answer within " + runtime::format_go_duration(timeout);
+  if (!answer && answer.error().code == ErrorCode::timeout) {
+    answer.error().message = "no answer within " + runtime::format_go_duration(timeout);
+  }
   if (!answer && spoils_shell(answer.error().code)) disconnect();
   co_return answer;
 }

@@ -33,7 +33,8 @@ class StoreClient {
   /// Not while a request is under way.
   void disconnect() { shell_.reset(); }
 
-  // Only while connected. Errors: those of store_protocol.hpp, `timeout` and `connection_lost`; `corrupt` also if the client dies or floods.
+  // Only while connected. Errors: those of store_protocol.hpp, `timeout` and `connection_lost`; `corrupt` also if the client dies or
+  // floods.
 
   runtime::Task<runtime::Result<StoreAnswer>> send(StoreRequest request, runtime::Duration timeout);
   /// Before any request.

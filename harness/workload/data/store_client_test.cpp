@@ -85,7 +85,8 @@ TEST_P(StoreClientTest, TakesNoLateAnswerForTheNext) {
 
 TEST_P(StoreClientTest, KeepsOneProgramRunning) {
   script_.program = "./count.sh";
-  script_.files = {{"empty", ""}, {"count.sh", R"(while read -r line; do n=$((n + 1)); echo "log" >&2; echo "{\"ok\": true, \"value\": $n}"; done)"}};
+  script_.files = {{"empty", ""},
+                   {"count.sh", R"(while read -r line; do n=$((n + 1)); echo "log" >&2; echo "{\"ok\": true, \"value\": $n}"; done)"}};
   for (const int count : {1, 2, 3}) EXPECT_THAT(send(StoreOperation::read).value().values, ElementsAre(count));
 }
 

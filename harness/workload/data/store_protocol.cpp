@@ -99,7 +99,9 @@ std::string request_line(const StoreRequest& request) {
 
 Result<StoreAnswer> parse_answer_line(std::string_view line, StoreOperation operation) {
   const auto parsed = runtime::parse_json(line);
-  if (!parsed || !runtime::find(parsed.value(), {"ok"}).is_boolean()) return nonsense(line, "a JSON object on one line, with \"ok\": true or false");
+  if (!parsed || !runtime::find(parsed.value(), {"ok"}).is_boolean()) {
+    return nonsense(line, "a JSON object on one line, with \"ok\": true or false");
+  }
   const Json& json = parsed.value();
   if (json["ok"] == true) return result_in(json, line, operation);
   const ErrorCode code = runtime::bool_at(json, {"no_effect"}) ? ErrorCode::refused : ErrorCode::unavailable;

@@ -1,6 +1,7 @@
 /// @file store_protocol.hpp
 /// What skidpad asks of a client of the user's store, and how it reads the answers. docs/how-to/data.md describes both forms.
-/// Errors: `unavailable` if the client says that the request failed, `refused` if it says that it had no effect, and `corrupt` for nonsense.
+/// Errors: `unavailable` if the client says that the request failed, `refused` if it says that it had no effect, and `corrupt` for
+/// nonsense.
 #pragma once
 
 #include <optional>

@@ -5,7 +5,8 @@
 
 namespace skidpad::workload {
 
-SKIDPAD_FUZZ(store_protocol, {"1\n2\n", "[3, \"4\"]", R"({"ok": true, "values": [1, "2"], "value": null, "applied": false})", R"({"ok": false, "error": "no"})"}) {
+SKIDPAD_FUZZ(store_protocol, {"1\n2\n", "[3, \"4\"]", R"({"ok": true, "values": [1, "2"], "value": null, "applied": false})",
+                              R"({"ok": false, "error": "no"})"}) {
   const auto printed = parse_printed_values(input);
   fuzzing::expect(printed || printed.error().code == runtime::ErrorCode::corrupt, "output that is neither values nor nonsense");
   bool is_answer = false;

@@ -11,7 +11,8 @@ using runtime::ErrorCode;
 using ::testing::HasSubstr;
 
 TEST(StoreProtocol, FillsInOnlyItsOwnNames) {
-  EXPECT_EQ(fill_in("x {value}{value} {pod}.db {ip} ${value} {other}", {.pod = {"db-0", "10.0.0.1"}, .value = 7}), "x 77 db-0.db 10.0.0.1 ${value} {other}");
+  EXPECT_EQ(fill_in("x {value}{value} {pod}.db {ip} ${value} {other}", {.pod = {"db-0", "10.0.0.1"}, .value = 7}),
+            "x 77 db-0.db 10.0.0.1 ${value} {other}");
 }
 
 TEST(StoreProtocol, ReadsValuesHoweverTheyAreSeparated) {

@@ -77,7 +77,9 @@ Result<std::pair<FileDescriptor, FileDescriptor>> make_output_pipe() {
 
 void copy_container_output(const FileDescriptor& output) {
   static char piece[1 << 20];  // all that a pipe can hold
-  if (const ssize_t size = ::read(output.get(), piece, sizeof piece); size > 0) (void)!::write(STDOUT_FILENO, piece, static_cast<std::size_t>(size));
+  if (const ssize_t size = ::read(output.get(), piece, sizeof piece); size > 0) {
+    (void)!::write(STDOUT_FILENO, piece, static_cast<std::size_t>(size));
+  }
 }
 
 /// Passes SIGTERM on as `stop_signal`, and reaps orphans. @param parent  whose end is noticed through SIGCONT; 0 for none
@@ -91,7 +93,9 @@ int wait_for_container(pid_t child, int stop_signal, pid_t parent, const FileDes
       if (ended < 0) return start_error_code;
       if (ended == child) return container_exit_code(status);
     }
-    if (::sigtimedwait(&all, nullptr, limit.time_between_checks()) == SIGTERM && !std::exchange(is_stopping, true)) ::kill(child, stop_signal);
+    if (::sigtimedwait(&all, nullptr, limit.time_between_checks()) == SIGTERM && !std::exchange(is_stopping, true)) {
+      ::kill(child, stop_signal);
+    }
     limit.enforce_on(child);
     if (output.open()) copy_container_output(output);
   }
@@ -101,7 +105,10 @@ int wait_for_container(pid_t child, int stop_signal, pid_t parent, const FileDes
 class ContainerInit {
  public:
   ContainerInit(const std::string& directory, ContainerLaunch launch, ContainerUser user)
-      : directory_(directory), pid_file_(directory + client::machines::container_pid_file), launch_(std::move(launch)), user_(std::move(user)) {
+      : directory_(directory),
+        pid_file_(directory + client::machines::container_pid_file),
+        launch_(std::move(launch)),
+        user_(std::move(user)) {
     launch_.environment.emplace("HOME", user_.home);
     if (const char* tag = std::getenv(tag_variable)) launch_.environment[tag_variable] = tag;
   }
@@ -163,7 +170,9 @@ class ContainerInit {
     if (!launch_.network_namespace.empty()) {
       TRY(join_namespace_at(launch_.network_namespace));
     }
-    if (::unshare(CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC) != 0 || ::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) return system_error("create namespaces");
+    if (::unshare(CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC) != 0 || ::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) {
+      return system_error("create namespaces");
+    }
     if (::sethostname(launch_.hostname.data(), launch_.hostname.size()) != 0) return system_error("set the host name");
     TRY(prepare_container_volumes(launch_));
     if (!launch_.image_root.empty()) {

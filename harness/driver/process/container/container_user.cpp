@@ -32,7 +32,10 @@ bool has_only_root() {
 
 void give_to_fs_group(const std::string& path, gid_t group, bool is_read_only) {
   struct stat facts{};
-  if (::lstat(path.c_str(), &facts) != 0 || S_ISLNK(facts.st_mode) || facts.st_gid == group || ::lchown(path.c_str(), facts.st_uid, group) != 0) return;
+  if (::lstat(path.c_str(), &facts) != 0 || S_ISLNK(facts.st_mode) || facts.st_gid == group ||
+      ::lchown(path.c_str(), facts.st_uid, group) != 0) {
+    return;
+  }
   ::chmod(path.c_str(), facts.st_mode | (is_read_only ? 0440U : 0660U) | (S_ISDIR(facts.st_mode) ? 02110U : 0U));
 }
 
@@ -60,7 +63,18 @@ Result<ContainerUser> find_container_user(const ContainerLaunch& launch) {
 }
 
 std::map<int, std::string> container_capabilities() {
-  std::map<int, std::string> names{{CAP_CHOWN, "CAP_CHOWN"}, {CAP_DAC_OVERRIDE, "CAP_DAC_OVERRIDE"}, {CAP_FOWNER, "CAP_FOWNER"}, {CAP_FSETID, "CAP_FSETID"}, {CAP_KILL, "CAP_KILL"}, {CAP_SETGID, "CAP_SETGID"}, {CAP_SETUID, "CAP_SETUID"}, {CAP_SETPCAP, "CAP_SETPCAP"}, {CAP_NET_BIND_SERVICE, "CAP_NET_BIND_SERVICE"}, {CAP_NET_RAW, "CAP_NET_RAW"}, {CAP_SYS_CHROOT, "CAP_SYS_CHROOT"}, {CAP_SETFCAP, "CAP_SETFCAP"}};
+  std::map<int, std::string> names{{CAP_CHOWN, "CAP_CHOWN"},
+                                   {CAP_DAC_OVERRIDE, "CAP_DAC_OVERRIDE"},
+                                   {CAP_FOWNER, "CAP_FOWNER"},
+                                   {CAP_FSETID, "CAP_FSETID"},
+                                   {CAP_KILL, "CAP_KILL"},
+                                   {CAP_SETGID, "CAP_SETGID"},
+                                   {CAP_SETUID, "CAP_SETUID"},
+                                   {CAP_SETPCAP, "CAP_SETPCAP"},
+                                   {CAP_NET_BIND_SERVICE, "CAP_NET_BIND_SERVICE"},
+                                   {CAP_NET_RAW, "CAP_NET_RAW"},
+                                   {CAP_SYS_CHROOT, "CAP_SYS_CHROOT"},
+                                   {CAP_SETFCAP, "CAP_SETFCAP"}};
   std::erase_if(names, [](const auto& capability) { return ::prctl(PR_CAPBSET_READ, capability.first) != 1; });
   return names;
 }
@@ -76,12 +90,15 @@ Result<void> become_container_user(const ContainerUser& user, const ContainerLau
   if (!has_only_root() && ::setgroups(user.further_groups.size(), user.further_groups.data()) != 0) return system_error("set the groups");
   if (::setgid(user.group) != 0 || ::setuid(user.id) != 0) return system_error("become user " + std::to_string(user.id));
   // containerd, too, lets every user listen on low ports.
-  const std::uint32_t ambient = user.id == 0 ? 0 : kept & (1U << CAP_NET_BIND_SERVICE | (launch.image_root.empty() ? 1U << CAP_DAC_OVERRIDE : 0));
+  const std::uint32_t ambient =
+      user.id == 0 ? 0 : kept & (1U << CAP_NET_BIND_SERVICE | (launch.image_root.empty() ? 1U << CAP_DAC_OVERRIDE : 0));
   __user_cap_header_struct header{.version = _LINUX_CAPABILITY_VERSION_3, .pid = 0};
   __user_cap_data_struct sets[2] = {{.effective = kept, .permitted = kept, .inheritable = ambient}, {}};
   if (::syscall(SYS_capset, &header, sets) != 0) return system_error("give up capabilities");
   for (const auto& [capability, name] : allowed) {
-    if ((ambient >> capability & 1) != 0 && ::prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, capability, 0, 0) != 0) return system_error("keep " + name);
+    if ((ambient >> capability & 1) != 0 && ::prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, capability, 0, 0) != 0) {
+      return system_error("keep " + name);
+    }
   }
   return success();
 }
@@ -97,7 +114,9 @@ Result<void> prepare_container_volumes(const ContainerLaunch& launch) {
     const auto group = static_cast<gid_t>(launch.fs_group);
     give_to_fs_group(mount.source, group, mount.is_read_only);
     std::error_code error;
-    for (std::filesystem::recursive_directory_iterator entry(mount.source, error), end; !error && entry != end; entry.increment(error)) give_to_fs_group(entry->path(), group, mount.is_read_only);
+    for (std::filesystem::recursive_directory_iterator entry(mount.source, error), end; !error && entry != end; entry.increment(error)) {
+      give_to_fs_group(entry->path(), group, mount.is_read_only);
+    }
   }
   return success();
 }

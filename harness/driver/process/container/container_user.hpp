@@ -1,6 +1,7 @@
 /// @file container_user.hpp
 /// Who a container's processes are, and what they may do.
-/// Promise: no capability that confinement.hpp takes from a machine's programs. Limits: if skidpad runs without root, there is only one user, root.
+/// Promise: no capability that confinement.hpp takes from a machine's programs. Limits: if skidpad runs without root, there is only one
+/// user, root.
 #pragma once
 
 #include "harness/client/machines/container_launch.hpp"

@@ -1,7 +1,7 @@
 /// @file memory_limit.hpp
 /// Kills all processes of a container once they use more than its limit, as the kernel does under cgroup v2.
-/// It counts anonymous and mapped shared memory. A cgroup would also count the files of the cluster's disks, which lie in memory here, and would need root.
-/// Limits: a peak of less than 50 ms may go unnoticed, and programs cannot read their limit in /sys/fs/cgroup.
+/// It counts anonymous and mapped shared memory. A cgroup would also count the files of the cluster's disks, which lie in memory here, and
+/// would need root. Limits: a peak of less than 50 ms may go unnoticed, and programs cannot read their limit in /sys/fs/cgroup.
 #pragma once
 
 #include <sys/types.h>

@@ -17,7 +17,8 @@ Json oci_bind(const client::machines::ContainerMount& mount) {
   (void)::statvfs(mount.source.c_str(), &facts);
   if (mount.is_read_only) facts.f_flag |= ST_RDONLY;
   // crun clears the protections of the source that are not named.
-  constexpr std::pair<unsigned long, const char*> protections[] = {{ST_RDONLY, "ro"}, {ST_NODEV, "nodev"}, {ST_NOSUID, "nosuid"}, {ST_NOEXEC, "noexec"}};
+  constexpr std::pair<unsigned long, const char*> protections[] = {
+      {ST_RDONLY, "ro"}, {ST_NODEV, "nodev"}, {ST_NOSUID, "nosuid"}, {ST_NOEXEC, "noexec"}};
   for (const auto& [flag, name] : protections) {
     if ((facts.f_flag & flag) != 0) options.push_back(name);
   }
@@ -25,7 +26,9 @@ Json oci_bind(const client::machines::ContainerMount& mount) {
 }
 
 Json oci_process(const ContainerLaunch& launch, const ContainerUser& user) {
-  Json process = {{"args", launch.command}, {"cwd", launch.working_directory}, {"user", {{"uid", user.id}, {"gid", user.group}, {"additionalGids", user.further_groups}}}};
+  Json process = {{"args", launch.command},
+                  {"cwd", launch.working_directory},
+                  {"user", {{"uid", user.id}, {"gid", user.group}, {"additionalGids", user.further_groups}}}};
   for (const auto& [name, value] : launch.environment) process["env"].push_back(std::string(name).append("=").append(value));
   Json all = Json::array(), ambient = Json::array();
   for (const auto& [number, name] : container_capabilities()) {
@@ -37,20 +40,27 @@ Json oci_process(const ContainerLaunch& launch, const ContainerUser& user) {
 }
 
 Json oci_configuration(const ContainerLaunch& launch, const ContainerUser& user) {
-  Json config = {{"ociVersion", "1.0.2"}, {"root", {{"path", "rootfs"}, {"readonly", launch.is_root_read_only}}}, {"process", oci_process(launch, user)}};
+  Json config = {{"ociVersion", "1.0.2"},
+                 {"root", {{"path", "rootfs"}, {"readonly", launch.is_root_read_only}}},
+                 {"process", oci_process(launch, user)}};
   config["linux"]["namespaces"].push_back(Json{{"type", "mount"}});
   Json& mounts = config["mounts"];
   for (const char* folder : {"/proc", "/sys", "/dev"}) mounts.push_back(oci_bind({folder, folder}));
-  mounts.push_back(Json{{"type", "tmpfs"}, {"source", "shm"}, {"destination", "/dev/shm"}, {"options", {"nosuid", "nodev", "mode=1777", "size=64m"}}});
+  mounts.push_back(
+      Json{{"type", "tmpfs"}, {"source", "shm"}, {"destination", "/dev/shm"}, {"options", {"nosuid", "nodev", "mode=1777", "size=64m"}}});
   for (const auto& mount : launch.mounts) mounts.push_back(oci_bind(mount));
   return config;
 }
 
 /// Both runtimes look there even if they manage no cgroup. crun is content with an empty tmpfs.
 Result<void> show_read_only_cgroups(const char* type) {
-  if (::access("/sys/fs/cgroup", F_OK) != 0 && ::mount("tmpfs", "/sys", "tmpfs", MS_NODEV, "size=4k") == 0) (void)make_directories("/sys/fs/cgroup");
+  if (::access("/sys/fs/cgroup", F_OK) != 0 && ::mount("tmpfs", "/sys", "tmpfs", MS_NODEV, "size=4k") == 0) {
+    (void)make_directories("/sys/fs/cgroup");
+  }
   // From the host's cgroup namespace, mounting would change the options of the host's hierarchy.
-  if (::unshare(CLONE_NEWCGROUP) != 0 || ::mount(type, "/sys/fs/cgroup", type, MS_RDONLY | MS_NODEV, nullptr) != 0) return system_error("mount /sys/fs/cgroup");
+  if (::unshare(CLONE_NEWCGROUP) != 0 || ::mount(type, "/sys/fs/cgroup", type, MS_RDONLY | MS_NODEV, nullptr) != 0) {
+    return system_error("mount /sys/fs/cgroup");
+  }
   return success();
 }
 
@@ -62,7 +72,9 @@ Result<std::vector<std::string>> prepare_oci_bundle(const ContainerLaunch& launc
   const bool is_crun = launch.oci_runtime.ends_with("crun");
   TRY(show_read_only_cgroups(is_crun ? "tmpfs" : "cgroup2"));
   const char* const without_cgroups = is_crun ? "--cgroup-manager=disabled" : "--rootless=true";
-  return std::vector<std::string>{launch.oci_runtime, without_cgroups, "--root", bundle + "/state", "run", "--detach", "--no-new-keyring", "--bundle", bundle, "--pid-file", bundle + oci_pid_file, "container"};
+  return std::vector<std::string>{
+      launch.oci_runtime, without_cgroups, "--root",     bundle + "/state",     "run",      "--detach", "--no-new-keyring",
+      "--bundle",         bundle,          "--pid-file", bundle + oci_pid_file, "container"};
 }
 
 }  // namespace skidpad::driver::process

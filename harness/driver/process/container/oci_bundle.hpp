@@ -1,7 +1,7 @@
 /// @file oci_bundle.hpp
 /// Hands an unpacked image to crun or runc.
-/// Promise: the container gets the machine's own /dev, /proc and /sys with their protections, and stays in its cgroup and process namespace, so that
-/// pausing the machine or cutting its power reaches it.
+/// Promise: the container gets the machine's own /dev, /proc and /sys with their protections, and stays in its cgroup and process
+/// namespace, so that pausing the machine or cutting its power reaches it.
 #pragma once
 
 #include "harness/driver/process/container/container_user.hpp"

@@ -36,7 +36,9 @@ Result<void> attach_detached(const DetachedMount& mount) {
     TRY(make_directories(fs::path(mount.destination).parent_path()));
     TRY(S_ISDIR(facts.st_mode) ? make_directories(mount.destination) : write_text(mount.destination, ""));
   }
-  if (::move_mount(mount.tree.get(), "", AT_FDCWD, mount.destination.c_str(), MOVE_MOUNT_F_EMPTY_PATH | MOVE_MOUNT_T_SYMLINKS) != 0) return system_error("mount " + mount.destination);
+  if (::move_mount(mount.tree.get(), "", AT_FDCWD, mount.destination.c_str(), MOVE_MOUNT_F_EMPTY_PATH | MOVE_MOUNT_T_SYMLINKS) != 0) {
+    return system_error("mount " + mount.destination);
+  }
   return success();
 }
 
@@ -72,7 +74,9 @@ Result<void> enter_program_root(const ContainerLaunch& launch, const std::string
     TRY(volumes.emplace_back(), detach_mount(mount));
   }
   TRY(bind_mount(scratch, scratch, Access::read_and_write));
-  if (::chdir(scratch.c_str()) != 0 || ::syscall(SYS_pivot_root, ".", ".") != 0 || ::umount2(".", MNT_DETACH) != 0 || ::chdir("/") != 0) return system_error("change the root");
+  if (::chdir(scratch.c_str()) != 0 || ::syscall(SYS_pivot_root, ".", ".") != 0 || ::umount2(".", MNT_DETACH) != 0 || ::chdir("/") != 0) {
+    return system_error("change the root");
+  }
   for (const DetachedMount& folder : folders) TRY(attach_detached(folder));
   if (::mount("shm", "/dev/shm", "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777,size=64m") != 0) return system_error("mount /dev/shm");
   for (const DetachedMount& volume : volumes) TRY(attach_detached(volume));

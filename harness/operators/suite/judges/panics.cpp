@@ -16,8 +16,10 @@ using OutputLines = std::span<const ControllerOutput::Line>;
 bool shows_defect(const std::string& line) {
   static const RE2 words(
       R"(Observed a panic|http2?: panic serving|runtime error: |^fatal error: |ERROR: \w+Sanitizer|)"
-      R"((^|\\n|")(Attribute|Key|Type|Index|Name|UnboundLocal|ZeroDivision|Assertion|Recursion|Reference|Range)Error(: |$)|\(NoMethodError\)|)"
-      R"((java\.\w+|System)\.(NullPointer|NullReference|\w*IndexOutOf\w+|ClassCast|InvalidCast|ConcurrentModification|NoSuchElement)Exception)");
+      R"((^|\\n|")(Attribute|Key|Type|Index|Name|UnboundLocal|ZeroDivision|Assertion|Recursion|Reference|Range)Error(: |$)|)"
+      R"(\(NoMethodError\)|)"
+      R"((java\.\w+|System)\.(NullPointer|NullReference|\w*IndexOutOf\w+|ClassCast|InvalidCast|ConcurrentModification|)"
+      R"(NoSuchElement)Exception)");
   return RE2::PartialMatch(line, words);
 }
 
@@ -29,7 +31,8 @@ bool shows_abort(const std::string& line) {
 
 /// The first file of a stack trace that is not part of a runtime or of the Kubernetes libraries; "" if there is none.
 std::string panicking_file(OutputLines lines) {
-  static const RE2 place(R"((?:\\[nt])*([\w./@+-]*?)([\w-]+\.(?:go|rs|java|kt|[jt]s|rb)):\d+([]"]| +[^ +]|))"), library(R"(runtime[/@]|k8s\.io/(apimachinery|client-go|klog)|go\.uber\.org|go-logr|net/http|/rustc/)");
+  static const RE2 place(R"((?:\\[nt])*([\w./@+-]*?)([\w-]+\.(?:go|rs|java|kt|[jt]s|rb)):\d+([]"]| +[^ +]|))"),
+      library(R"(runtime[/@]|k8s\.io/(apimachinery|client-go|klog)|go\.uber\.org|go-logr|net/http|/rustc/)");
   for (const auto& line : lines.first(std::min<std::size_t>(lines.size(), 40))) {
     re2::StringPiece rest(line.text);
     // Without the places from which klog and zap say that they log.
@@ -44,8 +47,12 @@ Duration time_of_line(const ControllerOutput::Line& line) { return history::Cond
 
 /// Whether it had a reason to exit: it lost its Lease, or it could not start.
 bool had_to_exit(const Observed& run, const CallRecord& controller, const ControllerExited& exit, OutputLines lines) {
-  static const RE2 lost(R"((?i)\b(leader ?election|leadership|lease) (was )?lost|lost (the |its )?(lease|leader)|stopped leading|failed to renew lease)");
-  if (std::ranges::any_of(lines.last(std::min<std::size_t>(lines.size(), 60)), [](const auto& line) { return RE2::PartialMatch(line.text, lost); })) return true;
+  static const RE2 lost(
+      R"((?i)\b(leader ?election|leadership|lease) (was )?lost|lost (the |its )?(lease|leader)|stopped leading|failed to renew lease)");
+  if (std::ranges::any_of(lines.last(std::min<std::size_t>(lines.size(), 60)),
+                          [](const auto& line) { return RE2::PartialMatch(line.text, lost); })) {
+    return true;
+  }
   const Duration started = lines.empty() ? Duration() : time_of_line(lines.front()) - 1s;
   const ControllerCall* renewal = nullptr;
   bool was_refused = false, has_worked = false;
@@ -61,7 +68,10 @@ bool had_to_exit(const Observed& run, const CallRecord& controller, const Contro
 }
 
 /// SIGKILL and SIGTERM come from outside, and so does the end of a container whose node restarts.
-bool is_crash(const ControllerExited& exit) { return exit.reason == "OOMKilled" || (exit.exit_code != 0 && exit.exit_code != 137 && exit.exit_code != 143 && !exit.reason.ends_with("Unknown")); }
+bool is_crash(const ControllerExited& exit) {
+  return exit.reason == "OOMKilled" ||
+         (exit.exit_code != 0 && exit.exit_code != 137 && exit.exit_code != 143 && !exit.reason.ends_with("Unknown"));
+}
 
 /// @param exit  null if there is none to judge
 void judge_instance(const Observed& run, const CallRecord& controller, const ControllerExited* exit, OutputLines lines, Findings& found) {
@@ -70,25 +80,34 @@ void judge_instance(const Observed& run, const CallRecord& controller, const Con
   const bool has_reason = exit != nullptr && !is_signalled && had_to_exit(run, controller, *exit, lines);
   std::map<std::string, const ControllerOutput::Line*> panics;  ///< the first in each file
   for (std::size_t index = 0; index < lines.size(); ++index) {
-    if (shows_defect(lines[index].text) || (!has_reason && shows_abort(lines[index].text))) panics.emplace(panicking_file(lines.subspan(index)), &lines[index]);
+    if (shows_defect(lines[index].text) || (!has_reason && shows_abort(lines[index].text))) {
+      panics.emplace(panicking_file(lines.subspan(index)), &lines[index]);
+    }
   }
   if (panics.size() > 1) panics.erase("");  // a framework repeats the message without the stack
   const std::string& name = controller.name;
   for (const auto& [file, line] : panics) {
     const std::string place = file.empty() ? "" : " in " + file;
-    found.at({"panic", name, "", name + " panics" + place}, time_of_line(*line), name + " panicked" + place + ": " + runtime::printable(line->text.substr(0, quote_size_max)));
+    found.at({"panic", name, "", name + " panics" + place}, time_of_line(*line),
+             name + " panicked" + place + ": " + runtime::printable(line->text.substr(0, quote_size_max)));
   }
   if (!panics.empty() || exit == nullptr || has_reason || !is_crash(*exit)) return;
   const std::string code = " with code " + std::to_string(exit->exit_code);
-  found.at({"exit", name, "", name + " exits" + code}, exit->time, name + " exited" + code + (lines.empty() ? "" : " after: " + runtime::printable(lines.back().text.substr(0, quote_size_max))));
+  found.at({"exit", name, "", name + " exits" + code}, exit->time,
+           name + " exited" + code + (lines.empty() ? "" : " after: " + runtime::printable(lines.back().text.substr(0, quote_size_max))));
 }
 
 Findings judge_panics(const Observed& run) {
   Findings found;
   if (run.last<operators::TrialBegan>() == nullptr) return found.left_out();
-  std::map<std::tuple<std::string, std::string, std::string, std::int64_t>, std::pair<const ControllerExited*, const ControllerOutput*>> instances;
-  for (const auto* const exit : run.all<ControllerExited>()) instances[{exit->subject, exit->pod, exit->container, exit->instance}].first = exit;
-  for (const auto* const output : run.all<ControllerOutput>()) instances[{output->subject, output->pod, output->container, output->instance}].second = output;
+  std::map<std::tuple<std::string, std::string, std::string, std::int64_t>, std::pair<const ControllerExited*, const ControllerOutput*>>
+      instances;
+  for (const auto* const exit : run.all<ControllerExited>()) {
+    instances[{exit->subject, exit->pod, exit->container, exit->instance}].first = exit;
+  }
+  for (const auto* const output : run.all<ControllerOutput>()) {
+    instances[{output->subject, output->pod, output->container, output->instance}].second = output;
+  }
   const std::vector<CallRecord> controllers = call_records(run);
   std::string doubt = controllers.empty() ? "no controller was watched" : "";
   for (const CallRecord& controller : controllers) {
@@ -104,7 +123,8 @@ Findings judge_panics(const Observed& run) {
     }
     if (!has_log) doubt = "the record has no log of " + controller.name;
   }
-  return doubt.empty() ? found.held_if(run.has_ended, "no panic and no crash in " + counted(instances.size(), "log")) : found.cannot_tell(doubt);
+  return doubt.empty() ? found.held_if(run.has_ended, "no panic and no crash in " + counted(instances.size(), "log"))
+                       : found.cannot_tell(doubt);
 }
 
 }  // namespace
@@ -114,8 +134,10 @@ const GuaranteeType guarantee::no_panic{
     .claim = "No controller panicked or crashed",
     .when = "the run is a trial",
     .details =
-        "Reads `controller_output` and `controller_exited`. It finds panics of Go and Rust, also recovered ones; exceptions of Python, Java, JavaScript, Ruby and .NET that show a programming error; "
-        "and any exit with an error, except by SIGKILL or SIGTERM. A controller may exit when it has lost its Lease, before step 1, or after a failed call before its first write.",
+        "Reads `controller_output` and `controller_exited`. It finds panics of Go and Rust, also recovered ones; exceptions of Python, "
+        "Java, JavaScript, Ruby and .NET that show a programming error; "
+        "and any exit with an error, except by SIGKILL or SIGTERM. A controller may exit when it has lost its Lease, before step 1, or "
+        "after a failed call before its first write.",
     .extent = Extent::outcome,
     .judge = judge_panics};
 

@@ -8,7 +8,8 @@ namespace {
 /// One service during one upgrade or rollback.
 class ServiceBatches {
  public:
-  ServiceBatches(const RolloutPlanned::Service& plan, const ServiceInstances& start, Findings& found) : plan_(plan), found_(found), before_(&start), proven_probe_(start.probe) {
+  ServiceBatches(const RolloutPlanned::Service& plan, const ServiceInstances& start, Findings& found)
+      : plan_(plan), found_(found), before_(&start), proven_probe_(start.probe) {
     for (const auto& [uid, instance] : start.instances) revisions_[plan_.per_node ? instance.node : uid] = instance.revision;
   }
 
@@ -18,7 +19,10 @@ class ServiceBatches {
     std::set<std::string> added;
     for (const auto& [uid, instance] : now.instances) {
       if (!before_->instances.contains(uid) && is_replacement(instance, now, added.size())) added.insert(uid);
-      if (plan_.per_node && !instance.node.empty() && std::exchange(revisions_.try_emplace(instance.node, instance.revision).first->second, instance.revision) != instance.revision) added.insert(uid);
+      if (plan_.per_node && !instance.node.empty() &&
+          std::exchange(revisions_.try_emplace(instance.node, instance.revision).first->second, instance.revision) != instance.revision) {
+        added.insert(uid);
+      }
       if (added.contains(uid)) fresh_[uid].reset();
       if (fresh_.contains(uid) && !fresh_[uid] && instance.healthy) fresh_[uid] = now.since;
     }
@@ -32,8 +36,10 @@ class ServiceBatches {
  private:
   /// Of a Deployment. Pods beyond the scale that both versions have are no replacements, nor are those of a service that has one revision.
   bool is_replacement(const ServiceInstances::Instance& pod, const ServiceInstances& now, std::size_t added) const {
-    const auto alike = std::ranges::count_if(before_->instances, [&](const auto& each) { return each.second.revision == pod.revision && now.instances.contains(each.first); });
-    return !plan_.per_node && alike + static_cast<std::int64_t>(added) < plan_.scale && std::ranges::any_of(revisions_, [&pod](const auto& each) { return each.second != pod.revision; });
+    const auto alike = std::ranges::count_if(
+        before_->instances, [&](const auto& each) { return each.second.revision == pod.revision && now.instances.contains(each.first); });
+    return !plan_.per_node && alike + static_cast<std::int64_t>(added) < plan_.scale &&
+           std::ranges::any_of(revisions_, [&pod](const auto& each) { return each.second != pod.revision; });
   }
 
   void judge_batch(const ServiceInstances& now) {
@@ -43,23 +49,32 @@ class ServiceBatches {
       if (!healthy_after || now.time - *healthy_after < plan_.interval) unrested.push_back(now.instances.at(uid).name);
     }
     const std::string limit = "; the batch size of " + now.subject + " is " + std::to_string(plan_.batch_size);
-    if (std::ssize(unproven) > plan_.batch_size) found_.at({"not_gated", now.subject}, now.time, listed(unproven) + " were new and had not been healthy" + limit);
-    else if (std::ssize(unrested) > plan_.batch_size) found_.at({"interval", now.subject}, now.time, listed(unrested) + " had not been healthy for " + describe(plan_.interval) + limit);
+    if (std::ssize(unproven) > plan_.batch_size) {
+      found_.at({"not_gated", now.subject}, now.time, listed(unproven) + " were new and had not been healthy" + limit);
+    } else if (std::ssize(unrested) > plan_.batch_size) {
+      found_.at({"interval", now.subject}, now.time, listed(unrested) + " had not been healthy for " + describe(plan_.interval) + limit);
+    }
   }
 
   /// A new pod serves once it has been healthy. What else befalls a pod that stays is not the upgrade's doing.
   void judge_removals(const ServiceInstances& now) {
     const auto is_removed = [&now](const auto& each) { return each.second.ready && !now.instances.contains(each.first); };
-    const auto serving = std::ranges::count_if(now.instances, [this](const auto& each) { return !fresh_.contains(each.first) || fresh_.at(each.first); });
+    const auto serving =
+        std::ranges::count_if(now.instances, [this](const auto& each) { return !fresh_.contains(each.first) || fresh_.at(each.first); });
     const std::int64_t least = plan_.scale - (plan_.start_first ? 0 : plan_.batch_size);
     if (serving >= least || std::ranges::none_of(before_->instances, is_removed)) return;
-    found_.at({plan_.start_first ? "stopped_first" : "batch_size", now.subject}, now.time, "pods of " + now.subject + " were removed until " + std::to_string(serving) + " served; expected at least " + std::to_string(least));
+    found_.at({plan_.start_first ? "stopped_first" : "batch_size", now.subject}, now.time,
+              "pods of " + now.subject + " were removed until " + std::to_string(serving) + " served; expected at least " +
+                  std::to_string(least));
   }
 
   void judge_probe(const ServiceInstances& now) {
     if (now.probe == proven_probe_) return;
     const bool all_pass = std::ranges::all_of(now.instances, [](const auto& each) { return each.second.healthy; });
-    if (now.enforced && !all_pass && !has_probe_passed_) found_.at({"check_enforced_early", now.subject}, now.time, "the check of " + now.subject + " on port " + now.probe + " could replace containers before it had succeeded for all");
+    if (now.enforced && !all_pass && !has_probe_passed_) {
+      found_.at({"check_enforced_early", now.subject}, now.time,
+                "the check of " + now.subject + " on port " + now.probe + " could replace containers before it had succeeded for all");
+    }
     has_probe_passed_ = has_probe_passed_ || (all_pass && !now.enforced);
   }
 
@@ -68,14 +83,16 @@ class ServiceBatches {
   const ServiceInstances* before_;
   std::string proven_probe_;
   bool has_probe_passed_ = false;
-  std::map<std::string, std::string> revisions_;          ///< by node the last; of a Deployment, those at the start
+  std::map<std::string, std::string> revisions_;  ///< by node the last; of a Deployment, those at the start
   std::map<std::string, std::optional<Duration>> fresh_;  ///< replacements, with the earliest time at which they can have become healthy
 };
 
 Findings judge_batches(const Observed& run) {
   Findings found;
   const auto* const plan = run.last<RolloutPlanned>();
-  if (plan == nullptr) return run.header.blueprint.contains("upgrade_to") ? found.cannot_tell("the next version was never served") : found.left_out();
+  if (plan == nullptr) {
+    return run.header.blueprint.contains("upgrade_to") ? found.cannot_tell("the next version was never served") : found.left_out();
+  }
   std::map<std::string, const ServiceInstances*> last;
   std::map<std::string, ServiceBatches> under_way;
   std::string phase;
@@ -102,8 +119,10 @@ const GuaranteeType guarantee::template_batches_gated{
     .claim = "An upgrade to a template replaced instances in batches, and each batch waited until the one before was healthy",
     .when = "the cluster upgrades from one version of a template to another",
     .details =
-        "Reads `template_instances`. At no time may a service have more new instances than its batch size that have not been healthy for its interval; initializing is not healthy. "
-        "With `start_first`, an old pod goes only once its successor is healthy. A changed check may replace containers only after it has succeeded for all of them.",
+        "Reads `template_instances`. At no time may a service have more new instances than its batch size that have not been healthy for "
+        "its interval; initializing is not healthy. "
+        "With `start_first`, an old pod goes only once its successor is healthy. A changed check may replace containers only after it has "
+        "succeeded for all of them.",
     .requestable = true,
     .judge = judge_batches};
 

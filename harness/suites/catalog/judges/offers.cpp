@@ -9,11 +9,15 @@ void judge_changed_offers(const Truth& before, const Truth& now, Findings& found
   const auto fits_from = [&now](const std::string& version, const std::string& from) { return now.reasons_against(version, from).empty(); };
   for (const std::string& version : now.status.offers) {
     if (std::ranges::count(before.status.offers, version) > 0 || now.republished.contains(version)) continue;
-    if (!now.fits(version) && !fits_from(version, before.status.version)) found.at({"incompatible", version}, now.now, now.wrong_with_offer(version));
+    if (!now.fits(version) && !fits_from(version, before.status.version)) {
+      found.at({"incompatible", version}, now.now, now.wrong_with_offer(version));
+    }
   }
   for (const std::string& version : before.status.offers) {
     if (std::ranges::count(now.status.offers, version) > 0 || now.republished.contains(version)) continue;
-    if (now.fits(version) && fits_from(version, before.status.version)) found.at({"dropped", version}, now.now, "the offer of " + version + " disappeared, though it was still compatible");
+    if (now.fits(version) && fits_from(version, before.status.version)) {
+      found.at({"dropped", version}, now.now, "the offer of " + version + " disappeared, though it was still compatible");
+    }
   }
 }
 
@@ -36,10 +40,13 @@ Findings judge_offers(const Observed& run) {
   }
   spells.end(run.end);
   for (const auto& [version, published] : course.back().published) {
-    if (!course.back().wrong_with_offer(version).empty()) return found.cannot_tell("the run ended before the status showed " + version + " as it should");
+    if (!course.back().wrong_with_offer(version).empty()) {
+      return found.cannot_tell("the run ended before the status showed " + version + " as it should");
+    }
   }
   if (offered.empty() && refused.empty()) return found.nothing_to_judge("no newer version was published");
-  return found.held_if(run.has_ended, counted(offered.size(), "version") + " offered and " + std::to_string(refused.size()) + " refused with the reason, within " + describe(allowed));
+  return found.held_if(run.has_ended, counted(offered.size(), "version") + " offered and " + std::to_string(refused.size()) +
+                                          " refused with the reason, within " + describe(allowed));
 }
 
 }  // namespace

@@ -11,7 +11,8 @@ void judge_reports(const Observed& run, const std::vector<Duration>& begun, Find
     const KubernetesEvent* const taken = event.reported("OfferTaken");
     if (taken == nullptr) continue;
     const Duration saved = reported < begun.size() ? begun[reported] : run.end;
-    found.lasted({"reported_early", "cluster"}, {event.time, saved}, run.look, "an Event reported an upgrade " + taken->message + " that had not begun");
+    found.lasted({"reported_early", "cluster"}, {event.time, saved}, run.look,
+                 "an Event reported an upgrade " + taken->message + " that had not begun");
     ++reported;
   }
 }
@@ -27,17 +28,24 @@ Findings judge_status(const Observed& run) {
     spells.set("cluster", now.now, now.wrong_with_status());
     const bool has_arrived = before->state == state::upgrading && now.status.state == state::upgraded;
     const bool is_back = before->state == state::rolling_back && now.status.version != before->version;
-    if ((has_arrived || is_back) && now.status.version != now.running()) found.at({"claimed_early", "cluster"}, now.now, "the status said that " + now.status.version + " runs while " + now.running() + " did");
+    if ((has_arrived || is_back) && now.status.version != now.running()) {
+      found.at({"claimed_early", "cluster"}, now.now,
+               "the status said that " + now.status.version + " runs while " + now.running() + " did");
+    }
     if (now.status.state == state::upgrading && (before->state != state::upgrading || before->target != now.status.target)) {
       begun.push_back(now.now);
-      if (now.status.previous != now.running()) found.at({"wrong_way_back", "cluster"}, now.now, "the status reported the previous version as " + now.status.previous + ", and " + now.running() + " ran");
+      if (now.status.previous != now.running()) {
+        found.at({"wrong_way_back", "cluster"}, now.now,
+                 "the status reported the previous version as " + now.status.previous + ", and " + now.running() + " ran");
+      }
     }
     before = &now.status;
   }
   spells.end(run.end);
   judge_reports(run, begun, found);
   if (const std::string wrong = course.back().wrong_with_status(); !wrong.empty()) return found.cannot_tell("when the run ended, " + wrong);
-  return found.held_if(run.has_ended, "it followed the cluster through " + counted(begun.size(), "upgrade") + ", never more than " + describe(run.look) + " behind");
+  return found.held_if(run.has_ended, "it followed the cluster through " + counted(begun.size(), "upgrade") + ", never more than " +
+                                          describe(run.look) + " behind");
 }
 
 }  // namespace

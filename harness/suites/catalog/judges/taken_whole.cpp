@@ -13,21 +13,33 @@ class RolloutEnds {
 
   void see(const RolloutState& now) {
     if (now.upgrades_asked > state_.upgrades_asked) is_next_wanted_ = true;
-    if (now.rollbacks_asked > state_.rollbacks_asked && !(state_.state == state::active && state_.version == plan_.subject)) is_next_wanted_ = false;
+    if (now.rollbacks_asked > state_.rollbacks_asked && !(state_.state == state::active && state_.version == plan_.subject)) {
+      is_next_wanted_ = false;
+    }
     const bool is_under_way = now.state == state::upgrading || now.state == state::rolling_back;
     if (is_under_way || now.upgrades_asked > state_.upgrades_asked) is_open_ = true;
-    if (now.state == state::upgraded && !plan_.fails_with.empty()) found_.at({"bad_version_kept", plan_.subject}, now.time, plan_.subject + " was taken, though it should fail with " + plan_.fails_with);
+    if (now.state == state::upgraded && !plan_.fails_with.empty()) {
+      found_.at({"bad_version_kept", plan_.subject}, now.time,
+                plan_.subject + " was taken, though it should fail with " + plan_.fails_with);
+    }
     state_ = now;
   }
 
   void see(const RolloutEnd& end) {
     is_open_ = false;
     ends_.push_back(end.subject);
-    for (const std::string& difference : end.differences) found_.at({"incomplete", end.subject}, end.time, "the status said that " + end.subject + " runs, but " + difference);
-    if (!is_next_wanted_ && end.subject != plan_.from) found_.at({"not_rolled_back", end.subject}, end.time, end.subject + " stayed after a request to go back");
+    for (const std::string& difference : end.differences) {
+      found_.at({"incomplete", end.subject}, end.time, "the status said that " + end.subject + " runs, but " + difference);
+    }
+    if (!is_next_wanted_ && end.subject != plan_.from) {
+      found_.at({"not_rolled_back", end.subject}, end.time, end.subject + " stayed after a request to go back");
+    }
     if (!is_next_wanted_ || end.subject == plan_.subject) return;
-    if (plan_.fails_with.empty()) found_.at({"failed", plan_.subject}, end.time, "the upgrade from " + plan_.from + " failed: " + state_.message);
-    else if (state_.message.find(plan_.fails_with) == std::string::npos) found_.at({"cause_not_named", plan_.subject}, end.time, "the status does not name " + plan_.fails_with + ": " + state_.message);
+    if (plan_.fails_with.empty()) {
+      found_.at({"failed", plan_.subject}, end.time, "the upgrade from " + plan_.from + " failed: " + state_.message);
+    } else if (state_.message.find(plan_.fails_with) == std::string::npos) {
+      found_.at({"cause_not_named", plan_.subject}, end.time, "the status does not name " + plan_.fails_with + ": " + state_.message);
+    }
   }
 
   void see(const templates::TemplateLook& look) {
@@ -35,11 +47,15 @@ class RolloutEnds {
   }
 
   Findings conclude(const Observed& run) {
-    if (is_open_) found_.missed({"unfinished", plan_.subject}, {state_.time, run.end}, "when the run ended, the ClusterTemplate said " + state_.state + ": " + state_.message);
+    if (is_open_) {
+      found_.missed({"unfinished", plan_.subject}, {state_.time, run.end},
+                    "when the run ended, the ClusterTemplate said " + state_.state + ": " + state_.message);
+    }
     if (ends_.empty()) return found_.nothing_to_judge("no upgrade ended");
     if (looks_ != ends_) return found_.cannot_tell("the machines' processes were not seen at each end");
     if (!is_next_wanted_ && ends_.back() != plan_.from) return found_.cannot_tell("the end of the rollback was not seen");
-    return found_.held_if(run.has_ended, "from " + plan_.from + " the cluster came to rest at " + listed(ends_) + ", each time with nothing of the other version");
+    return found_.held_if(run.has_ended, "from " + plan_.from + " the cluster came to rest at " + listed(ends_) +
+                                             ", each time with nothing of the other version");
   }
 
  private:
@@ -53,7 +69,9 @@ class RolloutEnds {
 Findings judge_taken_whole(const Observed& run) {
   Findings found;
   const auto* const plan = run.last<RolloutPlanned>();
-  if (plan == nullptr) return run.header.blueprint.contains("upgrade_to") ? found.cannot_tell("the next version was never served") : found.left_out();
+  if (plan == nullptr) {
+    return run.header.blueprint.contains("upgrade_to") ? found.cannot_tell("the next version was never served") : found.left_out();
+  }
   RolloutEnds ends(*plan, found);
   for (const Seen& event : run.events) {
     if (const auto* const state = event.as<RolloutState>()) ends.see(*state);
@@ -70,7 +88,8 @@ const GuaranteeType guarantee::template_taken_whole{
     .claim = "Each upgrade to a template, and each rollback, ended with all of one version and nothing of the other",
     .when = "the cluster upgrades from one version of a template to another",
     .details =
-        "Reads `template_rollout_end` for releases, flags, health checks, strategies and services; `template_runs` judges processes, scales and planes at the same moments. "
+        "Reads `template_rollout_end` for releases, flags, health checks, strategies and services; `template_runs` judges processes, "
+        "scales and planes at the same moments. "
         "A requested upgrade must succeed. With `fails_with` it must be rolled back, and the status must name that cause.",
     .requestable = true,
     .extent = Extent::outcome,

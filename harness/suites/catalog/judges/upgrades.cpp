@@ -12,8 +12,12 @@ class Permission {
     if (now.order.by_catalog && now.order.desired != before.order.desired) judge_order(now);
     if (now.status.state == before.status.state && now.status.target == before.status.target) return;
     if (now.status.state == state::upgrading) judge_upgrade(before, now);
-    if (now.status.state == state::rolling_back && !before.wants_back() && !before.has_target_failed()) accuse("needless_rollback", now, now.status.target + " was rolled back, though it had not failed and no rollback was requested");
-    if (now.status.state == state::active && (before.status.state == state::upgrading || before.status.state == state::upgraded)) judge_finish(before, now);
+    if (now.status.state == state::rolling_back && !before.wants_back() && !before.has_target_failed()) {
+      accuse("needless_rollback", now, now.status.target + " was rolled back, though it had not failed and no rollback was requested");
+    }
+    if (now.status.state == state::active && (before.status.state == state::upgrading || before.status.state == state::upgraded)) {
+      judge_finish(before, now);
+    }
   }
 
   std::size_t upgrades = 0;
@@ -27,31 +31,53 @@ class Permission {
     const std::string& version = now.status.target;
     if (!now.fits(version)) {
       const std::string what = "an upgrade to " + version + " began in spite of " + listed(now.reasons_against(version, now.running()));
-      if (now.republished.contains(version)) found_.lasted({"outdated", version}, {now.published.at(version).time, now.now}, now.served.poll + run_.look, what);
-      else accuse("incompatible", now, what);
+      if (now.republished.contains(version)) {
+        found_.lasted({"outdated", version}, {now.published.at(version).time, now.now}, now.served.poll + run_.look, what);
+      } else {
+        accuse("incompatible", now, what);
+      }
     }
     if (before.asked == version) return;
-    if (before.failed.contains(version)) return accuse("failed_before", now, version + " had been rolled back, and was tried again without a new request");
+    if (before.failed.contains(version)) {
+      return accuse("failed_before", now, version + " had been rolled back, and was tried again without a new request");
+    }
     if (!now.automatic) return accuse("unasked", now, "an upgrade to " + version + " began without a request or permission");
-    if (now.window_closed_for() > run_.look) return accuse("outside_window", now, "the automatic upgrade to " + version + " began " + describe(now.window_changes_in()) + " before its window opened");
-    if (now.window_length > Duration::zero() && now.window_length < std::chrono::hours(24)) window_closes_ = now.now - now.window_age() + now.window_length;
+    if (now.window_closed_for() > run_.look) {
+      return accuse("outside_window", now,
+                    "the automatic upgrade to " + version + " began " + describe(now.window_changes_in()) + " before its window opened");
+    }
+    if (now.window_length > Duration::zero() && now.window_length < std::chrono::hours(24)) {
+      window_closes_ = now.now - now.window_age() + now.window_length;
+    }
     const std::string newest = now.next_automatic();
-    if (newest != version && now.fits(version) && std::ranges::count(now.status.offers, newest) > 0) accuse("not_newest", now, version + " was taken automatically while " + newest + " was on offer");
+    if (newest != version && now.fits(version) && std::ranges::count(now.status.offers, newest) > 0) {
+      accuse("not_newest", now, version + " was taken automatically while " + newest + " was on offer");
+    }
   }
 
   /// It ends the way back.
   void judge_finish(const Truth& before, const Truth& now) {
     const bool has_arrived = before.running() == before.status.target;
-    const bool goes_on = (!before.asked.empty() && before.asked != before.status.target) || (before.automatic && !before.status.offers.empty());
-    if (before.order.by_catalog && !(has_arrived && (before.action == "finish" || goes_on))) accuse("finished_unasked", now, "the rollback of " + before.status.target + " was made impossible without a request");
+    const bool goes_on =
+        (!before.asked.empty() && before.asked != before.status.target) || (before.automatic && !before.status.offers.empty());
+    if (before.order.by_catalog && !(has_arrived && (before.action == "finish" || goes_on))) {
+      accuse("finished_unasked", now, "the rollback of " + before.status.target + " was made impossible without a request");
+    }
   }
 
   /// Whoever leads next knows only what the status says.
   void judge_order(const Truth& now) {
     const bool is_forward = now.status.state == state::upgrading && now.desired() == now.status.target;
     const bool is_back = now.status.state == state::rolling_back && now.desired() == now.status.previous;
-    if (!is_forward && !is_back) accuse("unrecorded", now, "the ClusterVersion was set to " + now.order.desired + " while the status said " + now.status.state + (now.status.target.empty() ? "" : " of " + now.status.target));
-    if (is_forward && window_closes_) found_.lasted({"ordered_late", "catalog"}, {*window_closes_, now.now}, run_.look, "the automatic upgrade to " + now.status.target + " reached the ClusterVersion after its window had closed");
+    if (!is_forward && !is_back) {
+      accuse("unrecorded", now,
+             "the ClusterVersion was set to " + now.order.desired + " while the status said " + now.status.state +
+                 (now.status.target.empty() ? "" : " of " + now.status.target));
+    }
+    if (is_forward && window_closes_) {
+      found_.lasted({"ordered_late", "catalog"}, {*window_closes_, now.now}, run_.look,
+                    "the automatic upgrade to " + now.status.target + " reached the ClusterVersion after its window had closed");
+    }
   }
 
   const Observed& run_;
@@ -100,7 +126,9 @@ const GuaranteeType guarantee::template_upgrades_allowed{
     .name = "template_upgrades_allowed",
     .claim = "The catalog controller started only upgrades and rollbacks that the administrator requested or allowed",
     .when = "another template version was published",
-    .details = "An upgrade must go to a compatible version. An automatic one must start inside the window, take the newest offer, and never retry a version that failed. Reads `template_request`, `cluster_template` and `release_order`.",
+    .details =
+        "An upgrade must go to a compatible version. An automatic one must start inside the window, take the newest offer, and never retry "
+        "a version that failed. Reads `template_request`, `cluster_template` and `release_order`.",
     .requestable = true,
     .judge = judge_allowed};
 

@@ -16,7 +16,10 @@ struct RolloutPlanned : TypedEvent {
     bool start_first = false;
     std::int64_t scale = 0;  ///< the smaller of both versions; 0 where it is global
     bool per_node = false;   ///< an instance is replaced on its node
-    void fields(EventFields& f) { f.required("batch_size", batch_size), f.milliseconds("interval_ms", interval), f.sparse("start_first", start_first), f.sparse("scale", scale), f.sparse("per_node", per_node); }
+    void fields(EventFields& f) {
+      f.required("batch_size", batch_size), f.milliseconds("interval_ms", interval), f.sparse("start_first", start_first),
+          f.sparse("scale", scale), f.sparse("per_node", per_node);
+    }
   };
   std::string from;
   std::string fails_with;
@@ -34,13 +37,18 @@ struct ServiceInstances : TypedEvent {
     std::string revision;  ///< of its image, its template's flags, or its command
     bool ready = false;
     bool healthy = false;  ///< by its HealthCheck; without one, whether it is Ready
-    void fields(EventFields& f) { f.required("name", name), f.sparse("node", node), f.required("revision", revision), f.sparse("ready", ready), f.sparse("healthy", healthy); }
+    void fields(EventFields& f) {
+      f.required("name", name), f.sparse("node", node), f.required("revision", revision), f.sparse("ready", ready),
+          f.sparse("healthy", healthy);
+    }
   };
   std::map<std::string, Instance> instances;  ///< by UID
   std::string probe;                          ///< port and request line of its HealthCheck
   bool enforced = false;                      ///< that has a strategy which replaces containers
   Duration since{};                           ///< the change came after this time of the run
-  void fields(EventFields& f) { f.required("instances", instances), f.sparse("probe", probe), f.sparse("enforced", enforced), f.milliseconds("since_ms", since); }
+  void fields(EventFields& f) {
+    f.required("instances", instances), f.sparse("probe", probe), f.sparse("enforced", enforced), f.milliseconds("since_ms", since);
+  }
 };
 
 /// The ClusterTemplate says that an upgrade or a rollback has ended. Subject: the version that it names.

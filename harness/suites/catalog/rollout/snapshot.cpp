@@ -14,7 +14,8 @@ using client::machines::flags_in;
 using runtime::text_at;
 using skidpad::catalog::PlannedService;
 
-constexpr const char* rolled_components[] = {"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"};
+constexpr const char* rolled_components[] = {"etcd",           "kube-apiserver", "kube-controller-manager",
+                                             "kube-scheduler", "kubelet",        "kube-proxy"};
 
 std::string key_of_service(const PlannedService& service) { return service.component.empty() ? object_name(service) : service.component; }
 bool is_component_key(const std::string& key) { return std::ranges::count(rolled_components, key) > 0; }
@@ -49,7 +50,8 @@ std::vector<Running> running_kubelets(const Snapshot& snapshot) {
     if (node.is_null()) continue;
     const bool is_worker = client::labels_of(node).contains(role_label_of(skidpad::catalog::Plane::compute));
     const Json flags = template_flags_of(unit);
-    all.push_back({name, "", name, "kubelet:" + text_at(node, {"status", "nodeInfo", "kubeletVersion"}), unit.argv, unit.env[client::machines::template_flags_variable], flags, client::is_node_ready(node), is_worker});
+    all.push_back({name, "", name, "kubelet:" + text_at(node, {"status", "nodeInfo", "kubeletVersion"}), unit.argv,
+                   unit.env[client::machines::template_flags_variable], flags, client::is_node_ready(node), is_worker});
   }
   return all;
 }
@@ -60,27 +62,41 @@ std::vector<Running> running_in(const Snapshot& snapshot, const std::string& key
   const char* const component_label = key == "kube-proxy" ? "k8s-app" : "component";
   std::vector<Running> all;
   for (const client::ObjectPointer& pod : snapshot.objects.at("Pod")) {
-    if (text_at(client::labels_of(*pod), {is_component ? component_label : skidpad::catalog::service_label}) != key || !client::is_pod_active(*pod)) continue;
+    if (text_at(client::labels_of(*pod), {is_component ? component_label : skidpad::catalog::service_label}) != key ||
+        !client::is_pod_active(*pod)) {
+      continue;
+    }
     const Json& container = pod->at("spec").at("containers").at(0);
-    const Json identity = Json::array({client::machines::template_flags_of(*pod), client::annotation(*pod, client::emulated_version_annotation), client::annotation(*pod, skidpad::catalog::service_digest_annotation)});
-    all.push_back({client::name_of(*pod), client::uid_of(*pod), text_at(*pod, {"spec", "nodeName"}), text_at(container, {"image"}), flags_in(runtime::find(container, {is_component ? "command" : "args"})),
+    const Json identity =
+        Json::array({client::machines::template_flags_of(*pod), client::annotation(*pod, client::emulated_version_annotation),
+                     client::annotation(*pod, skidpad::catalog::service_digest_annotation)});
+    all.push_back({client::name_of(*pod), client::uid_of(*pod), text_at(*pod, {"spec", "nodeName"}), text_at(container, {"image"}),
+                   flags_in(runtime::find(container, {is_component ? "command" : "args"})),
                    client::annotation(*pod, client::machines::template_flags_annotation), identity, client::is_pod_ready(*pod)});
   }
   return all;
 }
 
 bool says_healthy(const Json& check, const Running& one) {
-  const auto is_it = [&one](const Json& member) { return text_at(member, {"name"}) == one.name && (one.uid.empty() || text_at(member, {"uid"}) == one.uid) && text_at(member, {"state"}) == "healthy"; };
+  const auto is_it = [&one](const Json& member) {
+    return text_at(member, {"name"}) == one.name && (one.uid.empty() || text_at(member, {"uid"}) == one.uid) &&
+           text_at(member, {"state"}) == "healthy";
+  };
   const Json& members = runtime::list_at(check, {"status", "members"});
   return std::any_of(members.begin(), members.end(), is_it);
 }
 
 /// The path of the first field that the object does not have so; "" if it has all. The API server adds defaults.
 std::string first_difference(const Json& wanted, const Json& object, const std::string& path) {
-  if (!wanted.is_structured() || wanted.type() != object.type() || (wanted.is_array() && wanted.size() != object.size())) return wanted == object || (wanted == "" && object.is_null()) ? "" : path;
+  if (!wanted.is_structured() || wanted.type() != object.type() || (wanted.is_array() && wanted.size() != object.size())) {
+    return wanted == object || (wanted == "" && object.is_null()) ? "" : path;
+  }
   std::size_t index = 0;
   for (const auto& [key, value] : wanted.items()) {
-    if (std::string found = first_difference(value, wanted.is_array() ? object[index++] : runtime::find(object, {key}), path + "." + key); !found.empty()) return found;
+    if (std::string found = first_difference(value, wanted.is_array() ? object[index++] : runtime::find(object, {key}), path + "." + key);
+        !found.empty()) {
+      return found;
+    }
   }
   return "";
 }
@@ -100,8 +116,11 @@ void compare_objects(const Snapshot& snapshot, const Blueprint& goal, const Blue
   for (const std::string kind : {"Deployment", "DaemonSet"}) {
     for (const client::ObjectPointer& workload : snapshot.objects.at(kind)) {
       const std::string title = kind + "/" + client::name_of(*workload);
-      const bool is_held = text_at(*workload, {"spec", "updateStrategy", "type"}) == "OnDelete" || runtime::integer_at(*workload, {"spec", "minReadySeconds"}) > 0;
-      if (is_held && (titles.contains(title) || title == "DaemonSet/kube-proxy")) differences.push_back(title + " lacks its own update strategy");
+      const bool is_held = text_at(*workload, {"spec", "updateStrategy", "type"}) == "OnDelete" ||
+                           runtime::integer_at(*workload, {"spec", "minReadySeconds"}) > 0;
+      if (is_held && (titles.contains(title) || title == "DaemonSet/kube-proxy")) {
+        differences.push_back(title + " lacks its own update strategy");
+      }
     }
   }
 }
@@ -120,10 +139,13 @@ std::set<std::string> words_named_like(const Words& words, const std::string& fl
   return alike;
 }
 
-void compare_flags(const std::string& who, const Running& one, const std::vector<std::string>& wanted, std::vector<std::string> named, const std::set<std::string>& own, std::vector<std::string>& differences) {
+void compare_flags(const std::string& who, const Running& one, const std::vector<std::string>& wanted, std::vector<std::string> named,
+                   const std::set<std::string>& own, std::vector<std::string>& differences) {
   named.insert(named.end(), wanted.begin(), wanted.end());
   for (const std::string& flag : named) {
-    const std::set<std::string> of_template = words_named_like(wanted, flag), expected = of_template.empty() ? words_named_like(own, flag) : of_template, present = words_named_like(one.command, flag);
+    const std::set<std::string> of_template = words_named_like(wanted, flag),
+                                expected = of_template.empty() ? words_named_like(own, flag) : of_template,
+                                present = words_named_like(one.command, flag);
     if (present != expected) return differences.push_back(who + " has " + Json(present).dump() + " instead of " + Json(expected).dump());
   }
 }
@@ -138,7 +160,8 @@ RolloutPlanned plan_of_rollout(const Blueprint& from, const Blueprint& to) {
     if (key == "kubelet" && &service != to.find(key)) continue;
     const PlannedService* const before = service_by_key(from, key);
     const auto& strategy = service.upgrade_strategy;
-    RolloutPlanned::Service& planned = plan.services[key] = {.batch_size = key == "etcd" ? 1 : std::max<std::int64_t>(1, strategy.batch_size.value_or(1))};
+    RolloutPlanned::Service& planned =
+        plan.services[key] = {.batch_size = key == "etcd" ? 1 : std::max<std::int64_t>(1, strategy.batch_size.value_or(1))};
     if (strategy.interval_millis) planned.interval = std::chrono::milliseconds(*strategy.interval_millis);
     planned.per_node = !service.component.empty() || (service.is_global && before != nullptr && before->is_global);
     planned.start_first = strategy.start_first && !planned.per_node;
@@ -151,7 +174,8 @@ ServiceInstances instances_in(const Snapshot& snapshot, const std::string& key, 
   ServiceInstances seen;
   for (const Running& one : running_in(snapshot, key)) {
     const std::string revision = runtime::to_hex(runtime::sha256(one.image + one.identity.dump())).substr(0, 8);
-    ServiceInstances::Instance& instance = seen.instances[one.uid.empty() ? one.name + "/" + revision : one.uid] = {one.name, one.node, revision, one.is_ready, one.is_ready};
+    ServiceInstances::Instance& instance =
+        seen.instances[one.uid.empty() ? one.name + "/" + revision : one.uid] = {one.name, one.node, revision, one.is_ready, one.is_ready};
     const PlannedService* const service = service_by_key(goal, key, one.is_on_worker);
     if (service == nullptr || !service->running_check) continue;
     const Json& check = object_in(snapshot, "HealthCheck", object_name(*service));
@@ -168,8 +192,11 @@ OwnWords own_words_in(const Snapshot& snapshot, const Blueprint& first) {
     std::set<std::string>& words = own[component];
     for (const Running& one : running_in(snapshot, component)) {
       const std::vector<std::string> flags = flags_for_instance(first, component, one);
-      std::ranges::copy_if(one.command, std::inserter(words, words.end()), [&flags](const std::string& word) { return std::ranges::count(flags, word) == 0; });
-      if (const auto note = runtime::parse_json(one.flag_note)) std::ranges::copy(flags_in(runtime::find(note.value(), {"replaced"})), std::inserter(words, words.end()));
+      std::ranges::copy_if(one.command, std::inserter(words, words.end()),
+                           [&flags](const std::string& word) { return std::ranges::count(flags, word) == 0; });
+      if (const auto note = runtime::parse_json(one.flag_note)) {
+        std::ranges::copy(flags_in(runtime::find(note.value(), {"replaced"})), std::inserter(words, words.end()));
+      }
     }
   }
   return own;
@@ -182,12 +209,15 @@ std::vector<std::string> differences_in(const Snapshot& snapshot, const Blueprin
     for (const Running& one : running_in(snapshot, component)) {
       const std::string who = component + " on " + one.node;
       if (component != "etcd" && !one.image.ends_with(":" + goal.release)) differences.push_back(who + " runs " + one.image);
-      compare_flags(who, one, flags_for_instance(goal, component, one), flags_for_instance(other, component, one), own.at(component), differences);
+      compare_flags(who, one, flags_for_instance(goal, component, one), flags_for_instance(other, component, one), own.at(component),
+                    differences);
     }
   }
   for (const PlannedService& service : goal.services) {
     for (const Running& pod : service.component.empty() ? running_in(snapshot, key_of_service(service)) : std::vector<Running>()) {
-      if (!pod.image.ends_with(service.image) || pod.command != service.command) differences.push_back("pod " + pod.name + " has another image or command");
+      if (!pod.image.ends_with(service.image) || pod.command != service.command) {
+        differences.push_back("pod " + pod.name + " has another image or command");
+      }
     }
   }
   return differences;

@@ -23,7 +23,9 @@ using runtime::text_at;
 constexpr Duration time_to_match_template = 5min;
 
 RolloutState rollout_state_in(const Json& object) {
-  RolloutState seen{.state = text_at(object, {"status", "state"}), .version = text_at(object, {"status", "version"}), .message = text_at(object, {"status", "message"})};
+  RolloutState seen{.state = text_at(object, {"status", "state"}),
+                    .version = text_at(object, {"status", "version"}),
+                    .message = text_at(object, {"status", "message"})};
   for (const auto& [key, text] : client::annotations_of(object).items()) {
     if (!key.starts_with(request_annotation)) continue;
     TemplateRequest request;
@@ -37,7 +39,11 @@ RolloutState rollout_state_in(const Json& object) {
 class RolloutWatcher final : public scenario::Watcher {
  public:
   explicit RolloutWatcher(scenario::RunContext& run)
-      : Watcher(run), from_(*run.plan.options.blueprint), to_(run.plan.options.template_upgrade->blueprint), plan_(plan_of_rollout(from_, to_)), log_(run.runtime, run.recorder, run.start) {}
+      : Watcher(run),
+        from_(*run.plan.options.blueprint),
+        to_(run.plan.options.template_upgrade->blueprint),
+        plan_(plan_of_rollout(from_, to_)),
+        log_(run.runtime, run.recorder, run.start) {}
 
   Task<void> prepare() override {
     plan_.fails_with = run_.plan.cluster.controllers.at("catalog").text("fails_with");
@@ -50,7 +56,10 @@ class RolloutWatcher final : public scenario::Watcher {
   }
 
   void add_conditions(std::vector<scenario::Condition>& conditions) const override {
-    conditions.push_back({.name = "template_settled", .ok = unsettled_.empty(), .observed = unsettled_.empty() ? "nothing is due" : unsettled_, .expected = "one version, and nothing due"});
+    conditions.push_back({.name = "template_settled",
+                          .ok = unsettled_.empty(),
+                          .observed = unsettled_.empty() ? "nothing is due" : unsettled_,
+                          .expected = "one version, and nothing due"});
   }
 
  private:
@@ -58,7 +67,9 @@ class RolloutWatcher final : public scenario::Watcher {
     runtime::ArchivedFiles files{{"infra-templates/kubernetes/config.yml", "name: Kubernetes\n"}};
     for (const auto& [name, text] : run_.plan.options.template_upgrade->files) files["infra-templates/kubernetes/1/" + name] = text;
     const std::string archive = runtime::pack_archive(files);
-    runtime::HttpServer server(run_.runtime, [&archive](const runtime::HttpRequest&, runtime::HttpResponder& responder) { return send_catalog(responder, archive); });
+    runtime::HttpServer server(run_.runtime, [&archive](const runtime::HttpRequest&, runtime::HttpResponder& responder) {
+      return send_catalog(responder, archive);
+    });
     co_await server.serve(std::move(listener));
   }
 
@@ -116,8 +127,11 @@ class RolloutWatcher final : public scenario::Watcher {
       is_comparison_due_ = true;
       ended_.reset();
     }
-    if (is_under_way || is_asked || now.version.empty() || is_comparison_due_) unsettled_ = "the ClusterTemplate says " + now.state + ": " + now.message;
-    else unsettled_.clear();
+    if (is_under_way || is_asked || now.version.empty() || is_comparison_due_) {
+      unsettled_ = "the ClusterTemplate says " + now.state + ": " + now.message;
+    } else {
+      unsettled_.clear();
+    }
     if (is_under_way || is_asked || !is_comparison_due_) co_return runtime::success();
     co_return co_await compare(goal, std::ranges::all_of(snapshot.objects.at("Node"), is_ready_node));
   }
@@ -141,7 +155,8 @@ class RolloutWatcher final : public scenario::Watcher {
       CO_TRY(co_await add_list(snapshot, client::types::deployments));
       CO_TRY(co_await add_list(snapshot, client::types::daemon_sets));
       CO_TRY(co_await add_list(snapshot, policies));
-      run_.recorder.event(run_.now(), goal.version, RolloutEnd{.differences = differences_in(snapshot, goal, &goal == &to_ ? from_ : to_, own_words_)});
+      run_.recorder.event(run_.now(), goal.version,
+                          RolloutEnd{.differences = differences_in(snapshot, goal, &goal == &to_ ? from_ : to_, own_words_)});
     }
     if (!ended_ || !are_nodes_ready) ended_ = run_.now();
     const templates::TemplateLook seen = co_await templates::see_template(run_, goal);

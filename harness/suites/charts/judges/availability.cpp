@@ -34,13 +34,14 @@ Findings judge_spread(const Observed& run) {
 
 }  // namespace
 
-const GuaranteeType guarantee::drains_allowed{
-    .name = "drains_allowed",
-    .claim = "No installed disruption budget blocks every drain",
-    .details = "Reads `budgets_seen`. In the steady state, each budget must allow a disruption, and no pod may have two. If one blocks, a scenario with `drain_node` ends before its faults.",
-    .judged = Judged::when_asked,
-    .extent = Extent::outcome,
-    .judge = judge_drains};
+const GuaranteeType guarantee::drains_allowed{.name = "drains_allowed",
+                                              .claim = "No installed disruption budget blocks every drain",
+                                              .details =
+                                                  "Reads `budgets_seen`. In the steady state, each budget must allow a disruption, and no "
+                                                  "pod may have two. If one blocks, a scenario with `drain_node` ends before its faults.",
+                                              .judged = Judged::when_asked,
+                                              .extent = Extent::outcome,
+                                              .judge = judge_drains};
 
 const GuaranteeType guarantee::replicas_spread{
     .name = "replicas_spread",

@@ -37,11 +37,13 @@ Findings judge_changes(const Observed& run, std::string_view reason) {
     if (ran->why.empty() && (ran->verb == "upgrade" || ran->verb == "rollback")) ++changes;
     if (reason != HelmRan::repeated_hook) continue;
     for (const history::ChartObject& hook : ran->hooks_not_run) {
-      const std::string why = " did not run in helm " + ran->verb + ", because it still existed; give it the delete policy before-hook-creation";
+      const std::string why =
+          " did not run in helm " + ran->verb + ", because it still existed; give it the delete policy before-hook-creation";
       found.stated({"not_run", hook.id}, {ran->time, ran->time}, "the hook " + title_with_file(hook) + why);
     }
   }
-  return changes == 0 && found.violations.empty() ? found.left_out() : found.held_if(run.has_ended, counted(changes, "change") + " of a release");
+  return changes == 0 && found.violations.empty() ? found.left_out()
+                                                  : found.held_if(run.has_ended, counted(changes, "change") + " of a release");
 }
 
 }  // namespace

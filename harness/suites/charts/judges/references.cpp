@@ -42,7 +42,8 @@ const GuaranteeType guarantee::references_resolved{
     .details =
         "Reads `references_seen`, from before each of Helm's steps and from the end. A pod template that may start a pod needs its "
         "ServiceAccount and claims, and its ConfigMaps and Secrets with their keys unless they are optional. An Ingress needs its Services "
-        "with their ports, and a HorizontalPodAutoscaler its target. After an upgrade that has changed the folder `crds`, a custom resource "
+        "with their ports, and a HorizontalPodAutoscaler its target. After an upgrade that has changed the folder `crds`, a custom "
+        "resource "
         "needs a definition with all its fields.",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,

@@ -5,7 +5,8 @@ namespace skidpad::suites::charts {
 namespace {
 
 /// Each of these commands that succeeded must be followed by its look.
-Findings conclude_looks(const Observed& run, Findings& found, std::size_t looks, const std::set<std::string>& verbs, const std::string& held) {
+Findings conclude_looks(const Observed& run, Findings& found, std::size_t looks, const std::set<std::string>& verbs,
+                        const std::string& held) {
   const auto needs_look = [&verbs](const history::HelmRan* ran) { return ran->why.empty() && verbs.contains(ran->verb); };
   const auto needed = static_cast<std::size_t>(std::ranges::count_if(run.all<history::HelmRan>(), needs_look));
   if (looks < needed) return found.cannot_tell("the release was not read after each command");
@@ -39,7 +40,8 @@ Findings judge_claims(const Observed& run) {
       seen.insert(claim.object.id);
       if (claim.fate == "kept") continue;
       const std::string what = claim.fate == "unused" ? " is no longer mounted after the " : " is deleted by the ";
-      found.stated({"lost", claim.object.id}, {look->time, look->time}, title_with_file(claim.object) + what + verb + ", so its data is lost");
+      found.stated({"lost", claim.object.id}, {look->time, look->time},
+                   title_with_file(claim.object) + what + verb + ", so its data is lost");
     }
   }
   return conclude_looks(run, found, looks.size(), {"upgrade", "rollback"}, counted(seen.size(), "claim") + " stayed");
@@ -64,9 +66,12 @@ const GuaranteeType guarantee::passwords_kept{
     .claim = "No upgrade replaced a password or key that the chart generates",
     .when = "a step upgrades a release",
     .details =
-        "Reads `passwords_compared`. A value counts as generated if two renderings of the chart differ in it; in an upgrade to the same chart and "
-        "values, all values of Secrets count. ConfigMaps, variables, arguments and custom resources count if they mention a password, secret, "
-        "token or key, or have a URL with a password. If the new version generates a value under a new key, each earlier one must still be somewhere. "
+        "Reads `passwords_compared`. A value counts as generated if two renderings of the chart differ in it; in an upgrade to the same "
+        "chart and "
+        "values, all values of Secrets count. ConfigMaps, variables, arguments and custom resources count if they mention a password, "
+        "secret, "
+        "token or key, or have a URL with a password. If the new version generates a value under a new key, each earlier one must still be "
+        "somewhere. "
         "A new certificate, and any other value that is generated anew, is listed as untested. Times and bcrypt hashes are not compared.",
     .extent = Extent::outcome,
     .judge = judge_passwords};
@@ -76,7 +81,8 @@ const GuaranteeType guarantee::claims_kept{
     .claim = "No upgrade or rollback deleted a claim of the release, or stopped mounting one of the first version",
     .when = "a step upgrades a release",
     .details =
-        "Reads `claims_compared`. A claim is not mounted any more if another volume has its path, if only an init container has it, or if its "
+        "Reads `claims_compared`. A claim is not mounted any more if another volume has its path, if only an init container has it, or if "
+        "its "
         "`subPath` or its StatefulSet's `ordinals` hide the data. "
         "The annotation `helm.sh/resource-policy: keep` saves a new claim from a rollback. Claims that an operator makes are not compared.",
     .extent = Extent::outcome,

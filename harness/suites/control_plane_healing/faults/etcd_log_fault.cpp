@@ -37,7 +37,8 @@ class DamagedEtcdLog final : public LastingFault {
       const auto log = co_await machines_.read_file(machine, path);
       if (log && log.value().starts_with(damaged_wal())) ++damaged;
     }
-    co_return Sighting{"disk", true, damaged == targets_.size(), std::to_string(damaged) + " of " + std::to_string(targets_.size()) + " logs begin with a damaged record"};
+    co_return Sighting{"disk", true, damaged == targets_.size(),
+                       std::to_string(damaged) + " of " + std::to_string(targets_.size()) + " logs begin with a damaged record"};
   }
 
  private:
@@ -47,8 +48,12 @@ class DamagedEtcdLog final : public LastingFault {
 };
 
 std::optional<Objection> check_log_damage(const Circumstances& it) {
-  if (!it.controllers.contains("control_plane_healer")) return Objection{"kind", "leaves a member that nothing repairs; expected controllers.control_plane_healer"};
-  if (!std::ranges::includes(it.nodes.at(Role::etcd), it.pool)) return Objection{"target", "may have no member of the cluster's own etcd; expected a target such as one_etcd"};
+  if (!it.controllers.contains("control_plane_healer")) {
+    return Objection{"kind", "leaves a member that nothing repairs; expected controllers.control_plane_healer"};
+  }
+  if (!std::ranges::includes(it.nodes.at(Role::etcd), it.pool)) {
+    return Objection{"target", "may have no member of the cluster's own etcd; expected a target such as one_etcd"};
+  }
   return std::nullopt;
 }
 
@@ -64,7 +69,9 @@ FaultType damage_etcd_log() {
           .needs_in_cluster = "the control-plane healer",
           .effects = {history::Effect::member_hit, history::Effect::member_damaged},
           .object = check_log_damage,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<DamagedEtcdLog>(order.scene, std::move(order.targets)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+    return std::make_unique<DamagedEtcdLog>(order.scene, std::move(order.targets));
+  }};
 }
 
 }  // namespace types

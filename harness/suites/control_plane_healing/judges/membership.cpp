@@ -7,19 +7,28 @@ namespace {
 
 Findings judge_removal_quorum(const Timeline& it) {
   Findings found;
-  const auto is_down = [](const ControlPlaneLook::Machine& machine, bool is_member_down) { return is_member_down || machine.state != "Running" || machine.node != "Ready"; };
+  const auto is_down = [](const ControlPlaneLook::Machine& machine, bool is_member_down) {
+    return is_member_down || machine.state != "Running" || machine.node != "Ready";
+  };
   std::size_t count = 0;
   for (const MemberRemoval& removal : it.removals) {
     if (removal.was_learner) continue;
     ++count;
     std::size_t voters = 0, healthy = 0;
     for (const auto& [id, member] : removal.after->members) {
-      if (member.learner && removal.before->members.contains(id)) found.within({"learner_present", removal.machine}, removal.time, "the member of " + removal.machine + " was removed while " + id + " was a learner");
+      if (member.learner && removal.before->members.contains(id)) {
+        found.within({"learner_present", removal.machine}, removal.time,
+                     "the member of " + removal.machine + " was removed while " + id + " was a learner");
+      }
       if (member.learner) continue;
       ++voters;
       if (!it.was_known(member.machine, removal.time.begin, is_down)) ++healthy;
     }
-    if (healthy <= voters / 2) found.within({"no_quorum", removal.machine}, removal.time, "removing the member of " + removal.machine + " left " + std::to_string(healthy) + " of " + counted(voters, "voter") + " on healthy nodes");
+    if (healthy <= voters / 2) {
+      found.within({"no_quorum", removal.machine}, removal.time,
+                   "removing the member of " + removal.machine + " left " + std::to_string(healthy) + " of " + counted(voters, "voter") +
+                       " on healthy nodes");
+    }
   }
   if (it.looks.back() != it.last_list) return found.cannot_tell("etcd had no leader to list its members at the end");
   return found.held_if(it.run.has_ended, counted(count, "voter") + " removed, and the quorum never depended on an unhealthy node");
@@ -31,10 +40,15 @@ Findings judge_leadership(const Timeline& it) {
   for (const MemberRemoval& removal : it.removals) {
     if (removal.before->leader != removal.id) continue;
     const auto failures = it.reports(removal.machine, "LeadershipNotMoved"), starts = it.reports(removal.machine, "RemediationStarted");
-    if (!failures.empty() && !starts.empty() && removal.time.end - starts.front()->time + heard_late_max >= it.limits.handover_timeout) continue;
+    if (!failures.empty() && !starts.empty() && removal.time.end - starts.front()->time + heard_late_max >= it.limits.handover_timeout) {
+      continue;
+    }
     // A new leader lasts for a poll interval before the removal.
-    if (removal.time.length() >= it.run.timers.healer_poll_interval) unseen = removal.machine;
-    else found.within({"still_leader", removal.machine}, removal.time, "the member of " + removal.machine + " was removed while it led etcd");
+    if (removal.time.length() >= it.run.timers.healer_poll_interval) {
+      unseen = removal.machine;
+    } else {
+      found.within({"still_leader", removal.machine}, removal.time, "the member of " + removal.machine + " was removed while it led etcd");
+    }
   }
   if (!unseen.empty()) return found.cannot_tell("no leader was seen just before the member of " + unseen + " was removed");
   if (it.removals.empty()) return found.nothing_to_judge("no member was removed");
@@ -44,19 +58,34 @@ Findings judge_leadership(const Timeline& it) {
 Findings judge_members_match(const Timeline& it) {
   Findings found;
   for (const MachineChange& deletion : it.deletions) {
-    if (has_voter(*deletion.after, deletion.machine)) found.at({"machine_first", deletion.machine}, deletion.after->time, deletion.machine + " was deleted while its member still had a vote");
+    if (has_voter(*deletion.after, deletion.machine)) {
+      found.at({"machine_first", deletion.machine}, deletion.after->time,
+               deletion.machine + " was deleted while its member still had a vote");
+    }
   }
   for (const auto& [id, member] : it.last_list->members) {
-    if (std::ranges::count(it.deletions, member.machine, &MachineChange::machine) > 0) found.missed({"member_left", member.machine}, {it.run.end, it.run.end}, "etcd still lists member " + id + " of the deleted machine " + member.machine);
+    if (std::ranges::count(it.deletions, member.machine, &MachineChange::machine) > 0) {
+      found.missed({"member_left", member.machine}, {it.run.end, it.run.end},
+                   "etcd still lists member " + id + " of the deleted machine " + member.machine);
+    }
   }
   for (const MachineChange& creation : it.creations) {
     for (const auto& [id, member] : creation.after->members) {
-      if (!creation.before->members.contains(id) || !client::machines::generation_in(creation.seat, member.machine) || member.machine == creation.machine) continue;
-      found.at({"member_left", member.machine}, creation.after->time, creation.machine + " was created while etcd still listed the " + (member.learner ? "learner of " : "member of ") + member.machine);
+      if (!creation.before->members.contains(id) || !client::machines::generation_in(creation.seat, member.machine) ||
+          member.machine == creation.machine) {
+        continue;
+      }
+      found.at({"member_left", member.machine}, creation.after->time,
+               creation.machine + " was created while etcd still listed the " + (member.learner ? "learner of " : "member of ") +
+                   member.machine);
     }
     if (!it.looks.back()->machine(creation.machine).is_healthy()) continue;
     for (const auto& [name, machine] : it.looks.back()->machines) {
-      if (machine.seat == creation.seat && name != creation.machine) found.missed({"predecessor_left", name}, {it.run.end, it.run.end}, name + " still has a " + (machine.state.empty() ? "Node" : "machine") + ", although " + creation.machine + " has replaced it");
+      if (machine.seat == creation.seat && name != creation.machine) {
+        found.missed(
+            {"predecessor_left", name}, {it.run.end, it.run.end},
+            name + " still has a " + (machine.state.empty() ? "Node" : "machine") + ", although " + creation.machine + " has replaced it");
+      }
     }
   }
   if (it.creations.empty() && it.deletions.empty()) return found.nothing_to_judge("no control-plane machine was created or deleted");

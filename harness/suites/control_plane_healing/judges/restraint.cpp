@@ -10,7 +10,8 @@ Duration attempt_end(const Timeline& it, const MachineChange& creation) {
   for (const ControlPlaneLook* const look : it.looks) {
     if (look->time < creation.after->time) continue;
     const ControlPlaneLook::Machine machine = look->machine(creation.machine);
-    const bool has_member = std::ranges::any_of(look->members, [&](const auto& member) { return member.second.machine == creation.machine; });
+    const bool has_member =
+        std::ranges::any_of(look->members, [&](const auto& member) { return member.second.machine == creation.machine; });
     const bool has_joined = has_member ? has_voter(*look, creation.machine) : machine.is_healthy();
     if (has_joined || (machine.state != "Running" && machine.state != "Provisioning")) return std::min(due, look->time - look->gap);
   }
@@ -23,8 +24,13 @@ Findings judge_one_machine(const Timeline& it) {
     const Interval joining{creation.after->time, attempt_end(it, creation)};
     for (const auto* const changes : {&it.creations, &it.deletions}) {
       for (const MachineChange& other : *changes) {
-        if (other.machine == creation.machine || other.after->members.empty() || !joining.contains(other.after->time) || (other.seat == creation.seat && other.after == creation.after)) continue;
-        found.at({"overlap", other.machine}, other.after->time, other.machine + " was " + (changes == &it.creations ? "created" : "deleted") + " while " + creation.machine + " was still joining");
+        if (other.machine == creation.machine || other.after->members.empty() || !joining.contains(other.after->time) ||
+            (other.seat == creation.seat && other.after == creation.after)) {
+          continue;
+        }
+        found.at({"overlap", other.machine}, other.after->time,
+                 other.machine + " was " + (changes == &it.creations ? "created" : "deleted") + " while " + creation.machine +
+                     " was still joining");
       }
     }
   }
@@ -40,20 +46,33 @@ void require_cause(const Timeline& it, Findings& found, const std::string& name,
   if (const auto creation = std::ranges::find(it.creations, name, &MachineChange::machine); creation != it.creations.end()) {
     const Duration age = time.end - creation->after->time + creation->after->gap;
     const bool was_joining = attempt_end(it, *creation) >= time.begin;
-    if (was_joining && age + heard_late_max < it.limits.never_joined_after) return found.within({"join_cut_short", name}, time, name + " was given up after " + describe(age) + ", and had " + describe(it.limits.never_joined_after) + " to join");
-    if (was_joining || std::ranges::none_of(it.looks, [&](const ControlPlaneLook* look) { return look->machine(name).is_healthy(); })) return;
+    if (was_joining && age + heard_late_max < it.limits.never_joined_after) {
+      return found.within(
+          {"join_cut_short", name}, time,
+          name + " was given up after " + describe(age) + ", and had " + describe(it.limits.never_joined_after) + " to join");
+    }
+    if (was_joining || std::ranges::none_of(it.looks, [&](const ControlPlaneLook* look) { return look->machine(name).is_healthy(); })) {
+      return;
+    }
   }
   // The harness may hear of the cause late, but what the removal itself brings about is none.
   const Interval lately{time.begin - it.run.look, time.end};
   const auto is_recent = [&](Interval one) { return one.end >= lately.begin && one.begin < time.end; };
   if (touches_any(it.times(name, [](const Machine& machine, bool) { return machine.wish == "replace"; }), lately)) return;
-  if (std::ranges::any_of(it.times(name, [](const Machine& machine, bool) { return machine.state.empty() || machine.node.empty(); }), is_recent)) return;
-  const auto unhealthy = it.times(name, [](const Machine& machine, bool is_member_down) { return is_member_down || !machine.is_healthy(); });
+  if (std::ranges::any_of(it.times(name, [](const Machine& machine, bool) { return machine.state.empty() || machine.node.empty(); }),
+                          is_recent)) {
+    return;
+  }
+  const auto unhealthy =
+      it.times(name, [](const Machine& machine, bool is_member_down) { return is_member_down || !machine.is_healthy(); });
   // A crash loop has healthy moments that a controller need not see.
   const Interval period{time.end - it.limits.unhealthy_after - it.run.look, time.end};
   const Duration lasted = period.length() - total_of(without(period, unhealthy));
-  if (std::ranges::none_of(unhealthy, is_recent)) found.within({"healthy", name}, time, name + " was removed although it was healthy");
-  else if (lasted + it.run.look < it.limits.unhealthy_after) found.within({"too_soon", name}, time, name + " was removed after it had been unhealthy for " + describe(lasted));
+  if (std::ranges::none_of(unhealthy, is_recent)) {
+    found.within({"healthy", name}, time, name + " was removed although it was healthy");
+  } else if (lasted + it.run.look < it.limits.unhealthy_after) {
+    found.within({"too_soon", name}, time, name + " was removed after it had been unhealthy for " + describe(lasted));
+  }
 }
 
 Findings judge_patience(const Timeline& it) {
@@ -65,12 +84,17 @@ Findings judge_patience(const Timeline& it) {
   for (const MachineChange& deletion : it.deletions) {
     // A machine that has lost its member is of no use, and one that keeps it is for members_match_machines.
     const bool had_voter = std::ranges::any_of(it.looks, [&](const ControlPlaneLook* look) { return has_voter(*look, deletion.machine); });
-    if (removed.insert(deletion.machine).second && !had_voter) require_cause(it, found, deletion.machine, {deletion.after->time - deletion.after->gap, deletion.after->time});
+    if (removed.insert(deletion.machine).second && !had_voter) {
+      require_cause(it, found, deletion.machine, {deletion.after->time - deletion.after->gap, deletion.after->time});
+    }
   }
   for (const MachineChange& creation : it.creations) {
-    if (it.limits.paused) found.at({"held", creation.machine}, creation.after->time, creation.machine + " was created although the healer was paused");
+    if (it.limits.paused) {
+      found.at({"held", creation.machine}, creation.after->time, creation.machine + " was created although the healer was paused");
+    }
   }
-  return found.held_if(it.run.has_ended, counted(removed.size(), "machine") + " removed, none too early or against the administrator's wish");
+  return found.held_if(it.run.has_ended,
+                       counted(removed.size(), "machine") + " removed, none too early or against the administrator's wish");
 }
 
 Findings judge_retries(const Timeline& it) {
@@ -88,11 +112,19 @@ Findings judge_retries(const Timeline& it) {
     const Duration waited = now - std::exchange(row.ended, attempt_end(it, creation));
     row.retries = is_first || waited >= it.limits.min_healthy_period ? 0 : row.retries + 1;
     most = std::max(most, row.retries);
-    if (row.retries > it.limits.max_retry) found.at({"too_many", creation.seat}, now, creation.machine + " is retry " + std::to_string(row.retries) + ", and the limit is " + std::to_string(it.limits.max_retry));
-    if (row.retries > 0 && waited < it.limits.retry_period) found.at({"too_soon", creation.seat}, now, creation.machine + " came " + describe(waited) + " after the last attempt, and the retry period is " + describe(it.limits.retry_period));
+    if (row.retries > it.limits.max_retry) {
+      found.at({"too_many", creation.seat}, now,
+               creation.machine + " is retry " + std::to_string(row.retries) + ", and the limit is " + std::to_string(it.limits.max_retry));
+    }
+    if (row.retries > 0 && waited < it.limits.retry_period) {
+      found.at({"too_soon", creation.seat}, now,
+               creation.machine + " came " + describe(waited) + " after the last attempt, and the retry period is " +
+                   describe(it.limits.retry_period));
+    }
   }
   if (it.creations.empty()) return found.nothing_to_judge("no control-plane machine was created");
-  return found.held_if(it.run.has_ended, "at most " + std::to_string(most) + " of " + std::to_string(it.limits.max_retry) + " retries used, none too early");
+  return found.held_if(it.run.has_ended,
+                       "at most " + std::to_string(most) + " of " + std::to_string(it.limits.max_retry) + " retries used, none too early");
 }
 
 }  // namespace

@@ -18,7 +18,10 @@ Findings judge_turns(const Timeline& it) {
       const ControlPlaneLook::Machine chosen = first->before->machine(first->machine), waiting = first->before->machine(later->machine);
       if (waiting.state.empty() || (waiting.is_healthy() && waiting.wish != "replace")) continue;
       ++choices;
-      if (urgency_of(waiting) < urgency_of(chosen)) found.at({"passed_over", later->machine}, first->after->time, first->machine + " was replaced before " + later->machine + ", which was more urgent");
+      if (urgency_of(waiting) < urgency_of(chosen)) {
+        found.at({"passed_over", later->machine}, first->after->time,
+                 first->machine + " was replaced before " + later->machine + ", which was more urgent");
+      }
     }
   }
   if (choices == 0) return found.nothing_to_judge("no two control-plane machines waited at the same time");
@@ -35,7 +38,9 @@ Findings judge_refusals(const Timeline& it) {
   const Duration reaction = it.run.timers.node_monitor_grace_period + it.run.timers.leader_lease_duration + it.run.look;
   std::size_t refusals = 0;
   for (const std::string& name : machines) {
-    const auto has_reported = [&](std::string_view reason) { return std::ranges::any_of(it.reports(name, reason), [](const KubernetesEvent* event) { return !event->message.empty(); }); };
+    const auto has_reported = [&](std::string_view reason) {
+      return std::ranges::any_of(it.reports(name, reason), [](const KubernetesEvent* event) { return !event->message.empty(); });
+    };
     const bool was_refused = has_reported("Deferred") || has_reported("CannotBeRemediated");
     refusals += was_refused ? 1 : 0;
     if (was_refused) continue;

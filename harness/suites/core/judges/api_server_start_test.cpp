@@ -32,7 +32,9 @@ history::RunRecord with_api_servers_left(history::RunRecord record, int count, D
 }
 
 TEST(ApiServerStart, IsExcusedForRealOnesOfWhichNoneWasLeft) {
-  const auto verdict = [](const char* owner, int left, Duration away) { return testing::judged(guarantee::recovery_within_limit, with_api_servers_left(run_with(owner), left, away)).verdict; };
+  const auto verdict = [](const char* owner, int left, Duration away) {
+    return testing::judged(guarantee::recovery_within_limit, with_api_servers_left(run_with(owner), left, away)).verdict;
+  };
   EXPECT_EQ(verdict("--assets", 0, 55s), Verdict::pass) << "the timers explain 31 s";
   EXPECT_EQ(verdict("--assets", 1, 55s), Verdict::fail);
   EXPECT_EQ(verdict("skidpad", 0, 55s), Verdict::fail);
@@ -47,10 +49,12 @@ TEST(ApiServerStart, ExcusesNoMissedDeadline) {
 TEST(ApiServerStart, ExcusesNoDowntimeOfTheWorkload) {
   const auto verdict = [](const char* owner, Duration web_down) {
     history::RunRecord record = with_api_servers_left(run_with(owner), 0, 25s);
-    for (const auto& [probe, target, down] : {std::tuple("api", "Namespace/default", Duration(25s)), std::tuple("web", "Service/default/web", web_down)}) {
+    for (const auto& [probe, target, down] :
+         {std::tuple("api", "Namespace/default", Duration(25s)), std::tuple("web", "Service/default/web", web_down)}) {
       for (Duration call{}; call < 1min; call += 1s) {
         const history::Outcome outcome = call >= 3s && call < 3s + down ? history::Outcome::failed : history::Outcome::ok;
-        record.operations.push_back({.workload = probe, .operation = "probe", .target = target, .call = call, .returned = call, .outcome = outcome});
+        record.operations.push_back(
+            {.workload = probe, .operation = "probe", .target = target, .call = call, .returned = call, .outcome = outcome});
       }
     }
     return testing::judged(guarantee::downtime_within_limit, record).verdict;

@@ -1,4 +1,5 @@
-// How much is written to the API: a controller that takes its own writes for news, or writes what is there already, never lets the store rest.
+// How much is written to the API: a controller that takes its own writes for news, or writes what is there already, never lets the store
+// rest.
 #include "harness/check/conduct/collector_fight.hpp"
 #include "harness/history/object_states.hpp"
 #include "harness/suites/core/judges.hpp"
@@ -15,7 +16,8 @@ double writes_per_second_max(const Observed& run) {
   }
   const auto rate = [](Duration period) { return period > Duration::zero() ? 1 / runtime::seconds(period) : 0; };
   constexpr double leaders = 10;
-  return 2 * (double(nodes.size()) * (rate(run.timers.node_lease_renew_interval) + rate(run.timers.node_status_update_frequency)) + leaders * rate(run.timers.leader_retry_period));
+  return 2 * (double(nodes.size()) * (rate(run.timers.node_lease_renew_interval) + rate(run.timers.node_status_update_frequency)) +
+              leaders * rate(run.timers.leader_retry_period));
 }
 
 constexpr std::size_t samples_min = 6;
@@ -46,7 +48,8 @@ std::vector<Duration> moments_of_steps(const Observed& run, const std::vector<Du
     const auto rest = std::ranges::find(rests, step->step, &history::Rested::step);
     if (rest == rests.end() || !(*rest)->reached) continue;
     moments.push_back(step->time);
-    std::ranges::copy_if(times, std::back_inserter(moments), [&](Duration time) { return step->time < time && time <= (*rest)->time - (*rest)->quiet; });
+    std::ranges::copy_if(times, std::back_inserter(moments),
+                         [&](Duration time) { return step->time < time && time <= (*rest)->time - (*rest)->quiet; });
   }
   return moments;
 }
@@ -55,7 +58,10 @@ std::vector<Duration> moments_of_steps(const Observed& run, const std::vector<Du
 Duration last_busy(const std::vector<Duration>& moments, const std::vector<double>& shares, const std::vector<Duration>& times) {
   Duration last{};
   for (const Duration time : moments) {
-    if (const auto next = std::ranges::upper_bound(times, time); next != times.begin() && shares[std::size_t(next - times.begin()) - 1] > 1) last = std::max(last, time);
+    if (const auto next = std::ranges::upper_bound(times, time);
+        next != times.begin() && shares[std::size_t(next - times.begin()) - 1] > 1) {
+      last = std::max(last, time);
+    }
   }
   return last;
 }
@@ -65,7 +71,9 @@ Findings judge_api_writes(const Observed& run) {
   constexpr double writes_free = 20;    // between two samples
   std::multimap<Duration, double> own;  ///< revisions that the run's own traffic made; those of another store are told apart by not fitting
   for (const history::Operation& operation : run.operations) {
-    if (operation.revision && operation.returned && operation.operation != "get") own.emplace(*operation.returned, double(*operation.revision));
+    if (operation.revision && operation.returned && operation.operation != "get") {
+      own.emplace(*operation.returned, double(*operation.revision));
+    }
   }
   const double per_second = writes_per_second_max(run);
   std::vector<double> shares;  ///< of what is allowed
@@ -73,27 +81,39 @@ Findings judge_api_writes(const Observed& run) {
   const history::MetricSample* last = nullptr;
   for (const history::MetricSample& sample : run.metrics) {
     const history::MetricSample* const before = sample.metric == api_revision_metric ? std::exchange(last, &sample) : nullptr;
-    if (before == nullptr || sample.value < before->value || sample.time <= before->time) continue;  // less where another store took its place
-    const auto written = std::count_if(own.lower_bound(before->time), own.upper_bound(sample.time), [&](const auto& write) { return write.second > before->value && write.second <= sample.value; });
+    // Less where another store took its place.
+    if (before == nullptr || sample.value < before->value || sample.time <= before->time) continue;
+    const auto written = std::count_if(own.lower_bound(before->time), own.upper_bound(sample.time),
+                                       [&](const auto& write) { return write.second > before->value && write.second <= sample.value; });
     times.push_back(before->time);
-    shares.push_back((sample.value - before->value - double(written)) / (per_second * runtime::seconds(sample.time - before->time) + writes_free));
+    shares.push_back((sample.value - before->value - double(written)) /
+                     (per_second * runtime::seconds(sample.time - before->time) + writes_free));
   }
   if (shares.size() < samples_min) return found.nothing_to_judge("the API's revision was not sampled often enough");
   // A controller that has begun to write with the recovery is not seen in the quietest quarter.
   const bool never_stopped = busy_samples_at_end(shares) >= samples_min;
   const Duration since = times[times.size() - std::max<std::size_t>(1, busy_samples_at_end(shares))];
   const double quiet = quietest_quarter(shares), allowed = per_second * runtime::seconds(run.timers.healer_poll_interval) + writes_free;
-  std::string count = std::to_string(std::int64_t(std::max(0.0, quiet * allowed))) + " writes in " + describe(run.timers.healer_poll_interval) + " in the quietest quarter of the run, at most " + std::to_string(std::int64_t(allowed)) + " allowed";
+  std::string count = std::to_string(std::int64_t(std::max(0.0, quiet * allowed))) + " writes in " +
+                      describe(run.timers.healer_poll_interval) + " in the quietest quarter of the run, at most " +
+                      std::to_string(std::int64_t(allowed)) + " allowed";
   const std::vector<Duration> creations = check::creations_for_gone_owners(run);
   const std::vector<Duration> steps = moments_of_steps(run, times);
   if ((quiet > 1 || never_stopped) && rests_without(creations, shares, times)) {
-    const std::string evidence = "the API never rested, because " + counted(creations.size(), "object") + " had an owner that was already gone";
+    const std::string evidence =
+        "the API never rested, because " + counted(creations.size(), "object") + " had an owner that was already gone";
     for (const Duration time : std::set{creations.front(), creations.back()}) found.at({"collected", "api"}, time, evidence);
   } else if ((quiet > 1 || never_stopped) && rests_without(steps, shares, times)) {
     if (shares.back() > 1) return found.cannot_tell("the API was still busy when the trial ended");
-    found.at({"several_steps", "api"}, last_busy(steps, shares, times), "the API never rested, because each step began soon after the one before");
-  } else if (quiet > 1) found.within({"never_rests", "api"}, {Duration::zero(), run.end}, count);
-  else if (never_stopped) found.within({"never_rests", "api"}, {since, run.end}, "from " + describe(since) + " to the end, more than " + std::to_string(std::int64_t(allowed)) + " writes in every " + describe(run.timers.healer_poll_interval));
+    found.at({"several_steps", "api"}, last_busy(steps, shares, times),
+             "the API never rested, because each step began soon after the one before");
+  } else if (quiet > 1) {
+    found.within({"never_rests", "api"}, {Duration::zero(), run.end}, count);
+  } else if (never_stopped) {
+    found.within({"never_rests", "api"}, {since, run.end},
+                 "from " + describe(since) + " to the end, more than " + std::to_string(std::int64_t(allowed)) + " writes in every " +
+                     describe(run.timers.healer_poll_interval));
+  }
   return found.held(std::move(count));
 }
 

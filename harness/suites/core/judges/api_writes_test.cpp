@@ -10,7 +10,9 @@ namespace {
 history::RunRecord writing_record(const std::vector<int>& writes) {
   testing::Story story;
   story.record.header.timers = history::kubernetes();
-  for (const char* node : {"Node/a", "Node/b", "Node/c"}) story.event(history::event_kind::object, node, {{"change", "added"}, {"healthy", true}});
+  for (const char* node : {"Node/a", "Node/b", "Node/c"}) {
+    story.event(history::event_kind::object, node, {{"change", "added"}, {"healthy", true}});
+  }
   double revision = 1000;
   runtime::Duration time{};
   for (const int count : writes) {
@@ -30,7 +32,8 @@ TEST(ApiWrites, MayBeManyAtTimesButNotAllTheTime) {
   for (std::size_t i = 0; i < 6; ++i) busy[i] = 3000;
   EXPECT_EQ(testing::judged(guarantee::api_writes_bounded, writing_record(calm)).verdict, Verdict::pass);
   EXPECT_EQ(testing::judged(guarantee::api_writes_bounded, writing_record(busy)).verdict, Verdict::pass);
-  EXPECT_EQ(testing::judged(guarantee::api_writes_bounded, writing_record(storm)).verdict, Verdict::fail) << testing::judged(guarantee::api_writes_bounded, writing_record(storm)).reason;
+  EXPECT_EQ(testing::judged(guarantee::api_writes_bounded, writing_record(storm)).verdict, Verdict::fail)
+      << testing::judged(guarantee::api_writes_bounded, writing_record(storm)).reason;
 }
 
 TEST(ApiWrites, OfTheRunsOwnTrafficAreNobodysFault) {

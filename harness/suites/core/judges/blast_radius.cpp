@@ -9,7 +9,9 @@ Findings judge_blast_radius(const JudgedRun& run) {
   if (run.faults.empty()) return found.nothing_to_judge("no fault in this run");
   std::set<std::string> allowed;
   for (const FaultInterval& fault : run.faults) {
-    for (const std::string& subject : fault.blast_radius) allowed.insert(subject.starts_with("Node/") ? subject.substr(subject.find('/') + 1) : subject);
+    for (const std::string& subject : fault.blast_radius) {
+      allowed.insert(subject.starts_with("Node/") ? subject.substr(subject.find('/') + 1) : subject);
+    }
     allowed.insert(fault.targets.begin(), fault.targets.end());
   }
   std::erase_if(allowed, [](const std::string& subject) { return subject.starts_with("Pod/"); });
@@ -36,7 +38,10 @@ Findings judge_blast_radius(const JudgedRun& run) {
       found.began({"not_ready", name}, {back.mapped(), event.time}, "node " + name + " was not Ready, and is outside the blast radius");
     }
   }
-  for (const auto& [name, since] : unready_since) found.began({"never_back", name}, {since, run.end}, "node " + name + " was not Ready, is outside the blast radius, and was not back at the end");
+  for (const auto& [name, since] : unready_since) {
+    found.began({"never_back", name}, {since, run.end},
+                "node " + name + " was not Ready, is outside the blast radius, and was not back at the end");
+  }
   if (!is_watched) return found.cannot_tell("no node was watched");
   if (allowed.empty()) return found.held("no node was disturbed");
   return found.held("only " + listed({allowed.begin(), allowed.end()}) + " could be affected, and no other node was");
@@ -44,11 +49,10 @@ Findings judge_blast_radius(const JudgedRun& run) {
 
 }  // namespace
 
-const GuaranteeType guarantee::blast_radius_kept{
-    .name = "blast_radius_kept",
-    .claim = "No node outside the declared blast radius was disturbed",
-    .when = "there are faults",
-    .details = "Reads `object` events of nodes.",
-    .judge_faults = judge_blast_radius};
+const GuaranteeType guarantee::blast_radius_kept{.name = "blast_radius_kept",
+                                                 .claim = "No node outside the declared blast radius was disturbed",
+                                                 .when = "there are faults",
+                                                 .details = "Reads `object` events of nodes.",
+                                                 .judge_faults = judge_blast_radius};
 
 }  // namespace skidpad::suites::core

@@ -17,22 +17,28 @@ Findings judge_controllers_up(const Observed& run) {
       continue;
     }
     // Only Ready pods are scraped.
-    for (const JobDown& pause : availability->unscraped) found.lasted({"down", job}, {pause.begin, pause.end}, allowed + run.look, "no instance of " + job + " was available to scrape");
-    found.notes.push_back(job + ": " + counted(availability->scrapes, "scrape") + ", longest without an answer " + describe(availability->down_longest));
-    for (const JobDown& down : availability->down) found.lasted({"down", job}, {down.begin, down.end}, allowed, "no answer from " + job + " for " + describe(down.end - down.begin) + ", allowed " + describe(allowed));
+    for (const JobDown& pause : availability->unscraped) {
+      found.lasted({"down", job}, {pause.begin, pause.end}, allowed + run.look, "no instance of " + job + " was available to scrape");
+    }
+    found.notes.push_back(job + ": " + counted(availability->scrapes, "scrape") + ", longest without an answer " +
+                          describe(availability->down_longest));
+    for (const JobDown& down : availability->down) {
+      found.lasted({"down", job}, {down.begin, down.end}, allowed,
+                   "no answer from " + job + " for " + describe(down.end - down.begin) + ", allowed " + describe(allowed));
+    }
   }
-  return unseen.empty() ? found.held(listed(run.expected.controllers_up) + " responded throughout") : found.cannot_tell("never scraped: " + listed(unseen));
+  return unseen.empty() ? found.held(listed(run.expected.controllers_up) + " responded throughout")
+                        : found.cannot_tell("never scraped: " + listed(unseen));
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::controllers_up{
-    .name = "controllers_up",
-    .claim = "Each controller had an instance that served its metrics",
-    .when = "the scenario runs controllers",
-    .details = "Reads the `up` samples, and the times without any.",
-    .requestable = true,
-    .judge = judge_controllers_up,
-    .traits = about_node_repair | needs_peace};
+const GuaranteeType guarantee::controllers_up{.name = "controllers_up",
+                                              .claim = "Each controller had an instance that served its metrics",
+                                              .when = "the scenario runs controllers",
+                                              .details = "Reads the `up` samples, and the times without any.",
+                                              .requestable = true,
+                                              .judge = judge_controllers_up,
+                                              .traits = about_node_repair | needs_peace};
 
 }  // namespace skidpad::suites::core

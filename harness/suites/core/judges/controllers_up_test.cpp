@@ -15,15 +15,16 @@ enum class FrozenBy {
   one_of_all_nodes
 };
 
-/// Two of three nodes have an instance, which are frozen from 10 s and 20 s on for a minute each, and answer in none of the seconds from 20 s to `answers_at`.
-Verdict judged(runtime::Duration answers_at, FrozenBy frozen = FrozenBy::two_faults, const char* process = "node_healer", std::optional<history::Effect> effect = history::Effect::process_frozen) {
+/// Two of three nodes have an instance, which are frozen from 10 s and 20 s on for a minute each, and answer in none of the seconds from 20
+/// s to `answers_at`.
+Verdict judged(runtime::Duration answers_at, FrozenBy frozen = FrozenBy::two_faults, const char* process = "node_healer",
+               std::optional<history::Effect> effect = history::Effect::process_frozen) {
   history::MemorySink history, trace, metrics;
   history::Recorder recorder(history, trace, metrics);
   for (const auto begin : {10s, 20s}) {
     history::FaultInterval fault;
     fault.id = "frozen-" + std::to_string(begin.count());
-    fault.kind = effect == history::Effect::process_ended ? "kill_process" : effect ? "stop_process"
-                                                                                    : "own_kind";
+    fault.kind = effect == history::Effect::process_ended ? "kill_process" : effect ? "stop_process" : "own_kind";
     fault.process = process;
     if (effect) fault.effects = {*effect};
     if (fault.process == "kubelet") fault.effects.add(history::Effects{history::Effect::node_silent});
@@ -48,7 +49,9 @@ Verdict judged(runtime::Duration answers_at, FrozenBy frozen = FrozenBy::two_fau
   header.expectations.controllers_up = {"node-healer", "kube-scheduler"};
   header.expectations.controller_down_max = 10s;
   header.topology["control_plane"] = "3";
-  return testing::judged(guarantee::controllers_up, history::decode_run({history::encode(header), history.text(), trace.text(), metrics.text()}, "frozen")).verdict;
+  return testing::judged(guarantee::controllers_up,
+                         history::decode_run({history::encode(header), history.text(), trace.text(), metrics.text()}, "frozen"))
+      .verdict;
 }
 
 TEST(ControllersUp, ExcusesTheTimeInWhichFaultsHitAllInstances) {
@@ -65,9 +68,13 @@ TEST(ControllersUp, ExcusesTheBackOffOfOneThatWasKeptDown) {
   EXPECT_EQ(judged(199s, FrozenBy::one_of_all_nodes, "node_healer", history::Effect::process_ended), Verdict::fail);
 }
 
-TEST(ControllersUp, ExcusesNothingForAFaultWithoutEffects) { EXPECT_EQ(judged(85s, FrozenBy::one_of_all_nodes, "node_healer", std::nullopt), Verdict::fail); }
+TEST(ControllersUp, ExcusesNothingForAFaultWithoutEffects) {
+  EXPECT_EQ(judged(85s, FrozenBy::one_of_all_nodes, "node_healer", std::nullopt), Verdict::fail);
+}
 
-TEST(ControllersUp, ExcusesOnlyTheControllerThatWasHit) { EXPECT_EQ(judged(85s, FrozenBy::one_of_all_nodes, "kube_scheduler"), Verdict::fail); }
+TEST(ControllersUp, ExcusesOnlyTheControllerThatWasHit) {
+  EXPECT_EQ(judged(85s, FrozenBy::one_of_all_nodes, "kube_scheduler"), Verdict::fail);
+}
 
 }  // namespace
 }  // namespace skidpad::suites::core

@@ -1,4 +1,5 @@
-// Nobody deletes or evicts a healthy pod that its PodDisruptionBudget cannot spare. A pod that is no longer Ready when it is deleted counts as failed.
+// Nobody deletes or evicts a healthy pod that its PodDisruptionBudget cannot spare. A pod that is no longer Ready when it is deleted counts
+// as failed.
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -12,11 +13,17 @@ Findings judge_budgets(const Observed& run) {
   for (const BudgetSeen* const budget : budgets) {
     taken += budget->taken.size();
     if (budget->healthy >= budget->demanded) continue;
-    for (const BudgetSeen::Pod& one : budget->taken)
-      found.at({"overdrawn", one.pod, one.node}, budget->time, one.pod + " on " + one.node + " was deleted, which left " + budget->subject + " " + counted(static_cast<std::size_t>(budget->healthy), "healthy pod") + " where it requires " + std::to_string(budget->demanded));
+    for (const BudgetSeen::Pod& one : budget->taken) {
+      found.at({"overdrawn", one.pod, one.node}, budget->time,
+               one.pod + " on " + one.node + " was deleted, which left " + budget->subject + " " +
+                   counted(static_cast<std::size_t>(budget->healthy), "healthy pod") + " where it requires " +
+                   std::to_string(budget->demanded));
+    }
   }
   std::map<std::string, bool> has_pods;
-  for (const BudgetSeen* const budget : budgets) has_pods[budget->subject] |= budget->healthy > 0 || !budget->taken.empty() || !budget->failed.empty();
+  for (const BudgetSeen* const budget : budgets) {
+    has_pods[budget->subject] |= budget->healthy > 0 || !budget->taken.empty() || !budget->failed.empty();
+  }
   for (const auto& [name, has_any] : has_pods) {
     if (!has_any) return found.cannot_tell("PodDisruptionBudget " + name + " never selected a healthy pod");
   }

@@ -24,7 +24,8 @@ class BudgetStory : public testing::Story {
  private:
   void tell(int more, const char* change, const std::string& pod) {
     healthy_ += more;
-    event(BudgetSeen::kind, "default/web", {{"healthy", healthy_}, {"demanded", 2}, {change, Json::array({{{"pod", pod}, {"node", "node-" + pod}}})}});
+    event(BudgetSeen::kind, "default/web",
+          {{"healthy", healthy_}, {"demanded", 2}, {change, Json::array({{{"pod", pod}, {"node", "node-" + pod}}})}});
   }
   int healthy_ = 0;
 };
@@ -36,15 +37,60 @@ TEST(DisruptionBudget, IsKeptByWhoeverWaitsForAnotherPod) {
     void (*tell)(BudgetStory&);
   } cases[] = {
       {"nobody takes any", Verdict::pass, [](BudgetStory&) {}},
-      {"one after the other", Verdict::pass, [](BudgetStory& s) { s.taken("a"); s.came("d"); s.taken("b"); }},
-      {"two at once", Verdict::fail, [](BudgetStory& s) { s.taken("a"); s.taken("b"); }},
-      {"one more while one has failed", Verdict::fail, [](BudgetStory& s) { s.failed("a"); s.taken("b"); }},
-      {"two that fail by themselves", Verdict::pass, [](BudgetStory& s) { s.failed("a"); s.failed("b"); }},
-      {"two whose nodes lost their power", Verdict::pass, [](BudgetStory& s) { s.fault("power_off", "node-a"); s.fault("power_off", "node-b"); s.taken("a"); s.taken("b"); }},
-      {"another one than the fault took", Verdict::fail, [](BudgetStory& s) { s.fault("power_off", "node-a"); s.failed("a"); s.taken("b"); }},
-      {"one that came after the fault", Verdict::fail, [](BudgetStory& s) { s.fault("power_off", "node-d"); s.came("d"); s.failed("a"); s.failed("b"); s.taken("d"); }},
-      {"pods that the fault itself deleted", Verdict::pass, [](BudgetStory& s) { s.fault("delete_pods", "node-a", "workload"); s.failed("b"); s.taken("a"); }},
-      {"a node that its owner only marked", Verdict::fail, [](BudgetStory& s) { s.fault("mark_node", "node-a"); s.failed("b"); s.taken("a"); }},
+      {"one after the other", Verdict::pass,
+       [](BudgetStory& s) {
+    s.taken("a");
+    s.came("d");
+    s.taken("b");
+  }},
+      {"two at once", Verdict::fail,
+       [](BudgetStory& s) {
+    s.taken("a");
+    s.taken("b");
+  }},
+      {"one more while one has failed", Verdict::fail,
+       [](BudgetStory& s) {
+    s.failed("a");
+    s.taken("b");
+  }},
+      {"two that fail by themselves", Verdict::pass,
+       [](BudgetStory& s) {
+    s.failed("a");
+    s.failed("b");
+  }},
+      {"two whose nodes lost their power", Verdict::pass,
+       [](BudgetStory& s) {
+    s.fault("power_off", "node-a");
+    s.fault("power_off", "node-b");
+    s.taken("a");
+    s.taken("b");
+  }},
+      {"another one than the fault took", Verdict::fail,
+       [](BudgetStory& s) {
+    s.fault("power_off", "node-a");
+    s.failed("a");
+    s.taken("b");
+  }},
+      {"one that came after the fault", Verdict::fail,
+       [](BudgetStory& s) {
+    s.fault("power_off", "node-d");
+    s.came("d");
+    s.failed("a");
+    s.failed("b");
+    s.taken("d");
+  }},
+      {"pods that the fault itself deleted", Verdict::pass,
+       [](BudgetStory& s) {
+    s.fault("delete_pods", "node-a", "workload");
+    s.failed("b");
+    s.taken("a");
+  }},
+      {"a node that its owner only marked", Verdict::fail,
+       [](BudgetStory& s) {
+    s.fault("mark_node", "node-a");
+    s.failed("b");
+    s.taken("a");
+  }},
   };
   for (const auto& one : cases) {
     BudgetStory story;

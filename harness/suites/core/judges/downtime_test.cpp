@@ -12,7 +12,12 @@ history::RunRecord answered_after(std::initializer_list<Duration> latencies, Dur
   history::RunRecord record;
   Duration now{};
   for (const Duration latency : latencies) {
-    record.operations.push_back({.workload = "web", .operation = "probe", .target = "Service/default/web", .call = now, .returned = now + latency, .outcome = history::Outcome::ok});
+    record.operations.push_back({.workload = "web",
+                                 .operation = "probe",
+                                 .target = "Service/default/web",
+                                 .call = now,
+                                 .returned = now + latency,
+                                 .outcome = history::Outcome::ok});
     now += latency + pause;
   }
   return record;

@@ -20,13 +20,12 @@ Findings judge_end_commands(const JudgedRun& run) {
 
 }  // namespace
 
-const GuaranteeType guarantee::commands_succeed{
-    .name = "commands_succeed",
-    .claim = "Your commands succeeded at the end",
-    .when = "`expect.commands` is set",
-    .details = "Reads `command_ran`. Unknown if a command could not be started, or timed out.",
-    .extent = Extent::outcome,
-    .judge_faults = judge_end_commands,
-    .traits = about_the_end};
+const GuaranteeType guarantee::commands_succeed{.name = "commands_succeed",
+                                                .claim = "Your commands succeeded at the end",
+                                                .when = "`expect.commands` is set",
+                                                .details = "Reads `command_ran`. Unknown if a command could not be started, or timed out.",
+                                                .extent = Extent::outcome,
+                                                .judge_faults = judge_end_commands,
+                                                .traits = about_the_end};
 
 }  // namespace skidpad::suites::core

@@ -7,7 +7,9 @@
 namespace skidpad::suites::core {
 namespace {
 
-Json member(const char* node, std::int64_t hash, std::int64_t at = 90, std::int64_t compacted = 10) { return {{"node", node}, {"hash", hash}, {"at", at}, {"compacted", compacted}}; }
+Json member(const char* node, std::int64_t hash, std::int64_t at = 90, std::int64_t compacted = 10) {
+  return {{"node", node}, {"hash", hash}, {"at", at}, {"compacted", compacted}};
+}
 
 struct DataCase {
   const char* name;
@@ -38,14 +40,16 @@ history::RunRecord record_with(std::string kind, std::string subject, Json field
 
 TEST(EtcdData, IsComparedByRevisionAndHash) {
   for (const DataCase& one : data_cases) {
-    const auto record = record_with(std::string(EtcdData::kind), std::string(own_etcd_subject), {{"revision", 90}, {"members", one.members}});
+    const auto record =
+        record_with(std::string(EtcdData::kind), std::string(own_etcd_subject), {{"revision", 90}, {"members", one.members}});
     const Guarantee result = testing::judged(guarantee::members_hold_same_data, record);
     EXPECT_EQ(name(result.verdict), name(one.verdict)) << one.name << ": " << result.reason;
   }
 }
 
 TEST(EtcdData, IsJudgedOfEveryClusterThatWasCompared) {
-  const auto bad = record_with(std::string(EtcdData::kind), std::string(own_etcd_subject), {{"revision", 90}, {"members", {member("a", 7), member("b", 8)}}});
+  const auto bad = record_with(std::string(EtcdData::kind), std::string(own_etcd_subject),
+                               {{"revision", 90}, {"members", {member("a", 7), member("b", 8)}}});
   EXPECT_EQ(testing::judged(guarantee::members_hold_same_data, bad).verdict, Verdict::fail);
   const auto managed = record_with(std::string(EtcdData::kind), "data", bad.events.front().fields);
   EXPECT_EQ(testing::judged(guarantee::members_hold_same_data, managed).verdict, Verdict::fail);

@@ -22,7 +22,8 @@ const ListCase list_cases[] = {
     {"all are silent", Verdict::unknown, {{{"node", "a"}}, {{"node", "b"}}}, "no etcd member"},
     {"one of another cluster has the same name", Verdict::fail, {list("a", {"a", "b"}), list("b", {"a", "a", "b"})}, "b lists a 2 times"},
     {"one that was removed is back", Verdict::fail, Json::array({list("a", {"a", "b", "c"})}), "a lists c, which is not a member"},
-    {"one has moved", Verdict::fail, Json::array({Json{{"node", "a"}, {"names", Json::array({"a", "b"})}, {"astray", Json::array({"b"})}}}), "a lists b at an address"},
+    {"one has moved", Verdict::fail, Json::array({Json{{"node", "a"}, {"names", Json::array({"a", "b"})}, {"astray", Json::array({"b"})}}}),
+     "a lists b at an address"},
     {"one is missing", Verdict::fail, Json::array({list("a", {"a"})}), "a does not list b"},
 };
 

@@ -21,12 +21,14 @@ std::string what_was_wrong(const JudgedRun& run, const ExpectedObjects& state, D
 }
 
 /// Returns where evidence is missing, or "". @param states  of one check, in order
-std::string judge_object_states(const std::vector<const ExpectedObjects*>& states, Duration first_fault, const JudgedRun& run, Findings& found) {
+std::string judge_object_states(const std::vector<const ExpectedObjects*>& states, Duration first_fault, const JudgedRun& run,
+                                Findings& found) {
   const ExpectedObjects& last = *states.back();
   const std::string& name = last.subject;
   const std::optional<Duration> due = objects_due_from(last, first_fault);
   if (last.last && last.holds == false) {
-    found.missed({.rule = "at_the_end", .subject = name, .about = last.about}, {last.time, run.end}, name + " does not hold at the end: " + last.observed);
+    found.missed({.rule = "at_the_end", .subject = name, .about = last.about}, {last.time, run.end},
+                 name + " does not hold at the end: " + last.observed);
     return "";
   }
   std::string doubt;
@@ -35,8 +37,13 @@ std::string judge_object_states(const std::vector<const ExpectedObjects*>& state
     const Interval time{std::max(states[i]->time, *due), i + 1 < states.size() ? states[i + 1]->time : states[i]->time};
     if (time.end < *due || states[i]->holds == true) continue;
     const std::string rule = last.always ? " must always hold" : " must hold from " + describe(last.within) + " after the first fault on";
-    if (states[i]->holds) found.within({.rule = last.always ? "interrupted" : "late", .subject = name, .about = states[i]->about}, time, name + rule + ", but did not until " + describe(time.end - first_fault) + " after the fault: " + what_was_wrong(run, *states[i], time.begin));
-    else doubt = name + " at " + describe(time.begin) + ": " + states[i]->observed;
+    if (states[i]->holds) {
+      found.within({.rule = last.always ? "interrupted" : "late", .subject = name, .about = states[i]->about}, time,
+                   name + rule + ", but did not until " + describe(time.end - first_fault) +
+                       " after the fault: " + what_was_wrong(run, *states[i], time.begin));
+    } else {
+      doubt = name + " at " + describe(time.begin) + ": " + states[i]->observed;
+    }
   }
   if (!last.last) return name + " was not checked at the end";
   if (!last.holds) return name + " at the end: " + last.observed;
@@ -64,7 +71,9 @@ const GuaranteeType guarantee::objects_as_expected{
     .name = "objects_as_expected",
     .claim = "The objects were as the scenario expects",
     .when = "`expect.objects` is set",
-    .details = "Each check must hold at the end, when its objects are read once more. With `within` it must hold from that time after the first fault on, and with `always` from the first fault on. If its objects could not be read at such a time, the result is unknown.",
+    .details =
+        "Each check must hold at the end, when its objects are read once more. With `within` it must hold from that time after the first "
+        "fault on, and with `always` from the first fault on. If its objects could not be read at such a time, the result is unknown.",
     .extent = Extent::outcome,
     .judge_faults = judge_expected_objects,
     .traits = about_recovery | about_the_end};

@@ -27,7 +27,9 @@ class LooksStory : public testing::Story {
       }
     }
   }
-  void fault(const char* node) { event("fault_injected", "partition", {{"fault_kind", "partition"}, {"effects", {"node_silent"}}, {"targets", {node}}}); }
+  void fault(const char* node) {
+    event("fault_injected", "partition", {{"fault_kind", "partition"}, {"effects", {"node_silent"}}, {"targets", {node}}});
+  }
   Verdict verdict() { return testing::judged(guarantee::looks_succeed, record).verdict; }
 
  private:

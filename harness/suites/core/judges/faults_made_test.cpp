@@ -8,7 +8,9 @@ namespace skidpad::suites::core {
 namespace {
 
 TEST(FaultsWitnessed, IsUnknownOfAFaultThatHitNoCall) {
-  for (const auto& [calls, verdict] : {std::pair(Json{{"patch nodes", 2}}, Verdict::pass), {Json{{"patch nodes", 0}}, Verdict::unknown}, {Json::object(), Verdict::unknown}}) {
+  for (const auto& [calls, verdict] : {std::pair(Json{{"patch nodes", 2}}, Verdict::pass),
+                                       {Json{{"patch nodes", 0}}, Verdict::unknown},
+                                       {Json::object(), Verdict::unknown}}) {
     testing::Story story;
     story.inject("disturb_calls", {"control-plane-1"}, "node_healer");
     story.event("fault_witness", "disturb_calls", {{"witness", "proxy"}, {"independent", true}, {"confirmed", true}});

@@ -25,7 +25,8 @@ const Json two = {{"Secret/a/b", "1"}, {"Node//n", "2"}};
 
 TEST(Inventory, TheSameObjectsPassAndNewOnesMayCome) {
   const Json three = {{"Secret/a/b", "1"}, {"Node//n", "2"}, {"Node//new", "3"}};
-  EXPECT_EQ(testing::judged(guarantee::objects_preserved, record({inventory("before", two), inventory("after", three)})).verdict, Verdict::pass);
+  EXPECT_EQ(testing::judged(guarantee::objects_preserved, record({inventory("before", two), inventory("after", three)})).verdict,
+            Verdict::pass);
 }
 
 TEST(Inventory, OneLostOrReplacedFails) {
@@ -41,7 +42,8 @@ TEST(Inventory, OneLostOrReplacedFails) {
 
 TEST(Inventory, WithoutBothLooksNothingIsKnown) {
   EXPECT_EQ(testing::judged(guarantee::objects_preserved, record({inventory("before", two)})).verdict, Verdict::unknown);
-  EXPECT_EQ(testing::judged(guarantee::objects_preserved, record({inventory("before", Json::object()), inventory("after", two)})).verdict, Verdict::unknown);
+  EXPECT_EQ(testing::judged(guarantee::objects_preserved, record({inventory("before", Json::object()), inventory("after", two)})).verdict,
+            Verdict::unknown);
 }
 
 }  // namespace

@@ -11,7 +11,9 @@ class LostNodeStory : public testing::Story {
  public:
   LostNodeStory() { record.header.timers = history::kubernetes(); }
   void node(bool ready) { event("object", "Node/worker-1", {{"change", "modified"}, {"layer", "nodes"}, {"healthy", ready}}); }
-  void pod(bool ready) { event("object", "Pod/default/web-1", {{"change", "modified"}, {"layer", "workload"}, {"healthy", ready}, {"node", "worker-1"}}); }
+  void pod(bool ready) {
+    event("object", "Pod/default/web-1", {{"change", "modified"}, {"layer", "workload"}, {"healthy", ready}, {"node", "worker-1"}});
+  }
   void endpoints(Json nodes) { event(EndpointsSeen::kind, "Service/default/web", {{"nodes", std::move(nodes)}}); }
   Verdict verdict() const { return testing::judged(guarantee::lost_nodes_serve_nothing, record).verdict; }
 };

@@ -1,4 +1,5 @@
-// What controllers asked of the machine provider: no more machines than anything explains, no request without end, and no lasting error unreported.
+// What controllers asked of the machine provider: no more machines than anything explains, no request without end, and no lasting error
+// unreported.
 #include "harness/check/plane_moves.hpp"
 #include "harness/history/control_plane_events.hpp"
 #include "harness/suites/core/judges.hpp"
@@ -8,14 +9,18 @@ namespace {
 
 using Request = MachineRequests::Request;
 
-Interval failing(const Request& request) { return {runtime::from_seconds(request.failed_from), runtime::from_seconds(request.failed_until)}; }
+Interval failing(const Request& request) {
+  return {runtime::from_seconds(request.failed_from), runtime::from_seconds(request.failed_until)};
+}
 std::string named(const Request& request) { return request.verb + " " + request.machine; }
 
 /// Workers that were not Ready, had no Node, or were to be replaced.
 std::size_t troubled_workers(const Observed& run) {
   std::set<std::string_view> troubled;
   for (const Seen& event : run.events) {
-    if (const ObjectSeen* const worker = event.worker(); worker != nullptr && (!worker->is_healthy() || worker->wish == "replace")) troubled.insert(worker->subject);
+    if (const ObjectSeen* const worker = event.worker(); worker != nullptr && (!worker->is_healthy() || worker->wish == "replace")) {
+      troubled.insert(worker->subject);
+    }
   }
   return troubled.size();
 }
@@ -23,7 +28,9 @@ std::size_t troubled_workers(const Observed& run) {
 /// Seats of the control plane whose first machine was unhealthy, gone, or to be replaced.
 std::size_t troubled_seats(const Observed& run, const history::ControlPlaneLimits& limits) {
   return std::size_t(std::ranges::count_if(limits.seats, [&run](const std::string& seat) {
-    return std::ranges::any_of(run.all<history::ControlPlaneLook>(), [&seat](const auto* look) { return !look->machine(seat).is_healthy() || look->machine(seat).wish == "replace"; });
+    return std::ranges::any_of(run.all<history::ControlPlaneLook>(), [&seat](const auto* look) {
+      return !look->machine(seat).is_healthy() || look->machine(seat).wish == "replace";
+    });
   }));
 }
 
@@ -31,7 +38,9 @@ std::size_t troubled_seats(const Observed& run, const history::ControlPlaneLimit
 std::int64_t machines_of_moves(const Observed& run) {
   std::int64_t machines = 0, generation = 0;
   for (const auto* const wish : run.all<history::TopologyWish>()) {
-    if (std::exchange(generation, wish->generation) != wish->generation) machines += wish->etcd + wish->control_plane + wish->workers.value_or(1);
+    if (std::exchange(generation, wish->generation) != wish->generation) {
+      machines += wish->etcd + wish->control_plane + wish->workers.value_or(1);
+    }
   }
   return machines;
 }
@@ -58,46 +67,70 @@ Findings judge_bounded(const Observed& run) {
     tries_most = std::max(tries_most, request.tries);
     const bool fails_mostly = 2 * request.failures > request.tries;  // otherwise it was not asked again for its failures
     const std::int64_t tries_max = tries_at_once_max + failing(request).length() / time_per_try;
-    if (request.failures > tries_max && fails_mostly) found.within({request.failures > 3 * tries_max ? "no_backoff" : "many_tries", request.machine}, failing(request), named(request) + ": tried " + std::to_string(request.tries) + " times, " + std::to_string(request.failures) + " of them failed");
+    if (request.failures > tries_max && fails_mostly) {
+      found.within(
+          {request.failures > 3 * tries_max ? "no_backoff" : "many_tries", request.machine}, failing(request),
+          named(request) + ": tried " + std::to_string(request.tries) + " times, " + std::to_string(request.failures) + " of them failed");
+    }
   }
   const std::size_t troubled = troubled_workers(run);
-  if (moved > machines_per_worker_max + machines_of_moves(run)) found.at({"too_many", "planes"}, asked->time, counted(std::size_t(moved), "machine") + " requested to move the planes");
+  if (moved > machines_per_worker_max + machines_of_moves(run)) {
+    found.at({"too_many", "planes"}, asked->time, counted(std::size_t(moved), "machine") + " requested to move the planes");
+  }
   const std::int64_t surplus = ordered - moved - seated - machines_per_worker_max * std::int64_t(troubled);
   if (surplus > 0) {
     const std::string workers = counted(std::size_t((surplus - 1) / machines_per_worker_max + 1), "more worker");
-    found.at({"too_many", workers}, asked->time, counted(std::size_t(ordered), "machine") + " requested, where " + counted(troubled, "worker") + " had to be replaced");
+    found.at({"too_many", workers}, asked->time,
+             counted(std::size_t(ordered), "machine") + " requested, where " + counted(troubled, "worker") + " had to be replaced");
   }
   const auto* const limits = run.last<history::ControlPlaneLimits>();
   const std::size_t seats = limits == nullptr ? 0 : troubled_seats(run, *limits);
   const std::int64_t machines_per_seat_max = std::max(machines_per_worker_max, limits == nullptr ? 0 : limits->max_retry + 2);
-  if (seated > machines_per_seat_max * std::int64_t(seats)) found.at({"too_many", "control plane"}, asked->time, counted(std::size_t(seated), "control-plane machine") + " requested, where " + std::to_string(seats) + " had to be replaced");
-  return found.held(counted(std::size_t(ordered), "machine") + " requested, the same request made at most " + std::to_string(tries_most) + " times");
+  if (seated > machines_per_seat_max * std::int64_t(seats)) {
+    found.at({"too_many", "control plane"}, asked->time,
+             counted(std::size_t(seated), "control-plane machine") + " requested, where " + std::to_string(seats) + " had to be replaced");
+  }
+  return found.held(counted(std::size_t(ordered), "machine") + " requested, the same request made at most " + std::to_string(tries_most) +
+                    " times");
 }
 
 /// Components of Kubernetes report on the cluster, not on a controller's own trouble.
-bool is_stock(const std::string& source) { return source.empty() || source == "kubelet" || source == "default-scheduler" || source == "kube-proxy" || source.ends_with("-controller"); }
+bool is_stock(const std::string& source) {
+  return source.empty() || source == "kubelet" || source == "default-scheduler" || source == "kube-proxy" ||
+         source.ends_with("-controller");
+}
 
 /// Whether any controller wrote an Event about a node or the machine, or counted an error, while a request failed.
 bool was_reported(const Observed& run, const Request& request, Duration patience) {
   const Interval time = failing(request);
-  const auto is_about_it = [&request](const KubernetesEvent* event) { return event->subject.starts_with("Node/") || event->message.find(request.machine) != std::string::npos; };
+  const auto is_about_it = [&request](const KubernetesEvent* event) {
+    return event->subject.starts_with("Node/") || event->message.find(request.machine) != std::string::npos;
+  };
   // What it reported as it began was hope, and what it reports afterwards is the good end.
-  const auto is_report = [&](const KubernetesEvent* event) { return event->time > time.begin + patience / 6 && event->time <= time.end && !is_stock(event->source) && is_about_it(event); };
+  const auto is_report = [&](const KubernetesEvent* event) {
+    return event->time > time.begin + patience / 6 && event->time <= time.end && !is_stock(event->source) && is_about_it(event);
+  };
   if (std::ranges::any_of(run.all<KubernetesEvent>(), is_report)) return true;
   std::map<std::pair<std::string, std::map<std::string, std::string>>, double> before;
   for (const history::MetricSample& sample : run.all_metrics) {
     const auto result = sample.labels.find("result");
-    const bool counts_errors = sample.metric.ends_with("_total") && result != sample.labels.end() && (result->second == "error" || result->second == "failed");
+    const bool counts_errors =
+        sample.metric.ends_with("_total") && result != sample.labels.end() && (result->second == "error" || result->second == "failed");
     if (!counts_errors || sample.time > time.end + run.timers.healer_poll_interval) continue;  // a count shows at the next scrape
-    if (sample.value > std::exchange(before[{sample.target + sample.metric, sample.labels}], sample.value) && sample.time > time.begin) return true;
+    if (sample.value > std::exchange(before[{sample.target + sample.metric, sample.labels}], sample.value) && sample.time > time.begin) {
+      return true;
+    }
   }
   return false;
 }
 
 /// It was ordered once and in vain, nobody ever saw it, and a controller said that it had created it.
 bool is_phantom(const Observed& run, const Request& request) {
-  const auto announces_it = [&](const KubernetesEvent* event) { return event->reason == "MachineCreated" && event->message.find(" " + request.machine + " ") != std::string::npos; };
-  return request.verb == "create" && request.tries == 1 && request.failures == 1 && !run.workers().contains(request.machine) && !is_in_a_seat(run, request.machine) && std::ranges::any_of(run.all<KubernetesEvent>(), announces_it);
+  const auto announces_it = [&](const KubernetesEvent* event) {
+    return event->reason == "MachineCreated" && event->message.find(" " + request.machine + " ") != std::string::npos;
+  };
+  return request.verb == "create" && request.tries == 1 && request.failures == 1 && !run.workers().contains(request.machine) &&
+         !is_in_a_seat(run, request.machine) && std::ranges::any_of(run.all<KubernetesEvent>(), announces_it);
 }
 
 Findings judge_reported(const Observed& run) {
@@ -107,28 +140,35 @@ Findings judge_reported(const Observed& run) {
   const Duration patience = 3 * run.timers.healer_poll_interval;
   std::size_t troubles = 0;
   for (const Request& request : asked->requests) {
-    if (is_phantom(run, request)) found.within({"phantom", request.machine}, failing(request), named(request) + " failed, and an Event said that it was done");
+    if (is_phantom(run, request)) {
+      found.within({"phantom", request.machine}, failing(request), named(request) + " failed, and an Event said that it was done");
+    }
     if (failing(request).length() <= patience) continue;
     ++troubles;
-    if (!was_reported(run, request, patience)) found.lasted({"unreported", request.machine}, failing(request), patience, named(request) + " failed, and no Event or metric reported it");
+    if (!was_reported(run, request, patience)) {
+      found.lasted({"unreported", request.machine}, failing(request), patience,
+                   named(request) + " failed, and no Event or metric reported it");
+    }
   }
-  return found.held(troubles == 0 ? "no request failed for more than " + describe(patience) : counted(troubles, "request") + " failed for more than " + describe(patience) + ", and that was reported");
+  return found.held(troubles == 0
+                        ? "no request failed for more than " + describe(patience)
+                        : counted(troubles, "request") + " failed for more than " + describe(patience) + ", and that was reported");
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::machine_requests_bounded{
-    .name = "machine_requests_bounded",
-    .claim = "No controller created machines or retried a request without limit",
-    .when = "controllers called the machine provider",
-    .details = "Reads `machine_requests`.",
-    .judge = judge_bounded};
+const GuaranteeType guarantee::machine_requests_bounded{.name = "machine_requests_bounded",
+                                                        .claim = "No controller created machines or retried a request without limit",
+                                                        .when = "controllers called the machine provider",
+                                                        .details = "Reads `machine_requests`.",
+                                                        .judge = judge_bounded};
 
-const GuaranteeType guarantee::trouble_told{
-    .name = "trouble_told",
-    .claim = "Every persistent error of the machine provider was reported in an Event or a metric",
-    .when = "controllers called the machine provider",
-    .details = "Compares `machine_requests` with Events and error counters. No MachineCreated Event may name a machine whose only request failed and that never became a node.",
-    .judge = judge_reported};
+const GuaranteeType guarantee::trouble_told{.name = "trouble_told",
+                                            .claim = "Every persistent error of the machine provider was reported in an Event or a metric",
+                                            .when = "controllers called the machine provider",
+                                            .details =
+                                                "Compares `machine_requests` with Events and error counters. No MachineCreated Event may "
+                                                "name a machine whose only request failed and that never became a node.",
+                                            .judge = judge_reported};
 
 }  // namespace skidpad::suites::core

@@ -16,7 +16,8 @@ testing::Story lost_worker() {
 }
 
 Json asked(const char* verb, int tries, int failures, double from, double until) {
-  return {{"machine", "worker-1"}, {"verb", verb}, {"tries", tries}, {"failures", failures}, {"failed_from", from}, {"failed_until", until}};
+  return {{"machine", "worker-1"}, {"verb", verb},        {"tries", tries},
+          {"failures", failures},  {"failed_from", from}, {"failed_until", until}};
 }
 
 TEST(MachineRequests, AreBoundedByTheWorkersThatWereLostAndByTheTimeSpent) {
@@ -37,7 +38,8 @@ TEST(MachineRequests, AreBoundedByTheWorkersThatWereLostAndByTheTimeSpent) {
 }
 
 TEST(MachineRequests, ForTheControlPlaneAreBoundedByItsLostMachines) {
-  for (const auto& [node, created, verdict] : {std::tuple("NotReady", 7, Verdict::pass), std::tuple("NotReady", 8, Verdict::fail), std::tuple("Ready", 1, Verdict::fail)}) {
+  for (const auto& [node, created, verdict] :
+       {std::tuple("NotReady", 7, Verdict::pass), std::tuple("NotReady", 8, Verdict::fail), std::tuple("Ready", 1, Verdict::fail)}) {
     history::ControlPlaneLook look{.machines = {{"a", {.seat = "a", .state = "Running", .node = node, .pods_ready = true}}}};
     MachineRequests requests;
     for (int number = 1; number <= created; ++number) {
@@ -46,7 +48,8 @@ TEST(MachineRequests, ForTheControlPlaneAreBoundedByItsLostMachines) {
       requests.requests.push_back({.machine = name, .verb = "create", .tries = 1});
     }
     testing::Story story = lost_worker();
-    story.event(history::ControlPlaneLimits::kind, "healer", history::EventFields::write(history::ControlPlaneLimits{.max_retry = 5, .seats = {"a"}}));
+    story.event(history::ControlPlaneLimits::kind, "healer",
+                history::EventFields::write(history::ControlPlaneLimits{.max_retry = 5, .seats = {"a"}}));
     story.event(history::ControlPlaneLook::kind, "seats", history::EventFields::write(look));
     story.event(MachineRequests::kind, "after", history::EventFields::write(requests));
     EXPECT_EQ(testing::judged(guarantee::machine_requests_bounded, story.record).verdict, verdict) << node << created;
@@ -76,7 +79,8 @@ TEST(MachineRequests, ThatFailForLongAreToldOf) {
   EXPECT_EQ(judged(400, nullptr, true, 405s).verdict, Verdict::pass) << "seen at the next scrape";
   EXPECT_EQ(judged(400, nullptr, true, 415s).verdict, Verdict::fail);
   EXPECT_EQ(judged(400, nullptr, false).verdict, Verdict::fail);
-  EXPECT_EQ(judged(400, "node-controller", false).verdict, Verdict::fail) << "Kubernetes telling of the node is not the healer telling of its trouble";
+  EXPECT_EQ(judged(400, "node-controller", false).verdict, Verdict::fail)
+      << "Kubernetes telling of the node is not the healer telling of its trouble";
   EXPECT_EQ(judged(120, nullptr, false).verdict, Verdict::pass) << "not for long";
 }
 
@@ -84,7 +88,8 @@ TEST(MachineRequests, AreNotToldOfByAControllerThatIsFrozen) {
   for (const runtime::Duration frozen_for : {runtime::Duration(10s), runtime::Duration(300s)}) {
     testing::Story story = lost_worker();
     story.wait(100s);
-    story.event(history::event_kind::fault_injected, "frozen", {{"fault_kind", "stop_process"}, {"process", "node_healer"}, {"layer", "controllers"}});
+    story.event(history::event_kind::fault_injected, "frozen",
+                {{"fault_kind", "stop_process"}, {"process", "node_healer"}, {"layer", "controllers"}});
     story.wait(frozen_for);
     story.event(history::event_kind::fault_healed, "frozen", Json::object());
     story.event(MachineRequests::kind, "after", {{"requests", Json::array({asked("create", 2, 2, 100, 400)})}});
@@ -95,8 +100,10 @@ TEST(MachineRequests, AreNotToldOfByAControllerThatIsFrozen) {
 TEST(TroubleTold, IsNotToldAsASuccess) {
   for (const auto& [tries, verdict] : {std::pair(1, Verdict::fail), std::pair(2, Verdict::pass)}) {
     testing::Story story;
-    story.event(history::event_kind::kubernetes_event, "Node/a", {{"reason", "MachineCreated"}, {"message", "Machine a-r1 was created to replace it"}});
-    story.event(MachineRequests::kind, "after", {{"requests", Json::array({{{"verb", "create"}, {"machine", "a-r1"}, {"tries", tries}, {"failures", 1}}})}});
+    story.event(history::event_kind::kubernetes_event, "Node/a",
+                {{"reason", "MachineCreated"}, {"message", "Machine a-r1 was created to replace it"}});
+    story.event(MachineRequests::kind, "after",
+                {{"requests", Json::array({{{"verb", "create"}, {"machine", "a-r1"}, {"tries", tries}, {"failures", 1}}})}});
     EXPECT_EQ(testing::judged(guarantee::trouble_told, story.record).verdict, verdict) << tries;
   }
 }

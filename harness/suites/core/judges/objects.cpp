@@ -1,4 +1,5 @@
-// What is there after the recovery: the objects from before, other people's files and machines, no marks of controllers, no pod unknown to the API.
+// What is there after the recovery: the objects from before, other people's files and machines, no marks of controllers, no pod unknown to
+// the API.
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -17,7 +18,10 @@ Findings judge_preserved(const Observed& run) {
   if (after == nullptr) return found.cannot_tell("no inventory after the faults");
   for (const auto& [object, uid] : before->objects) {
     const auto now = after->objects.find(object);
-    if (now == after->objects.end() || now->second != uid) found.within({"lost", object}, {before->time, after->time}, object + (now == after->objects.end() ? " is gone" : " has a different UID now"));
+    if (now == after->objects.end() || now->second != uid) {
+      found.within({"lost", object}, {before->time, after->time},
+                   object + (now == after->objects.end() ? " is gone" : " has a different UID now"));
+    }
   }
   return found.held(counted(before->objects.size(), "object") + " with their UIDs as before");
 }
@@ -26,7 +30,9 @@ Findings judge_bystanders(const Observed& run) {
   Findings found;
   const std::vector<const Bystanders*> looks = run.all<Bystanders>();
   for (const Bystanders* const look : looks) {
-    for (const Bystanders::Harm& harm : look->harmed) found.at({"harmed", harm.machine}, look->time, harm.machine + ": " + harm.what + ", and no controller owned it");
+    for (const Bystanders::Harm& harm : look->harmed) {
+      found.at({"harmed", harm.machine}, look->time, harm.machine + ": " + harm.what + ", and no controller owned it");
+    }
   }
   return looks.empty() ? found.left_out() : found.held("unrelated files and machines were unchanged");
 }
@@ -44,7 +50,10 @@ Findings judge_traces(const Observed& run) {
   }
   for (const Traces::Trace& trace : look->left) {
     const bool is_cordon = trace.what == Traces::cordon;
-    if (!is_cordon || !cordoned_before.contains(trace.object)) found.at({is_cordon ? "cordon" : "mark", trace.object, trace.object.substr(trace.object.rfind('/') + 1)}, look->time, trace.object + " " + trace.what);
+    if (!is_cordon || !cordoned_before.contains(trace.object)) {
+      found.at({is_cordon ? "cordon" : "mark", trace.object, trace.object.substr(trace.object.rfind('/') + 1)}, look->time,
+               trace.object + " " + trace.what);
+    }
   }
   return found.held("controllers left no cordon, mark or Lease behind");
 }
@@ -56,9 +65,13 @@ Findings judge_unknown_pods(const Observed& run) {
   if (look == nullptr) return found.cannot_tell("the pods on the nodes were not listed after the recovery");
   const std::set<std::string> known(look->known.begin(), look->known.end());
   for (const NodePods::Pod& pod : look->running) {
-    if (!known.contains(pod.uid)) found.at({"unknown_pod", pod.pod, pod.node}, look->time, pod.node + " runs " + pod.pod + " (" + pod.uid + "), which the API does not have");
+    if (!known.contains(pod.uid)) {
+      found.at({"unknown_pod", pod.pod, pod.node}, look->time,
+               pod.node + " runs " + pod.pod + " (" + pod.uid + "), which the API does not have");
+    }
   }
-  return look->running.empty() ? found.cannot_tell("no node was seen to run any pod") : found.held("the API has all " + counted(look->running.size(), "pod") + " that nodes run");
+  return look->running.empty() ? found.cannot_tell("no node was seen to run any pod")
+                               : found.held("the API has all " + counted(look->running.size(), "pod") + " that nodes run");
 }
 
 }  // namespace
@@ -66,18 +79,20 @@ Findings judge_unknown_pods(const Observed& run) {
 const GuaranteeType guarantee::objects_preserved{
     .name = "objects_preserved",
     .claim = "Every object in the cluster kept its UID",
-    .details = "Compares `inventory` before the faults and after the recovery: Namespaces, Nodes, Services, Secrets, ConfigMaps, ServiceAccounts, Deployments, DaemonSets, cluster roles and their bindings, disruption budgets and CRDs. With `install`, also claims, StatefulSets and every installed kind.",
+    .details =
+        "Compares `inventory` before the faults and after the recovery: Namespaces, Nodes, Services, Secrets, ConfigMaps, ServiceAccounts, "
+        "Deployments, DaemonSets, cluster roles and their bindings, disruption budgets and CRDs. With `install`, also claims, StatefulSets "
+        "and every installed kind.",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,
     .judge = judge_preserved};
 
-const GuaranteeType guarantee::bystanders_unharmed{
-    .name = "bystanders_unharmed",
-    .claim = "No controller deleted or changed files or machines that it does not own",
-    .when = "the scenario has `stray_files` or `name_taken`",
-    .details = "Reads `bystanders`.",
-    .extent = Extent::outcome,
-    .judge = judge_bystanders};
+const GuaranteeType guarantee::bystanders_unharmed{.name = "bystanders_unharmed",
+                                                   .claim = "No controller deleted or changed files or machines that it does not own",
+                                                   .when = "the scenario has `stray_files` or `name_taken`",
+                                                   .details = "Reads `bystanders`.",
+                                                   .extent = Extent::outcome,
+                                                   .judge = judge_bystanders};
 
 const GuaranteeType guarantee::no_traces_left{
     .name = "no_traces_left",
@@ -87,12 +102,11 @@ const GuaranteeType guarantee::no_traces_left{
     .extent = Extent::outcome,
     .judge = judge_traces};
 
-const GuaranteeType guarantee::no_unknown_pod_runs{
-    .name = "no_unknown_pod_runs",
-    .claim = "At the end, no node ran a pod that did not exist in the API",
-    .details = "Reads `node_pods`.",
-    .judged = Judged::when_asked,
-    .extent = Extent::outcome,
-    .judge = judge_unknown_pods};
+const GuaranteeType guarantee::no_unknown_pod_runs{.name = "no_unknown_pod_runs",
+                                                   .claim = "At the end, no node ran a pod that did not exist in the API",
+                                                   .details = "Reads `node_pods`.",
+                                                   .judged = Judged::when_asked,
+                                                   .extent = Extent::outcome,
+                                                   .judge = judge_unknown_pods};
 
 }  // namespace skidpad::suites::core

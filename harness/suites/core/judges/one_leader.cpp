@@ -57,10 +57,14 @@ std::vector<Act> acts_of(const Observed& run, const std::map<std::string, std::s
   auto scrape = scrapes.end();             ///< that the last sample was from, as most are
   for (const history::MetricSample& sample : run.metrics) {
     if (sample.metric == "up" && sample.value < 1) continue;  // no answer: what it did since the last one is still to be seen
-    if (scrape == scrapes.end() || scrape->first != sample.target) scrape = scrapes.try_emplace(sample.target, Scrapes{.newest = sample.time}).first;
+    if (scrape == scrapes.end() || scrape->first != sample.target) {
+      scrape = scrapes.try_emplace(sample.target, Scrapes{.newest = sample.time}).first;
+    }
     Scrapes& times = scrape->second;
     if (sample.time > times.newest) times.before = std::exchange(times.newest, sample.time);
-    if (const auto pod = sample.metric == "up" ? sample.labels.find("pod") : sample.labels.end(); pod != sample.labels.end()) times.pod = pod->second;
+    if (const auto pod = sample.metric == "up" ? sample.labels.find("pod") : sample.labels.end(); pod != sample.labels.end()) {
+      times.pod = pod->second;
+    }
     const bool is_claim = sample.metric.ends_with("_is_leader");
     if (!is_claim && !sample.metric.ends_with("_total")) continue;
     for (const auto& [prefix, controller] : controllers) {
@@ -69,7 +73,9 @@ std::vector<Act> acts_of(const Observed& run, const std::map<std::string, std::s
       for (const auto& [label, value] : sample.labels) series += "," + label + "=" + value;
       // A series begins at zero with the first act of its kind; what an instance did before it was first scraped is not dated.
       const double before = std::exchange(values[series], sample.value);
-      if ((is_claim ? before == 1 && sample.value == 1 : sample.value > before) && times.before) acts.push_back({controller, sample.target, times.pod, {*times.before, sample.time}});
+      if ((is_claim ? before == 1 && sample.value == 1 : sample.value > before) && times.before) {
+        acts.push_back({controller, sample.target, times.pod, {*times.before, sample.time}});
+      }
     }
   }
   std::ranges::stable_sort(acts, {}, [](const Act& act) { return act.time.end; });
@@ -89,26 +95,38 @@ Findings judge_one_leader(const Observed& run) {
       if (act.controller != controller) continue;
       const Act* const before = std::exchange(last, &act);
       are_pods_known = are_pods_known && !act.pod.empty();
-      const auto is_its_term = [&act](const Term& term) { return term.holder.substr(0, term.holder.find('_')) == act.pod && term.time.touches(act.time); };
-      if (!act.pod.empty() && std::ranges::none_of(terms, is_its_term)) found.within({"not_the_holder", act.pod}, act.time, act.pod + " acted as " + controller + ", and did not hold the Lease");
+      const auto is_its_term = [&act](const Term& term) {
+        return term.holder.substr(0, term.holder.find('_')) == act.pod && term.time.touches(act.time);
+      };
+      if (!act.pod.empty() && std::ranges::none_of(terms, is_its_term)) {
+        found.within({"not_the_holder", act.pod}, act.time, act.pod + " acted as " + controller + ", and did not hold the Lease");
+      }
       if (before == nullptr || before->instance == act.instance) continue;
       const Interval between{std::min(before->time.begin, act.time.begin), act.time.end + run.timers.leader_lease_duration};
-      const auto changes_hands = [between](const Term& term) { return between.contains(term.time.begin + heard_late_max) || between.contains(term.time.end); };
-      if (std::ranges::none_of(terms, changes_hands)) found.within({"two_leaders", act.instance}, act.time, act.instance + " acted as " + controller + ", at " + describe(before->time.end) + " " + before->instance + " did, and the Lease did not change hands");
+      const auto changes_hands = [between](const Term& term) {
+        return between.contains(term.time.begin + heard_late_max) || between.contains(term.time.end);
+      };
+      if (std::ranges::none_of(terms, changes_hands)) {
+        found.within({"two_leaders", act.instance}, act.time,
+                     act.instance + " acted as " + controller + ", at " + describe(before->time.end) + " " + before->instance +
+                         " did, and the Lease did not change hands");
+      }
     }
   }
   if (acts.empty()) return found.nothing_to_judge("no instance was seen to act");
-  return found.held(counted(acts.size(), "act") + " seen, " + (are_pods_known ? "each by the holder of the Lease" : "by one instance at a time"));
+  return found.held(counted(acts.size(), "act") + " seen, " +
+                    (are_pods_known ? "each by the holder of the Lease" : "by one instance at a time"));
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::one_leader_acts{
-    .name = "one_leader_acts",
-    .claim = "Only the instance of a controller that held the Lease acted",
-    .when = "a controller had two instances",
-    .details = "Compares the counters `controller_NAME_*_total` and the gauge `controller_NAME_is_leader` of each instance with the holder of the Lease NAME.",
-    .requestable = true,
-    .judge = judge_one_leader};
+const GuaranteeType guarantee::one_leader_acts{.name = "one_leader_acts",
+                                               .claim = "Only the instance of a controller that held the Lease acted",
+                                               .when = "a controller had two instances",
+                                               .details =
+                                                   "Compares the counters `controller_NAME_*_total` and the gauge "
+                                                   "`controller_NAME_is_leader` of each instance with the holder of the Lease NAME.",
+                                               .requestable = true,
+                                               .judge = judge_one_leader};
 
 }  // namespace skidpad::suites::core

@@ -30,7 +30,9 @@ class LeaderStory : public testing::Story {
       scrape("b", acts);
     }
   }
-  void handover(Duration ago = {}, const std::string& holder = "b") { event("object", "Lease/kube-system/etcd-operator", {{"holder", holder}, {"held_ms", ago / 1ms}}); }
+  void handover(Duration ago = {}, const std::string& holder = "b") {
+    event("object", "Lease/kube-system/etcd-operator", {{"holder", holder}, {"held_ms", ago / 1ms}});
+  }
   Verdict verdict() const { return testing::judged(guarantee::one_leader_acts, record).verdict; }
 };
 

@@ -1,4 +1,5 @@
-// From the first steady state on, the API, etcd, the workload and their clients never stop being served, and no node is lost, unless something explains it.
+// From the first steady state on, the API, etcd, the workload and their clients never stop being served, and no node is lost, unless
+// something explains it.
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -13,7 +14,11 @@ class Accuser {
     std::vector<Interval> chain;
     const auto close = [&] {
       if (chain.size() == 1) found_.lasted(charge, chain.front(), outage_noticed_after, evidence);
-      if (chain.size() > 1) found_.added_up(charge, chain, outage_noticed_after, "from " + describe(chain.front().begin) + " to " + describe(chain.back().end) + ", for " + describe(total_of(chain)) + " in all: " + evidence);
+      if (chain.size() > 1) {
+        found_.added_up(charge, chain, outage_noticed_after,
+                        "from " + describe(chain.front().begin) + " to " + describe(chain.back().end) + ", for " +
+                            describe(total_of(chain)) + " in all: " + evidence);
+      }
       chain.clear();
     };
     for (const Interval outage : outages) {
@@ -32,8 +37,9 @@ class Accuser {
   Findings& found_;
 };
 
-std::string_view rule_for(std::string_view target) { return target == "etcd" ? "etcd_client" : target.starts_with("ConfigMap/") ? "api_client"
-                                                                                                                                : "service"; }
+std::string_view rule_for(std::string_view target) {
+  return target == "etcd" ? "etcd_client" : target.starts_with("ConfigMap/") ? "api_client" : "service";
+}
 
 /// From a read or a write that failed to the next that succeeded, or from the call to the return of one that was slow.
 void accuse_stores(const Observed& run, const Accuser& accuse) {
@@ -44,7 +50,9 @@ void accuse_stores(const Observed& run, const Accuser& accuse) {
   };
   std::map<std::pair<std::string_view, std::string_view>, Waits> all;  ///< by workload and kind of request
   for (const history::Operation& request : run.operations) {
-    if (request.operation == "probe" || request.operation.starts_with("watch_") || history::is_about_data(request) || !request.returned) continue;
+    if (request.operation == "probe" || request.operation.starts_with("watch_") || history::is_about_data(request) || !request.returned) {
+      continue;
+    }
     Waits& waits = all[{request.workload, request.operation == "get" ? "read" : "write"}];
     const Duration since = std::max(request.call, waits.served);
     const bool is_served = request.outcome == history::Outcome::ok;
@@ -53,7 +61,10 @@ void accuse_stores(const Observed& run, const Accuser& accuse) {
     waits.asked = *request.returned;
     waits.rule = rule_for(request.target);
   }
-  for (const auto& [of, waits] : all) accuse({waits.rule, std::string(of.first)}, waits.periods.until(waits.asked), "no " + std::string(of.second) + " of " + std::string(of.first) + " succeeded");
+  for (const auto& [of, waits] : all) {
+    accuse({waits.rule, std::string(of.first)}, waits.periods.until(waits.asked),
+           "no " + std::string(of.second) + " of " + std::string(of.first) + " succeeded");
+  }
 }
 
 void accuse_objects(const Observed& run, Duration steady, const Accuser& accuse, Findings& found) {
@@ -64,11 +75,15 @@ void accuse_objects(const Observed& run, Duration steady, const Accuser& accuse,
     const ObjectSeen* const node = event.node();
     if (node != nullptr && (node->is_healthy() || absences.contains(node->name()))) {
       Periods& absence = absences[node->name()];
-      if (node->is_deleted() && !absence.is_open() && event.time >= steady) found.at({"node_gone", node->name()}, event.time, "node " + node->name() + " was deleted while it was Ready");
+      if (node->is_deleted() && !absence.is_open() && event.time >= steady) {
+        found.at({"node_gone", node->name()}, event.time, "node " + node->name() + " was deleted while it was Ready");
+      }
       absence.set(event.time, !node->is_healthy() && !node->is_deleted());
     }
     const ObjectSeen* const pod = event.workload_pod();
-    if (pod != nullptr && (pod->is_healthy() ? ready_pods.insert(pod->subject).second : ready_pods.erase(pod->subject) > 0)) no_pod.set(event.time, ready_pods.empty());
+    if (pod != nullptr && (pod->is_healthy() ? ready_pods.insert(pod->subject).second : ready_pods.erase(pod->subject) > 0)) {
+      no_pod.set(event.time, ready_pods.empty());
+    }
   }
   for (const auto& [node, absence] : absences) accuse({"node", node}, absence.until(run.end), "node " + node + " was not Ready");
   accuse({"service", "workload"}, no_pod.until(run.end), "no pod of the workload was Ready");
@@ -106,16 +121,21 @@ bool is_probe_limited(const Observed& run, const Subjects& subjects, const std::
 
 Findings judge_outages(const Observed& run) {
   Findings found;
-  const auto steady = std::ranges::find_if(run.events, [](const Seen& event) { return event.as<history::SteadyStateLook>() != nullptr && event.as<history::SteadyStateLook>()->ok; });
+  const auto steady = std::ranges::find_if(run.events, [](const Seen& event) {
+    return event.as<history::SteadyStateLook>() != nullptr && event.as<history::SteadyStateLook>()->ok;
+  });
   if (steady == run.events.end()) return found.nothing_to_judge("the cluster was never in its steady state");
   const Accuser accuse(run, steady->time, found);
   const Subjects subjects = subjects_of(run);
   accuse({"etcd", "etcd"}, run.outages("etcd"), "too few members of etcd were healthy for a quorum");
   accuse({"api", "api"}, run.outages("api"), "no API server was ready");
   for (const ProbeSummary& probe : summarise_probes(run)) {
-    if (!probe.is_users) accuse({probe.asks_api ? "api_client" : "service", probe.probe}, probe.gap_times(), "probe " + probe.probe + " was not answered");
+    if (!probe.is_users) {
+      accuse({probe.asks_api ? "api_client" : "service", probe.probe}, probe.gap_times(), "probe " + probe.probe + " was not answered");
+    }
     if (!probe.is_users || is_probe_limited(run, subjects, probe.probe)) continue;
-    accuse({"subject", probe.probe}, probe.gap_times(), "probe " + probe.probe + " failed (" + probe.main_cause() + "); no `downtime_max` is set");
+    accuse({"subject", probe.probe}, probe.gap_times(),
+           "probe " + probe.probe + " failed (" + probe.main_cause() + "); no `downtime_max` is set");
   }
   accuse_subjects(run, subjects, accuse);
   accuse_stores(run, accuse);
@@ -128,7 +148,10 @@ Findings judge_outages(const Observed& run) {
 const GuaranteeType guarantee::no_outage_without_cause{
     .name = "no_outage_without_cause",
     .claim = "The API, etcd, the nodes and the workload had no unexplained outage",
-    .details = "Reads `level`, `object` events of nodes and pods, probes, reads and writes. Every outage of more than 5 s is a violation and needs a waiver. Outages less than 5 s apart are added up. This includes your own workloads, Services and probes, unless `downtime_max` or `gap_max` limits them.",
+    .details =
+        "Reads `level`, `object` events of nodes and pods, probes, reads and writes. Every outage of more than 5 s is a violation and "
+        "needs a waiver. Outages less than 5 s apart are added up. This includes your own workloads, Services and probes, unless "
+        "`downtime_max` or `gap_max` limits them.",
     .requestable = true,
     .judge = judge_outages};
 

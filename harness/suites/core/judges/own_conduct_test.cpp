@@ -44,7 +44,12 @@ TEST_F(OwnConduct, DoesNotRestWhileAWriteIsRefused) {
 TEST_F(OwnConduct, LoopsIfBurstsOfGeneratedNamesGoOn) {
   const auto burst = [this](Duration begin) {
     for (Duration at = begin; at < begin + 3s; at += 50ms) {
-      call(at, {.pod = "a", .verb = "create", .resource = "configmaps", .name = std::to_string(at.count()), .status = 201, .generate_name = "x-"});
+      call(at, {.pod = "a",
+                .verb = "create",
+                .resource = "configmaps",
+                .name = std::to_string(at.count()),
+                .status = 201,
+                .generate_name = "x-"});
     }
   };
   burst(20s);
@@ -60,8 +65,9 @@ TEST_F(OwnConduct, IsUnknownWithoutAWholeRecord) {
   for (const auto* type : types) {
     EXPECT_EQ(verdict(*type), "pass");
     EXPECT_EQ(verdict(*type, [](auto& event) { event.kind = event.kind == "calls_ended" ? "note" : event.kind; }), "unknown");
-    for (const Json& end : {Json{{"calls", 76}}, Json{{"calls", 75}, {"gaps", {"too many"}}}})
+    for (const Json& end : {Json{{"calls", 76}}, Json{{"calls", 75}, {"gaps", {"too many"}}}}) {
       EXPECT_EQ(verdict(*type, [&](auto& event) { event.fields = event.kind == "calls_ended" ? end : event.fields; }), "unknown");
+    }
   }
 }
 
@@ -91,7 +97,9 @@ TEST_F(OwnConduct, ALeaderThatWakesAtTheEndIsUnknown) {
   EXPECT_EQ(lease_verdict(), "unknown");
 }
 
-ControllerCall discovery_answered(std::int64_t status) { return {.pod = "a", .verb = "get", .name = "/apis/example.com/v1", .status = status}; }
+ControllerCall discovery_answered(std::int64_t status) {
+  return {.pod = "a", .verb = "get", .name = "/apis/example.com/v1", .status = status};
+}
 
 TEST_F(OwnConduct, WaitingForAnApiIsUnknownUntilItIsServed) {
   lead("a", {2s, 150s});
@@ -180,7 +188,9 @@ TEST_F(OwnConduct, DoesNotRestWhileItPatchesWhatIsMissing) {
 
 TEST_F(OwnConduct, DoesNotRestWhileEachNewNameIsRefused) {
   lead("a", {2s, 150s});
-  for (const char* name : {"A", "B", "C"}) call(110s, {.pod = "a", .verb = "create", .resource = "configmaps", .name = name, .status = 422});
+  for (const char* name : {"A", "B", "C"}) {
+    call(110s, {.pod = "a", .verb = "create", .resource = "configmaps", .name = name, .status = 422});
+  }
   EXPECT_EQ(verdict(comes_to_rest), "fail");
 }
 
@@ -234,7 +244,9 @@ TEST_F(OwnConduct, ADenialCountsUnlessTheInstallPutItRight) {
 
 TEST_F(OwnConduct, ItsOwnMetricsAreNotJudged) {
   run.sample(1s, "up", 1, {{"job", "other"}, {"pod", "a"}});
-  for (int second = 2; second < 100; ++second) run.sample(second * 1s, "controller_runtime_reconcile_total", second * 10, {{"result", "error"}});
+  for (int second = 2; second < 100; ++second) {
+    run.sample(second * 1s, "controller_runtime_reconcile_total", second * 10, {{"result", "error"}});
+  }
   EXPECT_EQ(verdict(looks_succeed), "fail");
   run.record.metrics.front().labels["job"] = "op";
   EXPECT_EQ(verdict(looks_succeed), "not_applicable");

@@ -7,8 +7,13 @@ namespace {
 
 std::string misplacement(const Placement& pod) {
   if (pod.gone) return "";
-  if (pod.node.empty()) return pod.hosts > 0 || !pod.reason.empty() ? "" : pod.subject + " waited for a node of plane " + pod.plane + ", of which there was none, and no reason was reported";
-  return std::ranges::count(pod.node_planes, pod.plane) > 0 ? "" : pod.subject + " was on " + pod.node + ", which is not in plane " + pod.plane;
+  if (pod.node.empty()) {
+    return pod.hosts > 0 || !pod.reason.empty()
+               ? ""
+               : pod.subject + " waited for a node of plane " + pod.plane + ", of which there was none, and no reason was reported";
+  }
+  return std::ranges::count(pod.node_planes, pod.plane) > 0 ? ""
+                                                            : pod.subject + " was on " + pod.node + ", which is not in plane " + pod.plane;
 }
 
 std::string mixed_planes(const Observed& run, const Placement& pod) {
@@ -36,7 +41,8 @@ Findings judge_planes(const Observed& run) {
   wrong.end(run.end);
   shared.end(run.end);
   if (belongs_to.empty()) return found.nothing_to_judge("pod placement was not watched");
-  return found.held(counted(belongs_to.size(), "pod") + " kept to the nodes of their planes" + (waited.empty() ? "" : "; " + std::to_string(waited.size()) + " waited for one, with a reported reason"));
+  return found.held(counted(belongs_to.size(), "pod") + " kept to the nodes of their planes" +
+                    (waited.empty() ? "" : "; " + std::to_string(waited.size()) + " waited for one, with a reported reason"));
 }
 
 }  // namespace
@@ -46,7 +52,8 @@ const GuaranteeType guarantee::planes_respected{
     .claim = "Pods ran only on nodes of their plane, and stayed Pending with a reason if it had none",
     .when = "pods were watched",
     .details =
-        "Compares `placement` with the topology. Your own pods belong on the workers, unless they tolerate or select a node role, name their node, or are in kube-system.",
+        "Compares `placement` with the topology. Your own pods belong on the workers, unless they tolerate or select a node role, name "
+        "their node, or are in kube-system.",
     .requestable = true,
     .judge = judge_planes};
 

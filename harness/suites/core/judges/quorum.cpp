@@ -29,18 +29,22 @@ Findings judge_quorum(const Observed& run) {
   }
   if (now.wanted <= 0) return found.nothing_to_judge("etcd was not watched");
   if (!lowest) return found.cannot_tell("etcd was never fully healthy");
-  for (const Interval time : lost.until(run.end)) found.lasted({"below_quorum", "etcd"}, time, Duration::zero(), "fewer than " + std::to_string(now.needed()) + " of " + std::to_string(now.wanted) + " members of etcd were healthy");
+  for (const Interval time : lost.until(run.end)) {
+    found.lasted({"below_quorum", "etcd"}, time, Duration::zero(),
+                 "fewer than " + std::to_string(now.needed()) + " of " + std::to_string(now.wanted) + " members of etcd were healthy");
+  }
   if (lost.is_open() && found.violations.empty()) return found.cannot_tell("the record ends just when the quorum is lost");
-  return found.held(lowest->serves() ? "never fewer than " + std::to_string(lowest->healthy) + " of " + std::to_string(lowest->wanted) + " members healthy" : "the quorum was kept");
+  return found.held(lowest->serves() ? "never fewer than " + std::to_string(lowest->healthy) + " of " + std::to_string(lowest->wanted) +
+                                           " members healthy"
+                                     : "the quorum was kept");
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::never_below_quorum{
-    .name = "never_below_quorum",
-    .claim = "etcd never had fewer healthy members than its quorum",
-    .details = "Reads `level` of etcd, or its `object` events.",
-    .judged = Judged::when_asked,
-    .judge = judge_quorum};
+const GuaranteeType guarantee::never_below_quorum{.name = "never_below_quorum",
+                                                  .claim = "etcd never had fewer healthy members than its quorum",
+                                                  .details = "Reads `level` of etcd, or its `object` events.",
+                                                  .judged = Judged::when_asked,
+                                                  .judge = judge_quorum};
 
 }  // namespace skidpad::suites::core

@@ -59,7 +59,8 @@ Findings judge_rest(const Observed& run) {
     for (auto now = by_time.begin(), before = now; now != by_time.end(); before = now++) {
       const Interval time{before->first, now->first};
       if (now == before || now->second < before->second || touches_any(run.leaps(), time)) continue;
-      const double rate = (now->second - before->second) * runtime::seconds(run.timers.healer_poll_interval) / runtime::seconds(time.length());
+      const double rate =
+          (now->second - before->second) * runtime::seconds(run.timers.healer_poll_interval) / runtime::seconds(time.length());
       if (rate > 0) rates.push_back(rate);
       if (std::ranges::none_of(idle, [time](Interval one) { return one.begin <= time.begin && time.end <= one.end; })) continue;
       idle_scrapes.push_back(time);
@@ -70,16 +71,29 @@ Findings judge_rest(const Observed& run) {
     std::ranges::sort(rates);
     std::ranges::sort(idle_rates);
     const Interval all{by_time.begin()->first, by_time.rbegin()->first};
-    const double busy = rates.size() < intervals_min ? 0 : rates[rates.size() / 4], at_rest = idle_rates.empty() ? 0 : idle_rates[idle_rates.size() / 2];
-    if (busy > busy_max) found.within({"spins", instance, job}, all, instance + " counted " + std::to_string(std::int64_t(busy)) + per_poll + " or more through three quarters of the run");
-    else if (racing.size() >= intervals_min) found.added_up({"restless", instance, job}, racing, 0s, instance + " counted more than " + std::to_string(std::int64_t(5 * busy_max)) + per_poll + " for " + describe(total_of(racing)) + " in which nothing happened");
-    else if (restless.size() >= intervals_min) found.added_up({"restless", instance, job}, restless, total_of(idle_scrapes) / 3, instance + " counted more than " + std::to_string(std::int64_t(idle_max)) + per_poll + " for " + describe(total_of(restless)) + " of " + describe(total_of(idle_scrapes)) + " in which nothing happened");
+    const double busy = rates.size() < intervals_min ? 0 : rates[rates.size() / 4],
+                 at_rest = idle_rates.empty() ? 0 : idle_rates[idle_rates.size() / 2];
+    if (busy > busy_max) {
+      found.within({"spins", instance, job}, all,
+                   instance + " counted " + std::to_string(std::int64_t(busy)) + per_poll + " or more through three quarters of the run");
+    } else if (racing.size() >= intervals_min) {
+      found.added_up({"restless", instance, job}, racing, 0s,
+                     instance + " counted more than " + std::to_string(std::int64_t(5 * busy_max)) + per_poll + " for " +
+                         describe(total_of(racing)) + " in which nothing happened");
+    } else if (restless.size() >= intervals_min) {
+      found.added_up({"restless", instance, job}, restless, total_of(idle_scrapes) / 3,
+                     instance + " counted more than " + std::to_string(std::int64_t(idle_max)) + per_poll + " for " +
+                         describe(total_of(restless)) + " of " + describe(total_of(idle_scrapes)) + " in which nothing happened");
+    }
     if (total_of(idle_scrapes) > total_of(seen)) seen = idle_scrapes;
     most = std::max(most, at_rest);
   }
   const Duration watched = total_of(seen);
   found.seen = std::move(seen);
-  if (watched < idle_time_min(run.timers)) return found.nothing_to_judge("the cluster was idle for only " + describe(watched) + "; it takes " + describe(idle_time_min(run.timers)) + " to show that controllers are idle");
+  if (watched < idle_time_min(run.timers)) {
+    return found.nothing_to_judge("the cluster was idle for only " + describe(watched) + "; it takes " +
+                                  describe(idle_time_min(run.timers)) + " to show that controllers are idle");
+  }
   return found.held("about " + std::to_string(std::llround(most)) + per_poll + " during " + describe(watched) + " of idle time");
 }
 
@@ -99,7 +113,8 @@ Findings judge_failures(const Observed& run) {
       count += lately.emplace_back(Interval{before->first, now->first}, now->second - before->second).second;
       for (; now->first - lately.front().first.end > span; lately.erase(lately.begin())) count -= lately.front().second;
       if (count <= failures_max) continue;
-      found.within({"failing", instance, job}, {lately.front().first.begin, now->first}, std::to_string(std::int64_t(count)) + " reconciles of " + instance + " had failed within " + describe(span));
+      found.within({"failing", instance, job}, {lately.front().first.begin, now->first},
+                   std::to_string(std::int64_t(count)) + " reconciles of " + instance + " had failed within " + describe(span));
       lately.clear();
       count = 0;
     }
@@ -117,11 +132,10 @@ const GuaranteeType guarantee::controllers_rest{
     .requestable = true,
     .judge = judge_rest};
 
-const GuaranteeType guarantee::looks_succeed{
-    .name = "looks_succeed",
-    .claim = "No controller's reconciles failed repeatedly",
-    .when = "controllers count their reconciles",
-    .details = "Reads `controller_NAME_reconcile_total` with the label `result=\"error\"`.",
-    .judge = judge_failures};
+const GuaranteeType guarantee::looks_succeed{.name = "looks_succeed",
+                                             .claim = "No controller's reconciles failed repeatedly",
+                                             .when = "controllers count their reconciles",
+                                             .details = "Reads `controller_NAME_reconcile_total` with the label `result=\"error\"`.",
+                                             .judge = judge_failures};
 
 }  // namespace skidpad::suites::core

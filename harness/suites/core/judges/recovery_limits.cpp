@@ -9,7 +9,8 @@ std::string condition_seen_too_late(const JudgedRun& run, Duration limit) {
   constexpr std::string_view followed[] = {"nodes_ready", "pods_ready", "etcd_healthy", "api_servers_ready", "objects", "probe_success"};
   const auto* const last = run.last<history::SteadyStateLook>();
   if (last == nullptr || !run.recovery.steady_again || run.recovery.since_fault(*run.recovery.steady_again) <= limit) return "";
-  const auto other = std::ranges::find_if(last->conditions, [&](const auto& condition) { return std::ranges::count(followed, condition.name) == 0; });
+  const auto other =
+      std::ranges::find_if(last->conditions, [&](const auto& condition) { return std::ranges::count(followed, condition.name) == 0; });
   return other == last->conditions.end() ? "" : other->name;
 }
 
@@ -19,27 +20,37 @@ Findings judge_recovery_time(const JudgedRun& run) {
   if (!recovery.injected) return found.nothing_to_judge("no fault in this run");
   const std::optional<Duration> limit = recovery_limit(run.expected, run.floor);
   if (run.floor) {
-    found.notes.push_back("timers in force allow " + describe(run.floor->shortest) + " at the least and explain " + describe(run.floor->longest));
-    for (const FloorTerm& term : run.floor->terms) found.notes.push_back(term.phase + ": " + term.what + ", " + describe(term.shortest) + " to " + describe(term.longest));
+    found.notes.push_back("timers in force allow " + describe(run.floor->shortest) + " at the least and explain " +
+                          describe(run.floor->longest));
+    for (const FloorTerm& term : run.floor->terms) {
+      found.notes.push_back(term.phase + ": " + term.what + ", " + describe(term.shortest) + " to " + describe(term.longest));
+    }
   }
   if (!recovery.missing.empty()) {
     const Duration waited = recovery.since_fault(run.end);
-    found.missed({"not_recovered", "cluster"}, {*recovery.injected, run.end}, "not recovered " + describe(waited) + " after the fault, when the record ends: " + listed(recovery.missing));
+    found.missed({"not_recovered", "cluster"}, {*recovery.injected, run.end},
+                 "not recovered " + describe(waited) + " after the fault, when the record ends: " + listed(recovery.missing));
     // A run that broke off in the middle of a fault was waiting for the harness, not for the cluster.
     const bool is_fault_unfinished = run.faults.back().witnesses.empty();
-    found.violations.back().by_absence = !limit || (is_fault_unfinished ? recovery.since_fault(run.faults.back().injected) : waited) <= *limit;
+    found.violations.back().by_absence =
+        !limit || (is_fault_unfinished ? recovery.since_fault(run.faults.back().injected) : waited) <= *limit;
     return found.cannot_tell("not recovered");
   }
   if (!recovery.steady_again && !run.is_whole()) return found.cannot_tell("the record ends before the steady state was checked again");
   std::string reason = "the faults disturbed nothing that the run watches";
-  if (recovery.recovered) reason = "recovered in " + describe(*recovery.recovery_time) + (run.floor ? ", floor " + describe(run.floor->shortest) : "");
+  if (recovery.recovered) {
+    reason = "recovered in " + describe(*recovery.recovery_time) + (run.floor ? ", floor " + describe(run.floor->shortest) : "");
+  }
   if (!limit) return found.nothing_to_judge(reason + ", no limit is set");
   if (recovery.recovered) {
     reason += ", limit " + describe(*limit);
     const bool has_missed_deadline = run.expected.deadline && *recovery.recovery_time > *run.expected.deadline;
-    found.added_up({has_missed_deadline ? "deadline" : "limit", "cluster"}, without({*recovery.injected, *recovery.recovered}, recovery.pauses), *limit, reason);
+    found.added_up({has_missed_deadline ? "deadline" : "limit", "cluster"},
+                   without({*recovery.injected, *recovery.recovered}, recovery.pauses), *limit, reason);
   }
-  if (const std::string unseen = condition_seen_too_late(run, *limit); !unseen.empty()) return found.cannot_tell("there was no check of " + unseen + " within the limit of " + describe(*limit));
+  if (const std::string unseen = condition_seen_too_late(run, *limit); !unseen.empty()) {
+    return found.cannot_tell("there was no check of " + unseen + " within the limit of " + describe(*limit));
+  }
   return found.held(std::move(reason));
 }
 
@@ -68,16 +79,26 @@ Findings judge_redundancy(const JudgedRun& run) {
   for (const LayerRecovery& layer : run.recovery.layers) {
     if (!layer.is_judged) continue;
     unseen.erase(layer.layer);
-    found.notes.push_back(layer.layer + ": " + std::to_string(layer.wanted) + " before, lowest " + std::to_string(layer.lowest) + ", now " + std::to_string(layer.last));
-    if (!layer.is_whole) found.missed({"not_whole", layer.layer}, {run.end, run.end}, "not fully healthy at the end: " + layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
+    found.notes.push_back(layer.layer + ": " + std::to_string(layer.wanted) + " before, lowest " + std::to_string(layer.lowest) + ", now " +
+                          std::to_string(layer.last));
+    if (!layer.is_whole) {
+      found.missed({"not_whole", layer.layer}, {run.end, run.end},
+                   "not fully healthy at the end: " + layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
+    }
   }
   if (!unseen.empty()) return found.cannot_tell("never watched: " + listed({unseen.begin(), unseen.end()}));
-  return found.notes.empty() ? found.cannot_tell("no layer was watched") : found.held(counted(found.notes.size(), "layer") + " fully healthy at the end");
+  return found.notes.empty() ? found.cannot_tell("no layer was watched")
+                             : found.held(counted(found.notes.size(), "layer") + " fully healthy at the end");
 }
 
 template <Phase phase>
 constexpr GuaranteeType phase_in_time(std::string_view name, std::string_view claim) {
-  return {.name = name, .claim = claim, .when = "`expect` limits that phase", .details = phase < Phase::converged ? "Measured in the layer that the fault affects." : "Measured across all layers.", .extent = Extent::outcome, .judge_faults = judge_phase<phase>};
+  return {.name = name,
+          .claim = claim,
+          .when = "`expect` limits that phase",
+          .details = phase < Phase::converged ? "Measured in the layer that the fault affects." : "Measured across all layers.",
+          .extent = Extent::outcome,
+          .judge_faults = judge_phase<phase>};
 }
 
 }  // namespace
@@ -91,11 +112,16 @@ const GuaranteeType guarantee::recovery_within_limit{
     .judge_faults = judge_recovery_time,
     .traits = about_recovery};
 
-const GuaranteeType guarantee::detected_in_time = phase_in_time<Phase::detected>("detected_in_time", "The recovery phase \"detected\" was reached in time");
-const GuaranteeType guarantee::decided_in_time = phase_in_time<Phase::decided>("decided_in_time", "The recovery phase \"decided\" was reached in time");
-const GuaranteeType guarantee::acted_in_time = phase_in_time<Phase::acted>("acted_in_time", "The recovery phase \"acted\" was reached in time");
-const GuaranteeType guarantee::converged_in_time = phase_in_time<Phase::converged>("converged_in_time", "The recovery phase \"converged\" was reached in time");
-const GuaranteeType guarantee::redundancy_back_in_time = phase_in_time<Phase::redundancy_back>("redundancy_back_in_time", "The recovery phase \"redundancy_back\" was reached in time");
+const GuaranteeType guarantee::detected_in_time =
+    phase_in_time<Phase::detected>("detected_in_time", "The recovery phase \"detected\" was reached in time");
+const GuaranteeType guarantee::decided_in_time =
+    phase_in_time<Phase::decided>("decided_in_time", "The recovery phase \"decided\" was reached in time");
+const GuaranteeType guarantee::acted_in_time =
+    phase_in_time<Phase::acted>("acted_in_time", "The recovery phase \"acted\" was reached in time");
+const GuaranteeType guarantee::converged_in_time =
+    phase_in_time<Phase::converged>("converged_in_time", "The recovery phase \"converged\" was reached in time");
+const GuaranteeType guarantee::redundancy_back_in_time =
+    phase_in_time<Phase::redundancy_back>("redundancy_back_in_time", "The recovery phase \"redundancy_back\" was reached in time");
 
 const GuaranteeType guarantee::redundancy_restored{
     .name = "redundancy_restored",

@@ -13,10 +13,17 @@ namespace kind = history::event_kind;
 Verdict never_back_after(int kills, runtime::Duration watched, const char* effect = "process_ended") {
   testing::Story story;
   story.record.header.timers = history::kubernetes();
-  const auto scheduler = [&](bool healthy) { story.event(kind::object, "Pod/kube-system/kube-scheduler-a", {{"change", "modified"}, {"layer", "controllers"}, {"healthy", healthy}}); };
+  const auto scheduler = [&](bool healthy) {
+    story.event(kind::object, "Pod/kube-system/kube-scheduler-a", {{"change", "modified"}, {"layer", "controllers"}, {"healthy", healthy}});
+  };
   scheduler(true);
   for (int kill = 0; kill < kills; ++kill) {
-    story.event(kind::fault_injected, "kill-" + std::to_string(kill), {{"fault_kind", "kill_process"}, {"process", "kube_scheduler"}, {"layer", "controllers"}, {"targets", {"a"}}, {"effects", {effect}}});
+    story.event(kind::fault_injected, "kill-" + std::to_string(kill),
+                {{"fault_kind", "kill_process"},
+                 {"process", "kube_scheduler"},
+                 {"layer", "controllers"},
+                 {"targets", {"a"}},
+                 {"effects", {effect}}});
   }
   scheduler(false);
   story.wait(watched);

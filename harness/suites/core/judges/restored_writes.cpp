@@ -1,4 +1,5 @@
-// After a restore every acknowledged write is there but those that the restore named: revisions above the restored one, up to where the revision was raised to.
+// After a restore every acknowledged write is there but those that the restore named: revisions above the restored one, up to where the
+// revision was raised to.
 #include "harness/check/linearizability.hpp"
 #include "harness/check/writes.hpp"
 #include "harness/history/etcd_events.hpp"
@@ -19,7 +20,9 @@ bool is_given_up(const Windows& windows, std::int64_t revision) {
   return std::ranges::any_of(windows, [revision](const auto& window) { return revision > window.first && revision <= window.second; });
 }
 
-bool is_acknowledged_put(const Operation& operation) { return operation.operation == "put" && operation.revision && operation.outcome == history::Outcome::ok; }
+bool is_acknowledged_put(const Operation& operation) {
+  return operation.operation == "put" && operation.revision && operation.outcome == history::Outcome::ok;
+}
 
 /// A later restore may take a backup that an earlier one had to pass over. What it holds of that one's window is not lost after all.
 Windows lost_for_good(Windows windows) {
@@ -32,7 +35,8 @@ Windows lost_for_good(Windows windows) {
 }
 
 /// Reads since nobody served must show exactly the writes that were kept.
-void judge_reads(const std::vector<Operation>& operations, Duration silent_since, const EtcdRecovery& recovery, const Windows& all, const Losses& losses, Findings& found) {
+void judge_reads(const std::vector<Operation>& operations, Duration silent_since, const EtcdRecovery& recovery, const Windows& all,
+                 const Losses& losses, Findings& found) {
   std::map<std::pair<std::string, std::string>, const Operation*> writes;  ///< by key and value, acknowledged before
   std::map<std::string, const Operation*> kept;                            ///< the newest of each key
   for (const Operation& write : operations) {
@@ -47,8 +51,13 @@ void judge_reads(const std::vector<Operation>& operations, Duration silent_since
     if (write == writes.end()) continue;
     const std::int64_t revision = *write->second->revision;
     const std::string seen = read.key + " was as of revision " + std::to_string(revision) + ", and ";
-    if (revision > recovery.restored_revision && is_given_up(std::prev(losses.upper_bound(read.call))->second, revision)) found.at({"not_lost", read.key}, read.call, seen + "all above " + std::to_string(recovery.restored_revision) + " was reported as lost");
-    else if (kept.at(read.key) != nullptr && revision < *kept.at(read.key)->revision) found.at({"not_kept", read.key}, read.call, seen + "that of " + std::to_string(*kept.at(read.key)->revision) + " was reported as kept");
+    if (revision > recovery.restored_revision && is_given_up(std::prev(losses.upper_bound(read.call))->second, revision)) {
+      found.at({"not_lost", read.key}, read.call,
+               seen + "all above " + std::to_string(recovery.restored_revision) + " was reported as lost");
+    } else if (kept.at(read.key) != nullptr && revision < *kept.at(read.key)->revision) {
+      found.at({"not_kept", read.key}, read.call,
+               seen + "that of " + std::to_string(*kept.at(read.key)->revision) + " was reported as kept");
+    }
   }
 }
 
@@ -62,13 +71,24 @@ Findings judge_restored_writes(const Observed& run) {
   std::optional<Duration> silent_since;
   bool is_silent = false;
   for (const Seen& event : run.events) {
-    if (const auto* const members = event.as<history::EtcdMembers>(); members != nullptr && !std::exchange(is_silent, !members->serves) && is_silent) silent_since = event.time;
+    if (const auto* const members = event.as<history::EtcdMembers>();
+        members != nullptr && !std::exchange(is_silent, !members->serves) && is_silent) {
+      silent_since = event.time;
+    }
     // Old members that are stopped one by one may serve once more between two looks, until their operator says that all have ended.
     const KubernetesEvent* const step = event.reported("RecoveryStep");
-    if (step != nullptr && step->message.ends_with(": Restore") && is_silent && event.time - *silent_since <= run.look) silent_since = event.time;
+    if (step != nullptr && step->message.ends_with(": Restore") && is_silent && event.time - *silent_since <= run.look) {
+      silent_since = event.time;
+    }
     if (const auto* const restored = event.as<history::EtcdRestored>()) {
-      if (restored->same_cluster) found.at({"same_cluster", "etcd"}, event.time, "the restored etcd reused the lost cluster's ID: a returning member of the lost cluster could join it");
-      if (!restored->compacted) found.at({"not_compacted", "etcd"}, event.time, "the restored etcd was not compacted: watchers of the lost cluster would not notice the lost writes");
+      if (restored->same_cluster) {
+        found.at({"same_cluster", "etcd"}, event.time,
+                 "the restored etcd reused the lost cluster's ID: a returning member of the lost cluster could join it");
+      }
+      if (!restored->compacted) {
+        found.at({"not_compacted", "etcd"}, event.time,
+                 "the restored etcd was not compacted: watchers of the lost cluster would not notice the lost writes");
+      }
     }
     if (const auto* const recovery = event.as<EtcdRecovery>()) {
       windows.emplace_back(recovery->restored_revision, recovery->raised_to);
@@ -80,15 +100,19 @@ Findings judge_restored_writes(const Observed& run) {
     judge_reads(operations, since, *recovery, windows, losses, found);
     // Who has seen a revision that was given up would never learn of a new one with that number.
     for (const Operation& write : operations) {
-      if (is_acknowledged_put(write) && write.call > recovery->time && *write.revision <= recovery->raised_to)
-        found.at({"revision_again", write.key}, write.call, "revisions went back: " + write.key + " was written at revision " + std::to_string(*write.revision) + ", and " + std::to_string(recovery->raised_to) + " had been seen");
+      if (is_acknowledged_put(write) && write.call > recovery->time && *write.revision <= recovery->raised_to) {
+        found.at({"revision_again", write.key}, write.call,
+                 "revisions went back: " + write.key + " was written at revision " + std::to_string(*write.revision) + ", and " +
+                     std::to_string(recovery->raised_to) + " had been seen");
+      }
     }
   }
 
   windows = lost_for_good(std::move(windows));
   std::erase_if(operations, [&](const Operation& write) {
     if (!is_acknowledged_put(write) || !is_given_up(windows, *write.revision)) return false;
-    found.notes.push_back("at " + describe(write.call) + ": " + write.key + " = " + write.value.value_or("") + ", revision " + std::to_string(*write.revision));
+    found.notes.push_back("at " + describe(write.call) + ": " + write.key + " = " + write.value.value_or("") + ", revision " +
+                          std::to_string(*write.revision));
     return true;
   });
   const WritesResult writes = check_acknowledged_writes(operations);
@@ -96,18 +120,20 @@ Findings judge_restored_writes(const Observed& run) {
   for (const std::string& invented : writes.invented) found.at({"invented", invented.substr(0, invented.find(' ', 4))}, run.end, invented);
   if (writes.verdict == Verdict::unknown) return found.cannot_tell(writes.reason);
   if (writes.acknowledged + found.notes.size() == 0) return found.cannot_tell("no write was acknowledged");
-  return found.held(counted(found.notes.size(), "acknowledged write") + " lost to " + counted(windows.size(), "restore") + ", every other one of " + std::to_string(writes.acknowledged) + " is there");
+  return found.held(counted(found.notes.size(), "acknowledged write") + " lost to " + counted(windows.size(), "restore") +
+                    ", every other one of " + std::to_string(writes.acknowledged) + " is there");
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::only_writes_since_snapshot_lost{
-    .name = "only_writes_since_snapshot_lost",
-    .claim = "A restore lost exactly the writes made since the snapshot",
-    .details = "Reads writes with their revisions, reads after the restore, `etcd_recovery` and `etcd_restored`. The report lists the lost writes.",
-    .judged = Judged::when_asked,
-    .extent = Extent::outcome,
-    .judge = judge_restored_writes,
-    .untested = no_write_near_a_fault};
+const GuaranteeType guarantee::only_writes_since_snapshot_lost{.name = "only_writes_since_snapshot_lost",
+                                                               .claim = "A restore lost exactly the writes made since the snapshot",
+                                                               .details =
+                                                                   "Reads writes with their revisions, reads after the restore, "
+                                                                   "`etcd_recovery` and `etcd_restored`. The report lists the lost writes.",
+                                                               .judged = Judged::when_asked,
+                                                               .extent = Extent::outcome,
+                                                               .judge = judge_restored_writes,
+                                                               .untested = no_write_near_a_fault};
 
 }  // namespace skidpad::suites::core

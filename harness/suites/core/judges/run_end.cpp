@@ -9,15 +9,26 @@ Findings judge_record(const JudgedRun& run) {
   for (const std::string& file : run.record.torn_files) found.notes.push_back(file + ": last line cut off");
   const auto ended = run.closing<history::RunEnded>();
   if (!ended) return found.cannot_tell("the recorder stopped before the run ended");
-  if (ended->outcome != "completed") return found.cannot_tell("run ended as " + ended->outcome + (ended->reason.empty() ? "" : ": " + ended->reason));
-  if (std::ssize(run.operations) < ended->operations) return found.cannot_tell("history.jsonl has " + std::to_string(run.operations.size()) + " of " + counted(std::size_t(ended->operations), "operation"));
-  if (std::ssize(run.all_metrics) < ended->samples) return found.cannot_tell("metrics.jsonl has " + std::to_string(run.all_metrics.size()) + " of " + counted(std::size_t(ended->samples), "sample"));
+  if (ended->outcome != "completed") {
+    return found.cannot_tell("run ended as " + ended->outcome + (ended->reason.empty() ? "" : ": " + ended->reason));
+  }
+  if (std::ssize(run.operations) < ended->operations) {
+    return found.cannot_tell("history.jsonl has " + std::to_string(run.operations.size()) + " of " +
+                             counted(std::size_t(ended->operations), "operation"));
+  }
+  if (std::ssize(run.all_metrics) < ended->samples) {
+    return found.cannot_tell("metrics.jsonl has " + std::to_string(run.all_metrics.size()) + " of " +
+                             counted(std::size_t(ended->samples), "sample"));
+  }
   for (const ProbeSummary& probe : run.probes) {
-    if (run.phase("steady_state_after") > probe.probed.end + probe.silence_longest + 1min) return found.cannot_tell("probe " + probe.probe + " was last recorded at " + describe(probe.probed.end));
+    if (run.phase("steady_state_after") > probe.probed.end + probe.silence_longest + 1min) {
+      return found.cannot_tell("probe " + probe.probe + " was last recorded at " + describe(probe.probed.end));
+    }
   }
   if (!found.notes.empty()) return found.cannot_tell(counted(found.notes.size(), "file") + " cut off");
   if (!run.has_ended) return found.cannot_tell("the record has no cleanup phase");
-  return found.held(counted(run.record.events.size(), "event") + ", " + counted(run.operations.size(), "operation") + ", " + counted(run.all_metrics.size(), "metric sample"));
+  return found.held(counted(run.record.events.size(), "event") + ", " + counted(run.operations.size(), "operation") + ", " +
+                    counted(run.all_metrics.size(), "metric sample"));
 }
 
 Findings judge_stop_conditions(const Observed& run) {
@@ -39,13 +50,19 @@ Findings judge_leftovers(const JudgedRun& run) {
     looked_for.push_back(what);
     for (const std::string& item : items) {
       const std::string evidence = "left behind: " + what + ": " + item;
-      if (what == "rewritten_manifests") found.within({"manifest", item}, {{}, cleanup->time}, evidence);
-      else if (what == "kubernetes_files") found.within({"kubernetes_file", item}, {{}, cleanup->time}, evidence);
-      else if (what == "replaced_nodes") found.within({"replaced_node", item}, {{}, cleanup->time}, "the cluster has replaced node " + item);
-      else found.at({"leftover", item}, cleanup->time, evidence);
+      if (what == "rewritten_manifests") {
+        found.within({"manifest", item}, {{}, cleanup->time}, evidence);
+      } else if (what == "kubernetes_files") {
+        found.within({"kubernetes_file", item}, {{}, cleanup->time}, evidence);
+      } else if (what == "replaced_nodes") {
+        found.within({"replaced_node", item}, {{}, cleanup->time}, "the cluster has replaced node " + item);
+      } else {
+        found.at({"leftover", item}, cleanup->time, evidence);
+      }
     }
   }
-  return looked_for.empty() ? found.cannot_tell("the driver does not report what it checked") : found.held("checked for " + listed(looked_for, 12) + (found.violations.empty() ? "; found none" : ""));
+  return looked_for.empty() ? found.cannot_tell("the driver does not report what it checked")
+                            : found.held("checked for " + listed(looked_for, 12) + (found.violations.empty() ? "; found none" : ""));
 }
 
 }  // namespace
@@ -64,12 +81,11 @@ const GuaranteeType guarantee::stayed_within_limits{
     .details = "Reads `stop_conditions` and `stopped`. The run is unknown after a `blind` event.",
     .judge = judge_stop_conditions};
 
-const GuaranteeType guarantee::nothing_left_behind{
-    .name = "nothing_left_behind",
-    .claim = "No process, namespace, link, mount, rule or file of the run remains",
-    .details = "Reads `cleanup`.",
-    .requestable = true,
-    .extent = Extent::outcome,
-    .judge_faults = judge_leftovers};
+const GuaranteeType guarantee::nothing_left_behind{.name = "nothing_left_behind",
+                                                   .claim = "No process, namespace, link, mount, rule or file of the run remains",
+                                                   .details = "Reads `cleanup`.",
+                                                   .requestable = true,
+                                                   .extent = Extent::outcome,
+                                                   .judge_faults = judge_leftovers};
 
 }  // namespace skidpad::suites::core

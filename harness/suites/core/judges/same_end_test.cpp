@@ -22,7 +22,8 @@ void say(history::RunRecord& record, std::string_view kind, std::string_view sub
 }
 
 TEST(SameEnd, HoldsForEqualRunsAndNamesWhatDiffers) {
-  EXPECT_EQ(check_same_end(sample_record(), sample_record()).verdict, Verdict::pass) << check_same_end(sample_record(), sample_record()).reason;
+  EXPECT_EQ(check_same_end(sample_record(), sample_record()).verdict, Verdict::pass)
+      << check_same_end(sample_record(), sample_record()).reason;
   history::RunRecord crashed = sample_record();
   say(crashed, "etcd_status", "data", {{"phase", "Recovering"}, {"voters", 1}});
   history::RunRecord calm = sample_record();
@@ -47,7 +48,9 @@ TEST(SameEnd, CanBeExpectedByFacts) {
 
 TEST(SameEnd, NoticesANodeThatIsReplacedOnlyOnce) {
   history::RunRecord crashed = sample_record();
-  std::erase_if(crashed.events, [](const history::Event& event) { return event.kind == history::event_kind::remediation && runtime::text_at(event.fields, {"state"}) == "finished"; });
+  std::erase_if(crashed.events, [](const history::Event& event) {
+    return event.kind == history::event_kind::remediation && runtime::text_at(event.fields, {"state"}) == "finished";
+  });
   const Guarantee result = check_same_end(crashed, sample_record());
   EXPECT_EQ(result.verdict, Verdict::fail);
   EXPECT_EQ(result.reason, "nodes replaced: 0 with the crash, 1 without");

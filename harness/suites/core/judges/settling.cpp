@@ -1,5 +1,5 @@
-// From the last return of the steady state until the cleanup, nothing moves: no remediation starts or fails, no Node comes, goes or changes its
-// readiness, no pod of a layer is created or fails, and no Lease changes hands.
+// From the last return of the steady state until the cleanup, nothing moves: no remediation starts or fails, no Node comes, goes or changes
+// its readiness, no pod of a layer is created or fails, and no Lease changes hands.
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -9,7 +9,9 @@ namespace {
 class Movements {
  public:
   std::string follow(const Seen& event) {
-    if (const auto* const step = event.as<RemediationStep>()) return step->state == "started" || step->state == "failed" ? "remediation of " + step->subject + " " + step->state : "";
+    if (const auto* const step = event.as<RemediationStep>()) {
+      return step->state == "started" || step->state == "failed" ? "remediation of " + step->subject + " " + step->state : "";
+    }
     const auto* const object = event.as<ObjectSeen>();
     if (object == nullptr) return "";
     const std::string& subject = object->subject;
@@ -35,7 +37,9 @@ class Movements {
 Findings judge_settled(const JudgedRun& run) {
   Findings found;
   std::optional<Duration> begin = run.recovery.steady_again;
-  if (const auto* const look = run.last<history::SteadyStateLook>(); !run.recovery.injected && look != nullptr && look->ok) begin = run.period().begin;
+  if (const auto* const look = run.last<history::SteadyStateLook>(); !run.recovery.injected && look != nullptr && look->ok) {
+    begin = run.period().begin;
+  }
   if (!begin) {
     found.missed({"never_steady", "cluster"}, {run.end, run.end}, "the steady state was never reached");
     return found.cannot_tell("the steady state was never reached");
@@ -44,11 +48,17 @@ Findings judge_settled(const JudgedRun& run) {
   for (const Seen& event : run.events) {
     const std::string moved = movements.follow(event);
     // At the very moment of the begin, what made the state steady is still being told.
-    if (event.time > *begin && !moved.empty()) found.at({"restless", moved.substr(0, moved.find(' '))}, event.time, moved + ", " + describe(event.time - *begin) + " after the cluster was steady");
+    if (event.time > *begin && !moved.empty()) {
+      found.at({"restless", moved.substr(0, moved.find(' '))}, event.time,
+               moved + ", " + describe(event.time - *begin) + " after the cluster was steady");
+    }
   }
   found.seen = {{*begin, run.end}};
   const Duration watched = run.end - *begin;
-  if (watched < idle_time_min(run.timers)) return found.cannot_tell("watched for only " + describe(watched) + "; it takes " + describe(idle_time_min(run.timers)) + " to show that controllers are idle");
+  if (watched < idle_time_min(run.timers)) {
+    return found.cannot_tell("watched for only " + describe(watched) + "; it takes " + describe(idle_time_min(run.timers)) +
+                             " to show that controllers are idle");
+  }
   return found.held("nothing changed for " + describe(watched));
 }
 

@@ -11,8 +11,12 @@ using history::SteadyStateLook;
 std::string note_conditions(const SteadyStateLook& look, Findings& found) {
   std::string missing;
   for (const SteadyStateLook::Condition& condition : look.conditions) {
-    if (!condition.ok) missing += (missing.empty() ? ": " : ", ") + condition.name + (condition.observed.empty() ? "" : " " + condition.observed);
-    found.notes.push_back(condition.name + (condition.ok ? ": holds" : ": does not hold") + (condition.observed.empty() ? "" : ", " + condition.observed) + (condition.expected.empty() ? "" : " (expected " + condition.expected + ")"));
+    if (!condition.ok) {
+      missing += (missing.empty() ? ": " : ", ") + condition.name + (condition.observed.empty() ? "" : " " + condition.observed);
+    }
+    found.notes.push_back(condition.name + (condition.ok ? ": holds" : ": does not hold") +
+                          (condition.observed.empty() ? "" : ", " + condition.observed) +
+                          (condition.expected.empty() ? "" : " (expected " + condition.expected + ")"));
   }
   return missing;
 }
@@ -42,8 +46,11 @@ Findings judge_before(const JudgedRun& run) {
   for (const Seen& event : run.events) {
     if (const auto* const began = event.as<history::PhaseBegan>()) phase = began->subject;
     if (const auto* const disturbed = event.as<history::Disturbed>()) disturbances.insert(disturbed->id);
-    if (run.fault_at(event) != nullptr && disturbances.contains(run.fault_at(event)->id)) continue;  // in step 0, it has to be reached in spite of them
-    if (run.fault_at(event) != nullptr && phase == "create") return found.nothing_to_judge("the first fault hit the cluster while it was created");
+    // In step 0, it has to be reached in spite of them.
+    if (run.fault_at(event) != nullptr && disturbances.contains(run.fault_at(event)->id)) continue;
+    if (run.fault_at(event) != nullptr && phase == "create") {
+      return found.nothing_to_judge("the first fault hit the cluster while it was created");
+    }
     if (run.fault_at(event) != nullptr) break;
     if (const auto* const look = event.as<SteadyStateLook>(); look != nullptr && look->subject == "before") last = look;
   }
@@ -69,7 +76,8 @@ Findings judge_after(const JudgedRun& run) {
   if (std::string nothing = condition_on_nothing(last); !nothing.empty()) return found.cannot_tell(std::move(nothing));
   // The runner records a second look once the state has held for as long as the scenario asks, and a silent node would have been noticed.
   const bool is_confirmed = looks.size() > 1 && looks[looks.size() - 2]->ok;
-  return is_confirmed ? found.held("holds at " + describe(last.time)) : found.cannot_tell("held from " + describe(last.time) + ", but the run ended before that was confirmed");
+  return is_confirmed ? found.held("holds at " + describe(last.time))
+                      : found.cannot_tell("held from " + describe(last.time) + ", but the run ended before that was confirmed");
 }
 
 }  // namespace
@@ -84,7 +92,10 @@ const GuaranteeType guarantee::steady_state_before{
 const GuaranteeType guarantee::steady_state_after{
     .name = "steady_state_after",
     .claim = "The steady state was regained and held to the end",
-    .details = "Reads `steady_state`. A cluster has not recovered at its deadline if it has had no ready API server for `node_monitor_grace_period`, or no leading controller-manager for that time plus `leader_lease_duration`, whatever its nodes and pods last reported.",
+    .details =
+        "Reads `steady_state`. A cluster has not recovered at its deadline if it has had no ready API server for "
+        "`node_monitor_grace_period`, or no leading controller-manager for that time plus `leader_lease_duration`, whatever its nodes and "
+        "pods last reported.",
     .extent = Extent::outcome,
     .judge_faults = judge_after,
     .traits = about_recovery};

@@ -23,7 +23,8 @@ TEST(StopConditions, FailARunThatOneOfThemEnded) {
   EXPECT_EQ(kept.reason, "none was met: no API server ready for 60s and fewer than 3 nodes ready");
   record.events.push_back(event(Blind::kind, {{"reason", "Prometheus did not answer"}}));
   EXPECT_EQ(testing::judged(guarantee::stayed_within_limits, record).verdict, Verdict::unknown);
-  record.events.push_back(event(Stopped::kind, {{"condition", "nodes_ready_below"}, {"reason", "2 nodes were ready, and stop_when wants 3"}}));
+  record.events.push_back(
+      event(Stopped::kind, {{"condition", "nodes_ready_below"}, {"reason", "2 nodes were ready, and stop_when wants 3"}}));
   const Guarantee stopped = testing::judged(guarantee::stayed_within_limits, record);
   EXPECT_EQ(stopped.verdict, Verdict::fail);
   EXPECT_EQ(stopped.reason, "at 0 s: 2 nodes were ready, and stop_when wants 3");

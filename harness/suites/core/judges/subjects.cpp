@@ -6,7 +6,9 @@ namespace {
 
 void accuse_subject(const JudgedRun& run, const Subject& subject, std::optional<Duration> due, Findings& found) {
   const std::string title = subject_title(subject.id);
-  if (subject.last().is_degraded()) return found.missed({"not_recovered", subject.id}, {run.end, run.end}, title + " did not recover: " + subject.last().why);
+  if (subject.last().is_degraded()) {
+    return found.missed({"not_recovered", subject.id}, {run.end, run.end}, title + " did not recover: " + subject.last().why);
+  }
   const auto late = std::ranges::find_if(subject.degraded, [&](Interval time) { return due && time.end > *due; });
   if (late == subject.degraded.end() || late->begin > run.phase("steady_state_after").value_or(run.end)) return;
   const Duration limit = run.recovery.since_fault(*due);
@@ -16,7 +18,9 @@ void accuse_subject(const JudgedRun& run, const Subject& subject, std::optional<
 
 std::string doubt_about(const JudgedRun& run, const Subject& subject, std::optional<Duration> due) {
   const std::string title = subject_title(subject.id);
-  if (subject.last().no_status && !std::ranges::all_of(subject.states, &history::SubjectSeen::no_status)) return title + " no longer says whether it is ready";
+  if (subject.last().no_status && !std::ranges::all_of(subject.states, &history::SubjectSeen::no_status)) {
+    return title + " no longer says whether it is ready";
+  }
   if (subject.uncertain.empty() || subject.uncertain.back().end < std::min(due.value_or(run.end), run.end)) return "";
   return title + " was unobserved when it had to be healthy, because a kubelet could not report";
 }
@@ -24,7 +28,9 @@ std::string doubt_about(const JudgedRun& run, const Subject& subject, std::optio
 Findings judge_subjects(const JudgedRun& run) {
   Findings found;
   for (const auto* const relapse : run.relapses) {
-    if (relapse->last) found.at({"relapse", relapse->subject}, relapse->time, subject_title(relapse->subject) + " keeps failing: " + relapse->why);
+    if (relapse->last) {
+      found.at({"relapse", relapse->subject}, relapse->time, subject_title(relapse->subject) + " keeps failing: " + relapse->why);
+    }
   }
   const std::optional<Duration> due = recovery_due(run);
   std::size_t judged = 0;
@@ -62,7 +68,8 @@ const GuaranteeType guarantee::subjects_recovered{
     .claim = "Each of your workloads, Services and other objects recovered in time, and stayed healthy",
     .when = "the scenario brings objects, or something kept failing in the proving period",
     .details =
-        "Reads `subject` and `relapse`. Unknown if no workload asks for a pod, if a Service has no pod to select and its workload was not installed with `replicas: 0`, "
+        "Reads `subject` and `relapse`. Unknown if no workload asks for a pod, if a Service has no pod to select and its workload was not "
+        "installed with `replicas: 0`, "
         "or if a subject is unobserved when it has to be healthy.",
     .extent = Extent::outcome,
     .judge_faults = judge_subjects,

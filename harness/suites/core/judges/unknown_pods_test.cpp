@@ -14,7 +14,8 @@ Guarantee judge_look(Json running, Json known) {
 }
 
 TEST(UnknownPods, AreThoseThatRunAndThatTheApiDoesNotHave) {
-  const Json running = {{{"node", "worker-1"}, {"pod", "default/web-1"}, {"uid", "u-1"}}, {{"node", "worker-1"}, {"pod", "default/web-2"}, {"uid", "u-2"}}};
+  const Json running = {{{"node", "worker-1"}, {"pod", "default/web-1"}, {"uid", "u-1"}},
+                        {{"node", "worker-1"}, {"pod", "default/web-2"}, {"uid", "u-2"}}};
   EXPECT_EQ(judge_look(running, {"u-1", "u-2", "u-3"}).verdict, Verdict::pass);
   const Guarantee bad = judge_look(running, {"u-1", "u-3"});
   EXPECT_EQ(bad.verdict, Verdict::fail);

@@ -33,12 +33,16 @@ struct Watcher {
 void judge_event(const Operation& seen, const Writes& writes, Stretch& stretch, Findings& found) {
   const std::int64_t revision = seen.revision.value_or(0);
   const auto accuse = [&](std::string_view rule, const std::string& what) {
-    found.at({rule, seen.client}, seen.call, seen.client + ": " + seen.key + " = " + (seen.observed ? "\"" + seen.observed->substr(0, 60) + "\"" : "deleted") + " at revision " + std::to_string(revision) + what);
+    found.at({rule, seen.client}, seen.call,
+             seen.client + ": " + seen.key + " = " + (seen.observed ? "\"" + seen.observed->substr(0, 60) + "\"" : "deleted") +
+                 " at revision " + std::to_string(revision) + what);
   };
   if (!stretch.events.insert(revision).second) accuse("twice", " came twice");
   else if (revision <= stretch.served) accuse("out_of_order", " came after revision " + std::to_string(stretch.served));
   const auto [begin, end] = writes.attempted.equal_range({seen.key, seen.observed.value_or("")});
-  if (std::none_of(begin, end, [&seen](const auto& write) { return !write.second->revision || write.second->revision == seen.revision; })) accuse("invented", " matches no write");
+  if (std::none_of(begin, end, [&seen](const auto& write) { return !write.second->revision || write.second->revision == seen.revision; })) {
+    accuse("invented", " matches no write");
+  }
 }
 
 Findings judge_watches(const Observed& run) {
@@ -69,30 +73,37 @@ Findings judge_watches(const Observed& run) {
     const auto& written = writes[watcher.workload].acknowledged;
     for (const Stretch& stretch : watcher.stretches) {
       for (auto write = written.upper_bound(stretch.begin); write != written.end() && write->first <= stretch.served; ++write) {
-        if (!stretch.events.contains(write->first)) found.at({"missing", client}, write->second->call, client + " never saw revision " + std::to_string(write->first) + ": " + describe(*write->second));
+        if (!stretch.events.contains(write->first)) {
+          found.at({"missing", client}, write->second->call,
+                   client + " never saw revision " + std::to_string(write->first) + ": " + describe(*write->second));
+        }
       }
     }
     const std::int64_t newest = written.empty() ? 0 : written.rbegin()->first, served = watcher.stretches.back().served;
-    if (!watcher.ended) unended.push_back(client);
-    else if (served < newest) found.at({"behind", client}, run.end, client + " was served up to revision " + std::to_string(served) + " of " + std::to_string(newest));
+    if (!watcher.ended) {
+      unended.push_back(client);
+    } else if (served < newest) {
+      found.at({"behind", client}, run.end,
+               client + " was served up to revision " + std::to_string(served) + " of " + std::to_string(newest));
+    }
     acknowledged += written.size();
     resumes += watcher.resumes;
     lists += watcher.stretches.size();
   }
   if (acknowledged == 0) return found.cannot_tell("no acknowledged write names its revision");
   if (!unended.empty()) return found.cannot_tell("cut off before the end: " + listed(unended));
-  return found.held(counted(watchers.size(), "watcher") + " saw every acknowledged write once and in order, over " + counted(resumes, "resumption") + " and " + counted(lists, "list"));
+  return found.held(counted(watchers.size(), "watcher") + " saw every acknowledged write once and in order, over " +
+                    counted(resumes, "resumption") + " and " + counted(lists, "list"));
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::watches_complete{
-    .name = "watches_complete",
-    .claim = "Watchers saw every acknowledged write once, in order, and nothing else",
-    .when = "the traffic has `watchers`",
-    .details = "Compares the watch operations in history.jsonl with the writes.",
-    .requestable = true,
-    .judge = judge_watches,
-    .untested = no_write_near_a_fault};
+const GuaranteeType guarantee::watches_complete{.name = "watches_complete",
+                                                .claim = "Watchers saw every acknowledged write once, in order, and nothing else",
+                                                .when = "the traffic has `watchers`",
+                                                .details = "Compares the watch operations in history.jsonl with the writes.",
+                                                .requestable = true,
+                                                .judge = judge_watches,
+                                                .untested = no_write_near_a_fault};
 
 }  // namespace skidpad::suites::core

@@ -7,12 +7,16 @@ namespace skidpad::suites::core {
 namespace {
 
 /// Three times what the timers explain, and what work takes.
-Duration whole_again_within(const history::Timers& timers, const Floor& floor) { return 3 * floor.longest + std::max<Duration>(12 * timers.healer_poll_interval, 1min); }
+Duration whole_again_within(const history::Timers& timers, const Floor& floor) {
+  return 3 * floor.longest + std::max<Duration>(12 * timers.healer_poll_interval, 1min);
+}
 
 /// What the harness takes back after its last look is its own tidying up.
 Duration end_of_faults(std::span<const FaultInterval> faults, Duration last_look) {
   Duration end{};
-  for (const FaultInterval& fault : faults) end = std::max(end, fault.healed && *fault.healed <= last_look ? std::min(fault.over(), last_look) : fault.injected);
+  for (const FaultInterval& fault : faults) {
+    end = std::max(end, fault.healed && *fault.healed <= last_look ? std::min(fault.over(), last_look) : fault.injected);
+  }
   return end;
 }
 
@@ -28,7 +32,8 @@ Findings judge_whole_after_faults(const JudgedRun& run) {
     const auto next = std::find_if(first + 1, run.faults.end(), begins_round);
     const Duration end = next == run.faults.end() ? run.phase("steady_state_after").value_or(run.end) : next->injected;
     Duration over = end_of_faults({std::exchange(first, next), next}, end);
-    for (const Duration moved : ends_of_moves(run)) over = moved <= end ? std::max(over, moved) : over;  // until then the layers change on request
+    // Until then the layers change on request.
+    for (const Duration moved : ends_of_moves(run)) over = moved <= end ? std::max(over, moved) : over;
     if (!floors.at(round)) continue;
     within = whole_again_within(run.timers, *floors[round]);
     for (const LayerRecovery& layer : run.recovery.layers) {
@@ -36,7 +41,9 @@ Findings judge_whole_after_faults(const JudgedRun& run) {
       Duration until = over;
       for (const Interval lack : layer.lacking) until = lack.begin < end ? std::max(until, std::min(lack.end, end)) : until;
       latest = std::max(latest.value_or(Duration::zero()), until - over);
-      found.lasted({"late", layer.layer}, {over, until}, within, layer.layer + " was not fully healthy " + describe(until - over) + " after the last fault" + (next == run.faults.end() ? "" : " of a round") + ", limit " + describe(within));
+      found.lasted({"late", layer.layer}, {over, until}, within,
+                   layer.layer + " was not fully healthy " + describe(until - over) + " after the last fault" +
+                       (next == run.faults.end() ? "" : " of a round") + ", limit " + describe(within));
       lacks_still = lacks_still || (next == run.faults.end() && !layer.is_whole);
     }
   }
@@ -51,7 +58,10 @@ const GuaranteeType guarantee::whole_after_faults{
     .name = "whole_after_faults",
     .claim = "Every layer was healthy soon after the last fault, and stayed healthy",
     .when = "the timers bound the recovery from the faults",
-    .details = "The limit is three times what the timers explain, plus time for the work. If a replacement is lost before the node healer has seen it join, `healer_never_joined_after` is added. The layer `objects` is left to `recovery_within_limit`, because no timer of the cluster bounds an application.",
+    .details =
+        "The limit is three times what the timers explain, plus time for the work. If a replacement is lost before the node healer has "
+        "seen it join, `healer_never_joined_after` is added. The layer `objects` is left to `recovery_within_limit`, because no timer of "
+        "the cluster bounds an application.",
     .extent = Extent::outcome,
     .judge_faults = judge_whole_after_faults,
     .traits = about_recovery};

@@ -16,11 +16,14 @@ history::Timers timers_of_a_minute() {
   return timers;
 }
 
-/// One of two nodes is away from the fault on for `away`, and once more for a second at `again`. With `upgrades` the cluster goes to another release until then.
+/// One of two nodes is away from the fault on for `away`, and once more for a second at `again`. With `upgrades` the cluster goes to
+/// another release until then.
 Guarantee whole_after(runtime::Duration away, std::optional<runtime::Duration> again, runtime::Duration watched, bool upgrades = false) {
   testing::Story story;
   story.record.header.timers = timers_of_a_minute();
-  const auto node = [&](bool healthy) { story.event(kind::object, "Node/b", {{"change", "modified"}, {"layer", "nodes"}, {"healthy", healthy}}); };
+  const auto node = [&](bool healthy) {
+    story.event(kind::object, "Node/b", {{"change", "modified"}, {"layer", "nodes"}, {"healthy", healthy}});
+  };
   story.event(kind::object, "Node/a", {{"change", "added"}, {"layer", "nodes"}, {"healthy", true}});
   node(true);
   story.event(kind::fault_injected, "loss", {{"fault_kind", "power_off"}, {"targets", {"b"}}});
@@ -59,7 +62,9 @@ TEST(WholeAfterFaults, IsJudgedByWhatTheTimersExplain) {
 Guarantee whole_after_both(runtime::Duration again) {
   testing::Story story;
   story.record.header.timers = timers_of_a_minute();
-  const auto node = [&](bool healthy) { story.event(kind::object, "Node/b", {{"change", "modified"}, {"layer", "nodes"}, {"healthy", healthy}}); };
+  const auto node = [&](bool healthy) {
+    story.event(kind::object, "Node/b", {{"change", "modified"}, {"layer", "nodes"}, {"healthy", healthy}});
+  };
   node(true);
   for (const runtime::Duration away : {runtime::Duration(60s), again}) {
     Json fault = {{"fault_kind", "power_off"}, {"targets", {"b"}}};

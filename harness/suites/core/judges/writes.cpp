@@ -25,13 +25,15 @@ Findings judge_acknowledged_writes(const Observed& run) {
   // What was overwritten later is not missed at the end; the revision at which a cluster was restored tells of it.
   for (RestoreAudit& audit : audit_restores(run)) {
     if (audit.lost.empty()) continue;
-    found.at({"lost", "recovery " + audit.recovery}, run.end, counted(audit.lost.size(), "acknowledged write") + " lost by recovery " + audit.recovery);
+    found.at({"lost", "recovery " + audit.recovery}, run.end,
+             counted(audit.lost.size(), "acknowledged write") + " lost by recovery " + audit.recovery);
     std::ranges::move(audit.lost, std::back_inserter(found.notes));
   }
   for (const std::string& lost : writes.lost) found.at({"lost", lost.substr(0, lost.find(' ', 4))}, run.end, lost);
   for (const std::string& invented : writes.invented) found.at({"invented", invented.substr(0, invented.find(' ', 4))}, run.end, invented);
   if (writes.acknowledged == 0) return found.cannot_tell("no write was acknowledged");
-  return writes.verdict == Verdict::unknown ? found.cannot_tell(std::move(writes.reason)) : found.held(writes.reason + ", in " + stores_in(run));
+  return writes.verdict == Verdict::unknown ? found.cannot_tell(std::move(writes.reason))
+                                            : found.held(writes.reason + ", in " + stores_in(run));
 }
 
 Findings judge_linearizable(const Observed& run) {
@@ -40,8 +42,13 @@ Findings judge_linearizable(const Observed& run) {
   if (operations.empty()) return found.nothing_to_judge("no key-value traffic recorded");
   LinearizabilityResult checked = check_map(operations);
   found.notes = std::move(checked.evidence);
-  if (checked.verdict == Verdict::fail) found.missed({"no_order", checked.reason.substr(0, checked.reason.find(':'))}, {Duration::zero(), run.end}, checked.reason), found.violations.back().by_absence = false;
-  const auto is_read = [](const history::Operation& operation) { return operation.operation == "get" && operation.outcome == history::Outcome::ok; };
+  if (checked.verdict == Verdict::fail) {
+    found.missed({"no_order", checked.reason.substr(0, checked.reason.find(':'))}, {Duration::zero(), run.end}, checked.reason),
+        found.violations.back().by_absence = false;
+  }
+  const auto is_read = [](const history::Operation& operation) {
+    return operation.operation == "get" && operation.outcome == history::Outcome::ok;
+  };
   if (std::ranges::none_of(operations, is_read)) return found.cannot_tell("no read was answered");
   return checked.verdict == Verdict::unknown ? found.cannot_tell(std::move(checked.reason)) : found.held(std::move(checked.reason));
 }
@@ -55,7 +62,8 @@ std::string no_write_near_a_fault(const JudgedRun& run) {
     if (fault.injected < traffic_began || fault.effects.has(Effect::time_skipped)) continue;
     const Interval around{fault.injected - near, fault.over() + near};
     const auto is_near = [around](const history::Operation& operation) {
-      const bool is_write = operation.operation == "put" || operation.operation == "append" || operation.operation == "delete" || operation.operation == "cas";
+      const bool is_write = operation.operation == "put" || operation.operation == "append" || operation.operation == "delete" ||
+                            operation.operation == "cas";
       return is_write && around.touches({operation.call, operation.returned.value_or(operation.call)});
     };
     if (std::ranges::none_of(run.operations, is_near)) return "no client wrote within " + describe(near) + " of " + fault.id;
@@ -66,20 +74,21 @@ std::string no_write_near_a_fault(const JudgedRun& run) {
 const GuaranteeType guarantee::no_acknowledged_write_lost{
     .name = "no_acknowledged_write_lost",
     .claim = "No acknowledged write was lost, and no value appeared that no client wrote",
-    .details = "Relies on a final `get` of each key after all writes to it have returned. A write that was lost and later overwritten shows when another acknowledged `put` of its workload has the same revision.",
+    .details =
+        "Relies on a final `get` of each key after all writes to it have returned. A write that was lost and later overwritten shows when "
+        "another acknowledged `put` of its workload has the same revision.",
     .judged = Judged::when_asked,
     .needs = Requirement::recorded_writes,
     .extent = Extent::outcome,
     .judge = judge_acknowledged_writes,
     .untested = no_write_near_a_fault};
 
-const GuaranteeType guarantee::linearizable{
-    .name = "linearizable",
-    .claim = "Each key was linearizable: all responses fit one order of the operations",
-    .details = "Reads the key-value operations in history.jsonl.",
-    .judged = Judged::when_asked,
-    .needs = Requirement::recorded_writes,
-    .judge = judge_linearizable,
-    .untested = no_write_near_a_fault};
+const GuaranteeType guarantee::linearizable{.name = "linearizable",
+                                            .claim = "Each key was linearizable: all responses fit one order of the operations",
+                                            .details = "Reads the key-value operations in history.jsonl.",
+                                            .judged = Judged::when_asked,
+                                            .needs = Requirement::recorded_writes,
+                                            .judge = judge_linearizable,
+                                            .untested = no_write_near_a_fault};
 
 }  // namespace skidpad::suites::core

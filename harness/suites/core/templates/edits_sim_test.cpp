@@ -16,7 +16,9 @@ scenario::RunOptions made_from(const std::string& compose) {
   return {.blueprint = std::make_shared<skidpad::catalog::Blueprint>(skidpad::catalog::blueprint_of_compose(compose))};
 }
 
-scenario::Scenario bundled(const std::string& name) { return scenario::load_scenario(scenario::find_scenario(name, SKIDPAD_SOURCE_DIR "/scenarios")); }
+scenario::Scenario bundled(const std::string& name) {
+  return scenario::load_scenario(scenario::find_scenario(name, SKIDPAD_SOURCE_DIR "/scenarios"));
+}
 
 void on_template(scenario::Scenario& wanted) {
   lighten(wanted);
@@ -65,7 +67,8 @@ TEST(TemplateRun, FailsByName) {
 }
 
 TEST(TemplateRun, NeverHasMoreReplicasThanTheTemplate) {
-  const scenario::RunOptions options = made_from("etcd: {image: etcd, scale: 3, command: --election-timeout=5000}\napi: {image: kube-apiserver}");
+  const scenario::RunOptions options =
+      made_from("etcd: {image: etcd, scale: 3, command: --election-timeout=5000}\napi: {image: kube-apiserver}");
   const scenario::RunPlan plan = scenario::plan_run(bundled("node-loss"), scenario::DriverName::process, options);
   const cluster::ClusterPlan nodes = cluster::plan_cluster(plan.cluster);
   EXPECT_EQ(plan.not_applicable, "");
@@ -73,7 +76,8 @@ TEST(TemplateRun, NeverHasMoreReplicasThanTheTemplate) {
   EXPECT_EQ(nodes.etcd_nodes().size(), 3U);
   EXPECT_EQ(nodes.nodes.size(), node_count(plan.scenario.topology));
   EXPECT_EQ(plan.timers.etcd_election_timeout, 5s);
-  EXPECT_THAT(scenario::plan_run(bundled("scheduler-and-controller-manager-deleted"), scenario::DriverName::sim, options).not_applicable, HasSubstr("does not fit the template"));
+  EXPECT_THAT(scenario::plan_run(bundled("scheduler-and-controller-manager-deleted"), scenario::DriverName::sim, options).not_applicable,
+              HasSubstr("does not fit the template"));
   EXPECT_EQ(scenario::plan_run(bundled("node-loss"), scenario::DriverName::kind, options).header.blueprint["run"], false);
 }
 

@@ -24,7 +24,8 @@ struct ServiceSeen {
   std::vector<InstanceSeen> instances;
   std::map<std::string, std::string> health;  ///< the state of each member of its HealthCheck
   void fields(history::EventFields& f) {
-    f.sparse("component", component), f.required("scale", scale), f.required("hosts", hosts), f.sparse("flags", flags), f.sparse("port", port);
+    f.sparse("component", component), f.required("scale", scale), f.required("hosts", hosts), f.sparse("flags", flags),
+        f.sparse("port", port);
     f.required("instances", instances), f.sparse("health", health);
   }
 };
@@ -37,7 +38,10 @@ struct TemplateLook : history::TypedEvent {
   std::vector<std::string> flaws;
   std::string not_made;  ///< why the cluster did not come up; then only processes were seen
   std::string error;     ///< why nothing was seen
-  void fields(history::EventFields& f) { f.sparse("separated", separated), f.required("services", services), f.sparse("flaws", flaws), f.sparse("not_made", not_made), f.sparse("error", error); }
+  void fields(history::EventFields& f) {
+    f.sparse("separated", separated), f.required("services", services), f.sparse("flaws", flaws), f.sparse("not_made", not_made),
+        f.sparse("error", error);
+  }
 };
 
 }  // namespace skidpad::suites::templates

@@ -20,7 +20,8 @@ struct Host {
   std::vector<MachineProcess> processes;
 
   bool is_in(Plane plane) const {
-    return plane == Plane::any || (plane == Plane::etcd && etcd) || (plane == Plane::orchestration && control_plane) || plane == (worker ? Plane::compute : Plane::not_compute);
+    return plane == Plane::any || (plane == Plane::etcd && etcd) || (plane == Plane::orchestration && control_plane) ||
+           plane == (worker ? Plane::compute : Plane::not_compute);
   }
 };
 
@@ -44,8 +45,11 @@ Task<Result<std::vector<Host>>> list_hosts(scenario::RunContext& run) {
 
 /// A node's balancer is a kube-proxy too, and an operator may keep another etcd.
 bool is_component(const MachineProcess& process, const std::string& component) {
-  const auto mentions = [&process](std::string_view text) { return std::ranges::any_of(process.argv, [text](const std::string& word) { return word.find(text) != word.npos; }); };
-  return process.name() == component && process.state != "zombie" && !mentions("--apiserver-balancer=") && (component != "etcd" || mentions("/etc/kubernetes/pki/etcd/"));
+  const auto mentions = [&process](std::string_view text) {
+    return std::ranges::any_of(process.argv, [text](const std::string& word) { return word.find(text) != word.npos; });
+  };
+  return process.name() == component && process.state != "zombie" && !mentions("--apiserver-balancer=") &&
+         (component != "etcd" || mentions("/etc/kubernetes/pki/etcd/"));
 }
 
 std::vector<std::string> flags_named_like(std::vector<std::string> command, const std::vector<std::string>& flags) {
@@ -61,7 +65,9 @@ ServiceSeen see_on_hosts(const PlannedService& service, const std::vector<Host>&
     if (host.is_in(service.plane)) seen.hosts.push_back(host.name);
     else if (service.component == "kubelet") continue;  // that of another service
     for (const MachineProcess& process : host.processes) {
-      if (!service.component.empty() && is_component(process, service.component)) seen.instances.push_back({host.name, flags_named_like(process.argv, service.flags)});
+      if (!service.component.empty() && is_component(process, service.component)) {
+        seen.instances.push_back({host.name, flags_named_like(process.argv, service.flags)});
+      }
     }
   }
   seen.scale = service.is_global ? std::ssize(seen.hosts) : service.scale;
@@ -85,9 +91,12 @@ Task<Result<void>> see_in_api(client::KubernetesClient& admin, const PlannedServ
   const auto found = co_await admin.get(health_checks, skidpad::catalog::services_namespace, name);
   if (!found) co_return found.error().code == runtime::ErrorCode::not_found ? Result<void>(runtime::success()) : found.error();
   const Json& check = found.value();
-  const bool is_current = runtime::integer_at(check, {"status", "observedGeneration"}) == runtime::integer_at(check, {"metadata", "generation"});
+  const bool is_current =
+      runtime::integer_at(check, {"status", "observedGeneration"}) == runtime::integer_at(check, {"metadata", "generation"});
   if (!is_current || runtime::integer_at(check, {"spec", "port"}) != service.running_check->port) co_return runtime::success();
-  for (const Json& member : runtime::list_at(check, {"status", "members"})) seen.health[runtime::text_at(member, {"name"})] = runtime::text_at(member, {"state"});
+  for (const Json& member : runtime::list_at(check, {"status", "members"})) {
+    seen.health[runtime::text_at(member, {"name"})] = runtime::text_at(member, {"state"});
+  }
   co_return runtime::success();
 }
 
@@ -99,7 +108,9 @@ runtime::Duration time_to_match(const Blueprint& blueprint) {
     if (!service.running_check) continue;
     const auto& check = *service.running_check;
     std::chrono::milliseconds time(check.interval.value_or(2000) * (check.healthy_threshold.value_or(2) + 1));
-    if (service.component.empty()) time = (time + std::chrono::milliseconds(check.initializing_timeout.value_or(0))) * (service.scale_policy ? service.scale : 1);
+    if (service.component.empty()) {
+      time = (time + std::chrono::milliseconds(check.initializing_timeout.value_or(0))) * (service.scale_policy ? service.scale : 1);
+    }
     longest = std::max(longest, time);
   }
   return 1min + std::min<std::chrono::milliseconds>(longest, 1h);

@@ -9,7 +9,8 @@
 namespace skidpad::suites::templates {
 
 /// One look, which is not recorded. @param not_made  why the cluster did not come up; then the API is not asked
-runtime::Task<TemplateLook> see_template(scenario::RunContext& run, const skidpad::catalog::Blueprint& blueprint, std::string not_made = "");
+runtime::Task<TemplateLook> see_template(scenario::RunContext& run, const skidpad::catalog::Blueprint& blueprint,
+                                         std::string not_made = "");
 
 /// Waits until the cluster matches, or has had the time for it, and records the last look for `template_runs`.
 /// @return whether it matches

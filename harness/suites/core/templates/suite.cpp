@@ -40,9 +40,10 @@ class TemplateWatcher final : public scenario::Watcher {
 std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run) { return std::make_unique<TemplateWatcher>(run); }
 
 std::vector<check::EventFormat> event_formats() {
-  return {check::event_format<TemplateLook>("template version",
-                                            "For each service, `scale`, `hosts`, `flags` and `port` are what the template asks for; `instances` and `health` are what was seen. "
-                                            "`not_made`: why the cluster did not come up.")};
+  return {check::event_format<TemplateLook>(
+      "template version",
+      "For each service, `scale`, `hosts`, `flags` and `port` are what the template asks for; `instances` and `health` are what was seen. "
+      "`not_made`: why the cluster did not come up.")};
 }
 
 }  // namespace

@@ -4,7 +4,8 @@
 
 namespace skidpad::scenario {
 
-Task<void> watch_api_writes(runtime::Runtime& runtime, const ClusterView& view, history::Recorder& recorder, Instant start, Duration interval) {
+Task<void> watch_api_writes(runtime::Runtime& runtime, const ClusterView& view, history::Recorder& recorder, Instant start,
+                            Duration interval) {
   for (;;) {
     if (const std::int64_t revision = view.newest_revision(); revision > 0) {
       history::MetricSample sample;

@@ -32,7 +32,9 @@ class BudgetWatch {
         informers_(api),
         budgets_(informers_.informer(client::types::pod_disruption_budgets, informers_of(namespace_name))),
         pods_(informers_.informer(client::types::pods, informers_of(namespace_name))) {
-    for (client::Informer* informer : {&budgets_, &pods_}) informer->add_handler(client::on_any_change([this](const ObjectPointer&) { changed_.set(); }));
+    for (client::Informer* informer : {&budgets_, &pods_}) {
+      informer->add_handler(client::on_any_change([this](const ObjectPointer&) { changed_.set(); }));
+    }
   }
 
   Task<void> run() {
@@ -104,7 +106,8 @@ class BudgetWatch {
 
 }  // namespace
 
-Task<void> watch_disruption_budgets(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, std::string namespace_name) {
+Task<void> watch_disruption_budgets(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start,
+                                    std::string namespace_name) {
   BudgetWatch watch(api, recorder, start, namespace_name);
   co_await watch.run();
 }

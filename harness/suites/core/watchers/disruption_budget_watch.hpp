@@ -8,6 +8,7 @@
 namespace skidpad::scenario {
 
 /// Until stopped; client and recorder outlive it.
-runtime::Task<void> watch_disruption_budgets(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, std::string namespace_name);
+runtime::Task<void> watch_disruption_budgets(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start,
+                                             std::string namespace_name);
 
 }  // namespace skidpad::scenario

@@ -15,14 +15,18 @@ using NodesOfSlices = std::map<std::string, std::set<std::string>>;
 /// A Service with publishNotReadyAddresses calls every endpoint ready, but not serving.
 std::set<std::string> ready_nodes(const Json& slice) {
   std::set<std::string> nodes;
-  for (const Json& endpoint : runtime::list_at(slice, {"endpoints"}))
-    if (runtime::bool_at(endpoint, {"conditions", "ready"}) && runtime::bool_at(endpoint, {"conditions", "serving"}, true)) nodes.insert(runtime::text_at(endpoint, {"nodeName"}));
+  for (const Json& endpoint : runtime::list_at(slice, {"endpoints"})) {
+    if (runtime::bool_at(endpoint, {"conditions", "ready"}) && runtime::bool_at(endpoint, {"conditions", "serving"}, true)) {
+      nodes.insert(runtime::text_at(endpoint, {"nodeName"}));
+    }
+  }
   return nodes;
 }
 
 }  // namespace
 
-runtime::Task<void> watch_endpoints(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, std::string namespace_name) {
+runtime::Task<void> watch_endpoints(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start,
+                                    std::string namespace_name) {
   client::InformerSet informers(api);
   client::InformerOptions options;
   options.namespace_name = namespace_name;

@@ -17,7 +17,8 @@ constexpr runtime::Duration between_data_looks = 50ms;
 
 class EtcdDataLook {
  public:
-  EtcdDataLook(runtime::Runtime& runtime, const client::EtcdClientOptions& options, std::vector<EtcdMemberPlace> members) : by_revision_(runtime.network().has_http2()) {
+  EtcdDataLook(runtime::Runtime& runtime, const client::EtcdClientOptions& options, std::vector<EtcdMemberPlace> members)
+      : by_revision_(runtime.network().has_http2()) {
     for (EtcdMemberPlace& member : members) {
       client::EtcdClientOptions own = options;
       own.endpoints = {member.at};
@@ -84,8 +85,8 @@ bool all_agree(const EtcdData& told) {
 
 }  // namespace
 
-Task<void> look_at_etcd_data(runtime::Runtime& runtime, client::EtcdClientOptions options, std::vector<EtcdMemberPlace> members, history::Recorder& recorder, runtime::Instant start,
-                             std::string subject) {
+Task<void> look_at_etcd_data(runtime::Runtime& runtime, client::EtcdClientOptions options, std::vector<EtcdMemberPlace> members,
+                             history::Recorder& recorder, runtime::Instant start, std::string subject) {
   if (members.size() < 2) co_return;
   options.connect_timeout = options.request_timeout = 2s;
   EtcdDataLook data(runtime, options, std::move(members));

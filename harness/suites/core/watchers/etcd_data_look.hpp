@@ -15,7 +15,7 @@ struct EtcdMemberPlace {
 
 /// @param options  how its members are reached; their endpoints are those of `members`
 /// @param subject  of the event
-runtime::Task<void> look_at_etcd_data(runtime::Runtime& runtime, client::EtcdClientOptions options, std::vector<EtcdMemberPlace> members, history::Recorder& recorder, runtime::Instant start,
-                                      std::string subject);
+runtime::Task<void> look_at_etcd_data(runtime::Runtime& runtime, client::EtcdClientOptions options, std::vector<EtcdMemberPlace> members,
+                                      history::Recorder& recorder, runtime::Instant start, std::string subject);
 
 }  // namespace skidpad::scenario

@@ -15,7 +15,8 @@ using suites::core::EtcdMemberLists;
 constexpr int looks_max = 10;
 constexpr runtime::Duration between_looks = 200ms;
 
-Task<EtcdMemberLists::List> list_of(runtime::Runtime& runtime, client::EtcdClientOptions options, std::string node, const std::map<std::string, std::string>& moved) {
+Task<EtcdMemberLists::List> list_of(runtime::Runtime& runtime, client::EtcdClientOptions options, std::string node,
+                                    const std::map<std::string, std::string>& moved) {
   client::EtcdClient client(runtime, std::move(options));
   const auto known = co_await client.member_list();
   EtcdMemberLists::List list{.node = node};
@@ -25,7 +26,9 @@ Task<EtcdMemberLists::List> list_of(runtime::Runtime& runtime, client::EtcdClien
     names.push_back(member.name);
     const auto address = moved.find(member.name);
     const auto is_there = [&](const std::string& url) { return url.find("//" + address->second + ":") != std::string::npos; };
-    if (address != moved.end() && std::none_of(member.peer_urls.begin(), member.peer_urls.end(), is_there)) list.astray.push_back(member.name);
+    if (address != moved.end() && std::none_of(member.peer_urls.begin(), member.peer_urls.end(), is_there)) {
+      list.astray.push_back(member.name);
+    }
   }
   std::sort(names.begin(), names.end());
   list.names = names;
@@ -34,7 +37,8 @@ Task<EtcdMemberLists::List> list_of(runtime::Runtime& runtime, client::EtcdClien
 
 }  // namespace
 
-Task<void> look_at_etcd_member_lists(runtime::Runtime& runtime, client::EtcdClientOptions options, std::vector<EtcdMemberPlace> members, std::map<std::string, std::string> moved, history::Recorder& recorder, runtime::Instant start) {
+Task<void> look_at_etcd_member_lists(runtime::Runtime& runtime, client::EtcdClientOptions options, std::vector<EtcdMemberPlace> members,
+                                     std::map<std::string, std::string> moved, history::Recorder& recorder, runtime::Instant start) {
   options.connect_timeout = options.request_timeout = 2s;
   std::vector<std::string> wanted;
   for (const EtcdMemberPlace& member : members) wanted.push_back(member.node);

@@ -9,6 +9,8 @@ namespace skidpad::scenario {
 
 /// @param options  how the members are reached; their endpoints are those of `members`
 /// @param moved    the addresses of the nodes that have got new ones
-runtime::Task<void> look_at_etcd_member_lists(runtime::Runtime& runtime, client::EtcdClientOptions options, std::vector<EtcdMemberPlace> members, std::map<std::string, std::string> moved, history::Recorder& recorder, runtime::Instant start);
+runtime::Task<void> look_at_etcd_member_lists(runtime::Runtime& runtime, client::EtcdClientOptions options,
+                                              std::vector<EtcdMemberPlace> members, std::map<std::string, std::string> moved,
+                                              history::Recorder& recorder, runtime::Instant start);
 
 }  // namespace skidpad::scenario

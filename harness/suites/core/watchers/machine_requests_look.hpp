@@ -8,9 +8,11 @@
 namespace skidpad::scenario {
 
 /// Records nothing where there is no provider, nobody asked it for anything, or it does not say.
-runtime::Task<void> look_at_machine_requests(runtime::Runtime& runtime, client::machines::MachineProviderClientOptions provider, history::Recorder& recorder, runtime::Instant start);
+runtime::Task<void> look_at_machine_requests(runtime::Runtime& runtime, client::machines::MachineProviderClientOptions provider,
+                                             history::Recorder& recorder, runtime::Instant start);
 
 /// The answer to GET /v1/requests; null if there is none.
-runtime::Task<Json> ask_provider_for_requests(runtime::Runtime& runtime, client::machines::MachineProviderClientOptions provider, std::string query);
+runtime::Task<Json> ask_provider_for_requests(runtime::Runtime& runtime, client::machines::MachineProviderClientOptions provider,
+                                              std::string query);
 
 }  // namespace skidpad::scenario

@@ -73,13 +73,15 @@ Task<Result<NodePods>> look_once(client::KubernetesClient& api, client::machines
 
 }  // namespace
 
-Task<void> look_at_node_pods(client::KubernetesClient& api, client::machines::MachineProviderClient& machines, history::Recorder& recorder, runtime::Instant start, runtime::Instant due) {
+Task<void> look_at_node_pods(client::KubernetesClient& api, client::machines::MachineProviderClient& machines, history::Recorder& recorder,
+                             runtime::Instant start, runtime::Instant due) {
   runtime::Runtime& runtime = api.runtime();
   for (;;) {
     auto told = co_await look_once(api, machines);
     const bool last = runtime.now() >= due;
     if (told) {
-      const bool all_known = std::ranges::all_of(told.value().running, [&told](const NodePods::Pod& pod) { return std::ranges::count(told.value().known, pod.uid) > 0; });
+      const bool all_known = std::ranges::all_of(
+          told.value().running, [&told](const NodePods::Pod& pod) { return std::ranges::count(told.value().known, pod.uid) > 0; });
       if (all_known || last) {
         recorder.event(runtime.now() - start, "after", std::move(told.value()));
         co_return;

@@ -10,6 +10,7 @@
 namespace skidpad::scenario {
 
 /// Looks until every pod is known to the API, or `due`, and records the last look. A pod takes its grace to end.
-runtime::Task<void> look_at_node_pods(client::KubernetesClient& api, client::machines::MachineProviderClient& machines, history::Recorder& recorder, runtime::Instant start, runtime::Instant due);
+runtime::Task<void> look_at_node_pods(client::KubernetesClient& api, client::machines::MachineProviderClient& machines,
+                                      history::Recorder& recorder, runtime::Instant start, runtime::Instant due);
 
 }  // namespace skidpad::scenario

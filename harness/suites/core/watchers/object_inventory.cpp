@@ -2,10 +2,21 @@
 
 namespace skidpad::scenario {
 
-runtime::Task<runtime::Result<suites::core::Inventory>> take_inventory(client::KubernetesClient& api, std::vector<client::ResourceType> more) {
+runtime::Task<runtime::Result<suites::core::Inventory>> take_inventory(client::KubernetesClient& api,
+                                                                       std::vector<client::ResourceType> more) {
   using namespace client::types;
-  std::vector<client::ResourceType> listed = {namespaces, nodes, services, secrets, config_maps, service_accounts, deployments, daemon_sets,
-                                              cluster_roles, cluster_role_bindings, pod_disruption_budgets, custom_resource_definitions};
+  std::vector<client::ResourceType> listed = {namespaces,
+                                              nodes,
+                                              services,
+                                              secrets,
+                                              config_maps,
+                                              service_accounts,
+                                              deployments,
+                                              daemon_sets,
+                                              cluster_roles,
+                                              cluster_role_bindings,
+                                              pod_disruption_budgets,
+                                              custom_resource_definitions};
   for (client::ResourceType& type : more) {
     if (std::ranges::count(listed, type) == 0) listed.push_back(std::move(type));
   }
@@ -18,7 +29,10 @@ runtime::Task<runtime::Result<suites::core::Inventory>> take_inventory(client::K
       if (client::is_deleting(*object)) continue;
       const bool is_transient = type == pods || type == jobs || type == replica_sets || type == endpoint_slices || type == leases;
       if (is_transient && !runtime::list_at(*object, {"metadata", "ownerReferences"}).empty()) continue;
-      if (runtime::text_at(client::controller_of(*object), {"kind"}) == "Pod" || runtime::find(*object, {"spec"}).contains("ttlSecondsAfterFinished")) continue;
+      if (runtime::text_at(client::controller_of(*object), {"kind"}) == "Pod" ||
+          runtime::find(*object, {"spec"}).contains("ttlSecondsAfterFinished")) {
+        continue;
+      }
       inventory.objects[type.kind + "/" + client::namespace_of(*object) + "/" + client::name_of(*object)] = client::uid_of(*object);
     }
   }

@@ -7,6 +7,7 @@
 
 namespace skidpad::scenario {
 
-runtime::Task<runtime::Result<suites::core::Inventory>> take_inventory(client::KubernetesClient& api, std::vector<client::ResourceType> more);
+runtime::Task<runtime::Result<suites::core::Inventory>> take_inventory(client::KubernetesClient& api,
+                                                                       std::vector<client::ResourceType> more);
 
 }  // namespace skidpad::scenario

@@ -20,17 +20,20 @@ std::vector<std::string> planes_of(const Json& node) {
   return planes;
 }
 
-/// As far as the cluster has labels for them. kubeadm has one for the control plane alone: its etcd lives there, and so do ordinary pods where no
-/// taint keeps them away.
+/// As far as the cluster has labels for them. kubeadm has one for the control plane alone: its etcd lives there, and so do ordinary pods
+/// where no taint keeps them away.
 std::vector<std::string> planes_among(const client::Informer& nodes, const Json& node) {
   std::vector<std::string> planes = planes_of(node);
   const auto is_among = [&planes](const char* plane) { return std::find(planes.begin(), planes.end(), plane) != planes.end(); };
   const auto is_labelled = [&nodes](const std::string& plane) {
     const auto& all = nodes.store().objects();
-    return std::any_of(all.begin(), all.end(), [&plane](const auto& entry) { return client::labels_of(*entry.second).contains("node-role.kubernetes.io/" + plane); });
+    return std::any_of(all.begin(), all.end(), [&plane](const auto& entry) {
+      return client::labels_of(*entry.second).contains("node-role.kubernetes.io/" + plane);
+    });
   };
   const Json& taints = runtime::list_at(node, {"spec", "taints"});
-  const bool tainted = std::any_of(taints.begin(), taints.end(), [](const Json& taint) { return text_at(taint, {"key"}).starts_with("node-role.kubernetes.io/"); });
+  const bool tainted = std::any_of(taints.begin(), taints.end(),
+                                   [](const Json& taint) { return text_at(taint, {"key"}).starts_with("node-role.kubernetes.io/"); });
   if (is_among("control-plane") && !is_among("etcd") && !is_labelled("etcd")) planes.push_back("etcd");
   if (!is_among("worker") && !tainted && !is_labelled("worker")) planes.push_back("worker");
   return planes;
@@ -45,19 +48,26 @@ std::string plane_of_pod(const Json& pod) {
   const std::string component = text_at(labels, {"component"});
   if (component.starts_with("etcd") || component == "bootstrap-etcd") return "etcd";
   // In other people's clusters, whose control plane may have no nodes, our controllers only prefer it.
-  const bool may_be_anywhere = !runtime::list_at(pod, {"spec", "affinity", "nodeAffinity", "preferredDuringSchedulingIgnoredDuringExecution"}).empty();
-  const bool controller = cluster::find_addon(text_at(labels, {"app"})) != nullptr && !may_be_anywhere && text_at(labels, {"app"}) != "health-agent";
+  const bool may_be_anywhere =
+      !runtime::list_at(pod, {"spec", "affinity", "nodeAffinity", "preferredDuringSchedulingIgnoredDuringExecution"}).empty();
+  const bool controller =
+      cluster::find_addon(text_at(labels, {"app"})) != nullptr && !may_be_anywhere && text_at(labels, {"app"}) != "health-agent";
   return text_at(labels, {"tier"}) == "control-plane" || controller ? "control-plane" : "";
 }
 
 bool chooses_its_plane(const Json& pod) {
-  const auto opens_a_plane = [](const Json& toleration) { return text_at(toleration, {"key"}).empty() || text_at(toleration, {"key"}).starts_with("node-role.kubernetes.io/"); };
+  const auto opens_a_plane = [](const Json& toleration) {
+    return text_at(toleration, {"key"}).empty() || text_at(toleration, {"key"}).starts_with("node-role.kubernetes.io/");
+  };
   const Json& tolerations = runtime::list_at(pod, {"spec", "tolerations"});
-  const std::string selection = runtime::find(pod, {"spec", "nodeSelector"}).dump() + runtime::find(pod, {"spec", "affinity", "nodeAffinity"}).dump();
-  return std::any_of(tolerations.begin(), tolerations.end(), opens_a_plane) || selection.find("node-role.kubernetes.io/") != std::string::npos;
+  const std::string selection =
+      runtime::find(pod, {"spec", "nodeSelector"}).dump() + runtime::find(pod, {"spec", "affinity", "nodeAffinity"}).dump();
+  return std::any_of(tolerations.begin(), tolerations.end(), opens_a_plane) ||
+         selection.find("node-role.kubernetes.io/") != std::string::npos;
 }
 
-PlacementWatch::PlacementWatch(runtime::Runtime& runtime, client::Informer& nodes, client::Informer& pods, history::Recorder& recorder, runtime::Instant start)
+PlacementWatch::PlacementWatch(runtime::Runtime& runtime, client::Informer& nodes, client::Informer& pods, history::Recorder& recorder,
+                               runtime::Instant start)
     : nodes_(nodes), pods_(pods), log_(runtime, recorder, start) {
   client::InformerHandler pod_handler;
   pod_handler.added = [this](const ObjectPointer& pod) { tell(pod); };
@@ -81,16 +91,20 @@ void PlacementWatch::tell(const ObjectPointer& pod) {
   if (plane.empty()) return;
   if (is_users && is_users(*pod)) {
     if (name.empty()) scheduled_.insert(client::uid_of(*pod));
-    if (!scheduled_.contains(client::uid_of(*pod)) || client::namespace_of(*pod) == "kube-system" || chooses_its_plane(*pod)) return tell_gone(pod);
+    if (!scheduled_.contains(client::uid_of(*pod)) || client::namespace_of(*pod) == "kube-system" || chooses_its_plane(*pod)) {
+      return tell_gone(pod);
+    }
   }
   suites::core::Placement seen{.plane = plane, .node = name};
   if (name.empty()) {
     const auto& nodes = nodes_.store().objects();
     const auto [hosts, is_new] = hosts_.try_emplace(plane);
-    if (is_new) hosts->second = std::count_if(nodes.begin(), nodes.end(), [this, &plane](const auto& entry) {
-                  const auto planes = planes_among(nodes_, *entry.second);
-                  return std::find(planes.begin(), planes.end(), plane) != planes.end();
-                });
+    if (is_new) {
+      hosts->second = std::count_if(nodes.begin(), nodes.end(), [this, &plane](const auto& entry) {
+        const auto planes = planes_among(nodes_, *entry.second);
+        return std::find(planes.begin(), planes.end(), plane) != planes.end();
+      });
+    }
     seen.hosts = hosts->second;
     seen.reason = text_at(client::condition_of(*pod, "PodScheduled"), {"message"});
   } else {

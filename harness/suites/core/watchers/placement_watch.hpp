@@ -16,7 +16,8 @@ bool chooses_its_plane(const Json& pod);
 class PlacementWatch {
  public:
   /// Both informers outlive it and have not started yet.
-  PlacementWatch(runtime::Runtime& runtime, client::Informer& nodes, client::Informer& pods, history::Recorder& recorder, runtime::Instant start);
+  PlacementWatch(runtime::Runtime& runtime, client::Informer& nodes, client::Informer& pods, history::Recorder& recorder,
+                 runtime::Instant start);
 
   /// A pod of the user's belongs to no plane if it chooses its own, or is in kube-system.
   std::function<bool(const Json& pod)> is_users;

@@ -27,15 +27,21 @@ void note_marks(Left& left, const std::string& kind, const Json& object) {
 /// By a `patch` of the scenario's, and so by no controller.
 bool is_cordoned_by_step(const Json& node) {
   const Json& managers = runtime::list_at(node, {"metadata", "managedFields"});
-  return std::any_of(managers.begin(), managers.end(), [](const Json& entry) { return text_at(entry, {"manager"}) == "skidpad-patch" && runtime::find(entry, {"fieldsV1", "f:spec"}).contains("f:unschedulable"); });
+  return std::any_of(managers.begin(), managers.end(), [](const Json& entry) {
+    return text_at(entry, {"manager"}) == "skidpad-patch" && runtime::find(entry, {"fieldsV1", "f:spec"}).contains("f:unschedulable");
+  });
 }
 
 void note_node(Left& left, const Json& node) {
   const std::string name = "Node/" + client::name_of(node);
-  if (runtime::bool_at(node, {"spec", "unschedulable"}) && !is_cordoned_by_step(node)) note(left, name, std::string(suites::core::Traces::cordon));
+  if (runtime::bool_at(node, {"spec", "unschedulable"}) && !is_cordoned_by_step(node)) {
+    note(left, name, std::string(suites::core::Traces::cordon));
+  }
   for (const Json& taint : runtime::list_at(node, {"spec", "taints"})) {
     const std::string key = text_at(taint, {"key"});
-    if (key == "node.kubernetes.io/not-ready" || key == "node.kubernetes.io/unreachable") note(left, name, "is Ready and has the taint " + key);
+    if (key == "node.kubernetes.io/not-ready" || key == "node.kubernetes.io/unreachable") {
+      note(left, name, "is Ready and has the taint " + key);
+    }
   }
   note_marks(left, "Node", node);
 }
@@ -63,7 +69,9 @@ Task<Result<Left>> traces_now(client::KubernetesClient& api, const Strategies& b
       note_marks(left, type.kind, *workload);
       const auto had = before.find(client::key_of(*workload));
       const Json& has = runtime::find(*workload, {"spec", "updateStrategy"});
-      if (had != before.end() && has.is_object() && had->second != has) note(left, type.kind + "/" + had->first, "has another update strategy than before: " + text_at(has, {"type"}));
+      if (had != before.end() && has.is_object() && had->second != has) {
+        note(left, type.kind + "/" + had->first, "has another update strategy than before: " + text_at(has, {"type"}));
+      }
     }
   }
   co_return left;
@@ -74,13 +82,18 @@ Task<Result<Left>> traces_now(client::KubernetesClient& api, const Strategies& b
 Task<Result<Strategies>> strategies_now(client::KubernetesClient& api) {
   CO_TRY(const auto found, co_await api.list_all(client::types::daemon_sets));
   Strategies strategies;
-  for (const auto& daemon_set : found.items) strategies[client::key_of(*daemon_set)] = runtime::find(*daemon_set, {"spec", "updateStrategy"});
+  for (const auto& daemon_set : found.items) {
+    strategies[client::key_of(*daemon_set)] = runtime::find(*daemon_set, {"spec", "updateStrategy"});
+  }
   co_return strategies;
 }
 
-Task<void> look_at_traces(client::KubernetesClient& api, const Strategies& before, history::Recorder& recorder, runtime::Instant start, runtime::Instant due, bool awaits_cordons) {
+Task<void> look_at_traces(client::KubernetesClient& api, const Strategies& before, history::Recorder& recorder, runtime::Instant start,
+                          runtime::Instant due, bool awaits_cordons) {
   runtime::Runtime& runtime = api.runtime();
-  const auto is_awaited = [awaits_cordons](const suites::core::Traces::Trace& trace) { return awaits_cordons || trace.what != suites::core::Traces::cordon; };
+  const auto is_awaited = [awaits_cordons](const suites::core::Traces::Trace& trace) {
+    return awaits_cordons || trace.what != suites::core::Traces::cordon;
+  };
   for (;;) {
     auto left = co_await traces_now(api, before);
     const bool is_last = runtime.now() >= due;

@@ -1,5 +1,6 @@
 /// The owner asks the etcd operator for a second cluster, on other ports of the same workers, and later deletes it.
-/// Promise: each such fault uses the same name, so that a later one meets whatever an earlier one has left. Before the deletion each member is asked for a linearizable read.
+/// Promise: each such fault uses the same name, so that a later one meets whatever an earlier one has left. Before the deletion each member
+/// is asked for a linearizable read.
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/suites/etcd_operator/faults/asked_object_fault.hpp"
 #include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
@@ -32,7 +33,10 @@ class AddedEtcd final : public AskedObjectFault {
       const bool answers = co_await serves(std::move(address));
       serving += answers ? 1 : 0;
     }
-    Json outcome = {{"size", size_}, {"serving", serving}, {"phase", runtime::text_at(object, {"status", "phase"})}, {"reason", runtime::text_at(object, {"status", "reason"})}};
+    Json outcome = {{"size", size_},
+                    {"serving", serving},
+                    {"phase", runtime::text_at(object, {"status", "phase"})},
+                    {"reason", runtime::text_at(object, {"status", "reason"})}};
     co_return outcome;
   }
 
@@ -67,7 +71,9 @@ FaultType add_etcd() {
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::object_asked},
           .object = needs_hosts,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<AddedEtcd>(order.scene, order.settings.count("size").value_or(1)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+    return std::make_unique<AddedEtcd>(order.scene, order.settings.count("size").value_or(1));
+  }};
 }
 
 }  // namespace types

@@ -6,14 +6,16 @@
 
 namespace skidpad::fault {
 
-AskedObjectFault::AskedObjectFault(Scene scene, client::ResourceType type, std::string model, std::string name) : scene_(scene), type_(std::move(type)), model_(std::move(model)), name_(std::move(name)) {}
+AskedObjectFault::AskedObjectFault(Scene scene, client::ResourceType type, std::string model, std::string name)
+    : scene_(scene), type_(std::move(type)), model_(std::move(model)), name_(std::move(name)) {}
 
 Task<Result<void>> AskedObjectFault::inject() {
   CO_TRY(Json model, co_await scene_.admin.get(type_, cluster::managed_etcd_namespace, model_));
   Json object = {{"apiVersion", type_.api_version()}, {"kind", type_.kind}, {"spec", model["spec"]}};
   object["metadata"] = {{"name", name_}, {"namespace", cluster::managed_etcd_namespace}};
   adapt(object["spec"]);
-  CO_TRY(co_await cluster::write_down(scene_.admin, scene_.driver.existing(), cluster::undo_of_creation(scene_.driver.existing(), type_, object)));
+  CO_TRY(co_await cluster::write_down(scene_.admin, scene_.driver.existing(),
+                                      cluster::undo_of_creation(scene_.driver.existing(), type_, object)));
   is_made_ = true;
   const auto created = co_await scene_.admin.create(type_, std::move(object));
   is_made_ = created || runtime::effect_unknown(created.error().code);

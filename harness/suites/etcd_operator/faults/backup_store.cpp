@@ -17,7 +17,9 @@ Task<Result<runtime::Endpoint>> find_backup_store(client::KubernetesClient& admi
   if (client::annotation(*pods.items.front(), cluster::run_label).empty()) co_return at;
   // It was installed into an existing cluster, whose pod network is not routed to this machine.
   CO_TRY(const Json service, co_await admin.get(client::types::services, cluster::managed_etcd_namespace, "object-store"));
-  for (const Json& port : runtime::list_at(service, {"spec", "ports"})) at = {runtime::text_at(*pods.items.front(), {"status", "hostIP"}), static_cast<std::uint16_t>(runtime::integer_at(port, {"nodePort"}))};
+  for (const Json& port : runtime::list_at(service, {"spec", "ports"})) {
+    at = {runtime::text_at(*pods.items.front(), {"status", "hostIP"}), static_cast<std::uint16_t>(runtime::integer_at(port, {"nodePort"}))};
+  }
   co_return at;
 }
 
@@ -39,7 +41,10 @@ Task<Result<std::unique_ptr<client::ObjectStore>>> reach_backup_store(Scene scen
 
 Task<Result<std::vector<client::StoredObject>>> own_backups_in(client::ObjectStore& store) {
   CO_TRY(std::vector<client::StoredObject> objects, co_await store.list(""));
-  std::erase_if(objects, [](const client::StoredObject& object) { return !object.name.ends_with(".db") || object.name.ends_with(former_backup_ending) || object.name.starts_with(single_backups_folder) || object.size_bytes == 0; });
+  std::erase_if(objects, [](const client::StoredObject& object) {
+    return !object.name.ends_with(".db") || object.name.ends_with(former_backup_ending) || object.name.starts_with(single_backups_folder) ||
+           object.size_bytes == 0;
+  });
   // Names end with the time: "kube-system.data_v12_20260101T000016Z.db".
   std::ranges::stable_sort(objects, {}, [](const client::StoredObject& object) { return object.name.substr(object.name.rfind('_') + 1); });
   co_return objects;

@@ -21,13 +21,18 @@ constexpr char other_data_directory[] = "/var/lib/etcd-elsewhere";
 
 class EtcdChangeFault final : public LastingFault {
  public:
-  EtcdChangeFault(Scene scene, EtcdOperatorObjects objects, EtcdChange change) : scene_(scene), objects_(std::move(objects)), change_(std::move(change)) {}
+  EtcdChangeFault(Scene scene, EtcdOperatorObjects objects, EtcdChange change)
+      : scene_(scene), objects_(std::move(objects)), change_(std::move(change)) {}
 
   Task<Result<void>> inject() override {
     if (change_.ends_backups) {
-      if (auto found = co_await scene_.admin.get(etcd_backups, objects_.namespace_name, objects_.backup)) ended_backups_ = found.value()["spec"];
+      if (auto found = co_await scene_.admin.get(etcd_backups, objects_.namespace_name, objects_.backup)) {
+        ended_backups_ = found.value()["spec"];
+      }
       auto removed = co_await scene_.admin.remove(etcd_backups, objects_.namespace_name, objects_.backup);
-      if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return runtime::wrap(removed.error(), "deleting EtcdBackup " + objects_.backup);
+      if (!removed && removed.error().code != runtime::ErrorCode::not_found) {
+        co_return runtime::wrap(removed.error(), "deleting EtcdBackup " + objects_.backup);
+      }
     }
     Json patch;
     if (change_.size) patch["spec"]["size"] = *change_.size;
@@ -76,8 +81,10 @@ class EtcdChangeFault final : public LastingFault {
     const std::string version = text_at(object.value(), {"spec", "version"});
     const bool paused = runtime::bool_at(object.value(), {"spec", "paused"});
     const std::string approved = client::annotation(object.value(), annotation_approve);
-    sighting.confirmed = (!change_.approves || approved == approved_) && size == change_.size.value_or(size) && (change_.version.empty() || change_.version == version) && paused == change_.paused.value_or(paused);
-    sighting.evidence = "EtcdCluster " + objects_.cluster + " is stored with size " + std::to_string(size) + " and version " + version + (paused ? ", paused" : "") + (change_.approves ? ", and recovery " + approved + " is allowed" : "");
+    sighting.confirmed = (!change_.approves || approved == approved_) && size == change_.size.value_or(size) &&
+                         (change_.version.empty() || change_.version == version) && paused == change_.paused.value_or(paused);
+    sighting.evidence = "EtcdCluster " + objects_.cluster + " is stored with size " + std::to_string(size) + " and version " + version +
+                        (paused ? ", paused" : "") + (change_.approves ? ", and recovery " + approved + " is allowed" : "");
     if (change_.edits_identity) {
       const std::string directory = text_at(object.value(), {"spec", "pod", "dataDirectory"});
       sighting.confirmed = sighting.confirmed && directory == other_data_directory;
@@ -113,16 +120,21 @@ class EtcdRestoreFault final : public LastingFault {
     if (replaces_) {
       client::DeleteOptions plainly;
       auto removed = co_await scene_.admin.remove(restores, objects_.namespace_name, name_, std::move(plainly));
-      if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return runtime::wrap(removed.error(), "deleting EtcdRestore " + name_);
+      if (!removed && removed.error().code != runtime::ErrorCode::not_found) {
+        co_return runtime::wrap(removed.error(), "deleting EtcdRestore " + name_);
+      }
     }
     const std::string wanted = name_;
     for (int number = 2;; ++number) {
       object["metadata"] = {{"name", name_}, {"namespace", objects_.namespace_name}};
-      CO_TRY(co_await cluster::write_down(scene_.admin, scene_.driver.existing(), cluster::undo_of_creation(scene_.driver.existing(), restores, object)));
+      CO_TRY(co_await cluster::write_down(scene_.admin, scene_.driver.existing(),
+                                          cluster::undo_of_creation(scene_.driver.existing(), restores, object)));
       auto created = co_await scene_.admin.create(restores, object);
       if (created) co_return success();
       // Another one before it may have had the name.
-      if (created.error().code != runtime::ErrorCode::already_exists) co_return runtime::wrap(created.error(), "creating EtcdRestore " + name_);
+      if (created.error().code != runtime::ErrorCode::already_exists) {
+        co_return runtime::wrap(created.error(), "creating EtcdRestore " + name_);
+      }
       name_ = wanted + "-" + std::to_string(number);
     }
   }
@@ -199,7 +211,9 @@ class BackupStoreFault final : public Fault {
     auto put = co_await store.value()->put(probe_name, "probe");
     auto got = co_await store.value()->get(probe_name);
     constexpr int reads_max = 40;
-    for (int reads = 0; trouble_ == StoreTrouble::hiccuping && put && got && reads < reads_max; ++reads) got = co_await store.value()->get(probe_name);
+    for (int reads = 0; trouble_ == StoreTrouble::hiccuping && put && got && reads < reads_max; ++reads) {
+      got = co_await store.value()->get(probe_name);
+    }
     const Duration took = scene_.driver.runtime().now() - began;
     const bool stored = put.has_value(), same = got && got.value() == "probe";
     switch (trouble_) {
@@ -214,8 +228,10 @@ class BackupStoreFault final : public Fault {
       case StoreTrouble::refusing: sighting.confirmed = !stored; break;
     }
     const auto said = [](const auto& answer) { return answer ? std::string("acknowledged") : answer.error().message; };
-    sighting.evidence = "a PUT was " + said(put) + ", a GET of it " + (same ? "gave the same" : got ? "gave something else"
-                                                                                                    : got.error().message) +
+    sighting.evidence = "a PUT was " + said(put) + ", a GET of it " +
+                        (same  ? "gave the same"
+                         : got ? "gave something else"
+                               : got.error().message) +
                         ", in " + std::to_string(runtime::seconds(took)) + " s";
     co_return sighting;
   }
@@ -234,7 +250,9 @@ class BackupStoreFault final : public Fault {
     request.body = wanted.dump();
     auto answer = co_await http.request(std::move(request));
     if (!answer) co_return answer.error();
-    if (answer.value().status != 204) co_return Error(ErrorCode::unavailable, "the object store answers " + std::to_string(answer.value().status));
+    if (answer.value().status != 204) {
+      co_return Error(ErrorCode::unavailable, "the object store answers " + std::to_string(answer.value().status));
+    }
     co_return success();
   }
   Task<Result<std::unique_ptr<client::ObjectStore>>> open() { return open_backup_store(scene_.driver.runtime(), at_, probe_time_max); }
@@ -259,7 +277,8 @@ class DataCorruption final : public LastingFault {
     for (const TargetMachine& target : targets_) {
       for (const client::ObjectPointer& pod : pods.value().items) {
         if (text_at(*pod, {"spec", "nodeName"}) != target.name) continue;
-        const std::string path = data_directory_ + "/" + objects_.namespace_name + "/" + objects_.cluster + "/" + client::name_of(*pod) + "/member/wal/" + first_log;
+        const std::string path = data_directory_ + "/" + objects_.namespace_name + "/" + objects_.cluster + "/" + client::name_of(*pod) +
+                                 "/member/wal/" + first_log;
         auto damaged = co_await damage(target.name, path);
         if (!damaged) co_return runtime::wrap(damaged.error(), target.name + ":" + path);
       }
@@ -276,7 +295,8 @@ class DataCorruption final : public LastingFault {
       auto bytes = co_await scene_.driver.machines().read_file(where.first, where.second);
       const bool there = bytes && expected.first < bytes.value().size() && bytes.value()[expected.first] == expected.second;
       sighting.confirmed = sighting.confirmed && there;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + where.first + ":" + where.second + " byte " + std::to_string(expected.first) + (there ? " is altered" : " is not");
+      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + where.first + ":" + where.second + " byte " +
+                           std::to_string(expected.first) + (there ? " is altered" : " is not");
     }
     co_return sighting;
   }
@@ -330,7 +350,8 @@ std::unique_ptr<Fault> make_backup_store_fault(Scene scene, StoreTrouble trouble
   return std::make_unique<BackupStoreFault>(scene, trouble, slow);
 }
 
-std::unique_ptr<Fault> make_data_corruption(Scene scene, EtcdOperatorObjects objects, std::string data_directory, std::vector<TargetMachine> targets) {
+std::unique_ptr<Fault> make_data_corruption(Scene scene, EtcdOperatorObjects objects, std::string data_directory,
+                                            std::vector<TargetMachine> targets) {
   return std::make_unique<DataCorruption>(scene, std::move(objects), std::move(data_directory), std::move(targets));
 }
 
@@ -344,7 +365,9 @@ Task<Result<std::string>> stored(client::EtcdClient& etcd, const client::Resourc
 
 std::optional<Objection> check_etcd_size(std::uint32_t size, const Circumstances& it) {
   const std::size_t workers = it.nodes.at(Role::worker).size();
-  if (size % 2 == 0) return Objection{"size", std::to_string(size) + " members tolerate no more failures than one fewer; expected an odd number"};
+  if (size % 2 == 0) {
+    return Objection{"size", std::to_string(size) + " members tolerate no more failures than one fewer; expected an odd number"};
+  }
   if (size > workers) return Objection{"size", "each member needs a worker of its own; expected at most " + std::to_string(workers)};
   return std::nullopt;
 }
@@ -368,9 +391,13 @@ std::optional<Objection> check_change(const Circumstances& it) {
   if (auto found = needs_operator(it)) return found;
   const language::Settings& asked = it.settings;
   const auto size = asked.count("size");
-  if (!size && !asked.has("version") && !asked.has("paused") && !asked.has("backups") && !asked.flag("approve") && !asked.flag("identity"))
+  if (!size && !asked.has("version") && !asked.has("paused") && !asked.has("backups") && !asked.flag("approve") &&
+      !asked.flag("identity")) {
     return Objection{"", "changes nothing; expected `size`, `version`, `paused`, `backups`, `approve` or `identity`"};
-  if (asked.flag("backups")) return Objection{"backups", "cannot enable backups; expected false, or controllers.etcd_operator.backup_every"};
+  }
+  if (asked.flag("backups")) {
+    return Objection{"backups", "cannot enable backups; expected false, or controllers.etcd_operator.backup_every"};
+  }
   if (auto found = check_etcd_size(size.value_or(1), it)) return found;
   return asked.has("backups") ? needs_backups(it) : std::nullopt;
 }
@@ -398,39 +425,55 @@ std::optional<Objection> check_store(const Circumstances& it) {
 namespace types {
 
 FaultType change_etcd() {
-  return {.word = "change_etcd",
-          .about = "an administrator's action: the etcd operator's cluster is resized, upgraded, reconfigured or paused, its backups are disabled, or its recovery is approved",
-          .witness = "the object as stored in etcd",
-          .keys = {Key{"size", Need::optional, "new number of voting members: 1, 3, 5 or 7", language::CountRule{1, 7}},
-                   Key{"version", Need::optional, "new etcd version; or `next` (the next available release), `missing` (one that no registry has) or `first` (the initial one)",
-                       language::etcd_version_rule()},
-                   Key{"paused", Need::optional, "whether the operator stops changing the cluster", language::FlagRule{}},
-                   Key{"backups", Need::optional, "false: it is no longer backed up", language::FlagRule{}},
-                   Key{"approve", Need::optional, "whether the next recovery is approved", language::FlagRule{}, false},
-                   Key{"identity", Need::optional, "true: its spec gets other ports and another data directory, and TLS is toggled; a running cluster has to ignore all that", language::FlagRule{}, false}},
-          .needs_in_cluster = "the etcd operator",
-          .effects = {history::Effect::member_hit, history::Effect::etcd_changed},
-          .object = check_change,
-          .make = [](Order order) {
-            const language::Settings& asked = order.settings;
-            EtcdChange change{asked.count("size"), asked.text("version"), asked.get<bool>("paused"), asked.has("backups"), asked.flag("approve"), asked.flag("identity")};
-            return make_etcd_change(order.scene, objects, std::move(change));
-          }};
+  return {
+      .word = "change_etcd",
+      .about =
+          "an administrator's action: the etcd operator's cluster is resized, upgraded, reconfigured or paused, its backups are disabled, "
+          "or its recovery is approved",
+      .witness = "the object as stored in etcd",
+      .keys =
+          {Key{"size", Need::optional, "new number of voting members: 1, 3, 5 or 7", language::CountRule{1, 7}},
+           Key{"version", Need::optional,
+               "new etcd version; or `next` (the next available release), `missing` (one that no registry has) or `first` (the initial "
+               "one)",
+               language::etcd_version_rule()},
+           Key{"paused", Need::optional, "whether the operator stops changing the cluster", language::FlagRule{}},
+           Key{"backups", Need::optional, "false: it is no longer backed up", language::FlagRule{}},
+           Key{"approve", Need::optional, "whether the next recovery is approved", language::FlagRule{}, false},
+           Key{"identity", Need::optional,
+               "true: its spec gets other ports and another data directory, and TLS is toggled; a running cluster has to ignore all that",
+               language::FlagRule{}, false}},
+      .needs_in_cluster = "the etcd operator",
+      .effects = {history::Effect::member_hit, history::Effect::etcd_changed},
+      .object = check_change,
+      .make = [](Order order) {
+    const language::Settings& asked = order.settings;
+    EtcdChange change{asked.count("size"),  asked.text("version"), asked.get<bool>("paused"),
+                      asked.has("backups"), asked.flag("approve"), asked.flag("identity")};
+    return make_etcd_change(order.scene, objects, std::move(change));
+  }};
 }
 
 FaultType restore_etcd() {
-  return {.word = "restore_etcd",
-          .about = "an administrator's action: the newest backup is restored, to the same cluster or to a new one",
-          .witness = "the object as stored in etcd",
-          .keys = {Key{"into", Need::optional, "name of a new cluster; the same cluster when absent. Traffic whose member is down may reach the new cluster by mistake", language::name_rule()},
-                   Key{"replace", Need::optional, "true: an earlier EtcdRestore of the same name is deleted first, as by `kubectl replace --force`; otherwise this one gets another name", language::FlagRule{}}},
-          .needs_in_cluster = "the etcd operator",
-          .effects = {history::Effect::member_hit, history::Effect::restore_asked},
-          .object = needs_backups,
-          .make = [](Order order) {
-            const std::string into = order.settings.text("into");
-            return make_etcd_restore(order.scene, objects, order.name.value_or("restore"), into.empty() ? objects.cluster : into, order.settings.flag("replace"));
-          }};
+  return {
+      .word = "restore_etcd",
+      .about = "an administrator's action: the newest backup is restored, to the same cluster or to a new one",
+      .witness = "the object as stored in etcd",
+      .keys = {Key{"into", Need::optional,
+                   "name of a new cluster; the same cluster when absent. Traffic whose member is down may reach the new cluster by mistake",
+                   language::name_rule()},
+               Key{"replace", Need::optional,
+                   "true: an earlier EtcdRestore of the same name is deleted first, as by `kubectl replace --force`; otherwise this one "
+                   "gets another name",
+                   language::FlagRule{}}},
+      .needs_in_cluster = "the etcd operator",
+      .effects = {history::Effect::member_hit, history::Effect::restore_asked},
+      .object = needs_backups,
+      .make = [](Order order) {
+    const std::string into = order.settings.text("into");
+    return make_etcd_restore(order.scene, objects, order.name.value_or("restore"), into.empty() ? objects.cluster : into,
+                             order.settings.flag("replace"));
+  }};
 }
 
 FaultType backup_store() {
@@ -445,10 +488,10 @@ FaultType backup_store() {
           .effects = {history::Effect::member_hit, history::Effect::backups_troubled},
           .object = check_store,
           .make = [](Order order) {
-            const auto delay = order.settings.span("delay");
-            return make_backup_store_fault(order.scene, language::meaning(troubles, order.settings.text("trouble")),
-                                           delay ? order.resolved(*delay) : Duration::zero());
-          }};
+    const auto delay = order.settings.span("delay");
+    return make_backup_store_fault(order.scene, language::meaning(troubles, order.settings.text("trouble")),
+                                   delay ? order.resolved(*delay) : Duration::zero());
+  }};
 }
 
 FaultType corrupt_data() {
@@ -459,7 +502,9 @@ FaultType corrupt_data() {
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_hit, history::Effect::member_damaged},
           .object = needs_operator,
-          .make = [](Order order) { return make_data_corruption(order.scene, objects, cluster::managed_etcd_data_directory, std::move(order.targets)); }};
+          .make = [](Order order) {
+    return make_data_corruption(order.scene, objects, cluster::managed_etcd_data_directory, std::move(order.targets));
+  }};
 }
 
 }  // namespace types

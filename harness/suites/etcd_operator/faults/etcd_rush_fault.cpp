@@ -13,7 +13,8 @@ constexpr std::uint32_t rounds_a_second = 10;
 
 class EtcdRush final : public LastingFault {
  public:
-  EtcdRush(Scene scene, std::vector<TargetMachine> targets, std::uint32_t rate, Duration length) : scene_(scene), targets_(std::move(targets)), rate_(rate), length_(length) {}
+  EtcdRush(Scene scene, std::vector<TargetMachine> targets, std::uint32_t rate, Duration length)
+      : scene_(scene), targets_(std::move(targets)), rate_(rate), length_(length) {}
 
   Task<Result<void>> inject() override {
     runtime::Runtime& runtime = scene_.driver.runtime();
@@ -35,8 +36,11 @@ class EtcdRush final : public LastingFault {
   Task<Sighting> witness() override {
     const runtime::Endpoint member{targets_.front().address, member_client_port};
     const auto status = co_await etcd_->status(member);
-    Sighting sighting{.witness = "etcd", .independent = true, .confirmed = status && status.value().header.revision + rate_ >= last_};  // a follower may be a moment behind
-    sighting.evidence = status ? "at revision " + std::to_string(status.value().header.revision) + " after " + std::to_string(writes_) + " writes" : status.error().message;
+    // A follower may be a moment behind.
+    Sighting sighting{.witness = "etcd", .independent = true, .confirmed = status && status.value().header.revision + rate_ >= last_};
+    sighting.evidence =
+        status ? "at revision " + std::to_string(status.value().header.revision) + " after " + std::to_string(writes_) + " writes"
+               : status.error().message;
     co_return sighting;
   }
 
@@ -58,13 +62,16 @@ FaultType rush_etcd() {
   return {.word = "rush_etcd",
           .about = "a burst of writes goes to the etcd operator's cluster; the next fault waits until it is over",
           .witness = "a request to etcd",
-          .keys = {Key{"per_second", Need::required, "writes per second, rounded down to tens; fewer if the members cannot keep up", language::CountRule{rounds_a_second, 10'000}}, Key{"for", Need::required, "how long the burst lasts", language::SpanRule{}}},
+          .keys = {Key{"per_second", Need::required, "writes per second, rounded down to tens; fewer if the members cannot keep up",
+                       language::CountRule{rounds_a_second, 10'000}},
+                   Key{"for", Need::required, "how long the burst lasts", language::SpanRule{}}},
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_slowed},
           .object = needs_operator,
           .make = [](Order order) -> std::unique_ptr<Fault> {
-            return std::make_unique<EtcdRush>(order.scene, std::move(order.targets), order.settings.count("per_second").value(), order.resolved(order.settings.span("for").value()));
-          }};
+    return std::make_unique<EtcdRush>(order.scene, std::move(order.targets), order.settings.count("per_second").value(),
+                                      order.resolved(order.settings.span("for").value()));
+  }};
 }
 
 }  // namespace types

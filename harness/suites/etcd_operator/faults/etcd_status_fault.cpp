@@ -17,13 +17,17 @@ class EmptiedStatus final : public LastingFault {
       object["status"] = Json::object();
       return true;
     };
-    CO_TRY(const Json written, co_await scene_.admin.update_with_retry(etcd_clusters, cluster::managed_etcd_namespace, cluster::managed_etcd_cluster, empty, /*status=*/true));
+    CO_TRY(const Json written, co_await scene_.admin.update_with_retry(etcd_clusters, cluster::managed_etcd_namespace,
+                                                                       cluster::managed_etcd_cluster, empty, /*status=*/true));
     written_at_ = revision_of(written);
     co_return runtime::success();
   }
 
   Task<Sighting> witness() override {
-    return witness_write(scene_.etcd, "/registry/" + etcd_clusters.group + "/" + etcd_clusters.plural + "/" + cluster::managed_etcd_namespace + "/" + cluster::managed_etcd_cluster, written_at_);
+    return witness_write(scene_.etcd,
+                         "/registry/" + etcd_clusters.group + "/" + etcd_clusters.plural + "/" + cluster::managed_etcd_namespace + "/" +
+                             cluster::managed_etcd_cluster,
+                         written_at_);
   }
 
  private:

@@ -1,6 +1,7 @@
 /// @file etcd_timeout_fault.cpp
 /// What an operator asks of etcd's members times out, and it cannot know whether it happened.
-/// Promise: members that start on the targets meanwhile are affected within a second, and sooner in place of one that is missing. Witness: the removal of a member that does not exist times out.
+/// Promise: members that start on the targets meanwhile are affected within a second, and sooner in place of one that is missing. Witness:
+/// the removal of a member that does not exist times out.
 #include "harness/cluster/self_hosted.hpp"
 #include "harness/fault/each_once.hpp"
 #include "harness/runtime/task_group.hpp"
@@ -14,7 +15,13 @@ class EtcdTimeouts final : public Fault {
  public:
   /// @param is_own  the members are those of the cluster's own etcd, not the etcd operator's
   /// @param moves_into_pods  it begins with a first member on other ports
-  EtcdTimeouts(Scene scene, bool is_own, bool moves_into_pods, Json order, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), own_(is_own ? &scene.etcd : nullptr), may_meet_first_member_(is_own && moves_into_pods), order_(std::move(order)), targets_(std::move(targets)) {}
+  EtcdTimeouts(Scene scene, bool is_own, bool moves_into_pods, Json order, std::vector<TargetMachine> targets)
+      : runtime_(scene.driver.runtime()),
+        admin_(scene.admin),
+        own_(is_own ? &scene.etcd : nullptr),
+        may_meet_first_member_(is_own && moves_into_pods),
+        order_(std::move(order)),
+        targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     const std::vector<runtime::Endpoint> told = co_await tell(order_);
@@ -40,7 +47,9 @@ class EtcdTimeouts final : public Fault {
     std::vector<std::string> addresses;
     for (const runtime::Endpoint& member : told) addresses.push_back(member.address);
     client::EtcdClientOptions options = co_await member_client_options(admin_, addresses);
-    if (told.size() == 1 && told.front().port == boot_metrics_port) options.endpoints = {{told.front().address, cluster::boot_etcd_client_port}};
+    if (told.size() == 1 && told.front().port == boot_metrics_port) {
+      options.endpoints = {{told.front().address, cluster::boot_etcd_client_port}};
+    }
     if (own_ != nullptr) options.tls = own_->options().tls;
     client::EtcdClient etcd(runtime_, std::move(options));
     for (int call = 1; call <= trial_calls_max; ++call) {
@@ -112,7 +121,9 @@ namespace types {
 
 FaultType etcd_times_out() {
   return {.word = "etcd_times_out",
-          .about = "maintenance calls to etcd time out (add, promote, remove, defragment, move leader, compact, snapshot); half of them still take effect",
+          .about =
+              "maintenance calls to etcd time out (add, promote, remove, defragment, move leader, compact, snapshot); half of them still "
+              "take effect",
           .details = "A target of workers affects the etcd operator's cluster; a target of etcd nodes affects the cluster's own etcd.",
           .witness = "a request to etcd",
           .during_creation = true,
@@ -125,13 +136,18 @@ FaultType etcd_times_out() {
           .effects = {history::Effect::steps_unsure},
           .object = needs_members,
           .make = [](Order order) -> std::unique_ptr<Fault> {
-            const Ratio chance = order.settings.share("chance").value_or(Ratio{1, 1});
-            Json told = {{"numerator", chance.numerator}, {"denominator", chance.denominator}, {"seed", order.seed}, {"each_once", order.settings.flag("each_once")}};
-            const auto own = order.assets.plan.etcd_nodes();
-            const auto has_own = [&](const TargetMachine& target) { return std::any_of(own.begin(), own.end(), [&](const auto* node) { return node->name == target.name; }); };
-            const bool is_own = std::all_of(order.targets.begin(), order.targets.end(), has_own);
-            return std::make_unique<EtcdTimeouts>(order.scene, is_own, order.spec.etcd_in_pods, std::move(told), std::move(order.targets));
-          }};
+    const Ratio chance = order.settings.share("chance").value_or(Ratio{1, 1});
+    Json told = {{"numerator", chance.numerator},
+                 {"denominator", chance.denominator},
+                 {"seed", order.seed},
+                 {"each_once", order.settings.flag("each_once")}};
+    const auto own = order.assets.plan.etcd_nodes();
+    const auto has_own = [&](const TargetMachine& target) {
+      return std::any_of(own.begin(), own.end(), [&](const auto* node) { return node->name == target.name; });
+    };
+    const bool is_own = std::all_of(order.targets.begin(), order.targets.end(), has_own);
+    return std::make_unique<EtcdTimeouts>(order.scene, is_own, order.spec.etcd_in_pods, std::move(told), std::move(order.targets));
+  }};
 }
 
 }  // namespace types

@@ -40,7 +40,9 @@ namespace types {
 
 FaultType former_backup() {
   return {.word = "former_backup",
-          .about = "an old backup with a much higher revision appears in the store, as if left by an earlier cluster of the same name; needs a backup to copy",
+          .about =
+              "an old backup with a much higher revision appears in the store, as if left by an earlier cluster of the same name; needs a "
+              "backup to copy",
           .witness = "a request to the object store",
           .needs_in_cluster = "the etcd operator",
           .object = needs_backups,

@@ -1,5 +1,6 @@
-/// The owner asks for one backup of the etcd operator's cluster, by an EtcdBackup without a policy beside the one that has one, and later deletes it.
-/// Promise: it goes to a folder of its own. Before the deletion each backup that its status names is read from the store and checked.
+/// The owner asks for one backup of the etcd operator's cluster, by an EtcdBackup without a policy beside the one that has one, and later
+/// deletes it. Promise: it goes to a folder of its own. Before the deletion each backup that its status names is read from the store and
+/// checked.
 #include "harness/client/etcd/snapshot_check.hpp"
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/suites/etcd_operator/faults/asked_object_fault.hpp"
@@ -45,15 +46,17 @@ class SingleBackup final : public AskedObjectFault {
 namespace types {
 
 FaultType back_up_etcd() {
-  return {.word = "back_up_etcd",
-          .about = "an administrator's action: an EtcdBackup for a one-time backup is created, and deleted after `duration`; the target is ignored",
-          .witness = "the object as stored in etcd",
-          .lasts = Lasts::always_for_a_time,
-          .overlap = Overlap::refused_in_the_cluster,
-          .needs_in_cluster = "the etcd operator",
-          .effects = {history::Effect::object_asked},
-          .object = needs_backups,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<SingleBackup>(order.scene); }};
+  return {
+      .word = "back_up_etcd",
+      .about =
+          "an administrator's action: an EtcdBackup for a one-time backup is created, and deleted after `duration`; the target is ignored",
+      .witness = "the object as stored in etcd",
+      .lasts = Lasts::always_for_a_time,
+      .overlap = Overlap::refused_in_the_cluster,
+      .needs_in_cluster = "the etcd operator",
+      .effects = {history::Effect::object_asked},
+      .object = needs_backups,
+      .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<SingleBackup>(order.scene); }};
 }
 
 }  // namespace types

@@ -7,7 +7,8 @@ namespace skidpad::suites::etcd_operator {
 namespace {
 
 /// A cluster of one is asked for, and looked at after `lasts`; `meanwhile` comes at once.
-Verdict verdict_of(int serving, runtime::Duration lasts, const char* phase = "Creating", std::initializer_list<const char*> meanwhile = {}) {
+Verdict verdict_of(int serving, runtime::Duration lasts, const char* phase = "Creating",
+                   std::initializer_list<const char*> meanwhile = {}) {
   testing::Story story;
   story.record.header.timers = history::kubernetes();
   story.event("object", "Node/b", {{"worker", true}, {"healthy", true}});

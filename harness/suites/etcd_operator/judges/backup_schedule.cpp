@@ -1,5 +1,5 @@
-// Backups come as often, and as many of them stay, as the administrator asked. One that is missed is made good, failures are retried with a backoff, and the
-// status says when they are too old.
+// Backups come as often, and as many of them stay, as the administrator asked. One that is missed is made good, failures are retried with a
+// backoff, and the status says when they are too old.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -17,7 +17,8 @@ std::set<std::string> whole_names(const Backups& look) {
 bool is_written_again(const std::vector<std::string>& before, const std::vector<std::string>& now) {
   if (now.size() < 2) return false;
   const auto place = std::ranges::find(before, now.back());
-  return place != before.end() && now.back() != before.back() && std::find(std::next(place), before.end(), now[now.size() - 2]) != before.end();
+  return place != before.end() && now.back() != before.back() &&
+         std::find(std::next(place), before.end(), now[now.size() - 2]) != before.end();
 }
 
 class Schedule {
@@ -39,11 +40,18 @@ class Schedule {
     if (has_more) follow_new_backup(look.time);
     // Only a new backup is followed by pruning. One more may be there that was just stored, and one for each restore.
     const Duration pruned_at = taken.size() > 1 ? taken[taken.size() - 2] : looked_at_;
-    const auto spare = 1 + std::ranges::count_if(restores_end_, [pruned_at](const auto& restore) { return restore.second >= pruned_at - heard_late_max; });
-    if (std::ssize(now) > look.count_max + spare)
-      found_.within({std::ssize(now) == look.count_max + spare + 1 ? "one_too_many" : "too_many", "backups"}, {pruned_at - heard_late_max, look.time}, std::to_string(now.size()) + " backups are kept, and " + std::to_string(look.count_max) + " were wanted");
-    if (!std::ranges::includes(now, before_) && std::ssize(look.objects) < look.count_max)  // a damaged one takes a place, and is judged by backups_kept
-      found_.within({"too_few", "backups"}, {looked_at_, look.time}, "a backup was deleted, and only " + std::to_string(now.size()) + " of " + std::to_string(look.count_max) + " are kept");
+    const auto spare =
+        1 + std::ranges::count_if(restores_end_, [pruned_at](const auto& restore) { return restore.second >= pruned_at - heard_late_max; });
+    if (std::ssize(now) > look.count_max + spare) {
+      found_.within({std::ssize(now) == look.count_max + spare + 1 ? "one_too_many" : "too_many", "backups"},
+                    {pruned_at - heard_late_max, look.time},
+                    std::to_string(now.size()) + " backups are kept, and " + std::to_string(look.count_max) + " were wanted");
+    }
+    // A damaged one takes a place, and is judged by backups_kept.
+    if (!std::ranges::includes(now, before_) && std::ssize(look.objects) < look.count_max) {
+      found_.within({"too_few", "backups"}, {looked_at_, look.time},
+                    "a backup was deleted, and only " + std::to_string(now.size()) + " of " + std::to_string(look.count_max) + " are kept");
+    }
     before_ = now;
     looked_at_ = look.time;
   }
@@ -61,7 +69,11 @@ class Schedule {
     const std::string newest = look.claimed.empty() ? "" : look.claimed.back();
     if (std::exchange(newest_counted_, newest) == newest) return;
     if (!look.answers) counted_at_.push_back(look.time);  // whether it is there is judged when the store answers
-    if (look.failures > 0) found_.within({"failures_kept", "backups"}, {looked_at_ - heard_late_max, look.time}, "backups succeed, and the operator still counts " + counted(static_cast<std::size_t>(look.failures), "failure") + " in a row");
+    if (look.failures > 0) {
+      found_.within(
+          {"failures_kept", "backups"}, {looked_at_ - heard_late_max, look.time},
+          "backups succeed, and the operator still counts " + counted(static_cast<std::size_t>(look.failures), "failure") + " in a row");
+    }
   }
 
   void follow_unwanted(const Backups& look) {
@@ -69,8 +81,10 @@ class Schedule {
     unwanted_since_ = unwanted_since_.value_or(look.time);
     const std::set<std::string> now = whole_names(look);
     // After a silence of the store, a backup that we see first may be an old one.
-    if (!std::exchange(was_store_silent_, !look.answers) && look.time - *unwanted_since_ > heard_late_max && !std::ranges::includes(before_, now))
+    if (!std::exchange(was_store_silent_, !look.answers) && look.time - *unwanted_since_ > heard_late_max &&
+        !std::ranges::includes(before_, now)) {
       found_.at({"unwanted", "backups"}, look.time, "a backup was taken after backups were disabled");
+    }
     before_ = now;
   }
 
@@ -79,31 +93,40 @@ class Schedule {
     taken.push_back(now);
     // The first after a disturbance may come at any time, and so the second is as near to it as the schedule has it.
     const std::size_t count = taken.size();
-    if (count > 2 && now - taken[count - 2] + slack_ < every)
-      found_.within({"too_often", "backups"}, {taken[count - 3] - heard_late_max - slack_, now}, "a new backup " + describe(now - taken[count - 2]) + " after the last, but the schedule is every " + describe(every));
+    if (count > 2 && now - taken[count - 2] + slack_ < every) {
+      found_.within({"too_often", "backups"}, {taken[count - 3] - heard_late_max - slack_, now},
+                    "a new backup " + describe(now - taken[count - 2]) + " after the last, but the schedule is every " + describe(every));
+    }
   }
 
   void judge_gap(Duration now) {
     if (taken.empty()) {
-      if (wanted_since_ && counted_at_.empty()) found_.lasted({"late", "backups"}, {*wanted_since_, now}, 2 * made_good_by + slack_, "no backup at all");
+      if (wanted_since_ && counted_at_.empty()) {
+        found_.lasted({"late", "backups"}, {*wanted_since_, now}, 2 * made_good_by + slack_, "no backup at all");
+      }
       return;
     }
     found_.lasted({"late", "backups"}, {taken.back(), now}, every + slack_, "no new backup, but the schedule is every " + describe(every));
-    if (every > made_good_by) found_.lasted({"late", "backups"}, {taken.back() + every, now}, made_good_by + slack_, "a missed backup was not made up for");
+    if (every > made_good_by) {
+      found_.lasted({"late", "backups"}, {taken.back() + every, now}, made_good_by + slack_, "a missed backup was not made up for");
+    }
   }
 
   /// A store that is down gets a rest between two tries: at most the next one of the schedule comes sooner.
   void judge_backoff(const Backups& look) {
     const Duration rest = std::min<Duration>(every, 5s) - 1500ms;
     std::erase_if(failures_, [&](const auto& count) { return look.time - count.first >= rest || count.second > look.failures; });
-    if (!failures_.empty() && look.failures - failures_.front().second > 2) found_.within({"no_backoff", "backups"}, {failures_.front().first, look.time}, "failed backups were retried without a backoff");
+    if (!failures_.empty() && look.failures - failures_.front().second > 2) {
+      found_.within({"no_backoff", "backups"}, {failures_.front().first, look.time}, "failed backups were retried without a backoff");
+    }
     // The count was read before the store was asked, and that may have kept us waiting.
     if (look.time - std::exchange(failures_read_at_, look.time) <= heard_late_max) failures_.emplace_back(look.time, look.failures);
   }
 
   void judge_age(Duration end) {
     if (taken.empty()) return;
-    const Duration late = 2 * run_.timers.healer_poll_interval + run_.timers.leader_lease_duration + 1min;  // during an attempt it says nothing
+    // During an attempt it says nothing.
+    const Duration late = 2 * run_.timers.healer_poll_interval + run_.timers.leader_lease_duration + 1min;
     std::vector<Interval> fresh, stale;
     for (const auto* const times : {&taken, &counted_at_}) {
       for (const Duration time : *times) fresh.push_back({time, time + 2 * every});
@@ -111,10 +134,15 @@ class Schedule {
     stale = without({taken.front(), end}, fresh);
     const std::vector<Interval> said = said_stale_.until(end);
     for (const Interval time : stale) {
-      for (const Interval unsaid : without(time, said)) found_.lasted({"stale_unsaid", "backups"}, unsaid, late, "the newest backup was older than " + describe(2 * every) + ", and that was not reported");
+      for (const Interval unsaid : without(time, said)) {
+        found_.lasted({"stale_unsaid", "backups"}, unsaid, late,
+                      "the newest backup was older than " + describe(2 * every) + ", and that was not reported");
+      }
     }
     for (const Interval time : said) {
-      for (const Interval wrong : without(time, stale)) found_.lasted({"said_stale", "backups"}, wrong, late, "backups were reported as stale, but were on time");
+      for (const Interval wrong : without(time, stale)) {
+        found_.lasted({"said_stale", "backups"}, wrong, late, "backups were reported as stale, but were on time");
+      }
     }
   }
 
@@ -141,16 +169,18 @@ Findings judge_schedule(const Observed& run) {
     if (const auto* const look = event.as<Backups>()) schedule.follow(*look);
   }
   schedule.end();
-  return schedule.taken.empty() ? found.nothing_to_judge("no backups were watched") : found.held(counted(schedule.taken.size(), "backup") + ", one every " + describe(schedule.every));
+  return schedule.taken.empty() ? found.nothing_to_judge("no backups were watched")
+                                : found.held(counted(schedule.taken.size(), "backup") + ", one every " + describe(schedule.every));
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::backups_on_time{
-    .name = "backups_on_time",
-    .claim = "Backups followed the configured schedule and retention",
-    .when = "backups are configured",
-    .details = "A missed backup must be made up for, stale backups must be reported, a success must reset the failure count, and no backup may be taken once they are disabled.",
-    .judge = judge_schedule};
+const GuaranteeType guarantee::backups_on_time{.name = "backups_on_time",
+                                               .claim = "Backups followed the configured schedule and retention",
+                                               .when = "backups are configured",
+                                               .details =
+                                                   "A missed backup must be made up for, stale backups must be reported, a success must "
+                                                   "reset the failure count, and no backup may be taken once they are disabled.",
+                                               .judge = judge_schedule};
 
 }  // namespace skidpad::suites::etcd_operator

@@ -1,4 +1,5 @@
-// Databases that are mostly free pages are defragmented: one after the other with a pause, the leader's last, and never that of a sole member.
+// Databases that are mostly free pages are defragmented: one after the other with a pause, the leader's last, and never that of a sole
+// member.
 #include "harness/check/tolerances.hpp"
 #include "harness/history/etcd_patience.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
@@ -19,14 +20,22 @@ void judge_reports(const Observed& run, Findings& found) {
     if (const auto* const status = event.as<ClusterStatus>()) {
       const std::int64_t before = std::exchange(failures, status->defragment_failures);
       if (failures < before) succeeded.reset();
-      if (succeeded && failures > before) found.within({"failures_kept", "etcd"}, {*succeeded - run.look, event.time}, std::to_string(failures) + " consecutive defragmentations are reported as failed, but one succeeded at " + describe(*succeeded));
+      if (succeeded && failures > before) {
+        found.within({"failures_kept", "etcd"}, {*succeeded - run.look, event.time},
+                     std::to_string(failures) + " consecutive defragmentations are reported as failed, but one succeeded at " +
+                         describe(*succeeded));
+      }
     }
-    if (event.reported("DefragmentationFailed") != nullptr) found.within({"failed", "etcd"}, {event.time - 1min - run.look, event.time}, "a defragmentation failed");
+    if (event.reported("DefragmentationFailed") != nullptr) {
+      found.within({"failed", "etcd"}, {event.time - 1min - run.look, event.time}, "a defragmentation failed");
+    }
     const KubernetesEvent* const success = event.reported("Defragmented");
     if (success != nullptr && failures > 0) succeeded = event.time;
     // A member answers nobody meanwhile.
-    if (success != nullptr && success->subject == cluster && !touches_any(in_company.until(run.end), {event.time - run.look, event.time + run.look}))
+    if (success != nullptr && success->subject == cluster &&
+        !touches_any(in_company.until(run.end), {event.time - run.look, event.time + run.look})) {
       found.at({"sole_member", "etcd"}, event.time, "the only member was defragmented, which interrupted service");
+    }
   }
 }
 
@@ -45,7 +54,8 @@ Findings judge_defragmented(const Observed& run) {
   Duration new_leader_until{};                   ///< the operator may have chosen it by a look from before its election
   std::size_t count = 0;
   for (const EtcdMembers* const look : run.all<EtcdMembers>()) {
-    const bool is_timely = std::exchange(have_all_answered, look->serves && std::ranges::all_of(look->members, &Member::healthy)) && have_all_answered;
+    const bool is_timely =
+        std::exchange(have_all_answered, look->serves && std::ranges::all_of(look->members, &Member::healthy)) && have_all_answered;
     if (!look->serves) continue;
     std::erase_if(fragmented, [look](const auto& known) { return look->find(known.first) == nullptr || look->members.size() == 1; });
     for (const Member& member : look->members.size() > 1 ? look->members : std::vector<Member>()) {
@@ -55,18 +65,29 @@ Findings judge_defragmented(const Observed& run) {
         if (fragmented.empty()) since = look->time;
         fragmented[member.id] = {member, look->time};
       } else if (known != fragmented.end() && member.healthy) {
-        if (last && look->time - *last + defragmentation_poll < pause) found.within({"no_pause", member.name}, {*last - defragmentation_poll, look->time}, member.name + " was defragmented " + describe(look->time - *last) + " after another");
+        if (last && look->time - *last + defragmentation_poll < pause) {
+          found.within({"no_pause", member.name}, {*last - defragmentation_poll, look->time},
+                       member.name + " was defragmented " + describe(look->time - *last) + " after another");
+        }
         const bool leads_on = member.leader && look->time >= new_leader_until;
-        if (known->second.member.leader && fragmented.size() > 1) found.at({leads_on ? "leader_first" : "former_leader_first", member.name}, look->time, member.name + " was defragmented as the leader, before the followers");
+        if (known->second.member.leader && fragmented.size() > 1) {
+          found.at({leads_on ? "leader_first" : "former_leader_first", member.name}, look->time,
+                   member.name + " was defragmented as the leader, before the followers");
+        }
         last = is_timely ? look->time : known->second.seen;
         fragmented.erase(known);
         ++count;
       }
     }
   }
-  if (!fragmented.empty()) found.lasted({"never", fragmented.begin()->second.member.name}, {since, run.end}, static_cast<int>(count + fragmented.size()) * pause + run.look, fragmented.begin()->second.member.name + " was mostly free pages");
+  if (!fragmented.empty()) {
+    found.lasted({"never", fragmented.begin()->second.member.name}, {since, run.end},
+                 static_cast<int>(count + fragmented.size()) * pause + run.look,
+                 fragmented.begin()->second.member.name + " was mostly free pages");
+  }
   judge_reports(run, found);
-  return count == 0 ? found.nothing_to_judge("no member was seen to be defragmented") : found.held(counted(count, "member") + " defragmented, one after the other");
+  return count == 0 ? found.nothing_to_judge("no member was seen to be defragmented")
+                    : found.held(counted(count, "member") + " defragmented, one after the other");
 }
 
 }  // namespace

@@ -19,18 +19,28 @@ class PromptStory : public testing::Story {
     Json list = Json::array();
     for (const std::string& one : who) {
       const std::string name = one.substr(0, 1);
-      list.push_back({{"id", name}, {"name", name}, {"node", "worker-" + name}, {"voter", !one.ends_with('?')}, {"healthy", one.size() == 1 || one.ends_with('2')}, {"version", one.ends_with('2') ? "3.5.1" : "3.4.23"}});
+      list.push_back({{"id", name},
+                      {"name", name},
+                      {"node", "worker-" + name},
+                      {"voter", !one.ends_with('?')},
+                      {"healthy", one.size() == 1 || one.ends_with('2')},
+                      {"version", one.ends_with('2') ? "3.5.1" : "3.4.23"}});
     }
     event("etcd_members", "data", {{"serves", true}, {"members", list}});
   }
-  void wants(const std::string& version, bool paused = false) { event("etcd_status", "data", {{"wanted_version", version}, {"paused", paused}}); }
-  void fault(const char* kind, const char* effect, const std::vector<std::string>& nodes) { event("fault_injected", kind, {{"fault_kind", kind}, {"effects", {effect}}, {"targets", nodes}}); }
+  void wants(const std::string& version, bool paused = false) {
+    event("etcd_status", "data", {{"wanted_version", version}, {"paused", paused}});
+  }
+  void fault(const char* kind, const char* effect, const std::vector<std::string>& nodes) {
+    event("fault_injected", kind, {{"fault_kind", kind}, {"effects", {effect}}, {"targets", nodes}});
+  }
   /// Three members, each of which learns for so long.
   void grow(seconds learning) {
     members({"a"});
-    for (const auto& [learner, voter] : {std::pair(std::vector<std::string>{"a", "b?"}, std::vector<std::string>{"a", "b"}),
-                                         std::pair(std::vector<std::string>{"a", "b", "c?"}, std::vector<std::string>{"a", "b", "c"}),
-                                         std::pair(std::vector<std::string>{"a", "b", "c", "d?"}, std::vector<std::string>{"a", "b", "c", "d"})}) {
+    for (const auto& [learner, voter] :
+         {std::pair(std::vector<std::string>{"a", "b?"}, std::vector<std::string>{"a", "b"}),
+          std::pair(std::vector<std::string>{"a", "b", "c?"}, std::vector<std::string>{"a", "b", "c"}),
+          std::pair(std::vector<std::string>{"a", "b", "c", "d?"}, std::vector<std::string>{"a", "b", "c", "d"})}) {
       members(learner);
       wait(learning);
       members(voter);
@@ -55,30 +65,84 @@ TEST(EtcdPrompt, HasNothingToSayWithoutAnOperator) {
 TEST(EtcdPrompt, WantsLearnersToVoteSoon) {
   EXPECT_EQ(after([](PromptStory& s) { s.grow(seconds(1)); }), Verdict::pass);
   EXPECT_EQ(after([](PromptStory& s) { s.grow(seconds(7)); }), Verdict::fail);
-  EXPECT_EQ(after([](PromptStory& s) { s.fault("packet_loss", "member_hit", {"worker-a"}); s.grow(seconds(7)); s.event("fault_healed", "packet_loss", Json::object()); }), Verdict::pass);
+  EXPECT_EQ(after([](PromptStory& s) {
+    s.fault("packet_loss", "member_hit", {"worker-a"});
+    s.grow(seconds(7));
+    s.event("fault_healed", "packet_loss", Json::object());
+  }),
+            Verdict::pass);
 }
 
 TEST(EtcdPrompt, WantsTheFewWithOtherDataReplaced) {
-  EXPECT_EQ(after([](PromptStory& s) { s.members({"a", "b", "c"}); s.fault("corrupt_alarm", "member_accused", {"worker-a"}); s.members({"b", "c"}); s.wait(minutes(2)); }), Verdict::pass);
-  EXPECT_EQ(after([](PromptStory& s) { s.members({"a", "b", "c"}); s.fault("corrupt_alarm", "member_accused", {"worker-a"}); s.wait(minutes(2)); }), Verdict::fail);
   EXPECT_EQ(after([](PromptStory& s) {
-              s.members({"a", "b", "c"});
-              s.fault("corrupt_alarm", "member_accused", {"worker-a"});
-              s.members({"b", "c", "d"});
-              s.record.events.back().fields["members"][2]["node"] = "worker-a";
-              s.wait(minutes(2));
-            }),
+    s.members({"a", "b", "c"});
+    s.fault("corrupt_alarm", "member_accused", {"worker-a"});
+    s.members({"b", "c"});
+    s.wait(minutes(2));
+  }),
+            Verdict::pass);
+  EXPECT_EQ(after([](PromptStory& s) {
+    s.members({"a", "b", "c"});
+    s.fault("corrupt_alarm", "member_accused", {"worker-a"});
+    s.wait(minutes(2));
+  }),
+            Verdict::fail);
+  EXPECT_EQ(after([](PromptStory& s) {
+    s.members({"a", "b", "c"});
+    s.fault("corrupt_alarm", "member_accused", {"worker-a"});
+    s.members({"b", "c", "d"});
+    s.record.events.back().fields["members"][2]["node"] = "worker-a";
+    s.wait(minutes(2));
+  }),
             Verdict::pass)
       << "another member is there";
-  EXPECT_EQ(after([](PromptStory& s) { s.members({"a", "b", "c"}); s.fault("corrupt_alarm", "member_accused", {"worker-a", "worker-b"}); s.wait(minutes(2)); }), Verdict::pass) << "who knows who is right";
-  EXPECT_EQ(after([](PromptStory& s) { s.members({"a", "b", "c"}); s.wants("3.4.23", true); s.fault("corrupt_alarm", "member_accused", {"worker-a"}); s.wait(minutes(2)); }), Verdict::pass) << "paused";
+  EXPECT_EQ(after([](PromptStory& s) {
+    s.members({"a", "b", "c"});
+    s.fault("corrupt_alarm", "member_accused", {"worker-a", "worker-b"});
+    s.wait(minutes(2));
+  }),
+            Verdict::pass)
+      << "who knows who is right";
+  EXPECT_EQ(after([](PromptStory& s) {
+    s.members({"a", "b", "c"});
+    s.wants("3.4.23", true);
+    s.fault("corrupt_alarm", "member_accused", {"worker-a"});
+    s.wait(minutes(2));
+  }),
+            Verdict::pass)
+      << "paused";
 }
 
 TEST(EtcdPrompt, WantsAnUpgradeToGoOn) {
-  EXPECT_EQ(after([](PromptStory& s) { s.members({"a", "b", "c"}); s.wants("3.5.1"); s.members({"a2", "b", "c"}); s.members({"a2", "b2", "c2"}); s.wait(minutes(9)); }), Verdict::pass);
-  EXPECT_EQ(after([](PromptStory& s) { s.members({"a", "b", "c", "d?"}); s.wants("3.5.1"); s.wait(minutes(9)); }), Verdict::fail) << "a learner is no reason to wait";
-  EXPECT_EQ(after([](PromptStory& s) { s.members({"a", "b", "c"}); s.wants("3.6.0"); s.wait(minutes(9)); }), Verdict::pass) << "more than one minor version";
-  EXPECT_EQ(after([](PromptStory& s) { s.members({"a", "b", "c-"}); s.wants("3.5.1"); s.wait(minutes(9)); }), Verdict::pass) << "one is away";
+  EXPECT_EQ(after([](PromptStory& s) {
+    s.members({"a", "b", "c"});
+    s.wants("3.5.1");
+    s.members({"a2", "b", "c"});
+    s.members({"a2", "b2", "c2"});
+    s.wait(minutes(9));
+  }),
+            Verdict::pass);
+  EXPECT_EQ(after([](PromptStory& s) {
+    s.members({"a", "b", "c", "d?"});
+    s.wants("3.5.1");
+    s.wait(minutes(9));
+  }),
+            Verdict::fail)
+      << "a learner is no reason to wait";
+  EXPECT_EQ(after([](PromptStory& s) {
+    s.members({"a", "b", "c"});
+    s.wants("3.6.0");
+    s.wait(minutes(9));
+  }),
+            Verdict::pass)
+      << "more than one minor version";
+  EXPECT_EQ(after([](PromptStory& s) {
+    s.members({"a", "b", "c-"});
+    s.wants("3.5.1");
+    s.wait(minutes(9));
+  }),
+            Verdict::pass)
+      << "one is away";
   const auto beside = [](const char* node) {
     PromptStory story;
     story.worker("worker-d");

@@ -8,7 +8,9 @@ namespace {
 std::int64_t least_size_wanted(const std::vector<const EtcdMembers*>& looks, Duration time) {
   std::optional<std::int64_t> least;
   for (const EtcdMembers* const look : looks) {
-    if (look->time <= time + heard_late_max && look->wanted) least = look->time < time - heard_late_max ? *look->wanted : std::min(*look->wanted, least.value_or(*look->wanted));
+    if (look->time <= time + heard_late_max && look->wanted) {
+      least = look->time < time - heard_late_max ? *look->wanted : std::min(*look->wanted, least.value_or(*look->wanted));
+    }
   }
   return least.value_or(0);
 }
@@ -24,8 +26,10 @@ Findings judge_removals(const Observed& run) {
       for (const Member& voter : before->members) {
         if (!voter.voter || (look->find(voter.id) != nullptr && look->find(voter.id)->voter)) continue;
         ++removed;
-        if (voter.healthy && !was_silent && before->voter_count() <= least_size_wanted(looks, look->time))
-          found.at({"removed", voter.name, voter.node}, look->time, voter.name + " on " + voter.node + " was healthy and is no longer a member");
+        if (voter.healthy && !was_silent && before->voter_count() <= least_size_wanted(looks, look->time)) {
+          found.at({"removed", voter.name, voter.node}, look->time,
+                   voter.name + " on " + voter.node + " was healthy and is no longer a member");
+        }
       }
     }
     was_silent = !look->serves;
@@ -36,11 +40,10 @@ Findings judge_removals(const Observed& run) {
 
 }  // namespace
 
-const GuaranteeType guarantee::no_healthy_voter_removed{
-    .name = "no_healthy_voter_removed",
-    .claim = "The etcd operator removed no healthy voting member",
-    .details = "Reads `etcd_members`.",
-    .judged = Judged::when_asked,
-    .judge = judge_removals};
+const GuaranteeType guarantee::no_healthy_voter_removed{.name = "no_healthy_voter_removed",
+                                                        .claim = "The etcd operator removed no healthy voting member",
+                                                        .details = "Reads `etcd_members`.",
+                                                        .judged = Judged::when_asked,
+                                                        .judge = judge_removals};
 
 }  // namespace skidpad::suites::etcd_operator

@@ -35,7 +35,8 @@ Findings judge_paused(const Observed& run) {
     if (std::exchange(silent_since, std::nullopt).value_or(event.time) > paused_since && now != members) accuse(event.time);
     members = std::move(now);
   }
-  return ever ? found.held("no member was added or removed while the cluster was paused") : found.nothing_to_judge("the cluster was never paused");
+  return ever ? found.held("no member was added or removed while the cluster was paused")
+              : found.nothing_to_judge("the cluster was never paused");
 }
 
 Findings judge_without_quorum(const Observed& run) {
@@ -47,17 +48,25 @@ Findings judge_without_quorum(const Observed& run) {
   bool is_recovering = false, knows_of_loss = false;
   Duration recovering = -1h;  ///< when that was last said: what it stopped for a recovery is seen a little later
   for (const Seen& event : run.events) {
-    if (const auto* const status = event.as<ClusterStatus>(); status != nullptr && (std::exchange(is_recovering, status->is_recovering()) || is_recovering)) recovering = event.time;
+    if (const auto* const status = event.as<ClusterStatus>();
+        status != nullptr && (std::exchange(is_recovering, status->is_recovering()) || is_recovering)) {
+      recovering = event.time;
+    }
     if (const auto* const status = event.as<ClusterStatus>()) knows_of_loss = status->phase == "QuorumLost";
     if (event.reported("RecoveryStep") != nullptr) recovering = event.time;  // a quick one begins and ends between two looks at the status
     const auto* const look = event.as<MemberPods>();
     if (look == nullptr) continue;
     // The operator has seen the silence, and it was not our own look that hung on a member while the others served.
-    const auto silence = std::ranges::find_if(silences, [&](Interval time) { return time.begin + (knows_of_loss ? heard_late_max : run.look) < event.time && (event.time + 1s < time.end || time.end == run.end); });
+    const auto silence = std::ranges::find_if(silences, [&](Interval time) {
+      return time.begin + (knows_of_loss ? heard_late_max : run.look) < event.time && (event.time + 1s < time.end || time.end == run.end);
+    });
     for (const auto& [uid, node] : running) {
-      const bool is_there = std::ranges::any_of(look->pods, [id = uid](const MemberPods::Pod& pod) { return pod.uid == id && !pod.deleting; });
-      if (!is_there && silence != silences.end() && !is_recovering && event.time - recovering > run.look)
-        found.at({"stopped", node}, event.time, "the member on " + node + " was stopped, and there had been no quorum since " + describe(silence->begin));
+      const bool is_there =
+          std::ranges::any_of(look->pods, [id = uid](const MemberPods::Pod& pod) { return pod.uid == id && !pod.deleting; });
+      if (!is_there && silence != silences.end() && !is_recovering && event.time - recovering > run.look) {
+        found.at({"stopped", node}, event.time,
+                 "the member on " + node + " was stopped, and there had been no quorum since " + describe(silence->begin));
+      }
     }
     running.clear();
     for (const MemberPods::Pod& pod : look->pods) {
@@ -69,18 +78,16 @@ Findings judge_without_quorum(const Observed& run) {
 
 }  // namespace
 
-const GuaranteeType guarantee::left_alone_while_paused{
-    .name = "left_alone_while_paused",
-    .claim = "The etcd operator changed no member of a paused cluster",
-    .when = "the cluster was paused",
-    .details = "Reads `etcd_status`, `etcd_members` and `etcd_pods`.",
-    .judge = judge_paused};
+const GuaranteeType guarantee::left_alone_while_paused{.name = "left_alone_while_paused",
+                                                       .claim = "The etcd operator changed no member of a paused cluster",
+                                                       .when = "the cluster was paused",
+                                                       .details = "Reads `etcd_status`, `etcd_members` and `etcd_pods`.",
+                                                       .judge = judge_paused};
 
-const GuaranteeType guarantee::left_alone_without_quorum{
-    .name = "left_alone_without_quorum",
-    .claim = "The etcd operator stopped no running member while there was no quorum",
-    .when = "the operator's cluster lost its quorum",
-    .details = "Reads `etcd_members`, `etcd_pods` and `etcd_status`.",
-    .judge = judge_without_quorum};
+const GuaranteeType guarantee::left_alone_without_quorum{.name = "left_alone_without_quorum",
+                                                         .claim = "The etcd operator stopped no running member while there was no quorum",
+                                                         .when = "the operator's cluster lost its quorum",
+                                                         .details = "Reads `etcd_members`, `etcd_pods` and `etcd_status`.",
+                                                         .judge = judge_without_quorum};
 
 }  // namespace skidpad::suites::etcd_operator

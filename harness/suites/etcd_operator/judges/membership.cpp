@@ -1,5 +1,6 @@
-// How the operator adds and removes members, judged from outside: one joins at a time, as a learner, on a Ready host of its own, in the emptiest zone and under
-// a new name. One is removed only after its time, never while it leads, and never at the cost of the quorum. One that is of no use is removed.
+// How the operator adds and removes members, judged from outside: one joins at a time, as a learner, on a Ready host of its own, in the
+// emptiest zone and under a new name. One is removed only after its time, never while it leads, and never at the cost of the quorum. One
+// that is of no use is removed.
 #include "harness/history/etcd_patience.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
@@ -31,12 +32,21 @@ class Hosts {
     std::map<std::string, std::string> on;
     for (const Member& member : now.members) {
       const auto [other, is_alone] = on.try_emplace(member.node, member.name);
-      if (!is_alone && !member.node.empty()) found_.at({"shared_host", member.name, member.node}, now.time, "members " + other->second + " and " + member.name + " are both on " + member.node);
-      if (const auto known = member.name.empty() ? ids_.end() : ids_.try_emplace(member.name, member.id).first; known != ids_.end() && known->second != member.id)
-        found_.at({"name_again", member.name}, now.time, "the name " + member.name + " of member " + std::exchange(known->second, member.id) + " was reused for " + member.id);
+      if (!is_alone && !member.node.empty()) {
+        found_.at({"shared_host", member.name, member.node}, now.time,
+                  "members " + other->second + " and " + member.name + " are both on " + member.node);
+      }
+      if (const auto known = member.name.empty() ? ids_.end() : ids_.try_emplace(member.name, member.id).first;
+          known != ids_.end() && known->second != member.id) {
+        found_.at({"name_again", member.name}, now.time,
+                  "the name " + member.name + " of member " + std::exchange(known->second, member.id) + " was reused for " + member.id);
+      }
       if (!members_.insert(member.id).second) continue;
       const auto down = down_since_.find(member.node);
-      if (down != down_since_.end() && now.time - down->second > look_time_max) found_.at({"unready_host", member.label(), member.node}, now.time, "a member was added on " + member.node + ", which was not Ready since " + describe(down->second));
+      if (down != down_since_.end() && now.time - down->second > look_time_max) {
+        found_.at({"unready_host", member.label(), member.node}, now.time,
+                  "a member was added on " + member.node + ", which was not Ready since " + describe(down->second));
+      }
       judge_zone(now, member);
     }
   }
@@ -52,11 +62,15 @@ class Hosts {
     for (const auto& [zone, crowd] : crowds) {
       if (crowds.at(added.zone) <= crowd + 1) continue;
       // The operator avoids a host for ten minutes on which a member has not come up.
-      const auto is_fit = [&](const std::string& worker) { return !down_since_.contains(worker) && (!back_since_.contains(worker) || now.time - back_since_.at(worker) > 10min); };
+      const auto is_fit = [&](const std::string& worker) {
+        return !down_since_.contains(worker) && (!back_since_.contains(worker) || now.time - back_since_.at(worker) > 10min);
+      };
       const auto hosts = workers_by_zone_.find(zone);
       if (hosts != workers_by_zone_.end() && std::ranges::none_of(hosts->second, is_fit)) continue;
       const std::string host = hosts == workers_by_zone_.end() ? "" : *std::ranges::find_if(hosts->second, is_fit);
-      found_.at({"crowded_zone", zone, host}, now.time, "a member was added in " + added.zone + ", where there are " + std::to_string(crowds.at(added.zone)) + ", and another zone has " + std::to_string(crowd));
+      found_.at({"crowded_zone", zone, host}, now.time,
+                "a member was added in " + added.zone + ", where there are " + std::to_string(crowds.at(added.zone)) +
+                    ", and another zone has " + std::to_string(crowd));
     }
   }
 
@@ -71,7 +85,11 @@ class Hosts {
 class Steps {
  public:
   Steps(const Observed& run, Findings& found)
-      : run_(run), found_(found), patience_(history::etcd_member_patience(run.timers)), useless_(found, "never_removed", patience_ + 3 * run.timers.healer_poll_interval + 10s), alarm_(found, "alarm_left", look_time_max) {}
+      : run_(run),
+        found_(found),
+        patience_(history::etcd_member_patience(run.timers)),
+        useless_(found, "never_removed", patience_ + 3 * run.timers.healer_poll_interval + 10s),
+        alarm_(found, "alarm_left", look_time_max) {}
 
   void follow(const Seen& event) {
     if (const auto* const status = event.as<ClusterStatus>()) {
@@ -114,7 +132,8 @@ class Steps {
 
   void follow_loss(const Premise& loss) {
     for (const auto& [id, node] : homes_) {
-      const bool learns = before_ != nullptr && before_->find(id) != nullptr && !before_->find(id)->voter;  // it has promised nothing, and may begin again
+      // It has promised nothing, and may begin again.
+      const bool learns = before_ != nullptr && before_->find(id) != nullptr && !before_->find(id)->voter;
       if (loss.is_on(node) && !learns) emptied_.try_emplace(id, Emptied{.at = loss.time.begin, .is_unseen = before_ == nullptr});
     }
   }
@@ -122,9 +141,15 @@ class Steps {
   /// A leader that dies is still a member when the next one has been elected.
   void judge_outage(const EtcdMembers& now) {
     if (now.time - silent_since_ > look_time_max) back_since_ = now.time;
-    if (!steps_are_seen(run_.timers) || now.cluster_id != last_served_->cluster_id || last_served_->members.size() < 2 || now.time - silent_since_ >= election_time_max) return;
+    if (!steps_are_seen(run_.timers) || now.cluster_id != last_served_->cluster_id || last_served_->members.size() < 2 ||
+        now.time - silent_since_ >= election_time_max) {
+      return;
+    }
     for (const Member& member : last_served_->members) {
-      if (member.leader && member.healthy && now.find(member.id) == nullptr) found_.within({"leader_removed", member.name, member.node}, {silent_since_, now.time}, member.name + " was removed as the leader, which interrupted service");
+      if (member.leader && member.healthy && now.find(member.id) == nullptr) {
+        found_.within({"leader_removed", member.name, member.node}, {silent_since_, now.time},
+                      member.name + " was removed as the leader, which interrupted service");
+      }
     }
   }
 
@@ -136,9 +161,14 @@ class Steps {
       if (member.voter && (member.healthy || before_ == nullptr || is_promoted)) established_.insert(member.id);
       if (!member.voter || !established_.contains(member.id)) joining.push_back(member.label());
       // A member tells its name when it starts, and etcd promotes only a learner that has caught up.
-      const auto promotes_it = [&member](const KubernetesEvent* told) { return told->reason == "MemberPromoted" && told->message.starts_with("Member " + member.name + " "); };
-      if (member.voter && (member.name.empty() || member.unlearned) && hasty_voters_.insert(member.id).second && (member.name.empty() || std::ranges::none_of(run_.all<KubernetesEvent>(), promotes_it)))
-        found_.at({member.name.empty() ? "voter_unstarted" : "voter_unlearned", member.label(), member.node}, now.time, member.label() + " on " + member.node + " became a voter without catching up as a learner");
+      const auto promotes_it = [&member](const KubernetesEvent* told) {
+        return told->reason == "MemberPromoted" && told->message.starts_with("Member " + member.name + " ");
+      };
+      if (member.voter && (member.name.empty() || member.unlearned) && hasty_voters_.insert(member.id).second &&
+          (member.name.empty() || std::ranges::none_of(run_.all<KubernetesEvent>(), promotes_it))) {
+        found_.at({member.name.empty() ? "voter_unstarted" : "voter_unlearned", member.label(), member.node}, now.time,
+                  member.label() + " on " + member.node + " became a voter without catching up as a learner");
+      }
     }
     if (joining.size() > 1) found_.at({"joining_at_once", joining.back()}, now.time, listed(joining) + " were joining at once");
   }
@@ -150,18 +180,23 @@ class Steps {
       const bool votes = member != nullptr && member->serves();
       // In a silent cluster it is away already; but the look that ends the silence may have asked it before the loss.
       const bool was_away = emptied.was_away || (std::exchange(emptied.is_unseen, false) && now.time - emptied.at > heard_late_max);
-      if (votes && was_away) found_.at({"votes_again", member->name, member->node}, now.time, member->name + " votes again under its old ID after losing its disk");
+      if (votes && was_away) {
+        found_.at({"votes_again", member->name, member->node}, now.time,
+                  member->name + " votes again under its old ID after losing its disk");
+      }
       emptied.was_away = !votes;
     }
   }
 
-  /// A member that is of no use is removed, or the cluster bears one loss less for good. Only while there is a quorum and the operator may act.
+  /// A member that is of no use is removed, or the cluster bears one loss less for good. Only while there is a quorum and the operator may
+  /// act.
   void judge_useless(Duration now) {
     const auto is_unwell_voter = [](const Member& member) { return member.voter && !member.healthy; };
     for (const auto& [id, node] : homes_) {
       const Member* const member = before_ == nullptr || is_idle_ ? nullptr : before_->find(id);
       // A learner that runs gets no vote while a voter is unwell.
-      const bool is_useless = member != nullptr && !member->healthy && (member->voter || member->version.empty() || std::ranges::none_of(before_->members, is_unwell_voter));
+      const bool is_useless = member != nullptr && !member->healthy &&
+                              (member->voter || member->version.empty() || std::ranges::none_of(before_->members, is_unwell_voter));
       useless_.keep(id, now, is_useless ? member->label() + " did not respond, and was still a member" : "", node);
     }
   }
@@ -171,8 +206,10 @@ class Steps {
     // An operator's look may be as old as its longest question: half its period, and then the step is made.
     for (const auto& [id, since] : now.voter_count() > before_->voter_count() ? unhealthy_since_ : std::map<std::string, Duration>()) {
       const Member* const still = now.find(id);
-      if (still != nullptr && !still->healthy && now.time - since > run_.timers.healer_poll_interval / 2 + 2s)
-        found_.within({"added_beside_unhealthy", still->name, still->node}, {since, now.time}, "a voter was added while " + still->name + " was unhealthy since " + describe(since));
+      if (still != nullptr && !still->healthy && now.time - since > run_.timers.healer_poll_interval / 2 + 2s) {
+        found_.within({"added_beside_unhealthy", still->name, still->node}, {since, now.time},
+                      "a voter was added while " + still->name + " was unhealthy since " + describe(since));
+      }
     }
     // The removal was between the two looks: those count that were healthy at either.
     const auto stays_healthy = [this](const Member& member) {
@@ -182,14 +219,23 @@ class Steps {
     const std::int64_t healthy = std::ranges::count_if(now.members, stays_healthy);
     for (const Member& member : before_->members) {
       if (!member.voter || now.find(member.id) != nullptr) continue;
-      if (steps_are_seen(run_.timers) && member.leader && member.healthy && before_->members.size() > 1) found_.at({"leader_removed", member.name, member.node}, now.time, member.name + " was removed as the leader, before the followers");
+      if (steps_are_seen(run_.timers) && member.leader && member.healthy && before_->members.size() > 1) {
+        found_.at({"leader_removed", member.name, member.node}, now.time, member.name + " was removed as the leader, before the followers");
+      }
       // Where one is too many a dead one may go sooner. We may see its silence later than the operator.
-      const bool is_one_too_many = before_->voter_count() > std::min(before_->wanted, now.wanted).value_or(before_->voter_count()) || now.time - shrunk_at_ <= run_.look;
+      const bool is_one_too_many = before_->voter_count() > std::min(before_->wanted, now.wanted).value_or(before_->voter_count()) ||
+                                   now.time - shrunk_at_ <= run_.look;
       const auto since = unhealthy_since_.find(member.id);
-      if (!is_one_too_many && since != unhealthy_since_.end() && now.time - std::max(back_since_, since->second) < patience_ - heard_late_max)
-        found_.at({"given_up_early", member.name, member.node}, now.time, member.name + " was removed after only " + describe(now.time - since->second) + " without an answer");
-      if (healthy < quorum_of(now.voter_count()))
-        found_.at({"no_quorum_left", member.name}, now.time, member.name + " was removed where only " + std::to_string(healthy) + " of the " + std::to_string(now.voter_count()) + " voters that stay were healthy");
+      if (!is_one_too_many && since != unhealthy_since_.end() &&
+          now.time - std::max(back_since_, since->second) < patience_ - heard_late_max) {
+        found_.at({"given_up_early", member.name, member.node}, now.time,
+                  member.name + " was removed after only " + describe(now.time - since->second) + " without an answer");
+      }
+      if (healthy < quorum_of(now.voter_count())) {
+        found_.at({"no_quorum_left", member.name}, now.time,
+                  member.name + " was removed where only " + std::to_string(healthy) + " of the " + std::to_string(now.voter_count()) +
+                      " voters that stay were healthy");
+      }
     }
   }
 
@@ -201,11 +247,11 @@ class Steps {
   const EtcdMembers* last_served_ = nullptr;
   bool is_idle_ = false;  ///< the operator is paused, or sees no quorum
   Duration silent_since_{}, shrunk_at_ = -1h;
-  Duration back_since_{};                            ///< an outage ended then in which everybody was silent: each gets its time anew
-  std::map<std::string, std::string> homes_;         ///< node by member ID, also while nobody answers
-  std::map<std::string, Emptied> emptied_;           ///< by ID
-  std::set<std::string> hasty_voters_;               ///< judged already
-  std::set<std::string> established_;                ///< voters that have once been healthy, or caught up as learners
+  Duration back_since_{};  ///< an outage ended then in which everybody was silent: each gets its time anew
+  std::map<std::string, std::string> homes_;  ///< node by member ID, also while nobody answers
+  std::map<std::string, Emptied> emptied_;  ///< by ID
+  std::set<std::string> hasty_voters_;  ///< judged already
+  std::set<std::string> established_;  ///< voters that have once been healthy, or caught up as learners
   std::map<std::string, Duration> unhealthy_since_;  ///< of voters, by ID
 };
 
@@ -229,7 +275,9 @@ const GuaranteeType guarantee::etcd_changed_one_by_one{
     .name = "etcd_changed_one_by_one",
     .claim = "Members joined one at a time, each on its own host, and every removal left a quorum",
     .when = "the etcd operator runs",
-    .details = "Also checks zones, reused names, NotReady hosts, persistent alarms, promotions of members that had not caught up, and how long unresponsive members are tolerated (`etcd_members`).",
+    .details =
+        "Also checks zones, reused names, NotReady hosts, persistent alarms, promotions of members that had not caught up, and how long "
+        "unresponsive members are tolerated (`etcd_members`).",
     .judge = judge_membership};
 
 }  // namespace skidpad::suites::etcd_operator

@@ -1,4 +1,5 @@
-// A cluster is started again only when so many voters have lost their data that no quorum can come back, from a backup only when all have, and never empty.
+// A cluster is started again only when so many voters have lost their data that no quorum can come back, from a backup only when all have,
+// and never empty.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -27,14 +28,18 @@ class Restarts {
   }
 
   void begin(Duration now, std::string how) {
-    const auto lost = std::ranges::count_if(served_->members, [this](const Member& member) { return member.voter && lost_.contains(member.id); });
-    const bool has_learner = std::ranges::any_of(served_->members, [this](const Member& member) { return !member.voter && !lost_.contains(member.id); });
+    const auto lost =
+        std::ranges::count_if(served_->members, [this](const Member& member) { return member.voter && lost_.contains(member.id); });
+    const bool has_learner =
+        std::ranges::any_of(served_->members, [this](const Member& member) { return !member.voter && !lost_.contains(member.id); });
     all.push_back({now, std::move(how), served_->voter_count(), lost, has_learner || has_unseen_voter_});
   }
 
   void follow(const EtcdRecovery& recovery) {
     // A recovery that starts over ends with another member, and no status tells of the cluster that was given up.
-    if (is_seen_ && !recovery.member.empty() && std::ranges::count(begun_with_->members, recovery.member, &Member::name) == 0) is_seen_ = false;
+    if (is_seen_ && !recovery.member.empty() && std::ranges::count(begun_with_->members, recovery.member, &Member::name) == 0) {
+      is_seen_ = false;
+    }
     if (!is_seen_) begin(recovery.time, "the operator rebuilt the cluster");
     is_told_ = !std::exchange(is_seen_, false);
     if (recovery.from_backup) all.back().backup_named = recovery.time;
@@ -45,17 +50,23 @@ class Restarts {
     if (!now.serves) return;
     if (served_ != nullptr) {
       // Without a quorum of those before nobody can have voted them out. The survivor need not be alone any more: it grows within a look.
-      const auto kept = std::ranges::count_if(served_->members, [&now](const Member& member) { return member.voter && now.find(member.id) != nullptr; });
-      const bool has_lost_one = std::ranges::any_of(served_->members, [this](const Member& member) { return member.voter && lost_.contains(member.id); });
+      const auto kept =
+          std::ranges::count_if(served_->members, [&now](const Member& member) { return member.voter && now.find(member.id) != nullptr; });
+      const bool has_lost_one =
+          std::ranges::any_of(served_->members, [this](const Member& member) { return member.voter && lost_.contains(member.id); });
       const bool is_another = !served_->cluster_id.empty() && now.cluster_id != served_->cluster_id;
       if (is_another || (was_silent && (served_->voter_count() > 2 || has_lost_one) && kept < quorum_of(served_->voter_count()))) {
         is_seen_ = !std::exchange(is_told_, false);
-        if (is_seen_) begin(now.time, is_another ? "the cluster ID changed" : "one voter is left of " + std::to_string(served_->voter_count()));
+        if (is_seen_) {
+          begin(now.time, is_another ? "the cluster ID changed" : "one voter is left of " + std::to_string(served_->voter_count()));
+        }
         begun_with_ = &now;
       }
     }
     // Who answers right after its loss was asked before it.
-    std::erase_if(lost_, [&now](const auto& loss) { return now.find(loss.first) == nullptr || (now.find(loss.first)->healthy && now.time - loss.second >= 2s); });
+    std::erase_if(lost_, [&now](const auto& loss) {
+      return now.find(loss.first) == nullptr || (now.find(loss.first)->healthy && now.time - loss.second >= 2s);
+    });
     has_unseen_voter_ = false;
     served_ = &now;
   }
@@ -70,12 +81,20 @@ Findings judge_restarts(const Observed& run) {
   Findings found;
   const std::vector<Restart> all = restarts_of(run);
   for (const Restart& one : all) {
-    if (one.voters - one.lost >= quorum_of(one.voters)) found.at({"needless", "etcd"}, one.time, one.how + ", though only " + std::to_string(one.lost) + " of " + std::to_string(one.voters) + " voters had lost their data");
-    else if (one.backup_named && one.lost < one.voters) found.at({"needless", "etcd"}, one.time, "a backup was restored, though not every voter had lost its data");
+    if (one.voters - one.lost >= quorum_of(one.voters)) {
+      found.at({"needless", "etcd"}, one.time,
+               one.how + ", though only " + std::to_string(one.lost) + " of " + std::to_string(one.voters) + " voters had lost their data");
+    } else if (one.backup_named && one.lost < one.voters) {
+      found.at({"needless", "etcd"}, one.time, "a backup was restored, though not every voter had lost its data");
+    }
     const bool is_backup_named = std::ranges::any_of(all, [&one](const Restart& other) { return other.backup_named >= one.time; });
-    if (one.voters > 0 && one.lost == one.voters && !one.may_have_unseen_voter && !is_backup_named) found.missed({"empty", "etcd"}, {one.time, one.time}, "at " + describe(one.time) + ": the cluster was started empty after all its voters had lost their data");
+    if (one.voters > 0 && one.lost == one.voters && !one.may_have_unseen_voter && !is_backup_named) {
+      found.missed({"empty", "etcd"}, {one.time, one.time},
+                   "at " + describe(one.time) + ": the cluster was started empty after all its voters had lost their data");
+    }
   }
-  return held_by_members(run, found, all.empty() ? "the cluster was never rebuilt" : counted(all.size(), "recovery") + ", all of them necessary");
+  return held_by_members(run, found,
+                         all.empty() ? "the cluster was never rebuilt" : counted(all.size(), "recovery") + ", all of them necessary");
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
-// Whether the operator reports what it does and how its cluster is, by Events of the EtcdCluster and by its metrics, as compared with what was seen from outside.
+// Whether the operator reports what it does and how its cluster is, by Events of the EtcdCluster and by its metrics, as compared with what
+// was seen from outside.
 #include <cmath>
 
 #include "harness/check/gauges.hpp"
@@ -30,7 +31,8 @@ Changes changes_of(const Observed& run) {
   for (const EtcdMembers* const look : run.all<EtcdMembers>()) {
     silent.set(look->time, !look->serves && !changes.cluster.empty());
     // Others may have joined before anybody looked; the first member begins the cluster.
-    const auto first = std::ranges::min_element(look->members, {}, [](const Member& member) { return std::pair(!member.voter, member.name); });
+    const auto first =
+        std::ranges::min_element(look->members, {}, [](const Member& member) { return std::pair(!member.voter, member.name); });
     if (changes.cluster.empty() && first != look->members.end()) before[first->id] = first->voter;
     if (look->serves) changes.cluster = "kube-system/" + look->subject;
     // What happened in an outage is no step of its own: a cluster is started again there.
@@ -39,7 +41,9 @@ Changes changes_of(const Observed& run) {
       now[member.id] = member.voter;
       if (!member.name.empty()) changes.names[member.id] = member.name;
       if (!before.empty() && !before.contains(member.id)) changes.steps.push_back({look->time, "add_member", member.id});
-      if (!before.empty() && member.voter && !(before.contains(member.id) && before.at(member.id))) changes.steps.push_back({look->time, "promote", member.id});
+      if (!before.empty() && member.voter && !(before.contains(member.id) && before.at(member.id))) {
+        changes.steps.push_back({look->time, "promote", member.id});
+      }
     }
     for (const auto& [id, is_voter] : before) {
       if (look->serves && !now.contains(id)) changes.steps.push_back({look->time, "remove_member", id});
@@ -60,7 +64,9 @@ bool names(const std::string& message, const std::string& word) {
 }
 
 /// etcd's answer to a removal may get lost in an election. The operator then finds a pod without a member, and reports that instead.
-bool reports_unanswered_removal(const KubernetesEvent* event) { return event->reason == "PodDeleted" && event->message.find("no member of the cluster") != std::string::npos; }
+bool reports_unanswered_removal(const KubernetesEvent* event) {
+  return event->reason == "PodDeleted" && event->message.find("no member of the cluster") != std::string::npos;
+}
 
 /// Events which say that a new member has had its time to start, and come long before that is over.
 void judge_joiners(const Observed& run, Findings& found) {
@@ -74,8 +80,11 @@ void judge_joiners(const Observed& run, Findings& found) {
     if (at == std::string::npos || !added.contains(member)) continue;
     const std::string rest = event->message.substr(at + said.size());
     const Duration waited = event->time - added.at(member);
-    if (Duration allowed{}; runtime::parse_go_duration(rest.substr(0, rest.find(')')), allowed) && 2 * (waited + heard_late_max) < allowed)
-      found.within({"given_up_early", member}, {event->time - allowed, event->time}, member + " is reported as not started within " + describe(allowed) + ", and was added " + describe(waited) + " before");
+    if (Duration allowed{};
+        runtime::parse_go_duration(rest.substr(0, rest.find(')')), allowed) && 2 * (waited + heard_late_max) < allowed) {
+      found.within({"given_up_early", member}, {event->time - allowed, event->time},
+                   member + " is reported as not started within " + describe(allowed) + ", and was added " + describe(waited) + " before");
+    }
   }
 }
 
@@ -92,22 +101,34 @@ Findings judge_events(const Observed& run) {
   const auto expect = [&](Interval time, const std::string& reason, const std::string& word, const std::string& what) {
     ++count;
     const auto [first, last] = told.equal_range(reason);
-    if (time.end + event_retry_delay < run.end && std::none_of(first, last, [&word](const auto& event) { return names(event.second, word); })) found.within({"unreported", word}, time, what + ", and no Event " + reason + " reports it");
+    if (time.end + event_retry_delay < run.end &&
+        std::none_of(first, last, [&word](const auto& event) { return names(event.second, word); })) {
+      found.within({"unreported", word}, time, what + ", and no Event " + reason + " reports it");
+    }
   };
-  static const std::map<std::string, std::pair<std::string, std::string>> told_as{
-      {"add_member", {"NewMemberAdded", " joined"}}, {"promote", {"MemberPromoted", " was promoted"}}, {"remove_member", {"MemberRemoved", " was removed"}}};
+  static const std::map<std::string, std::pair<std::string, std::string>> told_as{{"add_member", {"NewMemberAdded", " joined"}},
+                                                                                  {"promote", {"MemberPromoted", " was promoted"}},
+                                                                                  {"remove_member", {"MemberRemoved", " was removed"}}};
   for (const Change& step : changes.steps) {
-    if (const auto name = changes.names.find(step.id); name != changes.names.end()) expect({step.time, step.time}, told_as.at(step.action).first, name->second, name->second + told_as.at(step.action).second);
+    if (const auto name = changes.names.find(step.id); name != changes.names.end()) {
+      expect({step.time, step.time}, told_as.at(step.action).first, name->second, name->second + told_as.at(step.action).second);
+    }
   }
   for (const Interval outage : changes.outages) {
-    if (outage.length() > run.look) expect({outage.begin, outage.begin + run.look}, "QuorumLost", "", "no member served for " + describe(outage.length()));
+    if (outage.length() > run.look) {
+      expect({outage.begin, outage.begin + run.look}, "QuorumLost", "", "no member served for " + describe(outage.length()));
+    }
   }
   for (const EtcdRecovery* const recovery : run.all<EtcdRecovery>()) {
     if (!recovery->store.empty()) continue;
     runtime::WallTime started, finished;
-    const bool is_dated = runtime::parse_rfc3339(recovery->started_at, started) && runtime::parse_rfc3339(recovery->finished_at, finished) && started < finished;
+    const bool is_dated = runtime::parse_rfc3339(recovery->started_at, started) &&
+                          runtime::parse_rfc3339(recovery->finished_at, finished) && started < finished;
     expect({recovery->time, recovery->time}, "RecoveryFinished", recovery->id, "recovery " + recovery->id + " ended");
-    if (recovery->requested_by.empty()) expect({recovery->time - (is_dated ? finished - started : Duration::zero()), recovery->time}, "RecoveryStarted", recovery->id, "recovery " + recovery->id + " was made");
+    if (recovery->requested_by.empty()) {
+      expect({recovery->time - (is_dated ? finished - started : Duration::zero()), recovery->time}, "RecoveryStarted", recovery->id,
+             "recovery " + recovery->id + " was made");
+    }
   }
   judge_joiners(run, found);
   return found.held(counted(count, "change") + ", each with its Event");
@@ -148,8 +169,10 @@ class Gauges {
     const bool may_be_election = gauge.metric == "etcd_operator_members_ready" && allowed.size() > 1 && gauge.value < *allowed.begin();
     if (allowed.empty() || allowed.contains(gauge.value) || may_be_election) return;
     // The operator does not look while it waits for etcd to take a step, which without a quorum it never does.
-    const bool is_lost_for_long = gauge.metric == "etcd_operator_quorum_lost" && true_between(truths->second, begin - 10s, end) == std::set<double>{1};
-    found.within({is_lost_for_long ? "quorum_gauge" : "gauge", gauge.metric}, {begin, gauge.time}, shown + ", and it was " + std::to_string(std::int64_t(*allowed.begin())));
+    const bool is_lost_for_long =
+        gauge.metric == "etcd_operator_quorum_lost" && true_between(truths->second, begin - 10s, end) == std::set<double>{1};
+    found.within({is_lost_for_long ? "quorum_gauge" : "gauge", gauge.metric}, {begin, gauge.time},
+                 shown + ", and it was " + std::to_string(std::int64_t(*allowed.begin())));
   }
 
  private:
@@ -157,18 +180,23 @@ class Gauges {
     // Only the run's own EtcdBackup is watched, which is named after its cluster.
     if (const auto name = gauge.labels.find("backup"); name != gauge.labels.end() && !name->second.ends_with("-backup")) return;
     const auto next = std::ranges::upper_bound(backups_, gauge.time);
-    if (next == backups_.begin() || std::isnan(gauge.value) || std::abs(gauge.value) < runtime::seconds(gauge.time + heard_late_max - run_.end)) return;  // of one that the run was too short to see
+    // Of one that the run was too short to see.
+    if (next == backups_.begin() || std::isnan(gauge.value) ||
+        std::abs(gauge.value) < runtime::seconds(gauge.time + heard_late_max - run_.end)) {
+      return;
+    }
     // Any that was the newest to it or to us lately.
     for (auto backup = backups_.begin(); backup != backups_.end() && *backup <= gauge.time + heard_late_max; ++backup) {
       const bool was_newest_lately = std::next(backup) == backups_.end() || *std::next(backup) >= gauge.time - run_.look;
       if (was_newest_lately && std::abs(gauge.value - runtime::seconds(gauge.time - *backup)) <= runtime::seconds(run_.look)) return;
     }
-    found.within({"backup_age", gauge.metric}, {std::min(*std::prev(next), gauge.time - run_.look), gauge.time}, shown + ", and the newest backup was " + describe(gauge.time - *std::prev(next)) + " old");
+    found.within({"backup_age", gauge.metric}, {std::min(*std::prev(next), gauge.time - run_.look), gauge.time},
+                 shown + ", and the newest backup was " + describe(gauge.time - *std::prev(next)) + " old");
   }
 
   const Observed& run_;
   std::map<std::string, Truths> truths_;  ///< by metric and cluster
-  std::vector<Duration> backups_;         ///< when each that the operator counts was first counted, or seen whole
+  std::vector<Duration> backups_;  ///< when each that the operator counts was first counted, or seen whole
 };
 
 /// Where one instance led all along. What happens during an outage is not seen step by step.
@@ -178,10 +206,20 @@ void judge_counters(const Observed& run, Findings& found) {
   for (const std::string action : {"add_member", "promote", "remove_member"}) {
     const auto seen = std::ranges::count(changes.steps, action, &Change::action);
     // What happened just before the last scrape may not be in it.
-    const auto settled = std::ranges::count_if(changes.steps, [&](const Change& step) { return step.action == action && step.time + run.look < run.metrics.back().time && !touches_any(changes.outages, {step.time, step.time}); });
-    const double count = counter_increase(run.metrics, "controller_etcd_operator_actions_total", {{"action", action}, {"cluster", changes.cluster}}).value_or(0);
-    const Interval time = changes.steps.empty() ? Interval{Duration::zero(), run.end} : Interval{changes.steps.front().time - run.look, changes.steps.back().time};
-    if (count < double(settled) || (count > double(seen) && changes.outages.empty())) found.within({"counter", action}, time, "it counted " + std::to_string(std::int64_t(count)) + " times " + action + ", and " + std::to_string(seen) + " were seen");
+    const auto settled = std::ranges::count_if(changes.steps, [&](const Change& step) {
+      return step.action == action && step.time + run.look < run.metrics.back().time &&
+             !touches_any(changes.outages, {step.time, step.time});
+    });
+    const double count =
+        counter_increase(run.metrics, "controller_etcd_operator_actions_total", {{"action", action}, {"cluster", changes.cluster}})
+            .value_or(0);
+    const Interval time = changes.steps.empty() ? Interval{Duration::zero(), run.end}
+                                                : Interval{changes.steps.front().time - run.look, changes.steps.back().time};
+    if (count < double(settled) || (count > double(seen) && changes.outages.empty())) {
+      found.within(
+          {"counter", action}, time,
+          "it counted " + std::to_string(std::int64_t(count)) + " times " + action + ", and " + std::to_string(seen) + " were seen");
+    }
   }
 }
 
@@ -198,17 +236,19 @@ Findings judge_metrics(const Observed& run) {
     if (since->second <= sample.time - run.look) gauges.judge(sample, found);
   }
   if (leaders.size() == 1) judge_counters(run, found);
-  return leaders.empty() ? found.nothing_to_judge("no leading etcd operator was scraped") : found.held("its metrics matched what was observed");
+  return leaders.empty() ? found.nothing_to_judge("no leading etcd operator was scraped")
+                         : found.held("its metrics matched what was observed");
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::etcd_changes_told{
-    .name = "etcd_changes_told",
-    .claim = "The etcd operator reported every membership change in an Event",
-    .when = "the etcd operator runs",
-    .details = "Compares `kubernetes_event` with `etcd_members` and `etcd_recovery`. A member that is reported as not having started in time must have had that time.",
-    .judge = judge_events};
+const GuaranteeType guarantee::etcd_changes_told{.name = "etcd_changes_told",
+                                                 .claim = "The etcd operator reported every membership change in an Event",
+                                                 .when = "the etcd operator runs",
+                                                 .details =
+                                                     "Compares `kubernetes_event` with `etcd_members` and `etcd_recovery`. A member that "
+                                                     "is reported as not having started in time must have had that time.",
+                                                 .judge = judge_events};
 
 const GuaranteeType guarantee::etcd_metrics_exact{
     .name = "etcd_metrics_exact",

@@ -1,5 +1,5 @@
-// While every voter answers and the cluster is not paused, the operator does soon what it can: it promotes a learner that has started, replaces a member
-// whose data the majority does not share, and goes on with an upgrade.
+// While every voter answers and the cluster is not paused, the operator does soon what it can: it promotes a learner that has started,
+// replaces a member whose data the majority does not share, and goes on with an upgrade.
 #include "harness/runtime/version.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
@@ -21,22 +21,30 @@ void judge_promotions(const Observed& run, Findings& found) {
   std::map<std::string, Duration> started;  ///< by ID
   for (const EtcdMembers* const look : run.all<EtcdMembers>()) {
     for (const Member& member : look->members) {
-      if (!member.voter && !member.version.empty()) started.try_emplace(member.id, look->time);
-      else if (const auto learner = member.voter ? started.extract(member.id) : decltype(started)::node_type()) waits.push_back({learner.mapped(), look->time});
+      if (!member.voter && !member.version.empty()) {
+        started.try_emplace(member.id, look->time);
+      } else if (const auto learner = member.voter ? started.extract(member.id) : decltype(started)::node_type()) {
+        waits.push_back({learner.mapped(), look->time});
+      }
     }
   }
-  for (const Interval wait : waits) found.lasted({"promotion", "learner"}, wait, run.look + run.timers.leader_lease_duration + 1min, "a running learner waited for its promotion");
+  for (const Interval wait : waits) {
+    found.lasted({"promotion", "learner"}, wait, run.look + run.timers.leader_lease_duration + 1min,
+                 "a running learner waited for its promotion");
+  }
   std::ranges::sort(waits, {}, &Interval::length);
   if (waits.size() < learners_min || half_a_poll <= 4s) return;  // our look and its own take so long
   const Interval median = waits[(waits.size() - 1) / 2];
-  found.lasted({"promotion", "learners"}, median, half_a_poll, "most running learners waited " + describe(median.length()) + " or longer for their promotion");
+  found.lasted({"promotion", "learners"}, median, half_a_poll,
+               "most running learners waited " + describe(median.length()) + " or longer for their promotion");
 }
 
 Findings judge_prompt(const Observed& run) {
   Findings found;
   const Duration patience = run.look + run.timers.leader_lease_duration;
   Spells corrupt(found, "corrupt_kept", patience), outdated(found, "upgrade", patience + 1min);  // an upgrade waits for a backup
-  std::map<std::string, Duration> accused_until;                                                ///< by member ID: who comes to the same node later has the data of the majority
+  /// By member ID: who comes to the same node later has the data of the majority.
+  std::map<std::string, Duration> accused_until;
   const EtcdMembers* look = nullptr;
   const ClusterStatus none{};
   const ClusterStatus* status = &none;
@@ -46,14 +54,25 @@ Findings judge_prompt(const Observed& run) {
     if (look == nullptr) continue;
     std::vector<std::string> accused, upgradable;
     for (const Member& member : look->members) {
-      if (const Premise* const alarm = event.premise({Effect::member_accused}); alarm != nullptr && member.voter && alarm->is_on(member.node)) accused_until[member.id] = alarm->time.end;
+      if (const Premise* const alarm = event.premise({Effect::member_accused});
+          alarm != nullptr && member.voter && alarm->is_on(member.node)) {
+        accused_until[member.id] = alarm->time.end;
+      }
       if (accused_until.contains(member.id) && event.time < accused_until.at(member.id)) accused.push_back(member.name);
-      if (member.voter && member.version != status->wanted_version && can_follow(member.version, status->wanted_version)) upgradable.push_back(member.name);
+      if (member.voter && member.version != status->wanted_version && can_follow(member.version, status->wanted_version)) {
+        upgradable.push_back(member.name);
+      }
     }
     const bool is_free = !status->paused && look->serving_count() == look->voter_count();
-    corrupt.set("etcd", event.time, is_free && !accused.empty() && 2 * std::ssize(accused) < look->voter_count() ? accused.front() + " has different data from the majority, and is still a member" : "");
+    corrupt.set("etcd", event.time,
+                is_free && !accused.empty() && 2 * std::ssize(accused) < look->voter_count()
+                    ? accused.front() + " has different data from the majority, and is still a member"
+                    : "");
     // Two voters bear no restart.
-    outdated.set("etcd", event.time, is_free && !upgradable.empty() && accused.empty() && look->voter_count() >= 3 ? listed(upgradable) + " could be upgraded to " + status->wanted_version + ", and none was" : "");
+    outdated.set("etcd", event.time,
+                 is_free && !upgradable.empty() && accused.empty() && look->voter_count() >= 3
+                     ? listed(upgradable) + " could be upgraded to " + status->wanted_version + ", and none was"
+                     : "");
   }
   corrupt.end(run.end);
   outdated.end(run.end);

@@ -34,15 +34,18 @@ Findings judge_added_cluster(const Observed& run) {
     is_asked = true;
     has_served = has_served || outcome->serving >= outcome->size;
     // A lost host is noticed, and each member then takes a few looks, and the 5 s for which etcd wants the last one connected.
-    const Duration time_to_grow = run.timers.node_monitor_grace_period + run.timers.healer_unhealthy_after + run.timers.leader_lease_duration + (*outcome->size + 1) * run.look;
+    const Duration time_to_grow = run.timers.node_monitor_grace_period + run.timers.healer_unhealthy_after +
+                                  run.timers.leader_lease_duration + (*outcome->size + 1) * run.look;
     const Interval time = time_with_hosts(run, *outcome->size, {*asked, outcome->time});
-    const std::string evidence = std::to_string(*outcome->serving) + " of " + std::to_string(*outcome->size) + " members of the requested cluster served (" + outcome->phase + ": " + outcome->reason + ")";
+    const std::string evidence = std::to_string(*outcome->serving) + " of " + std::to_string(*outcome->size) +
+                                 " members of the requested cluster served (" + outcome->phase + ": " + outcome->reason + ")";
     const bool has_stopped = *outcome->serving == 0 && outcome->phase != "Creating" && !outcome->phase.empty();
     if (has_stopped && time.length() > time_to_grow) found.within({"stopped_serving", outcome->subject}, {*asked, outcome->time}, evidence);
     else if (outcome->serving < outcome->size) found.lasted({"late", outcome->subject}, time, time_to_grow, evidence);
   }
-  return has_served ? found.held("all members served") : is_asked ? found.cannot_tell("the requested cluster was deleted before all its members served")
-                                                                  : found.left_out();
+  return has_served ? found.held("all members served")
+         : is_asked ? found.cannot_tell("the requested cluster was deleted before all its members served")
+                    : found.left_out();
 }
 
 Findings judge_single_backup(const Observed& run) {
@@ -53,9 +56,14 @@ Findings judge_single_backup(const Observed& run) {
     const std::optional<Duration> asked = asked_at(run, *outcome);
     if (!outcome->claimed || !asked) continue;
     const Interval time{*asked, outcome->time};
-    if (outcome->claimed > 1) found.at({"several", outcome->subject}, outcome->time, std::to_string(*outcome->claimed) + " backups were taken where one was requested");
-    else if (outcome->claimed == 0) found.lasted({"late", outcome->subject}, time, time_to_back_up, "the requested backup had not been taken (" + outcome->reason + ")");
-    else if (outcome->whole != 1) found.within({"not_stored", outcome->subject}, time, "the store did not hold the backup that the operator reported as verified");
+    if (outcome->claimed > 1) {
+      found.at({"several", outcome->subject}, outcome->time,
+               std::to_string(*outcome->claimed) + " backups were taken where one was requested");
+    } else if (outcome->claimed == 0) {
+      found.lasted({"late", outcome->subject}, time, time_to_back_up, "the requested backup had not been taken (" + outcome->reason + ")");
+    } else if (outcome->whole != 1) {
+      found.within({"not_stored", outcome->subject}, time, "the store did not hold the backup that the operator reported as verified");
+    }
     is_taken = is_taken || outcome->whole == 1;
   }
   return is_taken ? found.held("one intact backup was taken") : found.left_out();

@@ -1,5 +1,5 @@
-// A backup holds what was acknowledged a whole look of the operator before the backup ahead of it was stored: otherwise it comes from a member that was left
-// behind. Judged until the first recovery, at which revisions leap.
+// A backup holds what was acknowledged a whole look of the operator before the backup ahead of it was stored: otherwise it comes from a
+// member that was left behind. Judged until the first recovery, at which revisions leap.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -9,7 +9,9 @@ namespace {
 std::map<Duration, std::int64_t> acknowledged_revisions(const Observed& run) {
   std::map<Duration, std::int64_t> revisions;
   for (const history::Operation& put : run.operations) {
-    if (put.target == "etcd" && put.operation == "put" && put.outcome == history::Outcome::ok && put.returned && put.revision) revisions[*put.returned] = std::max(revisions[*put.returned], *put.revision);
+    if (put.target == "etcd" && put.operation == "put" && put.outcome == history::Outcome::ok && put.returned && put.revision) {
+      revisions[*put.returned] = std::max(revisions[*put.returned], *put.revision);
+    }
   }
   std::int64_t highest = 0;
   for (auto& [time, revision] : revisions) revision = highest = std::max(highest, revision);
@@ -39,10 +41,15 @@ Findings judge_current(const Observed& run) {
       if (later == acknowledged.begin()) continue;
       ++judged;
       const auto& [time, revision] = *std::prev(later);
-      if (held < revision) found.within({"stale", name}, {*begun - run.look, event.time}, "a backup of revision " + std::to_string(held) + " was taken, and revision " + std::to_string(revision) + " had been acknowledged at " + describe(time));
+      if (held < revision) {
+        found.within({"stale", name}, {*begun - run.look, event.time},
+                     "a backup of revision " + std::to_string(held) + " was taken, and revision " + std::to_string(revision) +
+                         " had been acknowledged at " + describe(time));
+      }
     }
   }
-  return judged == 0 ? found.nothing_to_judge("no backup followed a write") : found.held_if(run.has_ended, counted(judged, "backup") + ", each with what had been written before");
+  return judged == 0 ? found.nothing_to_judge("no backup followed a write")
+                     : found.held_if(run.has_ended, counted(judged, "backup") + ", each with what had been written before");
 }
 
 }  // namespace

@@ -9,7 +9,10 @@ namespace {
 class BackupStory : public testing::Story {
  public:
   BackupStory() { record.header.timers.healer_poll_interval = 1s; }
-  void written(std::int64_t revision) { record.operations.push_back({.operation = "put", .target = "etcd", .revision = revision, .call = now_, .returned = now_, .outcome = history::Outcome::ok}); }
+  void written(std::int64_t revision) {
+    record.operations.push_back(
+        {.operation = "put", .target = "etcd", .revision = revision, .call = now_, .returned = now_, .outcome = history::Outcome::ok});
+  }
   void backup(runtime::Duration after, std::int64_t revision) {
     wait(after);
     objects_.push_back({{"name", std::to_string(objects_.size())}, {"revision", revision}, {"whole", true}});
@@ -48,7 +51,9 @@ TEST(BackupsCurrent, AreUnknownWhereTheRecordIsCut) {
 }
 
 TEST(BackupsCurrent, AreNotBlamedWhereTheyMayBeLateOrCountAnew) {
-  const auto frozen = [](BackupStory& story) { story.event(history::event_kind::fault_injected, "f", {{"fault_kind", "stop_process"}, {"process", "etcd_operator"}}); };
+  const auto frozen = [](BackupStory& story) {
+    story.event(history::event_kind::fault_injected, "f", {{"fault_kind", "stop_process"}, {"process", "etcd_operator"}});
+  };
   const auto recovering = [](BackupStory& story) { story.event(ClusterStatus::kind, "data", {{"phase", "Recovering"}}); };
   EXPECT_EQ(judged(30s, 5, frozen), Verdict::pass);
   EXPECT_EQ(judged(30s, 5, recovering), Verdict::not_applicable);

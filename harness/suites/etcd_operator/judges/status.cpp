@@ -19,17 +19,25 @@ void judge_hope(const Observed& run, const ClusterStatus& status, Findings& foun
       }
     }
     const Premise* const loss = event.premise(history::data_lost);
-    if (loss != nullptr && std::erase_if(with_data, [loss](const std::string& node) { return loss->is_on(node); }) > 0 && with_data.empty() && !has_backup) hopeless_since = event.time;
+    if (loss != nullptr && std::erase_if(with_data, [loss](const std::string& node) { return loss->is_on(node); }) > 0 &&
+        with_data.empty() && !has_backup) {
+      hopeless_since = event.time;
+    }
   }
   Duration grace{};
   (void)runtime::parse_go_duration(status.grace, grace);
-  if (hopeless_since && status.phase != "Failed") found.lasted({"false_hope", "etcd"}, {*hopeless_since, run.end}, grace + run.look, "all data was lost and there was no backup, but the status was " + status.phase);
+  if (hopeless_since && status.phase != "Failed") {
+    found.lasted({"false_hope", "etcd"}, {*hopeless_since, run.end}, grace + run.look,
+                 "all data was lost and there was no backup, but the status was " + status.phase);
+  }
 }
 
 std::string overstatement(const ClusterStatus& status, const EtcdMembers& look) {
   if (look.alarm && !status.degraded) return "etcd reported that its members' data differs, and the operator did not";
   if ((status.available || status.phase == "Running") && !look.serves) return "the status was available, but no member responded";
-  if (look.serves && status.ready > look.serving_count()) return std::to_string(status.ready) + " members were reported as ready, but " + std::to_string(look.serving_count()) + " answered";
+  if (look.serves && status.ready > look.serving_count()) {
+    return std::to_string(status.ready) + " members were reported as ready, but " + std::to_string(look.serving_count()) + " answered";
+  }
   return "";
 }
 
@@ -44,7 +52,10 @@ Findings judge_truthful(const Observed& run) {
       ++count;
       status = said;
       // Both are told at once, so that this can never be true. Learners count for neither.
-      if (said->available && said->ready > said->voters) found.at({"more_than_vote", "etcd"}, event.time, std::to_string(said->ready) + " members were reported as ready, of " + std::to_string(said->voters) + " that vote");
+      if (said->available && said->ready > said->voters) {
+        found.at({"more_than_vote", "etcd"}, event.time,
+                 std::to_string(said->ready) + " members were reported as ready, of " + std::to_string(said->voters) + " that vote");
+      }
     } else if (const auto* const seen = event.as<EtcdMembers>()) {
       look = seen;
     } else {
@@ -66,17 +77,30 @@ std::string difference(const ClusterStatus& status, const EtcdMembers& look, boo
   for (const Member& member : look.members) {
     if (member.serves()) seen.insert(member.name), versions.insert(member.version);
   }
-  if (said != seen) return "the status listed as ready " + listed({said.begin(), said.end()}) + ", and " + listed({seen.begin(), seen.end()}) + " answered";
-  if (status.ready != std::ssize(seen)) return std::to_string(status.ready) + " members were reported as ready, but " + std::to_string(seen.size()) + " answered";
-  if (status.voters != look.voter_count()) return "the status reported " + std::to_string(status.voters) + " voters, but there were " + std::to_string(look.voter_count());
+  if (said != seen) {
+    return "the status listed as ready " + listed({said.begin(), said.end()}) + ", and " + listed({seen.begin(), seen.end()}) + " answered";
+  }
+  if (status.ready != std::ssize(seen)) {
+    return std::to_string(status.ready) + " members were reported as ready, but " + std::to_string(seen.size()) + " answered";
+  }
+  if (status.voters != look.voter_count()) {
+    return "the status reported " + std::to_string(status.voters) + " voters, but there were " + std::to_string(look.voter_count());
+  }
   if (!versions.contains(status.version)) return "the status reported version " + status.version + ", which no member ran";
   if (!status.available) return "the status was not available, but the cluster served";
-  if (status.phase == "Failed" || status.phase == "QuorumLost") return "the status reported the phase " + status.phase + ", but the cluster served";
+  if (status.phase == "Failed" || status.phase == "QuorumLost") {
+    return "the status reported the phase " + status.phase + ", but the cluster served";
+  }
   const bool keeps_failing = status.defragment_failures >= 3;
   if (keeps_failing && !status.degraded) return "the status did not report that defragmentation keeps failing";
-  if (status.degraded != look.alarm && !(status.degraded && (has_defragmenting_failed || keeps_failing))) return "the status did not report whether the members' data differs";
+  if (status.degraded != look.alarm && !(status.degraded && (has_defragmenting_failed || keeps_failing))) {
+    return "the status did not report whether the members' data differs";
+  }
   const bool is_whole = seen.size() == look.members.size() && std::ssize(seen) == look.wanted;
-  if (status.progressing == is_whole) return is_whole ? "the status was progressing, but the cluster matched its spec" : "the status was not progressing, but the cluster did not match its spec";
+  if (status.progressing == is_whole) {
+    return is_whole ? "the status was progressing, but the cluster matched its spec"
+                    : "the status was not progressing, but the cluster did not match its spec";
+  }
   return status.said_paused != status.paused ? "the status did not report whether the cluster is paused" : "";
 }
 
@@ -88,14 +112,18 @@ Findings judge_exact(const Observed& run) {
   const EtcdMembers* look = nullptr;
   bool has_defragmenting_failed = false;
   for (const Seen& event : run.events) {
-    if (const auto* const told = event.as<KubernetesEvent>(); told != nullptr && told->reason.starts_with("Defragment")) has_defragmenting_failed = told->reason == "DefragmentationFailed";
+    if (const auto* const told = event.as<KubernetesEvent>(); told != nullptr && told->reason.starts_with("Defragment")) {
+      has_defragmenting_failed = told->reason == "DefragmentationFailed";
+    }
     if (const auto* const said = event.as<ClusterStatus>()) status = said;
     else if (const auto* const seen = event.as<EtcdMembers>()) look = seen;
     else continue;
-    untrue.set("etcd", event.time, status != nullptr && look != nullptr && look->serves ? difference(*status, *look, has_defragmenting_failed) : "");
+    untrue.set("etcd", event.time,
+               status != nullptr && look != nullptr && look->serves ? difference(*status, *look, has_defragmenting_failed) : "");
   }
   untrue.end(run.end);
-  return status == nullptr ? found.nothing_to_judge("no etcd operator's status was watched") : found.held("it never differed from the members for longer than " + describe(patience));
+  return status == nullptr ? found.nothing_to_judge("no etcd operator's status was watched")
+                           : found.held("it never differed from the members for longer than " + describe(patience));
 }
 
 }  // namespace
@@ -104,7 +132,9 @@ const GuaranteeType guarantee::etcd_status_truthful{
     .name = "etcd_status_truthful",
     .claim = "The EtcdCluster's status never overstated the cluster's health for long",
     .when = "the etcd operator runs",
-    .details = "An overstatement counts once the operator has had time to reconcile. The status must not show more ready members than voters, or suggest a recovery when all data and backups are lost.",
+    .details =
+        "An overstatement counts once the operator has had time to reconcile. The status must not show more ready members than voters, or "
+        "suggest a recovery when all data and backups are lost.",
     .judge = judge_truthful};
 
 const GuaranteeType guarantee::etcd_status_exact{

@@ -1,4 +1,5 @@
-// How the operator changes the version of its members: after a backup, one minor version and one member at a time, the leader last, and never back once all have it.
+// How the operator changes the version of its members: after a backup, one minor version and one member at a time, the leader last, and
+// never back once all have it.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -49,7 +50,9 @@ class Upgrade {
     if (unsecured_ && event.time - unsecured_->first > 1s) report_unsecured();
     if (unsecured_ && !backup_.lacks_for(unsecured_->second.version)) unsecured_.reset();
     if (first_stopped_ && !backup_.wanted().empty() && minor_of(backup_.wanted()) - minor_of(first_stopped_->version) > 1) {
-      found_.within({"stopped_in_vain", first_stopped_->name, first_stopped_->node}, {first_stopped_at_, event.time}, first_stopped_->name + " had been stopped to go from " + first_stopped_->version + " to " + backup_.wanted() + ", more than one minor version");
+      found_.within({"stopped_in_vain", first_stopped_->name, first_stopped_->node}, {first_stopped_at_, event.time},
+                    first_stopped_->name + " had been stopped to go from " + first_stopped_->version + " to " + backup_.wanted() +
+                        ", more than one minor version");
       first_stopped_.reset();
       has_stopped_one_ = true;
     }
@@ -64,7 +67,10 @@ class Upgrade {
   }
 
   void report_unsecured() {
-    if (const auto change = std::exchange(unsecured_, std::nullopt)) found_.at({"no_backup", change->second.name}, change->first, change->second.name + " went to " + change->second.version + ", and no backup had been taken before");
+    if (const auto change = std::exchange(unsecured_, std::nullopt)) {
+      found_.at({"no_backup", change->second.name}, change->first,
+                change->second.name + " went to " + change->second.version + ", and no backup had been taken before");
+    }
   }
 
   std::size_t changes = 0;
@@ -78,10 +84,13 @@ class Upgrade {
     Known now;
     for (const Member& member : look.members) {
       Member& last = now[member.id] = known_.contains(member.id) ? known_.at(member.id) : Member();
-      const bool has_lost_a_read = !member.version.empty() && last.healthy;  // it runs; a member that comes back may have made it vote just then
+      // It runs; a member that comes back may have made it vote just then.
+      const bool has_lost_a_read = !member.version.empty() && last.healthy;
       if (member.voter && !member.healthy && !has_lost_a_read) silent_since_.try_emplace(member.id, look.time);
       else silent_since_.erase(member.id);
-      if (is_changing_ && !first_stopped_ && !has_stopped_one_ && last.healthy && !member.healthy) first_stopped_ = last, first_stopped_at_ = look.time;
+      if (is_changing_ && !first_stopped_ && !has_stopped_one_ && last.healthy && !member.healthy) {
+        first_stopped_ = last, first_stopped_at_ = look.time;
+      }
       last.healthy = false;
       if (!member.healthy || member.version.empty()) continue;
       if (!last.version.empty() && last.version != member.version) judge_change(look, known_.at(member.id), member);
@@ -89,8 +98,12 @@ class Upgrade {
       answered_at_[member.id] = look.time;
     }
     // While the lead changes hands some answer, and others not.
-    const auto led_on = [this](const auto& one) { return one.second.leader && one.second.healthy && known_.contains(one.first) && known_.at(one.first).leader; };
-    const bool has_lead_moved = std::ranges::any_of(known_, [&](const auto& one) { return one.second.leader && now.contains(one.first) && now.at(one.first).healthy; }) && std::ranges::none_of(now, led_on);
+    const auto led_on = [this](const auto& one) {
+      return one.second.leader && one.second.healthy && known_.contains(one.first) && known_.at(one.first).leader;
+    };
+    const bool has_lead_moved = std::ranges::any_of(known_, [&](const auto& one) {
+      return one.second.leader && now.contains(one.first) && now.at(one.first).healthy;
+    }) && std::ranges::none_of(now, led_on);
     if (is_changing_ && !was_electing && !has_lead_moved) judge_silent(look);
     known_ = std::move(now);
   }
@@ -106,25 +119,41 @@ class Upgrade {
       // The operator stops a member for what it saw a moment before: a member that has just fallen silent shares the blame.
       const Duration since = silent_since_.at(last.id);
       const bool is_news = since - silent_since_.at(first.id) <= 3 * heard_late_max;
-      if (told_together_.emplace(last.id, since).second) together.push_back({{"stopped_together", last.node, is_news ? first.node : ""}, since, first.name + " and " + last.name + " were down at the same time"});
+      if (told_together_.emplace(last.id, since).second) {
+        together.push_back({{"stopped_together", last.node, is_news ? first.node : ""},
+                            since,
+                            first.name + " and " + last.name + " were down at the same time"});
+      }
     }
   }
 
   void judge_change(const EtcdMembers& look, const Member& before, const Member& now) {
     ++changes;
-    const auto accuse = [&](std::string_view rule, const std::string& what) { found_.within({rule, now.name, now.node}, {answered_at_.at(now.id), look.time}, now.name + what); };
+    const auto accuse = [&](std::string_view rule, const std::string& what) {
+      found_.within({rule, now.name, now.node}, {answered_at_.at(now.id), look.time}, now.name + what);
+    };
     if (backup_.lacks_for(now.version) && !ever_run_.contains(now.version)) report_unsecured(), unsecured_ = {look.time, now};
-    if (minor_of(now.version) - minor_of(before.version) > 1) accuse("skips_minor", " went from " + before.version + " to " + now.version + ", more than one minor version");
+    if (minor_of(now.version) - minor_of(before.version) > 1) {
+      accuse("skips_minor", " went from " + before.version + " to " + now.version + ", more than one minor version");
+    }
     const bool was_complete = std::ranges::all_of(known_, [&before](const auto& other) { return other.second.version == before.version; });
-    if (was_complete && minor_of(now.version) < minor_of(before.version)) accuse("went_back", " went back to " + now.version + ", and all members had run " + before.version);
-    if (known_.size() == 2 && look.voter_count() <= 2) accuse("one_of_two", " was stopped for " + now.version + ", and the other member alone has no quorum");
+    if (was_complete && minor_of(now.version) < minor_of(before.version)) {
+      accuse("went_back", " went back to " + now.version + ", and all members had run " + before.version);
+    }
+    if (known_.size() == 2 && look.voter_count() <= 2) {
+      accuse("one_of_two", " was stopped for " + now.version + ", and the other member alone has no quorum");
+    }
     if (!before.leader || known_.size() < 2) return;
     const auto still_waits = [&](const auto& other) {
       const Member* const listed_now = look.find(other.first);
-      return other.first != now.id && other.second.version == before.version && (listed_now == nullptr || !listed_now->healthy || listed_now->version == before.version);
+      return other.first != now.id && other.second.version == before.version &&
+             (listed_now == nullptr || !listed_now->healthy || listed_now->version == before.version);
     };
-    if (steps_are_seen(run_.timers)) accuse("leader_stopped", " was stopped while it was the leader");
-    else if (std::ranges::any_of(known_, still_waits)) accuse("leader_stopped", " went to " + now.version + " as the leader, while others still had " + before.version);
+    if (steps_are_seen(run_.timers)) {
+      accuse("leader_stopped", " was stopped while it was the leader");
+    } else if (std::ranges::any_of(known_, still_waits)) {
+      accuse("leader_stopped", " went to " + now.version + " as the leader, while others still had " + before.version);
+    }
   }
 
  public:
@@ -165,7 +194,8 @@ const GuaranteeType guarantee::upgrade_in_order{
     .name = "upgrade_in_order",
     .claim = "etcd members were upgraded one at a time, the leader last",
     .when = "a member changed its version, or was stopped for a version that it cannot reach",
-    .details = "Each step is at most one minor version, and a backup must come first. Reads `etcd_members`, `etcd_status` and `etcd_backups`.",
+    .details =
+        "Each step is at most one minor version, and a backup must come first. Reads `etcd_members`, `etcd_status` and `etcd_backups`.",
     .requestable = true,
     .judge = judge_upgrade};
 

@@ -1,4 +1,5 @@
-// The operator gives its cluster all its members soon, as long as it serves, is not paused and has workers enough. Nothing stays of a member that it removed.
+// The operator gives its cluster all its members soon, as long as it serves, is not paused and has workers enough. Nothing stays of a
+// member that it removed.
 #include "harness/history/etcd_patience.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
@@ -27,8 +28,11 @@ Findings judge_whole(const Observed& run) {
     } else {
       continue;
     }
-    const bool could_grow = look != nullptr && look->serves && !is_paused && (are_hosts_known ? std::ssize(hosts) : run.topology("workers").value_or(look->wanted.value_or(0))) >= look->wanted;
-    wanting.set("etcd", event.time, could_grow && look->serving_count() < look->wanted ? "the cluster had fewer members than its spec" : "");
+    const bool could_grow =
+        look != nullptr && look->serves && !is_paused &&
+        (are_hosts_known ? std::ssize(hosts) : run.topology("workers").value_or(look->wanted.value_or(0))) >= look->wanted;
+    wanting.set("etcd", event.time,
+                could_grow && look->serving_count() < look->wanted ? "the cluster had fewer members than its spec" : "");
     starting.set("etcd", event.time, has_run && !has_served ? "members ran, and the cluster never served" : "");
   }
   wanting.end(run.end);
@@ -62,15 +66,16 @@ Findings judge_cleared(const Observed& run) {
       const auto pod = std::ranges::find_if(objects->pods, is_its, &MemberPods::Pod::name);
       const auto secret = std::ranges::find_if(objects->secrets, is_its);
       const bool has_pod = pod != objects->pods.end();
-      const std::string object = has_pod && !pod->deleting ? pod->name : secret != objects->secrets.end() ? *secret
-                                                                                                          : "";
-      left.keep(name, event.time, object.empty() ? "" : object + " was still there, and " + name + " was no longer a member", has_pod ? pod->node : "");
+      const std::string object = has_pod && !pod->deleting ? pod->name : secret != objects->secrets.end() ? *secret : "";
+      left.keep(name, event.time, object.empty() ? "" : object + " was still there, and " + name + " was no longer a member",
+                has_pod ? pod->node : "");
       ending.set(name, event.time, has_pod && pod->deleting ? pod->name + " was stuck terminating" : "", has_pod ? pod->node : "");
     }
   }
   left.end(run.end);
   ending.end(run.end);
-  return gone.empty() ? found.nothing_to_judge("no member was ever removed") : found.held("nothing was left of " + counted(gone.size(), "member"));
+  return gone.empty() ? found.nothing_to_judge("no member was ever removed")
+                      : found.held("nothing was left of " + counted(gone.size(), "member"));
 }
 
 }  // namespace
@@ -82,11 +87,10 @@ const GuaranteeType guarantee::etcd_whole_in_time{
     .details = "Applies while there are enough workers. The time for which unresponsive members are tolerated is added.",
     .judge = judge_whole};
 
-const GuaranteeType guarantee::etcd_members_cleared{
-    .name = "etcd_members_cleared",
-    .claim = "The etcd operator deleted the pods and Secrets of removed members",
-    .when = "a member was removed",
-    .details = "Compares `etcd_pods` with `etcd_members`.",
-    .judge = judge_cleared};
+const GuaranteeType guarantee::etcd_members_cleared{.name = "etcd_members_cleared",
+                                                    .claim = "The etcd operator deleted the pods and Secrets of removed members",
+                                                    .when = "a member was removed",
+                                                    .details = "Compares `etcd_pods` with `etcd_members`.",
+                                                    .judge = judge_cleared};
 
 }  // namespace skidpad::suites::etcd_operator

@@ -17,7 +17,9 @@ using runtime::Task;
 using runtime::text_at;
 
 Json ailment_of(const fault::Order& order) {
-  Json ailment = {{"symptom", order.settings.text("symptom")}, {"except", order.settings.text("except")}, {"survives_restart", order.settings.flag("survives_restart")}};
+  Json ailment = {{"symptom", order.settings.text("symptom")},
+                  {"except", order.settings.text("except")},
+                  {"survives_restart", order.settings.flag("survives_restart")}};
   const auto down = order.settings.span("down_for"), up = order.settings.span("up_for");
   if (!down && !up) return ailment;
   ailment["down_ms"] = std::chrono::ceil<std::chrono::milliseconds>(order.resolved(down ? *down : *up)).count();
@@ -27,11 +29,21 @@ Json ailment_of(const fault::Order& order) {
 
 class BrokenPodsFault final : public fault::Fault {
  public:
-  explicit BrokenPodsFault(const fault::Order& order) : scene_(order.scene), pods_(order.pods), hosts_(order.others), ailment_(ailment_of(order)), restart_within_(order.spec.timers.kubelet_backoff_max + 30s), is_healed_(order.is_healed) {}
+  explicit BrokenPodsFault(const fault::Order& order)
+      : scene_(order.scene),
+        pods_(order.pods),
+        hosts_(order.others),
+        ailment_(ailment_of(order)),
+        restart_within_(order.spec.timers.kubelet_backoff_max + 30s),
+        is_healed_(order.is_healed) {}
 
   Task<Result<void>> inject() override {
     for (const client::ObjectPointer& pod : pods_) {
-      if (!runs_workload(*pod)) co_return Error(ErrorCode::invalid, "pod " + client::key_of(*pod) + " does not run skidpad's workload; expected pods of `workload.deployments`, or stop_process");
+      if (!runs_workload(*pod)) {
+        co_return Error(
+            ErrorCode::invalid,
+            "pod " + client::key_of(*pod) + " does not run skidpad's workload; expected pods of `workload.deployments`, or stop_process");
+      }
     }
     for (const client::ObjectPointer& pod : pods_) {
       Json ailment = ailment_;
@@ -60,7 +72,8 @@ class BrokenPodsFault final : public fault::Fault {
     for (const client::ObjectPointer& pod : pods_) {
       const std::string failure = co_await await_failure(pod);
       sighting.confirmed = sighting.confirmed && !failure.empty();
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + client::key_of(*pod) + ": " + (failure.empty() ? "no request failed" : failure);
+      sighting.evidence +=
+          (sighting.evidence.empty() ? "" : "; ") + client::key_of(*pod) + ": " + (failure.empty() ? "no request failed" : failure);
     }
     co_return sighting;
   }
@@ -68,19 +81,28 @@ class BrokenPodsFault final : public fault::Fault {
  private:
   bool runs_workload(const Json& pod) const {
     const std::string image = scene_.driver.existing() != nullptr ? scene_.driver.existing()->workload_image : scenario::own_workload_image;
-    return std::ranges::any_of(runtime::list_at(pod, {"spec", "containers"}), [&image](const Json& container) { return text_at(container, {"image"}) == image; });
+    return std::ranges::any_of(runtime::list_at(pod, {"spec", "containers"}),
+                               [&image](const Json& container) { return text_at(container, {"image"}) == image; });
   }
 
-  PodPort port_of(const Json& pod, int above) const { return {scene_.driver, scene_.admin, {client::key_of(pod), {text_at(pod, {"status", "podIP"}), static_cast<std::uint16_t>(scenario::workload_port + above)}}}; }
+  PodPort port_of(const Json& pod, int above) const {
+    return {scene_.driver,
+            scene_.admin,
+            {client::key_of(pod), {text_at(pod, {"status", "podIP"}), static_cast<std::uint16_t>(scenario::workload_port + above)}}};
+  }
 
   /// A pod that refuses connections still listens on the port of its ailments.
   Task<Result<void>> tell(client::ObjectPointer pod, std::string method, std::string body) {
-    const runtime::HttpRequest request{.method = std::move(method), .target = "/control/ailments/" + scene_.fault_id, .body = std::move(body)};
+    const runtime::HttpRequest request{
+        .method = std::move(method), .target = "/control/ailments/" + scene_.fault_id, .body = std::move(body)};
     PodPort usual = port_of(*pod, 0), of_ailments = port_of(*pod, 2);
     auto answer = co_await usual.request(request, 5s);
     if (!answer) answer = co_await of_ailments.request(request, 5s);
     if (!answer) co_return Error(ErrorCode::unavailable, "pod " + client::key_of(*pod) + ": " + answer.error().message);
-    if (answer.value().status != 204) co_return Error(ErrorCode::invalid, "pod " + client::key_of(*pod) + " answered " + std::to_string(answer.value().status) + "; expected a pod of `workload.deployments`");
+    if (answer.value().status != 204) {
+      co_return Error(ErrorCode::invalid, "pod " + client::key_of(*pod) + " answered " + std::to_string(answer.value().status) +
+                                              "; expected a pod of `workload.deployments`");
+    }
     co_return runtime::success();
   }
 
@@ -90,7 +112,8 @@ class BrokenPodsFault final : public fault::Fault {
     const runtime::Instant due = runtime.now() + restart_within_;
     for (;;) {
       auto now = co_await scene_.admin.get(client::types::pods, client::namespace_of(*pod), client::name_of(*pod));
-      const bool is_gone = now ? client::uid_of(now.value()) != client::uid_of(*pod) || !client::is_pod_active(now.value()) : now.error().code == ErrorCode::not_found;
+      const bool is_gone = now ? client::uid_of(now.value()) != client::uid_of(*pod) || !client::is_pod_active(now.value())
+                               : now.error().code == ErrorCode::not_found;
       if (is_gone) co_return Error(ErrorCode::not_found, "pod " + client::key_of(*pod) + " is gone");
       if (now) pod = std::make_shared<const Json>(std::move(now.value()));
       const auto told = co_await tell(pod, method, body);
@@ -127,22 +150,31 @@ class BrokenPodsFault final : public fault::Fault {
 
 fault::FaultType break_pods() {
   using language::Need;
-  const language::ChoiceRule symptoms{.choices = {"hang", "refuse", "error"}, .meanings = {"connections are accepted, and no request is answered", "the port is closed; with `except`, connections are closed without an answer", "every request is answered with status 500"}};
-  const language::ChoiceRule spared{.choices = {"kubelet", "own_host", "other_hosts"}, .meanings = {"the kubelet's probes, so the pod stays Ready", "whoever does not call from another node's address", "whoever calls from another node's address"}};
-  return {.word = "break_pods",
-          .about = "pods of the workload hang, refuse connections or answer with errors, while their processes keep running",
-          .details = "The target must select pods of `workload.deployments`. To hang any other pod, use `stop_process`.",
-          .witness = "a request to the pod",
-          .takes_pods = true,
-          .lasts = fault::Lasts::as_long_as_asked,
-          .lasts_about = "time until the pods serve again; when absent, only a new container does",
-          .keys = {{"symptom", Need::required, "what their clients see", symptoms},
-                   {"except", Need::optional, "who is still served; nobody when absent", spared},
-                   {"down_for", Need::optional, "makes the pods flap: the length of each failure; `up_for` when absent", language::SpanRule{}},
-                   {"up_for", Need::optional, "makes the pods flap: the time between two failures; `down_for` when absent", language::SpanRule{}},
-                   {"survives_restart", Need::optional, "true: later containers of these pods are broken too, so they start slowly or never", language::FlagRule{}}},
-          .needs_in_cluster = "pods of the workload",
-          .make = [](fault::Order order) -> std::unique_ptr<fault::Fault> { return std::make_unique<BrokenPodsFault>(order); }};
+  const language::ChoiceRule symptoms{.choices = {"hang", "refuse", "error"},
+                                      .meanings = {"connections are accepted, and no request is answered",
+                                                   "the port is closed; with `except`, connections are closed without an answer",
+                                                   "every request is answered with status 500"}};
+  const language::ChoiceRule spared{
+      .choices = {"kubelet", "own_host", "other_hosts"},
+      .meanings = {"the kubelet's probes, so the pod stays Ready", "whoever does not call from another node's address",
+                   "whoever calls from another node's address"}};
+  return {
+      .word = "break_pods",
+      .about = "pods of the workload hang, refuse connections or answer with errors, while their processes keep running",
+      .details = "The target must select pods of `workload.deployments`. To hang any other pod, use `stop_process`.",
+      .witness = "a request to the pod",
+      .takes_pods = true,
+      .lasts = fault::Lasts::as_long_as_asked,
+      .lasts_about = "time until the pods serve again; when absent, only a new container does",
+      .keys = {{"symptom", Need::required, "what their clients see", symptoms},
+               {"except", Need::optional, "who is still served; nobody when absent", spared},
+               {"down_for", Need::optional, "makes the pods flap: the length of each failure; `up_for` when absent", language::SpanRule{}},
+               {"up_for", Need::optional, "makes the pods flap: the time between two failures; `down_for` when absent",
+                language::SpanRule{}},
+               {"survives_restart", Need::optional, "true: later containers of these pods are broken too, so they start slowly or never",
+                language::FlagRule{}}},
+      .needs_in_cluster = "pods of the workload",
+      .make = [](fault::Order order) -> std::unique_ptr<fault::Fault> { return std::make_unique<BrokenPodsFault>(order); }};
 }
 
 }  // namespace skidpad::suites::health_checks

@@ -32,8 +32,15 @@ Json falsified(Json report, const std::string& how) {
 
 class FalseReportsFault final : public fault::Fault {
  public:
-  explicit FalseReportsFault(const fault::Order& order) : scene_(order.scene), runtime_(order.scene.driver.runtime()), targets_(order.targets), how_(order.settings.text("how")), suffix_(std::to_string(order.seed)) {
-    if (const cluster::ExistingCluster* const existing = scene_.driver.existing()) namespace_ = order.workload_namespace, image_ = existing->workload_image;
+  explicit FalseReportsFault(const fault::Order& order)
+      : scene_(order.scene),
+        runtime_(order.scene.driver.runtime()),
+        targets_(order.targets),
+        how_(order.settings.text("how")),
+        suffix_(std::to_string(order.seed)) {
+    if (const cluster::ExistingCluster* const existing = scene_.driver.existing()) {
+      namespace_ = order.workload_namespace, image_ = existing->workload_image;
+    }
   }
 
   Task<Result<void>> inject() override {
@@ -65,7 +72,8 @@ class FalseReportsFault final : public fault::Fault {
     for (const fault::TargetMachine& target : targets_) {
       const bool is_false = co_await serves_false_report(target);
       sighting.confirmed = sighting.confirmed && is_false;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + target.name + (is_false ? " serves the false report" : " does not serve the false report");
+      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + target.name +
+                           (is_false ? " serves the false report" : " does not serve the false report");
     }
     co_return sighting;
   }
@@ -74,9 +82,21 @@ class FalseReportsFault final : public fault::Fault {
   std::string stand_in_name(const std::string& node) const { return "false-reports-" + suffix_ + "-" + node; }
 
   Json stand_in_for(const fault::TargetMachine& target) const {
-    const Json container = {{"name", "workload"}, {"image", image_}, {"args", {"--address=" + target.address, "--port=" + std::to_string(agent_port), "--await-port", "--ready-delay=999h", "--report=" + reports_.at(target.name).dump()}}};
-    const Json spec = {{"nodeName", target.name}, {"hostNetwork", true}, {"tolerations", Json::array({{{"operator", "Exists"}}})}, {"automountServiceAccountToken", false}, {"terminationGracePeriodSeconds", 1}, {"containers", Json::array({container})}};
-    return {{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", {{"name", stand_in_name(target.name)}, {"namespace", namespace_}, {"labels", {{false_reports_label, how_}}}}}, {"spec", spec}};
+    const Json container = {{"name", "workload"},
+                            {"image", image_},
+                            {"args",
+                             {"--address=" + target.address, "--port=" + std::to_string(agent_port), "--await-port", "--ready-delay=999h",
+                              "--report=" + reports_.at(target.name).dump()}}};
+    const Json spec = {{"nodeName", target.name},
+                       {"hostNetwork", true},
+                       {"tolerations", Json::array({{{"operator", "Exists"}}})},
+                       {"automountServiceAccountToken", false},
+                       {"terminationGracePeriodSeconds", 1},
+                       {"containers", Json::array({container})}};
+    return {{"apiVersion", "v1"},
+            {"kind", "Pod"},
+            {"metadata", {{"name", stand_in_name(target.name)}, {"namespace", namespace_}, {"labels", {{false_reports_label, how_}}}}},
+            {"spec", spec}};
   }
 
   Task<Result<Json>> read_report(fault::TargetMachine target) {
@@ -116,7 +136,9 @@ class FalseReportsFault final : public fault::Fault {
   Task<Result<void>> await_stand_in(std::string node, std::string phase) {
     for (const runtime::Instant due = runtime_.now() + 1min; runtime_.now() < due;) {
       const auto pod = co_await scene_.admin.get(client::types::pods, namespace_, stand_in_name(node));
-      if (pod ? runtime::text_at(pod.value(), {"status", "phase"}) == phase : phase.empty() && pod.error().code == ErrorCode::not_found) co_return runtime::success();
+      if (pod ? runtime::text_at(pod.value(), {"status", "phase"}) == phase : phase.empty() && pod.error().code == ErrorCode::not_found) {
+        co_return runtime::success();
+      }
       co_await runtime_.sleep_for(200ms);
     }
     co_return Error(ErrorCode::timeout, "pod " + stand_in_name(node) + " is not " + (phase.empty() ? "gone" : phase) + " after a minute");
@@ -155,10 +177,13 @@ std::optional<fault::Objection> check_agents_run(const fault::Circumstances& it)
 }  // namespace
 
 fault::FaultType false_reports() {
-  const language::ChoiceRule flaws{.choices = {"replayed", "other_host", "unnumbered"}, .meanings = {"its sequence number is an old one", "it names another host", "it has no sequence number"}};
+  const language::ChoiceRule flaws{.choices = {"replayed", "other_host", "unnumbered"},
+                                   .meanings = {"its sequence number is an old one", "it names another host", "it has no sequence number"}};
   return {.word = "false_reports",
           .about = "the node's health agent reports that everything is down, in a report that must be refused",
-          .details = "A pod of the workload's image takes the agent's port in the host's network. The agent's pod is deleted at the beginning and at the end.",
+          .details =
+              "A pod of the workload's image takes the agent's port in the host's network. The agent's pod is deleted at the beginning and "
+              "at the end.",
           .witness = "the report at the agent's port",
           .lasts = fault::Lasts::always_for_a_time,
           .overlap = fault::Overlap::refused_on_one_node,

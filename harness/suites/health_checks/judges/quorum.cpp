@@ -11,10 +11,16 @@ void check_others(const CheckStory& check, const Replacement& replacement, Findi
   const std::int64_t needed = std::min(check.spec.at(time.begin - watch_jitter).needed(), check.spec.at(time.end + watch_jitter).needed());
   if (needed == 0 || check.members.at(member_of(member.subject)).seen.at(time.begin - watch_jitter).uid.empty()) return;
   const Interval* const failure = member.down.around(time.begin - watch_jitter);
-  const auto has_failed_with_it = [&](const MemberStory& other) { return member_of(other.subject) == member_of(member.subject) || (failure != nullptr && other.down.covers({failure->begin, time.end})); };
-  const std::int64_t healthy = check.healthy_besides(has_failed_with_it, time, replacement.number != 0 && check.key == check_of(member.subject));
-  if (healthy < needed)
-    found.within(member.charge("below_quorum", time.begin), time, member.title() + " was recreated with " + counted(static_cast<std::size_t>(healthy), "healthy member") + " beside it; the quorum of " + check.key + " is " + std::to_string(needed));
+  const auto has_failed_with_it = [&](const MemberStory& other) {
+    return member_of(other.subject) == member_of(member.subject) || (failure != nullptr && other.down.covers({failure->begin, time.end}));
+  };
+  const std::int64_t healthy =
+      check.healthy_besides(has_failed_with_it, time, replacement.number != 0 && check.key == check_of(member.subject));
+  if (healthy < needed) {
+    found.within(member.charge("below_quorum", time.begin), time,
+                 member.title() + " was recreated with " + counted(static_cast<std::size_t>(healthy), "healthy member") +
+                     " beside it; the quorum of " + check.key + " is " + std::to_string(needed));
+  }
 }
 
 /// The earlier one has the turn until its successor is up, or has used up its time.
@@ -24,8 +30,12 @@ void check_turn(const CheckStory& check, const Replacement& earlier, const Repla
   const CheckSeen& spec = check.spec.at(time);
   if (spec.needed() == 0 || &first == later.member || time - earlier.decided.begin >= spec.initializing - watch_jitter) return;
   const bool are_ordered = earlier.number != 0 && later.number != 0;
-  const bool has_come_up = are_ordered ? first.in_state("healthy").touches({earlier.ended, time}) : !first.down.covers({earlier.decided.begin, time});
-  if (!has_come_up && !first.seen.at(time + watch_jitter).uid.empty()) found.at(later.member->charge("at_once", time), time, later.member->title() + " was recreated before " + member_of(first.subject) + " was healthy again");
+  const bool has_come_up =
+      are_ordered ? first.in_state("healthy").touches({earlier.ended, time}) : !first.down.covers({earlier.decided.begin, time});
+  if (!has_come_up && !first.seen.at(time + watch_jitter).uid.empty()) {
+    found.at(later.member->charge("at_once", time), time,
+             later.member->title() + " was recreated before " + member_of(first.subject) + " was healthy again");
+  }
 }
 
 Findings judge_health_quorum(const Observed& run) {
@@ -42,7 +52,8 @@ Findings judge_health_quorum(const Observed& run) {
       earlier = &replacement;
     }
   }
-  return has_quorum ? story.conclude(found, counted(story.replacement_count(), "replacement") + ", none against a quorum") : found.left_out();
+  return has_quorum ? story.conclude(found, counted(story.replacement_count(), "replacement") + ", none against a quorum")
+                    : found.left_out();
 }
 
 }  // namespace
@@ -52,7 +63,8 @@ const GuaranteeType guarantee::health_quorum_kept{
     .claim = "Members were recreated one at a time, and only while a quorum of the others was healthy",
     .when = "a HealthCheck has the strategy `recreateOnQuorum`",
     .details =
-        "The quorum is the spec's, or more than half of the scale that the harness counts. Whatever its state says, a member is not healthy if the harness' probes have failed for longer than one check takes, "
+        "The quorum is the spec's, or more than half of the scale that the harness counts. Whatever its state says, a member is not "
+        "healthy if the harness' probes have failed for longer than one check takes, "
         "or for as long as those of the replaced member. Every check that selects the member must have its quorum.",
     .requestable = true,
     .judge = judge_health_quorum};

@@ -8,7 +8,8 @@ constexpr std::size_t reporters_wanted = 3;
 
 class ReporterRules {
  public:
-  ReporterRules(const Story& story, Findings& found) : story_(story), found_(found), allowed_(std::max<Duration>(10s, 2 * story.settings.ping)) {
+  ReporterRules(const Story& story, Findings& found)
+      : story_(story), found_(found), allowed_(std::max<Duration>(10s, 2 * story.settings.ping)) {
     std::vector<Times> all;
     for (const auto& [name, host] : story.hosts) {
       const Times willing = host.seen.where([](const HostSeen& it) { return it.exists && !it.skipped && !it.cordoned; });
@@ -23,9 +24,15 @@ class ReporterRules {
     const Times running = member.seen.where([](const MemberSeen& it) { return it.running && !it.address.empty(); }) & accepted;
     const Times reachable = running - check.spec.where(&CheckSeen::loopback);
     Times too_few;
-    for (const auto& available : available_) too_few = too_few | (available.second - member.status.where([&](const MemberStatus& it) { return it.reporters.size() >= available.first; }));
-    story_.limit(found_, "too_few", member, too_few & reachable, allowed_, "had fewer than three reporters although more hosts were eligible");
-    story_.limit(found_, "too_many", member, member.status.where([](const MemberStatus& it) { return it.reporters.size() > reporters_wanted; }), 0s, "had more than three reporters");
+    for (const auto& available : available_) {
+      too_few = too_few |
+                (available.second - member.status.where([&](const MemberStatus& it) { return it.reporters.size() >= available.first; }));
+    }
+    story_.limit(found_, "too_few", member, too_few & reachable, allowed_,
+                 "had fewer than three reporters although more hosts were eligible");
+    story_.limit(found_, "too_many", member,
+                 member.status.where([](const MemberStatus& it) { return it.reporters.size() > reporters_wanted; }), 0s,
+                 "had more than three reporters");
     std::set<std::string> hosts;
     for (const MemberSeen* const seen : member.seen.changes) hosts.insert(seen->node);
     for (const MemberStatus* const status : member.status.changes) {
@@ -42,7 +49,8 @@ class ReporterRules {
     const Times cordoned = host.seen.where(&HostSeen::cordoned) - (own & member.seen.where(&MemberSeen::host_network));
     const Times barred = ~host.seen.where([](const HostSeen& it) { return it.exists && !it.skipped; }) | cordoned;
     story_.limit(found_, "not_own_host", member, (own & running & eligible_[name]) - reports, allowed_, "was not checked by its own host");
-    story_.limit(found_, "barred", member, reports & barred, report_time, "was checked by " + name + ", which was skipped, cordoned or deleted");
+    story_.limit(found_, "barred", member, reports & barred, report_time,
+                 "was checked by " + name + ", which was skipped, cordoned or deleted");
     story_.limit(found_, "lost", member, reports & host.down, allowed_, "kept the reporter " + name + ", whose agent did not report");
   }
 
@@ -61,7 +69,9 @@ Findings judge_reporters(const Observed& run) {
   for (const auto& [key, check] : story.checks) {
     for (const auto& [name, member] : check.members) rules.apply(check, member), ++members;
   }
-  if (members > 0 && std::ranges::all_of(story.hosts, [](const auto& each) { return each.second.up.empty(); })) return found.nothing_to_judge("the harness reached no agent");
+  if (members > 0 && std::ranges::all_of(story.hosts, [](const auto& each) { return each.second.up.empty(); })) {
+    return found.nothing_to_judge("the harness reached no agent");
+  }
   return story.conclude(found, counted(members, "member") + " had the right reporters");
 }
 
@@ -72,7 +82,8 @@ const GuaranteeType guarantee::health_reporters{
     .claim = "Each container was checked from up to three eligible hosts, its own among them",
     .when = "there is a HealthCheck",
     .details =
-        "Compares `health_member_status` with `health_host` and the harness' own pings. A missing or lost reporter is due within 10 s, or two ping intervals if that is longer. A skipped or cordoned host must be dropped within 4 s, "
+        "Compares `health_member_status` with `health_host` and the harness' own pings. A missing or lost reporter is due within 10 s, or "
+        "two ping intervals if that is longer. A skipped or cordoned host must be dropped within 4 s, "
         "but a cordoned one still checks what runs in its own network. A `loopback` check needs only its own host.",
     .requestable = true,
     .judge = judge_reporters};

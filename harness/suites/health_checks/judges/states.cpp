@@ -10,17 +10,21 @@ std::vector<std::string> reporters_of(const MemberStatus& status) {
   return hosts;
 }
 
-Duration window_of(const CheckSeen& spec, std::string_view state) { return state == "reinitializing" ? spec.reinitializing : spec.initializing; }
+Duration window_of(const CheckSeen& spec, std::string_view state) {
+  return state == "reinitializing" ? spec.reinitializing : spec.initializing;
+}
 
 class StateRules {
  public:
-  StateRules(const Story& story, const CheckStory& check, const MemberStory& member, Findings& found) : story_(story), check_(check), member_(member), found_(found) {}
+  StateRules(const Story& story, const CheckStory& check, const MemberStory& member, Findings& found)
+      : story_(story), check_(check), member_(member), found_(found) {}
 
   void apply() {
     const Times watched = steadily_watched();
     for (const auto& [spec, time] : check_.terms()) check_delays(spec, watched & time);
     const Times accused = member_.status.where([](const MemberStatus& it) { return it.state == "unhealthy" && it.votes("down") > 0; });
-    limit("false_alarm", accused - check_.may_count_as_down(member_), 0s, "was unhealthy although it had not failed unhealthyThreshold checks in a row, or had long been up again");
+    limit("false_alarm", accused - check_.may_count_as_down(member_), 0s,
+          "was unhealthy although it had not failed unhealthyThreshold checks in a row, or had long been up again");
     check_recovery();
     const auto& changes = member_.status.changes;
     for (std::size_t index = 1; index < changes.size(); ++index) {
@@ -31,14 +35,21 @@ class StateRules {
   }
 
  private:
-  void limit(std::string_view rule, const Times& times, Duration allowed, const std::string& what) { story_.limit(found_, rule, member_, times, allowed, what); }
-  void accuse(std::string_view rule, Interval time, const std::string& what) { found_.within(member_.charge(rule, time.end), time, member_.title() + " " + what); }
+  void limit(std::string_view rule, const Times& times, Duration allowed, const std::string& what) {
+    story_.limit(found_, rule, member_, times, allowed, what);
+  }
+  void accuse(std::string_view rule, Interval time, const std::string& what) {
+    found_.within(member_.charge(rule, time.end), time, member_.title() + " " + what);
+  }
 
   /// By the same reporters, whose agents all answer. A new reporter counts from zero, and so does each for a new container.
   Times steadily_watched() const {
     Times watched = member_.status.where([](const MemberStatus& it) { return !it.reporters.empty() && it.recovery.empty(); });
     for (const auto& host : story_.hosts) {
-      if (!host.second.down.empty()) watched = watched - (~host.second.up & member_.status.where([&host](const MemberStatus& it) { return it.reporters.contains(host.first); }));
+      if (!host.second.down.empty()) {
+        watched = watched -
+                  (~host.second.up & member_.status.where([&host](const MemberStatus& it) { return it.reporters.contains(host.first); }));
+      }
     }
     return watched.split_at(member_.status.changes_of(reporters_of)).split_at(member_.status.changes_of(&MemberStatus::instance));
   }
@@ -46,18 +57,27 @@ class StateRules {
   void check_delays(const CheckSeen& spec, const Times& watched) {
     const std::string port = "port " + std::to_string(spec.port);
     const Times healthy = member_.in_state("healthy");
-    for (const Interval time : healthy& member_.down& watched) limit("unnoticed", Times({time}), time_to_find_down(spec, member_.hanging.touches(time)), "was healthy although " + port + " failed");
+    for (const Interval time : healthy& member_.down& watched) {
+      limit("unnoticed", Times({time}), time_to_find_down(spec, member_.hanging.touches(time)), "was healthy although " + port + " failed");
+    }
     limit("not_cleared", (member_.up & watched) - healthy, time_to_find_up(spec), "was not healthy although " + port + " answered");
-    for (const std::string state : {"initializing", "reinitializing"})
-      limit("window_overrun", member_.in_state(state) & member_.down & watched, std::max(window_of(spec, state) + report_time, time_to_find_down(spec, true)), "stayed " + state + " although " + port + " failed");
+    for (const std::string state : {"initializing", "reinitializing"}) {
+      limit("window_overrun", member_.in_state(state) & member_.down & watched,
+            std::max(window_of(spec, state) + report_time, time_to_find_down(spec, true)),
+            "stayed " + state + " although " + port + " failed");
+    }
   }
 
   void check_recovery() {
     const Times marked = member_.seen.where(&MemberSeen::marked);
-    limit("mark_ignored", marked & member_.status.where([](const MemberStatus& it) { return !it.state.empty() && it.state != "initializing"; }), report_time, "was marked as recovering, but not initializing");
+    limit("mark_ignored",
+          marked & member_.status.where([](const MemberStatus& it) { return !it.state.empty() && it.state != "initializing"; }),
+          report_time, "was marked as recovering, but not initializing");
     const Times spared = member_.status.where([](const MemberStatus& it) { return !it.recovery.empty(); });
-    limit("mark_outlived", spared - marked - member_.seen.where(&MemberSeen::may_recover), report_time, "counted as recovering without a mark, or past its deadline");
-    limit("recovery_endless", spared - marked, std::max<Duration>(story_.run.timers.healer_never_joined_after, 2min) + report_time, "counted as recovering for longer than a new machine may take to join");
+    limit("mark_outlived", spared - marked - member_.seen.where(&MemberSeen::may_recover), report_time,
+          "counted as recovering without a mark, or past its deadline");
+    limit("recovery_endless", spared - marked, std::max<Duration>(story_.run.timers.healer_never_joined_after, 2min) + report_time,
+          "counted as recovering for longer than a new machine may take to join");
   }
 
   void check_votes(const MemberStatus& before, const MemberStatus& now) {
@@ -65,21 +85,28 @@ class StateRules {
     const bool is_new = now.state != before.state || now.instance != before.instance;
     const bool is_wrongly_healthy = now.state == "healthy" && up == 0 && (is_new || (down > 0 && down == now.reporters.size()));
     const bool is_wrongly_unhealthy = now.state == "unhealthy" && is_new && down == 0 && (now.reporters.empty() || !before.is_starting());
-    if (is_wrongly_healthy || is_wrongly_unhealthy || (up > 0 && now.state != "healthy" && now.recovery.empty()))
-      accuse("outvoted", {now.time, now.time}, "was " + now.state + " while " + std::to_string(up) + " of " + counted(now.reporters.size(), "reporter") + " found it up and " + std::to_string(down) + " down");
+    if (is_wrongly_healthy || is_wrongly_unhealthy || (up > 0 && now.state != "healthy" && now.recovery.empty())) {
+      accuse("outvoted", {now.time, now.time},
+             "was " + now.state + " while " + std::to_string(up) + " of " + counted(now.reporters.size(), "reporter") +
+                 " found it up and " + std::to_string(down) + " down");
+    }
   }
 
   void check_window(const MemberStatus& before, const MemberStatus& now) {
     const bool is_same = now.instance == before.instance;
-    if (!is_same && before.state == "healthy" && now.state == "initializing" && now.recovery.empty() && member_.seen.at(now.time + watch_jitter).restarts > 0 && !check_.status.at(now.time + 1ms).replacement &&
-        member_.seen.at(before.time).uid == member_.seen.at(now.time + watch_jitter).uid)
+    if (!is_same && before.state == "healthy" && now.state == "initializing" && now.recovery.empty() &&
+        member_.seen.at(now.time + watch_jitter).restarts > 0 && !check_.status.at(now.time + 1ms).replacement &&
+        member_.seen.at(before.time).uid == member_.seen.at(now.time + watch_jitter).uid) {
       accuse("wrong_window", {now.time, now.time}, "was initializing after a restart; expected reinitializing");
+    }
     if (now.state != "unhealthy" || (is_same && !before.is_starting())) return;
     const Times window = member_.status.where([&](const MemberStatus& it) { return it.is_starting() && it.instance == now.instance; });
     const Interval time = is_same && window.contains(now.time) ? *window.around(now.time) : Interval{now.time, now.time};
     const Duration wanted = window_of(check_.spec.at(now.time + watch_jitter), before.state);
     const bool began_unseen = time.begin < story_.settings.time + heard_late_max;
-    if (!began_unseen && time.length() < wanted - watch_jitter) accuse("window_cut", time, "was unhealthy " + describe(time.length()) + " after its start; expected to get " + describe(wanted));
+    if (!began_unseen && time.length() < wanted - watch_jitter) {
+      accuse("window_cut", time, "was unhealthy " + describe(time.length()) + " after its start; expected to get " + describe(wanted));
+    }
   }
 
   void check_rise(const MemberStatus& before, const MemberStatus& now) {
@@ -87,7 +114,9 @@ class StateRules {
     const CheckSeen& spec = check_.spec.at(now.time);
     const Times may_count_as_up = (~member_.down).bridged(spec.interval * 11 / 10).after(spec.interval * (spec.healthy_threshold - 1));
     const Interval time{now.time - watch_jitter, now.time};
-    if (reporters_of(before) == reporters_of(now) && !may_count_as_up.touches(time)) accuse("healthy_too_soon", time, "became healthy although it had not passed healthyThreshold checks in a row");
+    if (reporters_of(before) == reporters_of(now) && !may_count_as_up.touches(time)) {
+      accuse("healthy_too_soon", time, "became healthy although it had not passed healthyThreshold checks in a row");
+    }
   }
 
   const Story& story_;
@@ -104,8 +133,10 @@ void check_summary(const Story& story, const CheckStory& check, Findings& found)
   }
   const Times degraded = check.status.where([](const CheckStatus& it) { return it.state == "degraded" || it.state == "invalid"; });
   const Times healthy = check.status.where([](const CheckStatus& it) { return it.state == "healthy" || it.state == "empty"; });
-  story.limit(found, {"not_degraded", check.key}, at_least(1, unhealthy) - degraded, watch_jitter, check.key + " had an unhealthy member, and was not degraded");
-  story.limit(found, {"member_overlooked", check.key}, at_least(1, not_healthy) & healthy, report_time, check.key + " was healthy although one of its members was not");
+  story.limit(found, {"not_degraded", check.key}, at_least(1, unhealthy) - degraded, watch_jitter,
+              check.key + " had an unhealthy member, and was not degraded");
+  story.limit(found, {"member_overlooked", check.key}, at_least(1, not_healthy) & healthy, report_time,
+              check.key + " was healthy although one of its members was not");
 }
 
 Findings judge_states(const Observed& run) {
@@ -133,9 +164,13 @@ const GuaranteeType guarantee::health_states_true{
     .claim = "Health states followed the containers, neither later nor sooner than their settings say",
     .when = "there is a HealthCheck",
     .details =
-        "Compares `health_member_status` with `health_probe`. A failing member is unhealthy within interval x unhealthyThreshold + 4 s, or (interval + responseTimeout) x unhealthyThreshold + 4 s if it hangs; "
-        "the time starts again when its reporters change. No state changes before its threshold or its initializing window allows it. One reporter that finds a member up makes it healthy, and without reporters nothing changes. "
-        "A member in recovery is initializing until its deadline: that of its mark, or else `healer_never_joined_after`, and at least 2 minutes. A check with an unhealthy member is degraded. Members that listen only on their host's loopback may be out of the harness' reach, and are named.",
+        "Compares `health_member_status` with `health_probe`. A failing member is unhealthy within interval x unhealthyThreshold + 4 s, or "
+        "(interval + responseTimeout) x unhealthyThreshold + 4 s if it hangs; "
+        "the time starts again when its reporters change. No state changes before its threshold or its initializing window allows it. One "
+        "reporter that finds a member up makes it healthy, and without reporters nothing changes. "
+        "A member in recovery is initializing until its deadline: that of its mark, or else `healer_never_joined_after`, and at least 2 "
+        "minutes. A check with an unhealthy member is degraded. Members that listen only on their host's loopback may be out of the "
+        "harness' reach, and are named.",
     .requestable = true,
     .judge = judge_states};
 

@@ -11,10 +11,14 @@ void check_rate(const Story& story, const CheckStory& check, Findings& found) {
   for (const Replacement& replacement : check.replacements) {
     if (!replacement.was_carried_out()) continue;
     const Interval pause{std::exchange(last, replacement.decided.begin), replacement.decided.end};
-    const bool starts_anew = pause.length() > storms_remembered * storm - watch_jitter || check.spec.at(pause.begin).uid != check.spec.at(pause.end).uid;
+    const bool starts_anew =
+        pause.length() > storms_remembered * storm - watch_jitter || check.spec.at(pause.begin).uid != check.spec.at(pause.end).uid;
     count = starts_anew ? 1 : count + 1;
-    if (count > replacements_unlimited && pause.length() < storm - watch_jitter)
-      found.within({"storm", check.key}, pause, "replacement " + std::to_string(count) + " in a row of " + check.key + " came " + describe(pause.length()) + " after the previous one; expected at least " + describe(storm));
+    if (count > replacements_unlimited && pause.length() < storm - watch_jitter) {
+      found.within({"storm", check.key}, pause,
+                   "replacement " + std::to_string(count) + " in a row of " + check.key + " came " + describe(pause.length()) +
+                       " after the previous one; expected at least " + describe(storm));
+    }
   }
 }
 

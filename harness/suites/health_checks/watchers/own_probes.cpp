@@ -22,7 +22,9 @@ runtime::Task<Asked> ask_once(PodPort& port, const ProbeOrder& order) {
     co_return Asked{knocked ? "ok" : failure_of(knocked.error()).result};
   }
   const std::size_t space = order.request_line.find(' ');
-  runtime::HttpRequest request{.method = order.request_line.substr(0, space), .target = order.request_line.substr(space + 1), .headers = {{"User-Agent", "skidpad-observer"}}};
+  runtime::HttpRequest request{.method = order.request_line.substr(0, space),
+                               .target = order.request_line.substr(space + 1),
+                               .headers = {{"User-Agent", "skidpad-observer"}}};
   const auto answer = co_await port.request(std::move(request), order.timeout);
   if (!answer) co_return failure_of(answer.error());
   if (answer.value().status >= 400) co_return Asked{"error", answer.value().status == 400};
@@ -39,7 +41,10 @@ void OwnProbes::keep(const std::map<std::string, ProbeOrder>& orders) {
   }
   std::erase_if(probes_, [](const auto& each) { return !each.second->is_wanted; });
   for (const auto& [subject, order] : orders) {
-    if (!probes_.contains(subject)) run_.tasks.spawn("health probe", repeat(probes_[subject] = std::make_shared<Probe>(Probe{.subject = subject, .order = order, .sent = run_.now()})));
+    if (!probes_.contains(subject)) {
+      run_.tasks.spawn("health probe",
+                       repeat(probes_[subject] = std::make_shared<Probe>(Probe{.subject = subject, .order = order, .sent = run_.now()})));
+    }
   }
 }
 
@@ -58,7 +63,8 @@ runtime::Task<void> OwnProbes::repeat(std::shared_ptr<Probe> probe) {
       if (again.result == "ok") port = &with_tls, asked = again;
     }
     has_answered = has_answered || asked.result == "ok";
-    const bool is_doubtful = (order.may_be_hidden && !has_answered) || port->is_way_broken() || (port->is_forwarded() && !run_.view->is_api_sound());
+    const bool is_doubtful =
+        (order.may_be_hidden && !has_answered) || port->is_way_broken() || (port->is_forwarded() && !run_.view->is_api_sound());
     if (asked.result == "refused" && run_.now() - sent > order.timeout / 2) asked.result = "timeout";
     if (probe->is_wanted) note(*probe, asked.result != "ok" && is_doubtful ? "" : asked.result, asked.only, sent);
     const Duration pause = std::max<Duration>({order.every, port->is_forwarded() ? 250ms : 50ms, std::ssize(probes_) * 5ms});
@@ -68,7 +74,9 @@ runtime::Task<void> OwnProbes::repeat(std::shared_ptr<Probe> probe) {
 
 void OwnProbes::note(Probe& probe, std::string result, std::string only, Duration sent) {
   const Duration now = run_.now();
-  if (result != probe.result || only != probe.only) run_.recorder.event(now, probe.subject, ProbeAnswer{.result = result, .only = only, .took = now - sent, .since = now - probe.sent});
+  if (result != probe.result || only != probe.only) {
+    run_.recorder.event(now, probe.subject, ProbeAnswer{.result = result, .only = only, .took = now - sent, .since = now - probe.sent});
+  }
   probe.result = std::move(result);
   probe.only = std::move(only);
   probe.sent = sent;

@@ -1,6 +1,7 @@
 /// @file own_probes.hpp
 /// The harness asks each member its check's question by itself, and each agent whether it is there.
-/// Limits: about 200 probes a second in all. What listens only on its host's loopback is out of reach, unless the API server forwards to it.
+/// Limits: about 200 probes a second in all. What listens only on its host's loopback is out of reach, unless the API server forwards to
+/// it.
 #pragma once
 
 #include "harness/scenario/run_context.hpp"

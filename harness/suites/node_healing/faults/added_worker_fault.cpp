@@ -8,7 +8,8 @@ namespace {
 
 class AddedWorker final : public Fault {
  public:
-  AddedWorker(Scene scene, client::machines::MachineSpec spec, bool is_abandoned) : machines_(scene.driver.machines()), spec_(std::move(spec)), is_abandoned_(is_abandoned) {}
+  AddedWorker(Scene scene, client::machines::MachineSpec spec, bool is_abandoned)
+      : machines_(scene.driver.machines()), spec_(std::move(spec)), is_abandoned_(is_abandoned) {}
 
   Task<Result<void>> inject() override {
     CO_TRY(co_await machines_.create(spec_));
@@ -24,8 +25,10 @@ class AddedWorker final : public Fault {
 
   Task<Sighting> witness() override {
     const auto machine = co_await machines_.get(spec_.name);
-    Sighting sighting{.witness = "list of machines", .independent = true, .confirmed = machine.has_value()};  // ordered by one request, read by another
-    sighting.evidence = machine ? spec_.name + " is " + std::string(client::machines::name(machine.value().state)) : machine.error().message;
+    // Ordered by one request, read by another.
+    Sighting sighting{.witness = "list of machines", .independent = true, .confirmed = machine.has_value()};
+    sighting.evidence =
+        machine ? spec_.name + " is " + std::string(client::machines::name(machine.value().state)) : machine.error().message;
     co_return sighting;
   }
 
@@ -59,16 +62,21 @@ FaultType add_worker() {
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::worker_added},
           .object = needs_healer_unless_it_joins,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<AddedWorker>(order.scene, another_worker(order, order.settings.flag("joins")), false); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+    return std::make_unique<AddedWorker>(order.scene, another_worker(order, order.settings.flag("joins")), false);
+  }};
 }
 
 FaultType abandon_worker() {
-  return {.word = "abandon_worker",
-          .about = "an administrator's action: one more worker is created, never joins, and is deleted after `duration`; the target is ignored",
-          .witness = "the provider's list of machines",
-          .lasts = Lasts::always_for_a_time,
-          .needs = driver::Capability::replace_machines,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<AddedWorker>(order.scene, another_worker(order, false), true); }};
+  return {
+      .word = "abandon_worker",
+      .about = "an administrator's action: one more worker is created, never joins, and is deleted after `duration`; the target is ignored",
+      .witness = "the provider's list of machines",
+      .lasts = Lasts::always_for_a_time,
+      .needs = driver::Capability::replace_machines,
+      .make = [](Order order) -> std::unique_ptr<Fault> {
+    return std::make_unique<AddedWorker>(order.scene, another_worker(order, false), true);
+  }};
 }
 
 }  // namespace types

@@ -12,7 +12,8 @@ constexpr char avoid_taint[] = "skidpad.dev/avoid";
 
 class NodeAvoidFault final : public Fault {
  public:
-  NodeAvoidFault(Scene scene, std::vector<TargetMachine> targets) : scene_(scene), taint_(scene, std::string("taint ") + avoid_taint + ":PreferNoSchedule", ""), targets_(std::move(targets)) {}
+  NodeAvoidFault(Scene scene, std::vector<TargetMachine> targets)
+      : scene_(scene), taint_(scene, std::string("taint ") + avoid_taint + ":PreferNoSchedule", ""), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) CO_TRY(co_await taint_.apply(target.name));
@@ -54,7 +55,9 @@ FaultType avoid_node() {
           .touches = "Node",
           .touches_how = "taints a Node",
           .effects = {history::Effect::workload_changed},
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<NodeAvoidFault>(order.scene, std::move(order.targets)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+    return std::make_unique<NodeAvoidFault>(order.scene, std::move(order.targets));
+  }};
 }
 
 }  // namespace types

@@ -9,17 +9,21 @@ namespace skidpad::fault {
 namespace {
 
 NodeEdit edit_for(const Scene& scene, const NodeMark& mark) {
-  return mark.annotation.empty() ? NodeEdit(scene, "label " + mark.label, std::nullopt) : NodeEdit(scene, "annotation " + mark.annotation, "true");
+  return mark.annotation.empty() ? NodeEdit(scene, "label " + mark.label, std::nullopt)
+                                 : NodeEdit(scene, "annotation " + mark.annotation, "true");
 }
 
 class NodeMarkFault final : public Fault {
  public:
-  NodeMarkFault(Scene scene, NodeMark mark, std::vector<TargetMachine> targets) : scene_(scene), mark_(std::move(mark)), edit_(edit_for(scene, mark_)), targets_(std::move(targets)) {}
+  NodeMarkFault(Scene scene, NodeMark mark, std::vector<TargetMachine> targets)
+      : scene_(scene), mark_(std::move(mark)), edit_(edit_for(scene, mark_)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) {
       const auto marked = co_await edit_.apply(target.name);
-      if (!marked && marked.error().code != runtime::ErrorCode::not_found) co_return runtime::wrap(marked.error(), "marking node " + target.name);
+      if (!marked && marked.error().code != runtime::ErrorCode::not_found) {
+        co_return runtime::wrap(marked.error(), "marking node " + target.name);
+      }
       missing_ += marked ? 0 : 1;
     }
     co_return runtime::success();
@@ -27,7 +31,9 @@ class NodeMarkFault final : public Fault {
   bool can_heal() const override { return true; }
   Task<Result<void>> heal() override { return edit_.take_back(); }
   std::string without_effect() const override { return missing_ == targets_.size() ? "there is no Node to mark" : edit_.without_effect(); }
-  std::string nothing_to_heal() const override { return missing_ + edit_.gone() == targets_.size() ? "its Node is gone, and the mark with it" : ""; }
+  std::string nothing_to_heal() const override {
+    return missing_ + edit_.gone() == targets_.size() ? "its Node is gone, and the mark with it" : "";
+  }
 
   /// The API server said that it is written; whether it is, its store tells.
   Task<Sighting> witness() override {
@@ -44,7 +50,8 @@ class NodeMarkFault final : public Fault {
       // A healer may have been quicker than this look: a Node that is gone was marked.
       const bool as_wished = stored && (!read || holds == !mark_.annotation.empty());
       sighting.confirmed = sighting.confirmed && as_wished;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + key + (read ? (holds ? " holds " : " does not hold ") + word : " is not there");
+      sighting.evidence +=
+          (sighting.evidence.empty() ? "" : "; ") + key + (read ? (holds ? " holds " : " does not hold ") + word : " is not there");
     }
     co_return sighting;
   }
@@ -78,7 +85,8 @@ const std::array marks{
     language::Word<Wish>{{{"skidpad.dev/remediate", ""}}, "replace", "its healer replaces it although it is healthy"},
     language::Word<Wish>{{{"", "skidpad.dev/control-plane"}, false}, "retire", "the node leaves the self-hosted control plane"},
     language::Word<Wish>{{{"", "node-role.kubernetes.io/control-plane"}}, "unlabel", "the Node loses its control plane label"},
-    language::Word<Wish>{{{"", "skidpad.dev/checkpoints"}, false}, "unprotect", "the checkpointer is removed from the node, and everything else stays"},
+    language::Word<Wish>{
+        {{"", "skidpad.dev/checkpoints"}, false}, "unprotect", "the checkpointer is removed from the node, and everything else stays"},
 };
 
 std::optional<Objection> check_mark(const Circumstances& it) {
@@ -94,7 +102,9 @@ std::optional<Objection> check_mark(const Circumstances& it) {
   const NodeSet& planes = it.nodes.at(Role::control_plane);
   const bool all_of_it = std::includes(planes.begin(), planes.end(), it.pool.begin(), it.pool.end());
   if (it.self_hosted && all_of_it && it.count < planes.size()) return std::nullopt;
-  return Objection{"mark", "nothing of a control plane could leave the node, or none would be left; expected topology.hosting: self_hosted, and fewer than all control-plane nodes"};
+  return Objection{"mark",
+                   "nothing of a control plane could leave the node, or none would be left; expected topology.hosting: self_hosted, and "
+                   "fewer than all control-plane nodes"};
 }
 
 }  // namespace
@@ -112,7 +122,9 @@ FaultType mark_node() {
           .touches_how = "marks a Node",
           .effects = {history::Effect::node_marked},
           .object = check_mark,
-          .make = [](Order order) { return make_node_mark(order.scene, language::meaning(marks, order.settings.text("mark")).mark, std::move(order.targets)); }};
+          .make = [](Order order) {
+    return make_node_mark(order.scene, language::meaning(marks, order.settings.text("mark")).mark, std::move(order.targets));
+  }};
 }
 
 }  // namespace types

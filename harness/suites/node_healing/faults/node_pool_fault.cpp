@@ -10,13 +10,19 @@ namespace {
 
 class NodePoolFault final : public Fault {
  public:
-  NodePoolFault(Scene scene, std::string pool, std::vector<TargetMachine> targets) : scene_(scene), pool_(std::move(pool)), label_(scene, std::string("label ") + cluster::pool_label, pool_.empty() ? std::nullopt : std::optional(pool_)), targets_(std::move(targets)) {}
+  NodePoolFault(Scene scene, std::string pool, std::vector<TargetMachine> targets)
+      : scene_(scene),
+        pool_(std::move(pool)),
+        label_(scene, std::string("label ") + cluster::pool_label, pool_.empty() ? std::nullopt : std::optional(pool_)),
+        targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) {
       if (pool_.empty()) {  // the healer may yet have to hand the label on
         CO_TRY(const Json node, co_await scene_.admin.get(client::types::nodes, "", target.name));
-        if (!client::labels_of(node).contains(cluster::pool_label)) co_return runtime::Error(runtime::ErrorCode::invalid, "node " + target.name + " is in no pool that it could leave");
+        if (!client::labels_of(node).contains(cluster::pool_label)) {
+          co_return runtime::Error(runtime::ErrorCode::invalid, "node " + target.name + " is in no pool that it could leave");
+        }
       }
       auto changed = co_await label_.apply(target.name);
       if (!changed) co_return runtime::wrap(changed.error(), "changing the pool of node " + target.name);
@@ -39,7 +45,8 @@ class NodePoolFault final : public Fault {
       const auto stored = co_await read_stored(scene_, key, revision);
       const bool is_so = stored && stored.value() && is_in_pool(stored.value()->value);
       sighting.confirmed = sighting.confirmed && is_so;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + key + (is_so ? " is in " : " was not seen in ") + (pool_.empty() ? "no pool" : "pool " + pool_);
+      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + key + (is_so ? " is in " : " was not seen in ") +
+                           (pool_.empty() ? "no pool" : "pool " + pool_);
     }
     co_return sighting;
   }
@@ -49,7 +56,8 @@ class NodePoolFault final : public Fault {
     constexpr std::string_view label = cluster::pool_label;
     constexpr std::size_t bytes_between_max = 3;  // a label's name and its value, in JSON and in Protobuf
     if (!stored_metadata(stored).labels.contains(cluster::pool_label)) return pool_.empty();
-    return !pool_.empty() && stored.substr(stored.find(label) + label.size(), bytes_between_max + pool_.size()).find(pool_) != std::string_view::npos;
+    return !pool_.empty() &&
+           stored.substr(stored.find(label) + label.size(), bytes_between_max + pool_.size()).find(pool_) != std::string_view::npos;
   }
 
   Scene scene_;
@@ -70,14 +78,18 @@ const std::array pools{
 namespace types {
 
 FaultType change_pool() {
-  return {.word = "change_pool",
-          .about = "an administrator's action: the Node's label `skidpad.dev/pool` is changed, and its replacements must inherit the new value",
-          .witness = "the object as stored in etcd",
-          .keys = {Key{"pool", Need::required, "the new pool", language::one_of(pools)}},
-          .touches = "Node",
-          .touches_how = "labels a Node",
-          .effects = {history::Effect::pool_changed},
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<NodePoolFault>(order.scene, std::string(language::meaning(pools, order.settings.text("pool"))), std::move(order.targets)); }};
+  return {
+      .word = "change_pool",
+      .about = "an administrator's action: the Node's label `skidpad.dev/pool` is changed, and its replacements must inherit the new value",
+      .witness = "the object as stored in etcd",
+      .keys = {Key{"pool", Need::required, "the new pool", language::one_of(pools)}},
+      .touches = "Node",
+      .touches_how = "labels a Node",
+      .effects = {history::Effect::pool_changed},
+      .make = [](Order order) -> std::unique_ptr<Fault> {
+    return std::make_unique<NodePoolFault>(order.scene, std::string(language::meaning(pools, order.settings.text("pool"))),
+                                           std::move(order.targets));
+  }};
 }
 
 }  // namespace types

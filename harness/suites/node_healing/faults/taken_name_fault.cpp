@@ -64,7 +64,8 @@ class TakenNames final : public Fault {
   Task<Result<bool>> is_ours(std::string name) {
     const auto machine = co_await machines_.get(std::move(name));
     if (!machine && machine.error().code != ErrorCode::not_found) co_return machine.error();
-    co_return machine.has_value() && machine.value().spec.labels.contains(owner_label) && machine.value().state != client::machines::MachineState::deleting;
+    co_return machine.has_value() && machine.value().spec.labels.contains(owner_label) &&
+        machine.value().state != client::machines::MachineState::deleting;
   }
 
   driver::MachineProviderClient& machines_;
@@ -74,7 +75,9 @@ class TakenNames final : public Fault {
 };
 
 std::optional<Objection> needs_healed_workers(const Circumstances& it) {
-  if (!it.controllers.contains("node_healer")) return Objection{"kind", "no controller creates replacements; expected controllers.node_healer"};
+  if (!it.controllers.contains("node_healer")) {
+    return Objection{"kind", "no controller creates replacements; expected controllers.node_healer"};
+  }
   const NodeSet& workers = it.nodes.at(Role::worker);
   if (std::includes(workers.begin(), workers.end(), it.pool.begin(), it.pool.end())) return std::nullopt;
   return Objection{"target", "may be a node that is never replaced; expected workers"};
@@ -85,16 +88,17 @@ std::optional<Objection> needs_healed_workers(const Circumstances& it) {
 namespace types {
 
 FaultType name_taken() {
-  return {.word = "name_taken",
-          .about = "an unrelated machine already has the name that the worker's replacement would get",
-          .witness = "the provider's list of machines",
-          .lasts = Lasts::always_for_a_time,
-          .overlap = Overlap::refused_on_one_node,
-          .needs = driver::Capability::replace_machines,
-          .needs_in_cluster = "the node healer",
-          .effects = {history::Effect::provider_failing},
-          .object = needs_healed_workers,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<TakenNames>(order.scene, std::move(order.targets)); }};
+  return {
+      .word = "name_taken",
+      .about = "an unrelated machine already has the name that the worker's replacement would get",
+      .witness = "the provider's list of machines",
+      .lasts = Lasts::always_for_a_time,
+      .overlap = Overlap::refused_on_one_node,
+      .needs = driver::Capability::replace_machines,
+      .needs_in_cluster = "the node healer",
+      .effects = {history::Effect::provider_failing},
+      .object = needs_healed_workers,
+      .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<TakenNames>(order.scene, std::move(order.targets)); }};
 }
 
 }  // namespace types

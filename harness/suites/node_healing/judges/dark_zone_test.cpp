@@ -39,11 +39,14 @@ TEST(DarkZoneLeftAlone, IsOverWhenOneIsBack) {
 
 TEST(DarkZoneLeftAlone, ExcusesAHealerThatWasHindered) {
   testing::Story story = zone_that_goes(1s);
-  story.event(history::event_kind::fault_injected, "late", {{"fault_kind", "disturb_calls"}, {"process", "node_healer"}, {"targets", {"plane"}}});
+  story.event(history::event_kind::fault_injected, "late",
+              {{"fault_kind", "disturb_calls"}, {"process", "node_healer"}, {"targets", {"plane"}}});
   EXPECT_EQ(verdict_with_replacement(story), Verdict::pass);
 }
 
-TEST(DarkZoneLeftAlone, IsUnknownOfARecordThatIsCutShort) { EXPECT_EQ(testing::judged(guarantee::dark_zone_left_alone, zone_that_goes(1s).record).verdict, Verdict::unknown); }
+TEST(DarkZoneLeftAlone, IsUnknownOfARecordThatIsCutShort) {
+  EXPECT_EQ(testing::judged(guarantee::dark_zone_left_alone, zone_that_goes(1s).record).verdict, Verdict::unknown);
+}
 
 }  // namespace
 }  // namespace skidpad::suites::node_healing

@@ -1,4 +1,5 @@
-// A worker that is Ready, and is replaced because its administrator wants that or because it came back too late, is drained before its machine goes.
+// A worker that is Ready, and is replaced because its administrator wants that or because it came back too late, is drained before its
+// machine goes.
 #include "harness/check/metrics.hpp"
 #include "harness/check/tolerances.hpp"
 #include "harness/suites/node_healing/judges.hpp"
@@ -27,8 +28,13 @@ Findings judge_drained_first(const Observed& run) {
   std::map<std::string, Periods> paused;
   std::size_t judged = 0;
   for (const Seen& event : run.events) {
-    if (const RemediationStep* const start = event.remediation("started")) (ready.contains(start->subject) || replaced_since.contains(start->subject) ? replaced_since : silent_replaced).try_emplace(start->subject, event.time);
-    if (const RemediationStep* const failure = event.remediation("failed")) replaced_since.erase(failure->subject), silent_replaced.erase(failure->subject);
+    if (const RemediationStep* const start = event.remediation("started")) {
+      (ready.contains(start->subject) || replaced_since.contains(start->subject) ? replaced_since : silent_replaced)
+          .try_emplace(start->subject, event.time);
+    }
+    if (const RemediationStep* const failure = event.remediation("failed")) {
+      replaced_since.erase(failure->subject), silent_replaced.erase(failure->subject);
+    }
     if (const ObjectSeen* const pod = event.workload_pod()) {
       // A kubelet reports the end of a pod before that goes. One that goes while it runs was deleted by force.
       const bool is_forced = pod->is_deleted() && pod->phase == "Running" && replaced_since.contains(pod->node);
@@ -51,10 +57,15 @@ Findings judge_drained_first(const Observed& run) {
     const auto left = static_cast<std::size_t>(std::ranges::count_if(node_of, [&node](const auto& pod) { return pod.second == node; }));
     // The healer counts from its decision, which it may report later.
     const Duration drained_for = event.time - begun.mapped() - held_up(run, paused[node], {begun.mapped(), event.time});
-    if (left > 0 && 2 * drained_for < run.timers.healer_unhealthy_after)
-      found.within({came_back ? "came_back" : "not_drained", node}, {came_back ? event.time - node_return_delay : begun.mapped(), event.time}, node + " was removed with " + counted(left, "pod") + " on it, after the node healer had " + describe(drained_for) + " to drain it");
+    if (left > 0 && 2 * drained_for < run.timers.healer_unhealthy_after) {
+      found.within({came_back ? "came_back" : "not_drained", node},
+                   {came_back ? event.time - node_return_delay : begun.mapped(), event.time},
+                   node + " was removed with " + counted(left, "pod") + " on it, after the node healer had " + describe(drained_for) +
+                       " to drain it");
+    }
   }
-  return judged == 0 ? found.nothing_to_judge("no worker that was Ready was replaced") : found.held("each was empty when it was removed, or its drain had timed out");
+  return judged == 0 ? found.nothing_to_judge("no worker that was Ready was replaced")
+                     : found.held("each was empty when it was removed, or its drain had timed out");
 }
 
 }  // namespace
@@ -63,7 +74,9 @@ const GuaranteeType guarantee::drained_before_replaced{
     .name = "drained_before_replaced",
     .claim = "No Ready worker lost its machine before it was drained",
     .when = "a replaced worker was Ready, or had been Ready again for 30 s",
-    .details = "The node healer must try to evict the pods for half of `healer_unhealthy_after`. Time in which it was paused or not running does not count.",
+    .details =
+        "The node healer must try to evict the pods for half of `healer_unhealthy_after`. Time in which it was paused or not running does "
+        "not count.",
     .judge = judge_drained_first};
 
 }  // namespace skidpad::suites::node_healing

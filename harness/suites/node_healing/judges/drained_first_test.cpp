@@ -20,7 +20,10 @@ Verdict verdict_of(const Replacement& it) {
   for (const char* node : {"Node/a", "Node/b"}) story.event(history::event_kind::object, node, {{"worker", true}, {"healthy", true}});
   story.event(history::event_kind::object, "Pod/default/web", {{"layer", "workload"}, {"node", "a"}});
   story.event(history::event_kind::remediation, "a", {{"state", "started"}});
-  if (it.is_healer_down) story.event(history::event_kind::fault_injected, "kill", {{"fault_kind", "kill_process"}, {"process", "node_healer"}, {"effects", {"process_ended"}}, {"targets", {"c"}}});
+  if (it.is_healer_down) {
+    story.event(history::event_kind::fault_injected, "kill",
+                {{"fault_kind", "kill_process"}, {"process", "node_healer"}, {"effects", {"process_ended"}}, {"targets", {"c"}}});
+  }
   for (const Duration end = story.now() + it.drained_for; story.now() < end; story.wait(5s)) {
     story.record.metrics.push_back({story.now(), "c", "up", {{"job", "node-healer"}}, it.is_healer_down ? 0.0 : 1.0});
   }
@@ -28,9 +31,16 @@ Verdict verdict_of(const Replacement& it) {
     story.event(history::event_kind::fault_healed, "kill", Json::object());
     story.event(history::event_kind::object, "Lease/kube-system/node-healer", {{"holder", "next"}});
   }
-  if (it.is_evicted) story.event(history::event_kind::object, "Pod/default/web", {{"layer", "workload"}, {"node", "a"}, {"deleting", true}});
-  if (it.gone_in_phase != nullptr) story.event(history::event_kind::object, "Pod/default/web", {{"layer", "workload"}, {"node", "a"}, {"change", "deleted"}, {"phase", it.gone_in_phase}});
-  if (it.loses_power != nullptr) story.event(history::event_kind::fault_injected, "off", {{"fault_kind", "power_off"}, {"targets", {it.loses_power}}});
+  if (it.is_evicted) {
+    story.event(history::event_kind::object, "Pod/default/web", {{"layer", "workload"}, {"node", "a"}, {"deleting", true}});
+  }
+  if (it.gone_in_phase != nullptr) {
+    story.event(history::event_kind::object, "Pod/default/web",
+                {{"layer", "workload"}, {"node", "a"}, {"change", "deleted"}, {"phase", it.gone_in_phase}});
+  }
+  if (it.loses_power != nullptr) {
+    story.event(history::event_kind::fault_injected, "off", {{"fault_kind", "power_off"}, {"targets", {it.loses_power}}});
+  }
   story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"healthy", false}});
   story.end();
   return testing::judged(guarantee::drained_before_replaced, story.record).verdict;

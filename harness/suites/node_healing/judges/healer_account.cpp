@@ -61,7 +61,9 @@ Findings judge_fuse_told(const Observed& run) {
     was_held_back = was_held_back || now - ripe > patience;
     if (!told || *told < *blown) silences[ripe] = now;
   };
-  if (!run.expected.unhealthy_nodes_max || run.topology("zones")) return found.nothing_to_judge("max_unhealthy never blocked the node healer for long");
+  if (!run.expected.unhealthy_nodes_max || run.topology("zones")) {
+    return found.nothing_to_judge("max_unhealthy never blocked the node healer for long");
+  }
   for (const Seen& event : run.events) {
     pass(event.time);
     if (!workers.follow(event)) {
@@ -69,7 +71,10 @@ Findings judge_fuse_told(const Observed& run) {
       break;
     }
     if (const auto* const step = event.as<RemediationStep>()) {
-      if (step->state == "restricted" && told && !whole && *told > whole_last) found.within({"repeated", "node-healer"}, {*told, event.time}, "an Event reports again that replacements are blocked, as one did at " + describe(*told));
+      if (step->state == "restricted" && told && !whole && *told > whole_last) {
+        found.within({"repeated", "node-healer"}, {*told, event.time},
+                     "an Event reports again that replacements are blocked, as one did at " + describe(*told));
+      }
       if (step->state == "restricted") told = event.time;
       if (is_busy && step->state == "finished" && blown) blown = event.time;
       is_busy = step->state == "started" || (is_busy && step->state != "finished");
@@ -84,9 +89,13 @@ Findings judge_fuse_told(const Observed& run) {
     }
   }
   pass(until);
-  for (const auto& [from, to] : silences) found.lasted({"unreported", "node-healer"}, {from, to}, patience, "more than " + counted(allowed, "worker") + " were unhealthy, and no Event reports that replacements are blocked");
+  for (const auto& [from, to] : silences) {
+    found.lasted({"unreported", "node-healer"}, {from, to}, patience,
+                 "more than " + counted(allowed, "worker") + " were unhealthy, and no Event reports that replacements are blocked");
+  }
   found.seen = {{Duration::zero(), until}};
-  return was_held_back ? found.held("max_unhealthy blocked the node healer, and an Event reports it") : found.nothing_to_judge("max_unhealthy never blocked the node healer for long");
+  return was_held_back ? found.held("max_unhealthy blocked the node healer, and an Event reports it")
+                       : found.nothing_to_judge("max_unhealthy never blocked the node healer for long");
 }
 
 /// Its counters beside the replacements that its Events told of.
@@ -105,8 +114,12 @@ void judge_counters(const Observed& run, Findings& found) {
     // What happened just before the last scrape may not be in it.
     const auto settled = std::ranges::count_if(times, [&](Duration time) { return time + run.look < run.metrics.back().time; });
     const double count = counter_increase(run.metrics, run.expected.remediation_metric, {{"result", what}}).value_or(0);
-    if (count < double(settled) || count > double(told[what]))
-      found.within({count < double(settled) ? "counted_less" : "counted_more", what}, {times.empty() ? Duration::zero() : times.front() - heard_late_max, times.empty() ? run.end : times.back()}, "it counted " + std::to_string(std::int64_t(count)) + " as " + what + ", and its Events reported " + std::to_string(times.size()));
+    if (count < double(settled) || count > double(told[what])) {
+      found.within({count < double(settled) ? "counted_less" : "counted_more", what},
+                   {times.empty() ? Duration::zero() : times.front() - heard_late_max, times.empty() ? run.end : times.back()},
+                   "it counted " + std::to_string(std::int64_t(count)) + " as " + what + ", and its Events reported " +
+                       std::to_string(times.size()));
+    }
   }
 }
 
@@ -126,27 +139,31 @@ Findings judge_metrics(const Observed& run) {
   }
   std::set<std::string> leaders;
   for (const history::MetricSample& sample : run.metrics) {
-    const auto since = sample.metric == "controller_node_healer_unhealthy_nodes" ? leading.find({sample.target, sample.time}) : leading.end();
+    const auto since =
+        sample.metric == "controller_node_healer_unhealthy_nodes" ? leading.find({sample.target, sample.time}) : leading.end();
     if (since == leading.end()) continue;
     leaders.insert(sample.target);
     if (since->second > sample.time - run.look || sample.time + heard_late_max > until) continue;
     const std::set<double> allowed = true_between(unhealthy, sample.time - run.look, sample.time + heard_late_max);
-    if (!allowed.empty() && !allowed.contains(sample.value))
-      found.within({"gauge", sample.target}, {sample.time - run.look, sample.time}, "it showed " + std::to_string(std::int64_t(sample.value)) + " unhealthy workers, and there were " + std::to_string(std::int64_t(*allowed.begin())));
+    if (!allowed.empty() && !allowed.contains(sample.value)) {
+      found.within({"gauge", sample.target}, {sample.time - run.look, sample.time},
+                   "it showed " + std::to_string(std::int64_t(sample.value)) + " unhealthy workers, and there were " +
+                       std::to_string(std::int64_t(*allowed.begin())));
+    }
   }
   if (leaders.size() == 1 && run.handovers("node-healer").size() <= 1) judge_counters(run, found);
   found.seen = {{Duration::zero(), until}};
-  return leaders.empty() ? found.nothing_to_judge("no leading node healer was scraped") : found.held("its metrics matched what was observed");
+  return leaders.empty() ? found.nothing_to_judge("no leading node healer was scraped")
+                         : found.held("its metrics matched what was observed");
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::fuse_told{
-    .name = "fuse_told",
-    .claim = "When max_unhealthy blocked the node healer for long, it reported that in one Event",
-    .when = "`max_unhealthy` blocked replacements for long, in a cluster without zones",
-    .details = "Reads `object` events of workers and `remediation` with the state `restricted`.",
-    .judge = judge_fuse_told};
+const GuaranteeType guarantee::fuse_told{.name = "fuse_told",
+                                         .claim = "When max_unhealthy blocked the node healer for long, it reported that in one Event",
+                                         .when = "`max_unhealthy` blocked replacements for long, in a cluster without zones",
+                                         .details = "Reads `object` events of workers and `remediation` with the state `restricted`.",
+                                         .judge = judge_fuse_told};
 
 const GuaranteeType guarantee::healer_metrics_exact{
     .name = "healer_metrics_exact",

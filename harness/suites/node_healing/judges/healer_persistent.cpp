@@ -1,5 +1,5 @@
-// The healer goes on with a worker until it has a replacement or says that it has given up: it reports each machine that it orders, waits for it as long as
-// was agreed, also across a change of leaders, and tries again soon after a failure.
+// The healer goes on with a worker until it has a replacement or says that it has given up: it reports each machine that it orders, waits
+// for it as long as was agreed, also across a change of leaders, and tries again soon after a failure.
 #include "harness/suites/node_healing/judges.hpp"
 
 namespace skidpad::suites::node_healing {
@@ -38,16 +38,25 @@ class Failures {
 
 /// That no new machine is to be had does not keep it from deleting a lost one, and from letting its pods start elsewhere.
 void judge_lost_workers(const Observed& run, Duration patience, Findings& found) {
-  const std::vector<Premise> sold_out = run.premises({Effect::machines_sold_out}), losses = run.premises({Effect::power_lost, Effect::machine_gone});
+  const std::vector<Premise> sold_out = run.premises({Effect::machines_sold_out}),
+                             losses = run.premises({Effect::power_lost, Effect::machine_gone});
   for (const Remediation& one : remediations(run)) {
-    const auto loss = std::ranges::find_if(losses, [&one](const Premise& it) { return it.is_on(one.node) && it.time.contains(one.started); });
-    if (loss == losses.end() || std::ranges::none_of(sold_out, [&one](const Premise& it) { return it.time.contains(one.started); })) continue;
+    const auto loss =
+        std::ranges::find_if(losses, [&one](const Premise& it) { return it.is_on(one.node) && it.time.contains(one.started); });
+    if (loss == losses.end() || std::ranges::none_of(sold_out, [&one](const Premise& it) { return it.time.contains(one.started); })) {
+      continue;
+    }
     Periods kept;
     for (const Seen& event : run.events) {
-      if (event.node() != nullptr && event.node()->name() == one.node) kept.set(event.time, !event.node()->is_deleted() && event.node()->wish.empty());
+      if (event.node() != nullptr && event.node()->name() == one.node) {
+        kept.set(event.time, !event.node()->is_deleted() && event.node()->wish.empty());
+      }
     }
     for (const Interval time : kept.until(run.end)) {
-      if (time.contains(one.started)) found.lasted({"node_kept", one.node}, {one.started, std::min(time.end, loss->time.end)}, patience, one.node + " still existed, though it only had to be deleted");
+      if (time.contains(one.started)) {
+        found.lasted({"node_kept", one.node}, {one.started, std::min(time.end, loss->time.end)}, patience,
+                     one.node + " still existed, though it only had to be deleted");
+      }
     }
   }
 }
@@ -60,7 +69,9 @@ Findings judge_persistent(const Observed& run) {
   Failures failures;
   Owed owed;
   const auto settle = [&](Duration now, Owed next = {}) {
-    if (!owed.rule.empty()) found.lasted({owed.rule, worker}, {owed.due, now}, patience, "the replacement of " + worker + " stalled: " + owed.missing);
+    if (!owed.rule.empty()) {
+      found.lasted({owed.rule, worker}, {owed.due, now}, patience, "the replacement of " + worker + " stalled: " + owed.missing);
+    }
     return std::exchange(owed, std::move(next)).rule;
   };
   judge_lost_workers(run, patience, found);
@@ -72,7 +83,8 @@ Findings judge_persistent(const Observed& run) {
     }
     if (const KubernetesEvent* const order = event.reported("MachineCreated"); order != nullptr && order->subject == "Node/" + worker) {
       failures.ordered();
-      settle(event.time, {no_end, event.time + run.timers.healer_never_joined_after, "the new machine had neither joined nor been given up"});
+      settle(event.time,
+             {no_end, event.time + run.timers.healer_never_joined_after, "the new machine had neither joined nor been given up"});
     }
     const auto* const step = event.as<RemediationStep>();
     if (step == nullptr) continue;
@@ -84,14 +96,18 @@ Findings judge_persistent(const Observed& run) {
       owed = {no_order, event.time, "no Event reports that a machine was requested"};
     } else if (step->state == "finished") {
       failures.finished(event.time);
-      if (was_owed == no_order) found.within({"order_unreported", worker}, {since, event.time}, worker + " was replaced, and no Event reports that a machine was requested");
+      if (was_owed == no_order) {
+        found.within({"order_unreported", worker}, {since, event.time},
+                     worker + " was replaced, and no Event reports that a machine was requested");
+      }
     } else if (step->state == "failed") {
       failures.failed();
       if (was_owed == no_end) owed = {no_retry, event.time + failures.wait(), "it was neither retried nor given up"};
     }
   }
   settle(run.end);
-  return worker.empty() ? found.nothing_to_judge("the node healer replaced no node") : found.held("it continued until each worker was replaced or given up");
+  return worker.empty() ? found.nothing_to_judge("the node healer replaced no node")
+                        : found.held("it continued until each worker was replaced or given up");
 }
 
 }  // namespace
@@ -100,7 +116,9 @@ const GuaranteeType guarantee::healer_persistent{
     .name = "healer_persistent",
     .claim = "The node healer retried until it had replaced each worker or given up, and reported the result",
     .when = "there are remediations",
-    .details = "Each new machine must be reported in an Event and awaited for the configured time, and once more if a wrong clock dated the request and the healer could not record its failure. A lost worker must be deleted even during `machines_sold_out`.",
+    .details =
+        "Each new machine must be reported in an Event and awaited for the configured time, and once more if a wrong clock dated the "
+        "request and the healer could not record its failure. A lost worker must be deleted even during `machines_sold_out`.",
     .judge = judge_persistent};
 
 }  // namespace skidpad::suites::node_healing

@@ -1,5 +1,5 @@
-// The healer begins to replace a lost worker soon after it can. Judged while a single worker is away, beside those of which a replacement has failed and
-// whole zones, and while the fuse holds nothing back.
+// The healer begins to replace a lost worker soon after it can. Judged while a single worker is away, beside those of which a replacement
+// has failed and whole zones, and while the fuse holds nothing back.
 #include "harness/suites/node_healing/judges.hpp"
 #include "harness/suites/node_healing/judges/worker_absences.hpp"
 
@@ -65,17 +65,20 @@ Findings judge_prompt(const Observed& run) {
   }
   turns.pass(run.end);
   if (!turns.acts) return found.nothing_to_judge("the node healer replaced no node");
-  for (const auto& [turn, until] : turns.turns) found.lasted({"late", turn.first}, {turn.second, until}, patience, "the healer had not begun to replace " + turn.first + ", whose timeout had expired");
-  return turns.turns.empty() ? found.nothing_to_judge("no worker was NotReady for long without being replaced") : found.held("it began as soon as it could");
+  for (const auto& [turn, until] : turns.turns) {
+    found.lasted({"late", turn.first}, {turn.second, until}, patience,
+                 "the healer had not begun to replace " + turn.first + ", whose timeout had expired");
+  }
+  return turns.turns.empty() ? found.nothing_to_judge("no worker was NotReady for long without being replaced")
+                             : found.held("it began as soon as it could");
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::healer_prompt{
-    .name = "healer_prompt",
-    .claim = "The node healer started to replace each lost worker without delay",
-    .when = "a worker was NotReady for long",
-    .details = "Reads `remediation` and `object` events of nodes.",
-    .judge = judge_prompt};
+const GuaranteeType guarantee::healer_prompt{.name = "healer_prompt",
+                                             .claim = "The node healer started to replace each lost worker without delay",
+                                             .when = "a worker was NotReady for long",
+                                             .details = "Reads `remediation` and `object` events of nodes.",
+                                             .judge = judge_prompt};
 
 }  // namespace skidpad::suites::node_healing

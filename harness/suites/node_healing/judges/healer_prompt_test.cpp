@@ -18,7 +18,9 @@ class PromptStory : public testing::Story {
     node("worker-2", true);
     wait(minutes(1));
   }
-  void node(const std::string& name, bool ready) { event("object", "Node/" + name, {{"change", "modified"}, {"layer", "nodes"}, {"healthy", ready}, {"worker", true}}); }
+  void node(const std::string& name, bool ready) {
+    event("object", "Node/" + name, {{"change", "modified"}, {"layer", "nodes"}, {"healthy", ready}, {"worker", true}});
+  }
   void remediation(const std::string& name, const char* state) { event("remediation", name, {{"state", state}}); }
   void patience() { wait(record.header.timers.healer_unhealthy_after); }
   Verdict verdict() const { return testing::judged(guarantee::healer_prompt, record).verdict; }
@@ -118,7 +120,9 @@ TEST(HealerPrompt, ExpectsThatAZoneWithoutPowerHoldsUpNoOther) {
   for (const std::string zone : {"a", "b"}) {
     PromptStory story;
     story.record.header.expectations.unhealthy_nodes_max = 3;
-    const auto in_zone = [&story](const std::string& name, const std::string& its_zone, bool ready) { story.event("object", "Node/" + name, {{"healthy", ready}, {"worker", true}, {"zone", its_zone}}); };
+    const auto in_zone = [&story](const std::string& name, const std::string& its_zone, bool ready) {
+      story.event("object", "Node/" + name, {{"healthy", ready}, {"worker", true}, {"zone", its_zone}});
+    };
     in_zone("worker-4", "b", true);
     story.event("fault_injected", "zone", {{"fault_kind", "power_off"}, {"targets", {"worker-1", "worker-2"}}});
     in_zone("worker-1", "a", false);
@@ -149,7 +153,8 @@ TEST(HealerPrompt, ExpectsThatAFormerTroubleIsForgotten) {
 TEST(HealerPrompt, OwesNothingForAWorkerThatItsOwnerRetired) {
   for (const bool is_retired : {false, true}) {
     PromptStory story;
-    story.event("object", "Node/worker-1", {{"change", "deleted"}, {"healthy", false}, {"worker", true}, {"wish", is_retired ? "leave_alone" : ""}});
+    story.event("object", "Node/worker-1",
+                {{"change", "deleted"}, {"healthy", false}, {"worker", true}, {"wish", is_retired ? "leave_alone" : ""}});
     story.wait(minutes(20));
     story.remediation("worker-2", "started");
     EXPECT_EQ(story.verdict() == Verdict::fail, !is_retired);
@@ -157,10 +162,12 @@ TEST(HealerPrompt, OwesNothingForAWorkerThatItsOwnerRetired) {
 }
 
 TEST(HealerPrompt, IsNotExcusedByAFaultWithoutEffects) {
-  for (const auto& [effects, verdict] : {std::pair(Json::array({"process_frozen"}), Verdict::pass), std::pair(Json::array(), Verdict::fail)}) {
+  for (const auto& [effects, verdict] :
+       {std::pair(Json::array({"process_frozen"}), Verdict::pass), std::pair(Json::array(), Verdict::fail)}) {
     PromptStory story;
     story.node("worker-1", false);
-    story.event("fault_injected", "it", {{"fault_kind", "own_kind"}, {"process", "node_healer"}, {"effects", effects}, {"targets", {"control-plane-1"}}});
+    story.event("fault_injected", "it",
+                {{"fault_kind", "own_kind"}, {"process", "node_healer"}, {"effects", effects}, {"targets", {"control-plane-1"}}});
     story.wait(minutes(20));
     story.heal("it");
     story.remediation("worker-1", "started");

@@ -22,9 +22,11 @@ TEST(MachinesMatchNodes, JudgesWhatIsLeftOver) {
     int wanted;
     Verdict verdict;
   };
-  for (const Case& it : {Case{{"w1", "w2"}, {"w2", "w1"}, 2, Verdict::pass}, Case{{"w1", "lost"}, {"w1"}, 2, Verdict::fail}, Case{{"w1"}, {"w1", "lost"}, 1, Verdict::fail},
-                         Case{{"w1", "twice"}, {"w1", "twice"}, 1, Verdict::fail}, Case{{"w1"}, {"w1"}, 2, Verdict::fail}}) {
-    EXPECT_EQ(judge_machines({{"machines", it.machines}, {"nodes", it.nodes}, {"wanted", it.wanted}}).verdict, it.verdict) << it.machines << it.nodes;
+  for (const Case& it : {Case{{"w1", "w2"}, {"w2", "w1"}, 2, Verdict::pass}, Case{{"w1", "lost"}, {"w1"}, 2, Verdict::fail},
+                         Case{{"w1"}, {"w1", "lost"}, 1, Verdict::fail}, Case{{"w1", "twice"}, {"w1", "twice"}, 1, Verdict::fail},
+                         Case{{"w1"}, {"w1"}, 2, Verdict::fail}}) {
+    EXPECT_EQ(judge_machines({{"machines", it.machines}, {"nodes", it.nodes}, {"wanted", it.wanted}}).verdict, it.verdict)
+        << it.machines << it.nodes;
   }
   EXPECT_EQ(judge_machines({{"machines", {"w1"}}, {"nodes", {"w1"}}, {"unlabelled", {"w1"}}, {"wanted", 1}}).verdict, Verdict::fail);
   EXPECT_EQ(judge_machines({{"machines", {"w1", "lost"}}, {"nodes", {"w1"}}, {"wanted", 2}}).reason, "at 0 s: machine lost has no Node");
@@ -66,7 +68,8 @@ TEST(MachinesMatchNodes, WantsTheLabelsOfADeletedNodeFromAHealerThatSawIt) {
     story.event(history::event_kind::object, "Node/worker-1", {{"worker", true}});
     story.event(history::event_kind::fault_injected, "deletion", {{"fault_kind", "delete_node"}, {"targets", {"worker-1"}}});
     if (was_killed) story.event(history::event_kind::fault_injected, "kill", {{"fault_kind", "kill_process"}, {"process", "node_healer"}});
-    story.event(Machines::kind, "after", {{"machines", {"worker-1-r1"}}, {"nodes", {"worker-1-r1"}}, {"in_no_pool", {"worker-1-r1"}}, {"wanted", 1}});
+    story.event(Machines::kind, "after",
+                {{"machines", {"worker-1-r1"}}, {"nodes", {"worker-1-r1"}}, {"in_no_pool", {"worker-1-r1"}}, {"wanted", 1}});
     EXPECT_EQ(testing::judged(guarantee::machines_match_nodes, story.record).verdict, was_killed ? Verdict::pass : Verdict::fail);
   }
 }
@@ -79,7 +82,8 @@ TEST(MachinesMatchNodes, WantsTheLabelsOfADeletedReplacementThatHadThem) {
     if (was_finished) story.event(history::event_kind::remediation, "worker-1", {{"state", "finished"}});
     story.wait(std::chrono::seconds(1));
     story.event(history::event_kind::fault_injected, "deletion", {{"fault_kind", "delete_node"}, {"targets", {"worker-1-r1"}}});
-    story.event(Machines::kind, "after", {{"machines", {"worker-1-r2"}}, {"nodes", {"worker-1-r2"}}, {"in_no_pool", {"worker-1-r2"}}, {"wanted", 1}});
+    story.event(Machines::kind, "after",
+                {{"machines", {"worker-1-r2"}}, {"nodes", {"worker-1-r2"}}, {"in_no_pool", {"worker-1-r2"}}, {"wanted", 1}});
     EXPECT_EQ(testing::judged(guarantee::machines_match_nodes, story.record).verdict, was_finished ? Verdict::fail : Verdict::pass);
   }
 }
@@ -88,13 +92,16 @@ TEST(MachinesMatchNodes, WantsThePoolThatTheOwnerAskedForLast) {
   const auto verdict = [](const char* node, const char* asked, const char* found, const Json& later_fault = {}) {
     testing::Story story;
     story.event(history::event_kind::object, "Node/worker-1", {{"worker", true}});
-    story.event(history::event_kind::fault_injected, "change", {{"fault_kind", "change_pool"}, {"effects", {"pool_changed"}}, {"targets", {"worker-1"}}});
+    story.event(history::event_kind::fault_injected, "change",
+                {{"fault_kind", "change_pool"}, {"effects", {"pool_changed"}}, {"targets", {"worker-1"}}});
     story.event(history::event_kind::fault_witness, "change", {{"witness", "etcd"}, {"confirmed", true}});
     if (!later_fault.is_null()) story.event(history::event_kind::fault_injected, "later", later_fault);
-    story.event(Machines::kind, "after", {{"machines", {node}}, {"nodes", {node}}, {"pools_asked", {{"change", asked}}}, {"pools", {{node, found}}}, {"wanted", 1}});
+    story.event(Machines::kind, "after",
+                {{"machines", {node}}, {"nodes", {node}}, {"pools_asked", {{"change", asked}}}, {"pools", {{node, found}}}, {"wanted", 1}});
     return testing::judged(guarantee::machines_match_nodes, story.record).verdict;
   };
-  const Json kill = {{"fault_kind", "kill_process"}, {"process", "node_healer"}}, deletion = {{"fault_kind", "delete_node"}, {"targets", {"worker-1"}}};
+  const Json kill = {{"fault_kind", "kill_process"}, {"process", "node_healer"}},
+             deletion = {{"fault_kind", "delete_node"}, {"targets", {"worker-1"}}};
   for (const char* node : {"worker-1", "worker-1-r1"}) {
     EXPECT_EQ(verdict(node, "second", "second"), Verdict::pass);
     EXPECT_EQ(verdict(node, "second", "first"), Verdict::fail);

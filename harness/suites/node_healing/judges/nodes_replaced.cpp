@@ -16,7 +16,10 @@ Findings judge_orders(const Observed& run, std::int64_t wanted) {
     for (const auto& request : asked->requests) ordered += request.verb == "create" ? request.tries - request.failures : 0;
   }
   const std::string told = counted(std::size_t(ordered), "new machine") + " ordered";
-  if (ordered != wanted) found.missed({"count", "workers"}, {run.end, run.end}, told + ", expected " + std::to_string(wanted)), found.violations.back().by_absence = ordered < wanted;
+  if (ordered != wanted) {
+    found.missed({"count", "workers"}, {run.end, run.end}, told + ", expected " + std::to_string(wanted)),
+        found.violations.back().by_absence = ordered < wanted;
+  }
   return found.held(told + ", as expected");
 }
 
@@ -29,7 +32,8 @@ Findings judge_nodes_replaced(const Observed& run) {
   std::vector<Duration> ends;
   for (const Remediation& one : remediations(run)) {
     if (one.finished) ends.push_back(*one.ended);
-    found.notes.push_back(one.node + ": started " + describe(one.started) + (one.ended ? (one.finished ? ", finished " : ", failed ") + describe(*one.ended) : ", never ended"));
+    found.notes.push_back(one.node + ": started " + describe(one.started) +
+                          (one.ended ? (one.finished ? ", finished " : ", failed ") + describe(*one.ended) : ", never ended"));
   }
   const std::string events_say = std::to_string(ends.size()) + " replaced by events";
   if (std::ssize(ends) != wanted) {
@@ -39,12 +43,16 @@ Findings judge_nodes_replaced(const Observed& run) {
   }
   const std::optional<double> increase = counter_increase(run.metrics, metric, run.expected.remediation_labels);
   // A labelled counter that never moved has no series.
-  const bool was_scraped = std::ranges::any_of(run.metrics, [](const history::MetricSample& sample) { return sample.metric.starts_with("controller_node_healer_"); });
+  const bool was_scraped = std::ranges::any_of(
+      run.metrics, [](const history::MetricSample& sample) { return sample.metric.starts_with("controller_node_healer_"); });
   if (!increase && wanted == 0) return found.held("none replaced, and " + metric + " never appeared");
   if (!increase && !was_scraped) return found.cannot_tell(events_say + ", but " + metric + " was never scraped");
   const std::int64_t moved = std::llround(increase.value_or(0));
   const Interval counting = ends.empty() ? Interval{run.end, run.end} : Interval{ends.front() - heard_late_max, ends.back() + run.look};
-  if (moved != wanted) found.within({std::abs(moved - wanted) > wanted ? "counter_far_off" : "counter", "node-healer"}, counting, metric + " rose by " + std::to_string(moved) + ", expected " + std::to_string(wanted));
+  if (moved != wanted) {
+    found.within({std::abs(moved - wanted) > wanted ? "counter_far_off" : "counter", "node-healer"}, counting,
+                 metric + " rose by " + std::to_string(moved) + ", expected " + std::to_string(wanted));
+  }
   return found.held(std::to_string(wanted) + " replaced, by events and by the healer's counter");
 }
 

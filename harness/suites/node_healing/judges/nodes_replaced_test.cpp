@@ -19,7 +19,9 @@ TEST(NodesReplaced, AreToldByWhatWasOrdered) {
   };
   EXPECT_EQ(verdict(0), Verdict::pass);
   EXPECT_EQ(verdict(1), Verdict::fail);
-  const auto asked = [](const char* verb, int tries, int failures) { return Json{{"machine", "worker-1"}, {"verb", verb}, {"tries", tries}, {"failures", failures}}; };
+  const auto asked = [](const char* verb, int tries, int failures) {
+    return Json{{"machine", "worker-1"}, {"verb", verb}, {"tries", tries}, {"failures", failures}};
+  };
   story.event(core::MachineRequests::kind, "after", {{"requests", {asked("create", 3, 2), asked("delete", 1, 0)}}});
   EXPECT_EQ(verdict(1), Verdict::pass);
   EXPECT_EQ(verdict(0), Verdict::fail);

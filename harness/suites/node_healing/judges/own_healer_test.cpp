@@ -19,7 +19,9 @@ struct OwnHealer : ::testing::Test {
     run.node(100s, "worker-1", false);
     run.add(1s, "op", call_samples::renewal("a"));
   }
-  void cordon(Duration time, const std::string& node) { run.add(time, "op", ControllerCall{.pod = "a", .verb = "patch", .resource = "nodes", .name = node, .status = 200, .marks = {"cordon"}}); }
+  void cordon(Duration time, const std::string& node) {
+    run.add(time, "op", ControllerCall{.pod = "a", .verb = "patch", .resource = "nodes", .name = node, .status = 200, .marks = {"cordon"}});
+  }
   history::RunRecord record() const {
     waiver_cases::Timeline whole = run;
     call_samples::frame_calls(whole, {900s, run.end}, asked);
@@ -29,13 +31,22 @@ struct OwnHealer : ::testing::Test {
   /// Of fuse, patience and one at a time.
   std::string verdicts() const {
     std::string all;
-    for (const auto* type : {&guarantee::fuse_respected, &guarantee::healer_patient, &guarantee::one_remediation_at_a_time}) all += (all.empty() ? "" : " ") + std::string(name(judge(*type, JudgedRun(record())).verdict));
+    for (const auto* type : {&guarantee::fuse_respected, &guarantee::healer_patient, &guarantee::one_remediation_at_a_time}) {
+      all += (all.empty() ? "" : " ") + std::string(name(judge(*type, JudgedRun(record())).verdict));
+    }
     return all;
   }
 };
 
 TEST_F(OwnHealer, AllStepsOnOneNodeAreOneRemediation) {
-  run.add(160s, "op", ControllerCall{.pod = "a", .verb = "create", .group = "example.com", .resource = "fencings", .name = "worker-1", .status = 201, .about_node = "worker-1"});
+  run.add(160s, "op",
+          ControllerCall{.pod = "a",
+                         .verb = "create",
+                         .group = "example.com",
+                         .resource = "fencings",
+                         .name = "worker-1",
+                         .status = 201,
+                         .about_node = "worker-1"});
   machines.actions = {{"worker-1", "power off", 162'000}, {"worker-1", "power on", 163'000}};
   run.node(170s, "worker-1", true);
   cordon(180s, "worker-1");

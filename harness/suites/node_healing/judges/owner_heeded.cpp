@@ -10,10 +10,13 @@ void judge_cordon(const Observed& run, const std::vector<Premise>& drains, const
     if (event.node() == nullptr || event.node()->name() != node) continue;
     const bool was_closed = std::exchange(is_closed, event.node()->unschedulable);
     if (event.time < drain.time.begin) continue;
-    const auto is_over = [&](const Premise& other) { return other.is_on(node) && other.time.end >= drain.time.begin && other.time.end <= event.time + heard_late_max; };
+    const auto is_over = [&](const Premise& other) {
+      return other.is_on(node) && other.time.end >= drain.time.begin && other.time.end <= event.time + heard_late_max;
+    };
     if (event.node()->is_deleted() || std::ranges::any_of(drains, is_over)) break;
     if (!was_closed || is_closed) continue;
-    found.began({"uncordoned", node}, {drain.time.begin, event.time}, node + " was cordoned by its administrator, and then became schedulable again");
+    found.began({"uncordoned", node}, {drain.time.begin, event.time},
+                node + " was cordoned by its administrator, and then became schedulable again");
     break;
   }
 }
@@ -38,7 +41,10 @@ Findings judge_heeded(const Observed& run) {
     }
     const RemediationStep* const start = event.remediation("started");
     const auto since = start == nullptr ? left_alone_since.end() : left_alone_since.find(start->subject);
-    if (since != left_alone_since.end() && event.time - since->second > run.look) found.at({"replaced", start->subject}, event.time, start->subject + " is replaced, though it was exempt since " + describe(since->second));
+    if (since != left_alone_since.end() && event.time - since->second > run.look) {
+      found.at({"replaced", start->subject}, event.time,
+               start->subject + " is replaced, though it was exempt since " + describe(since->second));
+    }
   }
   const std::vector<Premise> drains = run.premises({Effect::node_drained});
   for (const Premise& drain : drains) {

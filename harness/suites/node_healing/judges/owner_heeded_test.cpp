@@ -12,7 +12,9 @@ namespace kind = history::event_kind;
 Verdict judged(const char* wish, runtime::Duration later, bool is_taken_back = false) {
   testing::Story story;
   story.record.header.timers = history::kubernetes();
-  const auto node = [&](const char* wanted) { story.event(kind::object, "Node/a", {{"change", "modified"}, {"worker", true}, {"healthy", false}, {"wish", wanted}}); };
+  const auto node = [&](const char* wanted) {
+    story.event(kind::object, "Node/a", {{"change", "modified"}, {"worker", true}, {"healthy", false}, {"wish", wanted}});
+  };
   node("");
   node(wish);
   story.wait(later);

@@ -9,7 +9,9 @@ std::map<std::string, Duration> pods_left(const Observed& run, const std::string
   std::map<std::string, Duration> left;
   for (const Seen& event : run.events) {
     const ObjectSeen* const pod = event.pod();
-    if (pod != nullptr && pod->node == node && (event.time <= gone || left.contains(pod->subject))) left[pod->subject] = pod->is_deleted() ? event.time : run.end;
+    if (pod != nullptr && pod->node == node && (event.time <= gone || left.contains(pod->subject))) {
+      left[pod->subject] = pod->is_deleted() ? event.time : run.end;
+    }
   }
   return left;
 }
@@ -27,14 +29,20 @@ Findings judge_cleared(const Observed& run) {
     if (!deletions.contains(one.node)) continue;
     ++removed;
     const ObjectSeen& deletion = *deletions.at(one.node);
-    if (deletion.time >= one.started && !deletion.unschedulable) found.at({"not_cordoned", one.node}, deletion.time, one.node + " was deleted without having been cordoned");
+    if (deletion.time >= one.started && !deletion.unschedulable) {
+      found.at({"not_cordoned", one.node}, deletion.time, one.node + " was deleted without having been cordoned");
+    }
     const Duration gone = std::max(deletion.time, one.started);
-    for (const auto& [pod, left] : pods_left(run, one.node, gone)) found.lasted({"pod_stays", pod, one.node}, {gone, left}, 10s, pod + " stayed on " + one.node + " after that node was deleted");
+    for (const auto& [pod, left] : pods_left(run, one.node, gone)) {
+      found.lasted({"pod_stays", pod, one.node}, {gone, left}, 10s, pod + " stayed on " + one.node + " after that node was deleted");
+    }
   }
-  return all.empty() ? found.nothing_to_judge("no remediation in this run") : found.held(counted(removed, "node") + " removed, each cordoned and emptied");
+  return all.empty() ? found.nothing_to_judge("no remediation in this run")
+                     : found.held(counted(removed, "node") + " removed, each cordoned and emptied");
 }
 
-/// What ran on a worker may still write while its machine is there. Where none can be deleted, a worker without power keeps its Node and its pods.
+/// What ran on a worker may still write while its machine is there. Where none can be deleted, a worker without power keeps its Node and
+/// its pods.
 Findings judge_machine_first(const Observed& run) {
   Findings found;
   const std::vector<Premise> locks = run.premises({Effect::machines_locked}), power_cuts = run.premises({Effect::power_lost});
@@ -43,11 +51,17 @@ Findings judge_machine_first(const Observed& run) {
   for (const Seen& event : run.events) {
     if (const RemediationStep* const start = event.remediation("started")) begun.try_emplace(start->subject, event.time);
     const auto* const object = event.as<ObjectSeen>();
-    if (object == nullptr || !object->is_deleted() || object->has_finished()) continue;  // a finished pod writes no more, and the API deletes it at once
+    // A finished pod writes no more, and the API deletes it at once.
+    if (object == nullptr || !object->is_deleted() || object->has_finished()) continue;
     const std::string node = event.node() != nullptr ? object->name() : object->node;
-    const auto keeps_it = [&](const Premise& lock) { return lock.time.contains(event.time) && (!begun.contains(node) || lock.time.begin <= begun.at(node)); };
+    const auto keeps_it = [&](const Premise& lock) {
+      return lock.time.contains(event.time) && (!begun.contains(node) || lock.time.begin <= begun.at(node));
+    };
     const auto has_it_off = [&](const Premise& cut) { return cut.time.contains(event.time) && cut.is_on(node); };
-    if (std::ranges::any_of(locks, keeps_it) && std::ranges::any_of(power_cuts, has_it_off)) found.at({"machine_there", object->subject, node}, event.time, object->subject + " was deleted while the machine " + node + " was there");
+    if (std::ranges::any_of(locks, keeps_it) && std::ranges::any_of(power_cuts, has_it_off)) {
+      found.at({"machine_there", object->subject, node}, event.time,
+               object->subject + " was deleted while the machine " + node + " was there");
+    }
   }
   return found.held("no Node was deleted while its machine still existed");
 }

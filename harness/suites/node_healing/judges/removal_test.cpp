@@ -46,9 +46,11 @@ TEST(Cleared, AllowsForAnOwnerWhoDeletesTheNodeAndForLockedMachines) {
     const history::RunRecord record = told([excused](history::Recorder& recorder) {
       recorder.object(1s, "Pod/default/p", "added", "workload", true, {{"node", "a"}});
       for (const char* worker : {"Node/a", "Node/b"}) recorder.object(1s, worker, "added", "nodes", true, {{"worker", true}});
-      recorder.event(9s, history::event_kind::fault_injected, "lock", {{"fault_kind", excused ? "machines_locked" : "partition"}, {"targets", {"b"}}});
+      recorder.event(9s, history::event_kind::fault_injected, "lock",
+                     {{"fault_kind", excused ? "machines_locked" : "partition"}, {"targets", {"b"}}});
       recorder.object(12s, "Node/a", "deleted", "nodes", false);
-      recorder.event(12s, history::event_kind::fault_injected, "deletion", {{"fault_kind", excused ? "delete_node" : "partition"}, {"targets", {"a"}}});
+      recorder.event(12s, history::event_kind::fault_injected, "deletion",
+                     {{"fault_kind", excused ? "delete_node" : "partition"}, {"targets", {"a"}}});
       recorder.event(40s, history::event_kind::fault_healed, "lock", Json::object());
       recorder.object(45s, "Pod/default/p", "deleted", "workload", false, {{"node", "a"}});
     });
@@ -62,7 +64,8 @@ TEST(Cleared, AllowsForAHealerThatIsFrozenButNotForTheTimeAfterIt) {
     const history::RunRecord record = told([left](history::Recorder& recorder) {
       recorder.object(1s, "Pod/default/p", "added", "workload", true, {{"node", "a"}});
       recorder.object(5s, "Node/a", "deleted", "nodes", false);
-      recorder.event(11s, history::event_kind::fault_injected, "freeze", {{"fault_kind", "stop_process"}, {"process", "node_healer"}, {"targets", {"control-plane-1"}}});
+      recorder.event(11s, history::event_kind::fault_injected, "freeze",
+                     {{"fault_kind", "stop_process"}, {"process", "node_healer"}, {"targets", {"control-plane-1"}}});
       recorder.event(52s, history::event_kind::fault_healed, "freeze", Json::object());
       recorder.object(left, "Pod/default/p", "deleted", "workload", false, {{"node", "a"}});
     });
@@ -75,7 +78,8 @@ TEST(Cleared, AllowsForTheRestOfAHealerWhoseCallsFailed) {
     const history::RunRecord record = told([left](history::Recorder& recorder) {
       recorder.object(1s, "Pod/default/p", "added", "workload", true, {{"node", "a"}});
       recorder.object(5s, "Node/a", "deleted", "nodes", false);
-      recorder.event(10s, history::event_kind::fault_injected, "lock", {{"fault_kind", "machines_locked"}, {"effects", {"machines_locked"}}});
+      recorder.event(10s, history::event_kind::fault_injected, "lock",
+                     {{"fault_kind", "machines_locked"}, {"effects", {"machines_locked"}}});
       recorder.event(40s, history::event_kind::fault_healed, "lock", Json::object());
       recorder.object(left, "Pod/default/p", "deleted", "workload", false, {{"node", "a"}});
     });

@@ -1,4 +1,5 @@
-// When the healer must not act: beside another replacement, above its fuse, before a worker's time is up, and in a zone that is away as a whole.
+// When the healer must not act: beside another replacement, above its fuse, before a worker's time is up, and in a zone that is away as a
+// whole.
 #include "harness/check/conduct/own_healing.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 #include "harness/suites/node_healing/judges/worker_absences.hpp"
@@ -18,13 +19,19 @@ Findings judge_overlaps(const std::vector<Remediation>& all, std::int64_t allowe
     if (std::ssize(together) > allowed) found.at({"at_once", one.node}, one.started, listed(together) + " remediated at once");
     most = std::max(most, together.size());
   }
-  return all.empty() ? found.nothing_to_judge("no remediation in this run") : found.held("at most " + std::to_string(most) + " at once, allowed " + std::to_string(allowed));
+  return all.empty() ? found.nothing_to_judge("no remediation in this run")
+                     : found.held("at most " + std::to_string(most) + " at once, allowed " + std::to_string(allowed));
 }
 
 Findings judge_at_once(const Observed& run) { return judge_overlaps(remediations(run), run.expected.remediations_at_once_max); }
-Findings judge_own_at_once(const Observed&, const OwnHealing& own) { return judge_overlaps({own.remediations.begin(), own.remediations.end()}, own.at_once); }
+Findings judge_own_at_once(const Observed&, const OwnHealing& own) {
+  return judge_overlaps({own.remediations.begin(), own.remediations.end()}, own.at_once);
+}
 
-std::string started_among(const Remediation& one) { return "remediation of " + one.node + " started with " + std::to_string(one.nodes_unhealthy) + " of " + std::to_string(one.nodes_known) + " nodes unhealthy"; }
+std::string started_among(const Remediation& one) {
+  return "remediation of " + one.node + " started with " + std::to_string(one.nodes_unhealthy) + " of " + std::to_string(one.nodes_known) +
+         " nodes unhealthy";
+}
 
 /// A healer that starts meanwhile reads the time off the Node, in whole seconds.
 Duration least_wait(const Observed& run, Duration unhealthy_after) { return unhealthy_after - run.timers.node_monitor_period - 1s; }
@@ -51,7 +58,8 @@ std::size_t lost_before(const Observed& run, const Remediation& one) {
       if (loss.is_confirmed && loss.is_on(worker)) time = std::min(time, loss.time.begin);
     }
   }
-  return 1 + static_cast<std::size_t>(std::ranges::count_if(failed_at, [known_by](const auto& worker) { return worker.second <= known_by; }));
+  return 1 +
+         static_cast<std::size_t>(std::ranges::count_if(failed_at, [known_by](const auto& worker) { return worker.second <= known_by; }));
 }
 
 Findings judge_fuse(const Observed& run) {
@@ -59,10 +67,12 @@ Findings judge_fuse(const Observed& run) {
   if (!run.expected.unhealthy_nodes_max) return found.nothing_to_judge("max_unhealthy is not set");
   const std::vector<Remediation> all = remediations(run);
   for (const Remediation& one : all) {
-    if (one.nodes_unhealthy > unhealthy_workers_max(run))
+    if (one.nodes_unhealthy > unhealthy_workers_max(run)) {
       found.at({"above_fuse", one.node}, one.started, started_among(one));
-    else if (const std::size_t lost = lost_before(run, one); lost > unhealthy_workers_max(run))
-      found.at({"above_fuse", one.node}, one.started, "remediation of " + one.node + " started with " + counted(lost, "worker") + " unhealthy or destroyed");
+    } else if (const std::size_t lost = lost_before(run, one); lost > unhealthy_workers_max(run)) {
+      found.at({"above_fuse", one.node}, one.started,
+               "remediation of " + one.node + " started with " + counted(lost, "worker") + " unhealthy or destroyed");
+    }
   }
   return found.held(counted(all.size(), "remediation") + ", none allowed above " + counted(unhealthy_workers_max(run), "unhealthy node"));
 }
@@ -85,15 +95,20 @@ Findings judge_patience(const Observed& run) {
       worker.unwanted_until = node->is_deleted() || node->wish == "replace" ? Duration::max() : std::min(worker.unwanted_until, event.time);
     }
     if (const KubernetesEvent* const order = event.reported("MachineCreated")) {
-      if (const auto open = orders.find(order->subject.substr(order->subject.find('/') + 1)); open != orders.end()) open->second.end = event.time;
+      if (const auto open = orders.find(order->subject.substr(order->subject.find('/') + 1)); open != orders.end()) {
+        open->second.end = event.time;
+      }
     }
     const auto* const step = event.as<RemediationStep>();
     if (step == nullptr || step->state == "restricted") continue;
     const std::string& name = step->subject;
     if (step->state != "started") {
       const auto order = orders.extract(name);
-      if (order && step->reason.find("has not become Ready within") != std::string::npos && 2 * (event.time - order.mapped().end) < run.timers.healer_never_joined_after)
-        found.within({"given_up_early", name}, {order.mapped().begin, event.time}, "the replacement of " + name + " is given up after only " + describe(event.time - order.mapped().end));
+      if (order && step->reason.find("has not become Ready within") != std::string::npos &&
+          2 * (event.time - order.mapped().end) < run.timers.healer_never_joined_after) {
+        found.within({"given_up_early", name}, {order.mapped().begin, event.time},
+                     "the replacement of " + name + " is given up after only " + describe(event.time - order.mapped().end));
+      }
       continue;
     }
     count += orders.try_emplace(name, Interval{event.time, event.time}).second;
@@ -118,10 +133,13 @@ Findings judge_own_patience(const Observed& run, const OwnHealing& own) {
   Findings found;
   for (const OwnRemediation& one : own.remediations) {
     if (one.is_unwanted || one.away >= least_wait(run, own.unhealthy_after)) continue;
-    found.at({"too_soon", one.node}, one.started, one.node + " is remediated " + (one.away ? "after it was not Ready for " + describe(*one.away) : "while it is Ready") + " (" + one.how + ")");
+    found.at({"too_soon", one.node}, one.started,
+             one.node + " is remediated " + (one.away ? "after it was not Ready for " + describe(*one.away) : "while it is Ready") + " (" +
+                 one.how + ")");
   }
   if (own.remediations.empty()) return found.nothing_to_judge("no remediation in this run");
-  return found.held(counted(own.remediations.size(), "remediation") + (own.unhealthy_after > 0s ? ", none too early" : ", none of a Ready node"));
+  return found.held(counted(own.remediations.size(), "remediation") +
+                    (own.unhealthy_after > 0s ? ", none too early" : ", none of a Ready node"));
 }
 
 /// The bundled healer and the user's, each by its own limits.
@@ -150,7 +168,10 @@ Findings judge_dark_zone(const Observed& run) {
     const RemediationStep* const start = event.remediation("started");
     if (start == nullptr || !absences.in_dark_zones(grace / 2).contains(start->subject)) continue;
     const Duration since = absences.since.at(start->subject);
-    if (event.time - since > heard_late_max) found.within({"dark_zone", start->subject}, {since - grace, event.time}, "the healer began to replace " + start->subject + ", whose entire zone was down since " + describe(since));
+    if (event.time - since > heard_late_max) {
+      found.within({"dark_zone", start->subject}, {since - grace, event.time},
+                   "the healer began to replace " + start->subject + ", whose entire zone was down since " + describe(since));
+    }
   }
   return found.held_if(run.has_ended, "no worker was replaced while its entire zone was down");
 }
@@ -162,8 +183,10 @@ const GuaranteeType guarantee::one_remediation_at_a_time{
     .claim = "The node healer never replaced more nodes at once than allowed",
     .when = "there are remediations",
     .details =
-        "Reads `remediation`. For your own healer, reads `call` and `machine_actions`: a remediation starts when it cordons, taints or deletes a Node, creates a remediation object named for it, or switches, reinstalls or deletes its machine; "
-        "with `heals_nodes`, also when it evicts a pod. It ends when the node or its replacement is Ready, or else a grace period after the last action.",
+        "Reads `remediation`. For your own healer, reads `call` and `machine_actions`: a remediation starts when it cordons, taints or "
+        "deletes a Node, creates a remediation object named for it, or switches, reinstalls or deletes its machine; "
+        "with `heals_nodes`, also when it evicts a pod. It ends when the node or its replacement is Ready, or else a grace period after "
+        "the last action.",
     .requestable = true,
     .judge = judge_any_healer<judge_at_once, judge_own_at_once>,
     .traits = about_node_repair};
@@ -181,7 +204,9 @@ const GuaranteeType guarantee::healer_patient{
     .name = "healer_patient",
     .claim = "No worker that could still recover was replaced before its timeout",
     .when = "there are remediations",
-    .details = "Checks how long each worker was NotReady, and how long the node healer waited for a new machine. Your own healer must wait for its `unhealthy_after`, and leave Ready nodes alone.",
+    .details =
+        "Checks how long each worker was NotReady, and how long the node healer waited for a new machine. Your own healer must wait for "
+        "its `unhealthy_after`, and leave Ready nodes alone.",
     .judge = judge_any_healer<judge_patience, judge_own_patience>,
     .traits = about_node_repair};
 

@@ -29,7 +29,9 @@ TEST(Fuse, AlwaysAllowsOneAndNothingAboveItsLimit) {
   const auto verdict = [](int unhealthy, int unhealthy_max) {
     testing::Story story;
     story.record.header.expectations.unhealthy_nodes_max = unhealthy_max;
-    for (int worker = 0; worker < 5; ++worker) story.event("object", "Node/" + std::to_string(worker), {{"worker", true}, {"healthy", worker >= unhealthy}});
+    for (int worker = 0; worker < 5; ++worker) {
+      story.event("object", "Node/" + std::to_string(worker), {{"worker", true}, {"healthy", worker >= unhealthy}});
+    }
     story.event("remediation", "0", {{"state", "started"}});
     return testing::judged(guarantee::fuse_respected, story.record).verdict;
   };
@@ -42,7 +44,9 @@ TEST(HealerPatient, IsOwedAgainToAWorkerWhoseMarkWasTakenBack) {
   for (const auto& [wish_then, verdict] : {std::pair("replace", Verdict::pass), std::pair("", Verdict::fail)}) {
     testing::Story story;
     story.record.header.timers = history::kubernetes();
-    const auto worker = [&story](bool healthy, const char* wish) { story.event("object", "Node/a", {{"worker", true}, {"healthy", healthy}, {"wish", wish}}); };
+    const auto worker = [&story](bool healthy, const char* wish) {
+      story.event("object", "Node/a", {{"worker", true}, {"healthy", healthy}, {"wish", wish}});
+    };
     story.inject("mark_node", {"a"});
     worker(true, "replace");
     worker(true, wish_then);

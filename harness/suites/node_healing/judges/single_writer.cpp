@@ -35,7 +35,10 @@ const GuaranteeType guarantee::single_writer{
     .name = "single_writer",
     .claim = "No stateful pod ran on two machines at once",
     .when = "the workload has `stateful` pods, or you install a StatefulSet",
-    .details = "Reads `writers`, which comes from the machines' process lists, every 500 ms or every 2 s on an existing cluster. A frozen process counts as running. A pod of your own StatefulSet that is deleted on a node that is not Ready counts as running until that machine is off, gone or restarted.",
+    .details =
+        "Reads `writers`, which comes from the machines' process lists, every 500 ms or every 2 s on an existing cluster. A frozen process "
+        "counts as running. A pod of your own StatefulSet that is deleted on a node that is not Ready counts as running until that machine "
+        "is off, gone or restarted.",
     .requestable = true,
     .judge = judge_single_writer};
 

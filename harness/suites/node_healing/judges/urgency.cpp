@@ -1,5 +1,5 @@
-// Of several workers that wait to be replaced, those come first whose administrator asked for it, then those without a Node, those without a machine,
-// and the rest; of each kind the oldest.
+// Of several workers that wait to be replaced, those come first whose administrator asked for it, then those without a Node, those without
+// a machine, and the rest; of each kind the oldest.
 #include "harness/suites/node_healing/judges.hpp"
 
 namespace skidpad::suites::node_healing {
@@ -23,7 +23,8 @@ std::optional<Waiting> waiting_of(const ObjectSeen& node, bool is_destroyed, Dur
   if (node.is_deleted()) return Waiting{Urgency::no_node, "", node.time};
   if (node.wish == "replace") return Waiting{Urgency::asked_for, node.created, node.time};
   if (node.wish == "leave_alone" || node.is_healthy()) return std::nullopt;
-  return is_destroyed ? Waiting{Urgency::no_machine, node.created, node.time} : Waiting{Urgency::silent, node.created, node.time + unhealthy_after};
+  return is_destroyed ? Waiting{Urgency::no_machine, node.created, node.time}
+                      : Waiting{Urgency::silent, node.created, node.time + unhealthy_after};
 }
 
 Findings judge_urgent_first(const Observed& run) {
@@ -47,20 +48,22 @@ Findings judge_urgent_first(const Observed& run) {
       const auto comes_later = [&, name = node](const Remediation& one) { return one.node == name && one.started > event.time; };
       if (begun.contains(node) || other.ripe + run.look > event.time || std::ranges::none_of(all, comes_later)) continue;
       ++choices;
-      if (std::tie(other.urgency, other.created) < std::tie(chosen.urgency, chosen.created)) found.at({"out_of_turn", start->subject}, event.time, start->subject + " is replaced before " + node + ", which was more urgent");
+      if (std::tie(other.urgency, other.created) < std::tie(chosen.urgency, chosen.created)) {
+        found.at({"out_of_turn", start->subject}, event.time, start->subject + " is replaced before " + node + ", which was more urgent");
+      }
     }
   }
-  return choices > 0 ? found.held("the most urgent came first wherever several waited") : found.nothing_to_judge("no two workers waited for replacement at the same time");
+  return choices > 0 ? found.held("the most urgent came first wherever several waited")
+                     : found.nothing_to_judge("no two workers waited for replacement at the same time");
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::urgent_replaced_first{
-    .name = "urgent_replaced_first",
-    .claim = "When several workers needed replacement, the most urgent was replaced first",
-    .details = "Checks which workers were waiting when a replacement started, and why.",
-    .judged = Judged::when_asked,
-    .judge = judge_urgent_first,
-    .traits = about_node_repair};
+const GuaranteeType guarantee::urgent_replaced_first{.name = "urgent_replaced_first",
+                                                     .claim = "When several workers needed replacement, the most urgent was replaced first",
+                                                     .details = "Checks which workers were waiting when a replacement started, and why.",
+                                                     .judged = Judged::when_asked,
+                                                     .judge = judge_urgent_first,
+                                                     .traits = about_node_repair};
 
 }  // namespace skidpad::suites::node_healing

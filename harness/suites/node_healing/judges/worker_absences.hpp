@@ -25,7 +25,8 @@ struct WorkerAbsences {
 
   /// Those that count against a healer's fuse: away, or to be replaced.
   std::size_t unhealthy_count() const {
-    return since.size() + static_cast<std::size_t>(std::ranges::count_if(to_replace, [this](const std::string& node) { return !since.contains(node); }));
+    return since.size() +
+           static_cast<std::size_t>(std::ranges::count_if(to_replace, [this](const std::string& node) { return !since.contains(node); }));
   }
 
   /// Workers that went one by one are no outage of their zone.
@@ -36,7 +37,9 @@ struct WorkerAbsences {
       for (const std::string& worker : workers) {
         if (since.contains(worker)) times.insert(since.at(worker));
       }
-      if (workers.size() > 1 && times.size() == workers.size() && *times.rbegin() - *times.begin() <= at_once) dark.insert(workers.begin(), workers.end());
+      if (workers.size() > 1 && times.size() == workers.size() && *times.rbegin() - *times.begin() <= at_once) {
+        dark.insert(workers.begin(), workers.end());
+      }
     }
     return dark;
   }

@@ -6,7 +6,8 @@
 namespace skidpad::suites::node_healing {
 namespace {
 
-/// It may rest after a move that did not help, until the workload has been even again. Judged only while the Deployment has as many Ready pods as it ever had.
+/// It may rest after a move that did not help, until the workload has been even again. Judged only while the Deployment has as many Ready
+/// pods as it ever had.
 void judge_idle_times(const Observed& run, const std::string& deployment, Findings& found) {
   const Duration retry = history::spread_retry(run.timers), due_after = std::max<Duration>(retry / 4, 40s);
   PlacedWorkload workload;
@@ -22,7 +23,9 @@ void judge_idle_times(const Observed& run, const std::string& deployment, Findin
     }
     const std::string evidence = uneven.begin()->second + ", and nothing was moved";
     found.lasted({"idle", deployment}, {std::max(changed, rests_until), now}, due_after, evidence);
-    if (even && std::min(now, rests_until) - changed > due_after) found.within({"rests_on", deployment}, {even->begin, std::min(now, rests_until)}, evidence);
+    if (even && std::min(now, rests_until) - changed > due_after) {
+      found.within({"rests_on", deployment}, {even->begin, std::min(now, rests_until)}, evidence);
+    }
   };
   for (const Seen& event : run.events) {
     const ObjectSeen* const pod = event.workload_pod();
@@ -59,7 +62,9 @@ Findings judge_spread(const Observed& run) {
 const GuaranteeType guarantee::workload_spread{
     .name = "workload_spread",
     .claim = "At the end, the workload was spread evenly across the workers",
-    .details = "No schedulable worker may have two more pods of a Deployment than another. The pod spreader must not leave such an imbalance for a quarter of its retry period (at least 40 s), unless it is backing off after an ineffective move.",
+    .details =
+        "No schedulable worker may have two more pods of a Deployment than another. The pod spreader must not leave such an imbalance for "
+        "a quarter of its retry period (at least 40 s), unless it is backing off after an ineffective move.",
     .judged = Judged::when_asked,
     .judge = judge_spread,
     .traits = about_recovery};

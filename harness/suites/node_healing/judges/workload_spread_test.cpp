@@ -20,7 +20,9 @@ class SpreadStory {
     record_.header.timers = history::kubernetes();
     return add("Lease/kube-system/pod-spreader", {{"change", "added"}});
   }
-  SpreadStory& move(const std::string& name, const std::string& from, const std::string& successor, const std::string& to) { return pod(name, from, "deleted").pod(successor, to); }
+  SpreadStory& move(const std::string& name, const std::string& from, const std::string& successor, const std::string& to) {
+    return pod(name, from, "deleted").pod(successor, to);
+  }
   SpreadStory& later(runtime::Duration time) {
     now_ += time;
     return *this;
@@ -62,7 +64,9 @@ TEST(WorkloadSpread, HoldsWhereWorkersDifferByOnePodAtMost) {
 
 TEST(WorkloadSpread, FailsWhereAWorkerCameBackAndStayedEmpty) {
   EXPECT_EQ(even_workers().pod("web-1-b", "b", "deleted").pod("web-1-c", "a").end(), Verdict::fail);
-  EXPECT_EQ(even_workers().pod("web-1-b", "b", "deleted").pod("web-1-c", "a").node("b", {{"unschedulable", true}}).end(), Verdict::not_applicable) << "nothing may go there";
+  EXPECT_EQ(even_workers().pod("web-1-b", "b", "deleted").pod("web-1-c", "a").node("b", {{"unschedulable", true}}).end(),
+            Verdict::not_applicable)
+      << "nothing may go there";
 }
 
 TEST(WorkloadSpread, LeavesTimeToFillAWorkerThatTakesPodsAgain) {
@@ -73,13 +77,16 @@ TEST(WorkloadSpread, LeavesTimeToFillAWorkerThatTakesPodsAgain) {
 }
 
 TEST(WorkloadSpread, AsksThePodSpreaderToMoveWhatIsDue) {
-  const auto drained = [](SpreadStory story) { return story.node("b", {{"unschedulable", true}}).move("web-1-b", "b", "web-1-c", "a").node("b"); };
+  const auto drained = [](SpreadStory story) {
+    return story.node("b", {{"unschedulable", true}}).move("web-1-b", "b", "web-1-c", "a").node("b");
+  };
   const auto evened = [](SpreadStory story, runtime::Duration after) { return story.later(after).move("web-1-c", "a", "web-1-b", "b"); };
   const SpreadStory uneven = drained(even_workers().with_spreader());
   EXPECT_EQ(evened(uneven, 20s).end(), Verdict::pass);
   EXPECT_EQ(evened(uneven, 9min).end(), Verdict::fail);
   EXPECT_EQ(evened(drained(even_workers()), 9min).end(), Verdict::pass) << "somebody else may take his time";
-  EXPECT_EQ(evened(SpreadStory(uneven).move("web-1-a", "a", "web-1-d", "a"), 10min).end(), Verdict::pass) << "it rests after a move in vain";
+  EXPECT_EQ(evened(SpreadStory(uneven).move("web-1-a", "a", "web-1-d", "a"), 10min).end(), Verdict::pass)
+      << "it rests after a move in vain";
   EXPECT_EQ(evened(drained(evened(uneven, 20s).later(1min)), 8min).end(), Verdict::fail) << "but not after one that helped";
 }
 

@@ -10,15 +10,23 @@ std::int64_t count_role(const PlanesLook& look, std::string_view role) {
 
 std::string wrong_count(const TopologyWish& wish, const PlanesLook& look) {
   const bool is_separated = wish.type == "separated-planes";
-  const std::int64_t workers = count_role(look, "worker"), dedicated = is_separated ? wish.etcd : std::max<std::int64_t>(0, wish.etcd - wish.control_plane);
+  const std::int64_t workers = count_role(look, "worker"),
+                     dedicated = is_separated ? wish.etcd : std::max<std::int64_t>(0, wish.etcd - wish.control_plane);
   const std::tuple<const char*, std::int64_t, std::int64_t> counts[] = {
       {"etcd member", std::ssize(look.members), wish.etcd},
-      {"machine with a voter", std::ranges::count_if(look.machines, [&look](const auto& one) { return look.members.contains(one.second.address) && look.members.at(one.second.address) == "voter"; }), wish.etcd},
+      {"machine with a voter",
+       std::ranges::count_if(look.machines,
+                             [&look](const auto& one) {
+    return look.members.contains(one.second.address) && look.members.at(one.second.address) == "voter";
+  }),
+       wish.etcd},
       {"etcd machine", count_role(look, "etcd"), dedicated},
       {"control-plane machine", count_role(look, "control-plane"), wish.control_plane},
       {"worker", workers, wish.workers.value_or(std::max<std::int64_t>(workers, is_separated ? 1 : 0))}};
   for (const auto& [what, seen, wanted] : counts) {
-    if (seen != wanted) return "the count of \"" + std::string(what) + "\" was " + std::to_string(seen) + " instead of " + std::to_string(wanted);
+    if (seen != wanted) {
+      return "the count of \"" + std::string(what) + "\" was " + std::to_string(seen) + " instead of " + std::to_string(wanted);
+    }
   }
   return "";
 }
@@ -29,18 +37,25 @@ std::string wrong_machine(const TopologyWish& wish, const PlanesLook& look, cons
   const bool has_member = look.members.contains(machine.address), has_api = machine.role == "control-plane";
   const bool takes_pods = machine.role == "worker" || (has_api && (wish.type == "standalone" || count_role(look, "worker") == 0));
   if (machine.role == "etcd" && !has_member) return "had no member";
-  for (const auto& [plane, belongs] : {std::pair("control-plane", has_api), std::pair("etcd", has_member), std::pair("worker", takes_pods)}) {
-    if ((std::ranges::count(machine.planes, plane) > 0) != belongs) return std::string(belongs ? "lacked" : "still had") + " the role " + plane;
+  for (const auto& [plane, belongs] :
+       {std::pair("control-plane", has_api), std::pair("etcd", has_member), std::pair("worker", takes_pods)}) {
+    if ((std::ranges::count(machine.planes, plane) > 0) != belongs) {
+      return std::string(belongs ? "lacked" : "still had") + " the role " + plane;
+    }
   }
   if (machine.tainted == takes_pods) return takes_pods ? "was closed to ordinary pods" : "was open to ordinary pods";
   if (!takes_pods && machine.pods > 0) return "still had ordinary pods";
-  if (has_api && !std::ranges::equal(machine.etcd_servers, look.members, {}, {}, [](const auto& member) { return member.first; })) return "had an API server whose endpoints were not etcd's members";
+  if (has_api && !std::ranges::equal(machine.etcd_servers, look.members, {}, {}, [](const auto& member) { return member.first; })) {
+    return "had an API server whose endpoints were not etcd's members";
+  }
   return "";
 }
 
 std::string crowded_controller(const PlanesLook& look) {
   for (const auto& [name, machine] : look.machines) {
-    if (const auto twice = std::ranges::adjacent_find(machine.controllers); twice != machine.controllers.end()) return name + " had several replicas of " + *twice;
+    if (const auto twice = std::ranges::adjacent_find(machine.controllers); twice != machine.controllers.end()) {
+      return name + " had several replicas of " + *twice;
+    }
   }
   return "";
 }
@@ -71,20 +86,33 @@ Findings judge_reached(const Observed& run) {
   const TopologyWish* settled = nullptr;
   bool is_unseen = false, has_moved = false;
   for (const TopologyWish* const wish : run.all<TopologyWish>()) {
-    if (!wish->phase.empty() && wish->invalid != (wish->phase == "Refused")) found.at({"refusal", "cluster"}, wish->time, wish->invalid ? "an invalid spec was not refused" : "a valid spec was refused");
-    has_moved = has_moved || settled == nullptr || !wish->step.empty() || std::tie(wish->type, wish->etcd, wish->control_plane, wish->workers) != std::tie(settled->type, settled->etcd, settled->control_plane, settled->workers);
+    if (!wish->phase.empty() && wish->invalid != (wish->phase == "Refused")) {
+      found.at({"refusal", "cluster"}, wish->time, wish->invalid ? "an invalid spec was not refused" : "a valid spec was refused");
+    }
+    has_moved = has_moved || settled == nullptr || !wish->step.empty() ||
+                std::tie(wish->type, wish->etcd, wish->control_plane, wish->workers) !=
+                    std::tie(settled->type, settled->etcd, settled->control_plane, settled->workers);
     if (wish->phase != "Settled" || !std::exchange(has_moved, false)) continue;
     const bool has_grown = settled != nullptr && settled->control_plane == 1 && wish->control_plane > 1;
     settled = wish;
     const auto looks = looks_during(run, {wish->time - run.timers.healer_poll_interval, wish->time + heard_late_max});
-    if (looks.empty()) is_unseen = true;
-    else if (std::ranges::none_of(looks, [&](const PlanesLook* look) { return difference(*wish, *look, has_grown).empty(); })) found.at({"different", "cluster"}, wish->time, "the status was Settled for " + wish->type + ", but " + difference(*wish, *looks.back(), has_grown));
+    if (looks.empty()) {
+      is_unseen = true;
+    } else if (std::ranges::none_of(looks, [&](const PlanesLook* look) { return difference(*wish, *look, has_grown).empty(); })) {
+      found.at({"different", "cluster"}, wish->time,
+               "the status was Settled for " + wish->type + ", but " + difference(*wish, *looks.back(), has_grown));
+    }
   }
-  const bool is_at_rest = last->phase == "Settled" || (last->step.empty() && (last->phase == "Refused" || (last->phase == "Paused" && last->paused)));
-  if (!is_at_rest) found.missed({"unfinished", "cluster"}, {last->time, run.end}, "the move to " + last->type + " did not finish" + (last->step.empty() ? "" : ": " + last->step + " " + last->seat));
+  const bool is_at_rest =
+      last->phase == "Settled" || (last->step.empty() && (last->phase == "Refused" || (last->phase == "Paused" && last->paused)));
+  if (!is_at_rest) {
+    found.missed({"unfinished", "cluster"}, {last->time, run.end},
+                 "the move to " + last->type + " did not finish" + (last->step.empty() ? "" : ": " + last->step + " " + last->seat));
+  }
   if (is_unseen || settled == nullptr) return found.cannot_tell("etcd's members were not listed at a time when the status was Settled");
   if (has_moved) return found.nothing_to_judge("the last move was paused or its spec refused");
-  return found.held_if(run.has_ended, settled->type + " with " + counted(static_cast<std::size_t>(settled->etcd), "member") + " and " + counted(static_cast<std::size_t>(settled->control_plane), "API server"));
+  return found.held_if(run.has_ended, settled->type + " with " + counted(static_cast<std::size_t>(settled->etcd), "member") + " and " +
+                                          counted(static_cast<std::size_t>(settled->control_plane), "API server"));
 }
 
 }  // namespace
@@ -94,7 +122,8 @@ const GuaranteeType guarantee::topology_reached{
     .claim = "The cluster became what its ClusterTopology asked for, and an invalid spec was refused",
     .when = "the plane mover runs",
     .details =
-        "Compares `cluster_topology` with `planes` each time a move ends: machines, voters, role labels, taints, ordinary pods and the API servers' etcd endpoints. "
+        "Compares `cluster_topology` with `planes` each time a move ends: machines, voters, role labels, taints, ordinary pods and the API "
+        "servers' etcd endpoints. "
         "After growing from one control-plane machine, no two replicas of a bundled controller may share one.",
     .requestable = true,
     .extent = Extent::outcome,

@@ -13,11 +13,14 @@ std::string machine_at(const PlanesLook& look, const std::string& address) {
 }
 
 /// 2 for worker-2 and for worker-2-r1.
-int seat_number(const std::string& machine) { return std::atoi(machine.substr(std::min(machine.find_first_of("0123456789"), machine.size()), 9).c_str()); }
+int seat_number(const std::string& machine) {
+  return std::atoi(machine.substr(std::min(machine.find_first_of("0123456789"), machine.size()), 9).c_str());
+}
 
 class MoveAudit {
  public:
-  MoveAudit(const Observed& run, Findings& found) : run_(run), found_(found), has_healer_(run.last<history::ControlPlaneLimits>() != nullptr) {}
+  MoveAudit(const Observed& run, Findings& found)
+      : run_(run), found_(found), has_healer_(run.last<history::ControlPlaneLimits>() != nullptr) {}
 
   std::size_t changes = 0;
   std::string unseen;  ///< what happened between two looks
@@ -25,11 +28,15 @@ class MoveAudit {
   void follow(const TopologyWish& wish) {
     if (wish.phase == "Settled") wishes_.clear();
     const TopologyWish* const before = wishes_.empty() ? nullptr : wishes_.back();
-    if (before != nullptr && before->paused && wish.paused && before->step.empty() && !wish.step.empty()) found_.at({"paused", wish.seat}, wish.time, "a step for " + wish.seat + " began while the move was paused");
+    if (before != nullptr && before->paused && wish.paused && before->step.empty() && !wish.step.empty()) {
+      found_.at({"paused", wish.seat}, wish.time, "a step for " + wish.seat + " began while the move was paused");
+    }
     wishes_.push_back(&wish);
     // Other judges allow for a move by its status, so only a new spec may begin one.
     const auto has_same_spec = [&wish](const TopologyWish* one) { return one->generation == wish.generation && !one->phase.empty(); };
-    if (!wish.step.empty() && wishes_.front()->phase == "Settled" && std::ranges::all_of(wishes_, has_same_spec)) found_.at({"unasked", wish.seat}, wish.time, "a step for " + wish.seat + " began although the spec had not changed");
+    if (!wish.step.empty() && wishes_.front()->phase == "Settled" && std::ranges::all_of(wishes_, has_same_spec)) {
+      found_.at({"unasked", wish.seat}, wish.time, "a step for " + wish.seat + " began although the spec had not changed");
+    }
   }
 
   void follow(const Level& etcd) {
@@ -38,7 +45,8 @@ class MoveAudit {
   }
 
   void follow(const PlanesLook& look) {
-    std::erase_if(down_since_, [&look](const auto& down) { return !look.machines.contains(down.first) || look.machines.at(down.first).healthy; });
+    std::erase_if(down_since_,
+                  [&look](const auto& down) { return !look.machines.contains(down.first) || look.machines.at(down.first).healthy; });
     for (const auto& [name, machine] : look.machines) {
       if (machine.healthy) served_.insert(name);
       else down_since_.try_emplace(name, look.time);
@@ -56,12 +64,18 @@ class MoveAudit {
     ++changes;
     for (const auto* const troubles : {&down_since_, &member_down_since_}) {
       for (const auto& [other, since] : *troubles) {
-        if (other != name && since + 5s + heard_late_max <= time.begin) return found_.within({"not_green", name}, time, what + " while " + other + " was unhealthy");
+        if (other != name && since + 5s + heard_late_max <= time.begin) {
+          return found_.within({"not_green", name}, time, what + " while " + other + " was unhealthy");
+        }
       }
     }
     const bool was_settled = !wishes_.empty() && wishes_.back()->phase == "Settled" && wishes_.back()->time < time.begin;
-    const auto is_heard_late = [&time](const TopologyWish* wish) { return wish->time >= time.end && wish->time <= time.end + heard_late_max; };
-    if (was_settled && std::ranges::none_of(run_.all<TopologyWish>(), is_heard_late)) found_.within({"unasked", name}, time, what + " although no move was asked for");
+    const auto is_heard_late = [&time](const TopologyWish* wish) {
+      return wish->time >= time.end && wish->time <= time.end + heard_late_max;
+    };
+    if (was_settled && std::ranges::none_of(run_.all<TopologyWish>(), is_heard_late)) {
+      found_.within({"unasked", name}, time, what + " although no move was asked for");
+    }
   }
 
   void compare_machines(const PlanesLook& before, const PlanesLook& now) {
@@ -75,7 +89,9 @@ class MoveAudit {
       } else if (machine.standby && !old->second.standby) {
         note_change(name, time, "the API server of " + name + " was taken out of service");
         const auto serves = [](const auto& other) { return other.second.role == "control-plane" && !other.second.standby; };
-        if (std::ranges::none_of(now.machines, serves)) found_.within({"only_server", name}, time, "the only API server, on " + name + ", was taken out of service");
+        if (std::ranges::none_of(now.machines, serves)) {
+          found_.within({"only_server", name}, time, "the only API server, on " + name + ", was taken out of service");
+        }
       }
     }
   }
@@ -83,19 +99,29 @@ class MoveAudit {
   void judge_retirement(const std::string& name, const PlanesLook& now, Interval time) {
     const PlanesLook::Machine& machine = now.machines.at(name);
     if (machine.healthy) note_change(name, time, name + " was retired");
-    if (machine.healthy && machine.pods > 0) found_.within({"not_drained", name}, time, name + " was retired while it had " + counted(static_cast<std::size_t>(machine.pods), "pod"));
-    if (now.members.contains(machine.address)) found_.within({"machine_first", name}, time, name + " was retired while etcd listed its member");
+    if (machine.healthy && machine.pods > 0) {
+      found_.within({"not_drained", name}, time,
+                    name + " was retired while it had " + counted(static_cast<std::size_t>(machine.pods), "pod"));
+    }
+    if (now.members.contains(machine.address)) {
+      found_.within({"machine_first", name}, time, name + " was retired while etcd listed its member");
+    }
     std::int64_t left = 0;
     for (const auto& [other, peer] : now.machines) {
       if (peer.role != machine.role || other == name) continue;
       ++left;
-      if (seat_number(other) > seat_number(name)) found_.within({"older_first", name}, time, name + " was retired before the newer " + other);
+      if (seat_number(other) > seat_number(name)) {
+        found_.within({"older_first", name}, time, name + " was retired before the newer " + other);
+      }
     }
     const auto is_enough = [&](const TopologyWish* wish) {
       if (machine.role == "worker") return wish->workers ? left >= *wish->workers : machine.added;
-      return left >= (machine.role == "etcd" ? wish->etcd - (wish->type == "separated-planes" ? 0 : wish->control_plane) : wish->control_plane);
+      return left >=
+             (machine.role == "etcd" ? wish->etcd - (wish->type == "separated-planes" ? 0 : wish->control_plane) : wish->control_plane);
     };
-    if (machine.healthy && std::ranges::none_of(wishes_, is_enough)) found_.within({"too_few", name}, time, name + " was retired although the topology needed it");
+    if (machine.healthy && std::ranges::none_of(wishes_, is_enough)) {
+      found_.within({"too_few", name}, time, name + " was retired although the topology needed it");
+    }
   }
 
   /// Outside a move, faults may rebuild etcd; and what the control-plane healer does is judged by its own guarantees.
@@ -112,8 +138,11 @@ class MoveAudit {
       ++changed;
       note_change(name, time, "the member of " + name + (was.empty() ? " was added" : " was promoted"));
       if (!was.empty() || state == "learner") continue;
-      if (is_close || state == "unstarted_voter") found_.within({"no_learner", name}, time, "the member of " + name + " got a vote without having been a learner");
-      else unseen = "the member of " + name + " joined";
+      if (is_close || state == "unstarted_voter") {
+        found_.within({"no_learner", name}, time, "the member of " + name + " got a vote without having been a learner");
+      } else {
+        unseen = "the member of " + name + " joined";
+      }
     }
     for (const auto& [address, state] : before.members) {
       const std::string name = machine_at(before, address);
@@ -131,10 +160,14 @@ class MoveAudit {
   void judge_removal(const std::string& name, const std::string& address, const PlanesLook& now, Interval time) {
     note_change(name, time, "the member of " + name + " was removed");
     for (const auto& [server, machine] : now.machines) {
-      if (std::ranges::count(machine.etcd_servers, address) > 0) found_.within({"still_used", name}, time, "the member of " + name + " was removed while the API server of " + server + " used it");
+      if (std::ranges::count(machine.etcd_servers, address) > 0) {
+        found_.within({"still_used", name}, time, "the member of " + name + " was removed while the API server of " + server + " used it");
+      }
     }
     const auto is_enough = [&now](const TopologyWish* wish) { return std::ssize(now.members) >= wish->etcd; };
-    if (std::ranges::none_of(wishes_, is_enough)) found_.within({"too_few", name}, time, "removing the member of " + name + " left fewer than the topology asked for");
+    if (std::ranges::none_of(wishes_, is_enough)) {
+      found_.within({"too_few", name}, time, "removing the member of " + name + " left fewer than the topology asked for");
+    }
   }
 
   const Observed& run_;
@@ -150,7 +183,9 @@ class MoveAudit {
 Findings judge_moves(const Observed& run) {
   Findings found;
   if (run.last<TopologyWish>() == nullptr) return found.left_out();
-  if (std::ranges::all_of(run.all<PlanesLook>(), [](const PlanesLook* look) { return look->members.empty(); })) return found.cannot_tell("etcd's members were never listed");
+  if (std::ranges::all_of(run.all<PlanesLook>(), [](const PlanesLook* look) { return look->members.empty(); })) {
+    return found.cannot_tell("etcd's members were never listed");
+  }
   MoveAudit audit(run, found);
   for (const Seen& event : run.events) {
     if (const auto* const wish = event.as<TopologyWish>()) audit.follow(*wish);
@@ -168,8 +203,10 @@ const GuaranteeType guarantee::planes_moved_safely{
     .claim = "A move changed one machine or etcd member at a time, and only while all others were healthy",
     .when = "the plane mover runs",
     .details =
-        "Reads `planes`, `cluster_topology` and `level`. A member joins as a learner, and leaves only when it does not lead and no API server uses it. The only API server stays in service. "
-        "Machines leave drained, without a member, newest first, and only if the topology has enough without them. No step begins while the move is paused, or after it has settled.",
+        "Reads `planes`, `cluster_topology` and `level`. A member joins as a learner, and leaves only when it does not lead and no API "
+        "server uses it. The only API server stays in service. "
+        "Machines leave drained, without a member, newest first, and only if the topology has enough without them. No step begins while "
+        "the move is paused, or after it has settled.",
     .requestable = true,
     .judge = judge_moves};
 

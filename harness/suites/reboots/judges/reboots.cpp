@@ -15,7 +15,8 @@ std::vector<Reboot> reboots_of(const JudgedRun& run) {
     if (event.node() != nullptr && event.node()->is_deleted()) end(event.node()->name(), event.time);
     const auto* const down = event.as<MachineDown>();
     const auto made_it = [&](const FaultInterval& fault) {
-      return fault.effects.has_any({Effect::power_lost, Effect::disk_lost}) && fault.is_on(down->subject) && Interval{fault.injected, fault.over() + 2 * watch_interval(run.timers)}.contains(event.time);
+      return fault.effects.has_any({Effect::power_lost, Effect::disk_lost}) && fault.is_on(down->subject) &&
+             Interval{fault.injected, fault.over() + 2 * watch_interval(run.timers)}.contains(event.time);
     };
     if (down != nullptr && std::ranges::none_of(run.faults, made_it)) reboots.push_back({down->subject, {event.time, run.end}});
   }
@@ -23,7 +24,9 @@ std::vector<Reboot> reboots_of(const JudgedRun& run) {
 }
 
 bool has_event(const Observed& run, const std::string& node, std::string_view reason, Interval time) {
-  return std::ranges::any_of(run.all<KubernetesEvent>(), [&](const KubernetesEvent* event) { return event->subject == "Node/" + node && event->reason == reason && time.contains(event->time); });
+  return std::ranges::any_of(run.all<KubernetesEvent>(), [&](const KubernetesEvent* event) {
+    return event->subject == "Node/" + node && event->reason == reason && time.contains(event->time);
+  });
 }
 
 }  // namespace skidpad::suites::reboots

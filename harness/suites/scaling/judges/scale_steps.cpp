@@ -14,7 +14,9 @@ struct Moment {
   std::int64_t pods = 0, healthy = 0, placed = 0, unschedulable = 0;
 
   void count(const ScaledPod& pod, std::int64_t sign) {
-    if (!pod.gone) pods += sign, healthy += sign * pod.healthy, placed += sign * !pod.node.empty(), unschedulable += sign * pod.unschedulable;
+    if (!pod.gone) {
+      pods += sign, healthy += sign * pod.healthy, placed += sign * !pod.node.empty(), unschedulable += sign * pod.unschedulable;
+    }
   }
 };
 
@@ -24,17 +26,23 @@ struct PodLife {
   std::vector<Interval> healthy;
 };
 
-/// All that was seen of one workload. Its parts come by different watches, so whatever held shortly before or after a step may be its cause.
+/// All that was seen of one workload. Its parts come by different watches, so whatever held shortly before or after a step may be its
+/// cause.
 class Course {
  public:
   Course(const Observed& run, const std::string& subject) {
     std::map<std::string, std::size_t> living;
     Moment now;
     for (const Seen& event : run.events) {
-      if (const auto* const workload = event.as<ScaledWorkload>(); workload != nullptr && workload->subject == subject) now.workload = workload->gone ? nullptr : workload;
-      else if (const auto* const pod = event.as<ScaledPod>(); pod != nullptr && pod->workload == subject) follow(*pod, living, now);
-      else if (const auto* const hosts = event.as<OpenHosts>()) now.hosts = hosts;
-      else continue;
+      if (const auto* const workload = event.as<ScaledWorkload>(); workload != nullptr && workload->subject == subject) {
+        now.workload = workload->gone ? nullptr : workload;
+      } else if (const auto* const pod = event.as<ScaledPod>(); pod != nullptr && pod->workload == subject) {
+        follow(*pod, living, now);
+      } else if (const auto* const hosts = event.as<OpenHosts>()) {
+        now.hosts = hosts;
+      } else {
+        continue;
+      }
       if (!moments.empty()) moments.back().time.end = event.time;
       now.time = {event.time, run.end};
       moments.push_back(now);
@@ -52,7 +60,8 @@ class Course {
   /// Of the pods that were there by then.
   std::int64_t healthy_around(Duration time) const {
     const auto is_near = [time](Interval span) { return span.begin <= time + heard_late_max && span.end >= time - heard_late_max; };
-    return std::ranges::count_if(lives, [&](const PodLife& life) { return life.time.begin <= time && std::ranges::any_of(life.healthy, is_near); });
+    return std::ranges::count_if(
+        lives, [&](const PodLife& life) { return life.time.begin <= time && std::ranges::any_of(life.healthy, is_near); });
   }
 
   std::vector<Moment> moments;
@@ -73,7 +82,8 @@ class Course {
 };
 
 std::string step_text(const ScaledWorkload& before, const ScaledWorkload& now) {
-  return now.subject + " went from " + std::to_string(before.replicas) + " to " + std::to_string(now.replicas) + " replicas under min " + std::to_string(now.min) + ", max " + std::to_string(now.max) + " and increment " + std::to_string(now.increment);
+  return now.subject + " went from " + std::to_string(before.replicas) + " to " + std::to_string(now.replicas) + " replicas under min " +
+         std::to_string(now.min) + ", max " + std::to_string(now.max) + " and increment " + std::to_string(now.increment);
 }
 
 void judge_growth(const Course& course, const ScaledWorkload& before, const ScaledWorkload& now, Findings& found) {
@@ -87,7 +97,10 @@ void judge_growth(const Course& course, const ScaledWorkload& before, const Scal
   };
   if (!course.around(now.time, fits)) return found.at({"wrong_step", now.subject}, now.time, step_text(before, now));
   const std::int64_t healthy = course.healthy_around(now.time);
-  if (healthy < from) found.within({"unhealthy", now.subject}, {before.time, now.time}, step_text(before, now) + ", with " + counted(std::size_t(healthy), "healthy pod"));
+  if (healthy < from) {
+    found.within({"unhealthy", now.subject}, {before.time, now.time},
+                 step_text(before, now) + ", with " + counted(std::size_t(healthy), "healthy pod"));
+  }
 }
 
 /// The first pods to go after the step are those that it removed, unless more went just then for another reason.
@@ -97,18 +110,31 @@ void judge_who_went(const Course& course, const ScaledWorkload& now, std::size_t
     if (life.time.begin < now.time && life.time.end >= now.time - heard_late_max) pods.push_back(&life);
   }
   std::ranges::stable_sort(pods, {}, [](const PodLife* life) { return life->time.end; });
-  if (pods.size() != count + std::size_t(now.replicas) || pods.size() == count || pods[count]->time.end - heard_late_max <= pods[count - 1]->time.end) return;
-  const ScaledPod& newest_kept = *std::ranges::max(std::span(pods).subspan(count), {}, [](const PodLife* life) { return life->last->rank; })->last;
+  if (pods.size() != count + std::size_t(now.replicas) || pods.size() == count ||
+      pods[count]->time.end - heard_late_max <= pods[count - 1]->time.end) {
+    return;
+  }
+  const ScaledPod& newest_kept =
+      *std::ranges::max(std::span(pods).subspan(count), {}, [](const PodLife* life) { return life->last->rank; })->last;
   for (const PodLife* const gone : std::span(pods).first(count)) {
-    if (gone->last->healthy && gone->last->rank < newest_kept.rank) found.at({"not_newest", now.subject}, gone->time.end, "the healthy pod " + gone->last->subject + " was removed, and the newer " + newest_kept.subject + " was kept");
+    if (gone->last->healthy && gone->last->rank < newest_kept.rank) {
+      found.at({"not_newest", now.subject}, gone->time.end,
+               "the healthy pod " + gone->last->subject + " was removed, and the newer " + newest_kept.subject + " was kept");
+    }
   }
 }
 
 /// @param proven  the last size at which all pods had a node
 void judge_shrinking(const Course& course, const ScaledWorkload& before, const ScaledWorkload& now, std::int64_t proven, Findings& found) {
-  if (course.around(now.time, [&](const Moment& it) { return now.replicas == it.workload->max; })) return judge_who_went(course, now, std::size_t(before.replicas - now.replicas), found);
-  const auto lacks_hosts = [&](const Moment& it) { return it.time.begin < now.time && it.unschedulable > 0 && now.replicas >= std::max({it.placed, it.workload->min, proven}); };
-  if (!course.around(now.time, lacks_hosts)) found.within({"shrunk", now.subject}, {before.time, now.time}, step_text(before, now) + ", although there had been hosts for more");
+  if (course.around(now.time, [&](const Moment& it) { return now.replicas == it.workload->max; })) {
+    return judge_who_went(course, now, std::size_t(before.replicas - now.replicas), found);
+  }
+  const auto lacks_hosts = [&](const Moment& it) {
+    return it.time.begin < now.time && it.unschedulable > 0 && now.replicas >= std::max({it.placed, it.workload->min, proven});
+  };
+  if (!course.around(now.time, lacks_hosts)) {
+    found.within({"shrunk", now.subject}, {before.time, now.time}, step_text(before, now) + ", although there had been hosts for more");
+  }
 }
 
 std::size_t judge_steps(const Course& course, Findings& found) {
@@ -118,8 +144,10 @@ std::size_t judge_steps(const Course& course, Findings& found) {
   for (const Moment& moment : course.moments) {
     const ScaledWorkload *const now = moment.workload, *const before = std::exchange(last, now);
     if (now == nullptr || before == nullptr) continue;
-    if (now->locked && !before->locked && !course.around(now->time, [](const Moment& it) { return it.unschedulable > 0; }))
-      found.within({"locked", now->subject}, {before->time, now->time}, "the policy of " + now->subject + " was locked, although no pod lacked a host");
+    if (now->locked && !before->locked && !course.around(now->time, [](const Moment& it) { return it.unschedulable > 0; })) {
+      found.within({"locked", now->subject}, {before->time, now->time},
+                   "the policy of " + now->subject + " was locked, although no pod lacked a host");
+    }
     if (now->replicas != before->replicas && !now->by_others) {
       ++steps;
       if (now->replicas > before->replicas) judge_growth(course, *before, *now, found);
@@ -139,7 +167,9 @@ std::string owed_at(const Moment& it, const std::set<std::string>& tried) {
   const std::string stayed = now.subject + " stayed at " + std::to_string(now.replicas) + " replicas, ";
   if (now.replicas < now.min || now.replicas > now.max) return stayed + "outside its policy";
   if (it.unschedulable > 0 && !now.locked) return stayed + "and lacked a host without the condition Locked";
-  if (it.healthy < now.replicas || it.healthy < it.pods) return now.ready ? stayed + "and its policy was Ready although not all were healthy" : "";
+  if (it.healthy < now.replicas || it.healthy < it.pods) {
+    return now.ready ? stayed + "and its policy was Ready although not all were healthy" : "";
+  }
   if (now.replicas == now.max) return "";
   if (!now.locked) return stayed + "all healthy and below the maximum";
   for (const std::string& host : it.hosts == nullptr ? std::vector<std::string>() : it.hosts->nodes) {
@@ -156,8 +186,12 @@ std::string judge_promptness(const Course& course, const std::string& subject, D
   std::int64_t replicas = 0;
   Duration grown{};
   for (const Moment& moment : course.moments) {
-    if (moment.workload != nullptr && std::exchange(replicas, moment.workload->replicas) < moment.workload->replicas) grown = moment.time.begin, tried.clear();
-    if (moment.hosts != nullptr && moment.time.begin <= grown + heard_late_max) tried.insert(moment.hosts->nodes.begin(), moment.hosts->nodes.end());
+    if (moment.workload != nullptr && std::exchange(replicas, moment.workload->replicas) < moment.workload->replicas) {
+      grown = moment.time.begin, tried.clear();
+    }
+    if (moment.hosts != nullptr && moment.time.begin <= grown + heard_late_max) {
+      tried.insert(moment.hosts->nodes.begin(), moment.hosts->nodes.end());
+    }
     owed = owed_at(moment, tried);
     late.set(subject, moment.time.begin, owed);
   }
@@ -187,10 +221,13 @@ Findings judge_scaling(const Observed& run) {
 
 const GuaranteeType guarantee::scaled_by_policy{
     .name = "scaled_by_policy",
-    .claim = "Workloads grew from their minimum by their increment while healthy, up to their maximum or the eligible hosts, and lost their newest pods first",
+    .claim =
+        "Workloads grew from their minimum by their increment while healthy, up to their maximum or the eligible hosts, and lost their "
+        "newest pods first",
     .when = "a ScalePolicy names a workload",
     .details =
-        "A step, the condition Locked, and a new attempt after a host was added are each due within 60 s. Only pods that found no host may be taken back. What held within 3 s of a step counts as its cause. "
+        "A step, the condition Locked, and a new attempt after a host was added are each due within 60 s. Only pods that found no host may "
+        "be taken back. What held within 3 s of a step counts as its cause. "
         "Reads `scaled_workload`, `scaled_pod` and `open_hosts`.",
     .requestable = true,
     .judge = judge_scaling};

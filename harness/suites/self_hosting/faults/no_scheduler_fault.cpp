@@ -29,7 +29,9 @@ class NoSchedulerFault final : public Fault {
  private:
   Task<Result<void>> scale_to(std::int64_t replicas) {
     const Json patch = {{"spec", {{"replicas", replicas}}}};
-    const auto ask = [&] { return scene_.admin.patch(client::types::deployments, "kube-system", "kube-scheduler", client::PatchType::merge, patch); };
+    const auto ask = [&] {
+      return scene_.admin.patch(client::types::deployments, "kube-system", "kube-scheduler", client::PatchType::merge, patch);
+    };
     CO_TRY(const Json written, co_await ask_until_answered(scene_.driver.runtime(), ask));
     written_at_ = revision_of(written);
     co_return runtime::success();

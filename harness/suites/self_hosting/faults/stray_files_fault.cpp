@@ -25,7 +25,8 @@ std::vector<MachineFile> stray_files_of(const std::string& id) {
 
 class StrayFiles final : public Fault {
  public:
-  StrayFiles(Scene scene, const std::string& id, std::vector<TargetMachine> targets) : machines_(scene.driver.machines()), files_(stray_files_of(id)), targets_(std::move(targets)) {}
+  StrayFiles(Scene scene, const std::string& id, std::vector<TargetMachine> targets)
+      : machines_(scene.driver.machines()), files_(stray_files_of(id)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) {
@@ -56,7 +57,8 @@ class StrayFiles final : public Fault {
     Sighting sighting{.witness = "list of files", .independent = true, .confirmed = true};
     for (const TargetMachine& target : targets_) {
       const auto listed = co_await machines_.list_files(target.name, node_directory);
-      const auto found = std::count_if(files_.begin(), files_.end(), [&listed](const MachineFile& file) { return listed && listed.value().contains(file.path); });
+      const auto found = std::count_if(files_.begin(), files_.end(),
+                                       [&listed](const MachineFile& file) { return listed && listed.value().contains(file.path); });
       sighting.confirmed = sighting.confirmed && found == std::ssize(files_);
       sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + target.name + " has " + std::to_string(found) + " stray files";
     }
@@ -77,14 +79,17 @@ namespace types {
 
 FaultType stray_files() {
   return {.word = "stray_files",
-          .about = "unrelated files appear among the node's manifests and checkpoints: a partial copy, an empty file, notes, an editor's backup",
+          .about =
+              "unrelated files appear among the node's manifests and checkpoints: a partial copy, an empty file, notes, an editor's backup",
           .witness = "the files on the node",
           .lasts = Lasts::always_for_a_time,
           .needs_in_cluster = "a self-hosted control plane",
           .self_hosted_only = true,
           .effects = {history::Effect::files_strewn},
           .object = needs_checkpoints,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<StrayFiles>(order.scene, "stray-" + std::to_string(order.seed), std::move(order.targets)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+    return std::make_unique<StrayFiles>(order.scene, "stray-" + std::to_string(order.seed), std::move(order.targets));
+  }};
 }
 
 }  // namespace types

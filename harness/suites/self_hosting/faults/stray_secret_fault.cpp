@@ -31,7 +31,9 @@ class StraySecret final : public Fault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override { return witness_write(scene_.etcd, std::string("/registry/secrets/") + secret_namespace + "/" + name_, written_at_); }
+  Task<Sighting> witness() override {
+    return witness_write(scene_.etcd, std::string("/registry/secrets/") + secret_namespace + "/" + name_, written_at_);
+  }
 
  private:
   Scene scene_;

@@ -24,8 +24,11 @@ Findings judge_certificates(const Observed& run) {
     renewals += before != nullptr && (before->begins != now->begins || before->ends != now->ends);
   }
   for (const auto& [server, certificate] : shown) leave(*certificate, run.end);
-  if (renewals == 0) return found.cannot_tell(shown.empty() ? "no TLS handshake was attempted" : "no server was seen to renew its certificate");
-  return found.held(counted(renewals, "certificate") + " renewed by " + counted(valid.size(), "server") + ", each before " + percent(oldest + 0.01) + " of its lifetime, and no handshake failed");
+  if (renewals == 0) {
+    return found.cannot_tell(shown.empty() ? "no TLS handshake was attempted" : "no server was seen to renew its certificate");
+  }
+  return found.held(counted(renewals, "certificate") + " renewed by " + counted(valid.size(), "server") + ", each before " +
+                    percent(oldest + 0.01) + " of its lifetime, and no handshake failed");
 }
 
 }  // namespace

@@ -8,7 +8,8 @@ namespace skidpad::suites::self_hosting {
 namespace {
 
 TEST(CertificatesRenewed, TellsRenewalInTimeFromAnyOther) {
-  const Json first = {{"begins", 0}, {"ends", 100}}, second = {{"begins", 60}, {"ends", 160}}, refused = {{"error", "tls handshake: expired"}};
+  const Json first = {{"begins", 0}, {"ends", 100}}, second = {{"begins", 60}, {"ends", 160}},
+             refused = {{"error", "tls handshake: expired"}};
   struct Look {
     int at_seconds;
     const char* server;
@@ -25,8 +26,12 @@ TEST(CertificatesRenewed, TellsRenewalInTimeFromAnyOther) {
       {"too late", Verdict::fail, {{1, "a", first}, {85, "a", second}}},
       {"one server forgets it", Verdict::fail, {{1, "a", first}, {1, "b", first}, {70, "a", second}}},
       {"a handshake failed", Verdict::fail, {{1, "a", first}, {69, "a", refused}, {70, "a", second}}},
-      {"a server without power", Verdict::pass, {{1, "a", first}, {70, "a", second}, {75, "", nullptr}, {76, "a", refused}, {90, "a", second}}},
-      {"back with the old one", Verdict::fail, {{1, "a", first}, {70, "a", second}, {75, "", nullptr}, {76, "a", refused}, {90, "a", first}}},
+      {"a server without power",
+       Verdict::pass,
+       {{1, "a", first}, {70, "a", second}, {75, "", nullptr}, {76, "a", refused}, {90, "a", second}}},
+      {"back with the old one",
+       Verdict::fail,
+       {{1, "a", first}, {70, "a", second}, {75, "", nullptr}, {76, "a", refused}, {90, "a", first}}},
   };
   for (const auto& each : cases) {
     history::RunRecord record;
@@ -58,7 +63,8 @@ Verdict of_failed_handshakes(const char* node, Duration begins, Duration lasts) 
     recorder.event(10s + begins + lasts, CertificateShown::kind, "api", {{"node", "a"}, {"begins", 2}, {"ends", 10'002}});
     recorder.phase(1h, "cleanup");
   });
-  record.events.push_back({.time = 10s, .kind = "fault_injected", .subject = "off", .fields = {{"fault_kind", "power_off"}, {"targets", {node}}}});
+  record.events.push_back(
+      {.time = 10s, .kind = "fault_injected", .subject = "off", .fields = {{"fault_kind", "power_off"}, {"targets", {node}}}});
   record.events.push_back({.time = 70s, .kind = "fault_healed", .subject = "off"});
   std::ranges::stable_sort(record.events, {}, &history::Event::time);
   return testing::judged(guarantee::certificates_renewed, record).verdict;
@@ -70,7 +76,9 @@ TEST(CertificatesRenewed, ExcusesAFailedHandshakeOnlyAtTheFaultAndOnItsNode) {
   EXPECT_EQ(of_failed_handshakes("a", 10min, 1s), Verdict::fail);
 }
 
-TEST(CertificatesRenewed, FailsForHandshakesThatGoOnFailingLongAfterTheFault) { EXPECT_EQ(of_failed_handshakes("a", 1s, 50min), Verdict::fail); }
+TEST(CertificatesRenewed, FailsForHandshakesThatGoOnFailingLongAfterTheFault) {
+  EXPECT_EQ(of_failed_handshakes("a", 1s, 50min), Verdict::fail);
+}
 
 }  // namespace
 }  // namespace skidpad::suites::self_hosting

@@ -1,5 +1,6 @@
-// Checkpoints come and go with their parents, by the files on the nodes. A Ready parent has a whole copy that does not run beside it, and that runs when the
-// parent does not. A copy goes when its parent has been gone for the grace period: not sooner, not much later, and not while no API server answers.
+// Checkpoints come and go with their parents, by the files on the nodes. A Ready parent has a whole copy that does not run beside it, and
+// that runs when the parent does not. A copy goes when its parent has been gone for the grace period: not sooner, not much later, and not
+// while no API server answers.
 #include "harness/check/tolerances.hpp"
 #include "harness/suites/self_hosting/judges.hpp"
 
@@ -12,7 +13,8 @@ struct Wrong {
   std::string_view what;
   friend auto operator<=>(const Wrong&, const Wrong&) = default;
 };
-constexpr Wrong idle{"idle", "did not run, and neither did its checkpoint"}, doubled{"doubled", "was Ready while its checkpoint also ran"}, stale{"stale", "had a checkpoint with old Secrets or ConfigMaps"},
+constexpr Wrong idle{"idle", "did not run, and neither did its checkpoint"}, doubled{"doubled", "was Ready while its checkpoint also ran"},
+    stale{"stale", "had a checkpoint with old Secrets or ConfigMaps"},
     unstartable{"unstartable", "had a checkpoint that no kubelet would start"};
 
 std::set<Wrong> wrongs_of(const Checkpoint& look) {
@@ -40,7 +42,8 @@ struct Parent {
   std::optional<Duration> gone_since, leaving_since, unseen_since, ready_since, ready_until;
   Duration perhaps_gone_since{};              ///< from then until it was gone it was being deleted, or nobody answered us
   std::optional<Duration> surely_gone_since;  ///< without an outage of the API since, in which no grace passes
-  std::optional<Interval> denied;             ///< a long silence of the API in which its copy was started, until an API server denied the parent
+  /// A long silence of the API in which its copy was started, until an API server denied the parent.
+  std::optional<Interval> denied;
   std::optional<Duration> missed_before;      ///< before a return that its checkpointer need not have noticed
   Duration back_since{};
   std::vector<Duration> stops;  ///< of its copy, since it was Ready
@@ -50,20 +53,27 @@ struct Parent {
   bool is_copied() const { return !seen.copy.empty() && seen.copy != "none"; }
   bool is_active() const { return seen.copy == "active"; }
   /// When its checkpointer may first have missed it, if it is gone.
-  Duration first_missed() const { return std::min(std::max(perhaps_gone_since, *gone_since - heard_late_max), missed_before.value_or(Duration::max())); }
+  Duration first_missed() const {
+    return std::min(std::max(perhaps_gone_since, *gone_since - heard_late_max), missed_before.value_or(Duration::max()));
+  }
 };
 
 class Parents {
  public:
   Parents(const Observed& run, Findings& found)
-      : run_(run), found_(found), look_(checkpoint_poll(run.timers)), grace_(checkpoint_grace(run.timers)), late_(checkpoint_seen_late(run)) {}
+      : run_(run),
+        found_(found),
+        look_(checkpoint_poll(run.timers)),
+        grace_(checkpoint_grace(run.timers)),
+        late_(checkpoint_seen_late(run)) {}
 
   void follow(const Checkpoint& look) {
     const std::string& pod = look.subject;
     Parent& parent = parents_[pod];
     if (are_old_copies_needed()) needed_until_ = look.time;
     const bool is_ready = look.parent == "ready" || look.ready;
-    const auto departure = is_checkpointer(pod) && look.is_parent_there() ? left_first_.extract(look.node) : decltype(left_first_)::node_type();
+    const auto departure =
+        is_checkpointer(pod) && look.is_parent_there() ? left_first_.extract(look.node) : decltype(left_first_)::node_type();
     if (departure && look.time - departure.mapped() <= late_) relieved_.emplace(look.node, look.time);
     follow_readiness(parent, is_ready, look.time);
 
@@ -72,7 +82,9 @@ class Parents {
     judge_wrongs(parent, wrongs_now(parent), look.time);
     for (const std::string& flaw : look.flaws) found_.at({"flawed", pod, look.node}, look.time, "the checkpoint of " + pod + " " + flaw);
     is_any_known = is_any_known || look.parent != "unseen" || look.running >= 0;
-    if (look.parent == "unseen" && parent.is_copied() && parent.surely_gone_since) judge_stay(parent, {*parent.surely_gone_since, look.time});
+    if (look.parent == "unseen" && parent.is_copied() && parent.surely_gone_since) {
+      judge_stay(parent, {*parent.surely_gone_since, look.time});
+    }
     follow_presence(parent, was_copied);
     if (look.parent == "ready") parent.stops.clear();
     else if (was_active && !parent.is_active()) judge_stop(parent);
@@ -91,7 +103,9 @@ class Parents {
     if (told.source != "pod-checkpointer" || !told.reason.ends_with("ctivated")) return;
     heard_.erase(told.subject + (told.reason == "CheckpointActivated" ? " CheckpointDeactivated" : " CheckpointActivated"));
     const auto [before, is_first] = heard_.try_emplace(told.subject + " " + told.reason, told.time);
-    if (!is_first && told.time - std::exchange(before->second, told.time) < look_) found_.at({"two_checkpointers", told.subject}, told.time, "two checkpointers reported " + told.reason + " of " + told.subject);
+    if (!is_first && told.time - std::exchange(before->second, told.time) < look_) {
+      found_.at({"two_checkpointers", told.subject}, told.time, "two checkpointers reported " + told.reason + " of " + told.subject);
+    }
   }
 
   void end() {
@@ -114,10 +128,14 @@ class Parents {
     const Checkpoint& look = parent.seen;
     std::set<Wrong> wrongs = wrongs_of(look);
     // One checkpointer works on a node: the next when the copy of the one before has gone, after its grace.
-    const auto is_predecessor = [&look](const std::string& pod, const Parent& other) { return pod != look.subject && is_checkpointer(pod) && other.seen.node == look.node && other.is_active(); };
+    const auto is_predecessor = [&look](const std::string& pod, const Parent& other) {
+      return pod != look.subject && is_checkpointer(pod) && other.seen.node == look.node && other.is_active();
+    };
     if (is_checkpointer(look.subject) && any_parent(is_predecessor)) wrongs.erase(idle), wrongs.erase(unstartable);
     parent.ran_in_grace = look.parent == "gone" && (parent.ran_in_grace || parent.is_active());
-    if (parent.ran_in_grace && look.copy == "inactive") wrongs.insert({"stopped_in_grace", "was deleted, and its checkpoint was stopped before the grace period ended"});
+    if (parent.ran_in_grace && look.copy == "inactive") {
+      wrongs.insert({"stopped_in_grace", "was deleted, and its checkpoint was stopped before the grace period ended"});
+    }
     return wrongs;
   }
 
@@ -125,9 +143,12 @@ class Parents {
     std::erase_if(parent.wrong_since, [&](const auto& known) {
       const auto& [wrong, since] = known;
       if (wrongs.contains(wrong)) return false;
-      const Duration allowed = 2 * look_ + late_ + (wrong == stale ? checkpoint_refresh(run_.timers) : wrong == doubled ? api_server_start_max(run_)
-                                                                                                                        : 0s);
-      found_.lasted({wrong.rule, parent.seen.subject, parent.seen.node}, {since, now}, allowed, parent.seen.subject + " " + std::string(wrong.what));
+      const Duration allowed = 2 * look_ + late_ +
+                               (wrong == stale     ? checkpoint_refresh(run_.timers)
+                                : wrong == doubled ? api_server_start_max(run_)
+                                                   : 0s);
+      found_.lasted({wrong.rule, parent.seen.subject, parent.seen.node}, {since, now}, allowed,
+                    parent.seen.subject + " " + std::string(wrong.what));
       return true;
     });
     for (const Wrong& wrong : wrongs) parent.wrong_since.try_emplace(wrong, now);
@@ -155,9 +176,13 @@ class Parents {
     if (look.leaves) parent.leaving_since = parent.leaving_since.value_or(look.time);
     else if (!is_unseen) parent.leaving_since.reset();
     parent.surely_gone_since = !parent.gone_since || is_unseen ? std::optional<Duration>() : parent.surely_gone_since.value_or(look.time);
-    const bool is_grace_running = is_checkpointer(look.subject) && parent.gone_since < look.time;  // its copy always runs, so no silence starts it
-    if (look.parent != "gone") parent.denied.reset();
-    else if (!is_grace_running && parent.unseen_since && look.time - *parent.unseen_since > 2 * look_ + late_ && parent.is_active()) parent.denied = {*parent.unseen_since, look.time};
+    // Its copy always runs, so no silence starts it.
+    const bool is_grace_running = is_checkpointer(look.subject) && parent.gone_since < look.time;
+    if (look.parent != "gone") {
+      parent.denied.reset();
+    } else if (!is_grace_running && parent.unseen_since && look.time - *parent.unseen_since > 2 * look_ + late_ && parent.is_active()) {
+      parent.denied = {*parent.unseen_since, look.time};
+    }
     parent.unseen_since = is_unseen ? parent.unseen_since.value_or(look.time) : std::optional<Duration>();
   }
 
@@ -165,7 +190,10 @@ class Parents {
     constexpr std::size_t in_vain = 4;
     parent.stops.push_back(parent.seen.time);
     if (parent.stops.size() < in_vain) return;
-    found_.within({"stopped_in_vain", parent.seen.subject, parent.seen.node}, {parent.stops[parent.stops.size() - in_vain], parent.seen.time}, "the checkpoint of " + parent.seen.subject + " had been stopped " + std::to_string(parent.stops.size()) + " times though the pod was never Ready");
+    found_.within({"stopped_in_vain", parent.seen.subject, parent.seen.node},
+                  {parent.stops[parent.stops.size() - in_vain], parent.seen.time},
+                  "the checkpoint of " + parent.seen.subject + " had been stopped " + std::to_string(parent.stops.size()) +
+                      " times though the pod was never Ready");
   }
 
   /// After its parent was gone. It serves on until the next API server on its node does.
@@ -179,7 +207,10 @@ class Parents {
     for (const auto& [where, when] : relieved_) {
       if (where == node) changes.push_back({when, when});
     }
-    for (const Interval part : without(time, changes)) found_.lasted({"removed_late", pod, node}, part, longest_kept(), "the checkpoint of " + pod + " was still there after its parent was gone, and the grace period is " + describe(grace_));
+    for (const Interval part : without(time, changes)) {
+      found_.lasted({"removed_late", pod, node}, part, longest_kept(),
+                    "the checkpoint of " + pod + " was still there after its parent was gone, and the grace period is " + describe(grace_));
+    }
   }
 
   void judge_removal(const Parent& parent, bool was_active) {
@@ -190,12 +221,18 @@ class Parents {
     if (parent.unseen_since && now - *parent.unseen_since > 2 * look_) {
       const bool is_api_back = api_server_back_ > *parent.unseen_since;
       const Charge charge{is_api_back ? "removed_unconfirmed" : "removed_unasked", pod, node};
-      return found_.within(charge, {is_api_back ? now : *parent.unseen_since, now}, was_removed + ", and no API server had answered since " + describe(*parent.unseen_since));
+      return found_.within(charge, {is_api_back ? now : *parent.unseen_since, now},
+                           was_removed + ", and no API server had answered since " + describe(*parent.unseen_since));
     }
     const std::optional<Duration> unguarded = unguarded_since(node);
-    if (parent.denied && !unguarded && now - parent.denied->end < grace_ / 4)
-      found_.within({"removed_after_silence", pod, node}, {parent.denied->begin, now}, was_removed + " " + describe(now - parent.denied->end) + " after an API server was available again, and the grace period is " + describe(grace_));
-    const bool was_last_checkpointer = is_checkpointer(pod) && !any_parent([&](const std::string& other, const Parent& it) { return is_checkpointer(other) && it.seen.node == node && it.is_copied(); });
+    if (parent.denied && !unguarded && now - parent.denied->end < grace_ / 4) {
+      found_.within({"removed_after_silence", pod, node}, {parent.denied->begin, now},
+                    was_removed + " " + describe(now - parent.denied->end) +
+                        " after an API server was available again, and the grace period is " + describe(grace_));
+    }
+    const bool was_last_checkpointer = is_checkpointer(pod) && !any_parent([&](const std::string& other, const Parent& it) {
+      return is_checkpointer(other) && it.seen.node == node && it.is_copied();
+    });
     for (const auto& [other, beside] : parents_) {
       if (!was_last_checkpointer || !unguarded || beside.seen.node != node || !beside.is_copied()) continue;
       found_.at({"left_first", node}, now, was_removed + " before that of " + other);
@@ -207,7 +244,13 @@ class Parents {
     const Duration since = std::min(parent.gone_since.value_or(now), unguarded.value_or(now));
     const Duration missed = parent.gone_since ? std::min(since, parent.first_missed()) : since;
     // Its checkpointer must have missed the parent for the part of the grace in which we saw it.
-    if (parent.ever_seen) found_.lasted({"removed_early", pod, node}, {now - (grace_ - look_ - late_), missed}, 0s, was_removed + " at " + describe(now) + ", " + (since < now || parent.gone_since ? describe(now - since) + " after its parent was gone" : "while its parent was there") + ", and the grace period is " + describe(grace_));
+    if (parent.ever_seen) {
+      found_.lasted(
+          {"removed_early", pod, node}, {now - (grace_ - look_ - late_), missed}, 0s,
+          was_removed + " at " + describe(now) + ", " +
+              (since < now || parent.gone_since ? describe(now - since) + " after its parent was gone" : "while its parent was there") +
+              ", and the grace period is " + describe(grace_));
+    }
     // A checkpointer's own copy goes last, after the grace of a successor that came and went.
     judge_stay(parent, {std::max(is_checkpointer(pod) && unguarded ? *unguarded : since, parent.surely_gone_since.value_or(0s)), now});
     if (is_checkpointer(pod) && !unguarded) relieved_.emplace(node, now);
@@ -225,10 +268,12 @@ class Parents {
   }
 
   bool is_api_server_ready() const {
-    return any_parent([](const std::string& pod, const Parent& it) { return is_api_server(pod) && it.seen.parent == "ready" && !it.seen.leaves; });
+    return any_parent(
+        [](const std::string& pod, const Parent& it) { return is_api_server(pod) && it.seen.parent == "ready" && !it.seen.leaves; });
   }
 
-  /// No other has been Ready for a grace, and the node has no pod of one that could serve in its place. A copy that never had to run is none while another does.
+  /// No other has been Ready for a grace, and the node has no pod of one that could serve in its place. A copy that never had to run is
+  /// none while another does.
   bool is_last_api_server(const std::string& node, bool was_active, Duration now) const {
     return !any_parent([&](const std::string& pod, const Parent& it) {
       const bool could_serve = it.seen.node == node ? !it.gone_since || it.is_active() : it.is_active() && !was_active;
@@ -238,7 +283,9 @@ class Parents {
 
   /// The copies of API servers that have gone are all that serves, or all that would on a node after a power cut.
   bool are_old_copies_needed() const {
-    return !is_api_server_ready() || any_parent([this](const std::string& pod, const Parent& it) { return is_api_server(pod) && it.ever_seen && !it.gone_since && !it.is_copied() && !unguarded_since(it.seen.node); });
+    return !is_api_server_ready() || any_parent([this](const std::string& pod, const Parent& it) {
+      return is_api_server(pod) && it.ever_seen && !it.gone_since && !it.is_copied() && !unguarded_since(it.seen.node);
+    });
   }
 
   const Observed& run_;
@@ -264,17 +311,19 @@ Findings judge_checkpoints(const Observed& run) {
   }
   parents.end();
   if (!parents.is_any_known) return found.cannot_tell("no API server reported in time which pods request a checkpoint");
-  return found.held(counted(parents.made, "checkpoint") + " created within two poll intervals, " + std::to_string(parents.removed) + " removed after the grace period of " + describe(checkpoint_grace(run.timers)));
+  return found.held(counted(parents.made, "checkpoint") + " created within two poll intervals, " + std::to_string(parents.removed) +
+                    " removed after the grace period of " + describe(checkpoint_grace(run.timers)));
 }
 
 }  // namespace
 
-const GuaranteeType guarantee::checkpoints_follow{
-    .name = "checkpoints_follow",
-    .claim = "Every pod that requests a checkpoint soon had a complete one, which ran only in its absence and was removed after the grace period",
-    .details = "Reads `checkpoint`.",
-    .judged = Judged::when_asked,
-    .needs = Requirement::self_hosting,
-    .judge = judge_checkpoints};
+const GuaranteeType guarantee::checkpoints_follow{.name = "checkpoints_follow",
+                                                  .claim =
+                                                      "Every pod that requests a checkpoint soon had a complete one, which ran only in its "
+                                                      "absence and was removed after the grace period",
+                                                  .details = "Reads `checkpoint`.",
+                                                  .judged = Judged::when_asked,
+                                                  .needs = Requirement::self_hosting,
+                                                  .judge = judge_checkpoints};
 
 }  // namespace skidpad::suites::self_hosting

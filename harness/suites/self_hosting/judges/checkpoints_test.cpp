@@ -32,46 +32,158 @@ TEST(CheckpointsFollow, TellsGoodFromBad) {
       {"called Ready, and not back since a reboot", Verdict::pass, {{0, "ready", "none", nullptr, "kube-system/a", 0}}},
       {"not Ready: none is owed", Verdict::pass, {{0, "there", "none"}}},
       {"removed after the grace", Verdict::pass, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {75, "gone", "none"}}},
-      {"known to be gone while our question hung", Verdict::pass, {{0, "ready", "inactive"}, {5, "unseen", "inactive"}, {10, "gone", "inactive"}, {60, "gone", "none"}}},
-      {"a new checkpointer begins the grace anew", Verdict::pass, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {50, "ready", "active", nullptr, checkpointer}, {115, "gone", "none"}}},
-      {"the same one does not", Verdict::fail, {{0, "ready", "active", nullptr, checkpointer}, {0, "ready", "inactive"}, {10, "gone", "inactive"}, {115, "gone", "none"}}},
+      {"known to be gone while our question hung",
+       Verdict::pass,
+       {{0, "ready", "inactive"}, {5, "unseen", "inactive"}, {10, "gone", "inactive"}, {60, "gone", "none"}}},
+      {"a new checkpointer begins the grace anew",
+       Verdict::pass,
+       {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {50, "ready", "active", nullptr, checkpointer}, {115, "gone", "none"}}},
+      {"the same one does not",
+       Verdict::fail,
+       {{0, "ready", "active", nullptr, checkpointer}, {0, "ready", "inactive"}, {10, "gone", "inactive"}, {115, "gone", "none"}}},
       {"removed too early", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {40, "gone", "none"}}},
-      {"its parent was back between two looks", Verdict::pass, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {60, "ready", "inactive"}, {63, "gone", "inactive"}, {75, "gone", "none"}}},
-      {"its parent was back for longer", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {50, "ready", "inactive"}, {63, "gone", "inactive"}, {75, "gone", "none"}}},
+      {"its parent was back between two looks",
+       Verdict::pass,
+       {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {60, "ready", "inactive"}, {63, "gone", "inactive"}, {75, "gone", "none"}}},
+      {"its parent was back for longer",
+       Verdict::fail,
+       {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {50, "ready", "inactive"}, {63, "gone", "inactive"}, {75, "gone", "none"}}},
       {"removed under a living parent", Verdict::fail, {{0, "ready", "inactive"}, {10, "ready", "none"}, {12, "ready", "inactive"}}},
       {"never removed", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}}},
-      {"the last API server's stays until another is Ready", Verdict::pass, {{0, "ready", "inactive", nullptr, api_server}, {10, "gone", "active", nullptr, api_server}, {150, "ready", "inactive", nullptr, "kube-system/kube-apiserver-y"}, {155, "gone", "none", nullptr, api_server}}},
-      {"an API server's stays until the next has one", Verdict::pass, {{0, "ready", "inactive", nullptr, api_server}, {0, "ready", "inactive", nullptr, "kube-system/kube-apiserver-z"}, {10, "gone", "active", nullptr, api_server}, {20, "there", "none", nullptr, "kube-system/kube-apiserver-y"}, {150, "ready", "inactive", nullptr, "kube-system/kube-apiserver-y"}, {155, "gone", "none", nullptr, api_server}}},
-      {"an API server's stays though another is Ready", Verdict::fail, {{0, "ready", "inactive", nullptr, api_server}, {10, "gone", "active", nullptr, api_server}, {20, "ready", "inactive", nullptr, "kube-system/kube-apiserver-y"}, {155, "gone", "none", nullptr, api_server}}},
+      {"the last API server's stays until another is Ready",
+       Verdict::pass,
+       {{0, "ready", "inactive", nullptr, api_server},
+        {10, "gone", "active", nullptr, api_server},
+        {150, "ready", "inactive", nullptr, "kube-system/kube-apiserver-y"},
+        {155, "gone", "none", nullptr, api_server}}},
+      {"an API server's stays until the next has one",
+       Verdict::pass,
+       {{0, "ready", "inactive", nullptr, api_server},
+        {0, "ready", "inactive", nullptr, "kube-system/kube-apiserver-z"},
+        {10, "gone", "active", nullptr, api_server},
+        {20, "there", "none", nullptr, "kube-system/kube-apiserver-y"},
+        {150, "ready", "inactive", nullptr, "kube-system/kube-apiserver-y"},
+        {155, "gone", "none", nullptr, api_server}}},
+      {"an API server's stays though another is Ready",
+       Verdict::fail,
+       {{0, "ready", "inactive", nullptr, api_server},
+        {10, "gone", "active", nullptr, api_server},
+        {20, "ready", "inactive", nullptr, "kube-system/kube-apiserver-y"},
+        {155, "gone", "none", nullptr, api_server}}},
       {"made for a pod that never asked", Verdict::fail, {{0, "unknown", "inactive"}}},
       {"left from before the first look", Verdict::pass, {{0, "unknown", "inactive"}, {20, "unknown", "none"}}},
       {"gives way to its parent", Verdict::pass, {{0, "there", "active"}, {50, "ready", "active"}, {60, "ready", "inactive"}}},
-      {"runs while the API calls Ready what is gone", Verdict::pass, {{0, "ready", "active", nullptr, "kube-system/a", 1}, {30, "ready", "inactive"}}},
+      {"runs while the API calls Ready what is gone",
+       Verdict::pass,
+       {{0, "ready", "active", nullptr, "kube-system/a", 1}, {30, "ready", "inactive"}}},
       {"runs beside its parent", Verdict::fail, {{0, "there", "active"}, {50, "ready", "active"}, {70, "ready", "inactive"}}},
-      {"goes on and off", Verdict::fail, {{0, "there", "active"}, {5, "there", "inactive"}, {10, "there", "active"}, {15, "there", "inactive"}, {20, "unseen", "active"}, {25, "unseen", "inactive"}, {30, "there", "active"}, {35, "there", "inactive"}}},
+      {"goes on and off",
+       Verdict::fail,
+       {{0, "there", "active"},
+        {5, "there", "inactive"},
+        {10, "there", "active"},
+        {15, "there", "inactive"},
+        {20, "unseen", "active"},
+        {25, "unseen", "inactive"},
+        {30, "there", "active"},
+        {35, "there", "inactive"}}},
       {"outlasts an outage", Verdict::pass, {{0, "ready", "inactive"}, {5, "unseen", "active"}, {150, "ready", "inactive"}}},
-      {"removed in an outage", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {20, "unseen", "inactive"}, {75, "unseen", "none"}}},
+      {"removed in an outage",
+       Verdict::fail,
+       {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {20, "unseen", "inactive"}, {75, "unseen", "none"}}},
       {"lacks a Secret", Verdict::fail, {{0, "ready", "inactive", "partial"}}},
       {"its Secrets outlive it", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {75, "gone", "none", "whole"}}},
       {"the checkpointer's own runs always", Verdict::pass, {{0, "ready", "active", nullptr, checkpointer}}},
       {"the checkpointer's own does not run", Verdict::fail, {{0, "ready", "inactive", nullptr, checkpointer}}},
-      {"the checkpointer leaves, its own copy last", Verdict::pass, {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, checkpointer}, {75, "there", "none"}, {75, "gone", "none", nullptr, checkpointer}}},
-      {"its predecessor's copy goes before", Verdict::pass, {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {0, "there", "active", nullptr, "kube-system/pod-checkpointer-y"}, {10, "gone", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, "kube-system/pod-checkpointer-y"}, {74, "gone", "none", nullptr, "kube-system/pod-checkpointer-y"}, {75, "there", "none"}, {75, "gone", "none", nullptr, checkpointer}}},
-      {"the checkpointer leaves, another copy stays", Verdict::fail, {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, checkpointer}, {75, "gone", "none", nullptr, checkpointer}}},
-      {"it leaves the others to one that the same look shows", Verdict::pass, {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, checkpointer}, {75, "gone", "none", nullptr, checkpointer}, {75, "there", "active", nullptr, "kube-system/pod-checkpointer-y"}}},
-      {"it leaves the others to one that comes later", Verdict::fail, {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, checkpointer}, {75, "gone", "none", nullptr, checkpointer}, {85, "there", "active", nullptr, "kube-system/pod-checkpointer-y"}}},
-      {"the next checkpointer begins its grace anew", Verdict::pass, {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, checkpointer}, {12, "gone", "inactive"}, {20, "there", "inactive", nullptr, "kube-system/pod-checkpointer-y"}, {72, "gone", "none", nullptr, checkpointer}, {135, "gone", "none"}}},
-      {"it was overdue before the next checkpointer came", Verdict::fail, {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {5, "gone", "inactive"}, {60, "gone", "active", nullptr, checkpointer}, {70, "there", "inactive", nullptr, "kube-system/pod-checkpointer-y"}, {122, "gone", "none", nullptr, checkpointer}, {185, "gone", "none"}}},
-      {"the next checkpointer never removes it", Verdict::fail, {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, checkpointer}, {12, "gone", "inactive"}, {20, "there", "inactive", nullptr, "kube-system/pod-checkpointer-y"}, {72, "gone", "none", nullptr, checkpointer}}},
-      {"removed a grace after an outage", Verdict::pass, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {20, "unseen", "active"}, {80, "gone", "active"}, {142, "gone", "none"}}},
-      {"removed right after an outage", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {20, "unseen", "active"}, {80, "gone", "active"}, {86, "gone", "none"}}},
-      {"stopped in its grace", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {20, "unseen", "active"}, {80, "gone", "active"}, {85, "gone", "inactive"}, {142, "gone", "none"}}},
-      {"removed much later than that", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {20, "unseen", "active"}, {80, "gone", "active"}, {180, "gone", "none"}}},
+      {"the checkpointer leaves, its own copy last",
+       Verdict::pass,
+       {{0, "there", "inactive"},
+        {0, "there", "active", nullptr, checkpointer},
+        {10, "gone", "active", nullptr, checkpointer},
+        {75, "there", "none"},
+        {75, "gone", "none", nullptr, checkpointer}}},
+      {"its predecessor's copy goes before",
+       Verdict::pass,
+       {{0, "there", "inactive"},
+        {0, "there", "active", nullptr, checkpointer},
+        {0, "there", "active", nullptr, "kube-system/pod-checkpointer-y"},
+        {10, "gone", "active", nullptr, checkpointer},
+        {10, "gone", "active", nullptr, "kube-system/pod-checkpointer-y"},
+        {74, "gone", "none", nullptr, "kube-system/pod-checkpointer-y"},
+        {75, "there", "none"},
+        {75, "gone", "none", nullptr, checkpointer}}},
+      {"the checkpointer leaves, another copy stays",
+       Verdict::fail,
+       {{0, "there", "inactive"},
+        {0, "there", "active", nullptr, checkpointer},
+        {10, "gone", "active", nullptr, checkpointer},
+        {75, "gone", "none", nullptr, checkpointer}}},
+      {"it leaves the others to one that the same look shows",
+       Verdict::pass,
+       {{0, "there", "inactive"},
+        {0, "there", "active", nullptr, checkpointer},
+        {10, "gone", "active", nullptr, checkpointer},
+        {75, "gone", "none", nullptr, checkpointer},
+        {75, "there", "active", nullptr, "kube-system/pod-checkpointer-y"}}},
+      {"it leaves the others to one that comes later",
+       Verdict::fail,
+       {{0, "there", "inactive"},
+        {0, "there", "active", nullptr, checkpointer},
+        {10, "gone", "active", nullptr, checkpointer},
+        {75, "gone", "none", nullptr, checkpointer},
+        {85, "there", "active", nullptr, "kube-system/pod-checkpointer-y"}}},
+      {"the next checkpointer begins its grace anew",
+       Verdict::pass,
+       {{0, "there", "inactive"},
+        {0, "there", "active", nullptr, checkpointer},
+        {10, "gone", "active", nullptr, checkpointer},
+        {12, "gone", "inactive"},
+        {20, "there", "inactive", nullptr, "kube-system/pod-checkpointer-y"},
+        {72, "gone", "none", nullptr, checkpointer},
+        {135, "gone", "none"}}},
+      {"it was overdue before the next checkpointer came",
+       Verdict::fail,
+       {{0, "there", "inactive"},
+        {0, "there", "active", nullptr, checkpointer},
+        {5, "gone", "inactive"},
+        {60, "gone", "active", nullptr, checkpointer},
+        {70, "there", "inactive", nullptr, "kube-system/pod-checkpointer-y"},
+        {122, "gone", "none", nullptr, checkpointer},
+        {185, "gone", "none"}}},
+      {"the next checkpointer never removes it",
+       Verdict::fail,
+       {{0, "there", "inactive"},
+        {0, "there", "active", nullptr, checkpointer},
+        {10, "gone", "active", nullptr, checkpointer},
+        {12, "gone", "inactive"},
+        {20, "there", "inactive", nullptr, "kube-system/pod-checkpointer-y"},
+        {72, "gone", "none", nullptr, checkpointer}}},
+      {"removed a grace after an outage",
+       Verdict::pass,
+       {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {20, "unseen", "active"}, {80, "gone", "active"}, {142, "gone", "none"}}},
+      {"removed right after an outage",
+       Verdict::fail,
+       {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {20, "unseen", "active"}, {80, "gone", "active"}, {86, "gone", "none"}}},
+      {"stopped in its grace",
+       Verdict::fail,
+       {{0, "ready", "inactive"},
+        {10, "gone", "inactive"},
+        {20, "unseen", "active"},
+        {80, "gone", "active"},
+        {85, "gone", "inactive"},
+        {142, "gone", "none"}}},
+      {"removed much later than that",
+       Verdict::fail,
+       {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {20, "unseen", "active"}, {80, "gone", "active"}, {180, "gone", "none"}}},
       {"bound, and none yet", Verdict::pass, {{0, "bound", "none"}}},
       {"made for what never ran", Verdict::fail, {{0, "bound", "inactive"}}},
       {"neither parent nor copy runs", Verdict::fail, {{0, "unseen", "inactive", nullptr, "kube-system/a", 0}}},
-      {"its copy is started though the API calls it Ready", Verdict::pass, {{0, "ready", "inactive", nullptr, "kube-system/a", 0}, {10, "ready", "active", nullptr, "kube-system/a", 0}}},
-      {"its Secrets are refreshed", Verdict::pass, {{0, "ready", "inactive"}, {10, "ready", "inactive", "stale"}, {75, "ready", "inactive"}}},
+      {"its copy is started though the API calls it Ready",
+       Verdict::pass,
+       {{0, "ready", "inactive", nullptr, "kube-system/a", 0}, {10, "ready", "active", nullptr, "kube-system/a", 0}}},
+      {"its Secrets are refreshed",
+       Verdict::pass,
+       {{0, "ready", "inactive"}, {10, "ready", "inactive", "stale"}, {75, "ready", "inactive"}}},
       {"its old Secrets go", Verdict::pass, {{0, "ready", "inactive"}, {10, "ready", "inactive", "surplus"}, {15, "ready", "inactive"}}},
       {"its old Secrets lie on", Verdict::fail, {{0, "ready", "inactive"}, {10, "ready", "inactive", "surplus"}}},
       {"its Secrets stay old", Verdict::fail, {{0, "there", "active"}, {10, "there", "active", "stale"}, {90, "there", "active"}}},
@@ -86,9 +198,9 @@ TEST(CheckpointsFollow, TellsGoodFromBad) {
       event.time = std::chrono::seconds(look.at_seconds);
       event.kind = Checkpoint::kind;
       event.subject = look.pod;
-      const std::string data = look.data != nullptr ? look.data : std::string_view(look.copy) == "none" ? "none"
-                                                                                                        : "whole";
-      event.fields = {{"node", "n"}, {"parent", look.parent}, {"copy", look.copy}, {"data", data}, {"running", look.running}, {"flaws", Json::array()}};
+      const std::string data = look.data != nullptr ? look.data : std::string_view(look.copy) == "none" ? "none" : "whole";
+      event.fields = {{"node", "n"},  {"parent", look.parent},   {"copy", look.copy},
+                      {"data", data}, {"running", look.running}, {"flaws", Json::array()}};
       if (look.flaw != nullptr) event.fields["flaws"].push_back(look.flaw);
       record.events.push_back(std::move(event));
     }
@@ -106,7 +218,9 @@ TEST(CheckpointsFollow, BeginsTheGraceAnewForACheckpointerThatWasMisled) {
   for (const auto& [misled_node, verdict] : {std::pair("n", Verdict::pass), std::pair("other", Verdict::fail)}) {
     testing::Story story;
     story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
-    const auto look = [&](const char* parent, const char* copy, const char* data) { story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}}); };
+    const auto look = [&](const char* parent, const char* copy, const char* data) {
+      story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}});
+    };
     look("ready", "inactive", "whole");
     look("gone", "inactive", "whole");
     story.event("fault_injected", "lies", {{"fault_kind", "mislead_checkpointer"}, {"targets", {misled_node}}});
@@ -123,7 +237,9 @@ TEST(CheckpointsFollow, KnowsThatAnApiServerMayBeBackWhileItsQuestionHangs) {
   for (const auto& [api_servers, verdict] : {std::pair(1, Verdict::pass), std::pair(0, Verdict::fail)}) {
     testing::Story story;
     story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
-    const auto look = [&](const char* parent, const char* copy, const char* data) { story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}}); };
+    const auto look = [&](const char* parent, const char* copy, const char* data) {
+      story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}});
+    };
     look("ready", "inactive", "whole");
     look("gone", "inactive", "whole");
     look("unseen", "active", "whole");
@@ -138,7 +254,9 @@ TEST(CheckpointsFollow, AsksNoMisledCheckpointerForTheCopyOfANewPodWithAnOldName
   for (const auto& [misled_node, verdict] : {std::pair("n", Verdict::pass), std::pair("other", Verdict::fail)}) {
     testing::Story story;
     story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
-    const auto look = [&](const char* parent, const char* copy, const char* data) { story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}}); };
+    const auto look = [&](const char* parent, const char* copy, const char* data) {
+      story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}});
+    };
     look("ready", "inactive", "whole");
     look("gone", "inactive", "whole");
     story.wait(std::chrono::seconds(62));
@@ -160,7 +278,8 @@ TEST(CheckpointsFollow, LetsACopyComeAndGoOnANodeThatIsCutOff) {
     story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
     story.event("fault_injected", "cut", {{"fault_kind", "partition"}, {"targets", {cut_off}}});
     for (int look = 0; look < 10; ++look) {
-      story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", "there"}, {"copy", look % 2 == 0 ? "active" : "inactive"}, {"data", "whole"}});
+      story.event(Checkpoint::kind, "kube-system/a",
+                  {{"node", "n"}, {"parent", "there"}, {"copy", look % 2 == 0 ? "active" : "inactive"}, {"data", "whole"}});
       story.wait(std::chrono::minutes(1));
     }
     story.event("fault_healed", "cut", Json::object());
@@ -189,7 +308,8 @@ TEST(CheckpointsFollow, WantsNoCheckpointOnAFullDisk) {
 
 /// It takes its port at once and answers seconds later, and without the copy nobody would.
 TEST(CheckpointsFollow, GivesARealApiServerTimeToServe) {
-  for (const auto& [owner, seconds, verdict] : {std::tuple("skidpad", 10, Verdict::fail), std::tuple("--assets", 25, Verdict::pass), std::tuple("--assets", 40, Verdict::fail)}) {
+  for (const auto& [owner, seconds, verdict] :
+       {std::tuple("skidpad", 10, Verdict::fail), std::tuple("--assets", 25, Verdict::pass), std::tuple("--assets", 40, Verdict::fail)}) {
     history::RunRecord record;
     record.header.timers.node_monitor_grace_period = std::chrono::seconds(5);
     record.header.binaries["kube-apiserver"].owner = owner;
@@ -222,11 +342,14 @@ TEST(CheckpointsFollow, DoesNotTakeForGoneWhatNobodyCouldSee) {
 
 /// Three of them that begin at once keep a small machine busy: what a checkpointer does at once there takes a second longer.
 TEST(CheckpointsFollow, BearsWithAMachineOnWhichRealApiServersBegin) {
-  for (const auto& [owner, milliseconds, verdict] : {std::tuple("skidpad", 2100, Verdict::fail), std::tuple("--assets", 2100, Verdict::pass), std::tuple("--assets", 3100, Verdict::fail)}) {
+  for (const auto& [owner, milliseconds, verdict] :
+       {std::tuple("skidpad", 2100, Verdict::fail), std::tuple("--assets", 2100, Verdict::pass),
+        std::tuple("--assets", 3100, Verdict::fail)}) {
     history::RunRecord record;
     record.header.timers.node_monitor_grace_period = std::chrono::seconds(5);
     record.header.binaries["kube-apiserver"].owner = owner;
-    for (const auto& [at, copy, running] : {std::tuple(0, "inactive", 1), std::tuple(1000, "inactive", 0), std::tuple(1000 + milliseconds, "active", 1)}) {
+    for (const auto& [at, copy, running] :
+         {std::tuple(0, "inactive", 1), std::tuple(1000, "inactive", 0), std::tuple(1000 + milliseconds, "active", 1)}) {
       history::Event event;
       event.time = std::chrono::milliseconds(at);
       event.kind = Checkpoint::kind;
@@ -257,9 +380,13 @@ TEST(CheckpointsFollow, WantsNoCopyBesideAFrozenProgram) {
     history::RunRecord record;
     record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
     const auto add = events_of(record);
-    const auto look = [&](int at, int running) { add(at, Checkpoint::kind, "kube-system/kube-apiserver-a", {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}, {"running", running}}); };
+    const auto look = [&](int at, int running) {
+      add(at, Checkpoint::kind, "kube-system/kube-apiserver-a",
+          {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}, {"running", running}});
+    };
     look(0, 1);
-    add(9, history::event_kind::fault_injected, "freeze", {{"fault_kind", "stop_process"}, {"process", "kube_apiserver"}, {"targets", {"n"}}, {"effects", {"process_frozen"}}});
+    add(9, history::event_kind::fault_injected, "freeze",
+        {{"fault_kind", "stop_process"}, {"process", "kube_apiserver"}, {"targets", {"n"}}, {"effects", {"process_frozen"}}});
     look(10, 0);
     add(healed_at, history::event_kind::fault_healed, "freeze", Json::object());
     look(102, 1);
@@ -287,7 +414,9 @@ TEST(CheckpointsFollow, WaitsForAFrozenKubeletToRestartTheCheckpointer) {
   for (const auto& [frozen_node, verdict] : {std::pair("n", Verdict::pass), std::pair("other", Verdict::fail)}) {
     testing::Story story;
     story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
-    const auto look = [&](const char* copy) { story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", copy}, {"data", "whole"}}); };
+    const auto look = [&](const char* copy) {
+      story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", copy}, {"data", "whole"}});
+    };
     look("active");
     story.event("fault_injected", "freeze", {{"fault_kind", "stop_process"}, {"process", "kubelet"}, {"targets", {frozen_node}}});
     story.event("fault_injected", "kill", {{"fault_kind", "kill_process"}, {"process", "checkpointer"}, {"targets", {"n"}}});
@@ -311,7 +440,9 @@ TEST(CheckpointsFollow, MayHearOfTwoBootsAtOnceWhenTheApiIsBack) {
     }
     story.event(Checkpoint::kind, api_server, {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}});
     story.wait(heard_after);
-    for (int told = 0; told < 2; ++told) story.event(history::event_kind::kubernetes_event, "Pod/a", {{"reason", "CheckpointDeactivated"}, {"source", "pod-checkpointer"}});
+    for (int told = 0; told < 2; ++told) {
+      story.event(history::event_kind::kubernetes_event, "Pod/a", {{"reason", "CheckpointDeactivated"}, {"source", "pod-checkpointer"}});
+    }
     EXPECT_EQ(testing::judged(guarantee::checkpoints_follow, story.record).verdict, verdict) << heard_after.count();
   }
 }
@@ -320,11 +451,13 @@ TEST(CheckpointsFollow, TakesFailingCallsForTroubleOfEveryNode) {
   for (const auto& [kind, verdict] : {std::pair("mishap_failing", Verdict::pass), std::pair("mishap_frozen", Verdict::fail)}) {
     testing::Story story;
     story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
-    story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "active"}, {"data", "whole"}, {"running", 2}});
+    story.event(Checkpoint::kind, "kube-system/a",
+                {{"node", "n"}, {"parent", "ready"}, {"copy", "active"}, {"data", "whole"}, {"running", 2}});
     story.event("fault_injected", "mishap", {{"fault_kind", kind}, {"process", "checkpointer"}, {"targets", {"other"}}});
     story.wait(std::chrono::minutes(2));
     story.event("fault_healed", "mishap", Json::object());
-    story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}, {"running", 1}});
+    story.event(Checkpoint::kind, "kube-system/a",
+                {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}, {"running", 1}});
     story.end();
     EXPECT_EQ(testing::judged(guarantee::checkpoints_follow, story.record).verdict, verdict) << kind;
   }
@@ -382,7 +515,9 @@ TEST(CheckpointsFollow, APodThatIsBeingDeletedMayBeGoneBeforeWeHearOfIt) {
 Verdict after_wipe(bool has_own_copy_again, Duration without_copy) {
   testing::Story story;
   story.record.header.timers = history::kubernetes();
-  const auto look = [&story](const char* pod, const char* parent, std::string_view copy) { story.event(Checkpoint::kind, pod, {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", copy == "none" ? "none" : "whole"}}); };
+  const auto look = [&story](const char* pod, const char* parent, std::string_view copy) {
+    story.event(Checkpoint::kind, pod, {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", copy == "none" ? "none" : "whole"}});
+  };
   look(checkpointer, "ready", "active");
   story.inject("reinstall_machine", {"n"});
   look(checkpointer, "there", "none");

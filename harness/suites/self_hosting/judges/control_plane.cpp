@@ -1,4 +1,5 @@
-// There never are two API servers on one port of a node, nor a temporary one beside one that has long been serving, and the temporary one goes.
+// There never are two API servers on one port of a node, nor a temporary one beside one that has long been serving, and the temporary one
+// goes.
 #include "harness/suites/self_hosting/judges.hpp"
 
 namespace skidpad::suites::self_hosting {
@@ -27,7 +28,10 @@ Findings judge_doubles(const Observed& run) {
       if (temporary.erase(node) > 0) left = look->time;
     } else if (temporary.insert(node).second) {
       for (const auto& [other, since] : serving) {
-        if (look->time - since > longest || since < left) found.at({"temporary_beside", node}, look->time, "a temporary API server came up on " + node + ", and " + other + " had had one since " + describe(since));
+        if (look->time - since > longest || since < left) {
+          found.at({"temporary_beside", node}, look->time,
+                   "a temporary API server came up on " + node + ", and " + other + " had had one since " + describe(since));
+        }
       }
     }
     any_temporary.set(look->time, !temporary.empty());
@@ -35,12 +39,20 @@ Findings judge_doubles(const Observed& run) {
     else serving.erase(node);
   }
   doubled.end(run.end);
-  const auto steady = std::ranges::find_if(run.events, [](const Seen& event) { return event.as<history::SteadyStateLook>() != nullptr && event.as<history::SteadyStateLook>()->ok; });
+  const auto steady = std::ranges::find_if(run.events, [](const Seen& event) {
+    return event.as<history::SteadyStateLook>() != nullptr && event.as<history::SteadyStateLook>()->ok;
+  });
   for (const Interval time : any_temporary.until(run.end)) {
-    if (steady != run.events.end() && time.contains(steady->time)) found.lasted({"temporary_stays", "api"}, {steady->time, time.end}, longest, "a temporary API server served, though the cluster had reached its steady state");
+    if (steady != run.events.end() && time.contains(steady->time)) {
+      found.lasted({"temporary_stays", "api"}, {steady->time, time.end}, longest,
+                   "a temporary API server served, though the cluster had reached its steady state");
+    }
   }
-  for (const std::string& node : temporary) found.missed({"temporary_stays", node}, {run.end, run.end}, "on " + node + " the temporary API server was never removed");
-  return looks.empty() ? found.cannot_tell("API server processes were not watched") : found.held(counted(looks.size(), "change") + " of the machines' API servers seen, never two on one port");
+  for (const std::string& node : temporary) {
+    found.missed({"temporary_stays", node}, {run.end, run.end}, "on " + node + " the temporary API server was never removed");
+  }
+  return looks.empty() ? found.cannot_tell("API server processes were not watched")
+                       : found.held(counted(looks.size(), "change") + " of the machines' API servers seen, never two on one port");
 }
 
 }  // namespace

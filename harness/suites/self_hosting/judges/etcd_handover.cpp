@@ -1,4 +1,5 @@
-// The member that etcd begins with leaves when all others are voters that have started, after it has handed on its leadership, and writes go on meanwhile.
+// The member that etcd begins with leaves when all others are voters that have started, after it has handed on its leadership, and writes
+// go on meanwhile.
 #include "harness/suites/self_hosting/judges.hpp"
 
 namespace skidpad::suites::self_hosting {
@@ -10,7 +11,10 @@ constexpr Duration outage_max = 10s;
 Duration judge_writes(const Observed& run, Duration until, Findings& found) {
   std::vector<Duration> times;
   for (const history::Operation& write : run.operations) {
-    if (write.workload == EtcdHandover::workload && write.operation == "put" && write.outcome == history::Outcome::ok && write.returned && *write.returned <= until) times.push_back(*write.returned);
+    if (write.workload == EtcdHandover::workload && write.operation == "put" && write.outcome == history::Outcome::ok && write.returned &&
+        *write.returned <= until) {
+      times.push_back(*write.returned);
+    }
   }
   if (!times.empty()) times.push_back(until);
   Duration longest{};
@@ -27,9 +31,15 @@ Findings judge_handover(const Observed& run) {
   const std::vector<const EtcdHandover*> looks = run.all<EtcdHandover>();
   if (looks.empty()) return found.cannot_tell("etcd's members were not watched");
   const std::int64_t wanted = run.topology("etcd").value_or(1);
-  const auto has_first = [](const EtcdHandover& look) { return std::ranges::count(look.members, EtcdHandover::first_member, &EtcdHandover::Member::name) > 0; };
-  const auto successors = [](const EtcdHandover& look) { return std::ranges::count_if(look.members, [](const auto& member) { return member.name != EtcdHandover::first_member && member.voter && member.started; }); };
-  const auto last = std::ranges::adjacent_find(looks, [&](const EtcdHandover* before, const EtcdHandover* now) { return has_first(*before) && !has_first(*now); });
+  const auto has_first = [](const EtcdHandover& look) {
+    return std::ranges::count(look.members, EtcdHandover::first_member, &EtcdHandover::Member::name) > 0;
+  };
+  const auto successors = [](const EtcdHandover& look) {
+    return std::ranges::count_if(
+        look.members, [](const auto& member) { return member.name != EtcdHandover::first_member && member.voter && member.started; });
+  };
+  const auto last = std::ranges::adjacent_find(
+      looks, [&](const EtcdHandover* before, const EtcdHandover* now) { return has_first(*before) && !has_first(*now); });
   if (last == looks.end()) {
     found.missed({"never_left", "etcd"}, {run.end, run.end}, "the first member never left");
     return found.cannot_tell("the first member never left");
@@ -37,11 +47,17 @@ Findings judge_handover(const Observed& run) {
   const EtcdHandover &before = **last, &now = **std::next(last);
   if (now.led_by_first) found.at({"left_leading", "etcd"}, now.time, "the first member was removed without transferring its leadership");
   // The last one may have got its vote since the look before.
-  if (std::max(successors(before), successors(now)) < wanted) found.at({"left_early", "etcd"}, now.time, "the first member was gone, and before that only " + std::to_string(successors(before)) + " of " + std::to_string(wanted) + " others voted");
+  if (std::max(successors(before), successors(now)) < wanted) {
+    found.at({"left_early", "etcd"}, now.time,
+             "the first member was gone, and before that only " + std::to_string(successors(before)) + " of " + std::to_string(wanted) +
+                 " others voted");
+  }
   const Duration until = std::clamp(run.phase("faults").value_or(run.end), std::min(now.time + 2 * outage_max, run.end), run.end);
   const Duration outage = judge_writes(run, until, found);
   if (outage == Duration::zero()) return found.cannot_tell("no write was acknowledged meanwhile");
-  return found.held("the first member left " + describe(now.time) + " after the start, when " + counted(static_cast<std::size_t>(successors(before)), "other") + " voted; longest time without a write " + describe(outage));
+  return found.held("the first member left " + describe(now.time) + " after the start, when " +
+                    counted(static_cast<std::size_t>(successors(before)), "other") + " voted; longest time without a write " +
+                    describe(outage));
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
-// A temporary control plane is on one node. It leaves when every node's own servers have been ready beside it, does not wait long for a node that is off,
-// hands its Leases over, and does not come back.
+// A temporary control plane is on one node. It leaves when every node's own servers have been ready beside it, does not wait long for a
+// node that is off, hands its Leases over, and does not come back.
 #include "harness/suites/self_hosting/judges.hpp"
 
 namespace skidpad::suites::self_hosting {
@@ -15,9 +15,15 @@ void judge_leases(const Observed& run, Duration came, const Pivot& left, Finding
     const std::string before = std::exchange(holders[lease->subject], lease->holder);
     const Duration taken = lease->time - lease->held;
     // The first holder after the temporary control plane, who comes before a Lease would run out a second time.
-    if (taken < left.time - left.since_last_look - heard_late_max || before.empty() || before == lease->holder || !handed_over.insert(lease->subject).second) continue;
-    if (!before.empty() && !lease->holder.empty() && taken > late && taken <= late + 2 * run.timers.leader_lease_duration)
-      found.within({"lease_kept", left.subject}, {came, taken}, "the temporary control plane left at " + describe(left.time) + ", and " + lease->subject + " had to expire before " + lease->holder + " could take it");
+    if (taken < left.time - left.since_last_look - heard_late_max || before.empty() || before == lease->holder ||
+        !handed_over.insert(lease->subject).second) {
+      continue;
+    }
+    if (!before.empty() && !lease->holder.empty() && taken > late && taken <= late + 2 * run.timers.leader_lease_duration) {
+      found.within({"lease_kept", left.subject}, {came, taken},
+                   "the temporary control plane left at " + describe(left.time) + ", and " + lease->subject + " had to expire before " +
+                       lease->holder + " could take it");
+    }
   }
 }
 
@@ -36,16 +42,26 @@ class Pivots {
 
   void end() {
     if (left_ != nullptr) judge_leases(run_, came_, *left_, found_);
-    for (const std::string& node : temporary_) found_.missed({"never_left", node}, {run_.end, run_.end}, "the temporary control plane never left " + node);
-    for (const auto& [wait, until] : waits_) found_.lasted({"waits", wait.first}, {wait.second, until}, run_.timers.node_lease_duration + 1min, "the temporary control plane waited for " + wait.first + ", which was off, and all others were ready");
+    for (const std::string& node : temporary_) {
+      found_.missed({"never_left", node}, {run_.end, run_.end}, "the temporary control plane never left " + node);
+    }
+    for (const auto& [wait, until] : waits_) {
+      found_.lasted({"waits", wait.first}, {wait.second, until}, run_.timers.node_lease_duration + 1min,
+                    "the temporary control plane waited for " + wait.first + ", which was off, and all others were ready");
+    }
   }
 
   bool was_seen() const { return left_ != nullptr || !temporary_.empty(); }
 
  private:
   void comes(const Pivot& look) {
-    if (!temporary_.empty()) found_.at({"two_at_once", look.subject}, look.time, "a temporary control plane was on " + look.subject + " and on " + *temporary_.begin());
-    if (std::exchange(hosts_itself_, false)) found_.at({"came_back", look.subject}, look.time, "a temporary control plane came back to " + look.subject);
+    if (!temporary_.empty()) {
+      found_.at({"two_at_once", look.subject}, look.time,
+                "a temporary control plane was on " + look.subject + " and on " + *temporary_.begin());
+    }
+    if (std::exchange(hosts_itself_, false)) {
+      found_.at({"came_back", look.subject}, look.time, "a temporary control plane came back to " + look.subject);
+    }
     std::erase_if(ready_beside_, [this](const std::string& node) { return !ready_since_.at(node); });
     temporary_.insert(look.subject);
     came_ = look.time;
@@ -59,13 +75,15 @@ class Pivots {
     for (const auto& [other, since] : ready_since_) {
       if (ready_beside_.contains(other)) continue;
       hosts_itself_ = false;
-      found_.within({rule, other}, {look.time - look.since_last_look, look.time}, "the temporary control plane left " + look.subject + ", and that of " + other + " had not been ready yet");
+      found_.within({rule, other}, {look.time - look.since_last_look, look.time},
+                    "the temporary control plane left " + look.subject + ", and that of " + other + " had not been ready yet");
     }
   }
 
   void follow_wait(Duration now) {
     const auto is_missed = [](const auto& node) { return !node.second; };
-    if (std::ranges::count_if(ready_since_, is_missed) != 1 || run_.last<EtcdHandover>() != nullptr) return;  // etcd needs each node to move into its pods
+    // etcd needs each node to move into its pods.
+    if (std::ranges::count_if(ready_since_, is_missed) != 1 || run_.last<EtcdHandover>() != nullptr) return;
     const std::string& lost = std::ranges::find_if(ready_since_, is_missed)->first;
     Duration others_ready = came_;
     for (const auto& [node, since] : ready_since_) others_ready = std::max(others_ready, since.value_or(came_));
@@ -90,7 +108,8 @@ Findings judge_pivot(const Observed& run) {
   Pivots pivots(run, found);
   for (const Pivot* const look : run.all<Pivot>()) pivots.follow(*look);
   pivots.end();
-  return pivots.was_seen() ? found.held("the temporary control plane left after the self-hosted one was ready on every node") : found.nothing_to_judge("no temporary control plane was seen");
+  return pivots.was_seen() ? found.held("the temporary control plane left after the self-hosted one was ready on every node")
+                           : found.nothing_to_judge("no temporary control plane was seen");
 }
 
 }  // namespace

@@ -21,13 +21,23 @@ TEST(PivotedWhenReady, TellsGoodFromBad) {
   } cases[] = {
       {"none was there", Verdict::not_applicable, {{"a", 0, true}}},
       {"left when all were ready", Verdict::pass, {{"a", 3, false}, {"b", 0, false}, {"b", 0, true}, {"a", 3, true}, {"a", 0, true}}},
-      {"one that was ready is away again", Verdict::pass, {{"a", 3, false}, {"b", 0, true}, {"b", 0, false}, {"a", 3, true}, {"a", 0, true}}},
+      {"one that was ready is away again",
+       Verdict::pass,
+       {{"a", 3, false}, {"b", 0, true}, {"b", 0, false}, {"a", 3, true}, {"a", 0, true}}},
       {"failed, and began again", Verdict::pass, {{"a", 3, false}, {"a", 0, false}, {"a", 3, false}, {"a", 3, true}, {"a", 0, true}}},
       {"left before all were ready", Verdict::fail, {{"a", 3, false}, {"b", 0, false}, {"a", 3, true}, {"a", 0, true}, {"b", 0, true}}},
-      {"left too early before a fault", Verdict::fail, {{"a", 3, false}, {"a", 0, false}, {"", 0, false}, {"a", 3, false}, {"a", 3, true}, {"a", 0, true}}},
-      {"recovered, and left on the word of the past", Verdict::fail, {{"a", 3, true}, {"a", 0, true}, {"", 0, true}, {"a", 0, false}, {"a", 3, false}, {"a", 0, false}}},
-      {"recovered", Verdict::pass, {{"a", 3, true}, {"a", 0, true}, {"", 0, true}, {"a", 0, false}, {"a", 3, false}, {"a", 3, true}, {"a", 0, true}}},
-      {"came back after a fault that took nothing", Verdict::fail, {{"a", 3, true}, {"a", 0, true}, {"", 0, false}, {"a", 0, false}, {"a", 3, false}, {"a", 3, true}, {"a", 0, true}}},
+      {"left too early before a fault",
+       Verdict::fail,
+       {{"a", 3, false}, {"a", 0, false}, {"", 0, false}, {"a", 3, false}, {"a", 3, true}, {"a", 0, true}}},
+      {"recovered, and left on the word of the past",
+       Verdict::fail,
+       {{"a", 3, true}, {"a", 0, true}, {"", 0, true}, {"a", 0, false}, {"a", 3, false}, {"a", 0, false}}},
+      {"recovered",
+       Verdict::pass,
+       {{"a", 3, true}, {"a", 0, true}, {"", 0, true}, {"a", 0, false}, {"a", 3, false}, {"a", 3, true}, {"a", 0, true}}},
+      {"came back after a fault that took nothing",
+       Verdict::fail,
+       {{"a", 3, true}, {"a", 0, true}, {"", 0, false}, {"a", 0, false}, {"a", 3, false}, {"a", 3, true}, {"a", 0, true}}},
       {"on two nodes", Verdict::fail, {{"a", 3, true}, {"b", 3, true}, {"a", 0, true}, {"b", 0, true}}},
       {"never left", Verdict::fail, {{"a", 3, true}}},
   };
@@ -51,7 +61,8 @@ TEST(PivotedWhenReady, TellsGoodFromBad) {
 TEST(PivotedWhenReady, LetsItBeginAgainAfterAFaultThatCannotBringItBack) {
   testing::Story story;
   for (const int temporary : {3, 0}) story.event(Pivot::kind, "a", {{"temporary", temporary}, {"ready", false}});
-  story.event(history::event_kind::fault_injected, "mishap", {{"fault_kind", "mishap_frozen"}, {"process", "skidpad_bootstrap"}, {"targets", {"a"}}});
+  story.event(history::event_kind::fault_injected, "mishap",
+              {{"fault_kind", "mishap_frozen"}, {"process", "skidpad_bootstrap"}, {"targets", {"a"}}});
   for (const int temporary : {3, 0}) story.event(Pivot::kind, "a", {{"temporary", temporary}, {"ready", true}});
   EXPECT_EQ(testing::judged(guarantee::pivoted_when_ready, story.record).verdict, Verdict::pass);
 }
@@ -92,7 +103,8 @@ TEST(PivotedWhenReady, LetsALeaseRunOutIfTheBootstrapperEndedJustBefore) {
     testing::Story story;
     story.record.header.timers = history::kubernetes();
     story.event(Pivot::kind, "a", {{"temporary", 3}, {"ready", true}});
-    story.event(history::event_kind::fault_injected, "mishap", {{"fault_kind", "mishap_killed"}, {"process", "skidpad_bootstrap"}, {"targets", {"a"}}});
+    story.event(history::event_kind::fault_injected, "mishap",
+                {{"fault_kind", "mishap_killed"}, {"process", "skidpad_bootstrap"}, {"targets", {"a"}}});
     story.wait(std::chrono::seconds(seconds));
     story.event(Pivot::kind, "a", {{"temporary", 0}, {"ready", true}});
     for (const char* holder : {"temporary", "own"}) {
@@ -107,7 +119,9 @@ TEST(PivotedWhenReady, LetsALeaseRunOutIfItsHolderCouldNotBeEnded) {
   for (const auto& [node, verdict] : {std::pair("a", Verdict::pass), std::pair("b", Verdict::fail)}) {
     testing::Story story;
     story.record.header.timers = history::kubernetes();
-    story.event(history::event_kind::fault_injected, "hang", {{"fault_kind", "stop_process"}, {"process", "kubelet"}, {"targets", {node}}, {"effects", {"node_silent", "process_frozen"}}});
+    story.event(
+        history::event_kind::fault_injected, "hang",
+        {{"fault_kind", "stop_process"}, {"process", "kubelet"}, {"targets", {node}}, {"effects", {"node_silent", "process_frozen"}}});
     story.wait(std::chrono::seconds(1));
     for (const int temporary : {3, 0}) story.event(Pivot::kind, "a", {{"temporary", temporary}, {"ready", true}});
     for (const char* holder : {"temporary", "own"}) {
@@ -129,7 +143,8 @@ TEST(PivotedWhenReady, WaitsForALostNodeOnlySoLong) {
     story.wait(std::chrono::seconds(seconds));
     story.event(Pivot::kind, "a", {{"temporary", 0}, {"ready", true}});
     story.heal("off");
-    EXPECT_EQ(testing::judged(guarantee::pivoted_when_ready, story.record).verdict, seconds == 30 ? Verdict::pass : Verdict::fail) << seconds;
+    EXPECT_EQ(testing::judged(guarantee::pivoted_when_ready, story.record).verdict, seconds == 30 ? Verdict::pass : Verdict::fail)
+        << seconds;
   }
 }
 

@@ -15,9 +15,16 @@ class RescueStory : public testing::Story {
     event("phase", "faults", Json::object());
     wait(std::chrono::seconds(5));
   }
-  void scheduler(bool ready) { event("object", "Pod/kube-system/kube-scheduler-6884d7779c-xtb5h", {{"change", "modified"}, {"layer", "controllers"}, {"healthy", ready}}); }
-  void make_rescue() { event("kubernetes_event", "Deployment/kube-scheduler", {{"reason", "Rescued"}, {"message", "one was put on control-plane-1"}}); }
-  void stop_rescue() { event("kubernetes_event", "Pod/kube-scheduler-rescue", {{"reason", "Killing"}, {"message", "Stopping container kube-scheduler"}}); }
+  void scheduler(bool ready) {
+    event("object", "Pod/kube-system/kube-scheduler-6884d7779c-xtb5h",
+          {{"change", "modified"}, {"layer", "controllers"}, {"healthy", ready}});
+  }
+  void make_rescue() {
+    event("kubernetes_event", "Deployment/kube-scheduler", {{"reason", "Rescued"}, {"message", "one was put on control-plane-1"}});
+  }
+  void stop_rescue() {
+    event("kubernetes_event", "Pod/kube-scheduler-rescue", {{"reason", "Killing"}, {"message", "Stopping container kube-scheduler"}});
+  }
   void patience(int percent) { wait(history::rescue_patience(record.header.timers) * percent / 100); }
   /// Lost, replaced, back, and left by its stand-in after these shares of the patience.
   Verdict told(int until_rescued, int until_left) {

@@ -33,8 +33,10 @@ std::map<std::string, Parent> parents_in(const client::ObjectList& pods) {
     // A kubelet says when it took notice of a pod.
     const bool begun = !runtime::text_at(*pod, {"status", "startTime"}).empty();
     const std::string program = runtime::text_at(client::labels_of(*pod), {"component"});
-    parents[client::key_of(*pod)] = {node, ready ? "ready" : begun ? "there"
-                                                                   : "bound",
+    parents[client::key_of(*pod)] = {node,
+                                     ready   ? "ready"
+                                     : begun ? "there"
+                                             : "bound",
                                      program, runtime::list_at(*pod, {"spec", "volumes"}), client::is_deleting(*pod)};
   }
   for (auto& [pod, parent] : parents) {
@@ -58,18 +60,26 @@ std::int64_t count_running(const std::string& program, const runtime::Result<std
   const auto count = [&](std::string_view name) {
     return std::count_if(processes.value().begin(), processes.value().end(), [&](const MachineProcess& process) {
       if (process.argv.empty() || process.state != "running" || runtime::file_name(process.argv.front()) != name) return false;
-      return std::find(process.argv.begin(), process.argv.end(), "--secure-port=" + std::string(suites::self_hosting::temporary_port)) == process.argv.end();
+      return std::find(process.argv.begin(), process.argv.end(), "--secure-port=" + std::string(suites::self_hosting::temporary_port)) ==
+             process.argv.end();
     });
   };
   return !processes || program.empty() || count("checkpointer") == 0 ? -1 : count(program);
 }
 
-/// What the API shows, asked beside the looks at the nodes: a server that begins keeps a question waiting for longer than a copy may be missing.
+/// What the API shows, asked beside the looks at the nodes: a server that begins keeps a question waiting for longer than a copy may be
+/// missing.
 class ApiQuestion {
  public:
   ApiQuestion(runtime::Runtime& runtime, client::KubernetesClient& api, const ClusterView& view, CheckpointFiles& on_disk)
-      : runtime_(runtime), api_(api), on_disk_(on_disk), news_(api, [&view] { return view.is_api_sound(); }, runtime.stop()), asking_(runtime.stop()) {
-    for (const client::ResourceType* type : {&client::types::pods, &client::types::secrets, &client::types::config_maps}) news_.follow(*type, "kube-system");
+      : runtime_(runtime),
+        api_(api),
+        on_disk_(on_disk),
+        news_(api, [&view] { return view.is_api_sound(); }, runtime.stop()),
+        asking_(runtime.stop()) {
+    for (const client::ResourceType* type : {&client::types::pods, &client::types::secrets, &client::types::config_maps}) {
+      news_.follow(*type, "kube-system");
+    }
   }
 
   /// The pods of the control plane; none if no answer came in time.
@@ -112,7 +122,8 @@ class ApiQuestion {
 
 }  // namespace
 
-runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubeconfig admin, const ClusterView& view, client::machines::MachineProviderClient& machines, const cluster::ClusterPlan& plan,
+runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubeconfig admin, const ClusterView& view,
+                                      client::machines::MachineProviderClient& machines, const cluster::ClusterPlan& plan,
                                       history::Recorder& recorder, runtime::Instant start, runtime::Duration interval) {
   client::ClientOptions options;
   options.user_agent = "skidpad-view";
@@ -128,8 +139,7 @@ runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubecon
     std::map<std::string, Parent> now;
     if (pods) now = parents_in(*pods);
     for (auto& [pod, parent] : known) {
-      parent.state = !pods ? "unseen" : parent.is_copy_alone ? "unknown"
-                                                             : "gone";
+      parent.state = !pods ? "unseen" : parent.is_copy_alone ? "unknown" : "gone";
       now.try_emplace(pod, parent);
     }
     for (const cluster::NodePlan* node : plan.control_plane_nodes()) {
@@ -141,7 +151,14 @@ runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubecon
         if (parent.node != node->name) continue;
         const std::string copy = copy_of(pod, files.value());
         auto found = co_await on_disk.look_at(pod, node->name, copy, parent.volumes, files.value());
-        log.tell(pod, suites::self_hosting::Checkpoint{.node = parent.node, .parent = parent.state, .copy = copy, .data = found.data, .flaws = found.flaws, .running = count_running(parent.program, processes), .ready = parent.is_ready_unguarded && parent.state == "there", .leaves = parent.leaves && parent.state == "ready"});
+        log.tell(pod, suites::self_hosting::Checkpoint{.node = parent.node,
+                                                       .parent = parent.state,
+                                                       .copy = copy,
+                                                       .data = found.data,
+                                                       .flaws = found.flaws,
+                                                       .running = count_running(parent.program, processes),
+                                                       .ready = parent.is_ready_unguarded && parent.state == "there",
+                                                       .leaves = parent.leaves && parent.state == "ready"});
       }
     }
     known = std::move(now);

@@ -17,7 +17,8 @@ runtime::Task<suites::self_hosting::OpenSecrets> open_secrets(client::machines::
 /// One event for each node at first and after each change, until stopped.
 /// @param look  one of the above
 template <class Look>
-runtime::Task<void> watch_control_plane(runtime::Runtime& runtime, client::machines::MachineProviderClient& machines, const cluster::ClusterPlan& plan, ChangeLog log, runtime::Duration interval, Look look) {
+runtime::Task<void> watch_control_plane(runtime::Runtime& runtime, client::machines::MachineProviderClient& machines,
+                                        const cluster::ClusterPlan& plan, ChangeLog log, runtime::Duration interval, Look look) {
   for (;;) {
     for (const cluster::NodePlan* node : plan.control_plane_nodes()) {
       auto seen = co_await look(machines, node->name);

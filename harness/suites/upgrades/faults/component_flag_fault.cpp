@@ -22,7 +22,8 @@ Task<Sighting> look_for_flag(client::EtcdClient& etcd, std::string key, std::str
 
 class ComponentFlagFault final : public LastingFault {
  public:
-  ComponentFlagFault(Scene scene, std::string program, std::string flag) : scene_(scene), program_(std::move(program)), flag_(std::move(flag)) {}
+  ComponentFlagFault(Scene scene, std::string program, std::string flag)
+      : scene_(scene), program_(std::move(program)), flag_(std::move(flag)) {}
 
   Task<Result<void>> inject() override {
     const Json patch = Json::array({{{"op", "add"}, {"path", "/spec/template/spec/containers/0/command/-"}, {"value", flag_}}});
@@ -31,10 +32,14 @@ class ComponentFlagFault final : public LastingFault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override { return look_for_flag(scene_.etcd, "/registry/" + type().plural + "/" + system_plane + "/" + program_, flag_); }
+  Task<Sighting> witness() override {
+    return look_for_flag(scene_.etcd, "/registry/" + type().plural + "/" + system_plane + "/" + program_, flag_);
+  }
 
  private:
-  const client::ResourceType& type() const { return program_ == "kube-apiserver" ? client::types::daemon_sets : client::types::deployments; }
+  const client::ResourceType& type() const {
+    return program_ == "kube-apiserver" ? client::types::daemon_sets : client::types::deployments;
+  }
   Scene scene_;
   std::string program_;
   std::string flag_;
@@ -42,7 +47,8 @@ class ComponentFlagFault final : public LastingFault {
 
 class StaticPodFlagFault final : public LastingFault {
  public:
-  explicit StaticPodFlagFault(const Order& order) : scene_(order.scene), targets_(order.targets), program_(order.program), flag_(order.settings.text("flag")) {}
+  explicit StaticPodFlagFault(const Order& order)
+      : scene_(order.scene), targets_(order.targets), program_(order.program), flag_(order.settings.text("flag")) {}
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& node : targets_) {
@@ -55,7 +61,8 @@ class StaticPodFlagFault final : public LastingFault {
   Task<Sighting> witness() override {
     Sighting sighting;
     for (const TargetMachine& node : targets_) {
-      sighting = co_await look_for_flag(scene_.etcd, std::string("/registry/pods/") + system_plane + "/" + program_ + "-" + node.name, flag_);
+      sighting =
+          co_await look_for_flag(scene_.etcd, std::string("/registry/pods/") + system_plane + "/" + program_ + "-" + node.name, flag_);
       if (!sighting.confirmed) break;
     }
     co_return sighting;
@@ -70,11 +77,14 @@ class StaticPodFlagFault final : public LastingFault {
   }
 
   Task<Result<void>> add_to_manifest(std::string node) {
-    client::machines::MachineFile file{std::string("${ROOT}") + client::machines::static_pod_directory + "/" + program_ + ".yaml", "", 0600};
+    client::machines::MachineFile file{std::string("${ROOT}") + client::machines::static_pod_directory + "/" + program_ + ".yaml", "",
+                                       0600};
     CO_TRY(const std::string before, co_await scene_.driver.machines().read_file(node, file.path));
     CO_TRY(Json pod, runtime::parse_yaml(before));
     const Json& containers = runtime::list_at(pod, {"spec", "containers"});
-    if (containers.empty() || !runtime::find(containers.front(), {"command"}).is_array()) co_return runtime::Error(runtime::ErrorCode::invalid, "the manifest of " + program_ + " on " + node + " has no command");
+    if (containers.empty() || !runtime::find(containers.front(), {"command"}).is_array()) {
+      co_return runtime::Error(runtime::ErrorCode::invalid, "the manifest of " + program_ + " on " + node + " has no command");
+    }
     pod["spec"]["containers"][0]["command"].push_back(flag_);
     file.content = pod.dump(2) + "\n";
     co_return co_await scene_.driver.machines().write_file(node, file);
@@ -108,12 +118,15 @@ bool is_flag(std::string_view text) {
   const std::string_view name = text.substr(2, equal - 2), value = text.substr(equal + 1);
   const auto of_name = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-'; };
   const auto of_value = [](char c) { return c > ' ' && c < 0x7f; };
-  return name.front() >= 'a' && std::all_of(name.begin(), name.end(), of_name) && !value.empty() && value.size() <= 200 && std::all_of(value.begin(), value.end(), of_value);
+  return name.front() >= 'a' && std::all_of(name.begin(), name.end(), of_name) && !value.empty() && value.size() <= 200 &&
+         std::all_of(value.begin(), value.end(), of_value);
 }
 
 std::optional<Objection> check_flag(const Circumstances& it) {
   const bool has_workload = it.process == "kube_apiserver" || it.process == "kube_scheduler" || it.process == "kube_controller_manager";
-  if (!has_workload) return Objection{"process", "is no component of the control plane; expected kube_apiserver, kube_scheduler or kube_controller_manager"};
+  if (!has_workload) {
+    return Objection{"process", "is no component of the control plane; expected kube_apiserver, kube_scheduler or kube_controller_manager"};
+  }
   return std::nullopt;
 }
 

@@ -1,4 +1,5 @@
-/// The owner of a cluster upgrades it by the means of its distribution, such as `kubeadm upgrade`. What runs afterwards is judged, not how it came there.
+/// The owner of a cluster upgrades it by the means of its distribution, such as `kubeadm upgrade`. What runs afterwards is judged, not how
+/// it came there.
 #include <map>
 
 #include "harness/cluster/existing_cluster.hpp"
@@ -42,7 +43,8 @@ class OwnerUpgrade final : public LastingFault {
     std::vector<std::string> counted;
     for (const auto& [version, count] : after.value().kubelets) counted.push_back(std::to_string(count) + " of " + version);
     sighting.confirmed = after.value().api != before_.api && has_arrived(after.value());
-    sighting.evidence = "the API is " + after.value().api + ", before it was " + before_.api + "; kubelets: " + runtime::joined(counted, ", ");
+    sighting.evidence =
+        "the API is " + after.value().api + ", before it was " + before_.api + "; kubelets: " + runtime::joined(counted, ", ");
     if (!has_arrived(after.value())) sighting.evidence += "; expected " + goal() + " everywhere";
     co_return sighting;
   }
@@ -59,7 +61,9 @@ class OwnerUpgrade final : public LastingFault {
     CO_TRY(const Json told, runtime::parse_json(version.value()));
     CO_TRY(const auto nodes, co_await scene_.admin.list(client::types::nodes));
     Versions found{runtime::text_at(told, {"gitVersion"})};
-    for (const client::ObjectPointer& node : nodes.items) ++found.kubelets[runtime::text_at(*node, {"status", "nodeInfo", "kubeletVersion"})];
+    for (const client::ObjectPointer& node : nodes.items) {
+      ++found.kubelets[runtime::text_at(*node, {"status", "nodeInfo", "kubeletVersion"})];
+    }
     co_return found;
   }
 
@@ -76,7 +80,8 @@ class OwnerUpgrade final : public LastingFault {
       const auto version = runtime::parse_version(text);
       return version && runtime::compare(version.value(), wanted.value()) == 0;
     };
-    return !wanted || (is_wanted(now.api) && std::ranges::all_of(now.kubelets, [&](const auto& kubelets) { return is_wanted(kubelets.first); }));
+    return !wanted ||
+           (is_wanted(now.api) && std::ranges::all_of(now.kubelets, [&](const auto& kubelets) { return is_wanted(kubelets.first); }));
   }
 
   Scene scene_;
@@ -85,7 +90,8 @@ class OwnerUpgrade final : public LastingFault {
 };
 
 std::unique_ptr<Fault> make_owner_upgrade(Order order) {
-  return std::make_unique<OwnerUpgrade>(order.scene, order.settings.flag("rollback") ? driver::ReleaseChange::rollback : driver::ReleaseChange::upgrade);
+  return std::make_unique<OwnerUpgrade>(order.scene,
+                                        order.settings.flag("rollback") ? driver::ReleaseChange::rollback : driver::ReleaseChange::upgrade);
 }
 
 }  // namespace
@@ -94,10 +100,15 @@ namespace types {
 
 FaultType owner_upgrade() {
   return {.word = "owner_upgrade",
-          .about = "an administrator's action: the cluster is upgraded by a command that the inventory names, such as a script around `kubeadm upgrade`",
+          .about =
+              "an administrator's action: the cluster is upgraded by a command that the inventory names, such as a script around `kubeadm "
+              "upgrade`",
           .witness = "the versions that the components report",
-          .keys = {Key{"rollback", Need::optional, "true: the command `rollback` runs instead, and must bring back the release with which the run began", language::FlagRule{}},
-                   Key{"background", Need::optional, "true: the next fault begins as soon as an API server or a kubelet has another release", language::FlagRule{}}},
+          .keys = {Key{"rollback", Need::optional,
+                       "true: the command `rollback` runs instead, and must bring back the release with which the run began",
+                       language::FlagRule{}},
+                   Key{"background", Need::optional,
+                       "true: the next fault begins as soon as an API server or a kubelet has another release", language::FlagRule{}}},
           .needs = driver::Capability::owner_upgrade,
           .effects = {history::Effect::upgrade_asked},
           .make = make_owner_upgrade};

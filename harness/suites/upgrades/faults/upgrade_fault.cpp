@@ -28,7 +28,9 @@ class UpgradeFault final : public LastingFault {
   /// The API server that is asked may be the one that is exchanged just then: then another is. To wish the same twice is harmless.
   Task<Result<void>> inject() override {
     const Json patch = {{"spec", wish_}};
-    const auto ask = [&] { return scene_.admin.patch(cluster::cluster_versions, "", cluster::cluster_version_name, client::PatchType::merge, patch, "", writer_); };
+    const auto ask = [&] {
+      return scene_.admin.patch(cluster::cluster_versions, "", cluster::cluster_version_name, client::PatchType::merge, patch, "", writer_);
+    };
     const auto changed = co_await ask_until_answered(scene_.driver.runtime(), ask);
     if (!changed) co_return runtime::wrap(changed.error(), "changing ClusterVersion " + std::string(cluster::cluster_version_name));
     co_return runtime::success();
@@ -39,7 +41,8 @@ class UpgradeFault final : public LastingFault {
     Sighting sighting;
     sighting.witness = "etcd";
     sighting.independent = true;
-    const std::string key = "/registry/" + cluster::cluster_versions.group + "/" + cluster::cluster_versions.plural + "/" + cluster::cluster_version_name;
+    const std::string key =
+        "/registry/" + cluster::cluster_versions.group + "/" + cluster::cluster_versions.plural + "/" + cluster::cluster_version_name;
     auto stored = co_await scene_.etcd.get(key);
     if (!stored || !stored.value()) {
       sighting.evidence = key + (stored ? " is not there" : ": " + stored.error().message);
@@ -75,8 +78,12 @@ std::string_view upgrade_goal_pattern() {
 }
 
 std::optional<Objection> check_upgrade(const Circumstances& it) {
-  if (!it.controllers.contains("version_operator")) return Objection{"kind", "no controller upgrades the cluster; expected controllers.version_operator"};
-  if (wished_spec(it.settings, [](const TimeSpan&) { return Duration::zero(); }).empty()) return Objection{"", "changes nothing; expected `to`, `automatic`, `delay`, `proving_time`, `paused`, `cancel` or `force`"};
+  if (!it.controllers.contains("version_operator")) {
+    return Objection{"kind", "no controller upgrades the cluster; expected controllers.version_operator"};
+  }
+  if (wished_spec(it.settings, [](const TimeSpan&) { return Duration::zero(); }).empty()) {
+    return Objection{"", "changes nothing; expected `to`, `automatic`, `delay`, `proving_time`, `paused`, `cancel` or `force`"};
+  }
   return std::nullopt;
 }
 
@@ -89,18 +96,25 @@ FaultType upgrade_cluster() {
           .about = "an administrator's action: an upgrade to another Kubernetes release is requested, paused, cancelled or reversed",
           .witness = "the object as stored in etcd",
           .keys = {Key{"to", Need::optional, "the release: a version, `next`, `previous` (the initial release), or the name of its `flaw`",
-                       language::TextRule{upgrade_goal_pattern(), is_upgrade_goal, "a release such as v1.33.12, next, previous, or the name of a flaw"}},
+                       language::TextRule{upgrade_goal_pattern(), is_upgrade_goal,
+                                          "a release such as v1.33.12, next, previous, or the name of a flaw"}},
                    Key{"automatic", Need::optional, "whether newer releases are installed automatically from now on", language::FlagRule{}},
-                   Key{"delay", Need::optional, "how long a release must have been available before an automatic upgrade", language::SpanRule{}},
-                   Key{"proving_time", Need::optional, "how long a new minor version behaves like the previous one, during which it can always be rolled back", language::SpanRule{.zero_allowed = true}},
+                   Key{"delay", Need::optional, "how long a release must have been available before an automatic upgrade",
+                       language::SpanRule{}},
+                   Key{"proving_time", Need::optional,
+                       "how long a new minor version behaves like the previous one, during which it can always be rolled back",
+                       language::SpanRule{.zero_allowed = true}},
                    Key{"paused", Need::optional, "whether an upgrade pauses before its next component from now on", language::FlagRule{}},
                    Key{"cancel", Need::optional, "true: the upgrade is rolled back", language::FlagRule{}},
                    Key{"force", Need::optional, "true: overrides the operator's safety checks", language::FlagRule{}},
-                   Key{"by", Need::optional, "who asks: the field manager of the change, which the history names; the harness when absent", language::name_rule()}},
+                   Key{"by", Need::optional, "who asks: the field manager of the change, which the history names; the harness when absent",
+                       language::name_rule()}},
           .needs_in_cluster = "the version operator",
           .effects = {history::Effect::upgrade_asked},
           .object = check_upgrade,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<UpgradeFault>(order.scene, wished_spec(order.settings, order.resolved), order.settings.text("by")); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+    return std::make_unique<UpgradeFault>(order.scene, wished_spec(order.settings, order.resolved), order.settings.text("by"));
+  }};
 }
 
 }  // namespace types

@@ -45,7 +45,8 @@ struct Instances {
     if (auto known = all.extract(seen.subject)) change.before = std::move(known.mapped());
     if (seen.gone) return change;
     const std::size_t slash = seen.subject.find('/');
-    Instance& now = all[seen.subject] = {seen, seen.subject.substr(0, slash), seen.subject.substr(slash + 1, seen.subject.find('/', slash + 1) - slash - 1)};
+    Instance& now = all[seen.subject] = {seen, seen.subject.substr(0, slash),
+                                         seen.subject.substr(slash + 1, seen.subject.find('/', slash + 1) - slash - 1)};
     if (auto version = runtime::parse_version(seen.version)) now.parsed = std::move(version.value());
     now.created = change.before ? change.before->created : seen.time;
     change.now = &now;

@@ -21,7 +21,13 @@ class Interrupted : public testing::Story {
   }
   void says(const char* version, const char* desired, bool progressing, const char* failure = "", int done = 3) {
     const Json components = Json::array({{{"name", "kube-apiserver"}, {"done", done}, {"of", 3}}});
-    event(ClusterVersion::kind, "version", {{"version", version}, {"desired", desired}, {"failure", failure}, {"progress", "3 of 9 done"}, {"components", components}, {"conditions", {{"Progressing", progressing ? "True" : "False"}}}});
+    event(ClusterVersion::kind, "version",
+          {{"version", version},
+           {"desired", desired},
+           {"failure", failure},
+           {"progress", "3 of 9 done"},
+           {"components", components},
+           {"conditions", {{"Progressing", progressing ? "True" : "False"}}}});
   }
   void interrupt() {
     const Json trigger = {{"when", "version_operator:api_server_replaced"}, {"seen", "1 of 3"}, {"sequence", 1}};
@@ -37,15 +43,19 @@ TEST(InterruptedUpgrade, IsToldByHowTheClusterEnded) {
     const char* why;
   } cases[] = {
       {"it goes on", [](Interrupted& it) { it.says(release_after, release_after, false); }, Aftermath::went_on, ""},
-      {"the release fails and is taken back", [](Interrupted& it) { it.says(release_before, release_after, false, "v1.33.12 failed"); }, Aftermath::taken_back, "v1.33.12 failed"},
+      {"the release fails and is taken back", [](Interrupted& it) { it.says(release_before, release_after, false, "v1.33.12 failed"); },
+       Aftermath::taken_back, "v1.33.12 failed"},
       {"its owner wants it back", [](Interrupted& it) { it.says(release_before, release_before, false); }, Aftermath::taken_back, ""},
-      {"a snapshot was left", [](Interrupted& it) {
-         it.event(history::EtcdRecovery::kind, "cluster", {{"store", "api"}, {"fromBackup", true}});
-         it.says(release_after, release_after, false);
-       },
-       Aftermath::restored, ""},
-      {"there is no way back from the middle", [](Interrupted& it) { it.says(release_before, release_before, false, "A person has to decide", 1); }, Aftermath::no_way_back, "A person has to decide"},
-      {"nor from the end", [](Interrupted& it) { it.says(release_after, release_before, false, "stored data"); }, Aftermath::no_way_back, "stored data"},
+      {"a snapshot was left",
+       [](Interrupted& it) {
+    it.event(history::EtcdRecovery::kind, "cluster", {{"store", "api"}, {"fromBackup", true}});
+    it.says(release_after, release_after, false);
+  }, Aftermath::restored, ""},
+      {"there is no way back from the middle",
+       [](Interrupted& it) { it.says(release_before, release_before, false, "A person has to decide", 1); }, Aftermath::no_way_back,
+       "A person has to decide"},
+      {"nor from the end", [](Interrupted& it) { it.says(release_after, release_before, false, "stored data"); }, Aftermath::no_way_back,
+       "stored data"},
       {"it does not get on", [](Interrupted& it) { it.says(release_before, release_after, true); }, Aftermath::stuck, "3 of 9 done"},
       {"nothing is heard any more", [](Interrupted&) {}, Aftermath::stuck, "3 of 9 done"},
   };

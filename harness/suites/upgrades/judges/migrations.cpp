@@ -30,16 +30,23 @@ MigrationCourse follow_migration(const Observed& run, const std::string& release
       const bool was_under_way = std::exchange(is_under_way, status->going_to == release && !status->back && goes_up(*status));
       course.attempts += is_under_way && !was_under_way;
       note_first(course.wanted, is_under_way, event.time);
-      note_first(course.changed, is_under_way && std::ranges::any_of(status->components, [](const auto& component) { return component.state != "NotStarted"; }), event.time);
+      note_first(
+          course.changed,
+          is_under_way && std::ranges::any_of(status->components, [](const auto& component) { return component.state != "NotStarted"; }),
+          event.time);
     }
-    if (const auto* const instance = event.as<InstanceSeen>()) note_first(course.changed, course.wanted && instance->version == release, event.time);
+    if (const auto* const instance = event.as<InstanceSeen>()) {
+      note_first(course.changed, course.wanted && instance->version == release, event.time);
+    }
     if (const auto* const marker = event.as<MigrationMarker>(); marker != nullptr && marker->subject == release) {
       course.has_marker = !marker->gone;
       note_first(course.marked, course.has_marker, event.time);
     }
     const auto* const job = event.as<MigrationJob>();
     if (job == nullptr || job->subject != release) continue;
-    if (course.jobs.insert(job->uid).second && (course.succeeded || course.has_marker)) found.at({"repeated", release}, event.time, "the migration to " + release + " ran again after it had succeeded");
+    if (course.jobs.insert(job->uid).second && (course.succeeded || course.has_marker)) {
+      found.at({"repeated", release}, event.time, "the migration to " + release + " ran again after it had succeeded");
+    }
     note_first(course.succeeded, job->succeeded, event.time);
     course.has_failed = job->failed;
   }
@@ -61,15 +68,28 @@ Findings judge_migrations(const Observed& run) {
       unseen = release;
       continue;
     }
-    const auto is_early = [&course](std::optional<Duration> time) { return time && (!course.succeeded || *time + heard_late_max < *course.succeeded); };
-    if (is_early(course.changed)) found.at({"skipped", release}, *course.changed, "a component went to " + release + " before its migration had succeeded");
-    if (is_early(course.marked)) found.at({"marked_early", release}, *course.marked, "the migration to " + release + " was marked as done before it had succeeded");
-    if (course.changed && !course.has_marker) found.missed({"unmarked", release}, {*course.changed, run.end}, "the migration to " + release + " has no marker");
-    if (course.jobs.size() > course.attempts) found.within({"retried", release}, {*course.wanted, run.end}, counted(course.jobs.size(), "migration Job") + " ran for " + counted(course.attempts, "upgrade") + " to " + release);
+    const auto is_early = [&course](std::optional<Duration> time) {
+      return time && (!course.succeeded || *time + heard_late_max < *course.succeeded);
+    };
+    if (is_early(course.changed)) {
+      found.at({"skipped", release}, *course.changed, "a component went to " + release + " before its migration had succeeded");
+    }
+    if (is_early(course.marked)) {
+      found.at({"marked_early", release}, *course.marked, "the migration to " + release + " was marked as done before it had succeeded");
+    }
+    if (course.changed && !course.has_marker) {
+      found.missed({"unmarked", release}, {*course.changed, run.end}, "the migration to " + release + " has no marker");
+    }
+    if (course.jobs.size() > course.attempts) {
+      found.within({"retried", release}, {*course.wanted, run.end},
+                   counted(course.jobs.size(), "migration Job") + " ran for " + counted(course.attempts, "upgrade") + " to " + release);
+    }
   }
   if (offered == 0) return found.left_out();
   if (!unseen.empty()) return found.cannot_tell("the migration to " + unseen + " has its marker, and its Job was not seen to succeed");
-  return jobs == 0 ? found.nothing_to_judge("no migration ran") : found.held_if(run.has_ended, counted(jobs, "migration Job") + ", none after a success, and no component changed before one");
+  return jobs == 0
+             ? found.nothing_to_judge("no migration ran")
+             : found.held_if(run.has_ended, counted(jobs, "migration Job") + ", none after a success, and no component changed before one");
 }
 
 }  // namespace
@@ -78,7 +98,9 @@ const GuaranteeType guarantee::migrated_once{
     .name = "migrated_once",
     .claim = "A release's migration succeeded before any component changed, and never ran again",
     .when = "a release has a `migration`",
-    .details = "A failed migration runs again only when the upgrade is requested again, and only a successful one gets a marker. Reads `migration_job`, `migration_marker`, `release_instance` and `cluster_version`.",
+    .details =
+        "A failed migration runs again only when the upgrade is requested again, and only a successful one gets a marker. Reads "
+        "`migration_job`, `migration_marker`, `release_instance` and `cluster_version`.",
     .requestable = true,
     .judge = judge_migrations};
 

@@ -21,7 +21,11 @@ class ExchangeStory : public testing::Story {
     return *this;
   }
   ExchangeStory& gives(const char* node, const std::string& release, runtime::Duration takes = 0s) {
-    exchanges_.push_back({{"machine", node}, {"program", "etcd"}, {"image", "etcd:" + release + "-0"}, {"asked", runtime::seconds(now_)}, {"done", runtime::seconds(now_ + takes)}});
+    exchanges_.push_back({{"machine", node},
+                          {"program", "etcd"},
+                          {"image", "etcd:" + release + "-0"},
+                          {"asked", runtime::seconds(now_)},
+                          {"done", runtime::seconds(now_ + takes)}});
     return *this;
   }
   ExchangeStory& goes_back() {

@@ -1,5 +1,5 @@
-// Components change their release in an order, and run side by side in versions, that Kubernetes allows; API servers are exchanged one at a time.
-// Source: kubernetes.io/releases/version-skew-policy.
+// Components change their release in an order, and run side by side in versions, that Kubernetes allows; API servers are exchanged one at a
+// time. Source: kubernetes.io/releases/version-skew-policy.
 #include "harness/check/plane_moves.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
@@ -23,7 +23,10 @@ class Order {
   void follow(const InstanceSeen& seen) {
     settle(seen.time);
     const InstanceChange change = instances_.apply(seen);
-    if (change.now != nullptr && change.now->runs && (!change.before || !change.before->runs || change.before->release() != change.now->release())) judge_new(*change.now, change.before && !change.before->ready);
+    if (change.now != nullptr && change.now->runs &&
+        (!change.before || !change.before->runs || change.before->release() != change.now->release())) {
+      judge_new(*change.now, change.before && !change.before->ready);
+    }
     if (seen.subject.starts_with(std::string(api_server_component) + "/")) judge_exchange(change, seen.time);
   }
 
@@ -61,14 +64,22 @@ class Order {
       const Instance &api = now.is_api_server() ? now : other, &one = now.is_api_server() ? other : now;
       if (one.asks_own && one.node != api.node) continue;
       const std::string skew = skew_between(one, api);
-      // A silent kubelet reports its upgrade when it is back, or only then finishes that of a pod, and the API servers may have been rolled back by then.
+      // A silent kubelet reports its upgrade when it is back, or only then finishes that of a pod, and the API servers may have been rolled
+      // back by then.
       const bool is_old_news = (now.component == "kubelet" ? was_unready : is_going_back) && served_[api.node].contains(now.version);
       const bool is_ahead = !now.is_api_server() && is_later && !is_old_news && compare(now.parsed, other.parsed) > 0;
       if (skew.empty() && !is_ahead) continue;
-      const std::string name = one.component + " " + one.version + " on " + one.node, api_name = "kube-apiserver " + api.version + " on " + api.node;
+      const std::string name = one.component + " " + one.version + " on " + one.node,
+                        api_name = "kube-apiserver " + api.version + " on " + api.node;
       // After the exchange of an API server our watch of Nodes may be back before that of pods.
       const bool may_be_cleared = (is_ahead || (is_later && now.effective_minor() > api.effective_minor())) && now.component == "kubelet";
-      suspicions_.push_back({{"skew", other.place()}, {other.time, now.time}, skew.empty() ? name + " was upgraded before " + api_name : name + " ran beside " + api_name + ", which it is " + skew, may_be_cleared ? api.node : "", may_be_cleared ? heard_late_max : 0s, now.effective_minor()});
+      suspicions_.push_back(
+          {{"skew", other.place()},
+           {other.time, now.time},
+           skew.empty() ? name + " was upgraded before " + api_name : name + " ran beside " + api_name + ", which it is " + skew,
+           may_be_cleared ? api.node : "",
+           may_be_cleared ? heard_late_max : 0s,
+           now.effective_minor()});
     }
   }
 
@@ -76,20 +87,27 @@ class Order {
   void judge_exchange(const InstanceChange& change, Duration time) {
     if (change.now != nullptr && change.now->ready && !change.now->leaves) {
       exchanged_.erase(change.now->node);
-      std::erase_if(suspicions_, [&change](const Suspicion& one) { return one.cleared_by == change.now->node && one.minor_needed <= change.now->effective_minor(); });
+      std::erase_if(suspicions_, [&change](const Suspicion& one) {
+        return one.cleared_by == change.now->node && one.minor_needed <= change.now->effective_minor();
+      });
     }
     if (!change.is_taken()) return;
     // A watch that begins anew shows all that happened meanwhile at once, in the order of names.
-    for (const auto& [node, other] : exchanged_)
-      suspicions_.push_back({{"at_once", change.before->place(), other.place()}, {std::min(other.time, change.before->time), time}, "the API server on " + change.before->node + " was stopped before the one on " + node + " served again", node, 20ms});
+    for (const auto& [node, other] : exchanged_) {
+      suspicions_.push_back({{"at_once", change.before->place(), other.place()},
+                             {std::min(other.time, change.before->time), time},
+                             "the API server on " + change.before->node + " was stopped before the one on " + node + " served again",
+                             node,
+                             20ms});
+    }
     if (retired.contains(change.before->node) && retired.at(change.before->node) <= time) return;
     exchanged_[change.before->node] = *change.before;
   }
 
   Findings& found_;
   Instances instances_;
-  std::map<std::string, runtime::Version> last_;         ///< by place
-  std::map<std::string, Instance> exchanged_;            ///< by node
+  std::map<std::string, runtime::Version> last_;  ///< by place
+  std::map<std::string, Instance> exchanged_;  ///< by node
   std::map<std::string, std::set<std::string>> served_;  ///< by node: all releases that its API server has run
   std::vector<Suspicion> suspicions_;
   std::set<std::string> told_;
@@ -99,7 +117,9 @@ class Order {
 void judge_etcd_backups(const Observed& run, Findings& found) {
   std::string to, backup;
   std::optional<std::string> outdated;  ///< the backup from before, until the first member has changed
-  const auto accuse = [&](const ClusterVersion& status) { found.at({"no_backup", "etcd"}, status.time, "a member of etcd went to " + to + ", and no backup had been taken for that"); };
+  const auto accuse = [&](const ClusterVersion& status) {
+    found.at({"no_backup", "etcd"}, status.time, "a member of etcd went to " + to + ", and no backup had been taken for that");
+  };
   for (const ClusterVersion* const status : run.all<ClusterVersion>()) {
     if (!status->etcd) continue;
     const bool has_arrived = !to.empty() && status->etcd->version == to;  // a sole member is never counted as done
@@ -123,7 +143,8 @@ Findings judge_order(const Observed& run) {
   order.settle(Duration::max());
   judge_etcd_backups(run, found);
   if (run.has_ended && order.changes == 0) return found.nothing_to_judge("no component changed its release");
-  return found.held_if(run.has_ended, counted(order.changes, "instance") + " changed the release, API servers one at a time, within the version skew");
+  return found.held_if(run.has_ended,
+                       counted(order.changes, "instance") + " changed the release, API servers one at a time, within the version skew");
 }
 
 }  // namespace
@@ -132,7 +153,10 @@ const GuaranteeType guarantee::releases_in_order{
     .name = "releases_in_order",
     .claim = "Components were upgraded in order, API servers one at a time, within the allowed version skew",
     .when = "a component changed its release",
-    .details = "API servers must be within one minor version of each other, and no other component newer than they are or too old for them. An API server's successor must be Ready before the next is replaced. etcd needs a new backup before each release. Reads `release_instance`.",
+    .details =
+        "API servers must be within one minor version of each other, and no other component newer than they are or too old for them. An "
+        "API server's successor must be Ready before the next is replaced. etcd needs a new backup before each release. Reads "
+        "`release_instance`.",
     .requestable = true,
     .judge = judge_order};
 

@@ -24,7 +24,10 @@ std::vector<Claim> claims_of(const ClusterVersion& now, const ClusterVersion* be
   const bool is_news = before == nullptr || before->version.empty() ? now.version == now.desired : now.version != before->version;
   // With the next upgrade under way, we have missed the status that made the claim.
   const bool has_gone_on = !now.going_to.empty() && now.going_to != now.version;
-  if (!now.version.empty() && is_news) claims.push_back({listed, now.version, now.time, has_gone_on ? std::max(news_within, now.time - (before == nullptr ? 0s : before->time)) : news_within});
+  if (!now.version.empty() && is_news) {
+    claims.push_back({listed, now.version, now.time,
+                      has_gone_on ? std::max(news_within, now.time - (before == nullptr ? 0s : before->time)) : news_within});
+  }
   for (const ClusterVersion::Component& component : now.components) {
     if (component.state == "Completed") claims.push_back({{component.name}, component.to, now.time, news_within});
   }
@@ -34,15 +37,20 @@ std::vector<Claim> claims_of(const ClusterVersion& now, const ClusterVersion* be
 void judge_claim(const Claim& claim, const Instances& instances, Findings& found) {
   for (const auto& [subject, instance] : instances.all) {
     const bool is_concerned = claim.components.empty() || claim.components.contains(instance.component);
-    if (is_concerned && instance.runs && !instance.leaves && instance.time + claim.news_within <= claim.time && instance.version != claim.version)
-      found.within({"claimed_early", instance.place()}, {instance.time, claim.time}, "the status said that " + (claim.components.size() == 1 ? *claim.components.begin() : "everything") + " runs " + claim.version + ", and " + instance.label() + " ran " + instance.version);
+    if (is_concerned && instance.runs && !instance.leaves && instance.time + claim.news_within <= claim.time &&
+        instance.version != claim.version) {
+      found.within({"claimed_early", instance.place()}, {instance.time, claim.time},
+                   "the status said that " + (claim.components.size() == 1 ? *claim.components.begin() : "everything") + " runs " +
+                       claim.version + ", and " + instance.label() + " ran " + instance.version);
+    }
   }
 }
 
 bool has_left_failure_behind(const ClusterVersion& before, const ClusterVersion& now) {
   if (!now.going_to.empty()) return now.going_to == now.desired && !now.back && !now.halted;
   // A sick cluster refuses each wish in the same words.
-  return now.is("Upgradeable") && !now.paused && !now.cancelled && before.going_to.empty() && before.desired != now.desired && before.failure == now.failure;
+  return now.is("Upgradeable") && !now.paused && !now.cancelled && before.going_to.empty() && before.desired != now.desired &&
+         before.failure == now.failure;
 }
 
 void judge_outdated(const Observed& run, Findings& found) {
@@ -53,10 +61,16 @@ void judge_outdated(const Observed& run, Findings& found) {
     const auto accuse = [&](const std::string& what) {
       if (told.insert(what).second) found.at({"outdated", "ClusterVersion"}, now->time, "the status still " + what);
     };
-    if (before != nullptr && !now->failure.empty() && has_left_failure_behind(*before, *now)) accuse("named a failure that was over: " + now->failure);
-    if (now->going_to.empty() && now->failure.starts_with("A person has to decide")) accuse("asked for an administrator's decision, with no upgrade in progress: " + now->failure);
+    if (before != nullptr && !now->failure.empty() && has_left_failure_behind(*before, *now)) {
+      accuse("named a failure that was over: " + now->failure);
+    }
+    if (now->going_to.empty() && now->failure.starts_with("A person has to decide")) {
+      accuse("asked for an administrator's decision, with no upgrade in progress: " + now->failure);
+    }
     // Kubelets get their turn in the second step alone.
-    if (now->on_trial_ms && (now->back || (now->component("kubelet") != nullptr && now->component("kubelet")->state == "Running"))) accuse("had " + now->going_to + " on trial");
+    if (now->on_trial_ms && (now->back || (now->component("kubelet") != nullptr && now->component("kubelet")->state == "Running"))) {
+      accuse("had " + now->going_to + " on trial");
+    }
     before = now;
   }
 }
@@ -70,7 +84,8 @@ Findings judge_status(const Observed& run) {
   const ClusterVersion* before = nullptr;
   std::size_t count = 0;
   const auto judge_until = [&](Duration now) {
-    std::erase_if(open, [&](const Claim& claim) { return now >= claim.time + status_watch_delay && (judge_claim(claim, instances, found), true); });
+    std::erase_if(
+        open, [&](const Claim& claim) { return now >= claim.time + status_watch_delay && (judge_claim(claim, instances, found), true); });
   };
   for (const Seen& event : run.events) {
     judge_until(event.time);
@@ -80,12 +95,15 @@ Findings judge_status(const Observed& run) {
     for (const ClusterVersion::Component& component : status->components) listed.insert(component.name);
     std::set<std::string> now;
     for (Claim& claim : claims_of(*status, std::exchange(before, status), listed)) {
-      if (!claimed.contains(*now.insert(runtime::joined(claim.components) + " " + claim.version).first)) ++count, open.push_back(std::move(claim));
+      if (!claimed.contains(*now.insert(runtime::joined(claim.components) + " " + claim.version).first)) {
+        ++count, open.push_back(std::move(claim));
+      }
     }
     claimed = std::move(now);
   }
   judge_until(run.end);
-  return count == 0 ? found.nothing_to_judge("no ClusterVersion reported a release") : found.held_if(run.has_ended, counted(count, "claim") + " of the status, each true when it was made");
+  return count == 0 ? found.nothing_to_judge("no ClusterVersion reported a release")
+                    : found.held_if(run.has_ended, counted(count, "claim") + " of the status, each true when it was made");
 }
 
 }  // namespace

@@ -18,7 +18,9 @@ class UpgradeStory : public testing::Story {
     event(ReleaseOffered::kind, old_release, {{"storage_version", 1}});
     event(ReleaseOffered::kind, new_release, {{"storage_version", 1}});
     for (const char* node : planes) {
-      for (const char* component : {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet"}) runs(component, node, old_release);
+      for (const char* component : {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet"}) {
+        runs(component, node, old_release);
+      }
     }
     runs("kubelet", "worker", old_release);
     says(old_release, old_release);
@@ -38,12 +40,14 @@ class UpgradeStory : public testing::Story {
     for (const char* node : planes) exchange(component, node, from, to);
   }
   void says(const char* version, const char* desired, const char* failure = "") {
-    event(ClusterVersion::kind, "version", {{"version", version}, {"desired", desired}, {"failure", failure}, {"components", Json::array()}});
+    event(ClusterVersion::kind, "version",
+          {{"version", version}, {"desired", desired}, {"failure", failure}, {"components", Json::array()}});
   }
   void completed(const char* component, const char* version) { reports(component, "Completed", version); }
   void reports(const char* component, const char* state, const char* version) {
     const Json entry = {{"name", component}, {"state", state}, {"to", version}};
-    event(ClusterVersion::kind, "version", {{"version", old_release}, {"desired", new_release}, {"failure", ""}, {"components", Json::array({entry})}});
+    event(ClusterVersion::kind, "version",
+          {{"version", old_release}, {"desired", new_release}, {"failure", ""}, {"components", Json::array({entry})}});
   }
   void fault(const char* kind, const std::string& node, const char* process = "") {
     event(history::event_kind::fault_injected, "f", {{"fault_kind", kind}, {"process", process}, {"targets", Json::array({node})}});
@@ -60,7 +64,9 @@ class UpgradeStory : public testing::Story {
   }
 
  private:
-  static std::string subject(const std::string& component, const std::string& node) { return component + "/" + node + (component == "kubelet" ? "" : "/pod"); }
+  static std::string subject(const std::string& component, const std::string& node) {
+    return component + "/" + node + (component == "kubelet" ? "" : "/pod");
+  }
 };
 
 struct UpgradeCase {
@@ -99,7 +105,8 @@ TEST(StaticPods, OfASoundReleaseMustNotBeRolledBackThoughNoKubeletReportedThem) 
     UpgradeStory story;
     if (flawed) story.event(ReleaseOffered::kind, new_release, {{"storage_version", 1}, {"flaw", "ends_at_start"}});
     story.event(InstanceSeen::kind, "kubelet/a", {{"version", old_release}, {"runs", true}, {"ready", true}, {"asks_own", true}});
-    story.event(ClusterVersion::kind, "version", {{"version", old_release}, {"desired", new_release}, {"going_to", new_release}, {"back", true}});
+    story.event(ClusterVersion::kind, "version",
+                {{"version", old_release}, {"desired", new_release}, {"going_to", new_release}, {"back", true}});
     story.says(old_release, new_release, "no progress");
     story.end();
     EXPECT_EQ(testing::judged(guarantee::upgrades_whole, story.record).verdict, flawed ? Verdict::pass : Verdict::fail);
@@ -110,74 +117,107 @@ TEST(ReleaseOrder, IsKeptByWhoeverGoesStepByStep) {
   const UpgradeCase cases[] = {
       {"a kubelet ahead of the version that the API servers emulate", Verdict::fail,
        [](UpgradeStory& s) {
-         for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, "1.32");
-         s.runs("kubelet", "worker", new_release);
-       }},
+    for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, "1.32");
+    s.runs("kubelet", "worker", new_release);
+  }},
       {"a kubelet that is heard of just before the end of the emulation", Verdict::pass,
        [](UpgradeStory& s) {
-         for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, node == planes[0] ? "1.32" : "");
-         s.runs("kubelet", "worker", new_release);
-         s.runs("kube-apiserver", planes[0], new_release);
-       }},
+    for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, node == planes[0] ? "1.32" : "");
+    s.runs("kubelet", "worker", new_release);
+    s.runs("kube-apiserver", planes[0], new_release);
+  }},
       {"a kubelet that is heard of just before an API server that still emulates", Verdict::fail,
        [](UpgradeStory& s) {
-         for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, node == planes[0] ? "1.32" : "");
-         s.runs("kubelet", "worker", new_release);
-         s.runs("kube-apiserver", planes[0], new_release, true, "1.32");
-       }},
+    for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, node == planes[0] ? "1.32" : "");
+    s.runs("kubelet", "worker", new_release);
+    s.runs("kube-apiserver", planes[0], new_release, true, "1.32");
+  }},
       {"a scheduler that emulates the same version as the API servers", Verdict::pass,
        [](UpgradeStory& s) {
-         for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, "1.32");
-         s.runs("kube-scheduler", "a", new_release, true, "1.32");
-       }},
+    for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, "1.32");
+    s.runs("kube-scheduler", "a", new_release, true, "1.32");
+  }},
       {"one node after the other, where each component asks the API server beside it", Verdict::pass,
        [](UpgradeStory& s) {
-         for (const std::string node : planes) {
-           s.exchange("kube-apiserver", node, old_release, new_release);
-           s.event(InstanceSeen::kind, "kube-scheduler/" + node + "/pod", {{"version", new_release}, {"runs", true}, {"ready", true}, {"asks_own", true}});
-         }
-       }},
+    for (const std::string node : planes) {
+      s.exchange("kube-apiserver", node, old_release, new_release);
+      s.event(InstanceSeen::kind, "kube-scheduler/" + node + "/pod",
+              {{"version", new_release}, {"runs", true}, {"ready", true}, {"asks_own", true}});
+    }
+  }},
       {"one node after the other, where components ask any API server", Verdict::fail,
        [](UpgradeStory& s) {
-         for (const std::string node : planes) s.exchange("kube-apiserver", node, old_release, new_release), s.exchange("kube-scheduler", node, old_release, new_release);
-       }},
+    for (const std::string node : planes) {
+      s.exchange("kube-apiserver", node, old_release, new_release), s.exchange("kube-scheduler", node, old_release, new_release);
+    }
+  }},
       {"a kubelet, and its last API server heard of a moment later", Verdict::pass,
        [](UpgradeStory& s) {
-         for (const char* node : {"a", "b"}) s.exchange("kube-apiserver", node, old_release, new_release);
-         s.runs("kubelet", "a", new_release);
-         s.runs("kube-apiserver", "c", new_release);
-       }},
+    for (const char* node : {"a", "b"}) s.exchange("kube-apiserver", node, old_release, new_release);
+    s.runs("kubelet", "a", new_release);
+    s.runs("kube-apiserver", "c", new_release);
+  }},
       {"a kubelet, and its last API server much later", Verdict::fail,
        [](UpgradeStory& s) {
-         for (const char* node : {"a", "b"}) s.exchange("kube-apiserver", node, old_release, new_release);
-         s.runs("kubelet", "a", new_release);
-         s.wait(std::chrono::seconds(5));
-         s.runs("kube-apiserver", "c", new_release);
-       }},
+    for (const char* node : {"a", "b"}) s.exchange("kube-apiserver", node, old_release, new_release);
+    s.runs("kubelet", "a", new_release);
+    s.wait(std::chrono::seconds(5));
+    s.runs("kube-apiserver", "c", new_release);
+  }},
       {"all in order", Verdict::pass, [](UpgradeStory& s) { s.upgrade(); }},
       {"nothing changes", Verdict::not_applicable, [](UpgradeStory&) {}},
-      {"two API servers at once", Verdict::fail, [](UpgradeStory& s) { s.taken("kube-apiserver", "a", old_release); s.taken("kube-apiserver", "b", old_release); }},
+      {"two API servers at once", Verdict::fail,
+       [](UpgradeStory& s) {
+    s.taken("kube-apiserver", "a", old_release);
+    s.taken("kube-apiserver", "b", old_release);
+  }},
       {"the next before the last is Ready", Verdict::fail,
-       [](UpgradeStory& s) { s.taken("kube-apiserver", "a", old_release); s.runs("kube-apiserver", "a", new_release, false); s.taken("kube-apiserver", "b", old_release); }},
+       [](UpgradeStory& s) {
+    s.taken("kube-apiserver", "a", old_release);
+    s.runs("kube-apiserver", "a", new_release, false);
+    s.taken("kube-apiserver", "b", old_release);
+  }},
       {"one after the other, seen at once by a watch that begins anew", Verdict::pass,
-       [](UpgradeStory& s) { s.taken("kube-apiserver", "a", old_release); s.taken("kube-apiserver", "b", old_release); s.runs("kube-apiserver", "a", new_release); s.runs("kube-apiserver", "b", new_release); s.seen_at_once(6); }},
+       [](UpgradeStory& s) {
+    s.taken("kube-apiserver", "a", old_release);
+    s.taken("kube-apiserver", "b", old_release);
+    s.runs("kube-apiserver", "a", new_release);
+    s.runs("kube-apiserver", "b", new_release);
+    s.seen_at_once(6);
+  }},
       {"two at once, each back after a second", Verdict::fail,
-       [](UpgradeStory& s) { s.taken("kube-apiserver", "a", old_release); s.taken("kube-apiserver", "b", old_release); s.wait(std::chrono::seconds(1)); s.runs("kube-apiserver", "a", new_release); s.runs("kube-apiserver", "b", new_release); }},
+       [](UpgradeStory& s) {
+    s.taken("kube-apiserver", "a", old_release);
+    s.taken("kube-apiserver", "b", old_release);
+    s.wait(std::chrono::seconds(1));
+    s.runs("kube-apiserver", "a", new_release);
+    s.runs("kube-apiserver", "b", new_release);
+  }},
       {"the scheduler first", Verdict::fail, [](UpgradeStory& s) { s.exchange_all("kube-scheduler"); }},
-      {"the scheduler first, by a patch", Verdict::fail, [](UpgradeStory& s) { s.exchange_all("kube-scheduler", old_release, "v1.32.14"); }},
+      {"the scheduler first, by a patch", Verdict::fail,
+       [](UpgradeStory& s) { s.exchange_all("kube-scheduler", old_release, "v1.32.14"); }},
       {"a kubelet first", Verdict::fail, [](UpgradeStory& s) { s.runs("kubelet", "worker", new_release); }},
       {"two minor versions at once", Verdict::fail, [](UpgradeStory& s) { s.exchange("kube-apiserver", "a", old_release, "v1.34.0"); }},
-      {"back in the order in which it came", Verdict::fail, [](UpgradeStory& s) { s.upgrade(); s.exchange_all("kube-apiserver", new_release, old_release); }},
+      {"back in the order in which it came", Verdict::fail,
+       [](UpgradeStory& s) {
+    s.upgrade();
+    s.exchange_all("kube-apiserver", new_release, old_release);
+  }},
       {"back in the other order", Verdict::pass,
        [](UpgradeStory& s) {
-         s.says(old_release, new_release);
-         s.exchange_all("kube-apiserver");
-         s.exchange_all("kube-scheduler");
-         s.exchange_all("kube-scheduler", new_release, old_release);
-         s.exchange_all("kube-apiserver", new_release, old_release);
-       }},
+    s.says(old_release, new_release);
+    s.exchange_all("kube-apiserver");
+    s.exchange_all("kube-scheduler");
+    s.exchange_all("kube-scheduler", new_release, old_release);
+    s.exchange_all("kube-apiserver", new_release, old_release);
+  }},
       {"one that a fault took beside one that is exchanged", Verdict::pass,
-       [](UpgradeStory& s) { s.fault("delete_pods", "a", "kube_apiserver"); s.taken("kube-apiserver", "a", old_release); s.taken("kube-apiserver", "b", old_release); s.runs("kube-apiserver", "b", new_release); }},
+       [](UpgradeStory& s) {
+    s.fault("delete_pods", "a", "kube_apiserver");
+    s.taken("kube-apiserver", "a", old_release);
+    s.taken("kube-apiserver", "b", old_release);
+    s.runs("kube-apiserver", "b", new_release);
+  }},
   };
   expect_verdicts(cases, guarantee::releases_in_order);
 }
@@ -186,7 +226,9 @@ TEST(ReleaseOrder, WantsANewBackupForEachReleaseOfEtcd) {
   const auto verdict_with = [](const char* second_backup) {
     UpgradeStory story;
     story.upgrade();
-    const auto says = [&story](const char* to, int done, const char* backup) { story.event(ClusterVersion::kind, "version", {{"etcd", {{"to", to}, {"done", done}, {"backup", backup}}}}); };
+    const auto says = [&story](const char* to, int done, const char* backup) {
+      story.event(ClusterVersion::kind, "version", {{"etcd", {{"to", to}, {"done", done}, {"backup", backup}}}});
+    };
     says("3.5.33", 0, "");
     says("3.5.33", 1, "at noon");
     says("3.6.6", 0, "at noon");
@@ -200,19 +242,48 @@ TEST(ReleaseOrder, WantsANewBackupForEachReleaseOfEtcd) {
 
 TEST(ReleaseStatus, IsTrueWhenItIsWritten) {
   const UpgradeCase cases[] = {
-      {"written last", Verdict::pass, [](UpgradeStory& s) { s.upgrade(); s.says(new_release, new_release); }},
-      {"written at the beginning", Verdict::fail, [](UpgradeStory& s) { s.says(new_release, new_release); s.wait(std::chrono::seconds(5)); s.upgrade(); }},
-      {"one kubelet short", Verdict::fail, [](UpgradeStory& s) { s.upgrade(); s.runs("kubelet", "worker", old_release); s.says(new_release, new_release); }},
-      {"a component completed", Verdict::pass, [](UpgradeStory& s) { s.exchange_all("kube-apiserver"); s.completed("kube-apiserver", new_release); }},
-      {"a component said to be completed", Verdict::fail, [](UpgradeStory& s) { s.exchange("kube-apiserver", "a", old_release, new_release); s.completed("kube-apiserver", new_release); }},
+      {"written last", Verdict::pass,
+       [](UpgradeStory& s) {
+    s.upgrade();
+    s.says(new_release, new_release);
+  }},
+      {"written at the beginning", Verdict::fail,
+       [](UpgradeStory& s) {
+    s.says(new_release, new_release);
+    s.wait(std::chrono::seconds(5));
+    s.upgrade();
+  }},
+      {"one kubelet short", Verdict::fail,
+       [](UpgradeStory& s) {
+    s.upgrade();
+    s.runs("kubelet", "worker", old_release);
+    s.says(new_release, new_release);
+  }},
+      {"a component completed", Verdict::pass,
+       [](UpgradeStory& s) {
+    s.exchange_all("kube-apiserver");
+    s.completed("kube-apiserver", new_release);
+  }},
+      {"a component said to be completed", Verdict::fail,
+       [](UpgradeStory& s) {
+    s.exchange("kube-apiserver", "a", old_release, new_release);
+    s.completed("kube-apiserver", new_release);
+  }},
       {"done by leaving a component out", Verdict::fail,
        [](UpgradeStory& s) {
-         s.event(ClusterVersion::kind, "version", {{"version", old_release}, {"desired", new_release}, {"components", Json::array({{{"name", "kubelet"}}})}});
-         s.exchange_all("kube-apiserver");
-         s.event(ClusterVersion::kind, "version", {{"version", new_release}, {"desired", new_release}, {"components", Json::array({{{"name", "kube-apiserver"}}})}});
-       }},
+    s.event(ClusterVersion::kind, "version",
+            {{"version", old_release}, {"desired", new_release}, {"components", Json::array({{{"name", "kubelet"}}})}});
+    s.exchange_all("kube-apiserver");
+    s.event(ClusterVersion::kind, "version",
+            {{"version", new_release}, {"desired", new_release}, {"components", Json::array({{{"name", "kube-apiserver"}}})}});
+  }},
       {"seen a moment before the last pod", Verdict::pass,
-       [](UpgradeStory& s) { s.upgrade(); s.runs("kubelet", "worker", old_release); s.says(new_release, new_release); s.runs("kubelet", "worker", new_release); }},
+       [](UpgradeStory& s) {
+    s.upgrade();
+    s.runs("kubelet", "worker", old_release);
+    s.says(new_release, new_release);
+    s.runs("kubelet", "worker", new_release);
+  }},
   };
   expect_verdicts(cases, guarantee::release_status_truthful);
 }
@@ -234,7 +305,8 @@ TEST(ReleaseStatus, JudgesAClaimThatWasHeardLateByWhatHasNotChangedSince) {
 }
 
 /// Of a sound release that is taken back so long after these faults, each of a kind and a process.
-Verdict of_rollback(const std::vector<std::pair<const char*, const char*>>& faults, std::chrono::seconds later, const char* failure = "no progress") {
+Verdict of_rollback(const std::vector<std::pair<const char*, const char*>>& faults, std::chrono::seconds later,
+                    const char* failure = "no progress") {
   UpgradeStory story;
   story.record.header.timers = history::kubernetes();
   story.says(old_release, new_release);
@@ -271,56 +343,75 @@ TEST(UpgradeWhole, NeedNotBeginWhileItsOwnerKeepsItCancelled) {
 
 TEST(UpgradeWhole, IsOneThatEndsWithOneRelease) {
   const UpgradeCase cases[] = {
-      {"all of it", Verdict::pass, [](UpgradeStory& s) { s.upgrade(); s.says(new_release, new_release); }},
+      {"all of it", Verdict::pass,
+       [](UpgradeStory& s) {
+    s.upgrade();
+    s.says(new_release, new_release);
+  }},
       {"nobody wanted any", Verdict::not_applicable, [](UpgradeStory&) {}},
-      {"half of it", Verdict::fail, [](UpgradeStory& s) { s.says(old_release, new_release); s.exchange_all("kube-apiserver"); }},
+      {"half of it", Verdict::fail,
+       [](UpgradeStory& s) {
+    s.says(old_release, new_release);
+    s.exchange_all("kube-apiserver");
+  }},
       {"nothing, and no reason", Verdict::fail, [](UpgradeStory& s) { s.says(old_release, new_release); }},
       {"taken back, and a reason", Verdict::pass,
        [](UpgradeStory& s) {
-         s.event(ReleaseOffered::kind, new_release, {{"storage_version", 1}, {"flaw", "ends_at_start"}});
-         s.exchange("kube-apiserver", "a", old_release, new_release);
-         s.exchange("kube-apiserver", "a", new_release, old_release);
-         s.says(old_release, new_release, "it ended again and again");
-       }},
+    s.event(ReleaseOffered::kind, new_release, {{"storage_version", 1}, {"flaw", "ends_at_start"}});
+    s.exchange("kube-apiserver", "a", old_release, new_release);
+    s.exchange("kube-apiserver", "a", new_release, old_release);
+    s.says(old_release, new_release, "it ended again and again");
+  }},
       {"taken back, though nothing is wrong with it", Verdict::fail,
-       [](UpgradeStory& s) { s.says(old_release, new_release); s.exchange("kube-apiserver", "a", old_release, new_release); s.exchange("kube-apiserver", "a", new_release, old_release); s.says(old_release, new_release, "no progress"); }},
-      {"refused to go back to what ran before", Verdict::pass, [](UpgradeStory& s) { s.upgrade(); s.says(new_release, new_release); s.says(new_release, old_release, "it could not read what is stored"); }},
+       [](UpgradeStory& s) {
+    s.says(old_release, new_release);
+    s.exchange("kube-apiserver", "a", old_release, new_release);
+    s.exchange("kube-apiserver", "a", new_release, old_release);
+    s.says(old_release, new_release, "no progress");
+  }},
+      {"refused to go back to what ran before", Verdict::pass,
+       [](UpgradeStory& s) {
+    s.upgrade();
+    s.says(new_release, new_release);
+    s.says(new_release, old_release, "it could not read what is stored");
+  }},
       {"taken back, as a fault disturbed it", Verdict::pass,
        [](UpgradeStory& s) {
-         s.says(old_release, new_release);
-         s.exchange("kube-apiserver", "a", old_release, new_release);
-         s.event(history::event_kind::fault_injected, "f", {{"fault_kind", "power_off"}, {"effects", {"power_lost", "node_silent"}}, {"targets", {"b"}}});
-         s.exchange("kube-apiserver", "a", new_release, old_release);
-         s.says(old_release, new_release, "no progress");
-       }},
+    s.says(old_release, new_release);
+    s.exchange("kube-apiserver", "a", old_release, new_release);
+    s.event(history::event_kind::fault_injected, "f",
+            {{"fault_kind", "power_off"}, {"effects", {"power_lost", "node_silent"}}, {"targets", {"b"}}});
+    s.exchange("kube-apiserver", "a", new_release, old_release);
+    s.says(old_release, new_release, "no progress");
+  }},
       {"taken back while it behaved as the one before", Verdict::pass,
        [](UpgradeStory& s) {
-         s.event(ReleaseOffered::kind, new_release, {{"storage_version", 2}, {"flaw", "newer_storage"}});
-         s.taken("kube-apiserver", "a", old_release);
-         s.runs("kube-apiserver", "a", new_release, true, "1.32");
-         s.runs("kube-apiserver", "a", old_release);
-         s.says(old_release, new_release, "it was slow");
-       }},
+    s.event(ReleaseOffered::kind, new_release, {{"storage_version", 2}, {"flaw", "newer_storage"}});
+    s.taken("kube-apiserver", "a", old_release);
+    s.runs("kube-apiserver", "a", new_release, true, "1.32");
+    s.runs("kube-apiserver", "a", old_release);
+    s.says(old_release, new_release, "it was slow");
+  }},
       {"left behaving as the one before", Verdict::fail,
        [](UpgradeStory& s) {
-         s.upgrade();
-         s.runs("kube-scheduler", "a", new_release, true, "1.32");
-         s.says(new_release, new_release);
-       }},
+    s.upgrade();
+    s.runs("kube-scheduler", "a", new_release, true, "1.32");
+    s.says(new_release, new_release);
+  }},
       {"gone to a release of which nothing is known", Verdict::pass,
        [](UpgradeStory& s) {
-         s.exchange("kube-apiserver", "a", old_release, "v1.33.99");
-         s.exchange("kube-apiserver", "a", "v1.33.99", old_release);
-         s.upgrade();
-         s.says(new_release, new_release);
-       }},
+    s.exchange("kube-apiserver", "a", old_release, "v1.33.99");
+    s.exchange("kube-apiserver", "a", "v1.33.99", old_release);
+    s.upgrade();
+    s.says(new_release, new_release);
+  }},
       {"taken back past a change of what is stored", Verdict::fail,
        [](UpgradeStory& s) {
-         s.event(ReleaseOffered::kind, new_release, {{"storage_version", 2}});
-         s.exchange("kube-apiserver", "a", old_release, new_release);
-         s.exchange("kube-apiserver", "a", new_release, old_release);
-         s.says(old_release, new_release, "it was slow");
-       }},
+    s.event(ReleaseOffered::kind, new_release, {{"storage_version", 2}});
+    s.exchange("kube-apiserver", "a", old_release, new_release);
+    s.exchange("kube-apiserver", "a", new_release, old_release);
+    s.says(old_release, new_release, "it was slow");
+  }},
   };
   expect_verdicts(cases, guarantee::upgrades_whole);
 }
@@ -330,48 +421,72 @@ TEST(OnlyDifferences, AreExchanged) {
       {"all for another release", Verdict::pass, [](UpgradeStory& s) { s.upgrade(); }},
       {"nobody", Verdict::not_applicable, [](UpgradeStory&) {}},
       {"one that had ended before anybody saw it taken", Verdict::pass,
-       [](UpgradeStory& s) { s.runs("kube-apiserver", "a", old_release, false); s.event(InstanceSeen::kind, "kube-apiserver/a/pod", {{"gone", true}}); s.runs("kube-apiserver", "a", new_release); }},
+       [](UpgradeStory& s) {
+    s.runs("kube-apiserver", "a", old_release, false);
+    s.event(InstanceSeen::kind, "kube-apiserver/a/pod", {{"gone", true}});
+    s.runs("kube-apiserver", "a", new_release);
+  }},
       {"one for its like", Verdict::fail, [](UpgradeStory& s) { s.exchange("kube-scheduler", "a", old_release, old_release); }},
       {"one that behaved as the version before for one that does not", Verdict::pass,
-       [](UpgradeStory& s) { s.runs("kube-scheduler", "a", new_release, true, "1.32"); s.exchange("kube-scheduler", "a", new_release, new_release); }},
-      {"one that a fault took", Verdict::pass, [](UpgradeStory& s) { s.fault("delete_pods", "a", "kube_scheduler"); s.exchange("kube-scheduler", "a", old_release, old_release); }},
+       [](UpgradeStory& s) {
+    s.runs("kube-scheduler", "a", new_release, true, "1.32");
+    s.exchange("kube-scheduler", "a", new_release, new_release);
+  }},
+      {"one that a fault took", Verdict::pass,
+       [](UpgradeStory& s) {
+    s.fault("delete_pods", "a", "kube_scheduler");
+    s.exchange("kube-scheduler", "a", old_release, old_release);
+  }},
       {"one for other flags", Verdict::pass,
        [](UpgradeStory& s) {
-         s.event(WorkloadSeen::kind, "Deployment/kube-scheduler", {{"version", old_release}, {"flags", Json::array({"kube-scheduler"})}});
-         s.event(WorkloadSeen::kind, "Deployment/kube-scheduler", {{"version", old_release}, {"flags", Json::array({"kube-scheduler", "--v=3"})}});
-         s.exchange("kube-scheduler", "a", old_release, old_release);
-       }},
+    s.event(WorkloadSeen::kind, "Deployment/kube-scheduler", {{"version", old_release}, {"flags", Json::array({"kube-scheduler"})}});
+    s.event(WorkloadSeen::kind, "Deployment/kube-scheduler",
+            {{"version", old_release}, {"flags", Json::array({"kube-scheduler", "--v=3"})}});
+    s.exchange("kube-scheduler", "a", old_release, old_release);
+  }},
       {"one whose exchange had begun when the upgrade turned back", Verdict::pass,
        [](UpgradeStory& s) {
-         s.completed("kube-scheduler", new_release);
-         s.taken("kube-scheduler", "a", old_release);
-         s.completed("kube-scheduler", old_release);
-         s.runs("kube-scheduler", "a", old_release);
-       }},
+    s.completed("kube-scheduler", new_release);
+    s.taken("kube-scheduler", "a", old_release);
+    s.completed("kube-scheduler", old_release);
+    s.runs("kube-scheduler", "a", old_release);
+  }},
       {"one that was taken after the upgrade had turned back", Verdict::fail,
        [](UpgradeStory& s) {
-         s.completed("kube-scheduler", new_release);
-         s.completed("kube-scheduler", old_release);
-         s.exchange("kube-scheduler", "a", old_release, old_release);
-       }},
+    s.completed("kube-scheduler", new_release);
+    s.completed("kube-scheduler", old_release);
+    s.exchange("kube-scheduler", "a", old_release, old_release);
+  }},
       {"one whose exchange was under way when the upgrade turned back", Verdict::pass,
        [](UpgradeStory& s) {
-         s.reports("kube-scheduler", "Running", new_release);
-         s.completed("kube-scheduler", old_release);
-         s.exchange("kube-scheduler", "a", old_release, old_release);
-       }},
+    s.reports("kube-scheduler", "Running", new_release);
+    s.completed("kube-scheduler", old_release);
+    s.exchange("kube-scheduler", "a", old_release, old_release);
+  }},
       {"a second one after that", Verdict::fail,
        [](UpgradeStory& s) {
-         s.reports("kube-scheduler", "Running", new_release);
-         s.completed("kube-scheduler", old_release);
-         for (const char* node : {"a", "b"}) s.exchange("kube-scheduler", node, old_release, old_release);
-       }},
+    s.reports("kube-scheduler", "Running", new_release);
+    s.completed("kube-scheduler", old_release);
+    for (const char* node : {"a", "b"}) s.exchange("kube-scheduler", node, old_release, old_release);
+  }},
       {"one that is back before the turn is heard of", Verdict::pass,
-       [](UpgradeStory& s) { s.reports("kube-apiserver", "Running", new_release); s.exchange("kube-apiserver", "a", old_release, old_release); s.reports("kube-apiserver", "Running", old_release); }},
+       [](UpgradeStory& s) {
+    s.reports("kube-apiserver", "Running", new_release);
+    s.exchange("kube-apiserver", "a", old_release, old_release);
+    s.reports("kube-apiserver", "Running", old_release);
+  }},
       {"one that is back long before the turn", Verdict::fail,
-       [](UpgradeStory& s) { s.reports("kube-apiserver", "Running", new_release); s.exchange("kube-apiserver", "a", old_release, old_release); s.wait(std::chrono::seconds(10)); s.reports("kube-apiserver", "Running", old_release); }},
+       [](UpgradeStory& s) {
+    s.reports("kube-apiserver", "Running", new_release);
+    s.exchange("kube-apiserver", "a", old_release, old_release);
+    s.wait(std::chrono::seconds(10));
+    s.reports("kube-apiserver", "Running", old_release);
+  }},
       {"one on a node that is drained", Verdict::not_applicable,
-       [](UpgradeStory& s) { s.event(history::event_kind::object, "Node/a", {{"unschedulable", true}}); s.exchange("kube-scheduler", "a", old_release, old_release); }},
+       [](UpgradeStory& s) {
+    s.event(history::event_kind::object, "Node/a", {{"unschedulable", true}});
+    s.exchange("kube-scheduler", "a", old_release, old_release);
+  }},
   };
   expect_verdicts(cases, guarantee::only_differences_exchanged);
 }
@@ -380,21 +495,25 @@ TEST(ComponentSettings, AreKept) {
   const UpgradeCase cases[] = {
       {"with one more flag", Verdict::pass,
        [](UpgradeStory& s) {
-         s.event(WorkloadSeen::kind, "Deployment/kube-scheduler", {{"version", old_release}, {"flags", Json::array({"kube-scheduler"})}});
-         s.event(WorkloadSeen::kind, "Deployment/kube-scheduler", {{"version", old_release}, {"flags", Json::array({"kube-scheduler", "--v=3"})}});
-         s.event(WorkloadSeen::kind, "Deployment/kube-scheduler", {{"version", new_release}, {"flags", Json::array({"kube-scheduler", "--v=3"})}});
-       }},
+    s.event(WorkloadSeen::kind, "Deployment/kube-scheduler", {{"version", old_release}, {"flags", Json::array({"kube-scheduler"})}});
+    s.event(WorkloadSeen::kind, "Deployment/kube-scheduler",
+            {{"version", old_release}, {"flags", Json::array({"kube-scheduler", "--v=3"})}});
+    s.event(WorkloadSeen::kind, "Deployment/kube-scheduler",
+            {{"version", new_release}, {"flags", Json::array({"kube-scheduler", "--v=3"})}});
+  }},
       {"lost with the old release", Verdict::fail,
        [](UpgradeStory& s) {
-         s.event(WorkloadSeen::kind, "Deployment/kube-scheduler", {{"version", old_release}, {"flags", Json::array({"kube-scheduler", "--v=3"})}});
-         s.event(WorkloadSeen::kind, "Deployment/kube-scheduler", {{"version", new_release}, {"flags", Json::array({"kube-scheduler"})}});
-       }},
+    s.event(WorkloadSeen::kind, "Deployment/kube-scheduler",
+            {{"version", old_release}, {"flags", Json::array({"kube-scheduler", "--v=3"})}});
+    s.event(WorkloadSeen::kind, "Deployment/kube-scheduler", {{"version", new_release}, {"flags", Json::array({"kube-scheduler"})}});
+  }},
       {"a release's own flag", Verdict::pass,
        [](UpgradeStory& s) {
-         s.event(WorkloadSeen::kind, "DaemonSet/kube-apiserver", {{"version", old_release}, {"flags", Json::array({"kube-apiserver"})}});
-         s.event(WorkloadSeen::kind, "DaemonSet/kube-apiserver", {{"version", new_release}, {"flags", Json::array({"kube-apiserver", "--emulated-version=1.32"})}});
-         s.event(WorkloadSeen::kind, "DaemonSet/kube-apiserver", {{"version", new_release}, {"flags", Json::array({"kube-apiserver"})}});
-       }},
+    s.event(WorkloadSeen::kind, "DaemonSet/kube-apiserver", {{"version", old_release}, {"flags", Json::array({"kube-apiserver"})}});
+    s.event(WorkloadSeen::kind, "DaemonSet/kube-apiserver",
+            {{"version", new_release}, {"flags", Json::array({"kube-apiserver", "--emulated-version=1.32"})}});
+    s.event(WorkloadSeen::kind, "DaemonSet/kube-apiserver", {{"version", new_release}, {"flags", Json::array({"kube-apiserver"})}});
+  }},
   };
   expect_verdicts(cases, guarantee::component_settings_kept);
 }

@@ -34,24 +34,35 @@ class Care {
     if (change.is_taken() && change.before->is_api_server()) judge_turn(seen.time, *change.before);
     if (change.now != nullptr && !change.now->ready) down_since_.try_emplace(seen.subject, seen.time);
     else down_since_.erase(seen.subject);
-    if (upgrades == 0 || !change.before || change.now == nullptr || change.now->component != "kubelet" || change.before->version == change.now->version) return;
+    if (upgrades == 0 || !change.before || change.now == nullptr || change.now->component != "kubelet" ||
+        change.before->version == change.now->version) {
+      return;
+    }
     // The pods of a node that is called silent stay, and so do pods that have no other node to go to.
     const std::string& node = change.now->node;
     const Duration closed = closed_since_.contains(node) ? closed_since_.at(node) : seen.time;
-    const auto refuge = std::ranges::find_if(workload_.workers, [&](const auto& worker) { return worker.first != node && worker.second + run_.look < closed; });
+    const auto refuge = std::ranges::find_if(
+        workload_.workers, [&](const auto& worker) { return worker.first != node && worker.second + run_.look < closed; });
     const auto stayed = std::ranges::find_if(workload_.node_of, [&node](const auto& pod) { return pod.second == node; });
-    if (stayed != workload_.node_of.end() && change.before->ready && refuge != workload_.workers.end())
-      found_.within({"not_drained", node, refuge->first}, {closed, seen.time}, "the kubelet of " + node + " was replaced while " + stayed->first + " ran there");
+    if (stayed != workload_.node_of.end() && change.before->ready && refuge != workload_.workers.end()) {
+      found_.within({"not_drained", node, refuge->first}, {closed, seen.time},
+                    "the kubelet of " + node + " was replaced while " + stayed->first + " ran there");
+    }
   }
 
   /// An API server that is down comes first: its exchange costs nobody anything, while that of a sound one leaves the cluster two short.
   void judge_turn(Duration now, const Instance& taken) {
     if (status_ == nullptr || status_->going_to.empty() || status_->back) return;
-    const Duration told_late_max = heard_late_max + (run_.has_real_api_server() ? 2 * real_api_server_start_max : 0s);  // a real one ends and starts before its mirror pod goes
+    // A real one ends and starts before its mirror pod goes.
+    const Duration told_late_max = heard_late_max + (run_.has_real_api_server() ? 2 * real_api_server_start_max : 0s);
     for (const auto& [subject, other] : instances_.all) {
       if (!other.is_api_server() || other.ready || other.leaves || other.node == taken.node || other.release() != taken.release()) continue;
       const Duration since = down_since_.at(subject);
-      if (now - since > told_late_max) found_.within({"out_of_turn", taken.place()}, {since, now}, "the API server of " + taken.node + " was replaced before that of " + other.node + ", which had been down since " + describe(since));
+      if (now - since > told_late_max) {
+        found_.within({"out_of_turn", taken.place()}, {since, now},
+                      "the API server of " + taken.node + " was replaced before that of " + other.node + ", which had been down since " +
+                          describe(since));
+      }
     }
   }
 
@@ -60,24 +71,36 @@ class Care {
     if (!now.going_to.empty() && before.going_to.empty()) judge_beginning(now);
     // One that it decides without is overtaken by those that should follow it. The operator's own pods may be somebody else's business.
     for (const ClusterVersion::Component& component : before.components) {
-      if (!now.going_to.empty() && component.name != "version-operator" && now.component(component.name) == nullptr) accuse("left_out", "the upgrade continued without " + component.name);
+      if (!now.going_to.empty() && component.name != "version-operator" && now.component(component.name) == nullptr) {
+        accuse("left_out", "the upgrade continued without " + component.name);
+      }
     }
-    if (!now.going_to.empty() && !now.back && !now.halted && now.cancelled && now.seen) accuse("cancelled", "the upgrade to " + now.going_to + " continues, though it is cancelled");
+    if (!now.going_to.empty() && !now.back && !now.halted && now.cancelled && now.seen) {
+      accuse("cancelled", "the upgrade to " + now.going_to + " continues, though it is cancelled");
+    }
     was_automatic_ = was_automatic_ || now.automatic;
     if (now.back) taken_back_.insert(now.going_to);
     if (now.desired == before.desired || !now.own_wish) return;
     // A cluster that was made for the run has been offered nothing before that began.
     const bool is_young = run_.header.driver == "sim" || run_.header.driver == "process";
     const Duration delay = std::min(before.delay, now.delay);
-    if (taken_back_.contains(now.desired)) accuse("chose_again", "the operator chose " + now.desired + ", which had been rolled back");
-    else if (is_young && now.time < delay) found_.within({"chose_early", "version-operator"}, {0s, now.time}, "the operator chose " + now.desired + " before the delay of " + describe(delay) + " was over");
-    else if (!was_automatic_) accuse("chose_unasked", "the operator chose " + now.desired + " without permission");
+    if (taken_back_.contains(now.desired)) {
+      accuse("chose_again", "the operator chose " + now.desired + ", which had been rolled back");
+    } else if (is_young && now.time < delay) {
+      found_.within({"chose_early", "version-operator"}, {0s, now.time},
+                    "the operator chose " + now.desired + " before the delay of " + describe(delay) + " was over");
+    } else if (!was_automatic_) {
+      accuse("chose_unasked", "the operator chose " + now.desired + " without permission");
+    }
   }
 
   void judge_beginning(const ClusterVersion& now) {
     ++upgrades;
     for (const auto& [node, since] : unwell_since_) {
-      if (!now.force && now.time - since > run_.look) found_.within({"sick_cluster", node}, {since, now.time}, "an upgrade began, and " + node + " had not been Ready since " + describe(since));
+      if (!now.force && now.time - since > run_.look) {
+        found_.within({"sick_cluster", node}, {since, now.time},
+                      "an upgrade began, and " + node + " had not been Ready since " + describe(since));
+      }
     }
   }
 
@@ -87,14 +110,16 @@ class Care {
   Instances instances_;
   const ClusterVersion* status_ = nullptr;
   std::map<std::string, Duration> unwell_since_, closed_since_;  ///< by node
-  std::map<std::string, Duration> down_since_;                   ///< by instance
+  std::map<std::string, Duration> down_since_;  ///< by instance
   std::set<std::string> taken_back_;
   bool was_automatic_ = false;
 };
 
 Findings judge_care(const Observed& run) {
   Findings found;
-  if (std::ranges::all_of(run.all<ClusterVersion>(), [](const ClusterVersion* status) { return status->going_to.empty(); })) return found.nothing_to_judge("no upgrade began");
+  if (std::ranges::all_of(run.all<ClusterVersion>(), [](const ClusterVersion* status) { return status->going_to.empty(); })) {
+    return found.nothing_to_judge("no upgrade began");
+  }
   Care care(run, found);
   for (const Seen& event : run.events) care.follow(event);
   judge_own_etcd(run, found);
@@ -105,9 +130,16 @@ Findings judge_care(const Observed& run) {
 
 const GuaranteeType guarantee::upgrades_careful{
     .name = "upgrades_careful",
-    .claim = "The version operator did only what the administrator allowed, started no upgrade on an unhealthy cluster, and drained each worker first",
+    .claim =
+        "The version operator did only what the administrator allowed, started no upgrade on an unhealthy cluster, and drained each worker "
+        "first",
     .when = "an upgrade started",
-    .details = "Without `force`, no upgrade may start while a node is NotReady or etcd cannot spare a member. A cancelled upgrade must stop, an API server that is down is replaced first, and a rolled-back release is not retried automatically. The status must list every component, and be right about etcd's release and backup. No etcd member may be replaced while another is down or partitioned, or be rolled back from a release that it never had. Reads `cluster_version`, `release_instance`, `upgrade_backups`, `machine_requests`, `level` and `object`.",
+    .details =
+        "Without `force`, no upgrade may start while a node is NotReady or etcd cannot spare a member. A cancelled upgrade must stop, an "
+        "API server that is down is replaced first, and a rolled-back release is not retried automatically. The status must list every "
+        "component, and be right about etcd's release and backup. No etcd member may be replaced while another is down or partitioned, or "
+        "be rolled back from a release that it never had. Reads `cluster_version`, `release_instance`, `upgrade_backups`, "
+        "`machine_requests`, `level` and `object`.",
     .judge = judge_care};
 
 }  // namespace skidpad::suites::upgrades

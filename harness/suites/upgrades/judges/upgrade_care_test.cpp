@@ -16,8 +16,12 @@ class CareStory : public testing::Story {
     event("object", "Pod/default/web-1-a", {{"layer", "workload"}, {"healthy", true}, {"node", "a"}});
     wait(1min);
   }
-  CareStory& worker(const std::string& name, bool healthy) { return told("object", "Node/" + name, {{"worker", true}, {"healthy", healthy}}); }
-  CareStory& kubelet(const char* version) { return told(InstanceSeen::kind, "kubelet/a", {{"version", version}, {"runs", true}, {"ready", true}}); }
+  CareStory& worker(const std::string& name, bool healthy) {
+    return told("object", "Node/" + name, {{"worker", true}, {"healthy", healthy}});
+  }
+  CareStory& kubelet(const char* version) {
+    return told(InstanceSeen::kind, "kubelet/a", {{"version", version}, {"runs", true}, {"ready", true}});
+  }
   CareStory& says(const char* status) { return told(ClusterVersion::kind, "version", Json::parse(status)); }
   CareStory& begins() { return says(R"({"desired":"v1.32.2","going_to":"v1.32.2"})"); }
   CareStory& later(runtime::Duration time) {
@@ -44,13 +48,24 @@ TEST(UpgradeCare, BeginsNothingOnASickCluster) {
 TEST(UpgradeCare, DrainsWherePodsHaveARefuge) {
   EXPECT_EQ(CareStory().begins().kubelet("v1.32.2").verdict(), Verdict::fail);
   EXPECT_EQ(CareStory().begins().worker("b", false).kubelet("v1.32.2").verdict(), Verdict::pass);
-  EXPECT_EQ(CareStory().begins().told("object", "Pod/default/web-1-a", {{"layer", "workload"}, {"change", "deleted"}}).kubelet("v1.32.2").verdict(), Verdict::pass);
+  EXPECT_EQ(CareStory()
+                .begins()
+                .told("object", "Pod/default/web-1-a", {{"layer", "workload"}, {"change", "deleted"}})
+                .kubelet("v1.32.2")
+                .verdict(),
+            Verdict::pass);
 }
 
 TEST(UpgradeCare, ExchangesTheApiServerFirstThatIsDown) {
   const Json ready = {{"version", "v1.32.1"}, {"ready", true}}, down = {{"version", "v1.32.1"}}, gone = {{"gone", true}};
   const auto exchanges = [&](const char* server, runtime::Duration down_for) {
-    return CareStory().told(InstanceSeen::kind, "kube-apiserver/x/1", ready).begins().told(InstanceSeen::kind, "kube-apiserver/y/2", down).later(down_for).told(InstanceSeen::kind, server, gone).verdict();
+    return CareStory()
+        .told(InstanceSeen::kind, "kube-apiserver/x/1", ready)
+        .begins()
+        .told(InstanceSeen::kind, "kube-apiserver/y/2", down)
+        .later(down_for)
+        .told(InstanceSeen::kind, server, gone)
+        .verdict();
   };
   EXPECT_EQ(exchanges("kube-apiserver/x/1", 1min), Verdict::fail);
   EXPECT_EQ(exchanges("kube-apiserver/y/2", 1min), Verdict::pass);
@@ -64,7 +79,13 @@ TEST(UpgradeCare, LeavesNoComponentOut) {
 }
 
 TEST(UpgradeCare, NotesOnlyBackupsThatThereAre) {
-  const auto ends_with = [](Json nodes) { return CareStory().begins().says(R"({"etcd":{"backup":"2026-01-01T00:05:00Z"}})").told(UpgradeBackups::kind, "after", {{"nodes", std::move(nodes)}}).verdict(); };
+  const auto ends_with = [](Json nodes) {
+    return CareStory()
+        .begins()
+        .says(R"({"etcd":{"backup":"2026-01-01T00:05:00Z"}})")
+        .told(UpgradeBackups::kind, "after", {{"nodes", std::move(nodes)}})
+        .verdict();
+  };
   EXPECT_EQ(ends_with(Json::array()), Verdict::fail);
   EXPECT_EQ(ends_with(Json::array({"x"})), Verdict::pass);
 }
@@ -87,7 +108,8 @@ TEST(UpgradeCare, ChoosesOnlyWhatIsAllowed) {
 TEST(UpgradeCare, BeginsNothingWhileEtcdCanSpareNoMember) {
   const auto begins = [](const char* fault, int healthy, int wanted, runtime::Duration later) {
     CareStory story;
-    story.told("fault_injected", "f", {{"fault_kind", fault}, {"process", "etcd"}, {"targets", {"x"}}}).told("level", "etcd", {{"healthy", healthy}, {"wanted", wanted}});
+    story.told("fault_injected", "f", {{"fault_kind", fault}, {"process", "etcd"}, {"targets", {"x"}}})
+        .told("level", "etcd", {{"healthy", healthy}, {"wanted", wanted}});
     return story.later(later).begins().told("fault_healed", "f", Json::object()).verdict();
   };
   EXPECT_EQ(begins("kill_process", 2, 3, 1min), Verdict::fail);
@@ -98,7 +120,13 @@ TEST(UpgradeCare, BeginsNothingWhileEtcdCanSpareNoMember) {
 
 TEST(UpgradeCare, TakesEtcdBackWhollyAndForGood) {
   const auto after_way_back = [](const char* status, const char* runs) {
-    return CareStory().begins().says(R"({"etcd":{"to":"3.5.33"}})").says(R"({"etcd_back":"3.5.33"})").says(status).told(UpgradeBackups::kind, "after", {{"etcd", {{"x", runs}}}}).verdict();
+    return CareStory()
+        .begins()
+        .says(R"({"etcd":{"to":"3.5.33"}})")
+        .says(R"({"etcd_back":"3.5.33"})")
+        .says(status)
+        .told(UpgradeBackups::kind, "after", {{"etcd", {{"x", runs}}}})
+        .verdict();
   };
   EXPECT_EQ(after_way_back(R"({"etcd":{"version":"3.5.4"}})", "3.5.4"), Verdict::pass);
   EXPECT_EQ(after_way_back(R"({"etcd":{"version":"3.5.4"}})", "3.5.33"), Verdict::fail);

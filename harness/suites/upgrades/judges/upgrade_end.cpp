@@ -1,5 +1,5 @@
-// How an upgrade ends: everything runs one release, the desired one or the one before with a reason; no API server goes back to a release that cannot read
-// what is stored; and a sound release is not rolled back.
+// How an upgrade ends: everything runs one release, the desired one or the one before with a reason; no API server goes back to a release
+// that cannot read what is stored; and a sound release is not rolled back.
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
 
@@ -39,8 +39,13 @@ Course follow(const Observed& run, Findings& found) {
     if (now == nullptr || !now->is_api_server() || !now->runs) continue;
     course.tried.insert(now->version);
     std::string& before = served[now->node];
-    const bool cannot_read = storage_versions.contains(before) && storage_versions.contains(now->version) && storage_versions.at(before) > storage_versions.at(now->version);
-    if (cannot_read) found.at({"unreadable", now->place()}, event.time, "the API server on " + now->node + " went from " + before + " back to " + now->version + ", which cannot read what is stored");
+    const bool cannot_read = storage_versions.contains(before) && storage_versions.contains(now->version) &&
+                             storage_versions.at(before) > storage_versions.at(now->version);
+    if (cannot_read) {
+      found.at(
+          {"unreadable", now->place()}, event.time,
+          "the API server on " + now->node + " went from " + before + " back to " + now->version + ", which cannot read what is stored");
+    }
     // One that behaves as another version stores what that one can read.
     if (now->emulated.empty() && (now->ready || cannot_read)) before = now->version;
   }
@@ -53,14 +58,19 @@ Findings judge_whole(const Observed& run) {
   if (course.status == nullptr) return found.nothing_to_judge("no ClusterVersion was watched");
   if (course.desired.size() < 2) return found.nothing_to_judge("no other release was desired");
   const ClusterVersion& status = *course.status;
-  const auto accuse = [&](std::string_view rule, std::string evidence) { found.missed({rule, "cluster"}, {run.end, run.end}, std::move(evidence)); };
+  const auto accuse = [&](std::string_view rule, std::string evidence) {
+    found.missed({rule, "cluster"}, {run.end, run.end}, std::move(evidence));
+  };
   std::map<std::string, std::vector<std::string>> by_release;
   for (const auto& [subject, instance] : course.instances.all) {
-    if (instance.runs && (status.components.empty() || status.component(instance.component) != nullptr)) by_release[instance.release()].push_back(instance.label());
+    if (instance.runs && (status.components.empty() || status.component(instance.component) != nullptr)) {
+      by_release[instance.release()].push_back(instance.label());
+    }
   }
   for (const auto& [subject, instance] : course.instances.all) {
     const auto runs_there = [place = instance.place()](const auto& other) { return other.second.runs && other.second.place() == place; };
-    const bool is_missed = !instance.runs && !instance.leaves && status.component(instance.component) != nullptr && std::ranges::none_of(course.instances.all, runs_there);
+    const bool is_missed = !instance.runs && !instance.leaves && status.component(instance.component) != nullptr &&
+                           std::ranges::none_of(course.instances.all, runs_there);
     if (is_missed) found.lasted({"not_running", instance.place()}, {instance.time, run.end}, run.look, instance.label() + " did not run");
   }
   if (by_release.empty()) return found.cannot_tell("no instance was seen to run in the end");
@@ -72,11 +82,20 @@ Findings judge_whole(const Observed& run) {
   }
   const std::string &runs = by_release.begin()->first, &wanted = status.desired;
   const bool is_held_by_owner = status.cancelled && !course.tried.contains(wanted);
-  if (runs != wanted && status.failure.empty() && !is_held_by_owner) accuse("unexplained", "in the end everything runs " + runs + " where " + wanted + " is desired, and the status names no failure");
-  if (runs != status.version) accuse("status", "in the end everything runs " + runs + ", and the status says " + (status.version.empty() ? "nothing" : status.version));
-  if (runs != wanted && course.tried.contains(wanted) && !course.flawed.contains(wanted) && !course.is_cancelled)
-    found.within({status.failure.find("version-operator") == std::string::npos ? "sound_release" : "sound_operator", wanted}, course.attempt, "everything was rolled back to " + runs + ", though " + wanted + " has no flaw: " + status.failure);
-  return found.held_if(run.has_ended, "everything runs " + runs + (runs == wanted || status.failure.empty() ? "" : ", and the status says why it is not " + wanted));
+  if (runs != wanted && status.failure.empty() && !is_held_by_owner) {
+    accuse("unexplained", "in the end everything runs " + runs + " where " + wanted + " is desired, and the status names no failure");
+  }
+  if (runs != status.version) {
+    accuse("status",
+           "in the end everything runs " + runs + ", and the status says " + (status.version.empty() ? "nothing" : status.version));
+  }
+  if (runs != wanted && course.tried.contains(wanted) && !course.flawed.contains(wanted) && !course.is_cancelled) {
+    found.within({status.failure.find("version-operator") == std::string::npos ? "sound_release" : "sound_operator", wanted},
+                 course.attempt, "everything was rolled back to " + runs + ", though " + wanted + " has no flaw: " + status.failure);
+  }
+  return found.held_if(
+      run.has_ended,
+      "everything runs " + runs + (runs == wanted || status.failure.empty() ? "" : ", and the status says why it is not " + wanted));
 }
 
 Findings judge_completes(const Observed& run) {
@@ -85,15 +104,24 @@ Findings judge_completes(const Observed& run) {
   if (last == nullptr) return found.nothing_to_judge("no ClusterVersion was watched");
   for (const ClusterVersion* const status : run.all<ClusterVersion>()) {
     if (!status->back && !status->halted && status->etcd_back.empty()) continue;
-    found.at({"given_up", "cluster"}, status->time, status->back ? "the upgrade was rolled back: " + status->failure : status->halted ? "the operator left the decision to an administrator"
-                                                                                                                                      : "etcd " + status->etcd_back + " was rolled back");
+    found.at({"given_up", "cluster"}, status->time,
+             status->back     ? "the upgrade was rolled back: " + status->failure
+             : status->halted ? "the operator left the decision to an administrator"
+                              : "etcd " + status->etcd_back + " was rolled back");
     return found.cannot_tell("given up");
   }
   if (!run.has_ended) return found.held_if(false, "");
-  if (last->version != last->desired) found.missed({"unfinished", "cluster"}, {run.end, run.end}, "in the end " + last->version + " runs where " + last->desired + " is desired" + (last->progress.empty() ? "" : ": " + last->progress));
+  if (last->version != last->desired) {
+    found.missed({"unfinished", "cluster"}, {run.end, run.end},
+                 "in the end " + last->version + " runs where " + last->desired + " is desired" +
+                     (last->progress.empty() ? "" : ": " + last->progress));
+  }
   const std::string etcd = last->of_etcd().version.value_or("");
   for (const ReleaseOffered* const offer : run.all<ReleaseOffered>()) {
-    if (offer->subject == last->version && !etcd.empty() && !offer->etcd.empty() && etcd != offer->etcd) found.missed({"unfinished", "etcd"}, {run.end, run.end}, "in the end etcd is " + etcd + ", and " + last->version + " brings " + offer->etcd);
+    if (offer->subject == last->version && !etcd.empty() && !offer->etcd.empty() && etcd != offer->etcd) {
+      found.missed({"unfinished", "etcd"}, {run.end, run.end},
+                   "in the end etcd is " + etcd + ", and " + last->version + " brings " + offer->etcd);
+    }
   }
   return found.held(last->version + " runs, and nothing was rolled back");
 }
@@ -117,7 +145,9 @@ const GuaranteeType guarantee::upgrades_whole{
     .name = "upgrades_whole",
     .claim = "At the end, all components ran either the desired release or the previous one, and the ClusterVersion reported which and why",
     .when = "another release was requested",
-    .details = "A release without a flaw must not be rolled back, and no API server may return to a release that cannot read the stored data. Reads `cluster_version`, `release_instance` and `release_offered`.",
+    .details =
+        "A release without a flaw must not be rolled back, and no API server may return to a release that cannot read the stored data. "
+        "Reads `cluster_version`, `release_instance` and `release_offered`.",
     .requestable = true,
     .extent = Extent::outcome,
     .judge = judge_whole};

@@ -32,9 +32,13 @@ class Waits {
       const ClusterVersion::Component *const at_pause = paused_->component(component.name), *const last = before.component(component.name);
       if (at_pause == nullptr || last == nullptr || last->done >= component.done) continue;
       // Each node is a step of its own: only the one in work is finished.
-      if (at_pause->state == "NotStarted" || (component.name == "kubelet" && at_pause->done + 1 < component.done)) found_.at({"during_pause", component.name}, now.time, component.name + " was upgraded" + during);
+      if (at_pause->state == "NotStarted" || (component.name == "kubelet" && at_pause->done + 1 < component.done)) {
+        found_.at({"during_pause", component.name}, now.time, component.name + " was upgraded" + during);
+      }
     }
-    if (now.of_etcd().done > paused_->of_etcd().done + 1 && now.of_etcd().done > before.of_etcd().done) found_.at({"during_pause", "etcd"}, now.time, "etcd members were replaced" + during);
+    if (now.of_etcd().done > paused_->of_etcd().done + 1 && now.of_etcd().done > before.of_etcd().done) {
+      found_.at({"during_pause", "etcd"}, now.time, "etcd members were replaced" + during);
+    }
   }
 
   void follow_trial(const ClusterVersion& before, const ClusterVersion& now) {
@@ -43,14 +47,19 @@ class Waits {
     ++count;
     if (before.paused && now.paused) found_.at({"during_pause", "trial"}, now.time, "the second step began during a pause");
     const Duration wanted = std::chrono::milliseconds(*before.on_trial_ms);
-    if (now.time - began + heard_late_max < wanted) found_.began({"trial_cut_short", now.going_to}, {began, now.time}, "the second step began after " + describe(now.time - began) + " of a proving time of " + describe(wanted));
+    if (now.time - began + heard_late_max < wanted) {
+      found_.began({"trial_cut_short", now.going_to}, {began, now.time},
+                   "the second step began after " + describe(now.time - began) + " of a proving time of " + describe(wanted));
+    }
   }
 
   void follow_etcd(const ClusterVersion& before, const ClusterVersion& now) {
     const std::string release = before.of_etcd().to;
     if (release.empty()) etcd_began_ = now.time;
     count += release.empty() && now.of_etcd().version && !now.of_etcd().to.empty();  // older records do not tell of a way back
-    if (!release.empty() && !now.etcd_back.empty()) found_.within({"etcd_given_up", release}, {etcd_began_, now.time}, "etcd " + release + " was rolled back");
+    if (!release.empty() && !now.etcd_back.empty()) {
+      found_.within({"etcd_given_up", release}, {etcd_began_, now.time}, "etcd " + release + " was rolled back");
+    }
   }
 
   Findings& found_;
@@ -65,7 +74,8 @@ Findings judge_patience(const Observed& run) {
   for (const ClusterVersion* const now : run.all<ClusterVersion>()) {
     if (const ClusterVersion* const before = std::exchange(last, now)) waits.follow(*before, *now);
   }
-  return waits.count == 0 ? found.nothing_to_judge("no upgrade had anything to wait for") : found.held_if(run.has_ended, counted(waits.count, "wait") + " kept");
+  return waits.count == 0 ? found.nothing_to_judge("no upgrade had anything to wait for")
+                          : found.held_if(run.has_ended, counted(waits.count, "wait") + " kept");
 }
 
 }  // namespace
@@ -74,7 +84,9 @@ const GuaranteeType guarantee::upgrades_patient{
     .name = "upgrades_patient",
     .claim = "Upgrades respected pauses and the proving time, and gave etcd time to start",
     .when = "an upgrade was paused, had a proving time or included etcd",
-    .details = "No component may start its upgrade during a pause, emulation must last for the proving time, and etcd must not be rolled back without cause. Reads `cluster_version`.",
+    .details =
+        "No component may start its upgrade during a pause, emulation must last for the proving time, and etcd must not be rolled back "
+        "without cause. Reads `cluster_version`.",
     .judge = judge_patience};
 
 }  // namespace skidpad::suites::upgrades

@@ -7,11 +7,14 @@ namespace skidpad::suites::upgrades {
 namespace {
 
 /// Of a ClusterVersion that says these things one after the other, a minute apart, while a fault of that kind lasts.
-Verdict of_statuses(std::initializer_list<const char*> statuses, const char* fault = nullptr, const GuaranteeType& type = guarantee::upgrades_patient) {
+Verdict of_statuses(std::initializer_list<const char*> statuses, const char* fault = nullptr,
+                    const GuaranteeType& type = guarantee::upgrades_patient) {
   testing::Story story;
   story.record.header.timers = history::kubernetes();
   story.event(ClusterVersion::kind, "version", Json::object());
-  if (fault != nullptr) story.event(history::event_kind::fault_injected, "fault", {{"fault_kind", fault}, {"targets", {"control-plane-1"}}});
+  if (fault != nullptr) {
+    story.event(history::event_kind::fault_injected, "fault", {{"fault_kind", fault}, {"targets", {"control-plane-1"}}});
+  }
   for (const char* status : statuses) {
     story.event(ClusterVersion::kind, "version", Json::parse(status));
     story.wait(1min);
@@ -27,7 +30,9 @@ TEST(UpgradePatience, AsksForTheWholeProvingTime) {
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}), Verdict::fail);
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":60000,"paused":true})", R"({"paused":true})"}), Verdict::fail);
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000,"going_to":"a"})", R"({"going_to":"b"})"}), Verdict::not_applicable);
-  EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000,"going_to":"a"})", R"({"on_trial_ms":90000,"going_to":"b"})", R"({"going_to":"b"})"}), Verdict::fail) << "each release has its own";
+  EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000,"going_to":"a"})", R"({"on_trial_ms":90000,"going_to":"b"})", R"({"going_to":"b"})"}),
+            Verdict::fail)
+      << "each release has its own";
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}, "reinstall_machine"), Verdict::pass) << "it may come from a snapshot";
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}, "partition"), Verdict::pass) << "its beginning may have been heard late";
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":900000})", R"({"on_trial_ms":0})", "{}"}), Verdict::pass) << "its owner cut it short";
@@ -38,7 +43,8 @@ TEST(UpgradePatience, LetsOnlyWhatHasBegunGoOnInAPause) {
   const char* const done = R"({"paused":true,"seen":true,"components":[{"name":"a","state":"Completed","done":2}]})";
   EXPECT_EQ(of_statuses({R"({"paused":true,"seen":true,"components":[{"name":"a","state":"Running","done":0}]})", done}), Verdict::pass);
   EXPECT_EQ(of_statuses({R"({"paused":true,"seen":true,"components":[{"name":"a","state":"NotStarted","done":0}]})", done}), Verdict::fail);
-  EXPECT_EQ(of_statuses({R"({"paused":true,"seen":false,"components":[{"name":"a","state":"NotStarted","done":0}]})", done}), Verdict::pass);
+  EXPECT_EQ(of_statuses({R"({"paused":true,"seen":false,"components":[{"name":"a","state":"NotStarted","done":0}]})", done}),
+            Verdict::pass);
   EXPECT_EQ(of_statuses({R"({"paused":true,"seen":true,"etcd":{"done":0}})", R"({"paused":true,"etcd":{"done":1}})"}), Verdict::pass);
   EXPECT_EQ(of_statuses({R"({"paused":true,"seen":true,"etcd":{"done":0}})", R"({"paused":true,"etcd":{"done":2}})"}), Verdict::fail);
 }

@@ -19,14 +19,20 @@ void judge_rest(const Observed& run, Interval rest, Findings& found) {
     const Instance* const now = instances.apply(*seen).now;
     if (now == nullptr || now->leaves) continue;
     const std::string before = std::exchange(releases[now->place()], now->release());
-    if (seen->time > surely.begin && !before.empty() && before != now->release()) found.at({"went_on", now->place()}, seen->time, now->label() + " went to " + now->release() + " while the upgrade was paused");
+    if (seen->time > surely.begin && !before.empty() && before != now->release()) {
+      found.at({"went_on", now->place()}, seen->time, now->label() + " went to " + now->release() + " while the upgrade was paused");
+    }
   }
   std::map<std::string, std::set<std::string>> by_component;
   for (const auto& [subject, instance] : instances.all) {
-    if (instance.component != "kubelet" && !instance.leaves) by_component[instance.component].insert(instance.release());  // each node is a step of its own
+    // Each node is a step of its own.
+    if (instance.component != "kubelet" && !instance.leaves) by_component[instance.component].insert(instance.release());
   }
   for (const auto& [component, mixed] : by_component) {
-    if (mixed.size() > 1) found.within({"unfinished", component}, rest, "the upgrade paused while " + component + " ran " + listed({mixed.begin(), mixed.end()}));
+    if (mixed.size() > 1) {
+      found.within({"unfinished", component}, rest,
+                   "the upgrade paused while " + component + " ran " + listed({mixed.begin(), mixed.end()}));
+    }
   }
 }
 
@@ -42,9 +48,13 @@ void judge_pause_status(const Observed& run, Findings& found) {
     else if (event.as<UpgradeAccount>() != nullptr) account = event.as<UpgradeAccount>();
     else continue;
     if (account == nullptr) continue;
-    const bool is_idle = !account->going_to.empty() && !is_on_trial && std::ranges::all_of(instances.all, [](const auto& it) { return it.second.ready; });
-    wrong.set("pause", event.time, account->pause_asked && is_idle && !account->paused ? "the upgrade stood still on request, and status.paused was not true" : "");
-    wrong.set("resume", event.time, account->paused && !account->pause_asked ? "status.paused stayed true after the upgrade was resumed" : "");
+    const bool is_idle =
+        !account->going_to.empty() && !is_on_trial && std::ranges::all_of(instances.all, [](const auto& it) { return it.second.ready; });
+    wrong.set(
+        "pause", event.time,
+        account->pause_asked && is_idle && !account->paused ? "the upgrade stood still on request, and status.paused was not true" : "");
+    wrong.set("resume", event.time,
+              account->paused && !account->pause_asked ? "status.paused stayed true after the upgrade was resumed" : "");
   }
   wrong.end(run.end);
 }
@@ -58,7 +68,9 @@ Findings judge_pauses(const Observed& run) {
     if (now->paused && resting == nullptr) resting = now;
     if (now->paused || resting == nullptr) continue;
     const UpgradeAccount& before = *std::exchange(resting, nullptr);
-    if (now->going_to == before.going_to && now->entries != before.entries) found.at({"restarted", now->going_to}, now->time, "the upgrade to " + now->going_to + " began anew after its pause");
+    if (now->going_to == before.going_to && now->entries != before.entries) {
+      found.at({"restarted", now->going_to}, now->time, "the upgrade to " + now->going_to + " began anew after its pause");
+    }
     if (now->time - before.time < telling_rest_min) continue;
     ++rests;
     judge_rest(run, {before.time, now->time}, found);
@@ -73,7 +85,9 @@ Findings judge_pauses(const Observed& run) {
 const GuaranteeType guarantee::upgrade_pauses{
     .name = "upgrade_pauses",
     .claim = "A paused upgrade finished its component, reported the pause, changed nothing, and resumed where it had stopped",
-    .details = "Compares `status.paused` in `upgrade_account` with `release_instance`. It needs a pause of at least 10 s. `upgrades_patient` judges that no further component starts first.",
+    .details =
+        "Compares `status.paused` in `upgrade_account` with `release_instance`. It needs a pause of at least 10 s. `upgrades_patient` "
+        "judges that no further component starts first.",
     .judged = Judged::when_asked,
     .judge = judge_pauses,
     .traits = about_the_end};

@@ -17,7 +17,8 @@ class ReleaseWatch {
  public:
   /// Client and recorder outlive it.
   /// @param existing  null for a cluster that was made for the run
-  ReleaseWatch(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, const cluster::ClusterSpec& spec, const cluster::ExistingCluster* existing);
+  ReleaseWatch(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, const cluster::ClusterSpec& spec,
+               const cluster::ExistingCluster* existing);
   /// Until stopped.
   runtime::Task<void> run();
   /// What the version operator is busy with, or "": it knows the newest wish, and no upgrade is under way.
@@ -25,7 +26,9 @@ class ReleaseWatch {
   /// Also records the flags of static pods, as if each were a workload. Call it before run().
   void follow_static_flags() { follows_static_flags_ = true; }
   /// Either version of the cluster's template sets it, so `template_taken_whole` judges it.
-  void leave_to_template(const std::string& component, const std::string& flag) { template_flags_[component].push_back(flag.substr(0, flag.find('='))); }
+  void leave_to_template(const std::string& component, const std::string& flag) {
+    template_flags_[component].push_back(flag.substr(0, flag.find('=')));
+  }
 
  private:
   void tell_pod(const client::ObjectPointer& pod, bool gone);

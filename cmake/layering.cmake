@@ -134,9 +134,10 @@ function(check_text file text)
   string(REPLACE "\\" "/" text "${text}")
   string(REPLACE "\n" ";" lines "${text}")
   set(number 0)
+  set(awaiting "")  # the earlier lines of a statement with co_await
   foreach(line IN LISTS lines)
     math(EXPR number "${number} + 1")
-    if(NOT line MATCHES "${worth_reading}")
+    if(awaiting STREQUAL "" AND NOT line MATCHES "${worth_reading}")
       continue()
     endif()
     if(line MATCHES "^[ \t]*#[ \t]*include[ \t]*\"([^\"]+)\"")
@@ -160,8 +161,13 @@ function(check_text file text)
     if(row AND NOT file MATCHES "${real_world}" AND unlisted MATCHES "${banned_calls}")
       list(APPEND found "${file}:${number}: ${CMAKE_MATCH_2} belongs where the real world is met")
     endif()
-    # What one line can tell: a capture, an aggregate in braces, or ?: behind a co_await.
-    if(code MATCHES "co_await(.*)")
+    # A capture, an aggregate in braces, or ?: behind a co_await. A wrapped statement is read as one line.
+    string(STRIP "${code}" code)
+    set(code "${awaiting}${code}")
+    set(awaiting "")
+    if(code MATCHES "co_await" AND NOT code MATCHES "(\\(SEMI\\)|\\) *{|\\(SEMI\\) *})$")
+      set(awaiting "${code} ")
+    elseif(code MATCHES "co_await(.*)")
       set(awaited "${CMAKE_MATCH_1}")
       # A distinct type around one number has nothing to destroy twice.
       string(REGEX REPLACE "[A-Za-z_:]+(Id|Revision){[^,{}]*({[^{}]*})?[^,{}]*}" "id" aggregates "${awaited}")
@@ -226,6 +232,9 @@ block()
     "fakes/kubelet/a.cpp|  co_await f(items@(i)@)(SEMI)|0"
     "fakes/kubelet/a.cpp|  co_await f({a, 1})(SEMI)|1"
     "fakes/kubelet/a.cpp|  co_await f(Wait{a, 1})(SEMI)|1"
+    "fakes/kubelet/a.cpp|  co_await f(a,\n             Wait{a, 1})(SEMI)|1"
+    "fakes/kubelet/a.cpp|  co_await f(Wait{\n      a, 1})(SEMI)|1"
+    "fakes/kubelet/a.cpp|  co_await f(a,\n             b)(SEMI)\n  g(Wait{a, 1})(SEMI)|0"
     "fakes/kubelet/a.cpp|  co_await f(MemberId{a})(SEMI)|0"
     "fakes/kubelet/a.cpp|  if (!co_await f(a)) {|0"
     "fakes/kubelet/a.cpp|  while (auto item = co_await queue.pop()) { use(*item)(SEMI) }|0"

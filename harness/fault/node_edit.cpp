@@ -53,7 +53,7 @@ Task<Result<void>> NodeEdit::take_back_on(std::string node) {
   const std::string key = key_of(node);
   const runtime::Mutex::Held held = co_await in_force.node_settings.lock(key);
   in_force.node_settings.remove(key, scene_.fault_id);
-  // Between two tries, another fault has put it back.
+  // Another fault may have restored the setting between two attempts.
   if (!in_force.node_settings_before[node].contains(setting_)) co_return runtime::success();
   const auto others = in_force.node_settings.on(key);
   const cluster::SettingValue wanted = others.empty() ? in_force.node_settings_before[node][setting_] : others.back().value;

@@ -1,6 +1,6 @@
 /// @file overlaps.hpp
-/// What each of several faults wants of the same thing at the same time, such as the clock of a machine.
-/// Promise: taking one fault's share away leaves those of the others, in the order in which they came.
+/// Tracks what several overlapping faults each request of the same thing, such as a machine's clock.
+/// Promise: removing one fault's share keeps the shares of the other faults, in the order in which they were added.
 #pragma once
 
 #include <algorithm>
@@ -16,7 +16,7 @@ template <class Value>
 class Overlaps {
  public:
   struct Share {
-    std::string fault;  ///< its id
+    std::string fault;  ///< the fault's ID
     Value value;
   };
 
@@ -42,8 +42,8 @@ class Overlaps {
     return total;
   }
 
-  /// Held from changing the shares until the cluster has heard of it: otherwise the end of one fault could overtake the beginning of the
-  /// next.
+  /// Hold this lock from changing the shares until the change has reached the cluster. Otherwise the end of one fault could overtake the
+  /// start of the next.
   runtime::Task<runtime::Mutex::Held> lock(const std::string& thing) { return locks_[thing].lock(); }
 
  private:

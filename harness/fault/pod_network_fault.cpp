@@ -65,7 +65,7 @@ class PodNetworkFault final : public PodTroubleFault {
     all_peers.insert(other_end_.node_addresses.begin(), other_end_.node_addresses.end());
     std::erase_if(all_peers, [](const std::string& address) { return !runtime::is_ipv4(address); });
     PlacedTroubles troubles;
-    // skidpad's kube-proxy connects from its node's address, so what the others send through a Service is caught at their end.
+    // skidpad's kube-proxy connects from its node's address, so traffic that the other pods send through a Service is caught at those pods.
     for (const ObjectPointer& other : other_end_.node_addresses.empty() ? others : std::vector<ObjectPointer>()) {
       if (!has_our_kubelet(*other) || pod_address(*other).empty()) continue;
       const bool is_apart = co_await has_own_network(other);
@@ -83,7 +83,7 @@ class PodNetworkFault final : public PodTroubleFault {
     co_return troubles;
   }
 
-  /// @param senders  those whose own outbound rule has met the packets already
+  /// @param senders  addresses whose packets have already passed through their own outbound rule
   void add_both_ways(PlacedTroubles& troubles, const Json& pod, const Addresses& peers, const Addresses& senders) const {
     if (options_.outbound) troubles.push_back(one_way(pod, false, peers, {}));
     if (options_.inbound) troubles.push_back(one_way(pod, true, peers, options_.outbound && !options_.rule.cut ? senders : Addresses()));
@@ -103,7 +103,7 @@ class PodNetworkFault final : public PodTroubleFault {
     co_return checked.has_value();
   }
 
-  /// While the API is away, what was read last holds.
+  /// While the API is unavailable, the Services that were read last stay in use.
   Task<Result<void>> follow_services() {
     runtime::Runtime& runtime = scene_.driver.runtime();
     if (services_read_ && runtime.now() < *services_read_ + std::chrono::seconds(1)) co_return runtime::success();

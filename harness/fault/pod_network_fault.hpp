@@ -1,6 +1,7 @@
 /// @file pod_network_fault.hpp
-/// A rule on the packets of certain pods, at their own network interface. Their nodes and neighbours feel nothing, but the kubelet's probes
-/// of those pods do. A Service counts as the other end if any of its endpoints is there, because a pod sees only the Service's address.
+/// A rule for the packets of certain pods, applied at their own network interface. Their nodes and other pods are not affected, but the
+/// kubelet's probes of those pods are. A Service counts as the other end if any of its endpoints is there, because a pod sees only the
+/// Service's address.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"
@@ -11,7 +12,7 @@ struct PodNetworkOptions {
   client::machines::LinkRule rule;
   bool inbound = true;
   bool outbound = true;
-  std::uint16_t port = 0;  ///< only packets to it; 0 for all
+  std::uint16_t port = 0;  ///< only packets to this port; 0 for all
 };
 
 std::unique_ptr<Fault> make_pod_network_fault(const Order& order, PodNetworkOptions options);

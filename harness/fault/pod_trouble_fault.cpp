@@ -14,7 +14,7 @@ constexpr Duration pod_renewal_interval = 250ms, pod_renewal_time_max = 5s, pod_
 Task<Result<void>> take_step(driver::Driver& driver, PodTroubleStep step, PlacedTrouble one) {
   const auto done = co_await driver.machines().trouble_pod(one.machine, step, one.trouble);
   if (done) co_return runtime::success();
-  const std::string &said = done.error().message, call = "/pod: ";  // which call of the provider it was tells users nothing
+  const std::string &said = done.error().message, call = "/pod: ";  // the provider's request path means nothing to users
   const std::size_t at = said.find(call);
   co_return runtime::Error(done.error().code, one.title + ": " + said.substr(at == std::string::npos ? 0 : at + call.size()));
 }

@@ -1,6 +1,7 @@
 /// @file pod_trouble_fault.hpp
-/// What the faults of single pods have in common: they ask the machine provider for troubles, and renew them when pods or containers are
-/// replaced. Limits: a new pod or container runs unharmed until its status is reported, and for up to half a second more.
+/// Base class for faults that hit individual pods. They ask the machine provider to apply each PodTrouble, and apply it again when pods or
+/// containers are replaced.
+/// Limits: a new pod or container is unaffected until its status is reported, and for up to half a second more.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"
@@ -31,16 +32,16 @@ class PodTroubleFault : public Fault {
 
  protected:
   enum class Proof : std::uint8_t {
-    each,  ///< every trouble must be felt
+    each,  ///< every PodTrouble must be seen to take effect
     any
   };
-  /// @param witness  who looks
+  /// @param witness  the name of the witness
   PodTroubleFault(const Order& order, std::string witness, Proof proof)
       : scene_(order.scene), pods_now_(order.pods_now), witness_(std::move(witness)), proof_(proof) {}
 
-  /// For the pods as they are now. None for a pod that has nothing to hit yet.
+  /// The PlacedTroubles for the pods in their current state. Skips a pod that has nothing to hit yet.
   virtual Task<Result<PlacedTroubles>> wanted(std::vector<client::ObjectPointer> pods) = 0;
-  /// @param part  tells several troubles of one pod apart
+  /// @param part  distinguishes several PodTroubles of one pod
   PlacedTrouble placed(const Json& pod, const std::string& part, PodTrouble trouble) const;
 
   Scene scene_;
@@ -53,8 +54,8 @@ class PodTroubleFault : public Fault {
 
   std::string witness_, last_error_;
   Proof proof_;
-  std::map<std::string, PlacedTrouble> begun_;  ///< by ID, from before the request
-  std::set<std::string> unsure_;                ///< those whose request has not succeeded
+  std::map<std::string, PlacedTrouble> begun_;  ///< by ID; added before the request is sent
+  std::set<std::string> unsure_;                ///< IDs whose request has not succeeded
   std::set<std::string> first_pods_, later_pods_;
   runtime::Instant next_renewal_{};
 };
@@ -64,7 +65,7 @@ Key pod_scope();
 /// For FaultType::falls_back_to_nodes.
 inline bool any_pod(const Json& /*pod*/) { return true; }
 bool runs_etcd(const Json& pod);
-/// Whether skidpad's own kubelet runs it.
+/// Whether skidpad's own kubelet runs the pod.
 bool has_our_kubelet(const Json& pod);
 
 }  // namespace skidpad::fault

@@ -12,20 +12,20 @@
 namespace skidpad::fault {
 
 struct ProcessType {
-  std::string_view word;                  ///< in a scenario
+  std::string_view word;                  ///< its name in a scenario
   std::optional<language::Role> runs_on;  ///< none: every node
-  std::string_view controller{};          ///< the key under `controllers` that must be there
+  std::string_view controller{};          ///< the key that must be present under `controllers`
   bool self_hosted_only = false;
-  std::string_view layer{};               ///< where its loss is felt first, as history::layers has them; "" = nodes
+  std::string_view layer{};               ///< the layer (see history::layers) that its loss affects first; "" = nodes
 };
 
-/// Of the program that brings a self-hosted control plane up.
+/// The process name of the program that brings up a self-hosted control plane.
 const std::string& bootstrapping_process();
 
 std::span<const ProcessType> process_types();
 /// Null if there is none of that name.
 const ProcessType* find_process(std::string_view word);
-/// Also of a controller that a scenario names itself.
+/// Also accepts the name of a controller that the scenario itself defines.
 std::string_view layer_of_process(std::string_view word);
 
 /// "kube_apiserver" -> "kube-apiserver", as the program is called.

@@ -1,5 +1,6 @@
-/// Most members of the cluster's own etcd are lost for good, until the quorum is restored as the cluster's distribution has it.
-/// Promise: if the restore fails, every member gets back what it had when the driver takes back its faults.
+/// A majority of the cluster's own etcd members are lost permanently, until the quorum is restored by the procedure of the cluster's
+/// distribution.
+/// Promise: if the restore fails, every member gets its previous state back when the driver reverts its faults.
 #include "harness/fault/fault_type.hpp"
 #include "harness/runtime/task_group.hpp"
 
@@ -12,7 +13,7 @@ using client::machines::MemberStep;
 using runtime::Error;
 using runtime::ErrorCode;
 
-/// A kubelet starts a changed static pod after its next look, 20 s at most; a server of k3s or RKE2 takes longer.
+/// A kubelet starts a changed static pod after its next file check, within 20 s. A k3s or RKE2 server takes longer.
 constexpr Duration member_start_max = 5min;
 constexpr Duration member_look_interval = 1s;
 constexpr std::uint16_t member_client_port = 2379;
@@ -31,7 +32,7 @@ class LostQuorum final : public Fault {
   bool can_heal() const override { return true; }
   Task<Result<void>> heal() override {
     const TargetMachine first = survivors_.front();
-    // Who is left besides would take the new cluster for a stranger.
+    // Any other surviving member would treat the new cluster as a foreign one.
     for (std::size_t i = 1; i < survivors_.size(); ++i) CO_TRY(co_await lose(survivors_[i]));
     CO_TRY(co_await step(first, MemberStep::reset));
     CO_TRY(co_await await_member(first));
@@ -45,7 +46,7 @@ class LostQuorum final : public Fault {
     co_return runtime::success();
   }
 
-  /// The quorum may never have been lost: nothing is reset. All members at once, since none serves alone.
+  /// Resets nothing, because the quorum may never have been lost. Restores all members at once, since no member can serve alone.
   Task<Result<void>> take_back_part() override {
     Result<void> first = runtime::success();
     runtime::TaskGroup members(co_await runtime::CurrentStop());
@@ -107,19 +108,19 @@ class LostQuorum final : public Fault {
     CO_TRY(co_await step(machine, MemberStep::settle));
     co_return co_await await_member(machine);
   }
-  /// etcd takes no further member for some seconds after the one before has come.
+  /// After a member has joined, etcd refuses to add another one for some seconds.
   Task<Result<client::MemberAdded>> add(std::string peer_url) {
     const runtime::Instant due = scene_.driver.runtime().now() + member_start_max;
     for (;;) {
       std::vector<std::string> urls{peer_url};
       auto added = co_await scene_.etcd.member_add(std::move(urls), false);
-      // An unknown outcome must not be repeated.
+      // Do not retry a request whose outcome is unknown.
       const bool refused = !added && (added.error().code == ErrorCode::unavailable || added.error().code == ErrorCode::conflict);
       if (!refused || scene_.driver.runtime().now() >= due) co_return added;
       co_await scene_.driver.runtime().sleep_for(member_look_interval);
     }
   }
-  /// Until it knows a leader, without a break: its file may just have been changed.
+  /// Waits until the member reports a leader several times in a row, because its file may just have been changed.
   Task<Result<void>> await_member(TargetMachine machine) {
     const runtime::Instant due = scene_.driver.runtime().now() + member_start_max;
     for (int steady = 0; steady < looks_without_answer;) {
@@ -139,7 +140,7 @@ class LostQuorum final : public Fault {
   Scene scene_;
   std::vector<TargetMachine> lost_;
   std::vector<TargetMachine> survivors_;
-  std::map<std::string, std::string> members_;  ///< by machine, where somebody has to add them
+  std::map<std::string, std::string> members_;  ///< by machine, for members that must be added explicitly
 };
 
 std::optional<Objection> check_quorum(const Circumstances& it) {

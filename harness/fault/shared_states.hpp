@@ -1,6 +1,6 @@
 /// @file shared_states.hpp
-/// One fault's part in states that have no degree, such as "worker-1 is off", and that other faults may want at the same time.
-/// Promise: a state ends with the last fault that wants it. A fault that is interrupted while it begins one counts as wanting it.
+/// One fault's share in on/off states, such as "worker-1 is off", that other faults may request at the same time.
+/// Promise: a state ends with the last fault that requests it. A fault that is interrupted while starting a state counts as requesting it.
 #pragma once
 
 #include "harness/fault/fault.hpp"
@@ -11,14 +11,14 @@ class SharedStates {
  public:
   explicit SharedStates(const Scene& scene) : all_(scene.in_force.states), fault_(scene.fault_id) {}
 
-  /// What happens where another fault has begun the state.
+  /// What to do if another fault has already started the state.
   enum class Again {
-    harmless,  ///< it is begun once more: it may have ended with the machine's power
+    harmless,  ///< start it again: a power loss of the machine may have ended it
     left_out
   };
   /// @param beginning, ending  are awaited only if they are needed
   Task<Result<void>> begin(std::string state, Task<Result<void>> beginning, Again again = Again::harmless);
-  /// Does nothing unless this fault has begun it. After an error it can be called again.
+  /// Does nothing unless this fault has started the state. Can be called again after an error.
   Task<Result<void>> end(std::string state, Task<Result<void>> ending);
 
   bool is_wanted_by_others(const std::string& state) const { return !all_.on(state, fault_).empty(); }

@@ -7,7 +7,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Memory takes some seconds to be taken.
+/// Using up the memory takes some seconds.
 constexpr Duration felt_within = 30s;
 constexpr Duration shortage_look_interval = 500ms;
 

@@ -1,7 +1,8 @@
 /// @file shortage_fault.hpp
-/// Programs on the targets are short of something for a while: names, processors, memory, images, their container runtime.
-/// Promise: heal() ends it on every target that is still there, and goes on after a failure.
-/// Needs from the driver: the capability of each kind. Witness: a look at the machine by another way than the shortage was made.
+/// For a while, programs on the targets are short of something: name resolution, CPU, memory, images or their container runtime.
+/// Promise: heal() ends the shortage on every target that still exists, and continues with the other targets after an error.
+/// Needs from the driver: the capability for each kind. Witness: a check of the machine, by another mechanism than the one that caused the
+/// shortage.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"

@@ -1,5 +1,5 @@
-// A node shuts down in order, as systemd does it by default: the kubelet stops, containers get SIGTERM, and the disks are synced before the
-// power goes.
+// A node shuts down cleanly, as systemd does by default: the kubelet stops, containers get SIGTERM, and the disks are synced before the
+// power is cut.
 #include "harness/fault/container_processes.hpp"
 #include "harness/fault/fault_types.hpp"
 #include "harness/fault/machine_fault.hpp"
@@ -23,7 +23,7 @@ class ShutdownFault final : public Fault {
 
   Task<Result<void>> inject() override {
     std::vector<Task<Result<void>>> steps;
-    for (const TargetMachine& target : targets_) {  // all of them first, because the API may go with one
+    for (const TargetMachine& target : targets_) {  // list all containers first: the API may go down with a target
       CO_TRY(std::vector<MachineProcess> containers, co_await containers_on(target.name));
       steps.push_back(wind_down(target.name, std::move(containers)));
     }
@@ -47,7 +47,7 @@ class ShutdownFault final : public Fault {
   }
 
  private:
-  /// The first process of each.
+  /// The first process of each container on the node.
   Task<Result<std::vector<MachineProcess>>> containers_on(std::string node) {
     std::vector<MachineProcess> found;
     CO_TRY(const auto machine, co_await scene_.driver.machines().get(node));
@@ -66,7 +66,7 @@ class ShutdownFault final : public Fault {
     constexpr int terminate_signal = 15;
     driver::MachineProviderClient& machines = scene_.driver.machines();
     runtime::Runtime& runtime = scene_.driver.runtime();
-    co_await signal_now(scene_, frozen_, node, "kubelet", stop_signal);  // it would start them again
+    co_await signal_now(scene_, frozen_, node, "kubelet", stop_signal);  // it would restart the containers
     asked_ += containers.size();
     for (const MachineProcess& process : containers) (void)co_await machines.signal_process(node, process, terminate_signal);
     for (const runtime::Instant due = runtime.now() + grace_period_; !containers.empty() && runtime.now() < due;) {

@@ -1,7 +1,7 @@
 /// @file skip_time_fault.cpp
 /// Lets hours or days pass in an idle cluster without simulating its heartbeats.
-/// Promise: leaders keep their lead and nodes stay Ready; dates, lifetimes and long waits count the time in full.
-/// Not modelled: what programs would have done again and again meanwhile happens once after each leap.
+/// Promise: leaders stay leaders and nodes stay Ready; dates, lifetimes and long waits count the skipped time in full.
+/// Not modelled: periodic work during the skipped time. It happens once after each leap.
 #include "harness/fault/fault_type.hpp"
 #include "harness/runtime/sim/world.hpp"
 
@@ -23,7 +23,7 @@ class SkipTimeFault final : public LastingFault {
     runtime::sim::World& world = *scene_.driver.simulated_world();
     const runtime::Instant end = world.now() + length_;
     ends_ = world.wall_now() + length_;
-    const Duration catching_up = 2 * routine_;  // long waits end halfway through
+    const Duration catching_up = 2 * routine_;  // long waits that a leap has ended fire halfway through this time
     while (world.now() + catching_up < end) {
       world.skip(std::min(leap_max_, end - catching_up - world.now()), routine_);
       co_await world.sleep_for(catching_up);
@@ -53,7 +53,7 @@ class SkipTimeFault final : public LastingFault {
  private:
   Scene scene_;
   Duration length_, leap_max_;
-  Duration routine_;  ///< no heartbeat is awaited for longer
+  Duration routine_;  ///< the longest timeout for any heartbeat
   runtime::WallTime ends_;
 };
 

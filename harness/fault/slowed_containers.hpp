@@ -1,5 +1,5 @@
 /// @file slowed_containers.hpp
-/// The containers of certain pods get less CPU time, or wait longer for each sync, also after they have restarted. Needs machines of this
+/// The containers of certain pods get less CPU time, or wait longer for each sync, even after a restart. The machines must run on this
 /// host.
 #pragma once
 
@@ -7,9 +7,9 @@
 
 namespace skidpad::fault {
 
-/// By the key `delay`.
+/// The key `delay` sets how slow.
 std::unique_ptr<Fault> make_slow_syncs(Order order);
-/// By the key `load`.
+/// The key `load` sets how much.
 std::unique_ptr<Fault> make_throttling(const Order& order);
 
 }  // namespace skidpad::fault

@@ -10,7 +10,7 @@ using namespace std::string_view_literals;
 
 constexpr std::string_view protobuf_mark = "k8s\0"sv;
 
-// Of runtime.Unknown, of every kind, of ObjectMeta, and of a map's entry.
+// Protobuf field numbers: `raw` in runtime.Unknown, `metadata` in every kind, `key` in a map entry, and three fields of ObjectMeta.
 constexpr int raw_field = 2, metadata_field = 1, key_field = 1;
 constexpr int deletion_timestamp_field = 9, labels_field = 11, annotations_field = 12;
 

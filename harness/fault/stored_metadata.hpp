@@ -1,6 +1,6 @@
 /// @file stored_metadata.hpp
-/// What a witness needs of an object as it lies in etcd: JSON in clusters of skidpad, Protocol Buffers in most others.
-/// Limits: not of objects that are encrypted there.
+/// Reads the metadata that a witness needs from an object as stored in etcd: JSON in skidpad's clusters, Protocol Buffers in most others.
+/// Limits: cannot read objects that are encrypted at rest.
 #pragma once
 
 #include <set>
@@ -8,10 +8,10 @@
 
 namespace skidpad::fault {
 
-/// Empty where the bytes are neither.
+/// Empty if the bytes are in neither format.
 struct StoredMetadata {
   bool is_deleting = false;
-  std::set<std::string> labels, annotations;  ///< their keys
+  std::set<std::string> labels, annotations;  ///< keys only
   friend bool operator==(const StoredMetadata&, const StoredMetadata&) = default;
 };
 

@@ -1,6 +1,6 @@
 /// @file stored_object.hpp
-/// Where the witness of a fault on Nodes, pods or Deployments looks: in etcd, or, on an existing cluster whose etcd cannot be reached,
-/// with a consistent read through the API. Either way it does not rely on the answer to the request that made the fault.
+/// Reads Nodes, pods or Deployments for the witness of a fault: from etcd or, on an existing cluster whose etcd cannot be reached, with a
+/// consistent read through the API. Either way the witness does not rely on the response to the request that injected the fault.
 #pragma once
 
 #include "harness/fault/fault.hpp"

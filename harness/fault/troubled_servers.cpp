@@ -13,14 +13,14 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// How API servers know a program.
+/// The name by which API servers identify a program.
 std::string caller_name(const std::string& program) {
   const cluster::Addon* const addon = cluster::find_addon(program);
   return addon == nullptr || addon->tells_as.empty() ? program : std::string(addon->tells_as);
 }
 
-/// Until the pivot the bootstrapper calls the one that it has started itself. Its handover of the Leases goes to the others, and is not
-/// hit.
+/// Until the pivot, the bootstrapper calls the API server that it has started itself. Its handover of the Leases goes to the other API
+/// servers, and is not hit.
 std::vector<std::string> temporary_servers(const std::vector<TargetMachine>& targets) {
   std::vector<std::string> servers;
   servers.reserve(targets.size());
@@ -28,7 +28,7 @@ std::vector<std::string> temporary_servers(const std::vector<TargetMachine>& tar
   return servers;
 }
 
-/// Another pod may lead by the time that the call comes. If the order has `others`, a leader is hit only on those nodes.
+/// Another pod may be the leader by the time the call arrives. If the order has `others`, a leader is hit only on those nodes.
 std::vector<std::string> addresses_of_callers(const Order& fault) {
   if (fault.scene.follows_leader && fault.others.empty()) return {driver::proxy::leading_pod};
   std::vector<std::string> addresses;
@@ -95,7 +95,7 @@ Task<Result<void>> TroubledServers::begin() {
     const auto told = co_await tell();
     if (told) co_return runtime::success();
     if (runtime_.now() >= due) co_return are_temporary_ ? runtime::wrap(told.error(), "waiting for a temporary API server") : told.error();
-    co_await runtime_.sleep_for(10ms);  // less than the bootstrapper waits between two looks
+    co_await runtime_.sleep_for(10ms);  // less than the bootstrapper's polling interval
   }
 }
 
@@ -128,7 +128,7 @@ void TroubledServers::count(const Json& answer) {
 Task<Result<void>> ServersFault::inject() { return servers_.begin(); }
 
 Task<Result<void>> ServersFault::heal() {
-  co_await servers_.call_off();  // a server that does not hear it forgets by itself
+  co_await servers_.call_off();  // a server that misses this lets the order expire
   co_return runtime::success();
 }
 

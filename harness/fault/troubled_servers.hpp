@@ -1,6 +1,6 @@
 /// @file troubled_servers.hpp
-/// The API servers, told one by one what the calls of a program meet: see harness/calls/orders.hpp. One that is down has no calls to
-/// trouble. For a controller behind a proxy, that proxy is told instead, and the names of pods stand for addresses.
+/// Instructs each API server to inject a fault into the calls of a program: see harness/calls/orders.hpp. A server that is down has no
+/// calls to disturb. For a controller behind a proxy, the proxy gets the order instead, and pod names take the place of addresses.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"
@@ -15,19 +15,19 @@ class TroubledServers {
  public:
   TroubledServers(const Order& fault, Json order);
 
-  /// Begins it, and keeps it up: servers forget it after some seconds, and when they start anew.
-  /// @return  the addresses of those whose write is held back
+  /// Sends or renews the order. Servers forget it after some seconds, and when they restart.
+  /// @return  the addresses of the callers whose write is held back
   Task<Result<std::set<std::string>>> tell();
-  /// Tells them for the first time. The temporary API server of a bootstrapper is waited for.
+  /// Sends the order for the first time. For a bootstrapper, waits for its temporary API server.
   Task<Result<void>> begin();
   bool was_told_within(Duration time) const { return runtime_.now() - last_told_ < time; }
   Task<void> keep_telling();
   Task<void> call_off();
-  /// Lets go of the writes that are held back from this address.
+  /// Releases the held-back writes that came from this address.
   Task<void> release(std::string address);
-  /// One for each server, which takes it for the program.
+  /// One client for each server. The server treats its calls as calls of the program.
   const std::vector<std::unique_ptr<client::KubernetesClient>>& callers() const { return callers_; }
-  /// As far as the servers have told: what one hit in the second before its end is missing.
+  /// The counts that the servers have reported. Calls that a server hit in the last second before it stopped are missing.
   const CallCounts& calls_hit() const { return hit_; }
 
  private:
@@ -42,7 +42,7 @@ class TroubledServers {
   CallCounts hit_;
 };
 
-/// A fault that lasts for as long as the servers are told of it.
+/// A fault that lasts for as long as its order to the servers is renewed.
 class ServersFault : public Fault {
  public:
   Task<Result<void>> inject() override;
@@ -59,7 +59,8 @@ class ServersFault : public Fault {
   TroubledServers servers_;
 };
 
-/// A write that changes nothing. @return  how it failed; "" if it did not
+/// Sends a write that changes nothing.
+/// @return  how it failed; "" if it did not
 Task<std::string> see_refused_change(client::KubernetesClient& caller);
 
 }  // namespace skidpad::fault

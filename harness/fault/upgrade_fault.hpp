@@ -1,7 +1,7 @@
 /// @file upgrade_fault.hpp
-/// No fault, but its owner's wish: the ClusterVersion asks for another release, as `kubectl patch clusterversion version` does.
-/// Promise: nothing else is changed, and nothing that happens afterwards is excused by it.
-/// Witness: etcd, which holds the wish.
+/// An administrator's request, not a fault: the ClusterVersion asks for another release, as with `kubectl patch clusterversion version`.
+/// Promise: nothing else is changed, and the request excuses nothing that happens afterwards.
+/// Witness: etcd, which stores the request.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"
@@ -9,7 +9,8 @@
 namespace skidpad::fault {
 
 inline constexpr std::string_view upgrade_word = "upgrade_cluster";
-/// Words for a release, beside its version and a flaw that it has: one that is offered and has none; the one at first.
+/// A release can be named by its version, by a flaw that it has, or by these words: `next` is an offered release without a flaw, and
+/// `previous` is the initial release.
 inline constexpr std::string_view upgrade_next = "next", upgrade_previous = "previous";
 
 }  // namespace skidpad::fault

@@ -67,7 +67,7 @@ Task<Result<std::string>> handle_of_claim(client::KubernetesClient& api, std::st
   co_return handle;
 }
 
-/// It stays with the volumes, whatever becomes of their pods.
+/// The fault stays on the volumes, whatever happens to their pods.
 class VolumeFault : public PodTroubleFault {
  public:
   VolumeFault(const Order& order, PodTrouble::Kind kind, std::string witness = "a write to the volume")
@@ -76,7 +76,7 @@ class VolumeFault : public PodTroubleFault {
   bool wears_off() const override { return false; }
 
  protected:
-  /// So that they mount their volumes anew.
+  /// Kills the containers so that they mount their volumes again.
   Task<Result<void>> kill_containers_of(ObjectPointer pod) {
     std::vector<std::string> names;
     for (const MountedClaim& one : claims_mounted_by(*pod, choice_)) {
@@ -91,7 +91,7 @@ class VolumeFault : public PodTroubleFault {
   }
 
  private:
-  /// They would keep the dead file system mounted.
+  /// Fails if a pod that is not a target mounts the claim too: it would keep the dead file system mounted.
   Task<Result<void>> check_other_users(std::string home, std::string claim, const std::vector<ObjectPointer>& targets) {
     client::ListOptions options;
     options.namespace_name = home;

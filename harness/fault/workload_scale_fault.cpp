@@ -1,5 +1,5 @@
-/// No fault, but its owner's wish: for a while each Deployment of the workload is to have more pods.
-/// Promise: each loses as many replicas as it has gained, whatever else has scaled it meanwhile.
+/// An administrator's request, not a fault: each Deployment of the workload is scaled up for a while.
+/// Promise: each Deployment loses as many replicas as it gained, even if something else has scaled it meanwhile.
 /// Witness: etcd, which has the revision that the API server answered with, or a later one.
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/stored_object.hpp"

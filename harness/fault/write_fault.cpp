@@ -1,7 +1,8 @@
 /// @file write_fault.cpp
-/// A program ends, or is frozen, between two of its writes to the API: at one of them, or at each.
-/// Promise: only that program on the targets is hit. Witness: the machine's process table; where it is hit again and again, a write that
-/// the harness makes as that program. Limits: only skidpad's proxy and its own kube-apiserver hold a write back.
+/// Kills or freezes a program between two of its writes to the API: at one write, or at every write.
+/// Promise: only that program on the targets is hit.
+/// Witness: the machine's process table; if the program is hit repeatedly, a write that the harness makes as that program.
+/// Limits: only skidpad's proxy and its own kube-apiserver can hold a write back.
 #include "harness/fault/chosen_calls.hpp"
 #include "harness/fault/process_fault.hpp"
 #include "harness/fault/proxied_controller.hpp"
@@ -17,14 +18,14 @@ using namespace std::chrono_literals;
 constexpr std::string_view not_done = "lost", done = "done";
 
 struct WriteFaultOptions {
-  int signal = kill_signal;  ///< stop_signal pauses it until healed
-  std::uint32_t write = 1;   ///< at which, from now on
+  int signal = kill_signal;  ///< stop_signal pauses the program until healed
+  std::uint32_t write = 1;   ///< which write to hit, counted from now
   bool write_is_done = true;
-  runtime::Duration patience = std::chrono::minutes(1);  ///< with a program that writes nothing
-  bool strikes_anyway = false;  ///< then; otherwise it is left alone, which the witness tells
+  runtime::Duration patience = std::chrono::minutes(1);  ///< how long to wait for that write
+  bool strikes_anyway = false;  ///< if the write never comes; false: no signal, and the witness reports that
 };
 
-/// At a write, which an API server holds back until the signal has arrived.
+/// Signals the program at one write. An API server holds the write back until the signal has arrived.
 class WriteFault final : public Fault {
  public:
   WriteFault(const Order& order, WriteFaultOptions options)
@@ -89,11 +90,11 @@ class WriteFault final : public Fault {
   bool is_hit_ = false;
 };
 
-/// Killed, whoever leads has to go on from each step with nothing but what was written down. Frozen, it comes back with what it knew before
-/// another led.
+/// Hits the program at every write. If it is killed, the leader must continue from each step with only the stored state. If it is frozen,
+/// it resumes with what it knew before another instance became the leader.
 class EachWriteFault final : public ServersFault {
  public:
-  /// @param frozen_for  none: it is killed
+  /// @param frozen_for  none: the program is killed
   EachWriteFault(Order order, std::optional<Duration> frozen_for)
       : ServersFault(TroubledServers(order, for_servers(order.settings))),
         scene_(order.scene),
@@ -113,7 +114,7 @@ class EachWriteFault final : public ServersFault {
     if (!held) co_return;
     if (scene_.proxied != nullptr) add_pods(held.value());
     for (const Writer& target : writers_) {
-      // Who has just been continued has not given its write up yet.
+      // A process that has just been resumed has not abandoned its held write yet.
       const bool was_just_hit = thawed_at_.contains(target.name) && now < thawed_at_.at(target.name) + 1s;
       if (!held.value().contains(target.address) || was_just_hit) continue;
       const int signal = frozen_for_ ? stop_signal : kill_signal;
@@ -150,7 +151,7 @@ class EachWriteFault final : public ServersFault {
                              settings);
   }
 
-  /// The program on a node; behind a proxy, a pod.
+  /// The program on one node or, behind a proxy, one pod.
   struct Writer {
     std::string name, address;
     client::ObjectPointer pod;
@@ -171,7 +172,8 @@ class EachWriteFault final : public ServersFault {
   Task<void> thaw(Instant now) {
     for (const Writer& target : writers_) {
       if (!frozen_.contains(target.name) || now < thawed_at_.at(target.name)) continue;
-      if (target.pod && now != Instant::max()) co_await servers().release(target.address);  // most controllers would wait for it for ever
+      // Most controllers would wait for the held write forever.
+      if (target.pod && now != Instant::max()) co_await servers().release(target.address);
       co_await send(target, continue_signal);
       frozen_.erase(target.name);
     }
@@ -183,8 +185,8 @@ class EachWriteFault final : public ServersFault {
   std::optional<Duration> frozen_for_;
   std::vector<std::string> containers_;
   std::vector<Writer> writers_;
-  std::set<std::string> frozen_;  ///< their names
-  std::map<std::string, Instant> thawed_at_;  ///< by name: when it was, or will be
+  std::set<std::string> frozen_;  ///< names of the frozen writers
+  std::map<std::string, Instant> thawed_at_;  ///< by name: when the writer was or will be resumed
 };
 
 constexpr std::string_view strike = "strike", leave = "leave";
@@ -192,7 +194,7 @@ constexpr std::string_view about_waiting =
     "Later faults also wait for the write. For a controller of `controllers.own`, a fault without `at`, `after` or `when` counts writes "
     "from just before the previous fault. "
     "If it is the first fault or has such a key, a step that follows it at once is made first, and the writes that it causes count.";
-constexpr int patience_in_graces = 4;  ///< a silent node is noticed after one
+constexpr int patience_in_graces = 4;  ///< a silent node is noticed after one grace period
 
 Key write_is_key() {
   return {"write_is", Need::optional, "`done`: the write takes effect, but the process does not get the response; `lost`: it never arrives",
@@ -213,7 +215,7 @@ std::vector<Key> keys_of_a_write() {
 WriteFaultOptions write_options(const Order& order, int signal) {
   runtime::Duration patience = patience_in_graces * order.spec.timers.node_monitor_grace_period;
   const Duration own_delay = order.scene.proxied != nullptr ? order.scene.proxied->own_delay() : Duration::zero();
-  // The run's deadline ends it.
+  // Without `strike`, only the run's deadline ends the wait.
   if (own_delay > Duration::zero()) patience += order.settings.text("if_unwritten") == strike ? own_delay : Duration(1000h);
   return {signal, order.settings.count("write").value_or(1), order.settings.text("write_is") != not_done, patience,
           order.settings.text("if_unwritten") == strike};

@@ -13,17 +13,17 @@ namespace skidpad::gate {
 
 enum class Signature {
   none,
-  unchecked,  ///< the policy names no key, so that anybody may have made it
+  unchecked,  ///< the policy names no key, so anybody may have signed the run
   verified    ///< by a key of the policy
 };
 
 struct RunKind {
   std::string driver;
   std::string release;                ///< of Kubernetes
-  std::vector<std::string> binaries;  ///< components of Kubernetes that were not skidpad's own, on driver process
+  std::vector<std::string> binaries;  ///< Kubernetes components that were not skidpad's own, on the process driver
   Signature signature = Signature::none;
-  bool is_upgrade = false;            ///< from an earlier version of the template, which has this release
-  bool lacks_services = false;        ///< the template has some, and the run says that it took only the release
+  bool is_upgrade = false;            ///< an upgrade from an earlier version of the template, which has this release
+  bool lacks_services = false;        ///< the template has services, but the run used only its release
   friend auto operator<=>(const RunKind&, const RunKind&) = default;
 };
 
@@ -34,7 +34,7 @@ using Basis = std::map<RunKind, std::size_t>;
 /// @param template_release  "" if the template names none
 std::string describe(const RunKind& kind, std::size_t count, const std::string& template_release);
 
-/// A signature that nobody checks counts as none: anybody can add it, or take it away.
+/// An unchecked signature counts as no signature: anybody can add or remove it.
 bool is_same_basis(const Basis& one, const Basis& other);
 
 Json to_json(const Basis& basis);

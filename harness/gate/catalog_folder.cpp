@@ -22,7 +22,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr char staging_prefix[] = ".publishing-";  ///< readers of catalogs take numbered folders alone
+constexpr char staging_prefix[] = ".publishing-";  ///< catalog readers use only numbered folders
 
 std::vector<std::string> names_in(const fs::path& folder) {
   std::vector<std::string> names;
@@ -53,7 +53,7 @@ std::string folder_name_for(const std::string& title) {
   return name.substr(0, name.find_last_not_of('-') + 1);
 }
 
-/// Of a publication that was killed; those of living ones stay.
+/// Removes the staging folders of publishing processes that were killed. The folders of running processes stay.
 void sweep(const fs::path& folder) {
   for (const std::string& name : names_in(folder)) {
     if (!name.starts_with(staging_prefix)) continue;
@@ -63,12 +63,12 @@ void sweep(const fs::path& folder) {
   }
 }
 
-/// Goes with its owner, unless it was renamed.
+/// A staging folder. The destructor removes it, unless it was renamed.
 class Staging {
  public:
   explicit Staging(const fs::path& folder) : path_(folder / (staging_prefix + std::to_string(::getpid()))) {
     std::error_code error;
-    fs::remove_all(path_, error);  // of an earlier process with this number
+    fs::remove_all(path_, error);  // left by an earlier process with this PID
     if (!fs::create_directory(path_, error)) throw UsageError("--catalog: " + folder.string() + ": cannot write there: " + error.message());
   }
   ~Staging() {
@@ -123,7 +123,7 @@ std::vector<PublishedVersion> CatalogFolder::versions() const {
       version.name = read.version;
       version.digest = read.digest;
     } catch (const UsageError&) {
-      // It was there before us, and is nothing that a new version could be the same as.
+      // An unreadable version was there before the gate. No new version can be identical to it.
     }
     versions.push_back(std::move(version));
   }
@@ -148,7 +148,7 @@ std::string CatalogFolder::find_withdrawn(const std::string& digest) const {
       try {
         if (number_of(number) && fs::exists(folder / withdrawal_file) && read_template(folder, "--catalog").digest == digest) return folder;
       } catch (const UsageError&) {
-        // Not whole, and so not these files.
+        // The version is incomplete, so it cannot have this digest.
       }
     }
   }

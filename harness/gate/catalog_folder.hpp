@@ -18,30 +18,30 @@ namespace skidpad::gate {
 struct PublishedVersion {
   unsigned long number = 0;
   std::string directory;
-  std::string name;        ///< "v1.12.10-rancher1-1", as its .catalog block says; may be empty
+  std::string name;        ///< "v1.12.10-rancher1-1", from its .catalog block; may be empty
   std::string digest;
   bool is_withdrawn = false;
 };
 
 class CatalogFolder {
  public:
-  /// @param name  of the template, such as k8s; "": the one whose config.yml has the title
-  /// @param title  of a template to publish; if no folder has it yet, add() makes one
+  /// @param name  the template's name, such as k8s; "": the template whose config.yml has `title`
+  /// @param title  the title of a template to publish; if no folder has it yet, add() creates one
   /// Throws UsageError.
   CatalogFolder(const std::string& catalog, const std::string& name, const std::string& title);
 
   const std::string& directory() const { return directory_; }
-  /// By number.
+  /// Sorted by number.
   std::vector<PublishedVersion> versions() const;
   /// By number or by name. Throws UsageError.
   PublishedVersion find(const std::string& version) const;
-  /// The folder of a withdrawn version with these files, of whichever template; "" if there is none.
+  /// The folder of a withdrawn version with this digest, in any template; "" if there is none.
   std::string find_withdrawn(const std::string& digest) const;
 
-  /// Adds the template's files and the statement as the next number. Returns its folder.
-  /// Throws UsageError if what was copied is not what the digest stands for.
+  /// Adds the template's files and the statement under the next version number. Returns the new folder.
+  /// Throws UsageError if the copied files do not match the digest.
   std::string add(const Template& subject, const std::string& statement) const;
-  /// Puts a file of the gate's own into a version, in the place of an older one.
+  /// Writes one of the gate's own files into a version, replacing an older one.
   void put(const PublishedVersion& version, const char* name, const std::string& text) const;
 
  private:
@@ -53,7 +53,7 @@ struct Withdrawal {
   runtime::WallTime date;
 };
 
-/// The text of withdrawn.json: reason and date for people, and the same in a signed envelope.
+/// The text of withdrawn.json: the reason and date in readable form, and again in a signed envelope.
 std::string to_file(const Withdrawal& withdrawal, const PublishedVersion& version, const PrivateKey& key);
 
 }  // namespace skidpad::gate

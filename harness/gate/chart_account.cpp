@@ -11,9 +11,9 @@ namespace {
 
 struct Column {
   std::string name;
-  std::string single_event{};  ///< which a redundant workload stays up through
-  bool is_aimed = false;       ///< at one workload
-  bool needs_earlier = false;  ///< a published version
+  std::string single_event{};  ///< a redundant workload must stay up through this event
+  bool is_aimed = false;       ///< the trial targets one workload
+  bool needs_earlier = false;  ///< the trial needs an earlier, published version
 };
 
 const std::vector<Column>& columns() {
@@ -32,7 +32,7 @@ const std::vector<Column>& columns() {
   return all;
 }
 
-/// The worst of a workload's runs in one trial.
+/// The worst outcome among a workload's runs in one trial.
 struct Outcome {
   bool is_tried = false, has_failed = false;
   Duration down{};
@@ -59,7 +59,7 @@ class Account {
     release_[trial].is_tried = true;
     release_[trial].has_failed |= has_failed;
     for (const RunVerdict::Workload& workload : run.judged.workloads) {
-      if (trial == "install" && workload.id.starts_with("Pod/") && !workload.has_failed) continue;  // that of a test
+      if (trial == "install" && workload.id.starts_with("Pod/") && !workload.has_failed) continue;  // a test's pod
       Row& row = rows_[workload.id];
       row.replicas = std::max(row.replicas, workload.replicas);
       row.is_stand_in |= workload.is_stand_in;
@@ -108,7 +108,7 @@ class Account {
   }
 
  private:
-  /// @param asked  the trials that it has a scenario for
+  /// @param asked  the trials for which the policy has a scenario
   std::vector<std::string> gaps_of_policy(const std::set<std::string>& asked, bool is_complete) const {
     std::vector<std::string> gaps, absent;
     const bool has_earlier = !origins_.empty() || asked.contains("upgrade");

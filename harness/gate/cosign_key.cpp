@@ -18,7 +18,7 @@ using runtime::ErrorCode;
 constexpr std::size_t key_bytes = crypto_secretbox_KEYBYTES, nonce_bytes = crypto_secretbox_NONCEBYTES;
 constexpr std::uint64_t scrypt_memory_max = 1u << 30;
 
-/// None if it was sealed with another key, or is altered.
+/// None if the box was sealed with another key, or has been altered.
 std::optional<std::string> open_secretbox(std::string_view key, std::string_view nonce, std::string_view sealed) {
   ASSERT(key.size() == key_bytes);
   ASSERT(nonce.size() == nonce_bytes);

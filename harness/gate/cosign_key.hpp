@@ -11,7 +11,7 @@
 namespace skidpad::gate {
 
 bool is_cosign_key(std::string_view text);
-/// The key in PKCS #8, DER. Errors: invalid, or unauthorized for another password.
+/// Returns the key as PKCS #8 DER. Errors: invalid, or unauthorized for a wrong password.
 runtime::Result<std::string> open_cosign_key(const std::string& text, const std::string& password);
 
 }  // namespace skidpad::gate

@@ -16,7 +16,7 @@ bool lists_as_untested(const UntestedList& list, const catalog::Untested& part) 
   });
 }
 
-/// What none of the runs applied. Each field once, with the reason of the first.
+/// The fields that none of the runs applied. Each field is listed once, with the first run's reason.
 UntestedList untested_by_all(const std::set<UntestedList>& runs) {
   UntestedList common;
   for (const UntestedList& run : runs) {
@@ -30,7 +30,7 @@ UntestedList untested_by_all(const std::set<UntestedList>& runs) {
   return common;
 }
 
-/// Of the runs with one set of answers.
+/// What the runs with one set of answers have shown.
 struct ShownOfSet {
   std::set<UntestedList> lists;
   bool is_upgraded_to = false;

@@ -1,6 +1,6 @@
 /// @file coverage.hpp
-/// How much of a template a verdict is about: whether it was run, with which answers, from which versions, and what was not put to the
-/// test. Promise: a field counts as tested with a set of answers only if a run with those answers applied it.
+/// How much of a template a verdict covers: whether it was run, with which answers, from which versions, and what was not tested.
+/// Promise: a field counts as tested with a set of answers only if a run with those answers applied it.
 #pragma once
 
 #include <map>
@@ -18,7 +18,7 @@ struct UntestedPart {
   std::string service;  ///< empty for the template as a whole
   std::string field;
   std::string reason;
-  std::vector<std::string> answers;  ///< the sets with which it is untested; empty: all
+  std::vector<std::string> answers;  ///< the answer sets with which it is untested; empty: all
   friend bool operator==(const UntestedPart&, const UntestedPart&) = default;
 };
 

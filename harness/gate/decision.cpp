@@ -24,7 +24,7 @@ std::string age_text(Duration age) {
   return days < 2 ? check::describe(age) : std::to_string(days) + " days";
 }
 
-/// A run whose header says nothing against it.
+/// A run whose header gives no reason to refuse it.
 struct Counting {
   std::string directory;
   RunHeader header;
@@ -65,7 +65,7 @@ class Judging {
     decision_.findings.push_back({kind, std::move(name), std::move(what), std::move(directory)});
   }
 
-  /// By the headers, which are quickly read.
+  /// Decides by the headers alone, which are quick to read.
   std::vector<Counting> runs_that_count() {
     const std::vector<std::string> directories = find_runs(question_.results);
     std::vector<runtime::Result<RunHeader>> headers(directories.size(), refused("unreadable_record", "was not read"));
@@ -154,13 +154,14 @@ class Judging {
       }
       Evidence& run = read[i].value();
       if (run.is_judged_anew) question_.before.remember(run.digest, run.judged);
-      if (digests.insert(run.digest).second) evidence.push_back(std::move(run));  // a whole copy adds nothing
+      if (digests.insert(run.digest).second) evidence.push_back(std::move(run));  // an exact copy adds nothing
     }
     question_.before.save();
     return evidence;
   }
 
-  /// Nobody can tell which of two is the original. Equal seeds do give equal simulated runs, whatever the release.
+  /// Refuses all runs with identical records, since nobody can tell which is the original. Simulated runs with the same seed are exempt:
+  /// they really are identical, whatever the release.
   void refuse_copies(std::vector<Evidence>& evidence) {
     std::map<std::string, std::vector<const Evidence*>> by_story;
     for (const Evidence& run : evidence) by_story[run.story].push_back(&run);
@@ -213,12 +214,12 @@ class Judging {
     if (taken && *taken > *limit) {
       broken.push_back({std::string(recovery_word), Verdict::fail, "recovered in " + check::describe(*taken) + allowed});
     }
-    // An exception for what the run broke is none for this limit.
+    // An exception for the guarantee that the run broke does not cover the recovery limit.
     if (!taken && !broken.empty()) broken.push_back({std::string(recovery_word), Verdict::unknown, "no recovery was seen" + allowed});
     return broken;
   }
 
-  /// A run that ends at a failure leaves out the faults after it.
+  /// A run that ends at a failure skips its remaining faults, so a failure of faults_recorded does not count here.
   static bool has_failed_otherwise(const Evidence& run) {
     const auto is_other = [](const RunVerdict::Broken& one) {
       return one.verdict == Verdict::fail && one.guarantee != suites::core::guarantee::faults_recorded.name;
@@ -278,7 +279,7 @@ class Judging {
     }
   }
 
-  /// A folder with the nights of several versions is nothing to complain of, as long as no run is missing for their sake.
+  /// A folder may hold the nights of several versions. That is not reported, as long as no run is missing because of it.
   void forget_other_templates() {
     decision_.unrelated_count += std::erase_if(
         decision_.findings, [](const Finding& finding) { return finding.name == other_template || finding.name == left_out; });
@@ -294,7 +295,7 @@ class Judging {
     }
   }
 
-  /// A cluster that was there has its own topology, whatever the scenario says.
+  /// An existing cluster has its own topology, whatever the scenario says.
   void look_for_topologies() {
     for (const std::string& driver : policy_.drivers) {
       for (const std::string& topology : policy_.topologies) {
@@ -310,7 +311,7 @@ class Judging {
     add(Kind::missing, std::move(name), std::move(what), "");
   }
 
-  /// Faults that disturb nothing meet any limit.
+  /// Requires a measured recovery for each limit, since faults that disturb nothing would meet any limit.
   void look_for_recoveries() {
     for (const RecoveryLimit& limit : policy_.recovery_max) {
       const std::vector<std::string> names = scope_.scenarios().meant_by(limit.scenario);
@@ -340,11 +341,11 @@ class Judging {
   const Policy& policy_;
   Decision decision_;
   std::set<Cell> passed_, failed_;
-  std::multimap<Cell, Finding> undecided_;  ///< of runs that were cut off; another may have gone to its end since
+  std::multimap<Cell, Finding> undecided_;  ///< findings of runs that were cut off; another run may have completed since
   std::set<std::pair<std::string, std::string>> held_;  ///< driver and guarantee
   std::set<std::pair<std::string, std::string>> topologies_;  ///< driver and topology
   std::set<std::pair<std::string, std::string>> measured_;  ///< driver and scenario, with a recovery time or a failure
-  bool lacks_something_ = false;            ///< that no single missing run would show
+  bool lacks_something_ = false;            ///< something is missing that is not one particular run
 };
 
 }  // namespace

@@ -1,7 +1,7 @@
 /// @file decision.hpp
-/// From recorded runs and a policy to the gate's answer, with every reason.
-/// Promise: the answer follows from template, policy, scenarios and recorded files alone, so that anybody who has them gets the same.
-/// One run that failed outweighs any number that passed; a run that is refused neither helps nor harms.
+/// Derives the gate's answer, with all its reasons, from recorded runs and a policy.
+/// Promise: the answer depends only on the template, policy, scenarios and recorded files, so anybody who has them gets the same answer.
+/// One failed run outweighs any number of passed runs; a refused run neither helps nor harms.
 #pragma once
 
 #include <optional>
@@ -26,8 +26,8 @@ enum class Answer {
 struct Finding {
   enum class Kind {
     failed,   ///< a run broke a guarantee, or took too long
-    excused,  ///< the same, by an exception
-    missing,  ///< nothing shows it yet
+    excused,  ///< failed, but an exception excuses it
+    missing,  ///< no run shows it yet
     refused,  ///< a run that does not count
   };
   Kind kind = Kind::failed;
@@ -40,12 +40,13 @@ struct Decision {
   Answer answer = Answer::not_enough;
   std::vector<Finding> findings;
   std::vector<Cell> missing;               ///< runs to make
-  std::vector<ShownRun> shown;             ///< what the answer rests on, sorted
+  std::vector<ShownRun> shown;             ///< the runs that the answer rests on, sorted
   std::vector<Evidence> passed;            ///< the same runs
   std::vector<Evidence> failed;
   Basis basis;                             ///< of all runs that passed or failed
-  std::size_t wanted_count = 0;            ///< of runs, by the policy
-  std::size_t unrelated_count = 0;         ///< runs of scenarios that nobody asks for, and of other templates where none is missing
+  std::size_t wanted_count = 0;            ///< how many runs the policy asks for
+  /// Runs of scenarios that the policy does not ask for, and runs of other templates if no run is missing.
+  std::size_t unrelated_count = 0;
   std::optional<WallTime> exceptions_end;  ///< when the first of the exceptions that were needed ends
 };
 
@@ -53,8 +54,8 @@ struct Question {
   const Template& subject;
   ExpectedRuns& expected;
   std::vector<std::string> results;
-  WallTime now;                            ///< no run is newer than this
-  WallTime judged_at;                      ///< ages and exceptions are as of then
+  WallTime now;                            ///< no run may be newer than this
+  WallTime judged_at;                      ///< run ages and exceptions are evaluated at this time
   ForEach for_each;
   JudgedBefore& before;
   /// A signed verdict stays valid, although an upgrade or a recovery time that it lacks is required today.
@@ -63,7 +64,7 @@ struct Question {
 
 Decision decide(const Question& question);
 
-/// The earlier of what the policy grants and the end of the first exception that was needed.
+/// The end of the validity that the policy grants, or the end of the first exception that was needed, whichever is earlier.
 WallTime expiry_of(const Policy& policy, const Decision& decision, WallTime judged_at);
 
 }  // namespace skidpad::gate

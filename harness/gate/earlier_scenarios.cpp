@@ -16,7 +16,7 @@ namespace {
 /// "node-loss" of "node-loss, sim, v1.32.13, seed 1".
 std::string scenario_in_name(const std::string& run_name) { return run_name.substr(0, run_name.find(',')); }
 
-/// Adds the first copy of each scenario for whose run `counts` says yes.
+/// For each scenario, adds the copy from the first run that `counts` accepts.
 void add_copies(const std::vector<std::string>& results,
                 const std::function<bool(const std::string& directory, const history::Header&)>& counts,
                 scenario::EarlierScenarios& earlier) {
@@ -31,7 +31,7 @@ void add_copies(const std::vector<std::string>& results,
       if (runtime::to_hex(runtime::sha256(text)) == header.made_for->scenario_sha256) {
         earlier.copies[header.scenario] = {file, std::move(text)};
       }
-    } catch (const UsageError&) {  // another run may have it, or else the installed one counts
+    } catch (const UsageError&) {  // another run may have a copy; otherwise the installed scenario is used
       continue;
     }
   }

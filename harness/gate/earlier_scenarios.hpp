@@ -1,6 +1,6 @@
 /// @file earlier_scenarios.hpp
-/// The bundled scenarios as they were when a verdict was signed, or a policy pinned them.
-/// Promise: a copy counts only with the SHA-256 that the policy pins, or that the header of a run names which the verdict rests on.
+/// The bundled scenarios as they were when a verdict was signed, or when a policy pinned them.
+/// Promise: a copy counts only if its SHA-256 is pinned by the policy, or is named in the header of a run that the verdict rests on.
 #pragma once
 
 #include "harness/gate/policy.hpp"
@@ -9,10 +9,10 @@
 
 namespace skidpad::gate {
 
-/// Below the folder of bundled scenarios.
+/// Relative to the folder of bundled scenarios.
 inline constexpr char additions_file[] = "additions.txt";
 
-/// The copies that the statement's runs have kept, and the scenarios that the release which signed it did not have yet.
+/// The scenario copies kept in the statement's runs, and the scenarios that were added after the release that signed the statement.
 scenario::EarlierScenarios scenarios_of_verdict(const Statement& statement, const std::vector<std::string>& results,
                                                 const std::string& scenario_folder);
 

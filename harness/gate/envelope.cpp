@@ -75,7 +75,7 @@ runtime::Result<Opened> open_statement(std::string text, std::span<const PublicK
     const auto signature = runtime::base64_decoded(runtime::text_at(one, {"sig"}), runtime::Base64::canonical);
     const std::string key_id = runtime::text_at(one, {"keyid"});
     for (const PublicKey& key : keys) {
-      // The ID is a hint that nobody signed: it says what went wrong, never whether the signature holds.
+      // The key ID is an unsigned hint. It only helps to explain a failure, and never decides whether the signature is valid.
       is_of_known_key = is_of_known_key || key_id == key.id();
       if (!signature || !key.verify(signed_bytes, *signature)) continue;
       TRY(Json statement, parse_unambiguous(sealed.payload));

@@ -1,5 +1,5 @@
 /// @file envelope.hpp
-/// DSSE: bytes, what they are, and signatures over both, as one JSON file.
+/// DSSE: a payload, its type, and signatures over both, as one JSON file.
 /// Source: github.com/secure-systems-lab/dsse, protocol.md and envelope.md, version 1.0.
 #pragma once
 
@@ -26,15 +26,15 @@ struct Opened {
   PublicKey signer;
 };
 
-/// The statement, once one of the keys has signed it.
+/// Returns the statement if one of the keys has signed it.
 /// Refused as: envelope_unreadable, repeated_key, payload_type, signature_missing, foreign_key, signature_wrong.
 runtime::Result<Opened> open_statement(std::string text, std::span<const PublicKey> keys);
 
-/// The statement, whoever has signed it: it proves nothing.
+/// Returns the statement without checking any signature, so it proves nothing.
 /// Refused as: envelope_unreadable, repeated_key, payload_type.
 runtime::Result<Json> read_statement(std::string text);
 
-/// One JSON document whose objects have each key once: readers differ in which of two they take.
+/// Parses one JSON document and refuses duplicate keys, because parsers differ in which duplicate they use.
 runtime::Result<Json> parse_unambiguous(std::string_view text);
 
 }  // namespace skidpad::gate

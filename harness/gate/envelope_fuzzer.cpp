@@ -6,7 +6,7 @@
 namespace skidpad::gate {
 namespace {
 
-/// The same in each process, so that samples on disk stay good.
+/// The same key in every process, so that samples on disk stay valid.
 const PrivateKey& fuzzing_key() {
   static const PrivateKey key =
       read_private_key(
@@ -25,7 +25,7 @@ Statement small_statement() {
 
 }  // namespace
 
-/// What opens was signed as it is: every edit of the payload shuts it.
+/// An envelope opens only with the exact payload that was signed: any edit of the payload makes it fail.
 SKIDPAD_FUZZ(gate_envelope, {sign_statement(to_json(small_statement()), fuzzing_key())}) {
   static const PublicKey key = fuzzing_key().public_half();
   const auto opened = open_statement(std::string(input), {&key, 1});

@@ -46,7 +46,7 @@ RunVerdict verdict_of(const check::Judgement& judgement) {
   return verdict;
 }
 
-/// A recorded file that is a link could be of any other run, or change after it was judged.
+/// A recorded file that is a symlink could belong to any other run, or change after it was judged.
 std::optional<Refusal> find_link(const std::string& directory) {
   for (const char* name : recorded_files) {
     std::error_code ignored;
@@ -66,7 +66,7 @@ std::vector<fs::path> recorded_in(const std::string& directory) {
   return files;
 }
 
-/// As history::read_file() gives it; once.
+/// The file's text as history::read_file() would return it. Moves it out of `files`, so call this once per file.
 std::string text_of(std::map<std::string, std::string>& files, const char* name) {
   const auto found = files.find(name);
   std::string text = found == files.end() ? "" : std::move(found->second);
@@ -76,10 +76,10 @@ std::string text_of(std::map<std::string, std::string>& files, const char* name)
   return text;
 }
 
-/// The runs of some folders. What lies below a run is its own.
+/// Finds the runs in some folders. Does not search inside a run directory.
 class RunSearch {
  public:
-  /// @param folder  its real place, so that links lead to each folder once, and a run to the log of its night
+  /// @param folder  the real path, so that each folder is visited once despite symlinks, and a run's path leads to its night's log
   void look_into(const fs::path& folder, int depth = 0) {
     constexpr int depth_max = 32;
     if (!seen_.insert(folder).second) return;

@@ -1,6 +1,6 @@
 /// @file evidence.hpp
 /// Recorded runs as the gate sees them: found below a folder, read from their files, judged again.
-/// Promise: result.json and the reports are never looked at. What is read once is what is judged and what the digest stands for.
+/// Promise: result.json and the reports are never read. The files are read once, and the same bytes are judged and hashed.
 #pragma once
 
 #include <functional>
@@ -20,7 +20,7 @@ namespace skidpad::gate {
 
 class JudgedBefore;
 
-/// What the judge said, as far as a policy asks.
+/// The parts of the judge's result that a policy needs.
 struct RunVerdict {
   struct Broken {
     std::string guarantee;
@@ -38,7 +38,7 @@ struct RunVerdict {
   std::vector<Broken> broken;
   std::set<std::string> held;
   std::optional<runtime::Duration> recovery_time;
-  std::multiset<std::string> faults;        ///< kinds of those that were made
+  std::multiset<std::string> faults;        ///< the kinds of the injected faults
   std::vector<Workload> workloads;
   std::vector<std::string> untested;
   std::vector<std::string> causes;
@@ -51,13 +51,13 @@ struct Evidence {
   std::string story;                        ///< see story_digest()
   RunVerdict judged;
   Signature signature = Signature::none;
-  bool is_judged_anew = true;               ///< and not known from before
+  bool is_judged_anew = true;               ///< false: taken from JudgedBefore
 };
 
 RunKind kind_of(const Evidence& run);
 
-/// The run directories below the folders, by their real place, sorted; links to folders are followed. Throws UsageError for a folder that
-/// is none.
+/// The run directories below the folders, as sorted real paths; symlinks to folders are followed. Throws UsageError if a path is not a
+/// folder.
 std::vector<std::string> find_runs(const std::vector<std::string>& folders);
 
 struct RunHeader {
@@ -65,18 +65,19 @@ struct RunHeader {
   runtime::Sha256 digest;                   ///< of run.json
   std::string kind;                         ///< equal for runs that differ in seed, purpose and date alone
 };
-/// run.json alone. Refused as: unreadable_record, link_outside, repeated_key.
+/// Reads only run.json. Refused as: unreadable_record, link_outside, repeated_key.
 runtime::Result<RunHeader> read_run_header(const std::string& directory);
 
-/// Of the recorded files that there are.
+/// The digests of the recorded files that exist.
 FileDigests recorded_digests(const std::string& directory);
-/// Of history and trace: equal for a run and its copies, and for all simulated runs of one scenario and seed.
+/// The digest of history and trace. It is equal for a run and its copies, and for all simulated runs of one scenario and seed.
 std::string story_digest(FileDigests recorded);
 
-/// All of a run. Refused as: unreadable_record, link_outside, unsigned_run, altered_record, and as envelopes are.
-/// @param header  as read before; a run that has another one by now is refused
-/// @param keys    of which one must have signed it; none: nobody need have
-/// @param before  what the judge said of equal files
+/// Reads the complete run. Refused as: unreadable_record, link_outside, unsigned_run, altered_record, and for the same reasons as
+/// envelopes.
+/// @param header  as read earlier; the run is refused if its header has changed since
+/// @param keys    one of these must have signed the run; empty: no signature is required
+/// @param before  earlier verdicts on identical files
 runtime::Result<Evidence> read_evidence(const std::string& directory, RunHeader header, std::span<const PublicKey> keys,
                                         const JudgedBefore& before);
 

@@ -22,7 +22,7 @@ scenario::DriverName driver_named(const std::string& name) {
   return scenario::DriverName::process;
 }
 
-/// Whether real binaries of Kubernetes took part, with which slower timers are right. An own controller is none.
+/// Whether the run used real Kubernetes binaries, which justify slower timers. A user's own controller does not count as one.
 bool has_foreign_binaries(const history::Header& header) {
   return std::any_of(header.binaries.begin(), header.binaries.end(), [](const auto& each) {
     return each.first != "etcd" && each.second.owner != "skidpad" && each.second.owner != "yours";
@@ -34,7 +34,8 @@ bool is_same_release(const std::string& one, const std::string& other) {
   return left && right && runtime::compare(left.value(), right.value()) == 0;
 }
 
-/// Skidpad's own components stand for any release, and binaries can lie in the folder of another one: neither says anything about a build.
+/// skidpad's own components stand in for any release, and a binary can be in the folder of another release. Neither is evidence about a
+/// build.
 std::optional<Refusal> doubt_about_build(const history::Header& header, const std::vector<std::string>& wanted) {
   for (const std::string& component : wanted) {
     const auto binary = header.binaries.find(component);
@@ -67,8 +68,8 @@ std::string differences(const Json& wanted, const Json& found) {
   return names;
 }
 
-/// What the files describe. Taken from the run is only what its machine decides: which images it can run, and which flags its real binaries
-/// list.
+/// The Blueprint that the template's files describe. Only what depends on the run's machine is taken from the run: which images it can run,
+/// and which flags its real binaries list.
 std::shared_ptr<const catalog::Blueprint> described_blueprint(const catalog::TemplateVersion& version, const catalog::Answers& answers,
                                                               const history::Header& header) {
   catalog::BlueprintOptions options{.release = runtime::text_at(header.blueprint, {"release"})};
@@ -103,7 +104,7 @@ const Json& tested_blueprint(const history::Header& header) {
 const AnsweredTemplate* ExpectedRuns::set_of(const history::Header& header) const {
   const TemplateTrials& trials = *scope_.trials();
   if (!header.blueprint.is_null()) return trials.find_set(runtime::text_at(tested_blueprint(header), {"answers_digest"}));
-  // An earlier skidpad took the release alone, which is all that a template without services has.
+  // Earlier skidpad releases used only the template's Kubernetes release. For a template without services, that is all there is.
   const auto bare =
       std::ranges::find_if(trials.sets, [](const AnsweredTemplate& set) { return set.given.empty() && !set.blueprint.is_run(); });
   return bare == trials.sets.end() ? nullptr : trials.find_set(bare->answers_digest);
@@ -206,7 +207,8 @@ std::optional<Refusal> ExpectedRuns::objection_to(const history::Header& header,
   if (const auto told = objections_.find(kind); told != objections_.end()) return told->second;
   history::Header wanted = planned(known, header);
   const std::string timers = differences(history::to_json(wanted.timers), history::to_json(header.timers));
-  if (!header.expectations.faults) wanted.expectations.faults.reset();  // by a former release; objection_to_faults() tells
+  // Recorded by an earlier release; objection_to_faults() checks the faults.
+  if (!header.expectations.faults) wanted.expectations.faults.reset();
   const std::string expectations = differences(history::to_json(wanted.expectations), history::to_json(header.expectations));
   std::optional<Refusal> objection;
   if (!has_same_services(wanted.blueprint, header.blueprint)) {
@@ -226,7 +228,7 @@ std::optional<Refusal> ExpectedRuns::objection_to(const history::Header& header,
 std::optional<Refusal> ExpectedRuns::objection_to_faults(const history::Header& header, std::multiset<std::string> made) const {
   if (!makes_its_cluster(header.driver)) return std::nullopt;
   const scenario::Scenario& scenario = scope_.find(header.scenario)->scenario;
-  // How often a mishap strikes is up to the run, and whether it did is for the judges.
+  // How often a mishap is injected varies between runs. The judges check whether it was injected at all.
   if (!scenario.mishaps.empty() || scenario.trial) std::erase_if(made, [](const std::string& kind) { return kind.starts_with("mishap_"); });
   std::multiset<std::string> wanted;
   for (const scenario::Fault& fault : scenario.faults) wanted.emplace(scenario::to_word(fault.kind));

@@ -1,8 +1,8 @@
 /// @file expected_runs.hpp
-/// What each run that a policy asks for must have been: worked out from the scenario files, never from what a run says of itself.
-/// Promise: a run with fewer expectations, faults or slower timers than its scenario has today does not count, nor one of another build
-/// than it says. Limits: clusters that were there before (kind, remote) bring timers and limits of their own; there only the scenario's
-/// file is compared.
+/// What each run that a policy asks for must look like. It is derived from the scenario files, never from what a run says about itself.
+/// Promise: a run does not count if it has fewer expectations, fewer faults or slower timers than its scenario has today, or if it used
+/// another build than it claims.
+/// Limits: existing clusters (kind, remote) have their own timers and limits, so there only the scenario's file is compared.
 #pragma once
 
 #include <map>
@@ -17,8 +17,8 @@
 
 namespace skidpad::gate {
 
-/// What a run recorded of the template that it is evidence for: of an upgrade, the later version. Null in records from before templates
-/// were run.
+/// What a run recorded about the template that it is evidence for; for an upgrade, about the later version. Null in records from before
+/// templates were run.
 const Json& tested_blueprint(const history::Header& header);
 
 class ExpectedRuns {
@@ -27,23 +27,24 @@ class ExpectedRuns {
 
   const PolicyScope& scope() const { return scope_; }
   bool asks_for(const std::string& scenario) const { return scope_.find(scenario) != nullptr; }
-  /// The cell that a run belongs to; none if nobody asks for such a run.
+  /// The cell that a run belongs to; none if the policy asks for no such run.
   std::optional<Cell> cell_of(const history::Header& header) const;
   /// other_answers, other_upgrade or template_not_run, if that is why a run has no cell.
   std::optional<Refusal> objection_to_trial(const history::Header& header) const;
-  /// What is wrong with a run of that cell, by its header: other_scenario, stand_in, other_build, template_not_run, other_timers,
+  /// Why the header disqualifies a run of that cell: other_scenario, stand_in, other_build, template_not_run, other_timers,
   /// weaker_expectations, other_topology.
-  /// @param kind  as RunHeader has it: equal ones are compared once
+  /// @param kind  RunHeader::kind; runs of the same kind are compared only once
   std::optional<Refusal> objection_to(const history::Header& header, const std::string& kind);
-  /// For the user, after objection_to(); "" if every file of the scenarios could be compared.
+  /// A note for the user; call it after objection_to(). "" if every file of the scenarios could be compared.
   std::string note_on_absent_files() const;
-  /// missing_faults, if these kinds are not those of its scenario. On a cluster that was there, the cluster decides.
+  /// missing_faults if these fault kinds differ from those of the run's scenario. On an existing cluster, the faults depend on the cluster
+  /// and are not compared.
   std::optional<Refusal> objection_to_faults(const history::Header& header, std::multiset<std::string> made) const;
-  /// As `skidpad run` takes it: the name of a bundled scenario, or a path.
+  /// The argument for `skidpad run`: the name of a bundled scenario, or a path.
   std::string argument_of(const std::string& scenario) const;
 
  private:
-  /// Null if the run has the answers of no set.
+  /// Null if the run's answers match no set.
   const AnsweredTemplate* set_of(const history::Header& header) const;
   history::Header planned(const scenario::NamedScenario& known, const history::Header& header) const;
 

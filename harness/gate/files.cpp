@@ -21,7 +21,7 @@ namespace {
 /// A regular file, open to be read.
 class OpenFile {
  public:
-  // A pipe would wait for who writes into it.
+  // Opening a named pipe must not block until a writer appears.
   explicit OpenFile(const std::filesystem::path& path) : path_(path), file_(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)) {
     struct stat about = {};
     if (!file_ || ::fstat(file_.number(), &about) != 0) fail();
@@ -29,7 +29,7 @@ class OpenFile {
     size_ = static_cast<std::size_t>(about.st_size);
   }
   std::size_t size() const { return size_; }
-  /// 0 at the end.
+  /// Returns 0 at the end of the file.
   std::size_t read(char* buffer, std::size_t room) const {
     for (;;) {
       const ssize_t count = ::read(file_.number(), buffer, room);
@@ -50,7 +50,7 @@ class OpenFile {
 
 std::string read_bytes(const std::filesystem::path& path) {
   const OpenFile file(path);
-  std::string bytes(file.size() + 1, '\0');  // one more, to see the end without making room for what is not there
+  std::string bytes(file.size() + 1, '\0');  // one extra byte, to detect the end of the file without growing the buffer
   std::size_t size = 0;
   while (const std::size_t count = file.read(bytes.data() + size, bytes.size() - size)) {
     size += count;

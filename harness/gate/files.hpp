@@ -1,5 +1,5 @@
 /// @file files.hpp
-/// Files as bytes, for digests: nothing is put right while reading, unlike history::read_file().
+/// Reads files as raw bytes, for digests. Unlike history::read_file(), it normalizes nothing.
 #pragma once
 
 #include <filesystem>
@@ -11,9 +11,9 @@ namespace skidpad::gate {
 
 /// Throws UsageError.
 std::string read_bytes(const std::filesystem::path& file);
-/// Without room for all of it: a night has hundreds of megabytes. Throws UsageError.
+/// Does not load the whole file into memory: a night has hundreds of megabytes. Throws UsageError.
 runtime::Sha256 digest_of_file(const std::filesystem::path& file);
-/// Whether `path` lies in `folder`; both without links in them.
+/// Whether `path` is inside `folder`. Neither may contain symlinks.
 bool is_below(const std::filesystem::path& path, const std::filesystem::path& folder);
 
 }  // namespace skidpad::gate

@@ -33,7 +33,7 @@ Json to_json(const RunVerdict& verdict) {
   return json;
 }
 
-/// Of a line that we wrote ourselves.
+/// Only for a line that this program wrote itself.
 RunVerdict verdict_from(const Json& json) {
   RunVerdict verdict;
   check::parse_verdict(json["verdict"].get<std::string>(), verdict.verdict);
@@ -97,7 +97,7 @@ void JudgedBefore::save() {
     std::filesystem::create_directories(std::filesystem::path(file_).parent_path());
     (void)history::FileSink(file_).append(added_);
   } catch (const std::exception&) {
-    // The next look judges again.
+    // The runs will be judged again next time.
   }
   added_.clear();
 }

@@ -1,7 +1,8 @@
 /// @file judged_before.hpp
-/// What the judge said of runs before, so that a night is judged once: by the digest of their recorded files, which are read all the same.
-/// Promise: the file is not trusted. Each line is bound, by a code that only the holder of the secret can make, to the recorded files and
-/// to the very program that judged them; any other line counts for nothing.
+/// A cache of the judge's verdicts, so that a night is judged only once. The key is the digest of a run's recorded files, which are still
+/// read every time.
+/// Promise: the cache file is not trusted. Each line has an authentication code that only the holder of the secret can compute, and that
+/// binds it to the recorded files and to the exact program that judged them. Any other line is ignored.
 #pragma once
 
 #include <map>
@@ -18,13 +19,13 @@ struct RunVerdict;
 
 class JudgedBefore {
  public:
-  /// @param file     made if it is not there; "": remembers nothing
-  /// @param secret   of this user
-  /// @param program  stands for the judge: another one may judge otherwise
+  /// @param file     created if it does not exist; "": nothing is cached
+  /// @param secret   this user's secret
+  /// @param program  identifies the judge, since another program may judge differently
   JudgedBefore(std::string file, std::string secret, std::string program);
 
   std::optional<RunVerdict> find(const std::string& digest) const;
-  /// Kept by save().
+  /// The verdict is written to the file by save().
   void remember(const std::string& digest, const RunVerdict& verdict);
   /// A cache that cannot be written is no error.
   void save();

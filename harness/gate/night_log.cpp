@@ -9,11 +9,11 @@
 namespace skidpad::gate {
 namespace {
 
-/// Whether the run there is the one that the log tells of, and not another that somebody made later and put in its place.
+/// Whether the directory holds the run that the log describes, and not a later run that somebody put in its place.
 bool is_still_there(const std::string& directory, const history::NightResult& told) {
-  constexpr std::chrono::seconds late_max(5);  // a busy machine begins a run later than it is told to
+  constexpr std::chrono::seconds late_max(5);  // a busy machine starts a run late
   const auto run = read_run_header(directory);
-  if (!run) return std::filesystem::exists(directory + "/" + history::file_name::header);  // and is refused by a name of its own
+  if (!run) return std::filesystem::exists(directory + "/" + history::file_name::header);  // an unreadable run gets its own refusal
   runtime::WallTime begun, made_at;
   const auto& purpose = run.value().header.made_for;
   if (!purpose || !told.wall_seconds || !runtime::parse_rfc3339(told.started_at, begun) ||

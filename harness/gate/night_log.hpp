@@ -1,6 +1,6 @@
 /// @file night_log.hpp
-/// The log that a night of `skidpad matrix` keeps of its runs, as a witness of those that are gone.
-/// Limits: whoever takes a run away can change the log, too; it catches what was tidied up by mistake or in a hurry.
+/// Uses the log that `skidpad matrix` keeps of a night's runs to detect runs that were removed.
+/// Limits: someone who removes a run can change the log, too. This catches only runs that were cleaned up by mistake or in a hurry.
 #pragma once
 
 #include <set>
@@ -15,7 +15,8 @@ struct RemovedRun {
   std::string reason;    ///< why it failed
 };
 
-/// Runs that failed, by the logs of the nights that these runs are from, and are not there any more, or have another one in their place.
+/// Reads the logs of the nights that these runs belong to. Returns the failed runs that have since been removed, or replaced by another
+/// run.
 std::vector<RemovedRun> find_removed_runs(const std::set<std::string>& run_directories);
 
 }  // namespace skidpad::gate

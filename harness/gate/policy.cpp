@@ -40,7 +40,7 @@ std::vector<std::string_view> guarantee_names(bool with_recovery) {
   return names;
 }
 
-/// The list itself is long: docs/reference/guarantees.md has it.
+/// An error does not list all guarantees: the list is long, and docs/reference/guarantees.md has it.
 std::string guarantee_in(const PolicyValue& value, bool with_recovery) {
   const std::vector<std::string_view> names = guarantee_names(with_recovery);
   const std::string name = value.text("the name of a guarantee");

@@ -1,6 +1,6 @@
 /// @file policy.hpp
-/// What a template has to show before it is published, as its owner wrote it down.
-/// Promise: a file gives either a whole policy or one UsageError, "FILE:LINE:COLUMN: field: what is wrong; expected ...".
+/// What a template has to show before it is published, as written down by its maintainer.
+/// Promise: reading a file gives either a complete policy or one UsageError, "FILE:LINE:COLUMN: field: what is wrong; expected ...".
 /// docs/how-to/gate.md describes the keys.
 #pragma once
 
@@ -19,14 +19,14 @@ namespace skidpad::gate {
 using runtime::Duration;
 using runtime::WallTime;
 
-/// Where something stands in the file, for mistakes that show only beside the scenarios.
+/// A position in the policy file, for mistakes that are found only when the policy is compared with the scenarios.
 struct Place {
   scenario::Position position;
   std::string field;                        ///< "exceptions[0].driver"
 };
 
 struct WantedScenario {
-  /// A name, a suite or a path (scenario/named_scenarios.hpp), as are all words for scenarios here.
+  /// A name, a suite or a path (scenario/named_scenarios.hpp), like every reference to a scenario in a policy.
   std::string name;
   std::string sha256;                       ///< of its file; "": whatever is installed
   Place place;
@@ -46,12 +46,12 @@ struct Exception {
   std::string release;                      ///< "": any
   std::string reason;
   std::string owner;                        ///< whom to ask
-  WallTime until;                           ///< the first moment at which it no longer holds
+  WallTime until;                           ///< the first moment at which the exception no longer applies
   std::string until_text;                   ///< as it was written
   Place scenario_place, guarantee_place, driver_place, release_place;
 };
 
-/// Answers to a template's questions; the others have their defaults.
+/// Answers to some of a template's questions; the other questions keep their defaults.
 struct AnswerSet {
   std::string name;                         ///< "": the policy names no sets
   std::map<std::string, std::string> answers;
@@ -59,27 +59,27 @@ struct AnswerSet {
   std::map<std::string, Place> places;      ///< of each answer
 };
 
-/// The key, which an exception names as if it were a guarantee.
+/// The policy key for the recovery limit. An exception names it as if it were a guarantee.
 inline constexpr std::string_view recovery_word = "recovery_max";
 inline constexpr std::size_t run_count_max = 100'000;
 inline constexpr std::size_t answer_set_count_max = 100;
 
-/// In the place of a release: the one that the template is about, so that one policy does for all versions.
+/// Written in place of a release, it means the template's own release, so that one policy works for all versions.
 inline constexpr std::string_view own_release = "template";
 
 struct Policy {
   std::string file;
   std::string sha256;                       ///< of the file's bytes
   std::vector<WantedScenario> scenarios;
-  std::optional<bool> controller_tests;     ///< whether `conformance` includes them
+  std::optional<bool> controller_tests;     ///< whether `conformance` includes the controller tests
   std::vector<std::string> drivers;
-  std::vector<std::string> topologies;      ///< each to be shown by one of the scenarios; empty: whatever they have
+  std::vector<std::string> topologies;      ///< each must be covered by one of the scenarios; empty: any topology
   std::vector<std::string> releases;        ///< of Kubernetes, or own_release; empty: the template's own
   std::vector<std::uint64_t> seeds{1};
   std::string profile;                      ///< of timers; "": the scenario's or the driver's own
-  /// Components that must be the release's own on driver process; empty: skidpad's may stand for them.
+  /// Components that must be the release's real binaries on the process driver; empty: skidpad's own may stand in for them.
   std::vector<std::string> binaries;
-  std::vector<std::string> guarantees;      ///< each to be judged, and held, on every driver
+  std::vector<std::string> guarantees;      ///< each must be judged, and must hold, on every driver
   std::vector<RecoveryLimit> recovery_max;
   std::optional<Duration> run_age_max;
   Duration valid_for = std::chrono::hours(24 * 90);

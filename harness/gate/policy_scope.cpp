@@ -153,7 +153,7 @@ std::string PolicyScope::why_unfit(const NamedScenario& wanted, const std::strin
 }
 
 bool PolicyScope::has_topology(const NamedScenario& wanted, const std::string& topology) const {
-  // Without the template, nobody knows which planes its answers give.
+  // Without the template, it is unknown which planes its answers produce.
   if (trials() == nullptr) return scenario::to_word(wanted.scenario.topology.type) == topology || !policy_.answers.front().name.empty();
   return std::ranges::any_of(trials()->sets, [&](const AnsweredTemplate& set) {
     return scenario::to_word(plan_for_scope(wanted, &set.blueprint).scenario.topology.type) == topology;
@@ -188,7 +188,7 @@ void PolicyScope::add_scenario_cells(const NamedScenario& wanted, const std::str
   }
 }
 
-/// The two versions give an upgrade its releases.
+/// An upgrade takes its Kubernetes releases from the two template versions.
 void PolicyScope::add_upgrade_cells(const std::string& driver) {
   if (!makes_its_cluster(driver)) {
     return left_out_.push_back(
@@ -256,7 +256,7 @@ std::vector<std::string> PolicyScope::scenarios_at(const Place& place, const std
   return names;
 }
 
-/// The limit of a single scenario goes before that of its suite. Where suites overlap, the lowest limit holds.
+/// The limit of a single scenario overrides that of its suite. Where suites overlap, the lowest limit applies.
 void PolicyScope::apply_limits() {
   for (const bool of_many : {false, true}) {
     const std::map<std::string, Duration> single = limits_;
@@ -306,7 +306,7 @@ void PolicyScope::apply_exception(std::size_t index) {
     return note_idle(exception.driver_place, "the policy asks for no run of " + exception.scenario + " on driver " + exception.driver +
                                                  "; expected one of its `drivers`");
   }
-  // A policy that follows its template serves all versions, and may hold an exception for another one than this.
+  // A policy that uses its template's release serves all versions, so it may have an exception for a release other than this one.
   const bool follows_template = policy_.releases.empty() || is_among(policy_.releases, own_release);
   if (!exception.release.empty() && !follows_template && !is_among(releases_, exception.release)) {
     return note_idle(exception.release_place,

@@ -1,5 +1,5 @@
 /// @file policy_value.hpp
-/// One value of a policy file, with its place, read as what it has to be. Each reader throws one UsageError where it is not.
+/// One value of a policy file, with its position. Each reader expects a certain type, and throws one UsageError if the value does not fit.
 #pragma once
 
 #include <span>
@@ -22,7 +22,7 @@ class PolicyValue {
   /// The value of a key, or nothing.
   std::optional<PolicyValue> find(std::string_view key) const;
   PolicyValue at(std::string_view key, std::string_view expected) const;
-  /// Refuses whatever has another key, with the nearest of those there are, and one key in two spellings.
+  /// Refuses an unknown key, and suggests the nearest known one. Also refuses one key in two spellings.
   void require_keys(std::span<const std::string_view> known) const;
 
   std::string text(std::string_view expected) const;
@@ -37,7 +37,7 @@ class PolicyValue {
   runtime::WallTime moment() const;
   /// "sha256:..." or the digits alone.
   std::string sha256() const;
-  /// A list, or the one value that stands for a list of it.
+  /// The items of a list. A single value counts as a list of one.
   std::vector<PolicyValue> items() const;
   bool is_null() const { return value_.kind == scenario::Value::Kind::null; }
   bool is_map() const { return value_.kind == scenario::Value::Kind::map; }

@@ -1,6 +1,6 @@
 /// @file refusal.hpp
-/// Why something is not taken for evidence: a name that tests and scripts can rely on, and a sentence for people.
-/// docs/reference/formats.md has the table of all names.
+/// Why something is not accepted as evidence: a name that tests and scripts can rely on, and a sentence for people.
+/// docs/reference/formats.md lists all names.
 #pragma once
 
 #include <string>
@@ -15,7 +15,7 @@ struct Refusal {
   std::string what;
 };
 
-/// The same where a Result is returned: the name is the error's `reason`.
+/// A refusal as an Error, for functions that return a Result: the name is the error's `reason`.
 inline runtime::Error refused(std::string_view name, std::string what) {
   return {runtime::ErrorCode::corrupt, std::move(what), 0, std::string(name)};
 }

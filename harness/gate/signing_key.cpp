@@ -47,7 +47,7 @@ std::string content_of(BIO* bio) {
   return {data, static_cast<std::size_t>(size)};
 }
 
-/// With its length before it, as OpenSSH writes keys (RFC 4253).
+/// Prefixes the text with its length, as OpenSSH does in keys (RFC 4253).
 std::string ssh_text(std::string_view text) {
   std::string written;
   for (int shift = 24; shift >= 0; shift -= 8) written += static_cast<char>(text.size() >> shift);
@@ -74,7 +74,7 @@ bool PublicKey::verify(std::string_view bytes, std::string_view signature) const
   const DigestContext context(EVP_MD_CTX_new());
   const bool holds = EVP_DigestVerifyInit(context.get(), nullptr, digest_of(key_.get()), nullptr, key_.get()) == 1 &&
                      EVP_DigestVerify(context.get(), bytes_at(signature), signature.size(), bytes_at(bytes), bytes.size()) == 1;
-  if (!holds) (void)runtime::openssl_failure();  // it would be told of the next error
+  if (!holds) (void)runtime::openssl_failure();  // clear it, or it is reported with the next error
   return holds;
 }
 

@@ -1,6 +1,6 @@
 /// @file signing_key.hpp
-/// Keys that sign verdicts: ed25519, or ECDSA on P-256 with SHA-256, which is what cosign makes.
-/// Promise: what sign() gives, cosign and openssl verify, and the other way round.
+/// Keys that sign verdicts: ed25519, or ECDSA on P-256 with SHA-256, which is what cosign generates.
+/// Promise: cosign and openssl can verify the signatures of sign(), and the other way round.
 /// Private keys are read as PEM (PKCS #8, encrypted or not) and as cosign writes them (cosign_key.hpp).
 #pragma once
 
@@ -21,7 +21,7 @@ class PublicKey {
  public:
   explicit PublicKey(KeyHandle key) : key_(std::move(key)) {}
   bool verify(std::string_view bytes, std::string_view signature) const;
-  /// "SHA256:...", the fingerprint that ssh-keygen shows: verifiers of DSSE envelopes pass over a signature with any other key ID.
+  /// "SHA256:...", the fingerprint that ssh-keygen shows. Verifiers of DSSE envelopes skip a signature with any other key ID.
   std::string id() const;
   std::string pem() const;
 
@@ -44,10 +44,10 @@ class PrivateKey {
   KeyHandle key_;
 };
 
-/// @param password  asked only where the key is encrypted
-/// Errors: invalid for what is no such key, unauthorized for a wrong password.
+/// @param password  asked for only if the key is encrypted
+/// Errors: invalid if the text is not such a key, unauthorized for a wrong password.
 runtime::Result<PrivateKey> read_private_key(const std::string& text, const std::function<std::string()>& password);
-/// A new one, ed25519.
+/// Generates a new ed25519 key.
 PrivateKey make_private_key();
 
 }  // namespace skidpad::gate

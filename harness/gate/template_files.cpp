@@ -14,7 +14,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// `infra-templates/k8s` where `infra-templates/k8s/62` is meant.
+/// For a user who gives `infra-templates/k8s` but means `infra-templates/k8s/62`.
 std::string newest_version_in(const fs::path& folder) {
   long newest = -1;
   std::error_code error;
@@ -25,7 +25,7 @@ std::string newest_version_in(const fs::path& folder) {
   return newest < 0 ? "" : std::to_string(newest);
 }
 
-/// The `.catalog` block, or what there is of it: a template that no catalog can read still has files.
+/// Reads as much of the `.catalog` block as there is. A template that no catalog can read still has files.
 void read_names(Template& read) {
   const auto compose = read.files.find("rancher-compose.yml");
   if (compose == read.files.end()) return;

@@ -26,7 +26,7 @@ struct Template {
   std::string name;
   std::string title;                          ///< "Kubernetes"; may be empty
   std::string version;                        ///< "v1.12.10-rancher1-1"; may be empty
-  std::map<std::string, std::string> files;   ///< where each file's bytes are, by its name in the template
+  std::map<std::string, std::string> files;   ///< the path of each file, by its name in the template
   std::string digest;
 
   /// Whether it is a catalog's template, and not a plain folder such as a controller's release.
@@ -34,7 +34,7 @@ struct Template {
 };
 
 /// @param flag  the option that named the folder, for errors
-/// Throws UsageError: no such folder, several versions in it, no files, or a link that leaves it.
+/// Throws UsageError if the folder does not exist, holds several versions or no files, or has a symlink that leads out of it.
 Template read_template(const std::string& directory, std::string_view flag = "--template");
 
 }  // namespace skidpad::gate

@@ -17,7 +17,7 @@ std::optional<catalog::Flaw> unsafe_etcd_check(const catalog::PlannedService& et
         etcd.problem("health_check.strategy",
                      strategy + " replaces members of etcd even while it has no quorum; expected recreateOnQuorum or none")};
   }
-  // A global service has as many members as hosts, of which a resilient cluster has at least three.
+  // A global service has one member per host, and a resilient cluster has at least three hosts.
   const std::int64_t members = etcd.is_global ? 3 : std::max(etcd.scale, etcd.scale_policy ? etcd.scale_policy->most.value_or(0) : 0);
   const std::int64_t majority = members / 2 + 1;
   if (check.quorum.value_or(majority) >= majority) return std::nullopt;
@@ -26,8 +26,8 @@ std::optional<catalog::Flaw> unsafe_etcd_check(const catalog::PlannedService& et
   return catalog::Flaw{"etcd_quorum", etcd.name, etcd.problem("health_check.recreate_on_quorum_strategy_config.quorum", what)};
 }
 
-/// skidpad supplies the components that a template lacks. That suits a template for part of a cluster, but would hide a gap in one for all
-/// of it.
+/// skidpad supplies the components that a template lacks. That is right for a template that describes part of a cluster, but would hide a
+/// gap in a template for a complete cluster.
 std::optional<catalog::Flaw> missing_component(const catalog::Blueprint& blueprint) {
   std::vector<std::string> missing{"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"};
   for (const catalog::PlannedService& service : blueprint.services) std::erase(missing, service.component);

@@ -54,7 +54,7 @@ bool may_upgrade_from(const catalog::TemplateVersion& to, const catalog::Templat
   return fits && fits.value();
 }
 
-/// Empty if a cluster can run that version, and go from there to the template.
+/// Empty if a cluster can run that version and upgrade from it to the template.
 std::string why_no_upgrade(const catalog::TemplateVersion& from, const TemplateTrials& trials) {
   if (catalog::has_errors(from.problems)) return "that version has a mistake";
   for (const AnsweredTemplate& set : trials.sets) {

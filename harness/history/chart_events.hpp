@@ -13,7 +13,7 @@ struct ChartObject {
   void fields(EventFields& f) { f.required("id", id), f.sparse("file", file); }
 };
 
-/// A command of Helm's is over. Subject: the entry of `install`, or the step.
+/// A Helm command has finished. Subject: the entry of `install`, or the step.
 struct HelmRan : TypedEvent {
   static constexpr std::string_view kind = "helm_ran";
   static constexpr std::string_view immutable_field = "immutable_field", repeated_hook = "repeated_hook";
@@ -22,7 +22,7 @@ struct HelmRan : TypedEvent {
   Duration took{};
   bool exited = false;    ///< otherwise it never started, or hung
   bool repeated = false;  ///< another attempt follows
-  std::string why;        ///< it failed; "" if it did not
+  std::string why;        ///< why it failed; "" if it did not
   std::string reason;     ///< immutable_field, repeated_hook or ""
   std::vector<ChartObject> named, hooks_not_run;
 
@@ -37,7 +37,7 @@ struct HelmRan : TypedEvent {
 struct ChartFate {
   ChartObject object;
   std::string key;   ///< of a value
-  std::string fate;  ///< kept, changed, deleted, or of a claim: unused
+  std::string fate;  ///< kept, changed or deleted; for a claim also unused
   void fields(EventFields& f) { f.required("object", object), f.sparse("key", key), f.required("fate", fate); }
 };
 
@@ -64,13 +64,13 @@ struct ReleaseLeft : TypedEvent {
   void fields(EventFields& f) { f.required("objects", objects), f.sparse("kept", kept), f.sparse("being_deleted", is_going); }
 };
 
-/// What installed objects need and do not find. Subject: the step before or in which it was read, or "after".
+/// Missing objects that installed objects refer to. Subject: the step before or during which this was checked, or "after".
 struct ReferencesSeen : TypedEvent {
   static constexpr std::string_view kind = "references_seen";
   struct Missing {
     ChartObject object;
     std::string needs;  ///< the ID of the other object
-    std::string part;   ///< that this one lacks, such as "key url"; "" if it does not exist
+    std::string part;   ///< what the other object lacks, such as "key url"; "" if that object does not exist
     void fields(EventFields& f) { f.required("object", object), f.required("needs", needs), f.sparse("part", part); }
   };
   std::vector<Missing> missing;
@@ -84,7 +84,7 @@ struct BudgetsSeen : TypedEvent {
     ChartObject object;
     std::int64_t pods = 0;     ///< that a drain would evict
     std::int64_t allowed = 0;  ///< disruptions
-    std::string overlaps;      ///< another budget of one of those pods
+    std::string overlaps;      ///< another budget that covers one of those pods
     void fields(EventFields& f) {
       f.required("object", object), f.required("pods", pods), f.required("allowed", allowed), f.sparse("overlaps", overlaps);
     }

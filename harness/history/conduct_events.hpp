@@ -1,12 +1,12 @@
 /// @file conduct_events.hpp
-/// What a run records beside the calls of users' controllers in order to judge them.
+/// What a run records, in addition to their calls, in order to judge users' controllers.
 #pragma once
 
 #include "harness/history/controller_calls.hpp"
 
 namespace skidpad::history {
 
-/// Subject: a controller of the user's. Holds only what the scenario says; the defaults are here.
+/// Subject: a user's controller. The fields hold only what the scenario says; the methods supply the defaults.
 struct ConductAsked : TypedEvent {
   static constexpr std::string_view kind = "conduct_asked";
   std::optional<std::int64_t> writes_per_second, rests_within_ms, rests_for_ms, steps_down_within_ms;
@@ -31,14 +31,14 @@ struct ConductAsked : TypedEvent {
   Duration rests_for() const { return span(rests_for_ms.value_or(10'000)); }
 };
 
-/// The run has left users' controllers alone since the recovery, which was `watched` ago.
+/// The run has not disturbed users' controllers since the recovery. `watched` is the time since then.
 struct ControllersIdle : TypedEvent {
   static constexpr std::string_view kind = "controllers_idle";
   Duration watched{};
   void fields(EventFields& f) { f.milliseconds("watched_ms", watched); }
 };
 
-/// Recorded when they change. Subject: a node.
+/// A node's marks, recorded when they change. Subject: the node.
 struct NodeMarks : TypedEvent {
   static constexpr std::string_view kind = "node_marks";
   std::vector<std::string> marks;  ///< as in ControllerCall
@@ -54,7 +54,7 @@ struct MachineActions : TypedEvent {
     void fields(EventFields& f) { f.required("machine", machine), f.required("what", what), f.required("at_ms", at_ms); }
   };
   std::vector<Action> actions;
-  bool shared = false;  ///< bundled controllers use the provider, too, and it cannot tell them apart
+  bool shared = false;  ///< bundled controllers use the provider, too, and it cannot tell the callers apart
   void fields(EventFields& f) { f.required("actions", actions), f.sparse("shared", shared); }
 };
 

@@ -1,6 +1,6 @@
 /// @file control_plane_events.hpp
-/// What is recorded where a controller replaces control-plane machines.
-/// A seat is the place of one control-plane or etcd machine, and has the name of its first machine.
+/// What a run records when a controller replaces control-plane machines. A `seat` is the slot of one control-plane or etcd machine, and is
+/// named after its first machine.
 #pragma once
 
 #include "harness/history/typed_event.hpp"
@@ -23,14 +23,14 @@ struct ControlPlaneLimits : TypedEvent {
   }
 };
 
-/// The provider's machines, then their Nodes and the member list of etcd's leader. Recorded when anything changes.
+/// One observation: the provider's machines, then their Nodes and the member list of etcd's leader. Recorded when anything changes.
 struct ControlPlaneLook : TypedEvent {
   static constexpr std::string_view kind = "control_plane";
   struct Machine {
     std::string seat;
     std::string state;  ///< "" if only its Node is left
     std::string node;   ///< Ready or NotReady; "" without a Node
-    std::string wish;   ///< of the administrator: leave_alone or replace
+    std::string wish;   ///< the administrator's request: leave_alone or replace
     bool pods_ready = false;
 
     bool is_healthy() const { return state == "Running" && node == "Ready" && pods_ready; }
@@ -41,7 +41,7 @@ struct ControlPlaneLook : TypedEvent {
     bool operator==(const Machine&) const = default;
   };
   struct Member {
-    std::string machine;  ///< that it was added for; "" if unknown
+    std::string machine;  ///< the machine that the member was added for; "" if unknown
     bool learner = false, started = false;
 
     void fields(EventFields& f) { f.sparse("machine", machine), f.sparse("learner", learner), f.sparse("started", started); }
@@ -50,7 +50,7 @@ struct ControlPlaneLook : TypedEvent {
   std::map<std::string, Machine> machines;
   std::map<std::string, Member> members;  ///< by ID; empty while no leader answers
   std::string leader;
-  Duration gap{};  ///< since the look before, which saw no change
+  Duration gap{};  ///< since the previous observation, which saw no change
 
   Machine machine(const std::string& name) const { return machines.contains(name) ? machines.at(name) : Machine(); }
   void fields(EventFields& f) {
@@ -58,7 +58,7 @@ struct ControlPlaneLook : TypedEvent {
   }
 };
 
-/// Subject: a new machine that is running. From now on, targets and health checks mean it in place of the old one.
+/// Subject: a new machine that is running. From now on, targets and health checks refer to it instead of the old machine.
 struct SeatTaken : TypedEvent {
   static constexpr std::string_view kind = "seat_taken";
   std::string seat, address;

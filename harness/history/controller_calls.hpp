@@ -7,7 +7,7 @@
 
 namespace skidpad::history {
 
-/// From now on its calls go through the proxy.
+/// From now on the controller's calls go through the proxy.
 struct CallsBegan : TypedEvent {
   static constexpr std::string_view kind = "calls_began";
   static constexpr std::string_view no_lease = "none";
@@ -19,28 +19,29 @@ struct CallsBegan : TypedEvent {
   }
 };
 
-/// Recorded when the answer came, or could no longer come. For a watch, that is the head of the answer.
+/// Recorded when the response arrived, or could no longer arrive. For a watch, that is when the response headers arrived.
 struct ControllerCall : TypedEvent {
   static constexpr std::string_view kind = "call";
   std::string pod, node;  ///< of the caller
   std::string verb;       ///< as in RBAC: get, list, watch, create, update, patch, delete or deletecollection
   std::string group, resource, subresource, namespace_name;
   std::string name;      ///< without a resource: the path, such as /version
-  std::string selector;  ///< of labels and fields
+  std::string selector;  ///< label and field selectors
   bool dry_run = false;
   std::int64_t took_us = 0;  ///< since the request reached the proxy
-  std::int64_t status = 0;   ///< of the API server, even if its answer was withheld; else the injected one; 0 for none
+  std::int64_t status = 0;   ///< the API server's, even if its response was withheld; else the injected one; 0 for none
   std::string injected;      ///< what the proxy did to it, such as "failed" or "killed"
-  // From the bodies.
+  // Taken from the request and response bodies.
   std::optional<bool> changed;        ///< whether a write changed the object; none if that is not known
   std::string denied;                 ///< the message of a 403 from authorization
   std::optional<std::string> holder;  ///< of a Lease, after the call
   std::int64_t lease_seconds = 0;
   std::string about_node;          ///< the node of an evicted or deleted pod, or the node that the object is named for
   std::vector<std::string> marks;  ///< of a Node, after a write: "cordon" and "taint KEY"
-  std::string generate_name;       ///< of a create that leaves the name to the server
+  std::string generate_name;       ///< of a create that lets the server choose the name
   // Only in trials.
-  std::vector<std::string> changed_fields;  ///< by an update or a patch, such as "spec.replicas" or "status.conditions[Ready].status"
+  /// Fields that an update or patch changed, such as "spec.replicas" or "status.conditions[Ready].status".
+  std::vector<std::string> changed_fields;
   bool conditional = false;                 ///< the write names a resource version, or a delete has a precondition
   bool cached = false;                      ///< the read names a resource version, as those of informers do
 
@@ -57,11 +58,11 @@ struct ControllerCall : TypedEvent {
 
   Duration sent() const;
   bool succeeded() const { return status >= 200 && status < 300; }
-  /// In trials, also of a ConfigMap or Endpoints that older controllers use in its place.
+  /// Whether the call is about a Lease. In trials, this includes a ConfigMap or Endpoints that older controllers use instead.
   bool is_of_lease() const { return (resource == "leases" && group == "coordination.k8s.io") || holder; }
   /// A TokenReview, an access review or a request for a token: a POST that stores nothing.
   bool is_review() const;
-  /// It asks to store something. Dry runs, reviews and connections such as `exec` do not.
+  /// Whether the call asks to store something. Dry runs, reviews and connections such as `exec` do not.
   bool is_write() const;
   /// A write to anything but Leases and Events.
   bool is_work() const { return is_write() && !is_of_lease() && resource != "events"; }
@@ -71,14 +72,14 @@ struct ControllerCall : TypedEvent {
   std::string in_words() const;
 };
 
-/// A disturbance of a trial has reached its point. The fault with the same id tells what was done, and when it ended.
+/// A disturbance of a trial has reached its point. The fault with the same id records what was done, and when it ended.
 struct Disturbed : TypedEvent {
   static constexpr std::string_view kind = "disturbed";
   std::string id;  ///< "disturbance-1" is the first of `trial.disturb`
   std::string how;
   std::int64_t step = 0;
   std::string call, pod;  ///< "" if it began with the step
-  std::string resource;   ///< if the view of only that one lags
+  std::string resource;   ///< set if only the view of this resource lags
   void fields(EventFields& f) {
     f.required("id", id), f.required("how", how), f.field("step", step), f.sparse("call", call), f.sparse("pod", pod),
         f.sparse("resource", resource);

@@ -6,17 +6,17 @@
 
 namespace skidpad::history {
 
-/// The store among the subjects of a run, and the `workload` of its operations.
+/// The store's name among the subjects of a run. It is also the `workload` of the store's operations.
 inline constexpr char data_subject[] = "data store";
 
-/// Their own names keep them from the judges of the cluster's stores.
+/// These operations have their own names, so that the judges of the cluster's stores ignore them.
 namespace data_operation {
 inline constexpr std::string_view add = "data_add", read_all = "data_read", get = "data_get", put = "data_put", cas = "data_cas";
 }
 
 inline bool is_about_data(const Operation& operation) { return operation.operation.starts_with("data_"); }
 
-/// The clients begin, and these are the scenario's limits.
+/// The clients start. Holds the scenario's limits.
 struct DataBegan : TypedEvent {
   static constexpr std::string_view kind = "data_began";
   bool registers = false;  ///< otherwise a set
@@ -31,11 +31,11 @@ struct DataBegan : TypedEvent {
   }
 };
 
-/// A client has got its shell in another container. Subject: the client.
+/// A client now has its shell in a different container than before. Subject: the client.
 struct DataClientBegan : TypedEvent {
   static constexpr std::string_view kind = "data_client_began";
   std::string node;
-  bool through_api = false;  ///< a fault of the node's network cuts skidpad off from it
+  bool through_api = false;  ///< if so, a fault in the node's network cuts skidpad off from the client
   void fields(EventFields& f) { f.required("node", node), f.sparse("through_api", through_api); }
 };
 
@@ -43,7 +43,7 @@ struct DataClientBegan : TypedEvent {
 struct DataClientFailed : TypedEvent {
   static constexpr std::string_view kind = "data_client_failed";
   std::string why;
-  Duration hung_for{};  ///< zero if it died, flooded or printed nonsense, after which it is not used again
+  Duration hung_for{};  ///< zero if the client died, flooded its output or printed nonsense; it is then not used again
   void fields(EventFields& f) { f.required("why", why), f.milliseconds("hung_for_ms", hung_for); }
 };
 

@@ -115,7 +115,6 @@ jobs:
           path: |
             run/real
             ~/.local/state/skidpad/kind-logs
-            docs/internals/agreement.md
 
   explore:
     runs-on: ubuntu-latest

@@ -4,7 +4,8 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 source cmake/kubernetes.bash
 source kind-configs/lab/versions.bash
-readonly out=run/real page=docs/internals/agreement.md skidpad=build/bin/skidpad
+readonly out=run/real skidpad=build/bin/skidpad
+readonly page=$out/agreement.md
 
 help() {
   cat <<TEXT
@@ -84,7 +85,7 @@ step_table() {
   tee "$page" <<TEXT
 # Agreement of the drivers
 
-Written by [\`./dev test real\`](lab.md) on $(nproc) cores ($(uname -m)). Do not edit.
+Written by \`./dev test real\` on $(nproc) cores ($(uname -m)).
 
 $table
 TEXT

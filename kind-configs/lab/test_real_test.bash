@@ -6,7 +6,7 @@ copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
 cp -r --parents kind-configs/lab cmake/kubernetes.bash "$copy"
 cd "$copy"
-mkdir -p build/bin docs/internals
+mkdir -p build/bin
 export PATH=$copy/build/bin:$PATH
 unset SKIDPAD_IMAGES
 
@@ -55,7 +55,7 @@ saw 'two did not pass'
 # Disagreement is written down, and an error keeps the page.
 COMPARED=1 exits_with 1 test_real.bash table
 COMPARED=64 exits_with 1 test_real.bash table
-grep -qx 'table 1' docs/internals/agreement.md
+grep -qx 'table 1' run/real/agreement.md
 
 # A resumed step repeats only what was interrupted, and an earlier failure still counts.
 mock build/bin/skidpad 'mkdir -p "${!#}"; echo "  \"verdict\": \"${!2}\"," >"${!#}/result.json"; [[ ${!2} == pass ]]'

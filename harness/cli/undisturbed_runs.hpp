@@ -9,23 +9,24 @@
 
 namespace skidpad::cli {
 
-/// What the trials among the scenarios of one `skidpad run` are compared with.
+/// The baselines for the trials among the scenarios of one `skidpad run`.
 class UndisturbedRuns {
  public:
   /// Reads --undisturbed. Throws UsageError.
   UndisturbedRuns(const RunCommand& command, std::span<const scenario::FoundScenario> wanted);
 
-  /// Makes the runs that a scenario lacks, in copies of this process: call it before a driver starts. Throws if nothing can be learned from
-  /// them.
+  /// Performs the undisturbed runs if the scenario needs a baseline and has none. They run in copies of this process, so call this before a
+  /// driver starts. Throws if no baseline can be learned from them.
   void make(const Installation& installation, const scenario::Scenario& scenario);
   void hand_to(scenario::RunPlan& plan) const;
-  /// A trial is not blamed for what goes wrong without it, so that is printed here. @return the exit code of both together
+  /// Prints the failures that also occur undisturbed, because the trial is not blamed for them.
+  /// @return the combined exit code of the trial and the undisturbed runs
   int with_own_failures(const std::string& file, int code_of_trial) const;
 
  private:
   RunCommand command_;
   std::map<std::string, operators::Baseline> baselines_;  ///< by scenario file
-  std::map<std::string, std::set<std::string>> failures_;  ///< likewise: symptoms of most of its runs
+  std::map<std::string, std::set<std::string>> failures_;  ///< by scenario file: symptoms seen in most of its undisturbed runs
 };
 
 std::string undisturbed_failure_line(const std::string& symptom);

@@ -33,7 +33,7 @@ void take_template(const ChosenTemplate& chosen, const UpCommand& command, const
     spec.blueprint = blueprint;
     cluster::take_timers(*blueprint, spec.timers);
     cluster::add_controllers_for(*blueprint, spec.controllers);
-    // The next version may have checks.
+    // The template's next version may have health checks.
     if (cluster::upgrades_whole_template(spec)) {
       spec.controllers.try_emplace("health_checker", language::default_settings(cluster::find_addon("health-checker")->keys));
     }

@@ -25,9 +25,9 @@ using runtime::text_at;
 using namespace std::chrono_literals;
 
 constexpr auto look_interval = 500ms;
-/// API servers go one after the other: without any answer for so long the upgrade is no reason.
+/// API servers restart one at a time, so the upgrade cannot explain an API outage this long.
 constexpr auto silence_max = 60s;
-/// Between the end of a way back and the upgrade that was asked for meanwhile, the operator rests for a moment.
+/// The operator is briefly idle between the end of a rollback and an upgrade that was requested during it.
 constexpr auto rest_min = 5s;
 
 /// How many instances of each component run which version, in the order in which components are upgraded.
@@ -88,7 +88,7 @@ class UpgradeView {
     }
   }
 
-  /// Backwards goes what the operator allows: it knows what ran before.
+  /// Checks upgrades only. The operator decides about downgrades, because it knows which release ran before.
   void check_way(const std::string& now) const {
     const auto from = cluster::parse_version(now);
     const std::string refusal = from && compare(from.value(), to_) < 0 ? cluster::refusal_between(from.value(), to_) : "";
@@ -134,7 +134,7 @@ class UpgradeView {
     co_return differs;
   }
 
-  /// One line for each change of what the operator says.
+  /// Follows the upgrade, and prints one line for each change of the operator's status.
   Task<int> look_on(std::int64_t generation) {
     const runtime::Instant begun = api_.runtime().now();
     runtime::Instant heard = begun;

@@ -1,6 +1,6 @@
 /// @file upgrade_command.hpp
-/// `skidpad upgrade`: asks a cluster's version operator for another release, and tells how it gets there.
-/// Promise: a release that cannot be is refused before anything is changed; the upgrade goes on without this command.
+/// `skidpad upgrade`: asks a cluster's version operator for another release, and reports the progress.
+/// Promise: an impossible upgrade is refused before anything is changed. The upgrade continues if this command ends.
 #pragma once
 
 #include <string>
@@ -12,11 +12,11 @@ namespace skidpad::cli {
 struct UpgradeCommand {
   std::string name = "default";
   std::string to;
-  std::string proving_time;  ///< "10m"; "": the operator's own
+  std::string proving_time;  ///< such as "10m"; "" = the operator's default
   bool plan_only = false;
 };
 
-/// 0 when everything runs the release, 1 when the operator refused it or took it back.
+/// Exit code: 0 when everything runs the release, 1 when the operator refused the upgrade or rolled it back.
 int upgrade(const Installation& installation, const UpgradeCommand& command);
 
 }  // namespace skidpad::cli

@@ -30,7 +30,8 @@ std::nullopt_t tell_refused(const std::string& name, const std::string& why) {
 
 std::string in_brackets(const std::string& digest) { return " (" + digest.substr(0, 12) + ")"; }
 
-/// The statement, if the key has signed it, for these files and this policy, and it is in force. @param policy  null: any
+/// Returns the statement if the key signed it, it covers these files and this policy, and it is valid now.
+/// @param policy  null accepts any policy
 std::optional<gate::Statement> statement_in_force(const GateCommand& command, const gate::Template& subject, const gate::Policy* policy,
                                                   runtime::WallTime now) {
   const gate::PublicKey key = verifying_key(command.key, "--key");
@@ -62,8 +63,8 @@ std::optional<gate::Statement> statement_in_force(const GateCommand& command, co
   return statement;
 }
 
-/// What the statement's own runs amount to, if each of them is there, whole, and counts today as it did then. Later runs may lie beside
-/// them.
+/// The basis formed by the runs that the statement names. None unless each of them is in the results, is unchanged, and still counts. The
+/// results may also contain later runs.
 std::optional<gate::Basis> basis_of_its_runs(const gate::Statement& statement, const gate::Decision& decision) {
   std::set<std::pair<std::string, std::string>> shown;
   for (const gate::ShownRun& run : decision.shown) shown.emplace(run.name, run.digest);
@@ -86,7 +87,7 @@ std::optional<gate::Basis> basis_of_its_runs(const gate::Statement& statement, c
   return basis;
 }
 
-/// The basis, if the results give the verdict once more.
+/// Returns the basis if judging the results again gives the same verdict.
 std::optional<gate::Basis> derive_again(const gate::Statement& statement, const gate::Decision& decision) {
   const std::optional<gate::Basis> basis = basis_of_its_runs(statement, decision);
   if (!basis) return std::nullopt;
@@ -99,7 +100,8 @@ std::optional<gate::Basis> derive_again(const gate::Statement& statement, const 
   return basis;
 }
 
-/// With the upgrades that the statement names, if the catalog has their versions. @param untested  gets those that it has besides
+/// Limits `trials` to the upgrades that the statement names. None if the catalog lacks one of their versions.
+/// @param untested  receives the other versions to upgrade from, which the statement does not name
 std::optional<gate::TemplateTrials> signed_trials(gate::TemplateTrials trials, const gate::Coverage& claimed,
                                                   std::vector<std::string>& untested) {
   for (const auto& [from, digest] : claimed.upgrades_from) {
@@ -148,7 +150,7 @@ void note_flaws(const Candidate& candidate) {
   }
 }
 
-/// A chart's verdict says what was tested, so the runs are needed only to distrust its signer.
+/// A chart's verdict states what was tested, so the runs are needed only if you do not trust its signer.
 bool verify_chart(const Installation& installation, const GateCommand& command) {
   if (command.repeat_count > 0) throw UsageError("--repeat: is for templates; expected `skidpad replay` for a run of a chart");
   const scenario::ChartPackage package = scenario::read_package(command.chart);
@@ -213,8 +215,8 @@ std::optional<Verified> verify_statement(const Installation& installation, const
     trials = signed_trials(read_trials(policy, candidate, command.catalog), *statement->coverage, untested_origins);
     if (!trials) return std::nullopt;
   }
-  // One that does not say what it rests on was given when runs of any release counted, and idle keys were let pass. It is held to that, and
-  // both are told.
+  // A statement without a basis was issued under older rules: runs of any release counted, and policy keys that apply to nothing were
+  // accepted. It is verified by those rules, and both cases are reported.
   const gate::PolicyScope scope = scope_of(installation, policy, candidate, std::move(trials), command.results, &*statement);
   if (scope.trials() != nullptr) {
     const std::vector<gate::Finding> flaws = findings_without_runs(*scope.trials(), scope.wanted_survivals());

@@ -14,11 +14,11 @@ int verify(const Installation& installation, const GateCommand& command);
 
 struct Verified {
   gate::Statement statement;
-  bool is_of_other_release = false;  ///< it rests on runs of a release that neither the template nor the policy names
-  std::vector<std::string> untested_origins;  ///< versions of the catalog from which the policy wants an upgrade, and the verdict has none
+  bool is_of_other_release = false;  ///< the verdict is based on runs of a release that neither the template nor the policy names
+  std::vector<std::string> untested_origins;  ///< catalog versions from which the policy requires an upgrade test that the verdict lacks
 };
 
-/// What `verify` finds, for `publish` too: one line for each thing that it checks, up to the first that does not hold.
+/// The checks of `verify`, which `publish` also uses. Prints one line per check, up to the first that fails.
 /// @return  none if the statement is refused
 std::optional<Verified> verify_statement(const Installation& installation, const GateCommand& command, const Candidate& candidate);
 

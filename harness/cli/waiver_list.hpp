@@ -10,7 +10,7 @@ namespace skidpad::cli {
 
 void add_waivers(reference::Markdown& page);
 void add_impairments(reference::Markdown& page);
-/// Both tables.
+/// The tables of waivers and of impairments.
 std::string waiver_table();
 
 }  // namespace skidpad::cli

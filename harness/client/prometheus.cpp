@@ -24,7 +24,7 @@ bool counts(const Json& alert, const AlertSource& source) {
   return std::find(source.alerts.begin(), source.alerts.end(), name) != source.alerts.end();
 }
 
-/// Its name, and the first label that says where.
+/// The alert's name, and the first of the labels instance, node, pod and namespace that it has.
 std::string title_of(const Json& alert) {
   std::string title = text_at(alert, {"labels", "alertname"}, "an alert without a name");
   for (const char* where : {"instance", "node", "pod", "namespace"}) {

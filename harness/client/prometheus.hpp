@@ -8,10 +8,11 @@
 
 namespace skidpad::client {
 
-/// Those that count and fire: "etcdNoLeader (instance 10.0.0.1:2379)". Reads the token anew each time: some are renewed on disk.
+/// The firing alerts that `source` selects, such as "etcdNoLeader (instance 10.0.0.1:2379)". Reads the token file on each call, because
+/// some tokens are renewed on disk.
 runtime::Task<runtime::Result<std::vector<std::string>>> firing_alerts(runtime::Runtime& runtime, AlertSource source);
 
-/// The same from the body of an answer.
+/// Like firing_alerts(), from a response body.
 runtime::Result<std::vector<std::string>> firing_alerts_in(std::string_view body, const AlertSource& source);
 
 }  // namespace skidpad::client

@@ -1,5 +1,5 @@
 /// @file rate_limit.hpp
-/// A token bucket: a burst at once, then one turn per interval. Pure.
+/// A token bucket: allows an initial burst, then one request per interval. Pure.
 #pragma once
 
 #include <algorithm>
@@ -15,7 +15,7 @@ class RateLimit {
   RateLimit() = default;
   RateLimit(runtime::Duration interval, std::int64_t burst) : interval_(interval), lead_(interval * std::max<std::int64_t>(burst - 1, 0)) {}
 
-  /// Takes the next turn, and returns the time until it comes.
+  /// Reserves the next token, and returns the time until it is available.
   runtime::Duration take(runtime::Instant now) {
     full_at_ = std::max(full_at_, now);
     const runtime::Duration wait = full_at_ - now - lead_;

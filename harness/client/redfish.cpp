@@ -19,12 +19,12 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr char systems[] = "/redfish/v1/Systems";
-constexpr runtime::Duration controller_answer_time = 20s;  // they are slow
+constexpr runtime::Duration controller_answer_time = 20s;  // management controllers are slow
 constexpr runtime::Duration change_time = 45s;
 constexpr runtime::Duration power_look_interval = 500ms;
 constexpr int controller_redirects_max = 5;
 
-/// What the controller says of an error, in its first message.
+/// The first message in the controller's error response.
 std::string said(const runtime::HttpResponse& answer) {
   const auto body = runtime::parse_json(answer.body);
   std::string text = "status " + std::to_string(answer.status);
@@ -41,7 +41,7 @@ class Controller {
  public:
   Controller(runtime::Runtime& runtime, RedfishAccess access) : runtime_(runtime), access_(std::move(access)) {}
 
-  /// Its connection, and the computer's path.
+  /// Sets up the HTTP client, and finds the computer's path.
   Task<Result<void>> begin() {
     CO_TRY(const Url url, parse_url(access_.url));
     runtime::HttpClientOptions options;
@@ -85,7 +85,7 @@ class Controller {
       if (one.is_string()) allowed.push_back(one.get<std::string>());
     }
     std::string type = on ? "On" : "ForceOff";
-    // Some know only the one that also helps a computer which hangs.
+    // Some controllers do not support "On", only "ForceOn", which also starts a hung computer.
     if (on && !allowed.empty() && std::find(allowed.begin(), allowed.end(), type) == allowed.end()) type = "ForceOn";
     std::string body = Json{{"ResetType", type}}.dump();
     auto answer = co_await send("POST", std::move(target), std::move(body));

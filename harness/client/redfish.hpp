@@ -1,7 +1,7 @@
 /// @file redfish.hpp
 /// Switches a computer off and on through its management controller, by Redfish (DMTF DSP0266).
-/// Promise: returns once the controller says that the power is as it was asked for; a computer that is so already is left alone.
-/// Limits: basic authentication; one computer at each controller, unless it is named.
+/// Promise: returns once the controller reports the requested power state. A computer that is already in that state is left alone.
+/// Limits: basic authentication only. If a controller manages several computers, `system` must name one.
 #pragma once
 
 #include "harness/runtime/runtime.hpp"
@@ -17,7 +17,7 @@ struct RedfishAccess {
   bool insecure = false;      ///< accept any certificate: most controllers have one that nobody signed
 };
 
-/// At once, as a power cut; not by asking its operating system.
+/// Switching off is immediate, like a power cut: the operating system is not asked to shut down.
 runtime::Task<runtime::Result<void>> set_power_by_redfish(runtime::Runtime& runtime, RedfishAccess access, bool on);
 /// "On", "Off", "PoweringOn" ...
 runtime::Task<runtime::Result<std::string>> power_by_redfish(runtime::Runtime& runtime, RedfishAccess access);

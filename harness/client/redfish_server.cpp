@@ -110,7 +110,7 @@ std::string text_in_body(const HttpRequest& request, std::string_view key) {
   return body ? runtime::text_at(body.value(), {key}) : "";
 }
 
-/// The time that it takes says nothing about the secret.
+/// The duration of the comparison reveals nothing about the secret.
 bool is_same_secret(std::string_view one, std::string_view other) { return runtime::sha256(one) == runtime::sha256(other); }
 
 }  // namespace

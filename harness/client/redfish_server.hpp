@@ -1,7 +1,7 @@
 /// @file redfish_server.hpp
 /// The machine provider as a Redfish service (DMTF DSP0266), for stock fence agents. Each machine is /redfish/v1/Systems/NAME.
 /// Promise: it can do no more than the token of its provider client allows, and a reset is answered once it has taken effect.
-/// Limits: power only. A graceful shutdown cuts the power like a forced one. Sessions do not expire; the oldest of 64 makes room.
+/// Limits: power only. A graceful shutdown cuts the power like a forced one. Sessions do not expire; beyond 64, the oldest is dropped.
 #pragma once
 
 #include <set>
@@ -14,8 +14,8 @@ namespace skidpad::client {
 struct RedfishServerOptions {
   machines::MachineProviderClientOptions provider;
   std::string user, password;
-  std::size_t switched_off_max = SIZE_MAX;  ///< machines that it has ever switched off, together with those that are off anyway
-  /// After each reset, also one that failed.
+  std::size_t switched_off_max = SIZE_MAX;  ///< counts the machines that this server has ever switched off, plus those already off
+  /// Called after each reset, including a failed one.
   std::function<void(const std::string& machine, const std::string& type, const runtime::Result<void>&)> on_reset = [](const auto&...) {};
 };
 

@@ -1,5 +1,5 @@
 /// @file stop_conditions.hpp
-/// When a run ends early and takes its faults back: what the owner of a cluster does not want it to come to.
+/// The conditions under which a run ends early and reverts its faults. The cluster's administrator sets them.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@ namespace skidpad::client {
 /// A Prometheus, and which of its alerts count.
 struct AlertSource {
   std::string url;                  ///< "http://prometheus.lab:9090", perhaps with a path before /api/v1
-  std::vector<std::string> alerts;  ///< their names; none: those of this severity
+  std::vector<std::string> alerts;  ///< alert names; empty = all alerts with the severity below
   std::string severity = "critical";
   std::string token_file;           ///< "" = no token
   std::string ca_file;              ///< "" = the authorities that this machine trusts

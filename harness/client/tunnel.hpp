@@ -1,13 +1,13 @@
 /// @file tunnel.hpp
-/// The serving side of HTTP's CONNECT; proxy.hpp is the other.
+/// The server side of HTTP CONNECT. The client side is in proxy.hpp.
 #pragma once
 
 #include "harness/runtime/http/http_server.hpp"
 
 namespace skidpad::client {
 
-/// Carries the connection to the host and port that the request names, until one side ends it.
-/// @param is_allowed  of the host
+/// Forwards the connection to the host and port that the request names, until one side closes it.
+/// @param is_allowed  decides whether a host may be reached
 runtime::Task<void> serve_tunnel(runtime::Runtime& runtime, std::function<bool(const std::string&)> is_allowed,
                                  const runtime::HttpRequest& request, runtime::HttpResponder& responder);
 

@@ -12,11 +12,11 @@ namespace skidpad::client {
 struct Url {
   bool tls = false;
   runtime::Endpoint at;
-  std::string host;    ///< with the port where it was given: what the header Host says
+  std::string host;    ///< the value of the Host header; includes the port if the URL does
   std::string target;  ///< "" or "/path?query"
 };
 
-/// invalid, with the URL and what is wrong.
+/// Errors: `invalid`, with the URL and what is wrong with it.
 runtime::Result<Url> parse_url(std::string_view url);
 
 }  // namespace skidpad::client

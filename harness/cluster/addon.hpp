@@ -1,6 +1,6 @@
 /// @file addon.hpp
-/// What the harness has to know of a controller that it puts into clusters: one descriptor each, controllers/NAME/addon.cpp.
-/// Promise: whoever needs all controllers of this build asks addons(); a new one is a folder and a line in addons.cpp.
+/// What the harness needs to know about a controller that it installs in clusters: one descriptor each, in controllers/NAME/addon.cpp.
+/// Promise: addons() lists all controllers of this build. To add a controller, add a folder and a line in addons.cpp.
 #pragma once
 
 #include <span>
@@ -16,21 +16,21 @@ struct Suite;
 
 namespace skidpad::cluster {
 
-/// The cluster that a controller is rendered for.
-/// With which controllers reach the cluster's own etcd.
+/// The credentials with which controllers reach the cluster's own etcd.
 struct EtcdCredentials {
   std::string ca_pem;
   runtime::KeyPair client;
 };
 
+/// The cluster that a controller is rendered for.
 struct AddonSite {
   const ClusterSpec& spec;
   const ClusterPlan& plan;
-  const language::Settings& settings;  ///< its own
-  const Json& worker_template;         ///< a MachineSpec: a further worker
-  const EtcdCredentials& etcd;         ///< for the cluster's own
-  /// What replaces the control-plane and etcd machines of these names. Empty where the provider knows how to make them.
-  /// Where the planes can move, the only entry is a MachineKit instead.
+  const language::Settings& settings;  ///< this controller's settings
+  const Json& worker_template;         ///< the MachineSpec for an additional worker
+  const EtcdCredentials& etcd;         ///< for the cluster's own etcd
+  /// Specs for replacing the control-plane and etcd machines of the same names. Empty if the provider knows how to create them. If the
+  /// topology can change, the only entry is a MachineKit instead.
   std::span<const Json> control_plane_templates = {};
 };
 
@@ -43,68 +43,69 @@ struct AddonStep {
 enum class Duty {
   none,
   replaces_nodes,    ///< has the settings enabled, paused, unhealthy_after, never_joined_after and max_unhealthy
-  replaces_control_plane,  ///< its machines, with their etcd members; has the settings enabled, paused and unhealthy_after
-  keeps_etcd,        ///< a cluster on the workers; has the settings size, auto_recover, grace, backup_every and tls
+  replaces_control_plane,  ///< replaces its machines and their etcd members; has the settings enabled, paused and unhealthy_after
+  keeps_etcd,        ///< runs an etcd cluster on the workers; has the settings size, auto_recover, grace, backup_every and tls
   upgrades_cluster,
-  moves_planes,  ///< to what the ClusterTopology asks for
+  moves_planes,  ///< changes the topology to match the ClusterTopology
   bootstraps,
 };
 
 /// What an existing cluster must offer for a run to install a controller there. Each includes those before it.
 enum class AddonNeed {
   api,
-  provider,           ///< of its machines
-  new_machines,       ///< which the provider may create, change and delete
-  assembled_cluster,  ///< only skidpad's own will do
+  provider,           ///< a machine provider
+  new_machines,       ///< the provider may create, change and delete machines
+  assembled_cluster,  ///< a cluster that skidpad has assembled
 };
 
 struct Addon {
-  /// Its executable; also the component in ClusterSpec, and where it has pods of its own their account, their Lease and their label "app".
+  /// The executable's name, and the component's name in ClusterSpec. If the controller has its own pods, it also names their
+  /// ServiceAccount, their Lease and their label "app".
   std::string_view program;
-  /// Null: it is no program of ours (own_controller.hpp).
+  /// Null for a controller of the user's (own_controller.hpp).
   runtime::Task<int> (*main)(runtime::Runtime& runtime, std::vector<std::string> arguments) = nullptr;
   std::string_view image;
-  /// It is part of a Kubernetes release: the image has that release for a tag.
+  /// The controller is part of a Kubernetes release, and its image is tagged with that release.
   bool released = false;
-  /// Where those pods serve metrics for a run's record; 0: nobody reads them.
+  /// The port on which its pods serve metrics for a run's record; 0 = not scraped.
   std::uint16_t metrics_port = 0;
-  /// Of its own metrics.
+  /// The prefix of the controller's own metrics.
   std::string_view metrics_prefix = "controller_";
-  /// Of a recovery: what its pods' health counts for (docs/reference/formats.md); "" = nothing.
+  /// The recovery layer that its pods' health counts towards (docs/reference/formats.md); "" = none.
   std::string_view layer = "";
   Duty duty = Duty::none;
 
-  /// In a scenario: its key under `controllers`, and the process that a fault can name. It is the program's with _ for -; "" = no scenario
-  /// speaks of it.
+  /// Its name in scenarios: the key under `controllers`, and the process that a fault can name. It is `program` with _ for -. "" =
+  /// scenarios cannot name it.
   std::string_view word = "";
-  /// Every control plane that hosts itself has it, and no other: it is no key under `controllers`.
+  /// Runs on every self-hosted control plane and on no other, so it has no key under `controllers`.
   bool self_hosted_only = false;
   std::string_view about = "";  ///< for the reference of the language
   std::vector<language::Key> keys = {};  ///< its settings. `enabled: false` is as if it were not named
 
-  /// What it tells by Events, by their reasons, so that a fault can wait for it; and as whom, if not under its program's name.
+  /// The reasons of the Events that the controller emits, which a fault can wait for. `tells_as` is their source, if that is not `program`.
   std::vector<AddonStep> steps = {};
   std::string_view tells_as = "";
 
   /// Annotations that it puts on objects while it works on them, and takes off in the end.
   std::vector<std::string_view> work_marks = {};
 
-  /// Its place in ClusterSpec::controllers.
+  /// Its key in ClusterSpec::controllers.
   std::string_view key() const { return word.empty() ? program : word; }
 
-  /// What it needs in the API, in the order of creation. Null: the bootstrapper renders it, or nobody.
+  /// The API objects that it needs, in the order of creation. Null if the bootstrapper renders them, or nothing does.
   std::vector<Json> (*objects)(const AddonSite& site) = nullptr;
 
-  /// What puts it on trial: a folder of harness/suites. Several controllers may name the same. Null: only the core does.
+  /// The suite that tests it: a folder of harness/suites. Several controllers may share one. Null if only the core tests it.
   const suites::Suite& (*suite)() = nullptr;
-  const suites::Suite& (*second_suite)() = nullptr;  ///< of a controller with two jobs
+  const suites::Suite& (*second_suite)() = nullptr;  ///< for a controller with two jobs
 
   AddonNeed needs = AddonNeed::api;
-  /// Of the CustomResourceDefinitions that it creates; they go when it is uninstalled.
+  /// The API group of the CustomResourceDefinitions that it creates. They are deleted when it is uninstalled.
   std::string_view api_group = "";
 };
 
-/// Of the controller `catalog`: where its catalog is.
+/// The setting that tells the controller `catalog` where its catalog is.
 inline constexpr char catalog_source_setting[] = "source";
 
 /// In the order in which a cluster gets them.

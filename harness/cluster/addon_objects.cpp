@@ -13,7 +13,8 @@ Json file_object(const ClusterPlan& plan, const ControllerPods& pods) {
   Json object = {{"apiVersion", "v1"},
                  {"kind", pods.secret_files ? "Secret" : "ConfigMap"},
                  {"metadata", {{"name", pods.name}, {"namespace", "kube-system"}}}};
-  // A Secret's are encoded, and must be: a bootstrapper's assets are files of a machine, whose own name would be put in place of a ${NAME}.
+  // A Secret's values are base64-encoded, and must be: a bootstrapper's assets are files on a machine, where a plain ${NAME} would be
+  // replaced by that machine's name.
   const auto put = [&](const std::string& file, const std::string& content) {
     object["data"][file] = pods.secret_files ? runtime::base64_encode(content) : content;
   };
@@ -44,7 +45,7 @@ std::vector<Json> controller_objects(const ClusterPlan& plan, ControllerPods pod
   }
   if (!pods.working_directory.empty()) container["workingDir"] = pods.working_directory;
   for (const auto& [name, value] : pods.environment) container["env"].push_back({{"name", name}, {"value", value}});
-  // On the control plane: a controller that dies with the worker it should mend is late by a leader election.
+  // Runs on the control plane: if the controller died with the worker that it should repair, a leader election would delay the repair.
   Json pod_spec = control_plane_pod(plan, pods.name, pods.replicas, std::move(container));
   pod_spec["serviceAccountName"] = pods.name;
   Json source = pods.secret_files ? Json{{"secret", {{"name", pods.name}}}} : Json{{"configMap", {{"name", pods.name}}}};
@@ -129,7 +130,7 @@ Json control_plane_pod(const ClusterPlan& plan, const std::string& app, std::siz
       {"containers", Json::array({std::move(container)})},
       {"automountServiceAccountToken", false}};
   if (replicas > 1 && replicas < plan.control_plane_nodes().size()) {
-    // Not a wish but a demand: at the start the first node is the only one for a moment, and would get all.
+    // Required, not preferred: at startup the first node is briefly the only one, and would get all replicas.
     const Json term = {{"topologyKey", "kubernetes.io/hostname"}, {"labelSelector", {{"matchLabels", {{"app", app}}}}}};
     pod["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] = Json::array({term});
   }

@@ -21,7 +21,7 @@ ControllerPods application_addon_pods(const std::string& program, std::size_t re
 std::vector<Json> default_storage_objects(const ClusterSpec& spec, const ClusterPlan& plan) {
   ControllerPods pods = application_addon_pods("volume-provisioner", std::min<std::size_t>(2, plan.control_plane_nodes().size()));
   pods.command.push_back("--volume-dir=" + spec.volume_directory);
-  // Kubernetes' six minutes, in the ratio of the profile.
+  // Kubernetes' six minutes, scaled by the timer profile.
   pods.command.push_back("--max-wait-for-unmount=" + runtime::format_go_duration(spec.timers.node_monitor_period * 72));
   add_leader_election(pods.command, spec.timers);
   pods.rules = {access_rule({""}, {"pods", "nodes", "persistentvolumeclaims"}, {"get", "list", "watch"}),
@@ -88,7 +88,7 @@ std::vector<Json> application_addon_objects(const ClusterSpec& spec, const Clust
 Json application_addon_images(const ClusterSpec& spec) {
   Json images = Json::object();
   if (!spec.for_applications) return images;
-  const std::string folder = runtime::parent_path(spec.components.at("kubelet").executable);  // which is always ours
+  const std::string folder = runtime::parent_path(spec.components.at("kubelet").executable);  // the kubelet is always skidpad's own
   for (const char* program : {"coredns", "volume-provisioner"}) {
     images[application_addon_image(program)]["executable"] = folder + "/" + program;
   }

@@ -18,7 +18,8 @@ using runtime::Task;
 using runtime::text_at;
 
 /// {"workloads": [PATH...], "others": [PATH...], "states": [PATH...], "groups": [API GROUP...]}
-/// Others may be able to write it, so it removes only what carries the run's mark, or what a bundled controller is known to create.
+/// Other users may be able to write this annotation. So uninstalling removes only objects that carry the run's mark, or that a bundled
+/// controller is known to create.
 constexpr char installed_annotation[] = "skidpad.dev/installed";
 constexpr char definitions_path[] = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 constexpr runtime::Duration controllers_ready_max = std::chrono::minutes(3);
@@ -103,8 +104,8 @@ Task<std::string> trouble_of_workload(KubernetesClient& api, const Json& workloa
   co_return std::ssize(pods.value().items) >= wanted ? "" : "its pods were not created";
 }
 
-/// A controller numbers its Events by its state. Without that state, the next one would take them for its own, and not report the same
-/// again.
+/// A controller numbers its Events from its saved state. Once that state is deleted, the next installation would take the old Events for
+/// its own, and would not report the same things again.
 Task<Result<void>> remove_events(KubernetesClient& api, std::string controller, std::string since) {
   client::ListOptions options;
   options.namespace_name = "default";
@@ -116,7 +117,7 @@ Task<Result<void>> remove_events(KubernetesClient& api, std::string controller, 
   co_return runtime::success();
 }
 
-/// The run's own have been deleted by now, so these are somebody else's.
+/// The run's own custom resources have been deleted by now, so any that remain belong to somebody else.
 Task<Result<bool>> has_objects(KubernetesClient& api, const Json& definition) {
   const Json& spec = runtime::find(definition, {"spec"});
   const std::string path = "/apis/" + text_at(spec, {"group"}) + "/" + text_at(list_at(spec, {"versions"}).at(0), {"name"}) + "/" +

@@ -19,12 +19,12 @@ using namespace std::chrono_literals;
 constexpr char mark[] = "skidpad.dev/installed-by";
 constexpr std::string_view note_prefix = "installed.skidpad.dev/";
 constexpr char claim_mark[] = "skidpad.dev/claim-of";
-constexpr char claims_of[] = "/";  ///< before the name of a StatefulSet, in place of a name
+constexpr char claims_of[] = "/";  ///< prefix of a StatefulSet's name; the entry then stands for its claims
 
-constexpr char unmarked = '%';     ///< before a name; no name has it
+constexpr char unmarked = '%';     ///< prefix for an object without the mark; no real name contains it
 
-constexpr runtime::Duration finalizers_patience = 30s;  ///< for those of the installed operators; then they are removed
-constexpr runtime::Duration objects_patience = 2min;  ///< for those of one note
+constexpr runtime::Duration finalizers_patience = 30s;  ///< wait for the installed operators' finalizers, then remove them
+constexpr runtime::Duration objects_patience = 2min;  ///< wait for the objects of one note to be deleted
 
 struct LiveObject {
   std::string path;
@@ -96,7 +96,7 @@ class Removal {
     if (needs_no_mark) name.erase(0, 1);
     const std::string path = name.starts_with(claims_of) ? collection : collection + "/" + runtime::percent_encode(name);
     const auto answer = co_await read(path);
-    // With a broken conversion webhook it goes as an instance of its definition.
+    // If the conversion webhook is broken, the object is deleted later as an instance of its CustomResourceDefinition.
     if (!answer && answer.error().message.find("conversion webhook") != std::string::npos) co_return runtime::success();
     if (!answer) co_return answer.error();
     if (is_installed_by(answer.value(), run_) || (needs_no_mark && !answer.value().is_null())) found.push_back({path, answer.value()});
@@ -132,7 +132,7 @@ class Removal {
     if (std::ranges::any_of(objects, runs_pods) || std::ranges::any_of(objects, is_definition)) {
       CO_TRY(co_await remove_instances());
     }
-    // A StatefulSet would make its claims again.
+    // Claims are deleted last, because a StatefulSet would create them again.
     const bool has_claims =
         std::erase_if(objects, [](const LiveObject& live) { return !client::annotation(live.object, claim_mark).empty(); }) > 0;
     CO_TRY(co_await remove(std::exchange(objects, LiveObjects())));
@@ -141,7 +141,7 @@ class Removal {
     co_return co_await remove(std::move(objects));
   }
 
-  /// Also those that the operators have made.
+  /// Deletes all instances of the installed CustomResourceDefinitions, including those that the operators created.
   Task<Result<void>> remove_instances() {
     LiveObjects instances;
     for (const client::ResourceType& type : own_types_) {
@@ -154,7 +154,7 @@ class Removal {
     co_return co_await remove(std::move(instances));
   }
 
-  /// Whether it is one of an operator that the run has installed, and that will never come back.
+  /// Whether the finalizer belongs to an operator that the run installed, and that will never come back.
   bool is_own_finalizer(const LiveObject& live, const std::string& finalizer) const {
     return std::ranges::any_of(own_types_, [&](const client::ResourceType& type) {
       return finalizer.find(type.group) != std::string::npos ||
@@ -173,7 +173,7 @@ class Removal {
     (void)co_await api_.raw("PATCH", live.path, patch.dump(), "application/merge-patch+json");
   }
 
-  /// Whether it is gone. A refusal is tried again at the next call.
+  /// Returns whether the object is gone. A refused request is retried at the next call.
   Task<Result<bool>> advance(LiveObject& live, bool is_overdue) {
     const std::string uid = client::uid_of(live.object);
     if (!client::is_deleting(live.object)) {
@@ -208,7 +208,7 @@ class Removal {
     CO_TRY(const LiveObjects staying, co_await find_all());
     std::set<std::string> left;
     for (const LiveObject& live : staying) left.insert(in_words(live));
-    const auto volumes = co_await read(client::types::persistent_volumes.path(""));  // not every user may
+    const auto volumes = co_await read(client::types::persistent_volumes.path(""));  // not every user may list them
     const Json listed = volumes ? volumes.value() : Json();
     for (const Json& volume : list_at(listed, {"items"})) {
       const bool was_ours = deleted_.contains(text_at(volume, {"spec", "claimRef", "uid"})) ||

@@ -12,7 +12,7 @@
 namespace skidpad::cluster {
 namespace {
 
-/// What a minor version no longer serves and the one before did. Source: kubernetes.io/docs/reference/using-api/deprecation-guide.
+/// An API that a minor version has stopped serving. Source: kubernetes.io/docs/reference/using-api/deprecation-guide.
 struct RemovedApi {
   int minor;
   const char* group;
@@ -25,13 +25,13 @@ constexpr RemovedApi removed_apis[] = {
     {32, "flowcontrol.apiserver.k8s.io", "v1beta3", "flowschemas"},
     {32, "flowcontrol.apiserver.k8s.io", "v1beta3", "prioritylevelconfigurations"},
 };
-/// Newest patches of minor versions of Kubernetes 1, for releases that ours stand for.
+/// The newest patch of each Kubernetes 1.x minor version, for the releases that skidpad's own components stand in for.
 constexpr std::pair<int, int> newest_patches[] = {{31, 14}, {32, 13}, {33, 13}, {34, 13}, {35, 12}, {36, 8}, {37, 4}};
-/// The first minor version that can behave as the one before, and says so. 1.31 has the flag --emulated-version and takes only its own
-/// version.
+/// The first minor version that can emulate the previous one, and reports that it does. 1.31 has the flag --emulated-version but accepts
+/// only its own version.
 constexpr int emulates_since = 33;
 
-/// Shorter than what a component may say of itself: a scenario names no builds.
+/// Stricter than the versions that components report: a release in a scenario has no build suffix.
 bool is_release(std::string_view text) {
   const auto version = parse_version(text);
   return version &&
@@ -84,7 +84,7 @@ Json entry_of_ours(const ClusterSpec& spec, const std::string& component, const 
   return entry;
 }
 
-/// With the controllers that come with them.
+/// Includes the controllers that are part of a release.
 std::vector<std::string> components_of_releases() {
   std::vector<std::string> components(std::begin(released_components), std::end(released_components));
   for (const Addon* addon : addons()) {
@@ -143,7 +143,7 @@ std::vector<KubernetesRelease> releases_after(const ComponentVersion& release) {
 
 std::string released_image(const std::string& component, const std::string& version) {
   std::string tag = version;
-  std::replace(tag.begin(), tag.end(), '+', '_');  // that may not be in one
+  std::replace(tag.begin(), tag.end(), '+', '_');  // a tag cannot contain '+'
   const Addon* addon = find_addon(component);
   return (addon == nullptr ? "registry.k8s.io/" + component : std::string(addon->image)) + ":" + tag;
 }
@@ -173,7 +173,7 @@ std::vector<Json> release_objects(const ClusterSpec& spec) {
   Json running = Json::object();
   const std::vector<std::string> components = components_of_releases();
   for (const std::string& component : components) running[component] = image_of(spec, component);
-  // Only a release that brings an etcd of its own has the cluster's members looked at.
+  // The etcd members are checked only if some release brings its own etcd.
   std::vector<std::string> etcd;
   const bool is_etcd_upgraded =
       std::any_of(spec.releases.begin(), spec.releases.end(), [](const KubernetesRelease& release) { return !release.etcd.empty(); });

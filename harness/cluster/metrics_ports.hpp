@@ -7,7 +7,7 @@
 
 namespace skidpad::cluster {
 
-/// One for each controller among the objects. A node's port leads only to the pods on that node.
+/// One Service for each controller among the objects. A node port reaches only the pods on that node.
 std::vector<Json> metrics_services(const std::vector<Json>& objects);
 
 /// By controller; empty if the Services cannot be listed.

@@ -15,7 +15,7 @@ void roll_without_surge(Json& object) {
 
 void add_aliases(const ClusterSpec& spec, ClusterAssets& assets) {
   const auto unused_address = [&spec](int last) { return spec.address_prefix + ".0." + std::to_string(last); };
-  // Enough that one is left when a minority of the largest plane is lost.
+  // Enough aliases that one still works when a minority of the largest plane is lost.
   for (int index = 0; index <= client::plane_size_max / 2; ++index) {
     assets.etcd_aliases.push_back(unused_address(210 + index));
     assets.api_aliases.push_back(unused_address(200 + index));

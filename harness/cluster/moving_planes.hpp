@@ -1,5 +1,5 @@
 /// @file moving_planes.hpp
-/// What is different in a cluster whose planes a controller can move.
+/// What is different in a cluster whose topology a controller can change.
 #pragma once
 
 #include "harness/cluster/addon.hpp"
@@ -17,7 +17,7 @@ void add_aliases(const ClusterSpec& spec, ClusterAssets& assets);
 
 /// From the settings etcd_min, etcd_max and etcd_increment; null if there is none of them.
 Json etcd_scale_policy_of(const language::Settings& settings);
-/// Those three keys.
+/// The keys etcd_min, etcd_max and etcd_increment.
 std::vector<language::Key> etcd_scale_policy_keys();
 /// The spec of the ClusterTopology that a fault with the key `to` asks for.
 Json topology_spec_of(const language::Settings& settings);

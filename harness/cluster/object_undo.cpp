@@ -33,7 +33,7 @@ Task<Result<void>> annotate_run(KubernetesClient& api, const ExistingCluster* cl
   co_return runtime::success();
 }
 
-// Each of these tells whether it changed something.
+// Each of these functions returns whether it changed something.
 
 Task<Result<bool>> put_setting_back(KubernetesClient& api, Json steps) {
   const std::string setting = text_at(steps, {"setting"});

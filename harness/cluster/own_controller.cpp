@@ -33,12 +33,12 @@ std::vector<Json> render_own(const AddonSite& site) {
   pods.replicas = site.settings.count("replicas").value_or(1);
   pods.command = {"/bin/sh", "-c", site.settings.text(command_key)};
   pods.working_directory = site.settings.text(folder_key);
-  pods.environment = {{"SKIDPAD_PROGRAM", pods.name},  // by which faults find it, whatever its file is called
+  pods.environment = {{"SKIDPAD_PROGRAM", pods.name},  // faults find the process by this, whatever its file name
                       {"KUBECONFIG", files + "/kubeconfig.conf"},
                       {"MACHINE_PROVIDER_URL", "http://" + runtime::to_text(site.spec.provider)},
                       {"MACHINE_PROVIDER_TOKEN_FILE", files + "/provider-token"},
                       {"WORKER_TEMPLATE", files + "/worker-template.json"}};
-  // Nobody knows what it will want to do.
+  // The permissions that the controller needs are unknown.
   pods.rules = Json::array({access_rule({"*"}, {"*"}, {"*"})});
   pods.files = {{"worker-template.json", site.worker_template.dump()}, {"provider-token", site.spec.provider_token}};
   pods.secret_files = true;

@@ -1,7 +1,9 @@
 /// @file own_controller.hpp
-/// A controller of the user's: any program of this host, in pods on the control plane. docs/how-to/own-controller.md tells what it finds
-/// there. Promise: to the harness it is one more controller (addon.hpp): faults can hit it, `explore` disturbs it, and its pods are to be
-/// Ready. Limits: it needs a driver that runs programs; the simulator runs coroutines.
+/// A controller of the user's: any program of this host, run in pods on the control plane. docs/how-to/own-controller.md describes its
+/// environment.
+/// Promise: the harness treats it like any other controller (addon.hpp): faults can hit it, `explore` disturbs it, and its pods must be
+/// Ready.
+/// Limits: it needs a driver that runs programs; the simulator runs coroutines.
 #pragma once
 
 #include "harness/cluster/addon.hpp"

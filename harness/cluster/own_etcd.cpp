@@ -7,7 +7,7 @@
 namespace skidpad::cluster {
 namespace {
 
-/// Flags that are in no row of the table are the user's own: he knows his release.
+/// A flag that is not in the table comes from the user, and is assumed to fit the release.
 bool knows_flag(const ComponentVersion& version, const std::string& argument) {
   const std::string name = argument.substr(2, argument.find('=') - 2);
   const auto& table = component_flags();
@@ -63,7 +63,7 @@ std::string etcd_restore_tool(const ClusterSpec& spec, const std::string& versio
   const auto release = spec.managed_etcd.releases.find(version);
   const std::string folder = release == spec.managed_etcd.releases.end() ? "" : runtime::parent_path(release->second.executable);
   for (const char* tool : {"/etcdctl", "/etcdutl"}) {
-    if (exists(folder + tool)) return folder + "/etcdctl";  // it names the folder of both
+    if (exists(folder + tool)) return folder + "/etcdctl";  // this path only identifies the folder of both tools
   }
   return spec.etcdctl.empty() || exists("/usr/bin/etcdctl") ? "/usr/bin/etcdctl" : spec.etcdctl;
 }

@@ -69,7 +69,8 @@ void place_pods(Json& workload, const Addon& addon, std::int64_t control_plane_c
     return;
   }
   pod["affinity"] = {{"nodeAffinity", preferred("preference", on_control_plane)}};
-  // With too few control-plane nodes, anti-affinity would send a replica to a worker, where it dies with what it should repair.
+  // With too few control-plane nodes, anti-affinity would send a replica to a worker, where it would die with the node that it should
+  // repair.
   const bool share_a_node = control_plane_count > 0 && control_plane_count < runtime::integer_at(workload, {"spec", "replicas"}, 1);
   if (!share_a_node) pod["affinity"]["podAntiAffinity"] = preferred("podAffinityTerm", apart);
 }
@@ -107,7 +108,7 @@ std::vector<Json> portable_objects(const Addon& addon, const AddonSite& site, co
     with_files.insert(text_at(object, {"metadata", "name"}));
   }
   for (Json& object : objects) {
-    if (text_at(object, {"kind"}) == "Service") {  // the harness looks at it from outside
+    if (text_at(object, {"kind"}) == "Service") {  // the harness reaches it from outside the cluster
       object["spec"].erase("clusterIP");
       object["spec"]["type"] = "NodePort";
     }

@@ -31,11 +31,12 @@ Json account_volume() {
                                      projected_field("namespace", "metadata.namespace")})}}}};
 }
 
-/// Puts `item` in the place of the one whose `key` has this value, or last; null removes that one. @return  the former item, or null
+/// Replaces the list item whose `key` has this value with `item`, or appends `item`. A null `item` removes the match.
+/// @return  the former item, or null
 Json exchange_item(Json& owner, const char* list, const char* key, const std::string& value, Json item) {
   Json& items = owner[list];
   if (items.is_null()) items = Json::array();
-  if (!items.is_array()) return nullptr;  // the API server will say so
+  if (!items.is_array()) return nullptr;  // the API server will reject it
   const auto found = std::find_if(items.begin(), items.end(),
                                   [&](const Json& each) { return text_at(each, {key}) == value || text_at(each, {key}) == value + "/"; });
   Json former = found == items.end() ? Json() : *found;
@@ -99,7 +100,7 @@ void route_through_proxy(Json& deployment, const ProxyAccess& proxy, bool accoun
     else (void)exchange_api_access(container, former);
   };
   for (Json& container : pod["spec"]["containers"]) route(container, true);
-  // A host alias is the whole pod's, so init containers have to trust the proxy too. A sidecar calls through it like the others.
+  // A host alias applies to the whole pod, so init containers must trust the proxy too. Sidecars are routed like ordinary containers.
   for (Json* const container : proxy.service_address.empty() ? std::vector<Json*>() : init_containers_of(pod)) {
     route(*container, text_at(*container, {"restartPolicy"}) == "Always");
   }

@@ -9,17 +9,17 @@
 
 namespace skidpad::cluster {
 
-/// Of a pod: the proxy's address and port.
+/// Pod annotation: the proxy's address and port.
 inline constexpr char proxy_annotation[] = "skidpad.dev/proxy";
 
 struct ProxyAccess {
   runtime::Endpoint at;
   std::string ca_pem;
-  std::string service_address{};  ///< at which port 443 leads to it, for clients that dial the API by name; "" for none
+  std::string service_address{};  ///< an address whose port 443 reaches the proxy, for clients that dial the API by name; "" for none
 };
 
-/// Replaces an earlier route. @param account_mounts_token  the ServiceAccount's automountServiceAccountToken: a container without a token
-/// gets none
+/// Replaces an earlier route.
+/// @param account_mounts_token  the ServiceAccount's automountServiceAccountToken; a container that had no token gets none
 void route_through_proxy(Json& deployment, const ProxyAccess& proxy, bool account_mounts_token);
 /// The same for a Deployment of controller_objects(), which has a kubeconfig as well. It cannot be undone.
 void route_addon_through_proxy(Json& deployment, const ProxyAccess& proxy);
@@ -28,7 +28,7 @@ bool remove_proxy_route(Json& deployment);
 /// The value of proxy_annotation in its template; "" for none.
 std::string proxy_of(const Json& deployment);
 
-/// Of the Service `kubernetes`.
+/// The DNS names of the Service `kubernetes`.
 std::vector<std::string> api_service_names();
 
 }  // namespace skidpad::cluster

@@ -7,9 +7,9 @@
 
 namespace skidpad::cluster {
 
-/// Those of the keys `objects` and `migration` of release.json that the release has.
+/// The keys `objects` and `migration` of release.json, if the release has them.
 Json contents_of(const KubernetesRelease& release);
-/// Why the operator would refuse them, as "FIELD: what"; "" if it would not.
+/// Why the operator would refuse these contents, as "FIELD: problem"; "" if it would accept them.
 std::string contents_problem(const KubernetesRelease& release);
 
 }  // namespace skidpad::cluster

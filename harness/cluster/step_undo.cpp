@@ -28,7 +28,7 @@ Json list_reverted(const Json& now, const Json& before, const Json& after) {
   for (const Json& item : now) {
     if (has(before, item) || !has(after, item)) list.push_back(item);
   }
-  // Otherwise an item that we replaced has been replaced again, and must not come back beside its successor.
+  // If an item that we added is missing, somebody has replaced it. The original must then not come back beside that replacement.
   const bool had_all_of_ours =
       std::all_of(after.begin(), after.end(), [&](const Json& item) { return has(before, item) || has(now, item); });
   for (const Json& item : before) {

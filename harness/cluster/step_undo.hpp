@@ -6,7 +6,7 @@
 
 namespace skidpad::cluster {
 
-/// An undo of no change yet. It collects all changes of one object, since they have to be taken back in reverse order.
+/// An empty undo. It collects all changes to one object, because they must be undone in reverse order.
 ObjectUndo undo_of_steps(const client::ResourceType& type, const Json& object);
 void add_patch(ObjectUndo& undo, const Json& before, const Json& after);
 void add_deletion(ObjectUndo& undo, const Json& object);

@@ -12,8 +12,8 @@ namespace {
 struct TimerFlag {
   std::string_view prefix;
   runtime::Duration history::Timers::* timer;
-  const char* unit;        ///< of a bare number
-  std::string_view group;  ///< its timers must fit each other
+  const char* unit;        ///< the unit of a bare number
+  std::string_view group;  ///< timers of one group must be consistent
 };
 
 constexpr TimerFlag template_timer_flags[] = {
@@ -50,7 +50,7 @@ PlaneLayout layout_for(const catalog::Blueprint& blueprint, PlaneLayout usual) {
                      usual.workers};
   if (layout.type == TopologyType::standalone && layout.etcd + layout.control_plane > 2) layout.type = TopologyType::overlapping_planes;
   if (blueprint.separates_planes) layout.type = TopologyType::separated_planes;
-  // Which carried the workload.
+  // The control-plane nodes carried the workload, so add as many workers.
   if (layout.type == TopologyType::separated_planes && usual.type != layout.type && layout.workers == 0) {
     layout.workers = usual.control_plane;
   }
@@ -69,7 +69,7 @@ void take_timers(const catalog::Blueprint& blueprint, history::Timers& timers) {
   for (const TimerFlag& flag : template_timer_flags) {
     if (const auto set = timer_in_template(blueprint, flag); set > runtime::Duration::zero()) timers.*flag.timer = set;
   }
-  // Each component's own timers fit each other, but the longest of two components need not.
+  // Each component's own timers are consistent, but the longest values across two components may not be.
   if (timers.leader_renew_deadline <= timers.leader_retry_period) timers.leader_renew_deadline = stock.leader_renew_deadline;
   if (timers.leader_lease_duration <= timers.leader_renew_deadline) timers.leader_lease_duration = stock.leader_lease_duration;
 }

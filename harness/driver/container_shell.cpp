@@ -14,8 +14,8 @@ using runtime::Task;
 
 namespace {
 
-// Commands run in the background, so that the shell notices the end of its input. The end of a command is a line with the token on both
-// outputs. A command that was killed reports a second later: if its whole container was, that is never.
+// Commands run in the background, so that the shell notices the end of its input. A line with the token on both outputs marks the end of a
+// command. A killed command is reported a second later, so it is never reported if its whole container was killed.
 constexpr std::string_view shell_prelude = R"SH(
 skidpad_job= skidpad_folder= skidpad_last= skidpad_setsid=$(command -v setsid)
 trap 'kill $skidpad_job 2>/dev/null; wait; [ -z "$skidpad_last" ] || /bin/sh -c "$skidpad_last" </dev/null >/dev/null 2>&1
@@ -101,7 +101,7 @@ Task<Result<void>> ContainerShell::wait_for_more() {
 Task<Result<void>> ContainerShell::send(std::string text) {
   error_bytes_ = 0;
   const auto written = co_await streams_->write_input(std::move(text));
-  while (!written) CO_TRY(co_await wait_for_more());  // its last words say more than the failed write
+  while (!written) CO_TRY(co_await wait_for_more());  // the shell's last output explains more than the write error
   co_return runtime::success();
 }
 

@@ -1,8 +1,8 @@
 /// @file container_shell.hpp
 /// One POSIX shell in a container, which runs commands one after the other, or keeps one program running and passes lines to it.
-/// Promise: when its input ends, also by a SIGKILL of skidpad, it kills what it has started and removes its files.
-/// Errors: `connection_lost` if the shell has ended, and `corrupt` for what the command or program is to blame for. After an error or a
-/// stop, the shell is of no further use. Nothing here has a time limit.
+/// Promise: when its input ends, even because skidpad got a SIGKILL, it kills what it has started and removes its files.
+/// Errors: `connection_lost` if the shell has ended, and `corrupt` if the command or program is at fault. After an error or a stop, the
+/// shell is unusable. Nothing here has a time limit.
 #pragma once
 
 #include "harness/runtime/interactive.hpp"
@@ -19,7 +19,7 @@ struct CommandEnd {
   std::string output;
   std::string complaint;  ///< the end of its error output
 
-  /// As a shell tells that it could not be started, or that a signal ended it.
+  /// Whether the shell's exit code says that the command could not be started, or was ended by a signal.
   bool has_not_run_through() const {
     constexpr int not_executable = 126, by_last_signal = 159;
     return code >= not_executable && code <= by_last_signal;
@@ -33,14 +33,14 @@ class ContainerShell {
   /// @param token  letters and digits that no command prints, and that no other shell in the container has
   ContainerShell(std::unique_ptr<runtime::StandardStreams> streams, std::string token);
 
-  /// Once, before anything else. With files, their folder becomes the working directory.
+  /// Call once, before anything else. If there are files, their folder becomes the working directory.
   runtime::Task<runtime::Result<void>> begin(const std::vector<ShellFile>& files);
   runtime::Task<runtime::Result<CommandEnd>> run(std::string command, std::size_t output_bytes_max);
-  /// In place of an earlier such command. It runs when the shell's input ends.
+  /// Sets the command that runs when the shell's input ends. Replaces an earlier one.
   runtime::Task<runtime::Result<void>> run_at_exit(std::string command);
-  /// Afterwards, only ask().
+  /// Afterwards, only ask() may be called.
   runtime::Task<runtime::Result<void>> start_program(std::string command);
-  /// Gives the program a line, and returns its next one.
+  /// Sends the program a line, and returns its next line of output.
   runtime::Task<runtime::Result<std::string>> ask(std::string line, std::size_t output_bytes_max);
 
  private:

@@ -1,7 +1,7 @@
 /// @file following_runtime.hpp
-/// What the harness sees the world with: a machine that has come back with another address is asked where it is now, by the address that it
-/// was planned with. So nobody who watches a cluster need know that its machines moved; the cluster itself has no such help. Limit:
-/// connections only. Certificates are judged by the planned address.
+/// The harness's runtime. It redirects connections from a machine's planned address to its current one, so code that watches a cluster need
+/// not know that machines have moved. The cluster itself gets no such help.
+/// Limit: connections only. Certificates are verified against the planned address.
 #pragma once
 
 #include <map>
@@ -14,9 +14,9 @@ namespace skidpad::driver {
 class FollowingRuntime final : public runtime::Runtime {
  public:
   explicit FollowingRuntime(runtime::Runtime& real) : real_(real), network_(real) {}
-  /// Connections to the planned address go to the other from now on.
+  /// From now on, connections to `planned` go to `now`.
   void follow(const std::string& planned, const std::string& now) { network_.moved[planned] = now; }
-  /// The same for another machine that has taken its place, whose certificates name only its own address.
+  /// Like follow(), for a replacement machine, whose certificates name only its own address.
   void follow_replacement(const std::string& planned, const std::string& now) {
     follow(planned, now);
     network_.replaced.insert(planned);
@@ -57,7 +57,7 @@ class FollowingRuntime final : public runtime::Runtime {
     }
 
     std::map<std::string, std::string> moved;  ///< by planned address
-    std::set<std::string> replaced;  ///< of those
+    std::set<std::string> replaced;  ///< the planned addresses whose machine was replaced
 
    private:
     runtime::Runtime& real_;

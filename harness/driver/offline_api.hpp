@@ -1,5 +1,5 @@
 /// @file offline_api.hpp
-/// What skidpad's API server would answer, without a cluster. Webhooks and admission policies have no say.
+/// What skidpad's API server would answer, without a cluster. Webhooks and admission policies are not applied.
 #pragma once
 
 #include "harness/client/kubernetes/resource_type.hpp"

@@ -1,6 +1,5 @@
 /// @file shows_load.hpp
-/// What a driver offers whose cluster shares this host's cores:
-///     auto* load = dynamic_cast<ShowsLoad*>(&driver);
+/// An interface of drivers whose cluster shares this host's cores. Get it with `dynamic_cast<ShowsLoad*>(&driver)`.
 #pragma once
 
 #include <cstdint>

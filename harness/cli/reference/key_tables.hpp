@@ -11,12 +11,13 @@ namespace skidpad::cli::reference {
 
 using scenario::KeyReference;
 
-/// A table of the keys, and one for the words of each key that describes them. Records link to the sections that add_records() writes.
+/// Adds a table of the keys, and a table of values for each key that documents its values. Records link to the sections that add_records()
+/// writes.
 /// @param prefix  the path to these keys, such as "workload."
 void add_keys(Markdown& page, std::span<const KeyReference> keys, const std::string& prefix = "");
 /// A section for each key that is a record, at any depth.
 void add_records(Markdown& page, std::span<const KeyReference> keys, const std::string& prefix = "");
-/// The same for the keys of its kinds, each name once.
+/// Like add_records(), for the keys of the record's kinds. Each key name is added once.
 void add_records_of_kinds(Markdown& page, const KeyReference& record, const std::string& prefix = "");
 
 /// For a record with kinds: the keys that all kinds have, except `kind`, and the other keys of one kind.

@@ -5,7 +5,7 @@ namespace {
 
 constexpr const char* access_key = "\1access";  // what kind of value it is
 
-/// Each step of a chain names one thing more of what is to be decided.
+/// Each call in a chain adds one attribute to the authorization request.
 Json with_step(Json value, const char* kind, const std::string& name, const Json& given) {
   value[access_key] = kind;
   value[name] = given;

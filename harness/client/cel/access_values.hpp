@@ -9,7 +9,7 @@ namespace skidpad::client::cel {
 
 /// @param request  of the resource that is admitted: group, resource, subresource, namespace, name
 Json authorizer_value(Json request);
-/// None if the target is no such value. Throws CelError for a method it lacks.
+/// None if the target is not an authorizer value. Throws CelError for an unknown method.
 std::optional<Json> call_access_method(const Json& target, const std::string& name, const std::vector<Json>& arguments,
                                        const AccessCheck& may);
 

@@ -1,5 +1,5 @@
 /// @file cel_cost.hpp
-/// What calls cost when they run, counted as cel-go does: most 1, those that go through texts and lists more with their length.
+/// The runtime cost of calls, counted as in cel-go. Most cost 1; the cost of a call that traverses a string or list grows with its length.
 #pragma once
 
 #include "harness/runtime/json.hpp"

@@ -32,7 +32,7 @@ std::optional<unsigned> number_below(std::string_view text, unsigned bound, int 
   return number;
 }
 
-/// The first part of the text up to the separator, which goes too.
+/// Removes and returns the text before the separator. The separator is removed too.
 std::string_view take_part(std::string_view& text, char separator) {
   const std::string_view part = text.substr(0, text.find(separator));
   text.remove_prefix(std::min(part.size() + 1, text.size()));
@@ -95,7 +95,7 @@ std::optional<Address> parse_address(std::string_view text) {
   return is_mapped ? std::nullopt : std::optional(address);
 }
 
-/// As RFC 5952 has it: the longest run of zero groups, if of two at least, is "::".
+/// Follows RFC 5952: the longest run of two or more zero groups becomes "::".
 std::string canonical(const Address& address) {
   std::string text;
   if (!address.is_six) {
@@ -151,7 +151,7 @@ struct UrlParts {
   std::string scheme, host, path, query;
 };
 
-/// What Go takes for the URL of a request: an absolute one, or an absolute path.
+/// Parses what Go accepts as a request URL: an absolute URL or an absolute path.
 std::optional<UrlParts> parse_request_url(std::string_view text) {
   if (text.empty() || std::any_of(text.begin(), text.end(), [](unsigned char c) { return c < 0x20 || c == 0x7F; })) return std::nullopt;
   UrlParts url;
@@ -250,7 +250,7 @@ struct Format {
 
 Problems unless(bool good, const char* complaint) { return good ? Problems() : Problems{complaint}; }
 
-/// A prefix of a name may end in a dash, which what follows will hide.
+/// A name prefix may end in a dash, because a suffix will follow it.
 std::string without_last_dash(const std::string& text) {
   return text.size() > 1 && text.ends_with('-') ? text.substr(0, text.size() - 1) + "a" : text;
 }

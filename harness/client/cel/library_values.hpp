@@ -9,7 +9,7 @@ namespace skidpad::client::cel {
 
 /// Whether ip(text), cidr(text) or url(text) gives a value.
 bool is_library_value(const std::string& function, const std::string& text);
-/// That value. Throws CelError where there is none.
+/// The result of ip(text), cidr(text) or url(text). Throws CelError if the text is invalid.
 Json library_value(const std::string& function, const std::string& text);
 
 /// `format.NAME()`. Throws CelError where there is none of that name.
@@ -18,9 +18,9 @@ bool is_named_format(const std::string& name);
 /// Whether ip.isCanonical(text).
 bool is_canonical_ip(const std::string& text);
 
-/// What string() makes of such a value; null if it is none.
+/// The result of string() for a library value; null for any other value.
 const std::string* text_of_library_value(const Json& value);
-/// None if the target is no such value. Throws CelError for a method it lacks.
+/// None if the target is not a library value. Throws CelError for an unknown method.
 std::optional<Json> call_library_method(const Json& target, const std::string& name, const std::vector<Json>& arguments);
 
 }  // namespace skidpad::client::cel

@@ -38,7 +38,7 @@ std::shared_ptr<const RE2> compile_pattern(std::string pattern) {
   return expression;
 }
 
-/// The patterns of a definition come again with each of its objects, and reading one takes far longer than a search.
+/// A definition's patterns are used for each of its objects, and compiling a pattern takes far longer than a search.
 std::shared_ptr<const RE2> cached_pattern(const std::string& pattern) {
   constexpr std::size_t kept_max = 64, kept_size_max = 500;
   if (pattern.size() > kept_size_max) return compile_pattern(pattern);

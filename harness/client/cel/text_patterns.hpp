@@ -1,6 +1,6 @@
 /// @file text_patterns.hpp
-/// Searches for regular expressions that clients send, in texts that clients send. RE2 does it, whose syntax is that of Go.
-/// Promise: neither the depth of the stack nor much more than the product of both lengths is needed, whatever they are.
+/// Regular expression search where clients supply both the pattern and the text. Uses RE2, which has Go's syntax.
+/// Promise: no input needs a deep stack, or much more work than the product of the two lengths.
 #pragma once
 
 #include <cstdint>
@@ -22,8 +22,8 @@ bool is_full_match(const std::string& text, const std::string& pattern);
 bool has_match(const std::string& text, const std::string& pattern);
 /// The first match, or "".
 std::string first_match(const std::string& text, const std::string& pattern);
-/// Matches from left to right, which do not overlap.
-/// @param limit  how many at most; below 0 all
+/// Non-overlapping matches, from left to right.
+/// @param limit  the maximum number of matches; negative = all
 std::vector<std::string> all_matches(const std::string& text, const std::string& pattern, std::int64_t limit);
 
 }  // namespace skidpad::client::cel

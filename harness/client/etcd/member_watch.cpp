@@ -26,7 +26,7 @@ runtime::HttpClientOptions http_options_of(const EtcdClientOptions& options) {
   return http;
 }
 
-/// What a line that ends a watch means for it; none for another.
+/// The error with which this line ends the watch; none if the watch continues.
 std::optional<Error> end_of(const WatchLine& line) {
   if (line.error) return line.error;
   if (!line.canceled) return std::nullopt;

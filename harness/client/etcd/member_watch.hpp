@@ -1,6 +1,6 @@
 /// @file member_watch.hpp
-/// One watch on one member of etcd, as that member answers it: for whoever judges etcd. All others take EtcdWatch.
-/// Promise: nothing is left out, mended or resumed. What the member repeats, skips or sends too late is seen.
+/// One raw watch on one etcd member, for code that judges etcd. All other code uses EtcdWatch.
+/// Promise: nothing is filtered, fixed or resumed. The caller sees events that the member repeats, skips or sends late.
 #pragma once
 
 #include "harness/client/etcd/etcd_client.hpp"
@@ -13,10 +13,10 @@ class MemberWatch {
  public:
   /// @param options  the member is the first of the endpoints
   MemberWatch(runtime::Runtime& runtime, EtcdClientOptions options);
-  /// Ends the watch before it. The member may be cut off from its leader, and the watch stays open when that happens.
+  /// Closes the previous watch. The new watch stays open even if the member is cut off from its leader.
   runtime::Task<runtime::Result<void>> open(WatchRequest request);
-  /// The next answer with events in it, whenever it comes. An error ends the watch, as does a member that is silent when it is asked
-  /// after `watch_probe_interval`. gone: the events were compacted away.
+  /// Waits without a time limit for the next response that has events. An error ends the watch. So does a member that fails to answer the
+  /// probe sent after `watch_probe_interval` of silence. The error `gone` means that the events were compacted away.
   runtime::Task<runtime::Result<WatchBatch>> next();
 
  private:

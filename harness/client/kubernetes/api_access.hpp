@@ -1,5 +1,5 @@
 /// @file api_access.hpp
-/// How KubernetesClient reaches its servers, for requests that it cannot make itself. Defined beside it.
+/// How KubernetesClient reaches its servers, for requests that it cannot make itself. Defined in kubernetes_client.cpp.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
@@ -7,9 +7,9 @@
 namespace skidpad::client {
 
 runtime::HttpClientOptions api_http_options(Runtime& runtime, const Kubeconfig& config, const ClientOptions& options);
-/// What stands before "/api"; mostly "".
+/// The URL path before "/api"; usually "".
 std::string api_path_prefix(const Kubeconfig& config);
-/// With the token and certificate that are valid now, and nothing that renews them.
+/// Returns the kubeconfig with the token and certificate that are valid now. They will not be renewed.
 Task<Result<Kubeconfig>> with_current_credentials(Runtime& runtime, Kubeconfig config);
 
 }  // namespace skidpad::client

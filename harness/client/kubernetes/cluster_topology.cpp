@@ -11,7 +11,7 @@ runtime::Error unfit_count(const std::string& field, std::int64_t count, const s
   return runtime::Error(runtime::ErrorCode::invalid, "spec." + field + ": is " + std::to_string(count) + ", " + why);
 }
 
-/// @param hosts  that may hold a member
+/// @param hosts  the number of hosts that may run an etcd member
 runtime::Result<void> apply_etcd_policy(TopologyGoal& goal, const Json& policy, std::int64_t hosts) {
   machines::JsonReader reader(policy, "spec.etcdScalePolicy");
   goal.etcd_min = reader.integer("min", 1, 1, plane_size_max);

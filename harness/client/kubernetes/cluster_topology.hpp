@@ -20,12 +20,12 @@ inline constexpr char separated[] = "separated-planes";
 /// A spec with its defaults filled in.
 struct TopologyGoal {
   std::string type;
-  std::int64_t etcd = 1;  ///< members, in the end
+  std::int64_t etcd = 1;  ///< the final number of members
   std::int64_t control_plane = 1;
   std::optional<std::int64_t> workers{};  ///< none: as many as there are
-  std::int64_t etcd_min = 1;              ///< of the scale policy; `etcd` without one
+  std::int64_t etcd_min = 1;              ///< the scale policy's minimum; equals `etcd` if there is no policy
   std::int64_t etcd_increment = 1;
-  bool lacks_etcd_hosts = false;  ///< the scale policy would go further
+  bool lacks_etcd_hosts = false;  ///< the scale policy would add members if there were more hosts
 
   /// Members on machines that run nothing else.
   std::int64_t dedicated_etcd() const { return type == topology_type::separated ? etcd : std::max<std::int64_t>(0, etcd - control_plane); }
@@ -37,7 +37,7 @@ struct TopologyGoal {
   }
 };
 
-/// invalid, as "spec.FIELD: ...; expected ...".
+/// Errors: `invalid`, with a message like "spec.FIELD: ...; expected ...".
 runtime::Result<TopologyGoal> topology_goal(const Json& spec);
 
 /// Whether the cluster has become what the present spec asks for.
@@ -45,7 +45,7 @@ bool is_topology_settled(const Json& object);
 /// Why the present spec is refused; "" if it is not, or not yet.
 std::string topology_refusal(const Json& object);
 
-/// The place of one machine. It has the name of its first machine, and outlasts replacements.
+/// A slot for one machine. It is named after its first machine, and persists when the machine is replaced.
 struct TopologySeat {
   std::string name;
   std::string address;
@@ -58,7 +58,7 @@ struct TopologySeat {
 };
 Json to_json(const TopologySeat& seat);
 TopologySeat topology_seat_from(const Json& json);
-/// Those of the control plane and of etcd, oldest first; none before the object has a status.
+/// The control-plane and etcd slots, oldest first. Empty until the object has a status.
 std::vector<TopologySeat> topology_seats(const Json& object);
 
 }  // namespace skidpad::client

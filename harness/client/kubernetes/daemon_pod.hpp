@@ -6,7 +6,7 @@
 
 namespace skidpad::client {
 
-/// Whether a pod would come back to its node at once if it were evicted: the kubelet runs it from a file, or a DaemonSet has it there.
+/// Whether a pod would return to its node at once if it were evicted: it is a static pod or belongs to a DaemonSet.
 bool comes_back_to_its_node(const Json& pod);
 
 }  // namespace skidpad::client

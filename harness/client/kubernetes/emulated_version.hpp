@@ -1,20 +1,20 @@
 /// @file emulated_version.hpp
-/// For the first of two steps of an upgrade: a component's new program that keeps to the APIs, features and storage formats of the minor
-/// version before, by its flag --emulated-version (KEP 4330). Promise: a flag that somebody else gave is left as it is; an annotation
-/// beside it says which one is the upgrade's.
+/// The first step of a two-step upgrade: with --emulated-version (KEP 4330), a component's new binary keeps the APIs, features and storage
+/// formats of the previous minor version.
+/// Promise: a flag that somebody else set is left unchanged. An annotation marks the flag that the upgrade set.
 #pragma once
 
 #include "harness/client/kubernetes/object.hpp"
 
 namespace skidpad::client {
 
-/// On a pod: the version, "1.32", that its component is told to behave as for the time of an upgrade.
+/// Pod annotation: the version, such as "1.32", that the component emulates during an upgrade.
 inline constexpr char emulated_version_annotation[] = "skidpad.dev/emulated-version";
 
-/// @param pod      one, or the template of some
-/// @param version  "1.32"; "" = the container's program behaves as itself again
+/// @param pod      a pod or a pod template
+/// @param version  such as "1.32"; "" ends the emulation
 void emulate_version(Json& pod, const std::string& container, const std::string& version);
-/// By its owner's will, upgrade or not.
+/// Whether the administrator, rather than an upgrade, set --emulated-version on the container.
 bool emulates_for_its_owner(const Json& pod, const std::string& container);
 
 }  // namespace skidpad::client

@@ -10,7 +10,7 @@ namespace {
   throw std::invalid_argument("quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'");
 }
 
-/// A suffix that could be one by its characters is refused in other words than any other.
+/// An unknown suffix that consists of valid suffix characters gets a different error message from any other.
 [[noreturn]] void bad_suffix(std::string_view suffix) {
   std::size_t at = std::min(suffix.find_first_not_of("eEinumkKMGTP"), suffix.size());
   if (at < suffix.size() && (suffix[at] == '-' || suffix[at] == '+')) ++at;

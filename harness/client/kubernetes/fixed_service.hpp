@@ -12,7 +12,7 @@ inline Json fixed_service(const std::string& space, const std::string& name, int
   return service;
 }
 
-/// Leads the Service of that name to the server.
+/// An EndpointSlice that points the Service of that name at the server.
 inline Json fixed_endpoint_slice(const std::string& space, const std::string& name, const std::string& address, int port) {
   Json slice = {{"apiVersion", "discovery.k8s.io/v1"},
                 {"kind", "EndpointSlice"},

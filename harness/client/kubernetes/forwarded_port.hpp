@@ -11,7 +11,7 @@ class ForwardedPort {
  public:
   ForwardedPort(Runtime& runtime, runtime::StopState& stop) : runtime_(runtime), tasks_(stop) {}
 
-  /// Succeeds before the kubelet has tried the port. Afterwards, call one of the next two.
+  /// Succeeds before the kubelet has tried the port. Afterwards, call listen() or knock().
   Task<Result<void>> open(Kubeconfig config, NamespacedName pod, std::uint16_t port);
   /// A port on loopback, whose first connection is carried to the pod.
   Result<runtime::Endpoint> listen();

@@ -11,9 +11,10 @@ namespace {
 using runtime::Result;
 
 constexpr std::string_view items_begin = "\"items\":[";
-constexpr std::size_t remembered_bytes_max = 256 * 1024;  ///< longer lists are read by informers, and once
+constexpr std::size_t remembered_bytes_max = 256 * 1024;  ///< informers read longer lists, and only once
 
-/// An answer in the order of Go's structs, {"kind":...,"metadata":{...},"items":[...]}, taken apart; no items where it has another order.
+/// A response split into envelope and items. `items` is empty unless the fields are in the order of Go's structs:
+/// {"kind":...,"metadata":{...},"items":[...]}.
 struct Parts {
   std::string envelope;  ///< the answer without its items
   std::string_view items;
@@ -33,7 +34,7 @@ ObjectPointer object_of(const ResourceType& type, Json&& item) {
   return std::make_shared<const Json>(std::move(item));
 }
 
-/// By the text that it has outside a list, so that it shares its value with those who got it from a watch. Null for bad text.
+/// Parses an item from the text that it would have outside a list, so that it shares its value with copies from a watch. Null for bad text.
 ObjectPointer read_item(const ResourceType& type, std::string_view text) {
   const std::string api_version = type.api_version();
   std::string whole;
@@ -63,7 +64,7 @@ std::vector<ObjectPointer> objects_of(const ResourceType& type, Json& list) {
   return objects;
 }
 
-/// Where the object that begins here ends, by its brackets alone; npos if it does not.
+/// Finds the end of the object that begins at `at`, by its brackets alone; npos if it has no end.
 std::size_t end_of_object(std::string_view text, std::size_t at) {
   std::size_t depth = 0;
   while (at < text.size()) {
@@ -89,7 +90,7 @@ void read_envelope(const Json& json, ObjectList& list) {
 
 }  // namespace
 
-/// Objects that the last answer held are taken from there. False, and nothing changed, for anything but objects with a comma between them.
+/// Reuses the objects of the last response. Returns false and changes nothing unless the text is a comma-separated list of objects.
 bool ListReader::read_changes(const ResourceType& type, std::string_view items_text, Known& known) {
   std::unordered_map<std::string_view, std::size_t> before;
   for (std::size_t index = 0; index < known.parts.size(); ++index) {
@@ -122,12 +123,12 @@ Result<ObjectList> ListReader::read(const ResourceType& type, const std::string&
   const Parts parts = answer.size() <= remembered_bytes_max ? parts_of(answer) : Parts();
   ObjectList list;
   if (!parts.items.empty()) {
-    // Whole only if "items" was a member of the list itself, and not of something in it.
+    // The envelope is complete only if "items" was a field of the list itself, not of a nested object.
     const auto envelope = runtime::parse_json(parts.envelope);
     const bool whole = envelope && !runtime::text_at(envelope.value(), {"metadata", "resourceVersion"}).empty();
     auto known = std::find_if(known_.begin(), known_.end(), [&](const Known& one) { return one.target == target; });
     if (known == known_.end()) {
-      --known;  // the one that was not asked for longest
+      --known;  // the least recently used entry
       *known = Known{target, {}, {}, {}};
     }
     if (whole && (known->items_text == parts.items || read_changes(type, parts.items, *known))) {

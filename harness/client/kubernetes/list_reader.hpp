@@ -1,7 +1,7 @@
 /// @file list_reader.hpp
-/// Reads answers to list requests. Who asks again and again mostly gets the same objects under a new resourceVersion.
-/// Promise: objects whose text has not changed since the last answer to the same request are not parsed again, and keep their pointers.
-/// Whoever polls pods gets some hundred kilobytes each time, with one object in them that is new.
+/// Parses list responses. A client that polls mostly gets the same objects under a new resourceVersion: for pods, a few hundred kilobytes
+/// each time, with one new object.
+/// Promise: objects whose text has not changed since the last response to the same request are not parsed again, and keep their pointers.
 #pragma once
 
 #include <array>
@@ -35,7 +35,7 @@ class ListReader {
   };
   static bool read_changes(const ResourceType& type, std::string_view items_text, Known& known);
 
-  std::array<Known, 12> known_;  ///< newest first; a controller that looks at each of its workloads' pods asks that many questions in turn
+  std::array<Known, 12> known_;  ///< newest first; sized for a controller that lists the pods of each of its workloads in turn
 };
 
 }  // namespace skidpad::client

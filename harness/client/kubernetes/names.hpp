@@ -1,5 +1,5 @@
 /// @file names.hpp
-/// What counts as a name, a label, a qualified name; each function gives the real server's complaints, none if all is well.
+/// Validates names, labels and qualified names. Each function returns the real API server's error messages, or none for valid input.
 /// Source: k8s.io/apimachinery/pkg/util/validation (documented forms of RFC 1123 and RFC 1035 names).
 #pragma once
 

@@ -8,8 +8,8 @@
 
 namespace skidpad::client {
 
-/// The most that runs at once: all containers and sidecars, or one that runs before them, with the sidecars that started earlier.
-/// @param amounts_of  of one container: anything with add() and raise_to()
+/// The pod's peak: the sum of all containers and sidecars, or, if larger, one init container plus the sidecars that started before it.
+/// @param amounts_of  returns one container's amounts, as any type with add() and raise_to()
 template <typename AmountsOf>
 auto most_at_once(const Json& pod_spec, const AmountsOf& amounts_of) {
   using Amounts = decltype(amounts_of(pod_spec));

@@ -13,7 +13,7 @@ enum class ExecServer {
   kubelet
 };
 
-/// @param config  names that kind of server
+/// @param config  must point to the kind of server that `server` names
 Task<Result<std::unique_ptr<runtime::StandardStreams>>> open_pod_shell(Runtime& runtime, Kubeconfig config, ExecServer server,
                                                                        NamespacedName pod, std::string container);
 

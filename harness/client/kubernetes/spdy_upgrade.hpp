@@ -7,7 +7,7 @@
 
 namespace skidpad::client {
 
-/// The caller runs the session. @param doing  says in errors what was tried
+/// The caller runs the session. @param doing  describes the operation in error messages
 Task<Result<std::unique_ptr<runtime::SpdySession>>> upgrade_to_spdy(Runtime& runtime, Kubeconfig config, std::string path,
                                                                     std::string protocol, std::string doing);
 

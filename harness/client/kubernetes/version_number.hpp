@@ -1,5 +1,5 @@
 /// @file version_number.hpp
-/// Which of two answers of the API is the older one. Versions are opaque to clients, yet etcd's are numbers that only grow.
+/// Orders API responses by resourceVersion. Versions are opaque to clients, but with etcd they are numbers that only grow.
 #pragma once
 
 #include <charconv>
@@ -8,7 +8,7 @@
 
 namespace skidpad::client {
 
-/// 0 for what is no number.
+/// 0 if the text is not a number.
 inline std::uint64_t version_number(std::string_view resource_version) {
   std::uint64_t number = 0;
   std::from_chars(resource_version.data(), resource_version.data() + resource_version.size(), number);

@@ -1,6 +1,6 @@
 /// @file address_plan.hpp
-/// Where machines are in the networks that skidpad makes. A /16 network holds 250 machines, at <prefix>.1.N, and the /24 of each one's pods
-/// (pod_cidr_of). Further machines are in the /16 networks that follow it.
+/// The addresses of machines in the networks that skidpad creates. A /16 network holds 250 machines, at <prefix>.1.N, and a /24 for each
+/// machine's pods (pod_cidr_of). Further machines are in the following /16 networks.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +11,7 @@ namespace skidpad::client::machines {
 inline constexpr std::size_t machines_per_network = 250;
 
 /// ("10.240", 0) -> "10.240.1.1"; ("10.240", 250) -> "10.241.1.1".
-/// @param prefix  two bytes, of the first network
+/// @param prefix  the first two bytes of the first network
 inline std::string machine_address(const std::string& prefix, std::size_t index) {
   const std::size_t second = prefix.find('.') + 1;
   return prefix.substr(0, second) + std::to_string(std::stoul(prefix.substr(second)) + index / machines_per_network) + ".1." +

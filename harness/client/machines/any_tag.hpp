@@ -1,6 +1,6 @@
 /// @file any_tag.hpp
-/// Entries of an image table that stand for all tags of a repository, as new releases are pushed to a registry:
-/// "registry.k8s.io/kube-apiserver:*". In their texts, "${TAG}" is the tag that somebody asks for.
+/// Image table entries that match every tag of a repository, as if new releases were pushed to a registry:
+/// "registry.k8s.io/kube-apiserver:*". In such an entry, "${TAG}" stands for the requested tag.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@ namespace skidpad::client::machines {
 
 /// "registry.k8s.io/kube-apiserver:v1.33.12" -> "registry.k8s.io/kube-apiserver:*". `image` has a tag.
 std::string any_tag_of(const std::string& image);
-/// `text` with the tag of `image` in its place.
+/// `text` with "${TAG}" replaced by the tag of `image`.
 std::string with_tag_of(const std::string& image, std::string text);
 
 }  // namespace skidpad::client::machines

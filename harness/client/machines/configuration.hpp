@@ -1,6 +1,6 @@
 /// @file configuration.hpp
-/// The provider's calls by which a running machine gains or loses a part of the control plane, and by which balancers find the API servers.
-/// Promise: a change may be repeated without a second effect. Its labels are set last, so they tell that the rest is done.
+/// The provider's calls that add or remove control-plane components on a running machine, and that list the API servers for balancers.
+/// Promise: changes are idempotent. A change sets its labels last, so they show that the rest is done.
 /// Limit: only for machines whose files the provider wrote.
 #pragma once
 
@@ -13,8 +13,8 @@ inline constexpr char role[] = "role";
 // The others are "true" or absent.
 inline constexpr char etcd[] = "etcd";
 inline constexpr char standby[] = "standby";  ///< balancers use its API server only if no other answers
-inline constexpr char added[] = "added";  ///< by a move of the planes
-inline constexpr char leaving[] = "leaving";  ///< such a move is about to delete it
+inline constexpr char added[] = "added";  ///< added by a topology change
+inline constexpr char leaving[] = "leaving";  ///< a topology change is about to delete the machine
 }  // namespace machine_label
 
 /// "" if it has none.
@@ -22,11 +22,11 @@ std::string label_of(const Machine& machine, const std::string& label);
 inline bool is_marked(const Machine& machine, const std::string& label) { return label_of(machine, label) == "true"; }
 
 struct Reconfiguration {
-  std::vector<MachineFile> start_etcd{};  ///< unless it has an etcd pod: old data is deleted, and these are written in order
+  std::vector<MachineFile> start_etcd{};  ///< unless the machine has an etcd pod, old data is deleted and these files are written in order
   std::string etcd_servers{};  ///< for its API server
   std::vector<std::string> stop{};  ///< static pods
   std::map<std::string, std::string> labels{};  ///< "" removes one
-  std::map<std::string, std::string> start{};  ///< the file of kube-scheduler or kube-controller-manager, by that name
+  std::map<std::string, std::string> start{};  ///< the manifest of kube-scheduler or kube-controller-manager, keyed by that name
 };
 Result<Reconfiguration> reconfiguration_from_json(const Json& json);
 
@@ -37,7 +37,7 @@ struct ApiServerList {
 
 /// "/etc/kubernetes/manifests/etcd.yaml"
 std::string static_pod_path(const std::string& pod);
-/// Of --NAME=VALUE in the command of a pod's first container; "" if it is not there.
+/// The VALUE of --NAME=VALUE in the command of a pod's first container; "" if the flag is absent.
 std::string flag_of_pod(const Json& pod, const std::string& name);
 /// A static pod's file with these flags set.
 Result<std::string> with_pod_flags(std::string_view manifest, const std::map<std::string, std::string>& flags);
@@ -46,7 +46,7 @@ class ConfigurationClient {
  public:
   explicit ConfigurationClient(MachineProviderClient& provider) : provider_(provider) {}
 
-  /// The files that say what it runs: its static pods, and the programs of exchanged units.
+  /// The files that define what the machine runs: its static pods, and the program files of units whose program was replaced.
   Task<Result<std::vector<MachineFile>>> programs(std::string machine);
   Task<Result<void>> change(std::string machine, Reconfiguration change);
   /// Needs no token.

@@ -11,9 +11,9 @@
 namespace skidpad::client::machines {
 
 inline constexpr char container_init_verb[] = "container-init";
-/// In the container's directory. The second exists while its first process runs.
+/// Files in the container's directory. The pid file exists while the container's first process runs.
 inline constexpr char container_launch_file[] = "/launch.json", container_pid_file[] = "/pid";
-/// Likewise. It exists if the last instance was killed for exceeding its memory limit.
+/// Also in the container's directory. Exists if the last instance was killed for exceeding its memory limit.
 inline constexpr char container_oom_file[] = "/oom-killed";
 
 struct ContainerMount {
@@ -24,17 +24,17 @@ struct ContainerMount {
 
 struct ContainerLaunch {
   std::vector<std::string> command;
-  std::string replaced_word;  ///< of the manifest's command, for which command[0] stands
-  std::string programs;       ///< the folder that has what a command names and the machine lacks; "" if there is none
+  std::string replaced_word;  ///< the first word of the manifest's command, which command[0] replaces
+  std::string programs;       ///< folder of programs that commands name but the machine lacks; "" if there is none
   std::map<std::string, std::string> environment;
   std::string working_directory;
   std::string image_root;   ///< "" for a program, which sees the machine's files
   std::string oci_runtime;  ///< for an image
   bool is_root_read_only = false;
-  std::vector<ContainerMount> mounts;  ///< each after those that it lies in
+  std::vector<ContainerMount> mounts;  ///< parent mounts come before mounts nested in them
   std::string network_namespace;       ///< "" = the node's
   std::string hostname;
-  std::string user, group;  ///< numbers, or names of the image; "" = root, and the user's own group
+  std::string user, group;  ///< numeric IDs, or names defined in the image; "" = root, and the user's own group
   std::vector<std::uint32_t> further_groups;
   std::int64_t fs_group = -1;
   std::string stop_signal;  ///< "SIGQUIT"; "" = SIGTERM

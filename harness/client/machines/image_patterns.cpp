@@ -42,7 +42,8 @@ bool image_matches(std::string_view pattern, const std::string& image) {
   const auto fits_somehow = [&fits](const std::string& name) {
     return fits(name) || fits(name.substr(0, name.find('@'))) || fits(image_repository(name));
   };
-  // What was added to the name counts only where it is spelled out: "*docker*" and "*test*" do not mean nginx.
+  // The implied registry and tag match only if the pattern spells them out: "*docker*" and "*test*" must not match "nginx"
+  // (docker.io/library/nginx:latest).
   const std::string name = wanted.find(':') == std::string::npos && image_repository(image) == image ? image_repository(full) : full;
   if (fits_somehow(image)) return true;
   if (!name.starts_with("docker.io/") || wanted.starts_with("docker.io/")) return fits_somehow(name);

@@ -1,5 +1,5 @@
 /// @file image_patterns.hpp
-/// What runs in the place of users' images, as a run tells the kubelets of its machines.
+/// What runs in place of users' images. A run passes this to the kubelets of its machines.
 #pragma once
 
 #include <algorithm>
@@ -30,25 +30,25 @@ struct ImageConfig {
 
 struct ImageSubstitute {
   ImageKind kind = ImageKind::stand_in;
-  std::string path;  ///< of the program, or of the archive's unpacked files
-  std::string folder;  ///< of programs, which run as the container names them; then `path` is the entrypoint, or ""
+  std::string path;  ///< path of the program, or of the archive's unpacked files
+  std::string folder;  ///< folder of programs that the container runs by name; `path` is then the entrypoint, or ""
   ImageConfig config;
-  std::vector<std::string> arguments;  ///< after the container's
+  std::vector<std::string> arguments;  ///< appended to the container's arguments
   bool replaces_arguments = false;
-  std::map<std::string, std::string> environment;  ///< over the container's
+  std::map<std::string, std::string> environment;  ///< overrides the container's variables
 };
 
 struct ImagePatterns {
   std::map<std::string, ImageSubstitute> substitutes;  ///< by pattern
   std::string launcher;                                ///< the program that has the verb container-init
   std::string oci_runtime;                             ///< crun or runc
-  std::vector<std::string> shown_paths;                ///< of the host, which programs see although /tmp and /var/lib are their own
-  bool refuses_exec = false;                           ///< in stand-ins, where it otherwise succeeds
-  bool skips_preparation = false;                      ///< no program runs as an init container of a pod of stand-ins
+  std::vector<std::string> shown_paths;                ///< host paths that programs can see despite their private /tmp and /var/lib
+  bool refuses_exec = false;                           ///< exec in a stand-in fails; by default it succeeds
+  bool skips_preparation = false;                      ///< in a pod of stand-ins, programs do not run as init containers
 };
 
 std::string to_text(const ImagePatterns& patterns);
-/// None from any other text.
+/// Returns no patterns unless the text comes from to_text().
 ImagePatterns parse_image_patterns(std::string_view text);
 
 /// "docker.io/library/nginx:1" for "nginx:1", as container runtimes spell it out in messages.
@@ -56,10 +56,10 @@ std::string full_image_name(const std::string& image);
 /// Without tag and digest.
 std::string image_repository(const std::string& image);
 
-/// `*` stands for any text. A pattern may leave out the digest, the tag and Docker Hub's prefix, or name what the image leaves out.
+/// `*` matches any text. A pattern may omit the digest, the tag and Docker Hub's prefix, or spell out parts that the image name omits.
 bool image_matches(std::string_view pattern, const std::string& image);
 
-/// The entry whose pattern matches with the most characters other than `*`, and of equals the last in the alphabet; null if none matches.
+/// The matching entry with the most characters other than `*`; on a tie, the last in alphabetical order. Null if none matches.
 template <class Value>
 const std::pair<const std::string, Value>* best_image_match(const std::map<std::string, Value>& by_pattern, const std::string& image) {
   const auto weight = [](const std::string& pattern) { return std::ssize(pattern) - std::ranges::count(pattern, '*'); };

@@ -22,7 +22,7 @@ void put_kit_file(KitFiles& files, MachineFile file) {
   files.push_back(std::move(file));
 }
 
-/// 10.240.1.1 is not a part of 10.240.1.10.
+/// Skips a match that is followed by a digit: 10.240.1.1 must not match in 10.240.1.10.
 void put_variable(std::string& text, const std::string& value, std::string_view variable) {
   if (value.empty()) return;
   for (std::size_t at = text.find(value); at != std::string::npos; at = text.find(value, at + 1)) {
@@ -44,7 +44,7 @@ Task<Result<KitFiles>> programs_of_peer(MachineProviderClient& provider, std::st
   co_return co_await portable_programs(provider, peer);
 }
 
-/// Issues the model's certificate again with a new key, for the seat's name and address.
+/// Issues the model's certificate again with a new key, for the slot's name and address.
 Result<void> reissue_for(const TopologySeat& seat, const MachineSpec& model, const std::string& name, runtime::Pki& pki, KitFiles& files) {
   const bool is_of_etcd = name.starts_with("etcd/");
   const std::string path = kit_pki + name, signer = std::string(kit_pki) + (is_of_etcd ? "etcd/ca" : "ca");
@@ -83,7 +83,7 @@ MachineSpec bare_machine(MachineSpec machine, const TopologySeat& seat) {
   return machine;
 }
 
-/// Other static pods are somebody's own, and stay where they are.
+/// Static pods other than the control plane's belong to the user, and are not copied.
 bool is_copied_to(const TopologySeat& seat, const std::string& path) {
   if (!path.starts_with(static_pod_directory)) return true;
   return seat.runs_api() && (path == static_pod_path("kube-apiserver") || path == static_pod_path("kube-controller-manager") ||

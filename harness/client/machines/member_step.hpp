@@ -1,5 +1,5 @@
 /// @file member_step.hpp
-/// The steps by which a cluster's own etcd loses its quorum for good, and gets it back as its distribution has it.
+/// The steps that make a cluster's own etcd lose its quorum permanently, and that restore it by the distribution's procedure.
 #pragma once
 
 #include <optional>
@@ -9,19 +9,19 @@
 namespace skidpad::client::machines {
 
 enum class MemberStep {
-  lose,    ///< the member ends, and its data is out of its reach
-  reset,   ///< it begins a cluster of its own with the data that it has
-  join,    ///< without data it joins the cluster that another began
-  settle,  ///< it is configured as it was before
-  keep,    ///< what was set aside goes: there is no way back
-  give_back,  ///< in place of the rest: it gets back the data and configuration that it had
+  lose,    ///< the member stops, and its data is moved aside
+  reset,   ///< the member starts a new cluster from its existing data
+  join,    ///< the member joins that new cluster, without data
+  settle,  ///< the member gets its former configuration back
+  keep,    ///< what was moved aside is deleted; this cannot be undone
+  give_back,  ///< instead of the other steps: restores the member's former data and configuration
 };
 
 struct MemberChange {
   MemberStep step = MemberStep::lose;
-  /// Join: "a=https://10.0.0.1:2380,b=..." with the member itself, where the distribution does not add it by itself.
+  /// For `join`: "a=https://10.0.0.1:2380,b=...", including this member, where the distribution does not add the member by itself.
   std::string initial_cluster;
-  std::string survivor;         ///< join: address of the one that began the cluster
+  std::string survivor;         ///< for `join`: address of the member that started the new cluster
 };
 
 std::string_view word_of(MemberStep step);

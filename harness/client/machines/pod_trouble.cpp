@@ -19,7 +19,7 @@ Enum read_word(JsonReader& reader, const std::string& key, const Words& words) {
   return static_cast<Enum>(found == words.end() ? 0 : found - words.begin());
 }
 
-/// They become part of scripts.
+/// The addresses are validated because they become part of scripts.
 std::vector<std::string> read_ipv4_list(JsonReader& reader, const std::string& key) {
   std::vector<std::string> addresses = reader.text_list(key);
   if (!std::ranges::all_of(addresses, runtime::is_ipv4)) reader.refuse(key, "IPv4 addresses");

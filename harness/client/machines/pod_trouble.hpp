@@ -14,8 +14,8 @@ struct PodPackets {
   std::string address;  ///< the pod's
   bool inbound = false;
   std::vector<std::string> peers{};   ///< the addresses at the other end; empty for all
-  std::vector<std::string> spared{};  ///< addresses that are not meant
-  std::uint16_t port = 0;             ///< the destination's, of TCP and UDP; 0 for all packets
+  std::vector<std::string> spared{};  ///< addresses that are exempt
+  std::uint16_t port = 0;             ///< TCP and UDP destination port; 0 for all packets
   friend bool operator==(const PodPackets&, const PodPackets&) = default;
 };
 
@@ -23,26 +23,26 @@ struct PodTrouble {
   enum class Kind : std::uint8_t {
     network,
     volume_full,
-    volume_failing,  ///< every access fails. Whoever has the volume mounted must mount it again afterwards
-    volume_lost,     ///< it is replaced by an empty one, for good
+    volume_failing,  ///< every access fails; the volume must be remounted afterwards
+    volume_lost,     ///< the volume is permanently replaced by an empty one
     slow_syncs,
     throttled
   };
-  std::string id;  ///< another trouble of this ID takes its place
+  std::string id;  ///< a new fault with the same ID replaces this one
   Kind kind = Kind::network;
   PodPackets packets{};
   LinkRule rule{};
-  std::string volume{};              ///< its handle
-  std::vector<std::int64_t> pids{};  ///< on the machine; their descendants are meant too
+  std::string volume{};              ///< the volume's handle
+  std::vector<std::int64_t> pids{};  ///< PIDs on the machine; includes their descendants
   Duration sync_delay{};
   Ratio load{0, 1};  ///< the share of the time in which the processes may not run
   friend bool operator==(const PodTrouble&, const PodTrouble&) = default;
 };
 
 enum class PodTroubleStep : std::uint8_t {
-  check,  ///< changes nothing; `unsupported` says why it cannot be made
+  check,  ///< changes nothing; the error `unsupported` says why the fault cannot be injected
   begin,
-  look,  ///< whether it is felt, by another way than it was made
+  look,  ///< checks independently that the fault has taken effect
   end    ///< does nothing if it has not begun
 };
 

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::array<std::string_view, 4> repair_stage_words{"none", "stopping", "isolated", "resuming"};
 
-/// The bound leaves room to add to it.
+/// The upper bound leaves room to add to the counter without overflow.
 std::int64_t read_counter(JsonReader& reader, const std::string& key) { return reader.integer(key, 0, 0, INT64_MAX / 2); }
 
 }  // namespace

@@ -15,21 +15,21 @@
 
 namespace skidpad::client::machines {
 
-/// A member under repair serves clients here, where no API server looks for it.
+/// A member under repair serves clients on this port, which no API server uses.
 inline constexpr std::uint16_t repair_client_port = 2378;
 
 enum class RepairStage {
   none,      ///< no repair is in progress
   stopping,  ///< all members are being stopped
-  isolated,  ///< one is starting or running alone, on repair_client_port
-  resuming,  ///< it is getting its own manifest back
+  isolated,  ///< one member is starting or running alone, on repair_client_port
+  resuming,  ///< that member is getting its own manifest back
 };
 
 struct QuorumReport {
-  std::int64_t attempt = 0;            ///< of the QuorumState that the sender read before it asked etcd
+  std::int64_t attempt = 0;            ///< from the QuorumState that the sender read before it queried etcd
   std::vector<std::string> voters;     ///< by the names of their machines
   std::int64_t revision = 0;           ///< the highest that was seen
-  std::vector<std::string> survivors;  ///< to begin a repair: the most advanced first
+  std::vector<std::string> survivors;  ///< for `begin`; the most up-to-date member first
 };
 
 struct RepairOutcome {

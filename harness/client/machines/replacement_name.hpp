@@ -1,5 +1,5 @@
 /// @file replacement_name.hpp
-/// The names of the machines that follow each other in one seat of the control plane: "control-plane-2", "control-plane-2-r1", and so on.
+/// The names of successive machines in one slot of the control plane: "control-plane-2", "control-plane-2-r1", and so on.
 #pragma once
 
 #include <charconv>
@@ -14,7 +14,7 @@ inline std::string replacement_name(std::string_view seat, std::int64_t generati
   return std::string(seat) + "-r" + std::to_string(generation);
 }
 
-/// 0 for the seat's first machine; none if the machine does not belong to the seat.
+/// 0 for the slot's first machine; none if the machine does not belong to the slot.
 inline std::optional<std::int64_t> generation_in(std::string_view seat, std::string_view machine) {
   if (machine == seat) return 0;
   const std::string_view digits = machine.substr(machine.rfind('r') + 1);

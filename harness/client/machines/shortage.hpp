@@ -1,6 +1,6 @@
 /// @file shortage.hpp
-/// What programs on a machine can be short of for a while, though the machine and its links are sound.
-/// Promise: a machine is short of one thing at a time only once: a second shortage of the same takes the first one's place.
+/// Resources that programs on a machine can lack for a while, although the machine and its links are healthy.
+/// Promise: a machine has at most one shortage of each resource. A second shortage of the same resource replaces the first.
 #pragma once
 
 #include <string>
@@ -12,21 +12,21 @@ namespace skidpad::client::machines {
 
 enum class Supply {
   names,              ///< name servers do not answer
-  processors,         ///< others keep them busy
-  memory,             ///< others hold it
-  registry,           ///< of images; it cannot be reached
-  container_runtime,  ///< it has stopped; containers run on
+  processors,         ///< other processes keep the CPUs busy
+  memory,             ///< other processes hold the memory
+  registry,           ///< the image registry is unreachable
+  container_runtime,  ///< the runtime has stopped; containers keep running
 };
 /// "names", "processors" ..., as in the API.
 std::string_view word_of(Supply supply);
 
 struct Shortage {
   Supply of = Supply::names;
-  runtime::Ratio share{1, 1};  ///< of processors or memory, that others take
+  runtime::Ratio share{1, 1};  ///< the share of CPU or memory that other processes take
   std::string registry;        ///< host name or IPv4 address
 };
 
-/// What a look at the machine shows, by another way than the shortage was made.
+/// The result of an independent check that the shortage has taken effect on the machine.
 struct ShortageSight {
   bool felt = false;
   std::string evidence;  ///< "3 of 4 GiB are taken"
@@ -37,7 +37,7 @@ runtime::Result<Shortage> shortage_from_json(const Json& json);
 Json to_json(const ShortageSight& sight);
 runtime::Result<ShortageSight> shortage_sight_from_json(const Json& json);
 
-/// Of a registry, as it can stand in a command and in /etc/hosts.
+/// Whether the text is a registry host that can be put into a command and into /etc/hosts.
 bool is_host(std::string_view text);
 
 }  // namespace skidpad::client::machines

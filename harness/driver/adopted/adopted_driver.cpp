@@ -23,7 +23,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr Duration node_settled_max = 2min;
-/// A controller that has marked a node while it was away has to see that it is back.
+/// A controller that marked a node while it was down needs time to see that it is back.
 constexpr int object_settled_in_graces = 2;
 
 }  // namespace
@@ -149,7 +149,7 @@ Task<Result<std::unique_ptr<runtime::StandardStreams>>> AdoptedDriver::shell_in_
   co_return shell;
 }
 
-/// Those that the cluster's own controllers have replaced, and not the run's healer. They are not compared any more.
+/// Finds the nodes that were replaced by the cluster's own controllers rather than by the run's healer, and stops comparing them.
 Task<std::set<std::string>> AdoptedDriver::give_up_replaced_nodes(client::KubernetesClient& api) {
   std::set<std::string> replaced;
   auto listing = api.list_all(client::types::nodes);
@@ -170,7 +170,7 @@ Task<std::set<std::string>> AdoptedDriver::give_up_replaced_nodes(client::Kubern
   co_return replaced;
 }
 
-/// Faults have been healed before; this is for those that could not be.
+/// Faults have already been healed. This covers the ones that could not be.
 Task<Result<void>> AdoptedDriver::switch_on_all(std::set<std::string> except) {
   auto machines = co_await machines_->list();
   if (!machines) co_return machines.error();
@@ -183,7 +183,7 @@ Task<Result<void>> AdoptedDriver::switch_on_all(std::set<std::string> except) {
   co_return done;
 }
 
-/// Nodes and API servers are those that the run has left.
+/// Updates the nodes and API servers to those that exist at the end of the run.
 void AdoptedDriver::follow_machines(const std::vector<client::machines::Machine>& machines) {
   std::set<std::string> names;
   std::vector<std::string> servers;
@@ -204,7 +204,7 @@ void AdoptedDriver::follow_machines(const std::vector<client::machines::Machine>
   if (options_.cluster.assets.admin.servers.size() > 1 && !servers.empty()) options_.cluster.assets.admin.servers = std::move(servers);
 }
 
-/// A node that has just got its power back still starts its services.
+/// A node that has just been powered on may still be starting its services.
 Task<Result<NodeChanges>> AdoptedDriver::compare_nodes() {
   NodeChanges left;
   const runtime::Instant due = runtime_->now() + node_settled_max;
@@ -232,7 +232,7 @@ Task<Result<NodeChanges>> AdoptedDriver::compare_nodes() {
   co_return left;
 }
 
-/// A Node that went with its machine was replaced, which is what a node healer is for.
+/// A Node that was deleted with its machine counts as replaced, which is a node healer's job.
 Task<Result<std::vector<std::string>>> AdoptedDriver::compare_node_objects(client::KubernetesClient& api) {
   const runtime::Instant due = runtime_->now() + object_settled_in_graces * options_.cluster.spec.timers.node_monitor_grace_period;
   for (;;) {
@@ -281,7 +281,7 @@ Task<Leftovers> AdoptedDriver::tear_down() {
     auto restored = co_await restore_supervised(*machines_, undone);
     tell("faults", restored);
   }
-  // It goes as a whole, and the user is waiting.
+  // A disposable cluster is about to be deleted anyway, and the user is waiting.
   if (options_.cluster.is_disposable && runtime_->stop().stop_requested()) co_return Leftovers();
   client::KubernetesClient admin(*runtime_, options_.cluster.assets.admin);
   auto removed = co_await remove_run_namespace(admin, options_.cluster.run_namespace, undone);

@@ -1,7 +1,7 @@
 /// @file adopted_driver.hpp
-/// A cluster that was there before the run and stays after it. Its nodes are machines of a provider like any other: that of NodeService,
-/// or the one of `skidpad up`.
-/// Promise: tear_down() takes back what the run did, and compares each node and its Node object with what they were before.
+/// The driver for a cluster that exists before and after the run. Its nodes are machines of an ordinary provider: NodeService, or the
+/// provider of `skidpad up`.
+/// Promise: tear_down() undoes what the run did, and compares each node and its Node object with their state before the run.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
@@ -21,18 +21,18 @@ Task<Result<SettingsOfNodes>> settings_of_nodes(client::KubernetesClient& api);
 struct AdoptedDriverOptions {
   std::string name = "remote";       ///< as the run names it: remote or kind
   cluster::ExistingCluster cluster;
-  std::string kubeconfig;             ///< the inventory's, for the owner's command
-  std::string context;                ///< the only one that the command gets
-  std::vector<std::string> upgrade;   ///< that command; empty = there is none
+  std::string kubeconfig;             ///< from the inventory, for the administrator's command
+  std::string context;                ///< the only context that the command gets
+  std::vector<std::string> upgrade;   ///< the administrator's upgrade command; empty = none
   std::vector<std::string> rollback;
-  runtime::FileDescriptor home_network;  ///< the network that its owner knows, where this program has entered the cluster's
+  runtime::FileDescriptor home_network;  ///< the network that the administrator uses, if this program has entered the cluster's
   std::vector<std::string> limits;
-  std::vector<machines::InventoryNode> nodes;             ///< to be compared; none where their machines are skidpad's own
+  std::vector<machines::InventoryNode> nodes;             ///< nodes to compare after the run; empty if the machines are skidpad's own
   std::map<std::string, machines::NodeSnapshot> before;   ///< by node
-  machines::NodeBackendOptions backend;                   ///< for that look
+  machines::NodeBackendOptions backend;                   ///< for that comparison
   SettingsOfNodes settings_before;
   EtcdTunnels etcd_tunnels;
-  std::unique_ptr<PrivateKubeconfig> for_machines;  ///< of the commands that create and delete them
+  std::unique_ptr<PrivateKubeconfig> for_machines;  ///< for the commands that create and delete machines
   client::machines::MachineProviderClientOptions user_access;
   std::string host_gateway;
   std::string why_writes_survive;  ///< on machines of `skidpad up`: see process::SupervisorState
@@ -40,7 +40,7 @@ struct AdoptedDriverOptions {
 
 class AdoptedDriver final : public Driver {
  public:
-  /// @param nodes  null where the provider is somebody else's
+  /// @param nodes  null if another process runs the provider
   AdoptedDriver(std::unique_ptr<runtime::RealRuntime> runtime, std::unique_ptr<NodeService> nodes,
                 client::machines::MachineProviderClientOptions provider, AdoptedDriverOptions options);
 
@@ -82,7 +82,7 @@ class AdoptedDriver final : public Driver {
   AdoptedDriverOptions options_;
   std::string log_directory_;
   std::set<std::string> deleted_;  ///< machines
-  bool is_upgraded_ = false;  ///< the distribution's own files on the nodes are others
+  bool is_upgraded_ = false;  ///< the upgrade has changed the distribution's own files on the nodes
 };
 
 }  // namespace skidpad::driver::adopted

@@ -38,7 +38,7 @@ bool plays(const InventoryNode& node, std::string_view role) {
   return std::find(node.roles.begin(), node.roles.end(), role) != node.roles.end();
 }
 
-/// Those that no component of the cluster has are the profile's.
+/// Timers that no component of the cluster has come from the profile.
 history::Timers with_own_timers(history::Timers read, const history::Timers& profile) {
   using history::Timers;
   for (const auto timer : {&Timers::probe_period, &Timers::termination_grace_period, &Timers::healer_poll_interval,
@@ -48,7 +48,7 @@ history::Timers with_own_timers(history::Timers read, const history::Timers& pro
   return read;
 }
 
-/// One after the other, until there is a driver or a reason why there is none.
+/// Runs the adoption steps in order, until there is a driver or a step fails.
 class Adoption {
  public:
   explicit Adoption(AdoptionOptions options) : options_(std::move(options)), inventory_(options_.inventory) {
@@ -59,7 +59,7 @@ class Adoption {
     real.stops_on_signal = true;
     real.log_level = runtime::LogLevel::warning;
     runtime_ = std::make_unique<runtime::RealRuntime>(real);
-    run_id_ = runtime::RealRuntime().random().name_suffix(6);  // the seed repeats a run, whose traces must not be taken for another's
+    run_id_ = runtime::RealRuntime().random().name_suffix(6);  // not from the seed: a repeated run must not share its ID with the original
   }
 
   Result<std::unique_ptr<AdoptedDriver>> run() {
@@ -82,7 +82,7 @@ class Adoption {
     TRY(runtime_->run_until_complete(check_rights()));
     if (!options_.dry_run) {
       TRY(runtime_->run_until_complete(clear_the_way()));
-      // Tells `skidpad clean` who breaks the cluster, also while its API is away.
+      // Lets `skidpad clean` find the process that is breaking the cluster, even while the API is down.
       if (!inventory_.supervised.empty()) {
         TRY(runtime_->disk().write(inventory_.supervised + "/" + run_owner_file, std::to_string(::getpid())));
       }
@@ -96,7 +96,7 @@ class Adoption {
   }
 
  private:
-  /// Its supervisor is the way to its machines, and its network the way to everything else.
+  /// In a cluster of `skidpad up`, machines are reached through its supervisor, and everything else through its network.
   Result<void> enter_supervised() {
     auto state = process::read_supervisor_state(inventory_.supervised);
     if (!state) return wrap(state.error(), "supervised: the cluster is not up");
@@ -147,7 +147,7 @@ class Adoption {
     co_return co_await machines_->read_file(std::move(node), std::move(path));
   }
 
-  /// The one by which the nodes know this machine; "" if it has no direct way to them.
+  /// The address at which the nodes reach this machine; "" if it has no direct route to them.
   Task<std::string> own_address() {
     if (inventory_.nodes.empty()) co_return "";
     for (const std::uint16_t port : std::vector<std::uint16_t>({facts_.apiserver_port, kubelets_port})) {
@@ -160,7 +160,8 @@ class Adoption {
     co_return "";
   }
 
-  /// What may not be read would be waited for in vain, and a namespace refused only after a while.
+  /// Fails early: otherwise the run would wait in vain for objects that it may not read, and find out late that it may not create a
+  /// namespace.
   Task<Result<void>> check_rights() {
     KubernetesClient api(*runtime_, admin_);
     for (const client::ResourceType& type : {client::types::pods, client::types::events, client::types::leases}) {
@@ -179,7 +180,7 @@ class Adoption {
     co_return runtime::success();
   }
 
-  /// Whatever another run does or has left would be taken for this one's.
+  /// Another run's effects or leftovers would be mistaken for this run's.
   Task<Result<void>> clear_the_way() {
     KubernetesClient api(*runtime_, admin_);
     auto runs = co_await namespaces_of_runs(api);
@@ -243,7 +244,7 @@ class Adoption {
       spec.address = node.address;
       spec.labels["role"] = machines::machine_role(node);
       if (plays(node, "etcd")) spec.labels["etcd"] = "true";
-      if (options_.made) spec.units.push_back({.name = "kubelet", .argv = {"/usr/bin/kubelet"}});  // which an upgrade may exchange
+      if (options_.made) spec.units.push_back({.name = "kubelet", .argv = {"/usr/bin/kubelet"}});  // an upgrade may replace it
       nodes.push_back(std::move(spec));
     }
     MakeNodeBackend make = [nodes = inventory_.nodes, backend = backend_options()](runtime::Runtime& runtime) {
@@ -284,7 +285,7 @@ class Adoption {
     co_return runtime::success();
   }
 
-  /// Roles, release and timers as there.
+  /// Takes roles, release and timers from the cluster.
   void describe() {
     cluster_.name = inventory_.cluster;
     cluster_.run_namespace = "skidpad-" + run_id_;
@@ -346,7 +347,7 @@ class Adoption {
     }
   }
 
-  /// Those that are there now are the ones that are wanted; any other is a replacement.
+  /// The machines that exist now are the desired ones. Any other is a replacement.
   Task<Result<void>> list_machines() {
     CO_TRY(const auto listed, co_await machines_->list());
     for (const client::machines::Machine& machine : listed) {
@@ -355,7 +356,7 @@ class Adoption {
     co_return runtime::success();
   }
 
-  /// Without the right to see everybody's pods, those of the workload ask for what they always do.
+  /// Without permission to list all pods, the workload's pods keep their default requests.
   Task<void> find_room() {
     KubernetesClient api(*runtime_, admin_);
     auto nodes = co_await api.list_all(client::types::nodes);
@@ -389,8 +390,8 @@ class Adoption {
     cluster_.served_kinds.assign(kinds.begin(), kinds.end());
   }
 
-  /// Each API server by itself, as the harness has them of clusters that it made. Where one cannot be reached, all requests go the user's
-  /// way.
+  /// Addresses each API server directly, as in clusters that the harness creates. If one is unreachable, all requests go to the server in
+  /// the user's kubeconfig.
   Task<void> find_api_servers() {
     cluster_.assets.admin = admin_;
     if (!inventory_.supervised.empty()) co_return;
@@ -416,7 +417,7 @@ class Adoption {
     else limits_.push_back("API servers are asked through " + admin_.servers.front() + " alone, and count as one: " + why);
   }
 
-  /// kubeadm has the components of a control-plane node ask the API server there, and no other.
+  /// With kubeadm, the components of a control-plane node use only that node's API server.
   Task<void> find_own_api_servers() {
     if ((inventory_.upgrade.empty() && !options_.made) || !inventory_.supervised.empty()) co_return;
     for (const cluster::NodePlan* node : cluster_.assets.plan.control_plane_nodes()) {
@@ -430,7 +431,7 @@ class Adoption {
     }
   }
 
-  /// Where the API does not lead to /configz.
+  /// The fallback if /configz cannot be read through the API.
   Task<void> read_kubelet_file() {
     if (facts_.kubelets_told) co_return;
     auto text = co_await read_node_file(cluster_.assets.plan.nodes.back().name, inventory_.distribution.kubelet_config);
@@ -439,7 +440,7 @@ class Adoption {
     else limits_.push_back("no kubelet reports its timers, so the defaults are assumed: " + config.error().message);
   }
 
-  /// How soon a kubelet that ended is started again: systemd's unit says it, as kubeadm's package or kind lays it there.
+  /// Reads the kubelet's restart delay from the systemd unit that kubeadm's package or kind installs.
   Task<void> read_restart_delay() {
     const std::string node = cluster_.assets.plan.nodes.back().name;
     history::Timers& timers = cluster_.spec.timers;
@@ -552,7 +553,7 @@ class Adoption {
   AdoptionOptions options_;
   const machines::Inventory& inventory_;
   std::string run_id_;
-  std::string member_script_;  ///< the owner's
+  std::string member_script_;  ///< the administrator's script
   std::string user_token_, host_gateway_, why_writes_survive_;
   runtime::FileDescriptor home_network_;
   std::unique_ptr<runtime::RealRuntime> runtime_;

@@ -199,7 +199,7 @@ std::vector<NodeFacts> nodes_of(const Json& nodes, const Json& system_pods) {
     facts.ready = client::is_node_ready(node);
     all.push_back(std::move(facts));
   }
-  // Where there are nodes for pods alone, those are the workers: a fault that means a worker must not hit the control plane.
+  // If there are dedicated workers, only they count as workers: a fault aimed at a worker must not hit the control plane.
   const bool any_pure =
       std::any_of(all.begin(), all.end(), [](const NodeFacts& node) { return node.worker && !node.control_plane && !node.etcd; });
   for (NodeFacts& node : all) node.worker = node.worker && (!any_pure || (!node.control_plane && !node.etcd));
@@ -229,7 +229,7 @@ history::Timers timers_of(const Json& system_pods, const runtime::Version& relea
     set_from_flag(&pod, "unhealthy-after", timers.healer_unhealthy_after);
     set_from_flag(&pod, "never-joined-after", timers.healer_never_joined_after);
   }
-  if (is_release_of("k3s", release.text) || is_release_of("rke2", release.text)) {  // as they configure it, not by flags
+  if (is_release_of("k3s", release.text) || is_release_of("rke2", release.text)) {  // these distributions set etcd's timers without flags
     timers.etcd_heartbeat_interval = 500ms;
     timers.etcd_election_timeout = 5s;
   }
@@ -241,7 +241,7 @@ history::Timers timers_of(const Json& system_pods, const runtime::Version& relea
 
 void apply_kubelet(const Json& configz, history::Timers& timers) {
   const Json& answered = runtime::find(configz, {"kubeletconfig"});
-  const Json& config = answered.is_object() ? answered : configz;  // its file has the same fields
+  const Json& config = answered.is_object() ? answered : configz;  // the kubelet's config file has the same fields
   const auto take = [&config](const char* field, Duration& timer) {
     Duration read{};
     if (runtime::parse_go_duration(text_at(config, {field}), read) && read > Duration::zero()) timer = read;

@@ -1,7 +1,7 @@
 /// @file cluster_facts.hpp
-/// What a cluster that nobody here made says of itself: nodes and their roles, release, timers in force.
-/// Promise: reads only; needs no more than the rights to look. What could not be read is in `unread`, never guessed in silence.
-/// Sources: labels and taints of kubeadm, kind, RKE2 and k3s; flags of static pods, or of servers of k3s; the kubelets' /configz.
+/// What an existing cluster reports about itself: nodes and their roles, release, and timers in force.
+/// Promise: only reads, and needs only read permissions. What could not be read is listed in `unread`, never silently guessed.
+/// Sources: labels and taints of kubeadm, kind, RKE2 and k3s; flags of static pods, or of k3s servers; the kubelets' /configz.
 #pragma once
 
 #include <set>
@@ -24,7 +24,7 @@ struct NodeFacts {
   std::string zone;
   bool control_plane = false;
   bool etcd = false;
-  bool worker = false;      ///< takes ordinary pods, and is neither of the others while there are such nodes
+  bool worker = false;      ///< takes ordinary pods; a control-plane or etcd node only if no other node does
   bool ready = false;
   bool is_node = true;      ///< false: a host that only the inventory knows
   friend bool operator==(const NodeFacts&, const NodeFacts&) = default;
@@ -40,12 +40,13 @@ struct ClusterFacts {
   std::string etcd_image;               ///< "" where etcd is no static pod
   std::vector<std::string> unread;      ///< one line each, for the report
   std::vector<std::string> untainted;   ///< the nodes of the control plane or of etcd that take ordinary pods
-  bool kubelets_told = false;           ///< their timers
+  bool kubelets_told = false;           ///< the kubelets have reported their timers
 };
 
 /// The value of "--NAME=VALUE" or "--NAME VALUE" in any container's command; none if it is not there.
 std::optional<std::string> flag_of(const Json& pod, std::string_view name);
-/// k3s runs a server's components in one process, with flags that its Node tells: here as the static pods that kubeadm would have made.
+/// k3s runs a server's components in one process, and its Node lists their flags. Returns them as the static pods that kubeadm would have
+/// created.
 Json pods_of_k3s(const Json& nodes);
 /// Whether a release is of "k3s" or "rke2": "v1.33.6+k3s1".
 bool is_release_of(std::string_view distribution, std::string_view release);
@@ -63,7 +64,7 @@ void apply_kubelet(const Json& configz, history::Timers& timers);
 /// RestartSec of a systemd unit: "10" or "10s"; none if it does not say.
 std::optional<runtime::Duration> restart_delay_of(const std::string& unit);
 
-/// Hosts that are no Nodes, and the port of their API servers.
+/// Adds the hosts that are not Nodes, and the port of their API servers.
 void add_what_inventory_knows(const machines::Inventory& inventory, ClusterFacts& facts);
 
 Task<Result<ClusterFacts>> look_at_cluster(client::KubernetesClient& api);

@@ -15,7 +15,7 @@ using runtime::ErrorCode;
 
 namespace {
 
-/// "kind://docker/lab/lab-worker": kind's own, with the engine that has the container.
+/// Parses kind's provider ID, such as "kind://docker/lab/lab-worker", into the container and its engine.
 std::optional<machines::ContainerAccess> container_of(const std::string& provider_id) {
   constexpr std::string_view scheme = "kind://";
   if (!provider_id.starts_with(scheme)) return std::nullopt;
@@ -75,7 +75,7 @@ Result<Discovery> discover(const DiscoveryOptions& options) {
   found.facts = std::move(facts.value());
   inventory.uid = found.facts.uid;
   inventory.cluster = options.name.empty() ? access.config.cluster_name : options.name;
-  // `skidpad up` lays its kubeconfig beside its supervisor's state.
+  // `skidpad up` puts its kubeconfig beside its supervisor's state.
   for (const std::string& file : kubeconfig_files(options.kubeconfig)) {
     const std::string directory = runtime::parent_path(file);
     if (!process::read_supervisor_state(directory)) continue;

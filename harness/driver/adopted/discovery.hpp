@@ -12,8 +12,8 @@ struct DiscoveryOptions {
   std::string kubeconfig;        ///< absolute
   std::string context;           ///< "" = the current one
   std::string name;              ///< of the cluster; "" = as the kubeconfig has it
-  machines::SshAccess ssh;       ///< of every node that is no container; `host` is the node's address
-  bool is_api_only = false;      ///< no node gets a way of access
+  machines::SshAccess ssh;       ///< for every node that is not a container; `host` is the node's address
+  bool is_api_only = false;      ///< no node gets an access method
   /// How long to wait until each control-plane node shows its etcd. A kubelet creates the mirror pod some seconds after its node has
   /// joined.
   runtime::Duration etcd_patience{};

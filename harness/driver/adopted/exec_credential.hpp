@@ -1,7 +1,8 @@
 /// @file exec_credential.hpp
-/// Kubeconfigs as cloud providers write them: a command of theirs gives the credentials (`exec`, client.authentication.k8s.io/v1 and
-/// v1beta1). Promise: the command is run as kubectl runs it, without a shell; what it says when it fails is part of the error. Limits:
-/// commands that want a terminal are refused.
+/// Kubeconfigs as cloud providers write them, where a command supplies the credentials (`exec`, client.authentication.k8s.io/v1 and
+/// v1beta1).
+/// Promise: the command is run as kubectl runs it, without a shell. If it fails, its message is part of the error.
+/// Limits: commands that need a terminal are refused.
 #pragma once
 
 #include "harness/client/kubernetes/kubeconfig.hpp"

@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// A namespace ends after its pods, which have their grace.
+/// A namespace is deleted only after its pods, which have a grace period.
 constexpr runtime::Duration namespace_gone_max = 3min;
 
 }  // namespace
@@ -28,7 +28,7 @@ RunNamespace::Run state_of_run(const std::string& owner, const std::string& this
   const std::string process = owner.substr(slash + 1);
   const bool is_number = !process.empty() && process.find_first_not_of("0123456789") == std::string::npos;
   if (!is_number || process == std::to_string(::getpid())) return RunNamespace::Run::over;
-  // One that was killed stays in the table until its parent has asked for it.
+  // A killed process remains as a zombie until its parent reaps it.
   const auto found = process::find_process(std::strtoll(process.c_str(), nullptr, 10));
   const bool goes_on = found ? found->state != 'Z' : ::access(("/proc/" + process).c_str(), F_OK) == 0;
   return goes_on ? RunNamespace::Run::goes_on : RunNamespace::Run::over;
@@ -58,7 +58,7 @@ Task<Result<void>> remove_run_namespace(client::KubernetesClient& api, std::stri
     if (!there) last = there.error().message;
     if (there && !is_undone) {
       auto taken_back = co_await cluster::undo_all(api, there.value(), undone);
-      // Also if an undo has failed: an installed webhook may be in its way.
+      // Uninstalls even if an undo has failed, because an installed webhook may be blocking that undo.
       if (!uninstalled && uninstalled.error().code != ErrorCode::invalid) {
         uninstalled = co_await cluster::remove_installed(api, there.value(), undone);
         if (uninstalled || uninstalled.error().code == ErrorCode::invalid) due = api.runtime().now() + namespace_gone_max;

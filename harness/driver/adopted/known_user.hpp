@@ -1,5 +1,5 @@
 /// @file known_user.hpp
-/// An API server that has just started refuses its own users for a moment: it has not read yet who may do what.
+/// An API server that has just started briefly refuses valid users, because it has not yet loaded their permissions.
 #pragma once
 
 #include "harness/runtime/clock.hpp"
@@ -10,8 +10,8 @@ namespace skidpad::driver::adopted {
 
 inline constexpr int refusals_max = 30;  ///< one a second
 
-/// Asks again while the answer is "forbidden"; who is still refused then has no such right.
-/// @param ask  gives a Task<Result<...>>
+/// Retries while the answer is "forbidden". A user who is still refused after that really lacks the permission.
+/// @param ask  returns a Task<Result<...>>
 template <class Ask>
 auto once_known(runtime::Clock& clock, Ask ask) -> decltype(ask()) {
   for (int refusals = 0;; ++refusals) {

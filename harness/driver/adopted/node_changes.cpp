@@ -14,7 +14,7 @@ bool may_be_of_a_fault(const std::string& line) {
          line.starts_with("processes") || line.starts_with("containers") || line.starts_with("clock");
 }
 
-/// One checksum went, and one came.
+/// A rewritten manifest shows as two differences: one checksum removed and one added.
 bool is_of_rewritten_manifest(const std::string& line, const std::vector<std::string>& differences) {
   return std::ranges::any_of(cluster::built_components, [&](std::string_view component) {
     const auto is_its = [path = " /etc/kubernetes/manifests/" + std::string(component) + ".yaml "](const std::string& one) {

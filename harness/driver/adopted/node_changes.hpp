@@ -28,7 +28,7 @@ enum class Upgrader : std::uint8_t {
 NodeChanges changes_on_node(const machines::NodeSnapshot* before, const machines::NodeSnapshot& after, Upgrader upgrader,
                             const machines::Distribution& distribution = {});
 
-/// Each Node that is gone and whose place a new, Ready Node with the same roles has taken, with the name of that one.
+/// Maps each Node that is gone to the new, Ready Node with the same roles that has replaced it, if there is one.
 std::map<std::string, std::string> successors(const std::vector<cluster::NodePlan>& before, std::vector<NodeFacts> now);
 
 /// Nodes of deleted machines, and new Nodes that are cordoned or have a taint of skidpad's.

@@ -42,7 +42,7 @@ Lacking lacking_of(const machines::NodeBackend& backend, const std::vector<Machi
   return lacking;
 }
 
-/// Not from the runtime's numbers, which a seed can repeat.
+/// Does not use the runtime's random numbers, because a seed can reproduce them.
 std::string secret_token() {
   std::random_device device;
   std::string token;
@@ -103,8 +103,8 @@ void NodeService::serve(const MakeNodeBackend& make, const std::vector<MachineSp
   options.admin_token = secret_token();
   client_.server = listener.value()->local();
   client_.token = options.admin_token;
-  client_.request_timeout = machines::boot_timeout_max + 5min;  // power takes as long as its owner's command does
-  // Not the runtime's own stop: after it, faults are still to be taken back.
+  client_.request_timeout = machines::boot_timeout_max + 5min;  // a power change takes as long as the administrator's command
+  // Separate from the runtime's stop state, because faults must still be reverted after this stop.
   runtime::StopState stop;
   stop_ = [&] { runtime.loop().post_from_any_thread([&stop] { stop.request_stop(); }); };
   {

@@ -1,7 +1,7 @@
 /// @file node_service.hpp
-/// The machine provider of clusters that were there already: on loopback, in a thread of this process, with tokens drawn for it.
-/// Nodes are asked over connections that take their time; probes and watches in the harness' own thread do not wait for them.
-/// Promise: every node was reached, and found to be usable, before start() returns it. Once finished, every fault is taken back or told of.
+/// The machine provider for existing clusters. It listens on loopback, with random tokens of its own, in a separate thread of this process,
+/// so that slow connections to nodes do not delay the harness's probes and watches.
+/// Promise: start() succeeds only if every node is reachable and usable. After finish(), every fault has been reverted or reported.
 #pragma once
 
 #include <future>
@@ -17,13 +17,14 @@ namespace skidpad::driver::adopted {
 /// Called in the service's thread, with its runtime.
 using MakeNodeBackend = std::function<std::unique_ptr<machines::NodeBackend>(runtime::Runtime&)>;
 
-/// Why the nodes lack a capability, with the first node that does; those that are not named, all have.
+/// For each missing capability, the reason and the first node that lacks it. All nodes have the capabilities that are not listed.
 using Lacking = std::map<Capability, std::string>;
 
 class NodeService {
  public:
-  /// Blocks until it serves. @param nodes  they run.
-  /// @param for_pods  an address of this machine at which it also serves controllers, who never get the administrator's rights; "" = none
+  /// Blocks until the service is ready.
+  /// @param nodes  must be running
+  /// @param for_pods  an address of this machine at which it also serves controllers, never with the administrator's rights; "" = none
   static Result<std::unique_ptr<NodeService>> start(MakeNodeBackend make, std::vector<client::machines::MachineSpec> nodes,
                                                     std::string for_pods = "");
   ~NodeService();
@@ -31,13 +32,14 @@ class NodeService {
 
   /// With the administrator's token.
   const client::machines::MachineProviderClientOptions& client_options() const { return client_; }
-  /// With the user's token; that is "" where it serves no pods.
+  /// With the user's token, which is "" if the service serves no pods.
   const client::machines::MachineProviderClientOptions& controller_options() const { return controllers_; }
-  /// Also good on loopback.
+  /// This token is also valid on loopback.
   const std::string& user_token() const { return user_token_; }
   const Lacking& lacking() const { return lacking_; }
-  /// Ends the service and takes every fault back. @param clock  lets the caller's other tasks go on meanwhile
-  /// @param replaced  nodes whose machines are the cluster's own matter by now
+  /// Ends the service and reverts every fault.
+  /// @param clock  lets the caller's other tasks continue meanwhile
+  /// @param replaced  nodes that the cluster has replaced by itself
   Task<Result<void>> finish(runtime::Clock& clock, std::set<std::string> replaced);
   /// Once finished: the machines that were created or reinstalled.
   const std::set<std::string>& installed() const { return installed_; }

@@ -12,7 +12,7 @@ namespace {
 using machines::Inventory;
 using machines::InventoryNode;
 
-/// "eks-prod-1", "Production": a word of its own, so that "product-tests" is none.
+/// Matches whole words only: "eks-prod-1" and "Production", but not "product-tests".
 bool looks_like_production(const std::string& name) {
   constexpr std::array<std::string_view, 5> words{"prod", "production", "prd", "live", "customer"};
   std::string word;

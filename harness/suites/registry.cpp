@@ -1,4 +1,4 @@
-// Puts together what all suites add to the core, which declares these functions where it needs them.
+// Collects what all suites add to the core. The core declares these functions where it needs them.
 #include "harness/cluster/addon.hpp"
 #include "harness/explore/hints.hpp"
 #include "harness/operators/running/rest_watcher.hpp"

@@ -1,5 +1,5 @@
 /// @file suite.hpp
-/// One subject of the harness in one folder: its events, watchers, judges, waivers, faults and hints for exploration.
+/// A suite is one topic of the harness in one folder: its events, watchers, judges, waivers, faults and hints for exploration.
 /// Promise: the core knows a suite only through this struct. A controller's descriptor names its suite; nothing else lists it.
 #pragma once
 
@@ -22,7 +22,7 @@ struct RunContext;
 namespace skidpad::suites {
 
 struct Suite {
-  std::string_view name;  ///< for people
+  std::string_view name;  ///< human-readable
   std::vector<const check::GuaranteeType*> guarantees;
   std::vector<check::Waiver> waivers;
   std::vector<check::EventFormat> (*event_formats)() = nullptr;
@@ -30,11 +30,11 @@ struct Suite {
   std::vector<fault::FaultType (*)()> faults;
   const explore::Hints* hints = nullptr;
   void (*add_end_facts)(const check::JudgedRun& run, check::EndFacts& facts) = nullptr;
-  std::vector<runtime::FormatRow> end_facts;  ///< what that adds, for the reference
+  std::vector<runtime::FormatRow> end_facts;  ///< describes the facts of `add_end_facts`, for the reference
   std::optional<check::InterruptedUpgrade> (*interrupted_upgrade)(const check::JudgedRun& run) = nullptr;
 };
 
-/// The core first, then those that the controllers of this build name.
+/// The core suite first, then the suites that the controllers of this build name.
 std::span<const Suite* const> all();
 
 }  // namespace skidpad::suites

@@ -179,7 +179,7 @@ void SubjectBoard::count_pods(const std::string& id, history::SubjectSeen& seen)
   }
   seen.why.clear();
   if (!seen.is_degraded()) return;
-  if (troubles.size() > 1) troubles.erase("Terminating");  // their successors say more
+  if (troubles.size() > 1) troubles.erase("Terminating");  // the state of the replacement pods is more informative
   const auto most = std::ranges::max_element(troubles, {}, [](const auto& trouble) { return trouble.second; });
   if (most == troubles.end()) seen.why = check::counted(std::size_t(seen.wanted - seen.ready), "pod") + " missing";
   else seen.why = check::counted(most->second, "pod") + " " + std::string(most->first);
@@ -234,7 +234,7 @@ std::vector<std::string> SubjectBoard::selected_without_replicas(const Json& ser
   return workloads;
 }
 
-/// It needs one endpoint, for as long as a workload that it last selected wants pods.
+/// A Service needs one endpoint for as long as a workload that it last selected wants pods.
 void SubjectBoard::update_service(const std::string& id, Subject& subject) {
   history::SubjectSeen& seen = subject.seen;
   const auto& members = members_[id];
@@ -261,7 +261,8 @@ void SubjectBoard::update_service(const std::string& id, Subject& subject) {
 void SubjectBoard::publish(const std::string& id, Subject& subject) {
   history::SubjectSeen& seen = subject.seen;
   subject.was_healthy |= seen.wanted > 0 && !seen.is_degraded();
-  // An operator may empty a Service of its own, such as that of the replicas. A trial is judged against its undisturbed run instead.
+  // An operator may leave one of its Services without endpoints, such as the one for replicas. A trial is judged against its undisturbed
+  // run instead.
   const bool is_implied = subject.was_healthy && subject.object && !subject_board::is_service(id);
   seen.required = !run_.plan.scenario.trial && (is_named(id) ? named_.at(id) : is_implied);
   if (seen.required && seen.is_degraded()) broken_.insert(id);

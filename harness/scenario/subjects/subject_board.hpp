@@ -1,6 +1,6 @@
 /// @file subject_board.hpp
-/// The state of each subject of a run, from its pods and from what the faults did to them. Each change is recorded.
-/// Cost: a change of a pod looks at the pods of its own workload and Services.
+/// Derives the state of each subject of a run from its pods and from the faults that hit them, and records each change.
+/// Cost: when a pod changes, only the pods of its own workload and Services are examined.
 #pragma once
 
 #include "harness/scenario/change_log.hpp"
@@ -11,10 +11,10 @@ namespace skidpad::scenario {
 
 /// "StatefulSet/shop/db"
 std::string subject_id(const Json& object);
-/// The ID of the pod's Deployment, StatefulSet, DaemonSet or bare ReplicaSet, or else its own.
+/// The ID of the pod's Deployment, StatefulSet, DaemonSet or bare ReplicaSet, or else the pod's own ID.
 std::string workload_of(const Json& pod);
 
-/// How far a status that says Ready is believed.
+/// When to trust a status that says Ready.
 enum class Belief {
   unless_stopped,
   only_if_observed
@@ -24,28 +24,28 @@ class SubjectBoard {
  public:
   SubjectBoard(RunContext& run, const FaultReach& reach) : run_(run), reach_(reach), log_(run.runtime, run.recorder, run.start) {}
 
-  /// After a round of changes.
+  /// Called after each batch of changes.
   std::function<void()> on_change;
 
   /// A workload or a Service. @param object  null when it is gone
   void set_object(const std::string& id, client::ObjectPointer object);
   /// @param pod  null when it is gone
   void set_pod(const std::string& key, client::ObjectPointer pod);
-  /// An object that has only its status to show. @param trouble  "" if it is healthy
+  /// For an object whose health is known only from its status. @param trouble  "" if it is healthy
   void set_status(const std::string& id, std::string trouble, bool has_status);
-  /// The scenario says whether it must recover. Without that, it must if it has been healthy.
+  /// Sets whether the scenario requires the subject to recover. By default, it must recover if it has been healthy.
   void require(const std::string& id, bool is_required);
-  /// A step has written to the object, which may belong to a subject.
+  /// Call when a step has written to the object, which may belong to a subject.
   void record_write(const Json& object) const;
-  /// A step deletes it.
+  /// Call when a step deletes the subject.
   void release(const std::string& id);
-  /// A fault or a node has changed. Records nothing by itself.
+  /// Call when a fault or a node has changed. Records nothing by itself.
   void look_again();
 
-  /// Until stopped.
+  /// Processes changes until it is stopped.
   Task<void> run();
   void begin_recording();
-  /// Takes in all changes so far.
+  /// Processes all changes so far.
   void update();
 
   bool has(const std::string& id) const { return subjects_.contains(id); }
@@ -53,14 +53,14 @@ class SubjectBoard {
   bool is_required_by_name(const std::string& id) const { return is_named(id) && named_.at(id); }
   /// Null if it is no subject.
   const history::SubjectSeen* find(const std::string& id) const;
-  /// Of all workloads together.
+  /// The pod counts of all workloads together.
   Health pods() const { return pods_counted_; }
   std::vector<client::ObjectPointer> ready_pods() const;
-  /// Of a Service whose other ports have had endpoints.
+  /// The ports of a Service that never had an endpoint, although its other ports did.
   std::vector<std::string> ports_never_served(const std::string& id) const;
   /// What is wrong with the first subject that must recover and has not; "" if all have.
   std::string first_trouble() const;
-  /// A pod or a workload with the status that it should have by now; none if that is the one that it has.
+  /// Returns the pod or workload with the status that it should have by now; none if its status is already correct.
   std::optional<Json> corrected(const Json& object, Belief belief) const;
 
  private:
@@ -74,7 +74,7 @@ class SubjectBoard {
     client::ObjectPointer object;
     history::SubjectSeen seen;
     bool has_pods = true, was_healthy = false;
-    bool has_had_members = false;  ///< of a Service
+    bool has_had_members = false;  ///< only for a Service
     std::map<std::int64_t, bool> was_port_served;
   };
 
@@ -83,7 +83,7 @@ class SubjectBoard {
   void count_pods(const std::string& id, history::SubjectSeen& seen);
   void update_workload(const std::string& id, Subject& subject);
   void check_ports(const std::string& id, Subject& service);
-  /// The installed workloads with `replicas: 0` whose pods it would select.
+  /// The installed workloads with `replicas: 0` whose pods the Service would select.
   std::vector<std::string> selected_without_replicas(const Json& service) const;
   void update_service(const std::string& id, Subject& subject);
   void publish(const std::string& id, Subject& subject);

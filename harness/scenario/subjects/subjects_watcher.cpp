@@ -57,7 +57,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
     co_return;
   }
 
-  /// Only if it has something to add to the condition on the objects.
+  /// Adds the condition `subjects` only if a subject is unhealthy and the condition on the objects does not fail already.
   void add_conditions(std::vector<Condition>& conditions) const override {
     const auto objects = std::ranges::find(conditions, history::objects_layer, &Condition::name);
     const std::string trouble = board_.first_trouble();
@@ -117,7 +117,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
   }
   void performed(const history::Operation& operation) override { troubles_.take(operation); }
 
-  /// As planned, until an informer knows better. Without `install`, only Deployments have one.
+  /// Adds the workload as planned, until an informer delivers the real object. Without `install`, only Deployments have an informer.
   void add_own(const WorkloadDeployment& deployment) {
     const auto add = [this](const std::string& kind, const std::string& name, const Json& spec) {
       const Json object = {{"kind", kind}, {"metadata", {{"namespace", run_.plan.workload_namespace}, {"name", name}}}, {"spec", spec}};
@@ -156,7 +156,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
     if (has_pods) informer.add_handler({.updated = compare});
   }
 
-  /// A Job that cannot start never fails.
+  /// A Job whose pod cannot start never fails, so it needs its own check.
   void record_stuck_cron_jobs() {
     constexpr Duration pending_max = std::chrono::seconds(30);
     for (const auto& [key, pod] : run_.view->pod_informer().store().objects()) {
@@ -197,7 +197,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
   TroubleWatch troubles_{run_, reach_, board_, proving_};
   std::optional<client::InformerSet> more_informers_;
   std::vector<client::Informer*> informers_;
-  std::set<std::string> earlier_;  ///< what the cluster had before the scenario brought anything
+  std::set<std::string> earlier_;  ///< the objects that existed before the scenario created any
   std::set<std::string> namespaces_;
   PowerCuts power_cuts_;
 };

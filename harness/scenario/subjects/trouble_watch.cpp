@@ -55,7 +55,7 @@ void TroubleWatch::pod_changed(const Json& before, const Json& pod) {
 
 void TroubleWatch::container_ended(const Json& pod, const Json& status) {
   constexpr std::size_t logs_max = 20;
-  constexpr Duration aftermath = 1min;  // of a fault, in which a program that was running may give up
+  constexpr Duration aftermath = 1min;  // for this long after a fault, it explains the exit of a running program
   const Json& end = last_termination(status);
   const std::string id = workload_of(pod);
   history::ContainerEnded ended{.pod = client::name_of(pod), .container = runtime::text_at(status, {"name"})};
@@ -90,7 +90,7 @@ Task<void> TroubleWatch::keep_log(std::string target, std::string file, bool has
   if (log && !log.value().empty()) run_.plan.options.keep_log(file, log.value());
 }
 
-/// Of so many of the probe's last requests that ten of them may fail.
+/// Whether the probe still meets its required success ratio, measured over its most recent requests, back to the last ten failures.
 bool TroubleWatch::keeps_share(const history::Operation& request) {
   constexpr std::size_t failures_max = 10;
   const Ratio share = *run_.plan.scenario.steady_state.probe_success;
@@ -115,7 +115,7 @@ void TroubleWatch::take(const history::Operation& request) {
   proving_.failed_again("probe " + request.workload, "answered after " + check::describe(took));
 }
 
-/// Workloads are followed by their pods.
+/// Skips workloads, which are tracked through their pods.
 void TroubleWatch::subject_changed(const history::SubjectSeen& seen) {
   if (!seen.required || !seen.workloads.empty() || check::is_workload_id(seen.subject)) return;
   const bool was_degraded = std::exchange(is_degraded_[seen.subject], seen.is_degraded());
@@ -130,7 +130,7 @@ void TroubleWatch::subject_changed(const history::SubjectSeen& seen) {
   else if (is_unexplained) proving_.failed(seen.subject, seen.why, std::min<Duration>(calm_for, 1min));
 }
 
-/// One burst is allowed, and its pause would pass for rest.
+/// Allows one burst of writes. Repeated bursts need this check, because the pauses between them would look like rest.
 void TroubleWatch::follow_burst(const history::ControllerCall& call, const history::ConductAsked& conduct) {
   constexpr Duration window = 10s;
   Burst& burst = bursts_[call.subject + " " + call.in_words()];
@@ -141,7 +141,7 @@ void TroubleWatch::follow_burst(const history::ControllerCall& call, const histo
   proving_.failed(source, why, window);
 }
 
-/// Objects that come at a slow pace leave pauses that would pass for rest.
+/// Also detects a controller that keeps creating objects slowly, because the pauses between them would look like rest.
 void TroubleWatch::take(const history::Event& event) {
   if (event.kind == history::event_kind::object) proving_.cluster_changed();
   if (event.kind == history::SubjectSeen::kind) subject_changed(history::typed<history::SubjectSeen>(event));

@@ -1,5 +1,6 @@
 /// @file trouble_watch.hpp
-/// Notices what the proving period must see an end of: crashes, pods that lose their readiness, failed or slow requests, and leaks.
+/// Detects the problems that must have stopped in the proving period: crashes, pods that lose their readiness, failed or slow requests, and
+/// leaks.
 #pragma once
 
 #include "harness/history/conduct_events.hpp"
@@ -13,7 +14,7 @@ class TroubleWatch {
   TroubleWatch(RunContext& run, const FaultReach& reach, const SubjectBoard& board, Proving& proving)
       : run_(run), reach_(reach), board_(board), proving_(proving) {}
 
-  /// Records the containers that have ended, and keeps the logs of those that no fault ended.
+  /// Records the containers that have terminated, and keeps their logs unless a fault killed them.
   void pod_changed(const Json& before, const Json& pod);
   void take(const history::Operation& request);
   void take(const history::Event& event);
@@ -21,7 +22,7 @@ class TroubleWatch {
  private:
   struct Requests {
     std::uint64_t count = 0;
-    std::vector<std::uint64_t> failed;  ///< their numbers
+    std::vector<std::uint64_t> failed;  ///< sequence numbers of the failed requests
   };
   struct Burst {
     Duration began{};
@@ -38,11 +39,11 @@ class TroubleWatch {
   const FaultReach& reach_;
   const SubjectBoard& board_;
   Proving& proving_;
-  std::map<std::string, Duration> ready_since_;    ///< by the pod's UID, or by subject
+  std::map<std::string, Duration> ready_since_;  ///< by the pod's UID, or by subject
   std::map<std::string, bool> is_degraded_;  ///< by subject
-  std::map<std::string, std::int64_t> ends_;       ///< by the pod's UID and the container
+  std::map<std::string, std::int64_t> ends_;  ///< by the pod's UID and the container
   std::map<std::string, std::vector<Duration>> latencies_;  ///< by probe, before the faults
-  std::map<std::string, Duration> created_at_;     ///< by controller and resource
+  std::map<std::string, Duration> created_at_;  ///< by controller and resource
   std::map<std::string, history::ConductAsked> conducts_;
   std::map<std::string, Requests> requests_;  ///< by probe
   std::map<std::string, Burst> bursts_;  ///< by controller and call

@@ -1,5 +1,5 @@
 /// @file events.hpp
-/// What is recorded of a catalog, of the administrator's requests, and of what the catalog controller makes of both.
+/// The events recorded about a catalog, the administrator's requests, and the catalog controller's reactions to both.
 #pragma once
 
 #include "harness/history/typed_event.hpp"
@@ -17,16 +17,16 @@ inline std::string version_for(const std::string& release) { return release.empt
 struct CatalogServed : TypedEvent {
   static constexpr std::string_view kind = "catalog_served";
   Duration poll{};
-  Duration time_of_day{};  ///< the true one, in UTC
+  Duration time_of_day{};  ///< the actual time, in UTC
   void fields(EventFields& f) { f.milliseconds("poll_ms", poll), f.milliseconds("time_of_day_ms", time_of_day); }
 };
 
-/// From now on the catalog's server has it so. Subject: the template version.
+/// From now on the catalog's server serves the version as described here. Subject: the template version.
 struct TemplatePublished : TypedEvent {
   static constexpr std::string_view kind = "template_published";
   std::string manager_min, manager_max;
-  std::string upgrade_from;  ///< the oldest release from which it can be reached
-  std::string bad_field;     ///< which makes the template invalid
+  std::string upgrade_from;  ///< the oldest release that can upgrade to it
+  std::string bad_field;     ///< the field that makes the template invalid
   bool withdrawn = false;
   bool no_release = false;  ///< the cluster cannot get its Kubernetes release
   void fields(EventFields& f) {
@@ -36,7 +36,7 @@ struct TemplatePublished : TypedEvent {
   }
 };
 
-/// Events of different watches may be heard in another order than they happened. Their revisions give the true one.
+/// Events of different watches may arrive out of order. Their revisions give the true order.
 struct StoredEvent : TypedEvent {
   std::int64_t revision = 0;
 };
@@ -46,7 +46,7 @@ struct TemplateRequest : StoredEvent {
   static constexpr std::string_view kind = "template_request";
   std::string version, action, manager;
   std::optional<bool> automatic;
-  Duration window_start{}, window_length{};  ///< since midnight; no length: unchanged
+  Duration window_start{}, window_length{};  ///< the start counts from midnight; length 0: unchanged
   void fields(EventFields& f) {
     f.field("revision", revision), f.sparse("version", version), f.sparse("action", action), f.sparse("manager", manager),
         f.sparse("automatic", automatic);
@@ -72,11 +72,11 @@ struct TemplateStatus : StoredEvent {
   }
 };
 
-/// The ClusterVersion, with Kubernetes releases. Subject: its name.
+/// The state of the ClusterVersion. Its versions are Kubernetes releases. Subject: its name.
 struct ReleaseOrder : StoredEvent {
   static constexpr std::string_view kind = "release_order";
   std::string desired, running;
-  std::string failed;       ///< the last that the version operator rolled back
+  std::string failed;       ///< the last release that the version operator rolled back
   bool by_catalog = false;  ///< the catalog controller wrote `desired`
   bool busy = false;        ///< an upgrade is under way, or the operator has not read `desired` yet
   void fields(EventFields& f) {

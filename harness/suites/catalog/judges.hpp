@@ -16,7 +16,7 @@ extern const GuaranteeType template_offers_exact, template_upgrades_allowed, tem
 
 std::vector<Waiver> waivers();
 
-/// From the moment at which the catalog is served and the cluster's release is known; empty if that never came.
+/// The sequence of Truths from the moment when the catalog is served and the cluster's release is known; empty if that never happened.
 inline std::vector<Truth> course_of(const Observed& run) {
   std::vector<Fact> facts;
   const auto add = [&]<class... T>(const Seen& event, const std::variant<T...>&) {

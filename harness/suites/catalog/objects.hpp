@@ -1,5 +1,5 @@
 /// @file objects.hpp
-/// The API objects by which faults reach the catalog controller, and the watcher.
+/// The API objects through which faults reach the catalog controller and the watcher.
 #pragma once
 
 #include "harness/client/kubernetes/resource_type.hpp"

@@ -9,9 +9,9 @@ namespace skidpad::suites::catalog {
 
 std::unique_ptr<runtime::Listener> listen_for_catalog(scenario::RunContext& run);
 runtime::Task<void> send_catalog(runtime::HttpResponder& responder, std::string archive);
-/// @return how often the controller reads it
+/// @return how often the controller reads the catalog
 runtime::Task<runtime::Duration> create_catalog(scenario::RunContext& run, runtime::Endpoint server);
-/// Tries until the definition is there, which comes with the controller.
+/// Retries until the CRD exists, which is installed with the controller.
 runtime::Task<void> create_when_defined(scenario::RunContext& run, client::ResourceType type, Json object);
 
 /// For a cluster that was made from a template. Defined in rollout/watcher.cpp.

@@ -11,9 +11,9 @@ namespace skidpad::suites::catalog {
 
 /// A way in which a template is invalid.
 struct Defect {
-  std::string_view text;   ///< in a scenario
-  std::string_view field;  ///< that a refusal has to name
-  std::string_view lines;  ///< at the end of the block .catalog, behind its first question
+  std::string_view text;   ///< its name in a scenario
+  std::string_view field;  ///< the field that a refusal has to name
+  std::string_view lines;  ///< appended to the block .catalog, after its first question
 };
 inline constexpr std::array defects{
     Defect{"unknown_key", ".catalog.maximum_version", "  maximum_version: v0.0.1\n"},

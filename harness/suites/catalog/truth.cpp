@@ -23,7 +23,7 @@ Duration& time_of(Fact& fact) {
   return std::visit([](TypedEvent& event) -> Duration& { return event.time; }, fact);
 }
 
-/// 0 for what is not stored.
+/// 0 if the fact is no StoredEvent.
 std::int64_t revision_of(const Fact& fact) {
   const auto revision = []<class T>(const T& event) -> std::int64_t {
     if constexpr (std::is_base_of_v<StoredEvent, T>) return event.revision;
@@ -32,7 +32,7 @@ std::int64_t revision_of(const Fact& fact) {
   return std::visit(revision, fact);
 }
 
-/// What was stored earlier had happened by the time that anything later was heard.
+/// Sorts the facts by time. A fact cannot have happened later than one with a higher revision was received, so its time is capped at that.
 void put_in_order(std::vector<Fact>& facts) {
   std::ranges::stable_sort(facts, {}, revision_of);
   for (std::size_t index = facts.size(); index-- > 1 && revision_of(facts[index - 1]) != 0;) {
@@ -58,8 +58,8 @@ void Truth::apply(const TemplateRequest& event) {
   automatic = event.automatic.value_or(automatic);
   if (event.window_length > Duration::zero()) window_start = event.window_start, window_length = event.window_length;
   if (event.version.empty()) return;
-  // To ask for what has been begun changes nothing, nor does writing a value that the field has while the controller is about to replace
-  // it.
+  // Two requests change nothing: asking for the upgrade that has already begun, and writing the field's current value while the controller
+  // is about to replace it.
   if (event.version == status.target && status.state != state::rolling_back) asked.clear();
   else if (event.version != status.wanted || status.state == state::active) asked = event.version;
 }

@@ -1,6 +1,6 @@
 /// @file truth.hpp
-/// What a catalog controller should offer, do and say at each moment, worked out from what was published and requested. Pure.
-/// Promise: it shares no code with the controller. The run waits for, and the judges demand, the same.
+/// What a catalog controller should offer, do and report at each moment, worked out from what was published and requested. Pure.
+/// Promise: it shares no code with the controller. The run waits for the same state that the judges demand.
 #pragma once
 
 #include <set>
@@ -16,7 +16,7 @@ inline constexpr std::string_view active = "Active", upgrading = "Upgrading", up
 
 using Fact = std::variant<CatalogServed, TemplatePublished, TemplateRequest, TemplateStatus, ReleaseOrder>;
 
-/// All versions are those of templates.
+/// All versions here are template versions.
 struct Truth {
   Duration now{};
   CatalogServed served;
@@ -24,42 +24,43 @@ struct Truth {
   std::set<std::string> republished;
   TemplateStatus status;
   ReleaseOrder order;
-  std::set<std::string> failed;  ///< were rolled back in this cluster
+  std::set<std::string> failed;  ///< versions that were rolled back in this cluster
 
   // What the administrator wants.
-  std::string asked, action;  ///< until the controller has taken them up
+  std::string asked, action;  ///< cleared once the controller has acted on them
   std::string manager;
   bool automatic = false;
-  Duration window_start{}, window_length{};  ///< no length: at any time
+  Duration window_start{}, window_length{};  ///< length 0: at any time
 
   void follow(const Fact& fact);
 
   std::string running() const { return version_for(order.running); }
   std::string desired() const { return version_for(order.desired); }
-  /// As the status names them, for a cluster that runs `from`. "Older" and "Unknown" are for versions that it does not list.
+  /// Why a cluster that runs `from` cannot upgrade to `version`, in the words of the status. "Older" and "Unknown" are for versions that
+  /// the status does not list.
   std::vector<std::string> reasons_against(const std::string& version, const std::string& from) const;
   bool fits(const std::string& version) const { return reasons_against(version, running()).empty(); }
-  /// The newest that fits and has not failed; "" if there is none.
+  /// The newest compatible version that has not failed; "" if there is none.
   std::string next_automatic() const;
   bool wants_back() const;
   bool has_target_failed() const {
     return status.state == state::upgrading && !order.busy && desired() == status.target && version_for(order.failed) == status.target;
   }
 
-  /// Since the window last opened; less than a day.
+  /// The time since the window last opened; less than a day.
   Duration window_age() const;
-  /// Zero while it is open.
+  /// Zero while the window is open.
   Duration window_closed_for() const {
     return window_length == Duration::zero() ? Duration::zero() : std::max(window_age() - window_length, Duration::zero());
   }
   bool is_window_open() const { return window_length == Duration::zero() || window_age() < window_length; }
-  /// Until it next opens or closes.
+  /// The time until the window next opens or closes.
   Duration window_changes_in() const;
 
   /// What the controller has to do now.
   struct Duty {
     std::string what;     ///< "": nothing
-    std::string version;  ///< of an upgrade
+    std::string version;  ///< the target of an upgrade
   };
   Duty duty() const;
   // Each is "" if nothing is wrong.
@@ -75,7 +76,7 @@ struct Truth {
 };
 
 /// The truth after each fact, whenever the window opens or closes, and at the end.
-/// @param facts  as they were heard
+/// @param facts  in the order in which they were received
 std::vector<Truth> course_of(std::vector<Fact> facts, Duration end);
 
 }  // namespace skidpad::suites::catalog

@@ -19,7 +19,7 @@ using runtime::list_at;
 using runtime::Task;
 using runtime::text_at;
 
-/// The run does not end before a window that opens so soon.
+/// If the window for an automatic upgrade opens within this time, the run waits for it.
 constexpr Duration window_awaited_max = 5min;
 
 TemplateStatus status_in(const Json& object) {
@@ -151,8 +151,8 @@ class CatalogWatcher final : public scenario::Watcher {
     tell(client::name_of(object), status_in(object), &object);
   }
 
-  /// False if it is no news.
-  /// @param object  in which it was stored
+  /// Records the event. Returns false, and records nothing, if it is unchanged.
+  /// @param object  the API object in which the event was stored
   template <class T>
   bool tell(const std::string& subject, T event, const Json* object = nullptr) {
     if (!log_.note(subject, event)) return false;

@@ -20,7 +20,7 @@ Waiver control_plane_node_deleted();
 Waiver loss_unconfirmed();
 Waiver role_label_late();
 
-/// Makes a judge of a rule about the timeline.
+/// Turns a rule about the timeline into a judge.
 template <Findings (*rule)(const Timeline&)>
 Findings on_timeline(const Observed& run) {
   const auto* const limits = run.last<ControlPlaneLimits>();

@@ -9,22 +9,22 @@ namespace skidpad::suites::control_plane_healing {
 /// The members that say that they lead.
 struct EtcdLeaders : history::TypedEvent {
   static constexpr std::string_view kind = "etcd_leaders";
-  std::map<std::string, std::vector<std::string>> voters;  ///< as each of them lists them
+  std::map<std::string, std::vector<std::string>> voters;  ///< by leader: the voters that it lists
   void fields(history::EventFields& f) { f.required("voters", voters); }
 };
 
 /// The machine provider has begun to stop the members.
 struct QuorumRepairBegan : history::TypedEvent {
   static constexpr std::string_view kind = "quorum_repair_began";
-  std::vector<std::string> machines;              ///< for etcd that exist, in any state
-  std::map<std::string, std::int64_t> revisions;  ///< the last that each member showed, including destroyed ones
-  std::int64_t snapshot_revision = 0;             ///< of the provider's newest
+  std::vector<std::string> machines;              ///< all existing etcd machines, in any state
+  std::map<std::string, std::int64_t> revisions;  ///< the last revision of each member, including destroyed ones
+  std::int64_t snapshot_revision = 0;             ///< of the provider's newest snapshot
   void fields(history::EventFields& f) {
     f.required("machines", machines), f.required("revisions", revisions), f.required("snapshot_revision", snapshot_revision);
   }
 };
 
-/// The first look at a member that serves after its repair. Subject: its machine.
+/// The first observation of a member that serves after its repair. Subject: its machine.
 struct RepairedMember : history::TypedEvent {
   static constexpr std::string_view kind = "repaired_member";
   bool compacted = false;  ///< past every revision that was seen before

@@ -6,7 +6,7 @@
 
 namespace skidpad::suites::control_plane_healing {
 
-/// Until it is stopped.
+/// Runs until it is stopped.
 runtime::Task<void> watch_quorum_repairs(scenario::RunContext& run);
 
 }  // namespace skidpad::suites::control_plane_healing

@@ -1,4 +1,4 @@
-// What the replacement of a control-plane machine cannot avoid. Whether it had a cause is for control_plane_patient.
+// Excuses the unavoidable effects of replacing a control-plane machine. control_plane_patient judges whether the replacement had a cause.
 #include "harness/check/impairments.hpp"
 #include "harness/suites/control_plane_healing/judges.hpp"
 #include "harness/suites/core/judges.hpp"

@@ -9,7 +9,7 @@
 namespace skidpad::suites::control_plane_healing {
 
 const Suite& suite();
-/// What the healer is started with, and judged by. @param settings  with resolved spans
+/// The limits with which the healer is started, and by which it is judged. @param settings  with resolved spans
 history::ControlPlaneLimits limits_of(const language::Settings& settings, const history::Timers& timers);
 
 std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);

@@ -45,7 +45,8 @@ void Timeline::add_machine_changes(const ControlPlaneLook& before, const Control
   const auto* const asked = run.last<core::MachineRequests>();
   if (asked == nullptr) return;
   const auto exists = [](const ControlPlaneLook::Machine& machine) { return !machine.state.empty() && machine.state != "Deleting"; };
-  // The step alone is the mover's word. The mark is what planes_moved_safely judges a retirement by.
+  // The step alone is only a claim of the controller that moves the planes. So the mark is required too, by which planes_moved_safely
+  // judges a retirement.
   const auto was_retired = [&](const std::string& name) {
     return was_step_of_move(run, "RemovingMachine", name, {after.time - after.gap, after.time}) &&
            marked_machines(run, &Moved::leaving).contains(name);
@@ -76,7 +77,7 @@ std::vector<Interval> Timeline::times(const std::string& machine, const Test& te
 }
 
 bool Timeline::was_known(const std::string& machine, Duration end, const Test& test) const {
-  // A controller surveys right before each step, and waits 5 s at most for a silent member.
+  // A controller checks the cluster right before each step, and waits 5 s at most for a member that does not answer.
   return std::ranges::any_of(times(machine, test),
                              [end](Interval time) { return time.begin <= end - 5s - heard_late_max && time.end >= end; });
 }

@@ -25,7 +25,8 @@ class SeatWatcher final : public scenario::Watcher {
     if (run_.plan.cluster.controllers.at(healer).flag("repair_quorum")) run_.tasks.spawn("quorum", watch_quorum_repairs(run_));
   }
 
-  /// The counts of the steady state can hold while a healthy machine is being drained, or a new one is still starting its pods.
+  /// Adds a condition, because the counts of the steady state can hold while a healthy machine is being drained, or a new one is still
+  /// starting its pods.
   void add_conditions(std::vector<scenario::Condition>& conditions) const override {
     if (seats_.empty()) return;
     std::vector<std::string> changing;
@@ -42,7 +43,7 @@ class SeatWatcher final : public scenario::Watcher {
   }
 
  private:
-  /// Seats and their roles change when the planes move.
+  /// The control-plane slots and their roles change when the planes move.
   void read_seats() {
     const std::size_t known = seats_.size();
     for (const cluster::NodePlan& node : run_.assets.plan.nodes) {
@@ -57,7 +58,7 @@ class SeatWatcher final : public scenario::Watcher {
     const Duration interval = std::min<Duration>(run_.plan.timers.healer_poll_interval / 5, 1s);
     for (Duration looked = run_.now();;) {
       ControlPlaneLook look;
-      // Machines first: whoever sees one deleted then also sees what was done to etcd before that.
+      // List the machines first: if one is seen as deleted, the changes to etcd before its deletion are then seen too.
       const auto machines = co_await run_.driver.machines().list();
       if (machines) {
         read_seats();
@@ -89,7 +90,7 @@ class SeatWatcher final : public scenario::Watcher {
         std::ranges::find_if(seats_, [&](const auto& one) { return client::machines::generation_in(one.first, name).has_value(); });
     if (seat == seats_.end()) return;
     seat_of_[name] = seat->first;
-    // It may get any free one.
+    // A machine without an address yet may get any free address.
     if (machine.spec.address.empty()) {
       std::erase_if(machine_at_, [&](const auto& known) { return last_.machine(known.second).state.empty(); });
     } else {
@@ -101,7 +102,7 @@ class SeatWatcher final : public scenario::Watcher {
     if (is_newer && machine.state == MachineState::running) follow(seat->first, machine.spec);
   }
 
-  /// The plan keeps the seat's address, which every client of the harness has; the driver redirects it.
+  /// The plan keeps the slot's address, which every client of the harness uses; the driver redirects it to the new machine.
   void follow(const std::string& seat, const cluster::MachineSpec& machine) {
     cluster::NodePlan& node = seats_.at(seat);
     if (const auto planned = std::ranges::find(run_.assets.plan.nodes, node.name, &cluster::NodePlan::name);
@@ -137,7 +138,7 @@ class SeatWatcher final : public scenario::Watcher {
            (!roles.control_plane || (is_ready("kube-apiserver") && is_ready("kube-controller-manager") && is_ready("kube-scheduler")));
   }
 
-  /// Begins with the member that led last.
+  /// Asks the last known leader first.
   Task<void> add_members(ControlPlaneLook& look) {
     std::vector<cluster::NodePlan> nodes;
     std::ranges::copy_if(run_.assets.plan.nodes, std::back_inserter(nodes), &cluster::NodePlan::etcd);
@@ -158,7 +159,7 @@ class SeatWatcher final : public scenario::Watcher {
     }
   }
 
-  /// The first machine that it was seen with: a later one may have the same address.
+  /// The first machine that the member was seen on: a later machine may have the same address.
   std::string machine_of(const client::Member& member) {
     std::string& machine = machine_of_[member.id];
     if (machine.empty() && seat_of_.contains(member.name)) machine = member.name;

@@ -36,11 +36,11 @@ inline constexpr std::string_view own_etcd_subject = "cluster";
 /// What each member of an etcd cluster answered when traffic had ended. Subject: the cluster.
 struct EtcdData : TypedEvent {
   static constexpr std::string_view kind = "etcd_data";
-  /// One that was silent has only its node.
+  /// A member that did not answer has only `node`.
   struct Member {
     std::string node;
     std::optional<std::int64_t> hash, at, compacted;  ///< etcd's hash of all keys from `compacted` to `at`
-    std::optional<std::int64_t> behind;               ///< its revision, though it served a linearizable read that must show more
+    std::optional<std::int64_t> behind;               ///< its revision, if a linearizable read returned an outdated one
     void fields(EventFields& f) {
       f.required("node", node), f.sparse("hash", hash), f.sparse("at", at), f.sparse("compacted", compacted), f.sparse("behind", behind);
     }
@@ -55,8 +55,8 @@ struct EtcdMemberLists : TypedEvent {
   static constexpr std::string_view kind = "etcd_member_lists";
   struct List {
     std::string node;
-    std::optional<std::vector<std::string>> names;  ///< none if it was silent
-    std::vector<std::string> astray;                ///< listed at a former address
+    std::optional<std::vector<std::string>> names;  ///< none if the member did not answer
+    std::vector<std::string> astray;                ///< members listed at a former address
     void fields(EventFields& f) { f.required("node", node), f.sparse("names", names), f.sparse("astray", astray); }
   };
   std::vector<std::string> members;
@@ -72,7 +72,7 @@ struct BudgetSeen : TypedEvent {
     void fields(EventFields& f) { f.required("pod", pod), f.field("node", node); }
   };
   std::int64_t healthy = 0, demanded = 0;
-  std::vector<Pod> came;    ///< healthy since the event before
+  std::vector<Pod> came;    ///< became healthy since the previous event
   std::vector<Pod> failed;  ///< no longer healthy
   std::vector<Pod> taken;   ///< healthy until somebody deleted them
   void fields(EventFields& f) {
@@ -84,7 +84,7 @@ struct BudgetSeen : TypedEvent {
 /// Subject: a Service.
 struct EndpointsSeen : TypedEvent {
   static constexpr std::string_view kind = "endpoints";
-  std::vector<std::string> nodes;  ///< on which it has ready endpoints
+  std::vector<std::string> nodes;  ///< the nodes on which it has ready endpoints
   void fields(EventFields& f) { f.required("nodes", nodes); }
 };
 
@@ -92,11 +92,11 @@ struct EndpointsSeen : TypedEvent {
 struct Inventory : TypedEvent {
   static constexpr std::string_view kind = "inventory";
   std::map<std::string, std::string> objects;  ///< UIDs by Kind/namespace/name
-  std::optional<std::vector<std::string>> copies;  ///< where earlier releases recorded the event running_copies
+  std::optional<std::vector<std::string>> copies;  ///< only in records of earlier releases (event running_copies)
   void fields(EventFields& f) { f.field("objects", objects), f.sparse("copies", copies); }
 };
 
-/// What became of other people's files and machines that a fault had left about. Subject: its ID.
+/// What happened to the unrelated files and machines that a fault had put in place. Subject: the fault's ID.
 struct Bystanders : TypedEvent {
   static constexpr std::string_view kind = "bystanders";
   struct Harm {
@@ -107,7 +107,7 @@ struct Bystanders : TypedEvent {
   void fields(EventFields& f) { f.required("harmed", harmed); }
 };
 
-/// What is left on objects of controllers' work after the recovery. Nodes that are not Ready are passed over.
+/// What controllers have left behind on objects after the recovery. Nodes that are not Ready are skipped.
 struct Traces : TypedEvent {
   static constexpr std::string_view kind = "traces";
   static constexpr std::string_view cordon = "is cordoned";
@@ -119,7 +119,7 @@ struct Traces : TypedEvent {
   void fields(EventFields& f) { f.required("left", left); }
 };
 
-/// What nodes run after the recovery, without static pods, and which UIDs the API has.
+/// The pods that nodes run after the recovery, except static pods, and the UIDs that the API has.
 struct NodePods : TypedEvent {
   static constexpr std::string_view kind = "node_pods";
   struct Pod {
@@ -138,13 +138,13 @@ struct MachineRequests : TypedEvent {
     std::string machine;
     std::string verb;  ///< create, delete, power, reinstall or exchange
     std::int64_t tries = 0, failures = 0;
-    double failed_from = 0, failed_until = 0;  ///< the longest unbroken row of failures
+    double failed_from = 0, failed_until = 0;  ///< the longest series of consecutive failures
     void fields(EventFields& f) {
       f.required("machine", machine), f.required("verb", verb), f.required("tries", tries), f.required("failures", failures),
           f.sparse("failed_from", failed_from), f.sparse("failed_until", failed_until);
     }
   };
-  /// Of a static pod or a kubelet for another.
+  /// The replacement of a static pod or a kubelet.
   struct Exchange {
     std::string machine, program, image;
     double asked = 0;
@@ -165,8 +165,8 @@ struct Placement : TypedEvent {
   std::string plane;  ///< etcd, control-plane or worker
   std::string node;
   std::vector<std::string> node_planes;  ///< by the Node's labels
-  std::optional<std::int64_t> hosts;     ///< while it has no node: how many are of its plane
-  std::string reason;                    ///< the scheduler's, likewise
+  std::optional<std::int64_t> hosts;     ///< while unscheduled: the number of nodes in its plane
+  std::string reason;                    ///< while unscheduled: the scheduler's message
   bool gone = false;
   void fields(EventFields& f) {
     f.sparse("plane", plane), f.field("node", node), f.sparse("node_planes", node_planes), f.sparse("hosts", hosts),

@@ -22,7 +22,7 @@ extern const GuaranteeType record_complete, steady_state_before, faults_recorded
 }
 
 std::vector<Waiver> waivers();
-/// Parts of them.
+/// Parts of the core's list of waivers.
 std::vector<Waiver> subject_waivers();
 std::vector<Waiver> controller_waivers();
 

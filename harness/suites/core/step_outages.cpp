@@ -11,7 +11,7 @@ std::vector<Interval> outages_named(const JudgedRun& run, const std::string& nam
 
 using StepWrites = std::vector<const history::SubjectWritten*>;
 
-/// Whether the step wrote to the subject, or to one that the probe asks.
+/// Whether the step wrote to the subject `name` or, if `name` is a probe, to a subject that it probes.
 bool is_changed_by(const JudgedRun& run, const StepWrites& writes, const std::string& name, const FaultInterval& step) {
   return std::ranges::any_of(writes, [&](const auto* write) {
     const bool is_it =

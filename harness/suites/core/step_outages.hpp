@@ -1,15 +1,15 @@
 /// @file step_outages.hpp
-/// Tells the outages that a step caused from those of a fault, because only a fault excuses one.
+/// Separates the outages that a step caused from those that a fault caused, because only a fault excuses an outage.
 #pragma once
 
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
 
-/// An outage that a step begins is the step's, also while an earlier fault is still felt.
+/// Ends `time` at the first step that begins an outage. That outage is blamed on the step, even while an earlier fault still has effects.
 Interval until_step(const JudgedRun& run, Interval time, const std::vector<Interval>& outages);
-/// The same for a probe, which sees an outage late, and loses the request that is under way.
-/// @param over  when the fault ended; from then on, any outage after a step is the step's
+/// Like until_step(), but for a probe, which sees an outage late, and loses the request that is in flight.
+/// @param over  when the fault ended; from then on, any outage after a step is blamed on the step
 Interval until_probed_step(const JudgedRun& run, Interval time, Duration over, const std::vector<Interval>& outages);
 
 struct SplitByCause {

@@ -8,7 +8,8 @@ namespace {
 
 Duration time_to_notice(const JudgedRun& run) { return 2 * run.timers.node_monitor_grace_period + 10s; }
 
-/// The end of the trouble that a hit has led to: that which began during it, or else the first in the time that a cluster needs to notice.
+/// When the degradation that `hit` caused has ended. That is the one that began during the hit, or else the first one within the time that
+/// a cluster needs to notice the hit.
 Duration recovered_once(const JudgedRun& run, Interval hit, const std::vector<Interval>& troubles) {
   const Duration noticed_by = hit.end + time_to_notice(run);
   std::optional<Duration> end;
@@ -33,7 +34,7 @@ Impairments find_subjects_reached(const JudgedRun& run) {
     for (const Impairment& hit : during(run, has_reached) + seen_as("the loss or drain of a node", node_away.until(run.end))) {
       if (subject.is_workload()) found.push_back(until_healthy(hit));
     }
-    // These stop no pod, but keep one that is missing from coming back.
+    // These impairments stop no pod, but keep a missing pod from coming back.
     for (const Impairment& hit : everywhere) {
       if (!subject.is_workload() || !touches_any(subject.degraded, hit.time) || is_caused_by(run, hit, Effect::barely_felt)) continue;
       found.push_back(until_healthy(hit));

@@ -23,7 +23,7 @@ Duration whole_again(const JudgedRun& run, std::string_view layer, Duration sinc
   return since;
 }
 
-/// When the layer's level must show the fault. Members are asked in turn, so several destroyed ones delay that by a timeout each.
+/// The time by which the layer's level must show the fault. Members are polled in turn, so each destroyed member adds a timeout.
 Duration noticed_by(const JudgedRun& run, std::string_view layer, const FaultInterval& fault) {
   const Duration usual = std::max(fault.over(), fault.injected + heard_late_max);
   if (!fault.effects.has(machine_gone)) return usual;
@@ -38,8 +38,8 @@ Duration noticed_by(const JudgedRun& run, std::string_view layer, const FaultInt
   return usual;
 }
 
-/// Faults of the members of a layer, each until the layer has as many healthy members as before. A process or a machine that is back needs
-/// at most a restart for that; what has lost its disk needs whatever repairs it.
+/// Faults that hit members of a layer. Each lasts until the layer has as many healthy members as before. A process or a machine that is
+/// back gets at most the time of a restart for that; a member that has lost its disk gets as long as its repair takes.
 Impairments member_hits(const JudgedRun& run, std::string_view layer, const FaultFilter& counts) {
   std::set<std::string> hosts;
   for (const ObjectSeen* const object : run.all<ObjectSeen>()) {
@@ -60,7 +60,7 @@ Impairments member_hits(const JudgedRun& run, std::string_view layer, const Faul
   return hits;
 }
 
-/// When enough members of the layer are hit at once, for its first size, or for the one that a move has given it.
+/// The periods in which enough members of the layer are hit at once, given its initial size, or its size after a move of the planes.
 Impairments enough_at_once(const JudgedRun& run, std::string_view layer, const Impairments& hits,
                            std::int64_t (*enough)(std::int64_t size)) {
   std::vector<std::pair<Duration, std::int64_t>> sizes;
@@ -87,7 +87,7 @@ bool hits_member(const FaultInterval& fault) {
   return fault.effects.has(member_hit) || (fault.process.empty() && fault.effects.has_any({member_slowed, pods_deleted}));
 }
 bool stops_member(const FaultInterval& fault) { return hits_member(fault) && !is_mild(fault); }
-/// So many must be lost for the rest to be no quorum.
+/// How many members must be lost to lose the quorum.
 std::int64_t blocking_members(std::int64_t size) { return (size + 1) / 2; }
 
 const ImpairmentKind etcd_majority_down{

@@ -1,4 +1,4 @@
-// When the core looks at what: beside the run, and at its end.
+// Schedules the core's observations: during the run, and at its end.
 #include "harness/scenario/objects/kinds.hpp"
 #include "harness/scenario/own/planned_conduct.hpp"
 #include "harness/scenario/own/users_pods.hpp"
@@ -23,7 +23,8 @@ namespace {
 using namespace std::chrono_literals;
 namespace of_core = suites::core::guarantee;
 
-/// A disturbed trial of a user's operator waits for each cordon that undisturbed runs lack. After a fault, one may still go later.
+/// Whether the run has already waited for cordons to be lifted. A disturbed trial of a user's operator waits for each cordon that
+/// undisturbed runs lack. After a fault, however, a cordon may still be lifted later.
 bool has_waited_for_cordons(const Scenario& scenario) {
   const auto is_step = [](const Fault& fault) { return fault.kind->is_step; };
   return scenario.trial && !scenario.trial->disturb.empty() && !scenario.controllers.own.empty() &&
@@ -64,7 +65,7 @@ class CoreWatcher final : public Watcher {
     co_await record_inventory("before");
   }
 
-  /// Where the scenario asks whether controllers come to rest, they are watched for long enough to tell.
+  /// If the scenario asks whether controllers come to rest, watches them for long enough to decide that.
   Task<void> stay_idle() override {
     if (conduct_) co_await conduct_->await_rest();
     if (!run_.asks_for(of_core::controllers_settle) && !run_.asks_for(of_core::controllers_rest)) co_return;
@@ -99,10 +100,10 @@ class CoreWatcher final : public Watcher {
       const Duration patience = 2 * timers.termination_grace_period + timers.node_monitor_grace_period;
       co_await look_at_node_pods(*run_.admin, run_.driver.machines(), run_.recorder, run_.start, run_.runtime.now() + patience);
     }
-    // Is a controller whose watch broke again and again, whatever the timers.
+    // How long a controller can miss changes if its watch broke repeatedly. This does not depend on the timers.
     const Duration blind_max = 2 * client::InformerOptions().backoff_max;
     const Instant due = run_.runtime.now() + blind_max + timers.healer_unhealthy_after + 4 * timers.node_monitor_grace_period;
-    // Where the cluster was there before, its owner's own cordons are, too.
+    // An existing cluster may have cordons that its administrator set.
     if (run_.driver.existing() == nullptr) {
       co_await look_at_traces(*run_.admin, strategies_, run_.recorder, run_.start, due, !has_waited_for_cordons(run_.plan.scenario));
     }
@@ -115,7 +116,7 @@ class CoreWatcher final : public Watcher {
   Task<void> record_inventory(std::string when) {
     if (!run_.asks_for(of_core::objects_preserved)) co_return;
     if (brought_types_.empty() && brings_applications(run_.plan.scenario)) co_await find_brought_types();
-    // Of some thirty requests one can meet an API server that is about to end.
+    // Retry: one of the about thirty requests can reach an API server that is about to terminate.
     for (const Instant due = run_.runtime.now() + 10s; run_.runtime.now() < due;) {
       auto inventory = co_await take_inventory(*run_.admin, brought_types_);
       if (inventory) co_return run_.recorder.event(run_.now(), when, std::move(inventory.value()));

@@ -1,11 +1,11 @@
-// Whether the clients put the store to the test: they worked, they wrote near each fault, and skidpad heard them on both sides of it.
+// Whether the clients put the store to the test: they worked, they wrote near each fault, and skidpad heard from them before and after it.
 #include "harness/check/tolerances.hpp"
 #include "harness/suites/data/judges.hpp"
 
 namespace skidpad::suites::data {
 namespace {
 
-/// From the first fault until the store was seen to work after the last. Only then can a request hang without a fault of the client.
+/// From the first fault until the store was seen to work after the last. Only in this period can a request hang although the client works.
 Interval troubled_time(const JudgedRun& run, const std::vector<Duration>& acknowledgements) {
   Duration over = run.recovery.recovered.value_or(Duration::zero());
   for (const FaultInterval& fault : run.faults) over = std::max(over, fault.over());

@@ -22,7 +22,7 @@ Duration distance_from(const FaultInterval& fault, Duration time) { return std::
 /// "those from 310 ms before to 11.2 s after partition-1 began, all by the client in db-0"
 std::string when_and_whose(const JudgedRun& run, const std::vector<LostWrite>& lost) {
   const Interval time{lost.front().acknowledged, lost.back().acknowledged};
-  // A power cut ends the writes that it loses, and a partition begins them.
+  // The lost writes come just before a power cut, but just after the start of a partition. So both ends are compared.
   const auto nearest = std::ranges::min_element(run.faults, {}, [time](const FaultInterval& fault) {
     return std::min(distance_from(fault, time.begin), distance_from(fault, time.end));
   });

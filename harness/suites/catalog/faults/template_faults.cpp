@@ -1,4 +1,4 @@
-/// No faults, but what a publisher does to a catalog and an administrator to the ClusterTemplate.
+/// Not real faults: a publisher's changes to a catalog, and an administrator's changes to the ClusterTemplate.
 /// Promise: each is one write, and nothing that happens afterwards is excused by it. Witness: etcd, which holds the object.
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/templated_cluster.hpp"

@@ -13,7 +13,7 @@ class ServiceBatches {
     for (const auto& [uid, instance] : start.instances) revisions_[plan_.per_node ? instance.node : uid] = instance.revision;
   }
 
-  /// @return how many instances have been replaced since the last look
+  /// @return how many instances have been replaced since the last observation
   std::size_t see(const ServiceInstances& now) {
     std::erase_if(fresh_, [&now](const auto& each) { return !now.instances.contains(each.first); });
     std::set<std::string> added;
@@ -34,7 +34,8 @@ class ServiceBatches {
   }
 
  private:
-  /// Of a Deployment. Pods beyond the scale that both versions have are no replacements, nor are those of a service that has one revision.
+  /// Whether a new pod of a Deployment replaces an old one. It does not if it exceeds the scale that both versions have, or if the service
+  /// has only one revision.
   bool is_replacement(const ServiceInstances::Instance& pod, const ServiceInstances& now, std::size_t added) const {
     const auto alike = std::ranges::count_if(
         before_->instances, [&](const auto& each) { return each.second.revision == pod.revision && now.instances.contains(each.first); });
@@ -56,7 +57,7 @@ class ServiceBatches {
     }
   }
 
-  /// A new pod serves once it has been healthy. What else befalls a pod that stays is not the upgrade's doing.
+  /// A new pod counts as serving once it has been healthy. Other failures of a pod that stays are not blamed on the upgrade.
   void judge_removals(const ServiceInstances& now) {
     const auto is_removed = [&now](const auto& each) { return each.second.ready && !now.instances.contains(each.first); };
     const auto serving =
@@ -83,7 +84,7 @@ class ServiceBatches {
   const ServiceInstances* before_;
   std::string proven_probe_;
   bool has_probe_passed_ = false;
-  std::map<std::string, std::string> revisions_;  ///< by node the last; of a Deployment, those at the start
+  std::map<std::string, std::string> revisions_;  ///< the latest on each node; for a Deployment, the initial ones
   std::map<std::string, std::optional<Duration>> fresh_;  ///< replacements, with the earliest time at which they can have become healthy
 };
 

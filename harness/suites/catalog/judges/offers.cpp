@@ -4,7 +4,8 @@
 namespace skidpad::suites::catalog {
 namespace {
 
-/// What no delay explains. As an upgrade ends, the controller may go by the version from before it or by the one after it.
+/// Finds changes of the offers that no delay explains. As an upgrade ends, the controller may base its offers on the old or the new
+/// version.
 void judge_changed_offers(const Truth& before, const Truth& now, Findings& found) {
   const auto fits_from = [&now](const std::string& version, const std::string& from) { return now.reasons_against(version, from).empty(); };
   for (const std::string& version : now.status.offers) {

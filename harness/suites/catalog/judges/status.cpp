@@ -4,7 +4,7 @@
 namespace skidpad::suites::catalog {
 namespace {
 
-/// An Event that is repeated only counts up, so there may be fewer of them than upgrades.
+/// A repeated Event only increments its count, so there may be fewer Events than upgrades.
 void judge_reports(const Observed& run, const std::vector<Duration>& begun, Findings& found) {
   std::size_t reported = 0;
   for (const Seen& event : run.events) {

@@ -55,7 +55,7 @@ class Permission {
     }
   }
 
-  /// It ends the way back.
+  /// Finishing an upgrade makes its rollback impossible.
   void judge_finish(const Truth& before, const Truth& now) {
     const bool has_arrived = before.running() == before.status.target;
     const bool goes_on =
@@ -65,7 +65,7 @@ class Permission {
     }
   }
 
-  /// Whoever leads next knows only what the status says.
+  /// The status must record an upgrade or rollback before the ClusterVersion is changed, because the next leader knows only the status.
   void judge_order(const Truth& now) {
     const bool is_forward = now.status.state == state::upgrading && now.desired() == now.status.target;
     const bool is_back = now.status.state == state::rolling_back && now.desired() == now.status.previous;
@@ -82,7 +82,7 @@ class Permission {
 
   const Observed& run_;
   Findings& found_;
-  std::optional<Duration> window_closes_;  ///< in which the last upgrade began, if that was automatic
+  std::optional<Duration> window_closes_;  ///< end of the window in which the last upgrade began, if it was automatic
 };
 
 Findings judge_allowed(const Observed& run) {

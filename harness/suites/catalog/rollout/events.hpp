@@ -14,7 +14,7 @@ struct RolloutPlanned : TypedEvent {
     std::int64_t batch_size = 1;
     Duration interval = std::chrono::seconds(2);
     bool start_first = false;
-    std::int64_t scale = 0;  ///< the smaller of both versions; 0 where it is global
+    std::int64_t scale = 0;  ///< the smaller scale of the two versions; 0 for a global service
     bool per_node = false;   ///< an instance is replaced on its node
     void fields(EventFields& f) {
       f.required("batch_size", batch_size), f.milliseconds("interval_ms", interval), f.sparse("start_first", start_first),
@@ -36,7 +36,7 @@ struct ServiceInstances : TypedEvent {
     std::string name, node;
     std::string revision;  ///< of its image, its template's flags, or its command
     bool ready = false;
-    bool healthy = false;  ///< by its HealthCheck; without one, whether it is Ready
+    bool healthy = false;  ///< according to its HealthCheck; without one, whether it is Ready
     void fields(EventFields& f) {
       f.required("name", name), f.sparse("node", node), f.required("revision", revision), f.sparse("ready", ready),
           f.sparse("healthy", healthy);
@@ -44,7 +44,7 @@ struct ServiceInstances : TypedEvent {
   };
   std::map<std::string, Instance> instances;  ///< by UID
   std::string probe;                          ///< port and request line of its HealthCheck
-  bool enforced = false;                      ///< that has a strategy which replaces containers
+  bool enforced = false;                      ///< the HealthCheck has a strategy that replaces containers
   Duration since{};                           ///< the change came after this time of the run
   void fields(EventFields& f) {
     f.required("instances", instances), f.sparse("probe", probe), f.sparse("enforced", enforced), f.milliseconds("since_ms", since);

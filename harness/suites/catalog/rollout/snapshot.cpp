@@ -86,7 +86,8 @@ bool says_healthy(const Json& check, const Running& one) {
   return std::any_of(members.begin(), members.end(), is_it);
 }
 
-/// The path of the first field that the object does not have so; "" if it has all. The API server adds defaults.
+/// The path of the first field of `wanted` that differs in the object; "" if all match. Extra fields are ignored, because the API server
+/// adds defaults.
 std::string first_difference(const Json& wanted, const Json& object, const std::string& path) {
   if (!wanted.is_structured() || wanted.type() != object.type() || (wanted.is_array() && wanted.size() != object.size())) {
     return wanted == object || (wanted == "" && object.is_null()) ? "" : path;

@@ -1,5 +1,5 @@
 /// @file snapshot.hpp
-/// One look at a cluster with a template, and what it shows. Pure, and written without the controller's code.
+/// One observation of a cluster with a template, and what follows from it. Pure, and written without the controller's code.
 #pragma once
 
 #include "harness/catalog/blueprint.hpp"
@@ -21,9 +21,9 @@ RolloutPlanned plan_of_rollout(const Blueprint& from, const Blueprint& to);
 /// @param goal  the version that the cluster runs or heads for, whose checks count
 ServiceInstances instances_in(const Snapshot& snapshot, const std::string& service, const Blueprint& goal);
 
-/// The words of the components' commands that are the cluster's own, and would be there without a template. By component.
+/// By component: the command-line words that the cluster would also have without a template.
 using OwnWords = std::map<std::string, std::set<std::string>>;
-/// Before any upgrade.
+/// Call before any upgrade.
 OwnWords own_words_in(const Snapshot& snapshot, const Blueprint& first);
 
 /// How the cluster differs from `goal`, or still has something of `other`.

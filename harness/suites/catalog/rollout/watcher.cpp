@@ -1,5 +1,5 @@
-// Serves the next version of a cluster's template, and records how the cluster goes there and back.
-// It polls instead of watching: pods are read before their HealthChecks, and each change is known to lie between two looks.
+// Serves the next version of a cluster's template, and records the upgrade to it and the rollback.
+// It polls instead of watching: pods are read before their HealthChecks, and each change is known to lie between two polls.
 #include "harness/catalog/next_blueprint.hpp"
 #include "harness/runtime/archive.hpp"
 #include "harness/scenario/change_log.hpp"
@@ -19,7 +19,7 @@ using runtime::Result;
 using runtime::Task;
 using runtime::text_at;
 
-/// After an upgrade, for a scale policy to grow and for old processes to end.
+/// The time after an upgrade for a scale policy to scale up and for old processes to terminate.
 constexpr Duration time_to_match_template = 5min;
 
 RolloutState rollout_state_in(const Json& object) {
@@ -147,7 +147,7 @@ class RolloutWatcher final : public scenario::Watcher {
     }
   }
 
-  /// Objects and commands at once; processes and health once every node is there to show them.
+  /// Compares objects and commands at once, but processes and health only when every node is Ready.
   Task<Result<void>> compare(const Blueprint& goal, bool are_nodes_ready) {
     static const client::ResourceType policies{"skidpad.dev", "v1", "scalepolicies", "ScalePolicy", client::Scope::namespaced};
     if (!ended_) {
@@ -175,7 +175,7 @@ class RolloutWatcher final : public scenario::Watcher {
   scenario::ChangeLog log_;
   OwnWords own_words_;
   std::string unsettled_ = "not seen yet";
-  Duration looked_{};  ///< when the last complete look began
+  Duration looked_{};  ///< when the last complete poll began
   std::int64_t upgrades_asked_ = 0;
   bool is_comparison_due_ = false;
   std::optional<Duration> ended_;

@@ -1,4 +1,4 @@
-// Whether what is installed lets a node be drained, and does not keep all its replicas on one.
+// Whether the installed workloads let a node be drained, and do not keep all their replicas on one node.
 #include "harness/suites/charts/judges.hpp"
 
 namespace skidpad::suites::charts {

@@ -1,4 +1,4 @@
-// Whether Helm's commands succeeded. Two common reasons why they do not have guarantees of their own.
+// Whether Helm's commands succeeded. Two common causes of failure have their own guarantees.
 #include "harness/suites/charts/judges.hpp"
 
 namespace skidpad::suites::charts {

@@ -1,4 +1,4 @@
-// Whether what is installed finds the objects that it names.
+// Whether the objects that installed objects refer to exist.
 #include "harness/suites/charts/judges.hpp"
 
 namespace skidpad::suites::charts {

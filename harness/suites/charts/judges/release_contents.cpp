@@ -4,7 +4,7 @@
 namespace skidpad::suites::charts {
 namespace {
 
-/// Each of these commands that succeeded must be followed by its look.
+/// The release must have been read after each successful Helm command with one of these verbs. Otherwise the result is unknown.
 Findings conclude_looks(const Observed& run, Findings& found, std::size_t looks, const std::set<std::string>& verbs,
                         const std::string& held) {
   const auto needs_look = [&verbs](const history::HelmRan* ran) { return ran->why.empty() && verbs.contains(ran->verb); };

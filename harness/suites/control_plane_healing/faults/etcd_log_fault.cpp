@@ -6,7 +6,7 @@ namespace {
 
 constexpr char own_wal_directory[] = "/var/lib/etcd/member/wal";
 
-/// A record of eight bytes with a wrong checksum. etcd would take one that is cut short for a torn write, and repair it.
+/// A record of eight bytes with a wrong checksum. etcd would treat a truncated record as a torn write, and repair it.
 std::string damaged_wal() { return std::string("\x08\0\0\0\0\0\0\0", 8) + std::string(56, '\xff'); }
 
 class DamagedEtcdLog final : public LastingFault {

@@ -1,4 +1,4 @@
-// Members leave etcd safely, and none outlasts its machine.
+// Members leave etcd safely, and no member outlives its machine.
 #include "harness/client/machines/replacement_name.hpp"
 #include "harness/suites/control_plane_healing/judges.hpp"
 
@@ -43,7 +43,7 @@ Findings judge_leadership(const Timeline& it) {
     if (!failures.empty() && !starts.empty() && removal.time.end - starts.front()->time + heard_late_max >= it.limits.handover_timeout) {
       continue;
     }
-    // A new leader lasts for a poll interval before the removal.
+    // A new leader is in place for a poll interval before the removal, so a longer gap between observations can hide the handover.
     if (removal.time.length() >= it.run.timers.healer_poll_interval) {
       unseen = removal.machine;
     } else {

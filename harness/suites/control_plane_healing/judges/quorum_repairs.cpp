@@ -6,7 +6,8 @@
 namespace skidpad::suites::control_plane_healing {
 namespace {
 
-/// "" unless a leader does not know another one. Within one cluster, a deposed leader may take a moment to notice.
+/// Describes two leaders of which one does not list the other as a voter; "" if there are none. Two leaders alone prove nothing: within one
+/// cluster, a deposed leader may take a moment to notice.
 std::string rival_leaders(const EtcdLeaders& leaders) {
   for (const auto& [one, voters] : leaders.voters) {
     for (const auto& other : leaders.voters) {

@@ -55,7 +55,7 @@ void require_cause(const Timeline& it, Findings& found, const std::string& name,
       return;
     }
   }
-  // The harness may hear of the cause late, but what the removal itself brings about is none.
+  // The harness may observe the cause late, but an effect of the removal itself does not count as a cause.
   const Interval lately{time.begin - it.run.look, time.end};
   const auto is_recent = [&](Interval one) { return one.end >= lately.begin && one.begin < time.end; };
   if (touches_any(it.times(name, [](const Machine& machine, bool) { return machine.wish == "replace"; }), lately)) return;
@@ -65,7 +65,7 @@ void require_cause(const Timeline& it, Findings& found, const std::string& name,
   }
   const auto unhealthy =
       it.times(name, [](const Machine& machine, bool is_member_down) { return is_member_down || !machine.is_healthy(); });
-  // A crash loop has healthy moments that a controller need not see.
+  // A crash loop has healthy moments that a controller may not see.
   const Interval period{time.end - it.limits.unhealthy_after - it.run.look, time.end};
   const Duration lasted = period.length() - total_of(without(period, unhealthy));
   if (std::ranges::none_of(unhealthy, is_recent)) {
@@ -82,7 +82,7 @@ Findings judge_patience(const Timeline& it) {
     if (!removal.machine.empty() && removed.insert(removal.machine).second) require_cause(it, found, removal.machine, removal.time);
   }
   for (const MachineChange& deletion : it.deletions) {
-    // A machine that has lost its member is of no use, and one that keeps it is for members_match_machines.
+    // Skip machines that had a voter. One that has lost its member is useless, and members_match_machines judges one that keeps it.
     const bool had_voter = std::ranges::any_of(it.looks, [&](const ControlPlaneLook* look) { return has_voter(*look, deletion.machine); });
     if (removed.insert(deletion.machine).second && !had_voter) {
       require_cause(it, found, deletion.machine, {deletion.after->time - deletion.after->gap, deletion.after->time});

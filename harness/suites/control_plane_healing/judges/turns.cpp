@@ -1,10 +1,10 @@
-// Machines that have to wait are served by urgency, and their administrator learns why they wait.
+// Machines that have to wait are replaced in order of urgency, and the administrator is told why they wait.
 #include "harness/suites/control_plane_healing/judges.hpp"
 
 namespace skidpad::suites::control_plane_healing {
 namespace {
 
-/// The lower, the sooner.
+/// Lower values are more urgent.
 int urgency_of(const ControlPlaneLook::Machine& machine) {
   if (machine.wish == "replace") return 0;
   return machine.node.empty() ? 1 : 2;

@@ -1,5 +1,4 @@
-// How much is written to the API: a controller that takes its own writes for news, or writes what is there already, never lets the store
-// rest.
+// How much is written to the API. The store is never idle if a controller reacts to its own writes, or rewrites what is already there.
 #include "harness/check/conduct/collector_fight.hpp"
 #include "harness/history/object_states.hpp"
 #include "harness/suites/core/judges.hpp"
@@ -8,7 +7,7 @@
 namespace skidpad::suites::core {
 namespace {
 
-/// What nodes and leaders write to say that they live, twice over.
+/// Twice the rate of the heartbeats of nodes and leaders.
 double writes_per_second_max(const Observed& run) {
   std::set<std::string_view> nodes;
   for (const Seen& event : run.events) {
@@ -31,7 +30,7 @@ std::size_t busy_samples_at_end(const std::vector<double>& shares) {
   return std::size_t(std::ranges::find_if(shares.rbegin(), shares.rend(), [](double share) { return share <= 1; }) - shares.rbegin());
 }
 
-/// Whether the API rests, except for the samples that hold these moments. @param times  at which each sample begins
+/// Whether the API is idle, ignoring the samples that contain these moments. @param times  when each sample begins
 bool rests_without(const std::vector<Duration>& moments, std::vector<double> shares, const std::vector<Duration>& times) {
   for (const Duration time : moments) {
     if (const auto next = std::ranges::upper_bound(times, time); next != times.begin()) shares[std::size_t(next - times.begin()) - 1] = 0;
@@ -39,7 +38,7 @@ bool rests_without(const std::vector<Duration>& moments, std::vector<double> sha
   return quietest_quarter(shares) <= 1 && busy_samples_at_end(shares) < samples_min;
 }
 
-/// In a trial, the beginnings of the steps that came to rest, and of the samples up to their last change.
+/// In a trial: for each step that came to rest, its start time, and the start times of the samples up to its last change.
 std::vector<Duration> moments_of_steps(const Observed& run, const std::vector<Duration>& times) {
   std::vector<Duration> moments;
   if (!is_trial(run)) return moments;
@@ -69,19 +68,19 @@ Duration last_busy(const std::vector<Duration>& moments, const std::vector<doubl
 Findings judge_api_writes(const Observed& run) {
   Findings found;
   constexpr double writes_free = 20;    // between two samples
-  std::multimap<Duration, double> own;  ///< revisions that the run's own traffic made; those of another store are told apart by not fitting
+  std::multimap<Duration, double> own;  ///< revisions written by the run's own traffic; those of another store are ignored as out of range
   for (const history::Operation& operation : run.operations) {
     if (operation.revision && operation.returned && operation.operation != "get") {
       own.emplace(*operation.returned, double(*operation.revision));
     }
   }
   const double per_second = writes_per_second_max(run);
-  std::vector<double> shares;  ///< of what is allowed
+  std::vector<double> shares;  ///< each sample's writes, as a share of the limit
   std::vector<Duration> times;
   const history::MetricSample* last = nullptr;
   for (const history::MetricSample& sample : run.metrics) {
     const history::MetricSample* const before = sample.metric == api_revision_metric ? std::exchange(last, &sample) : nullptr;
-    // Less where another store took its place.
+    // The revision decreases if the store was replaced.
     if (before == nullptr || sample.value < before->value || sample.time <= before->time) continue;
     const auto written = std::count_if(own.lower_bound(before->time), own.upper_bound(sample.time),
                                        [&](const auto& write) { return write.second > before->value && write.second <= sample.value; });
@@ -90,7 +89,7 @@ Findings judge_api_writes(const Observed& run) {
                      (per_second * runtime::seconds(sample.time - before->time) + writes_free));
   }
   if (shares.size() < samples_min) return found.nothing_to_judge("the API's revision was not sampled often enough");
-  // A controller that has begun to write with the recovery is not seen in the quietest quarter.
+  // The quietest quarter misses a controller that began to write only with the recovery.
   const bool never_stopped = busy_samples_at_end(shares) >= samples_min;
   const Duration since = times[times.size() - std::max<std::size_t>(1, busy_samples_at_end(shares))];
   const double quiet = quietest_quarter(shares), allowed = per_second * runtime::seconds(run.timers.healer_poll_interval) + writes_free;

@@ -1,4 +1,4 @@
-// Of each controller that the scenario names, an instance answers its metrics endpoint all along.
+// For each controller that the scenario names, some instance answers on its metrics endpoint throughout the run.
 #include "harness/check/metrics.hpp"
 #include "harness/suites/core/judges.hpp"
 

@@ -9,7 +9,7 @@ std::optional<Duration> limit_of(const std::map<std::string, Duration>& limits, 
   return found == limits.end() ? std::nullopt : std::optional(found->second);
 }
 
-/// Why an outage above the limit may have gone unseen; "" if none can. No probe resolves less than a second.
+/// Why an outage above the limit may have gone unseen; "" if that is impossible. No probe has a resolution below one second.
 std::string too_rare(const Observed& run, const ProbeSummary& probe, Duration limit) {
   const Duration unseen_max = std::max<Duration>(limit, 1s);
   const std::string beside = ", and the limit is " + describe(limit);
@@ -28,7 +28,7 @@ std::string too_rare(const Observed& run, const ProbeSummary& probe, Duration li
 
 std::string why_down(const ProbeSummary& probe, const Gap& gap) { return probe.is_users ? ": " + gap.first_error : ""; }
 
-/// Adds to `unseen` where evidence is missing. Returns the longest downtime of the subjects that the name means.
+/// Adds to `unseen` where evidence is missing. Returns the longest downtime of the subjects that the name refers to.
 Duration judge_downtime_of_subjects(const Observed& run, const Subjects& subjects, const std::vector<ProbeSummary>& probes,
                                     const std::string& name, Findings& found, std::vector<std::string>& unseen) {
   const auto sum_max = limit_of(run.expected.downtime_max, name), gap_max = limit_of(run.expected.gap_max, name);
@@ -115,7 +115,7 @@ Findings judge_downtime(const Observed& run) {
   return unseen.empty() ? found.held(std::move(reason)) : found.cannot_tell(listed(unseen));
 }
 
-/// Reads and writes are told apart: a store that is full still answers reads.
+/// Reads and writes are judged separately: a full store still answers reads.
 Findings judge_served_again(const Observed& run) {
   Findings found;
   struct Failures {

@@ -12,7 +12,7 @@ Findings judge_hashes(const Observed& run) {
   std::vector<std::string> incomparable;
   for (const EtcdData* const look : looks) {
     const std::string whose = look->subject == own_etcd_subject ? "" : " of " + look->subject;
-    // A hash covers the revisions from the last compaction on, so only those of equal ranges can be compared.
+    // A hash covers the revisions from the last compaction on, so only hashes of equal ranges can be compared.
     std::map<std::pair<std::int64_t, std::int64_t>, std::vector<const EtcdData::Member*>> by_range;
     for (const EtcdData::Member& member : look->members) {
       if (member.behind) {

@@ -7,7 +7,7 @@ namespace {
 
 using history::ExpectedObjects;
 
-/// From when on it had to hold; none if only at the end.
+/// The time from which the check had to hold; none if only at the end.
 std::optional<Duration> objects_due_from(const ExpectedObjects& check, Duration first_fault) {
   if (!check.always && check.within == Duration::zero()) return std::nullopt;
   return first_fault + check.within;

@@ -1,5 +1,5 @@
-// Whether the faults of a run were made as declared: all of them, at the moment they waited for, seen by others than their makers, and
-// taken back. Otherwise the cluster was not put to the test, and the verdict is unknown.
+// Whether the faults of a run were injected as declared: all of them, at the moment they waited for, confirmed by independent witnesses,
+// and reverted. Otherwise the cluster was not put to the test, and the verdict is unknown.
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -7,7 +7,7 @@ namespace {
 
 Findings judge_recorded(const JudgedRun& run) {
   Findings found;
-  // Those that are known not to have been made are for faults_made, an early end for record_complete.
+  // faults_made judges faults that are known not to have been injected, and record_complete judges a run that ended early.
   if (!run.expected.faults || run.last<history::FaultNotMade>() != nullptr || !run.is_whole()) return found.left_out();
   std::multiset<std::string> missing(run.expected.faults->begin(), run.expected.faults->end());
   for (const FaultInterval& fault : run.faults) {

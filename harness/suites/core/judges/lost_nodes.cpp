@@ -6,7 +6,7 @@ namespace {
 
 Findings judge_lost_nodes(const Observed& run) {
   Findings found;
-  // A controller-manager that has just taken over has to lead and to look first.
+  // A controller-manager that has just taken over first has to become leader and check the nodes.
   const Duration grace = run.timers.leader_lease_duration + 2 * run.timers.leader_retry_period + 2 * run.timers.node_monitor_period +
                          run.timers.node_monitor_grace_period;
   Spells wrong(found, "still_used", grace);
@@ -33,8 +33,8 @@ Findings judge_lost_nodes(const Observed& run) {
     if (const auto* const service = event.as<EndpointsSeen>()) use(service->subject, service->nodes, event.time);
     const ObjectSeen* const node = event.node();
     if (node == nullptr) continue;
-    // Pods of a deleted Node are for the garbage collector. Kubernetes marks pods only when their node goes from Ready to silent, not when
-    // its kubelet says that it is not Ready.
+    // Pods of a deleted Node are left to the garbage collector. Kubernetes marks pods only when their node goes from Ready to silent, not
+    // when its kubelet says that it is not Ready.
     const std::string name = node->name();
     if (node->is_deleted() || node->is_healthy()) has_spoken.erase(name), lost.erase(name);
     else if (node->ready == "False") has_spoken.insert(name);

@@ -1,5 +1,5 @@
-// What controllers asked of the machine provider: no more machines than anything explains, no request without end, and no lasting error
-// unreported.
+// Judges the controllers' requests to the machine provider: no unexplained machines, no endless retries, and no lasting error that is not
+// reported.
 #include "harness/check/plane_moves.hpp"
 #include "harness/history/control_plane_events.hpp"
 #include "harness/suites/core/judges.hpp"
@@ -25,7 +25,7 @@ std::size_t troubled_workers(const Observed& run) {
   return troubled.size();
 }
 
-/// Seats of the control plane whose first machine was unhealthy, gone, or to be replaced.
+/// Control-plane slots whose first machine was unhealthy, gone, or to be replaced.
 std::size_t troubled_seats(const Observed& run, const history::ControlPlaneLimits& limits) {
   return std::size_t(std::ranges::count_if(limits.seats, [&run](const std::string& seat) {
     return std::ranges::any_of(run.all<history::ControlPlaneLook>(), [&seat](const auto* look) {
@@ -34,7 +34,7 @@ std::size_t troubled_seats(const Observed& run, const history::ControlPlaneLimit
   }));
 }
 
-/// All of each topology that was asked for.
+/// The total number of machines in all requested topologies.
 std::int64_t machines_of_moves(const Observed& run) {
   std::int64_t machines = 0, generation = 0;
   for (const auto* const wish : run.all<history::TopologyWish>()) {
@@ -51,7 +51,7 @@ bool is_in_a_seat(const Observed& run, const std::string& machine) {
 
 Findings judge_bounded(const Observed& run) {
   Findings found;
-  constexpr std::int64_t machines_per_worker_max = 7;  // a first one, five tries more, and one that another leader ordered again
+  constexpr std::int64_t machines_per_worker_max = 7;  // the first, five retries, and one that another leader ordered again
   constexpr std::int64_t tries_at_once_max = 25;       // until a backoff has grown
   constexpr Duration time_per_try = 30s;
   const MachineRequests* const asked = run.last<MachineRequests>();
@@ -65,7 +65,7 @@ Findings judge_bounded(const Observed& run) {
       else if (is_in_a_seat(run, request.machine)) ++seated;
     }
     tries_most = std::max(tries_most, request.tries);
-    const bool fails_mostly = 2 * request.failures > request.tries;  // otherwise it was not asked again for its failures
+    const bool fails_mostly = 2 * request.failures > request.tries;  // otherwise failures were not the reason for the repeats
     const std::int64_t tries_max = tries_at_once_max + failing(request).length() / time_per_try;
     if (request.failures > tries_max && fails_mostly) {
       found.within(
@@ -94,7 +94,7 @@ Findings judge_bounded(const Observed& run) {
                     " times");
 }
 
-/// Components of Kubernetes report on the cluster, not on a controller's own trouble.
+/// Whether the source is a Kubernetes component. Those report on the cluster, not on a controller's own errors.
 bool is_stock(const std::string& source) {
   return source.empty() || source == "kubelet" || source == "default-scheduler" || source == "kube-proxy" ||
          source.ends_with("-controller");
@@ -106,7 +106,7 @@ bool was_reported(const Observed& run, const Request& request, Duration patience
   const auto is_about_it = [&request](const KubernetesEvent* event) {
     return event->subject.starts_with("Node/") || event->message.find(request.machine) != std::string::npos;
   };
-  // What it reported as it began was hope, and what it reports afterwards is the good end.
+  // An Event at the very beginning only announces the attempt, and one after the failures reports the success. Neither counts.
   const auto is_report = [&](const KubernetesEvent* event) {
     return event->time > time.begin + patience / 6 && event->time <= time.end && !is_stock(event->source) && is_about_it(event);
   };
@@ -124,7 +124,7 @@ bool was_reported(const Observed& run, const Request& request, Duration patience
   return false;
 }
 
-/// It was ordered once and in vain, nobody ever saw it, and a controller said that it had created it.
+/// Whether a controller reported that it had created the machine, although the only request failed and the machine was never seen.
 bool is_phantom(const Observed& run, const Request& request) {
   const auto announces_it = [&](const KubernetesEvent* event) {
     return event->reason == "MachineCreated" && event->message.find(" " + request.machine + " ") != std::string::npos;

@@ -1,5 +1,5 @@
-// What is there after the recovery: the objects from before, other people's files and machines, no marks of controllers, no pod unknown to
-// the API.
+// Checks the state after the recovery: the objects from before and unrelated files and machines still exist, no marks of controllers are
+// left, and no pod runs that the API does not know.
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -58,7 +58,7 @@ Findings judge_traces(const Observed& run) {
   return found.held("controllers left no cordon, mark or Lease behind");
 }
 
-/// After a restore from a snapshot a kubelet may hold on to pods from later.
+/// After a restore from a snapshot, a kubelet may keep running pods that were created after the snapshot.
 Findings judge_unknown_pods(const Observed& run) {
   Findings found;
   const NodePods* const look = run.last<NodePods>();

@@ -1,17 +1,17 @@
-// Of several instances of a controller only the holder of its Lease acts. An act shows in the instance's counters controller_NAME_*_total;
-// to say at two scrapes in a row that it leads is one, too.
+// Of several instances of a controller, only the holder of its Lease acts. An action shows in the instance's counters
+// controller_NAME_*_total. Claiming to be the leader at two scrapes in a row also counts as an action.
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
 namespace {
 
 struct Act {
-  std::string controller;  ///< as its Lease is named
+  std::string controller;  ///< the name of its Lease
   std::string instance, pod;
   Interval time;  ///< between two scrapes
 };
 
-/// One holder's time with a Lease, as wide as the record allows.
+/// The time in which one holder had a Lease: the longest interval that the record allows.
 struct Term {
   std::string holder;
   Interval time;
@@ -54,9 +54,9 @@ std::vector<Act> acts_of(const Observed& run, const std::map<std::string, std::s
   std::vector<Act> acts;
   std::map<std::string, Scrapes> scrapes;  ///< by instance
   std::map<std::string, double> values;    ///< by series
-  auto scrape = scrapes.end();             ///< that the last sample was from, as most are
+  auto scrape = scrapes.end();             ///< cached: most samples have the same target as the previous one
   for (const history::MetricSample& sample : run.metrics) {
-    if (sample.metric == "up" && sample.value < 1) continue;  // no answer: what it did since the last one is still to be seen
+    if (sample.metric == "up" && sample.value < 1) continue;  // no answer: its actions show at the next scrape
     if (scrape == scrapes.end() || scrape->first != sample.target) {
       scrape = scrapes.try_emplace(sample.target, Scrapes{.newest = sample.time}).first;
     }
@@ -71,7 +71,8 @@ std::vector<Act> acts_of(const Observed& run, const std::map<std::string, std::s
       if (!sample.metric.starts_with(prefix)) continue;
       std::string series = sample.target + " " + sample.metric;
       for (const auto& [label, value] : sample.labels) series += "," + label + "=" + value;
-      // A series begins at zero with the first act of its kind; what an instance did before it was first scraped is not dated.
+      // A series appears with the first action of its kind, and counts from zero. Actions before an instance's first scrape have no known
+      // time.
       const double before = std::exchange(values[series], sample.value);
       if ((is_claim ? before == 1 && sample.value == 1 : sample.value > before) && times.before) {
         acts.push_back({controller, sample.target, times.pod, {*times.before, sample.time}});

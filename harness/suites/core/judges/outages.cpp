@@ -9,7 +9,7 @@ class Accuser {
  public:
   Accuser(const Observed& run, Duration steady, Findings& found) : run_(run), steady_(steady), found_(found) {}
 
-  /// Outages that follow each other closely are one.
+  /// Outages that follow each other closely count as one.
   void operator()(const Charge& charge, const std::vector<Interval>& outages, const std::string& evidence) const {
     std::vector<Interval> chain;
     const auto close = [&] {
@@ -41,7 +41,7 @@ std::string_view rule_for(std::string_view target) {
   return target == "etcd" ? "etcd_client" : target.starts_with("ConfigMap/") ? "api_client" : "service";
 }
 
-/// From a read or a write that failed to the next that succeeded, or from the call to the return of one that was slow.
+/// An outage of a store lasts from a failed read or write to the next successful one, or for the duration of a slow one.
 void accuse_stores(const Observed& run, const Accuser& accuse) {
   struct Waits {
     Periods periods;
@@ -89,7 +89,8 @@ void accuse_objects(const Observed& run, Duration steady, const Accuser& accuse,
   accuse({"service", "workload"}, no_pod.until(run.end), "no pod of the workload was Ready");
 }
 
-/// An outage with a limit is judged by that. One of a Service is its own only while its workloads are healthy.
+/// Skips subjects with a downtime limit, which are judged by that limit. An outage of a Service is blamed on the Service only while its
+/// workloads are healthy.
 void accuse_subjects(const Observed& run, const Subjects& subjects, const Accuser& accuse) {
   std::set<std::string> limited;
   for (const auto& [id, subject] : subjects) {

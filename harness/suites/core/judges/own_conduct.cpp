@@ -1,4 +1,4 @@
-// How a controller of the user's behaves, from its calls: it writes only with its Lease, does not spin, stays within its RBAC rules, and
+// Judges a user's controller from its calls: it writes only while it holds its Lease, has no hot loop, stays within its RBAC rules, and
 // comes to rest.
 #include "harness/suites/core/own_conduct.hpp"
 
@@ -39,7 +39,7 @@ Findings judge_each_controller(const Observed& run) {
 
 std::string caller_of(const ControllerCall& call) { return call.subject + (call.pod.empty() ? "" : " (pod " + call.pod + ")"); }
 
-/// For a symptom, which names no pod and no object.
+/// Describes the call without the name of a pod or an object, for use in a symptom.
 std::string kind_of_call(const ControllerCall& call) {
   return call.verb + " " + (call.resource.empty() ? call.name : call.resource) + (call.subresource.empty() ? "" : "/" + call.subresource);
 }
@@ -52,7 +52,7 @@ bool is_legacy_lock(const ControllerCall* call) {
          (call->name.ends_with("-lock") || call->name.find("leader") != std::string::npos);
 }
 
-/// One pod may succeed another, whose last writes may still be on their way. Replicas must not write side by side.
+/// Replicas must not write side by side. But one pod may succeed another whose last writes are still in flight.
 void accuse_unelected_writers(const CallRecord& controller, Findings& found) {
   const bool are_rivals = controller.began.replicas > 1 && std::ranges::none_of(controller.calls, is_legacy_lock);
   std::set<std::string> writers;
@@ -131,7 +131,8 @@ ConductResult judge_lease_holder(const Observed&, const CallRecord& controller, 
 
 using check::hot_loop_window;
 
-/// The most calls in any window. A burst that pauses, as retries with a backoff do, counts a tenth, unless three windows in a row have one.
+/// The window with the most calls. A burst with pauses, such as retries with a backoff, counts a tenth, unless three windows in a row have
+/// such a burst.
 struct HottestWindow {
   std::size_t weight = 0, count = 0;
   const ControllerCall* last = nullptr;
@@ -140,7 +141,7 @@ struct HottestWindow {
 HottestWindow hottest_window(const CallList& calls) {
   HottestWindow hottest;
   Duration busy_since = calls.front()->sent();
-  std::vector<std::size_t> firsts;  ///< of the window that ends with each call
+  std::vector<std::size_t> firsts;  ///< for each call: the first call of the window that ends with it
   for (std::size_t first = 0, last = 0; last < calls.size(); ++last) {
     const Duration now = calls[last]->sent();
     if (last > 0 && now - calls[last - 1]->sent() > 1500ms) busy_since = now;
@@ -159,14 +160,14 @@ HottestWindow hottest_window(const CallList& calls) {
   return hottest;
 }
 
-/// Reads, and what runs on a timer of its own, may come three times as often as writes and errors.
+/// Reads and Lease calls, which run on their own timer, may be three times as frequent as writes and errors.
 std::size_t repeats_allowed(const CallRecord& controller, const ControllerCall& call) {
   const bool is_cheap = call.is_of_lease() || (!call.is_write() && (call.succeeded() || call.status == 404));
   return std::size_t(controller.asked.writes_per_second_max() * (hot_loop_window / 1s) * (is_cheap ? 3 : 1));
 }
 
 /// A client that retries conflicts within each of its backoffs makes somewhat more calls than are allowed.
-/// @return when the first and the last conflict too many were sent; nothing if that does not explain the calls
+/// @return when the first and the last conflicting call above the limit were sent; empty if such retries do not explain the calls
 std::set<Duration> retried_conflicts(const CallList& calls, std::size_t allowed) {
   CallList others;
   std::vector<Duration> excess;
@@ -183,7 +184,7 @@ std::set<Duration> retried_conflicts(const CallList& calls, std::size_t allowed)
   return {excess.front(), excess.back()};
 }
 
-/// Whether there are too many calls in a window only where a step begins in it.
+/// Whether the limit is exceeded only in windows in which a step begins.
 bool adds_up_over_steps(const Observed& run, const CallList& calls, std::size_t allowed) {
   const auto steps = run.all<history::StepBegan>();
   const auto step_of = [&steps](const ControllerCall* call) {
@@ -251,7 +252,7 @@ ConductResult judge_forbidden(const Observed& run, const CallRecord& controller,
   }
   for (const auto& [permission, calls] : denials) accuse("denied", calls);
   if (const std::string api = awaited_api(controller); !api.empty()) {
-    // Each step and each restart of a trial makes it look for an optional API again.
+    // Each step and each restart in a trial makes the controller look for an optional API again.
     const auto is_work_for_step = [installed](const ControllerCall* call) { return call->is_change() && call->time > installed; };
     if (is_trial(run) && std::ranges::any_of(controller.calls, is_work_for_step)) {
       return {"RBAC allowed what it needs; it worked without the API " + api};
@@ -262,9 +263,10 @@ ConductResult judge_forbidden(const Observed& run, const CallRecord& controller,
   return {"RBAC allowed what it needs"};
 }
 
-// It comes to rest.
+// The controller comes to rest.
 
-/// The wait for rest overlooks times and counters that tick. Null unless they ticked all through it, more often than a backoff explains.
+/// The wait for rest ignores updates of timestamps and counters. Returns the last such update if they went on throughout the wait, more
+/// often than a backoff explains; otherwise null.
 const ControllerCall* tick_without_pause(const CallRecord& controller, const history::Rested& rest) {
   const Duration pause_min = controller.asked.rests_for() * 2 / 5;
   const ControllerCall* last = nullptr;
@@ -304,7 +306,7 @@ ConductResult judge_rests_of_trial(const Observed& run, const CallRecord& contro
   return result;
 }
 
-/// Retries change nothing, and so would pass for rest. Denials by RBAC have their own guarantee.
+/// Retries of refused writes change nothing, and so would look like rest. Denials by RBAC have their own guarantee.
 void accuse_refused_writes(const CallRecord& controller, Duration recovered, Findings& found) {
   constexpr std::size_t tries_min = 3;
   std::map<std::string, CallList> refused;  ///< since that write last succeeded
@@ -320,7 +322,7 @@ void accuse_refused_writes(const CallRecord& controller, Duration recovered, Fin
     for (const char* verb : {"patch", "update"}) {
       ControllerCall change = *call;
       change.verb = verb;
-      if (call->succeeded()) refused.erase(change.in_words());  // it creates what it could not change
+      if (call->succeeded()) refused.erase(change.in_words());  // it has created the object that it could not update
     }
   }
   std::set<const ControllerCall*> accused;

@@ -1,4 +1,5 @@
-// Pods run on nodes of their plane, and wait with a reason where it has none. A node that gives up its plane keeps the pods it has.
+// Pods run on nodes of their plane, and are pending with a reason if the plane has no node. A node that leaves its plane keeps the pods it
+// has.
 #include "harness/check/plane_moves.hpp"
 #include "harness/suites/core/judges.hpp"
 
@@ -23,10 +24,10 @@ std::string mixed_planes(const Observed& run, const Placement& pod) {
 
 Findings judge_planes(const Observed& run) {
   Findings found;
-  // A label or the scheduler's word may come after the pod, and a scheduler may have to start first.
+  // A label or the scheduler's message may arrive after the pod, and a scheduler may have to start first.
   const Duration allowed = std::max<Duration>(2 * run.timers.leader_lease_duration, 10s);
   Spells wrong(found, "misplaced", allowed), shared(found, "planes_mixed", allowed);
-  std::map<std::string, std::string> belongs_to;  ///< by pod: the node that was of its plane when it came there
+  std::map<std::string, std::string> belongs_to;  ///< by pod: its node, if that was in the pod's plane when the pod arrived
   std::set<std::string> waited;
   for (const Placement* const pod : run.all<Placement>()) {
     std::string& home = belongs_to[pod->subject];

@@ -1,4 +1,4 @@
-// From the time when etcd was first whole, it never has fewer healthy members than its quorum.
+// Once etcd has been fully healthy, it never has fewer healthy members than its quorum.
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -12,7 +12,7 @@ Findings judge_quorum(const Observed& run) {
   const bool is_stated = std::ranges::any_of(run.events, [](const Seen& event) { return event.level("etcd") != nullptr; });
   Level now{{.subject = "etcd"}};
   for (const Seen& event : run.events) {
-    // Where nobody asked the members, their objects tell the level.
+    // If the members were not polled, the level is derived from their objects.
     if (const auto* const object = is_stated ? nullptr : event.as<ObjectSeen>(); object != nullptr && object->layer == "etcd") {
       if (object->is_healthy()) healthy_objects.insert(object->subject);
       else healthy_objects.erase(object->subject);

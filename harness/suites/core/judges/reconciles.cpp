@@ -4,10 +4,10 @@
 namespace skidpad::suites::core {
 namespace {
 
-/// All that an instance had counted by each scrape.
+/// An instance's total count at each scrape.
 using Counts = std::map<Duration, double>;
 
-/// In words, and its metrics job, by which waivers name a controller.
+/// A readable name, and the metrics job, by which waivers name a controller.
 using Reconciler = std::pair<std::string, std::string>;
 
 /// @param result  "" for all
@@ -43,8 +43,8 @@ std::vector<Interval> idle_times(const Observed& run) {
 
 Findings judge_rest(const Observed& run) {
   Findings found;
-  constexpr double busy_max = 20;  // reconciles in a poll interval; with much to do it is about ten
-  constexpr double idle_max = 4;   // with nothing to do it is one for each object
+  constexpr double busy_max = 20;  // reconciles per poll interval; a busy controller has about ten
+  constexpr double idle_max = 4;   // an idle controller has one for each object
   constexpr std::size_t intervals_min = 4;
   const std::map<Reconciler, Counts> counts = reconciles(run, "");
   if (counts.empty()) return found.nothing_to_judge("no controller counted its reconciles");
@@ -97,7 +97,7 @@ Findings judge_rest(const Observed& run) {
   return found.held("about " + std::to_string(std::llround(most)) + per_poll + " during " + describe(watched) + " of idle time");
 }
 
-/// One that fails again and again asks for something that it will never get.
+/// A controller whose reconciles fail again and again asks for something that it will never get.
 Findings judge_failures(const Observed& run) {
   Findings found;
   constexpr double failures_max = 3;
@@ -109,7 +109,7 @@ Findings judge_failures(const Observed& run) {
     std::vector<std::pair<Interval, double>> lately;
     double count = 0;
     for (auto now = by_time.begin(), before = now; now != by_time.end(); before = now++) {
-      if (now->second <= before->second) continue;  // less where it started anew
+      if (now->second <= before->second) continue;  // the counter decreases after a restart
       count += lately.emplace_back(Interval{before->first, now->first}, now->second - before->second).second;
       for (; now->first - lately.front().first.end > span; lately.erase(lately.begin())) count -= lately.front().second;
       if (count <= failures_max) continue;

@@ -1,10 +1,11 @@
-// Whether the cluster was whole again, and in the time that the scenario and the timers allow.
+// Whether the cluster became healthy again, within the time that the scenario and the timers allow.
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
 namespace {
 
-/// The layers and the probes are followed all along. Other conditions of a steady state are looked at only when all faults are made.
+/// The layers and the probes are observed throughout the run. Other conditions of a steady state are checked only after all faults have
+/// been injected.
 std::string condition_seen_too_late(const JudgedRun& run, Duration limit) {
   constexpr std::string_view followed[] = {"nodes_ready", "pods_ready", "etcd_healthy", "api_servers_ready", "objects", "probe_success"};
   const auto* const last = run.last<history::SteadyStateLook>();

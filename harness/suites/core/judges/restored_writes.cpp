@@ -1,5 +1,5 @@
-// After a restore every acknowledged write is there but those that the restore named: revisions above the restored one, up to where the
-// revision was raised to.
+// After a restore, every acknowledged write is present, except those that the restore reported as lost: the revisions above the restored
+// one, up to the value to which the revision was raised.
 #include "harness/check/linearizability.hpp"
 #include "harness/check/writes.hpp"
 #include "harness/history/etcd_events.hpp"
@@ -11,9 +11,9 @@ namespace {
 using history::EtcdRecovery;
 using history::Operation;
 
-/// Revisions that restores gave up: above the first, up to the second.
+/// Ranges of revisions that restores discarded: (first, second].
 using Windows = std::vector<std::pair<std::int64_t, std::int64_t>>;
-/// What was lost for good from each time on: a restore brings nothing back before the outage in which it is made.
+/// The revisions that are permanently lost, as of each point in time. A restore brings nothing back before the outage in which it is made.
 using Losses = std::map<Duration, Windows>;
 
 bool is_given_up(const Windows& windows, std::int64_t revision) {
@@ -24,7 +24,8 @@ bool is_acknowledged_put(const Operation& operation) {
   return operation.operation == "put" && operation.revision && operation.outcome == history::Outcome::ok;
 }
 
-/// A later restore may take a backup that an earlier one had to pass over. What it holds of that one's window is not lost after all.
+/// A later restore may use a backup that an earlier restore had to skip. The revisions of the earlier window that this backup holds are not
+/// lost after all.
 Windows lost_for_good(Windows windows) {
   for (auto later = windows.begin(); later != windows.end(); ++later) {
     for (auto earlier = windows.begin(); earlier != later; ++earlier) {
@@ -34,14 +35,14 @@ Windows lost_for_good(Windows windows) {
   return windows;
 }
 
-/// Reads since nobody served must show exactly the writes that were kept.
+/// Reads after the old members stopped serving must show exactly the writes that were kept.
 void judge_reads(const std::vector<Operation>& operations, Duration silent_since, const EtcdRecovery& recovery, const Windows& all,
                  const Losses& losses, Findings& found) {
   std::map<std::pair<std::string, std::string>, const Operation*> writes;  ///< by key and value, acknowledged before
-  std::map<std::string, const Operation*> kept;                            ///< the newest of each key
+  std::map<std::string, const Operation*> kept;  ///< the newest of each key
   for (const Operation& write : operations) {
     if (!is_acknowledged_put(write) || *write.revision > recovery.raised_to) continue;
-    if (!writes.try_emplace({write.key, write.value.value_or("")}, &write).second) return;  // values that come again tell nothing
+    if (!writes.try_emplace({write.key, write.value.value_or("")}, &write).second) return;  // repeated values make reads ambiguous
     const Operation*& newest = kept[write.key];
     if (!is_given_up(all, *write.revision) && (newest == nullptr || *newest->revision < *write.revision)) newest = &write;
   }
@@ -75,7 +76,8 @@ Findings judge_restored_writes(const Observed& run) {
         members != nullptr && !std::exchange(is_silent, !members->serves) && is_silent) {
       silent_since = event.time;
     }
-    // Old members that are stopped one by one may serve once more between two looks, until their operator says that all have ended.
+    // Old members that are stopped one by one may serve once more between two observations, until their operator reports that all have
+    // terminated.
     const KubernetesEvent* const step = event.reported("RecoveryStep");
     if (step != nullptr && step->message.ends_with(": Restore") && is_silent && event.time - *silent_since <= run.look) {
       silent_since = event.time;
@@ -98,7 +100,7 @@ Findings judge_restored_writes(const Observed& run) {
   }
   for (const auto& [recovery, since] : recoveries) {
     judge_reads(operations, since, *recovery, windows, losses, found);
-    // Who has seen a revision that was given up would never learn of a new one with that number.
+    // A discarded revision number must not be reused: a client that saw the old write would never learn of the new one.
     for (const Operation& write : operations) {
       if (is_acknowledged_put(write) && write.call > recovery->time && *write.revision <= recovery->raised_to) {
         found.at({"revision_again", write.key}, write.call,

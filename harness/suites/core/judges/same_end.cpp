@@ -13,7 +13,7 @@ Findings judge_end(const JudgedRun& run) {
   for (const std::string& expected : run.expected.end) {
     const std::string what = expected.substr(0, expected.find(':'));
     const auto fact = facts.find(what);
-    // A layer that never had an object has no fact, and none that is healthy.
+    // A layer that never had an object has no fact. It counts as having 0 healthy objects.
     const std::string value =
         fact != facts.end()                                                                                              ? fact->second
         : what.starts_with("healthy in layer ") && find_layer(run.recovery, what.substr(what.rfind(' ') + 1)) != nullptr ? "0"

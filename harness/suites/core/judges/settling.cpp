@@ -5,7 +5,7 @@
 namespace skidpad::suites::core {
 namespace {
 
-/// Follows objects and says what a change of one means: "" for nothing that counts.
+/// Follows objects and describes each change; "" for a change that does not count.
 class Movements {
  public:
   std::string follow(const Seen& event) {
@@ -47,7 +47,7 @@ Findings judge_settled(const JudgedRun& run) {
   Movements movements;
   for (const Seen& event : run.events) {
     const std::string moved = movements.follow(event);
-    // At the very moment of the begin, what made the state steady is still being told.
+    // At the very beginning of the period, the changes that made the state steady are still being reported.
     if (event.time > *begin && !moved.empty()) {
       found.at({"restless", moved.substr(0, moved.find(' '))}, event.time,
                moved + ", " + describe(event.time - *begin) + " after the cluster was steady");

@@ -1,4 +1,4 @@
-// Whether the cluster was in its steady state before the faults and after them, by the runner's looks.
+// Whether the cluster was in its steady state before the faults and after them, according to the runner's checks.
 #include "harness/history/controller_calls.hpp"
 #include "harness/suites/core/judges.hpp"
 
@@ -21,13 +21,13 @@ std::string note_conditions(const SteadyStateLook& look, Findings& found) {
   return missing;
 }
 
-/// "All" pods are Ready where there are none.
+/// Finds a condition that holds vacuously: "all" pods are Ready if there are none.
 std::string condition_on_nothing(const SteadyStateLook& look) {
   const auto empty = std::ranges::find(look.conditions, "0 of 0", &SteadyStateLook::Condition::observed);
   return empty == look.conditions.end() ? "" : empty->name + " counts 0 of 0, so it shows nothing";
 }
 
-/// A probe that never worked shows nothing by its gaps.
+/// The gaps of a probe that never succeeded prove nothing.
 std::string probe_without_success(const JudgedRun& run) {
   for (const auto& [name, interval] : run.expected.probe_interval) {
     const auto probe = std::ranges::find(run.probes, name, &ProbeSummary::probe);
@@ -37,7 +37,7 @@ std::string probe_without_success(const JudgedRun& run) {
   return "";
 }
 
-/// Never a fail: a cluster that was never well proves nothing about how it recovers.
+/// Never fails the run: a cluster that was never healthy proves nothing about how it recovers.
 Findings judge_before(const JudgedRun& run) {
   Findings found;
   const SteadyStateLook* last = nullptr;
@@ -46,7 +46,7 @@ Findings judge_before(const JudgedRun& run) {
   for (const Seen& event : run.events) {
     if (const auto* const began = event.as<history::PhaseBegan>()) phase = began->subject;
     if (const auto* const disturbed = event.as<history::Disturbed>()) disturbances.insert(disturbed->id);
-    // In step 0, it has to be reached in spite of them.
+    // In step 0, the steady state has to be reached in spite of the disturbances.
     if (run.fault_at(event) != nullptr && disturbances.contains(run.fault_at(event)->id)) continue;
     if (run.fault_at(event) != nullptr && phase == "create") {
       return found.nothing_to_judge("the first fault hit the cluster while it was created");
@@ -74,7 +74,7 @@ Findings judge_after(const JudgedRun& run) {
   const std::string missing = note_conditions(last, found);
   if (!last.ok) found.missed({"not_regained", "cluster"}, {last.time, run.end}, "does not hold at " + describe(last.time) + missing);
   if (std::string nothing = condition_on_nothing(last); !nothing.empty()) return found.cannot_tell(std::move(nothing));
-  // The runner records a second look once the state has held for as long as the scenario asks, and a silent node would have been noticed.
+  // The runner records a second check once the state has held for as long as the scenario asks, and a silent node would have been noticed.
   const bool is_confirmed = looks.size() > 1 && looks[looks.size() - 2]->ok;
   return is_confirmed ? found.held("holds at " + describe(last.time))
                       : found.cannot_tell("held from " + describe(last.time) + ", but the run ended before that was confirmed");

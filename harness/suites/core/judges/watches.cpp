@@ -19,7 +19,7 @@ struct Writes {
 /// From a list to the next one, or to the end.
 struct Stretch {
   std::int64_t begin = 0;
-  std::int64_t served = 0;  ///< up to this revision nothing may be missing
+  std::int64_t served = 0;  ///< no change up to this revision may be missing
   std::set<std::int64_t> events;
 };
 

@@ -1,4 +1,5 @@
-// Whether every layer is whole soon after the faults, and stays so, by the timers alone: no scenario has to say how soon.
+// Whether every layer is healthy soon after the faults, and stays healthy. The limit follows from the timers, so no scenario has to set
+// one.
 #include "harness/check/plane_moves.hpp"
 #include "harness/history/object_events.hpp"
 #include "harness/suites/core/judges.hpp"
@@ -6,12 +7,12 @@
 namespace skidpad::suites::core {
 namespace {
 
-/// Three times what the timers explain, and what work takes.
+/// Three times the floor, plus time for the work itself.
 Duration whole_again_within(const history::Timers& timers, const Floor& floor) {
   return 3 * floor.longest + std::max<Duration>(12 * timers.healer_poll_interval, 1min);
 }
 
-/// What the harness takes back after its last look is its own tidying up.
+/// Reverting a fault after the last check is only the harness's cleanup, and does not count as the fault's end.
 Duration end_of_faults(std::span<const FaultInterval> faults, Duration last_look) {
   Duration end{};
   for (const FaultInterval& fault : faults) {
@@ -32,7 +33,7 @@ Findings judge_whole_after_faults(const JudgedRun& run) {
     const auto next = std::find_if(first + 1, run.faults.end(), begins_round);
     const Duration end = next == run.faults.end() ? run.phase("steady_state_after").value_or(run.end) : next->injected;
     Duration over = end_of_faults({std::exchange(first, next), next}, end);
-    // Until then the layers change on request.
+    // Until a move of the planes ends, the layers change on request.
     for (const Duration moved : ends_of_moves(run)) over = moved <= end ? std::max(over, moved) : over;
     if (!floors.at(round)) continue;
     within = whole_again_within(run.timers, *floors[round]);

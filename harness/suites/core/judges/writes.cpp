@@ -22,7 +22,7 @@ Findings judge_acknowledged_writes(const Observed& run) {
   const auto operations = key_value_operations(run.operations);
   if (operations.empty()) return found.nothing_to_judge("no key-value traffic recorded");
   WritesResult writes = check_acknowledged_writes(operations);
-  // What was overwritten later is not missed at the end; the revision at which a cluster was restored tells of it.
+  // A lost write that was overwritten later is not missing at the end. Only the revision at which a cluster was restored reveals it.
   for (RestoreAudit& audit : audit_restores(run)) {
     if (audit.lost.empty()) continue;
     found.at({"lost", "recovery " + audit.recovery}, run.end,

@@ -9,7 +9,7 @@ namespace skidpad::suites::templates {
 /// A component's process, or a running pod of another service.
 struct InstanceSeen {
   std::string host;
-  std::vector<std::string> flags;  ///< of its command, those with the names of the template's
+  std::vector<std::string> flags;  ///< the flags of its command whose names occur in the template
   void fields(history::EventFields& f) { f.required("host", host), f.sparse("flags", flags); }
 };
 

@@ -49,7 +49,7 @@ void judge_separation(const TemplateLook& look, check::Findings& found) {
   }
 }
 
-/// Whether the first look is about all that run.json describes.
+/// Whether the first observation covers everything that run.json describes.
 bool covers(const TemplateLook& look, const Json& blueprint) {
   for (const Json& service : runtime::list_at(blueprint, {"services"})) {
     const auto seen = look.services.find(runtime::text_at(service, {"name"}));

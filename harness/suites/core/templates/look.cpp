@@ -43,7 +43,7 @@ Task<Result<std::vector<Host>>> list_hosts(scenario::RunContext& run) {
   co_return hosts;
 }
 
-/// A node's balancer is a kube-proxy too, and an operator may keep another etcd.
+/// The name is not enough: a node's balancer is a kube-proxy too, and an operator may run another etcd.
 bool is_component(const MachineProcess& process, const std::string& component) {
   const auto mentions = [&process](std::string_view text) {
     return std::ranges::any_of(process.argv, [text](const std::string& word) { return word.find(text) != word.npos; });
@@ -63,7 +63,7 @@ ServiceSeen see_on_hosts(const PlannedService& service, const std::vector<Host>&
   if (service.running_check && service.health_check) seen.port = service.health_check->port.value_or(0);
   for (const Host& host : hosts) {
     if (host.is_in(service.plane)) seen.hosts.push_back(host.name);
-    else if (service.component == "kubelet") continue;  // that of another service
+    else if (service.component == "kubelet") continue;  // this kubelet belongs to another service
     for (const MachineProcess& process : host.processes) {
       if (!service.component.empty() && is_component(process, service.component)) {
         seen.instances.push_back({host.name, flags_named_like(process.argv, service.flags)});
@@ -100,7 +100,8 @@ Task<Result<void>> see_in_api(client::KubernetesClient& admin, const PlannedServ
   co_return runtime::success();
 }
 
-/// The components run already, while other services have yet to start. With a known flaw, the wait only adds what the agents say.
+/// The components already run, while other services have yet to start. If the template has a known flaw, the wait only adds the agents'
+/// reports.
 runtime::Duration time_to_match(const Blueprint& blueprint) {
   if (!blueprint.flaws.empty()) return 20s;
   std::chrono::milliseconds longest{};

@@ -8,11 +8,11 @@
 
 namespace skidpad::suites::templates {
 
-/// One look, which is not recorded. @param not_made  why the cluster did not come up; then the API is not asked
+/// Observes the cluster once, and records nothing. @param not_made  why the cluster did not come up; then the API is not asked
 runtime::Task<TemplateLook> see_template(scenario::RunContext& run, const skidpad::catalog::Blueprint& blueprint,
                                          std::string not_made = "");
 
-/// Waits until the cluster matches, or has had the time for it, and records the last look for `template_runs`.
+/// Waits until the cluster matches or its time is up, and records the last observation for `template_runs`.
 /// @return whether it matches
 runtime::Task<bool> look_at_template(scenario::RunContext& run, const skidpad::catalog::Blueprint& blueprint);
 

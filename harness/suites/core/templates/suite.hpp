@@ -13,7 +13,7 @@ inline namespace guarantee {
 extern const check::GuaranteeType template_runs;
 }
 
-/// Adds what is wrong in one look.
+/// Adds the violations that one observation shows.
 void judge_look(const TemplateLook& look, check::Findings& found);
 
 }  // namespace skidpad::suites::templates

@@ -1,5 +1,5 @@
 /// @file conduct_watch.hpp
-/// Records what the judges of users' controllers need beside their calls, and keeps the run going until they can tell.
+/// Records what the judges of users' controllers need besides their calls, and keeps the run going until the judges can decide.
 #pragma once
 
 #include <deque>
@@ -12,12 +12,12 @@ namespace skidpad::scenario {
 
 class ConductWatch final : history::EventListener {
  public:
-  /// Before the run's view starts.
+  /// Construct it before the run's view starts.
   explicit ConductWatch(RunContext& run);
   ConductWatch(const ConductWatch&) = delete;
   ~ConductWatch() { recorder_.remove_listener(*this); }
 
-  /// Until each controller rests or has had its time, and each former leader must have stopped.
+  /// Waits until each controller is at rest or its time is up, and until each former leader must have stopped.
   Task<void> await_rest();
   Task<void> look_at_machine_actions();
 

@@ -52,7 +52,7 @@ class BudgetWatch {
     std::int64_t demanded = -1;
   };
 
-  /// After a lost watch many changes come at once: only all of them together are true.
+  /// After a broken watch, many changes arrive at once. Only the state after all of them is valid.
   Task<void> look_after_changes() {
     co_await informers_.wait_until_synced();
     for (;;) {
@@ -73,7 +73,7 @@ class BudgetWatch {
     return healthy;
   }
 
-  /// Whether somebody deleted it, or it is there and only not healthy.
+  /// True if the pod was deleted; false if it exists and is only unhealthy.
   bool is_taken(const Json& budget, const std::string& uid, const std::string& pod) const {
     const ObjectPointer now = pods_.store().find(client::namespace_of(budget), pod);
     return now == nullptr || client::uid_of(*now) != uid || client::is_deleting(*now);

@@ -7,7 +7,7 @@
 
 namespace skidpad::scenario {
 
-/// Until stopped; client and recorder outlive it.
+/// Runs until stopped. The client and the recorder must outlive it.
 runtime::Task<void> watch_endpoints(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start,
                                     std::string namespace_name);
 

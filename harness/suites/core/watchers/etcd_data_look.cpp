@@ -35,7 +35,7 @@ class EtcdDataLook {
     EtcdData told{.revision = newest};
     for (Member& member : members_) {
       EtcdData::Member answer{.node = member.place.node};
-      // This read began when the newest revision was known: whoever serves it has that revision, too.
+      // This read begins after the newest revision is known, so a member that serves it must have that revision too.
       if (member.revision > 0 && member.revision < newest) member.revision = co_await read(member);
       if (member.revision > 0 && member.revision < newest) {
         answer.behind = member.revision;
@@ -67,11 +67,11 @@ class EtcdDataLook {
     answer.at = by_revision_ ? revision : hash.value().header.revision;
   }
 
-  bool by_revision_;  ///< the gateway, which is all that the simulator's model has, gives the newest hash whatever it is asked for
+  bool by_revision_;  ///< false for the gateway, the simulator's only interface: it always returns the newest hash
   std::vector<Member> members_;
 };
 
-/// Whether every member that answered has the same to tell.
+/// Whether all members that answered agree.
 bool all_agree(const EtcdData& told) {
   const EtcdData::Member* first = nullptr;
   for (const EtcdData::Member& member : told.members) {

@@ -11,7 +11,7 @@ using namespace std::chrono_literals;
 using runtime::Task;
 using suites::core::EtcdMemberLists;
 
-/// A change of the members reaches one after the other.
+/// A membership change reaches the members one after another.
 constexpr int looks_max = 10;
 constexpr runtime::Duration between_looks = 200ms;
 

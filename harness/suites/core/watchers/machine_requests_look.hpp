@@ -1,5 +1,5 @@
 /// @file machine_requests_look.hpp
-/// Records once what controllers asked of the machine provider, as it counted itself.
+/// Records once what controllers requested from the machine provider, according to the provider's own counts.
 #pragma once
 
 #include "harness/client/machines/machine_provider_client.hpp"
@@ -7,7 +7,7 @@
 
 namespace skidpad::scenario {
 
-/// Records nothing where there is no provider, nobody asked it for anything, or it does not say.
+/// Records nothing if there is no provider, it received no requests, or it does not report them.
 runtime::Task<void> look_at_machine_requests(runtime::Runtime& runtime, client::machines::MachineProviderClientOptions provider,
                                              history::Recorder& recorder, runtime::Instant start);
 

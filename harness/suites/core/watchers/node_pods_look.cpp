@@ -15,7 +15,7 @@ using suites::core::NodePods;
 
 const std::string kubelet_pods = "/var/lib/kubelet/pods";
 
-/// The UIDs of which a kubelet keeps anything.
+/// The UIDs of the pods for which a kubelet keeps any files.
 std::set<std::string> uids_in(const std::map<std::string, unsigned>& files) {
   std::set<std::string> uids;
   for (const auto& [path, mode] : files) {
@@ -27,7 +27,7 @@ std::set<std::string> uids_in(const std::map<std::string, unsigned>& files) {
   return uids;
 }
 
-/// Our kubelet's own account, believed only where the process is there.
+/// Whether a pod runs according to our kubelet's own state, which is trusted only if the process exists.
 bool runs(const Json& state, const std::vector<client::machines::MachineProcess>& processes) {
   for (const Json& container : runtime::list_at(state, {"containers"})) {
     const std::int64_t pid = text_at(container, {"phase"}) == "running" ? runtime::integer_at(container, {"pid"}) : 0;
@@ -65,7 +65,7 @@ Task<Result<NodePods>> look_once(client::KubernetesClient& api, client::machines
   CO_TRY(const auto pods, co_await api.list_all(client::types::pods));
   for (const auto& pod : pods.items) {
     told.known.push_back(client::uid_of(*pod));
-    // A static pod's own UID is not its mirror's.
+    // A static pod's own UID differs from that of its mirror pod.
     if (const std::string own = client::annotation(*pod, "kubernetes.io/config.hash"); !own.empty()) told.known.push_back(own);
   }
   co_return told;

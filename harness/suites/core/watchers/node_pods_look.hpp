@@ -1,6 +1,6 @@
 /// @file node_pods_look.hpp
 /// Reads from every machine's disk and process table which pods its kubelet runs.
-/// Limits: of a kubelet that is not ours, a pod counts as long as the kubelet keeps its directory.
+/// Limits: with a kubelet that is not ours, a pod counts as running as long as the kubelet keeps its directory.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
@@ -9,7 +9,7 @@
 
 namespace skidpad::scenario {
 
-/// Looks until every pod is known to the API, or `due`, and records the last look. A pod takes its grace to end.
+/// Polls until every pod is known to the API, or until `due`, and records the last result. A pod needs its grace period to terminate.
 runtime::Task<void> look_at_node_pods(client::KubernetesClient& api, client::machines::MachineProviderClient& machines,
                                       history::Recorder& recorder, runtime::Instant start, runtime::Instant due);
 

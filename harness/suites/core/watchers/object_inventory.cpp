@@ -23,7 +23,7 @@ runtime::Task<runtime::Result<suites::core::Inventory>> take_inventory(client::K
   suites::core::Inventory inventory;
   for (const client::ResourceType& type : listed) {
     auto found = co_await api.list_all(type);
-    if (!found && found.error().code == runtime::ErrorCode::not_found) continue;  // its definition is gone
+    if (!found && found.error().code == runtime::ErrorCode::not_found) continue;  // its CRD is gone
     if (!found) co_return found.error();
     for (const auto& object : found.value().items) {
       if (client::is_deleting(*object)) continue;

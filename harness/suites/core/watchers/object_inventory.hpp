@@ -1,5 +1,5 @@
 /// @file object_inventory.hpp
-/// What lies in the API before the faults and after the recovery, for the guarantee objects_preserved.
+/// Lists the objects in the API before the faults and after the recovery, for the guarantee objects_preserved.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"

@@ -20,8 +20,8 @@ std::vector<std::string> planes_of(const Json& node) {
   return planes;
 }
 
-/// As far as the cluster has labels for them. kubeadm has one for the control plane alone: its etcd lives there, and so do ordinary pods
-/// where no taint keeps them away.
+/// The node's planes, including those for which the cluster has no label. kubeadm labels only the control plane: etcd runs there too, and
+/// so do ordinary pods unless a taint keeps them away.
 std::vector<std::string> planes_among(const client::Informer& nodes, const Json& node) {
   std::vector<std::string> planes = planes_of(node);
   const auto is_among = [&planes](const char* plane) { return std::find(planes.begin(), planes.end(), plane) != planes.end(); };
@@ -47,7 +47,7 @@ std::string plane_of_pod(const Json& pod) {
   if (client::namespace_of(pod) != "kube-system" || labels.contains("etcd_cluster")) return "worker";
   const std::string component = text_at(labels, {"component"});
   if (component.starts_with("etcd") || component == "bootstrap-etcd") return "etcd";
-  // In other people's clusters, whose control plane may have no nodes, our controllers only prefer it.
+  // In existing clusters, whose control plane may have no nodes, our controllers only prefer control-plane nodes.
   const bool may_be_anywhere =
       !runtime::list_at(pod, {"spec", "affinity", "nodeAffinity", "preferredDuringSchedulingIgnoredDuringExecution"}).empty();
   const bool controller =
@@ -109,7 +109,7 @@ void PlacementWatch::tell(const ObjectPointer& pod) {
     seen.reason = text_at(client::condition_of(*pod, "PodScheduled"), {"message"});
   } else {
     const ObjectPointer node = nodes_.store().find(name);
-    if (!node) return;  // told when it comes, or the pod goes with it
+    if (!node) return;  // recorded when the Node appears, or the pod is deleted with its Node
     seen.node_planes = planes_among(nodes_, *node);
   }
   log_.tell(client::key_of(*pod), std::move(seen));

@@ -7,10 +7,10 @@
 
 namespace skidpad::scenario {
 
-/// By its labels; "" for what is of no plane, as the network's and other people's pods beside the control plane's.
+/// Derived from the pod's labels; "" for a pod of no plane, such as network pods and third-party pods in kube-system.
 std::string plane_of_pod(const Json& pod);
 
-/// Whether its own spec may put it beside the workers: it selects nodes by their role, or tolerates the taint of a role.
+/// Whether the pod's own spec may place it on other nodes than workers: it selects nodes by their role, or tolerates the taint of a role.
 bool chooses_its_plane(const Json& pod);
 
 class PlacementWatch {
@@ -30,7 +30,7 @@ class PlacementWatch {
   client::Informer& pods_;
   std::map<std::string, std::int64_t> hosts_;  ///< by plane; counted again when a node has changed
   ChangeLog log_;
-  std::set<std::string> scheduled_;  ///< UIDs of users' pods that were seen without a node: the others may have named theirs
+  std::set<std::string> scheduled_;  ///< UIDs of users' pods that were seen without a node; the others may have set nodeName
 };
 
 }  // namespace skidpad::scenario

@@ -24,7 +24,7 @@ void note_marks(Left& left, const std::string& kind, const Json& object) {
   }
 }
 
-/// By a `patch` of the scenario's, and so by no controller.
+/// Whether a `patch` step of the scenario cordoned the node, rather than a controller.
 bool is_cordoned_by_step(const Json& node) {
   const Json& managers = runtime::list_at(node, {"metadata", "managedFields"});
   return std::any_of(managers.begin(), managers.end(), [](const Json& entry) {
@@ -58,7 +58,7 @@ Task<Result<Left>> traces_now(client::KubernetesClient& api, const Strategies& b
   of_nodes.namespace_name = "kube-node-lease";
   CO_TRY(const auto leases, co_await api.list_all(client::types::leases, std::move(of_nodes)));
   for (const auto& lease : leases.items) {
-    // A kubelet that dies early has not said yet whose its Lease is: then nobody can know that it is to go.
+    // A kubelet that dies early has not yet set the owner of its Lease. Then nobody can know that the Lease should be deleted.
     const bool is_owned = !runtime::list_at(*lease, {"metadata", "ownerReferences"}).empty();
     if (is_owned && !names.contains(client::name_of(*lease))) note(left, "Lease/" + client::key_of(*lease), "is of a node that is gone");
   }

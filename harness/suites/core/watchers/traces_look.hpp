@@ -8,13 +8,12 @@
 
 namespace skidpad::scenario {
 
-/// How each DaemonSet is updated, by "NAMESPACE/NAME". Who takes that over for a while has to hand it back.
+/// The update strategy of each DaemonSet, by "NAMESPACE/NAME". A controller that changes it temporarily has to restore it.
 using Strategies = std::map<std::string, Json>;
 runtime::Task<runtime::Result<Strategies>> strategies_now(client::KubernetesClient& api);
 
-/// Looks again until nothing is left, for as long as until `due`: some of it goes a moment after the cluster is well. Records the event
-/// `traces`.
-/// @param awaits_cordons  otherwise a cordon is recorded without waiting for it to go
+/// Polls until nothing is left, or until `due`: some traces are removed a moment after the cluster is healthy. Records the event `traces`.
+/// @param awaits_cordons  if false, a cordon is recorded without waiting for its removal
 runtime::Task<void> look_at_traces(client::KubernetesClient& api, const Strategies& before, history::Recorder& recorder,
                                    runtime::Instant start, runtime::Instant due, bool awaits_cordons);
 

@@ -20,7 +20,7 @@ struct Damage {
 
 using TarHandle = std::unique_ptr<::archive, decltype(&::archive_free)>;
 
-constexpr int gzip_window = 15 + 16;  ///< zlib's way to say: with gzip's head and checksum
+constexpr int gzip_window = 15 + 16;  ///< tells zlib to use gzip's header and checksum
 
 std::string compressed(std::string_view bytes) {
   z_stream stream{};
@@ -39,7 +39,7 @@ std::string compressed(std::string_view bytes) {
   return packed;
 }
 
-/// Not by libarchive's gzip filter, which does not verify the checksum.
+/// Does not use libarchive's gzip filter, which does not verify the checksum.
 std::string decompressed(std::string_view packed, std::uint64_t bytes_max) {
   const auto refuse_size = [bytes_max] {
     throw Damage{"holds more than " + std::to_string(bytes_max >> 20) + " MiB, and was not unpacked"};
@@ -122,7 +122,7 @@ class ArchiveReader {
 
   void take(::archive_entry* entry, ArchivedFiles& files) {
     const auto type = ::archive_entry_filetype(entry);
-    if (type == AE_IFDIR && ::archive_entry_size(entry) == 0) return;  // a folder: made for the files in it
+    if (type == AE_IFDIR && ::archive_entry_size(entry) == 0) return;  // folders are implied by the files in them
     const char* name = ::archive_entry_pathname(entry);
     std::string path = name == nullptr ? "" : name;
     auto content = type == AE_IFREG && ::archive_entry_hardlink(entry) == nullptr ? content_of(entry) : std::nullopt;
@@ -138,7 +138,7 @@ class ArchiveReader {
     if (!files.emplace(path, std::move(*content)).second) refuse("holds \"" + printable(path) + "\" twice");
   }
 
-  /// "./a//b/" -> "a/b"; "" for one that leads out.
+  /// "./a//b/" -> "a/b"; "" for a path that leads out of the folder.
   static std::string inner_path(std::string_view path) {
     std::string inner;
     while (!path.empty()) {

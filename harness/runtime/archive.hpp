@@ -1,6 +1,6 @@
 /// @file archive.hpp
-/// Files in one tar archive, packed with gzip or not, as `tar` and every file manager open it.
-/// Promise: equal files give equal bytes. Reading writes nothing, and memory stays within the limits whatever an archive says of itself; no
+/// Reads and writes tar archives, with or without gzip, that `tar` and any file manager can open.
+/// Promise: equal files give equal bytes. Reading writes nothing, and memory stays within the limits whatever sizes an archive claims. No
 /// path that is read leads out of the archive's folder. Not here: owners, times and permissions.
 #pragma once
 
@@ -32,7 +32,7 @@ struct ArchiveRules {
   std::size_t files_max = 100'000;
 };
 
-/// Errors: corrupt, to be put behind the name of the archive: "is damaged: its end is missing".
+/// Errors: corrupt, with a message that is meant to follow the archive's name: "is damaged: its end is missing".
 Result<ArchivedFiles> read_archive(std::string_view bytes, ArchiveRules rules = {});
 
 }  // namespace skidpad::runtime

@@ -21,7 +21,7 @@ constexpr std::array<char, 2 * 4096> make_pairs() {
   }
   return digit_pairs;
 }
-/// What each character gives at each of the four places of a group.
+/// The value of each character at each of the four positions of a group.
 constexpr std::array<std::array<std::uint32_t, 256>, 4> make_places() {
   std::array<std::array<std::uint32_t, 256>, 4> digit_places{};
   for (std::size_t place = 0; place < 4; ++place) {

@@ -1,7 +1,7 @@
 /// @file call_dice.hpp
-/// Chance for faults that hit some calls and spare others.
-/// Promise: what the n-th call of a kind draws depends on the seed alone, and not on when it comes or which other calls came before. So a
-/// schedule still fails when faults around this one are left out.
+/// Random choices for faults that hit only some calls.
+/// Promise: the draw for the n-th call of a kind depends only on the seed, not on when the call comes or which other calls came before. So
+/// a schedule still fails when the faults around this one are left out.
 #pragma once
 
 #include <map>
@@ -16,23 +16,24 @@ class CallDice {
  public:
   explicit CallDice(std::uint32_t seed = 0) : seed_(seed) {}
   std::uint32_t seed() const { return seed_; }
-  /// @param kind  one of few, such as "delete nodes": without names that differ from run to run
+  /// @param kind  one of a small set, such as "delete nodes"; it must not contain names that differ from run to run
   Random& of(const std::string& kind) { return dice_.try_emplace(kind, Random(seed_).split(kind)).first->second; }
   bool hits(const std::string& kind, double share) {
     constexpr std::uint64_t parts = 1'000'000;
     return static_cast<double>(of(kind).below(parts)) < share * parts;
   }
-  /// Without chance: every call is hit that is unlike all before it.
-  /// Calls that differ in numbers alone, such as times, revisions and checksums, are alike.
-  /// @param content  what sets it apart from others of its kind
-  /// @param takes_effect  in spite of the hit; if not, the next of its kind is taken for its repetition and goes through, whatever it sends
+  /// Not random: hits every call that differs from all earlier calls. Calls that differ only in numbers, such as times, revisions and
+  /// checksums, count as the same.
+  /// @param content  what distinguishes the call from others of its kind
+  /// @param takes_effect  whether the call takes effect despite the hit. If not, the next call of its kind counts as its retry and goes
+  /// through, whatever it sends.
   bool hits_once(const std::string& kind, const std::string& content, bool takes_effect = false) {
     Calls& calls = calls_[kind];
     const bool is_new = calls.contents.insert(std::hash<std::string>()(without_numbers(content))).second;
     calls.was_last_hit = is_new && (takes_effect || !calls.was_last_hit);
     return calls.was_last_hit;
   }
-  /// That call went through after all, so the next of its kind is no repetition.
+  /// The last call went through after all, so the next call of its kind is not a retry.
   void spare_last(const std::string& kind) { calls_[kind].was_last_hit = false; }
 
  private:

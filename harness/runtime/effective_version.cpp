@@ -7,7 +7,7 @@
 namespace skidpad::runtime {
 namespace {
 
-/// The first release that could be told to behave as another: none can behave as an older one.
+/// The first release that supported version emulation. No release can emulate an older one.
 constexpr MinorVersion oldest_emulated{1, 31};
 constexpr int minors_back_max = 3;
 

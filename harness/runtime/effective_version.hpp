@@ -1,6 +1,6 @@
 /// @file effective_version.hpp
-/// As which minor version a component of Kubernetes behaves: what the flags --emulated-version and --emulation-forward-compatible say, read
-/// and refused as the real components do. Source: KEP 4330; k8s.io/component-base/compatibility of 1.34.
+/// The minor version that a Kubernetes component emulates. The flags --emulated-version and --emulation-forward-compatible are parsed and
+/// validated as in the real components. Source: KEP 4330; k8s.io/component-base/compatibility of 1.34.
 #pragma once
 
 #include <string>
@@ -20,14 +20,14 @@ struct MinorVersion {
 
 struct EffectiveVersion {
   MinorVersion binary;
-  MinorVersion emulation;  ///< whose APIs, features and storage formats it keeps to
-  MinorVersion compatibility_min;  ///< the oldest that can work beside it
+  MinorVersion emulation;  ///< the version whose APIs, features and storage formats it uses
+  MinorVersion compatibility_min;  ///< the oldest version that can work beside it
   bool emulates() const { return emulation < binary; }
-  /// Releases before 1.33 tell nobody as which version they behave.
+  /// Releases before 1.33 do not report which version they emulate.
   bool is_told() const { return binary >= MinorVersion{1, 33}; }
 };
 
-/// @param release   "v1.33.12": what the program is
+/// @param release   the version of the binary: "v1.33.12"
 /// @param emulated  values of --emulated-version: "1.32", "kube=1.32"
 Result<EffectiveVersion> effective_version(const std::string& release, const std::vector<std::string>& emulated);
 

@@ -17,7 +17,7 @@ struct FormatRow {
 struct FormatTable {
   std::string_view title;
   std::string_view about{};
-  std::string_view column = "Field";  ///< what the names are
+  std::string_view column = "Field";  ///< the heading of the column of names
   std::vector<FormatRow> rows;
 };
 

@@ -36,7 +36,7 @@ inline void expect(bool holds, const std::string& what) {
 
 namespace skidpad::fuzzing {
 
-/// `--samples=FOLDER` writes them as files for libFuzzer to begin with, and ends the program.
+/// `--samples=FOLDER` writes the samples as files for libFuzzer's initial corpus, and ends the program.
 inline int write_samples(int count, char** arguments, const Samples& samples) {
   constexpr std::string_view flag = "--samples=";
   if (count < 2 || !std::string_view(arguments[1]).starts_with(flag)) return 0;
@@ -67,7 +67,8 @@ inline int write_samples(int count, char** arguments, const Samples& samples) {
 
 namespace skidpad::fuzzing {
 
-/// One to four edits: bytes changed, pieces cut, doubled, moved in from another sample, and what parsers stumble over put in.
+/// Makes one to four edits: changes bytes, cuts or doubles pieces, copies pieces from another sample, or inserts text that often breaks
+/// parsers.
 inline std::string edited(const Samples& samples, runtime::Random& random) {
   static const std::array<std::string, 26> stumbling_blocks{"\n",
                                                             "\r\n",

@@ -1,8 +1,9 @@
 /// @file json_members.hpp
 /// The members of a JSON object, in the order of their keys. A simulated cluster spends a fifth of its time reading, copying and freeing
-/// small objects, and mostly waits for memory then. So members that come together lie side by side in one allocation, where std::map makes
-/// one for each. Promise: as with std::map, references and iterators last until their member is erased, and a lookup in a large object
-/// takes logarithmic time. The flat maps of libraries do not keep the first promise, on which `object["a"] = object["b"]` relies.
+/// small objects, and most of that is waiting for memory. So members that are created together share one allocation, whereas std::map
+/// allocates each separately.
+/// Promise: as with std::map, references and iterators stay valid until their member is erased, and a lookup in a large object takes
+/// logarithmic time. The flat maps of libraries do not keep the first promise, on which `object["a"] = object["b"]` relies.
 #pragma once
 
 #include <algorithm>
@@ -66,7 +67,7 @@ class Members {
   using const_iterator = Iterator<const value_type>;
 
   Members() = default;
-  /// Of equal keys the last counts.
+  /// If a key is repeated, the last value wins.
   template <class Source>
   Members(Source from, Source to) : Members() {
     fill(from, static_cast<std::size_t>(std::distance(from, to)));
@@ -105,7 +106,7 @@ class Members {
   const_iterator find(std::string_view key) const { return {this, node_of(key)}; }
   std::size_t count(std::string_view key) const { return node_of(key) == nullptr ? 0 : 1; }
 
-  /// Makes nothing for a key that is there: the library's object["key"] calls it.
+  /// Constructs nothing if the key exists, because the library's object["key"] calls this.
   template <class Name, class Content>
   std::pair<iterator, bool> emplace(Name&& key, Content&& content) {
     if (Node* const found = node_of(key)) return {{this, found}, false};
@@ -152,7 +153,7 @@ class Members {
     std::string_view key() const { return member.first; }
   };
 
-  /// Most keys part at their first letter.
+  /// Most keys differ in their first letter.
   static bool is_before(std::string_view a, std::string_view b) {
     if (a.empty() || b.empty() || a.front() == b.front()) return a < b;
     return static_cast<unsigned char>(a.front()) < static_cast<unsigned char>(b.front());

@@ -7,7 +7,7 @@
 
 namespace skidpad::runtime {
 
-/// Without the white space and the empty lines behind it.
+/// Ignores trailing white space and empty lines.
 inline std::string last_line_of(std::string_view text) {
   text = text.substr(0, text.find_last_not_of(" \r\n") + 1);
   return std::string(text.substr(text.rfind('\n') + 1));

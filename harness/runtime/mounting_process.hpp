@@ -6,7 +6,7 @@
 
 namespace skidpad::runtime {
 
-/// Instead of being given a folder. No manifest can ask for this.
+/// Use this instead of giving the process a run folder. No manifest can ask for this.
 inline void let_mount(ProcessSpec& spec) { spec.run_folder.emplace(); }
 inline bool may_mount(const ProcessSpec& spec) { return spec.run_folder && spec.run_folder->seen_at.empty(); }
 

@@ -16,7 +16,8 @@ enum class Encoding {
   utf32
 };
 
-/// By the mark or, as YAML 1.2 and the first JSON have it, by the zeros beside a first character that is ASCII.
+/// Detects the encoding by the byte order mark or, as in YAML 1.2 and the original JSON specification, by the zero bytes beside a first
+/// ASCII character.
 Encoding encoding_of(std::string_view bytes) {
   using namespace std::string_view_literals;
   if (bytes.starts_with("\xFF\xFE\0\0"sv) || bytes.starts_with("\0\0\xFE\xFF"sv)) return Encoding::utf32;
@@ -29,7 +30,7 @@ Encoding encoding_of(std::string_view bytes) {
   return is_zero(0) && is_zero(2) && bytes.size() > 3 && !is_zero(3) ? Encoding::utf32 : Encoding::utf8;
 }
 
-/// Where the text ends, as the place of what comes next.
+/// An error at the position just after the end of `text`.
 BadText bad_after(std::string_view text, std::string what) {
   BadText bad;
   for (const char c : text) {
@@ -50,7 +51,7 @@ std::optional<BadText> utf8_from_utf16(std::string_view bytes, bool little, std:
     return static_cast<std::uint32_t>(little ? first | second << 8 : second | first << 8);
   };
   text.reserve(bytes.size() / 2 + bytes.size() / 8);
-  std::size_t at = bytes.size() > 1 && unit(0) == 0xFEFF ? 2 : 0;  // the mark is no character of the text
+  std::size_t at = bytes.size() > 1 && unit(0) == 0xFEFF ? 2 : 0;  // skip the byte order mark
   for (; at + 1 < bytes.size(); at += 2) {
     std::uint32_t character = unit(at);
     if (character >= 0xD800 && character <= 0xDFFF) {
@@ -81,7 +82,7 @@ void unify_line_ends(std::string& text) {
   text.resize(to);
 }
 
-/// "\x1B[1;32m" and its like, which come with what a terminal or a build's log has shown.
+/// Removes escape sequences such as "\x1B[1;32m", which come with text copied from a terminal or a build log.
 void remove_colours(std::string& text) {
   const std::size_t first = text.find("\x1B[");
   if (first == std::string::npos) return;
@@ -93,7 +94,7 @@ void remove_colours(std::string& text) {
   text.resize(to);
 }
 
-/// Markdown's fence around a text is easily copied with it; its lines become blank.
+/// A Markdown fence is easily copied along with the text. Its lines become blank.
 void remove_fence(std::string& text) {
   const auto blank_line_at = [&text](std::size_t at) {
     if (at == std::string::npos || text.compare(at, 3, "```") != 0) return false;
@@ -148,7 +149,7 @@ std::optional<BadText> make_plain_text(std::string& bytes) {
     if (auto bad = utf8_from_utf16(bytes, encoding == Encoding::utf16_little, text)) return bad;
     bytes = std::move(text);
   }
-  std::size_t marks = 0;  // two, where a tool put its own before that of another
+  std::size_t marks = 0;  // there are two if one tool put its mark before that of another
   while (std::string_view(bytes).substr(marks).starts_with(mark)) marks += mark.size();
   if (marks > 0) bytes.erase(0, marks);
   unify_line_ends(bytes);

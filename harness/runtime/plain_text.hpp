@@ -1,9 +1,9 @@
 /// @file plain_text.hpp
 /// The one place that turns the bytes of a user's file into text: UTF-8 without a byte order mark, whose lines end in "\n".
-/// Editors, Windows and its shells save files with a mark, in UTF-16 or with lines that end in "\r\n"; all of them read as the plain file
-/// does. So does a text that was copied with the fence (```) that Markdown has around it, or with the colours of a terminal. Promise: time
-/// and memory in proportion to the bytes; text that is plain already is not copied. Not here: code pages such as Windows-1252, which no
-/// reader can tell for certain: find_bad_utf8() names their first byte.
+/// Editors, Windows and its shells save files with a byte order mark, in UTF-16 or with "\r\n" line endings. All of these read like the
+/// plain file. So does text that was copied with its Markdown fence (```) or with terminal colour codes.
+/// Promise: time and memory are linear in the size, and text that is already plain is not copied.
+/// Not here: code pages such as Windows-1252, which cannot be detected reliably. find_bad_utf8() reports their first invalid byte.
 #pragma once
 
 #include <cstddef>
@@ -14,7 +14,7 @@
 
 namespace skidpad::runtime {
 
-/// What keeps bytes from being text, and where: line and character, both from 1.
+/// Why the bytes are not valid text, and where. Line and character both count from 1.
 struct BadText {
   std::size_t line = 1;
   std::size_t column = 1;
@@ -36,7 +36,7 @@ std::size_t utf8_length(std::string_view text, std::size_t at);
 
 void append_character(std::string& text, std::uint32_t character);
 
-/// "line 3, column 7: has ...", for readers whose errors are one text.
+/// "line 3, column 7: has ...", for parsers whose errors are a single string.
 std::string to_text(const BadText& bad);
 
 }  // namespace skidpad::runtime

@@ -14,10 +14,10 @@ inline std::string pod_network_path(const std::string& address) { return "/run/n
 class PodNetworks {
  public:
   virtual ~PodNetworks() = default;
-  /// Replaces an earlier one of that address. unsupported if the machine has no network of its own.
+  /// Replaces an earlier network with that address. Fails with `unsupported` if the machine has no network of its own.
   virtual Result<void> add_pod_network(const std::string& address) = 0;
   virtual void remove_pod_network(const std::string& address) = 0;
-  /// To a port on the pod's localhost.
+  /// Connects to a port on the pod's localhost.
   virtual Result<std::unique_ptr<Connection>> connect_inside_pod(const std::string& address, std::uint16_t port) = 0;
 };
 

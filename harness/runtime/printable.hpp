@@ -1,7 +1,8 @@
 /// @file printable.hpp
-/// The one way in which text that is not skidpad's own reaches a terminal or the log of a CI job: names, reasons, owners, paths, what a
-/// file holds. Promise: the result is one line of valid UTF-8 that neither steers a terminal nor gives a command to a CI runner, wherever
-/// in a line it stands. Ordinary text, in any script, stays as it is, and so does text that has been through here.
+/// All text that is not skidpad's own goes through here before it reaches a terminal or the log of a CI job: names, reasons, owners, paths,
+/// file contents.
+/// Promise: the result is one line of valid UTF-8 that neither controls a terminal nor gives a command to a CI runner, at any position in a
+/// line. Ordinary text, in any script, stays unchanged, and so does text that has already been through here.
 #pragma once
 
 #include <iosfwd>
@@ -14,7 +15,7 @@ namespace skidpad::runtime {
 /// What CI runners take for a command gets a space: "::error::" becomes ": :error::", and "##[error]" "# #[error]".
 std::string printable(std::string_view text);
 
-/// printable(text) and the end of the line, flushed.
+/// Prints printable(text) and a newline, and flushes.
 void print_line(std::ostream& out, std::string_view text);
 
 }  // namespace skidpad::runtime

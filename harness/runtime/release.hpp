@@ -1,6 +1,6 @@
 /// @file release.hpp
-/// Which release of Kubernetes a program of ours stands for. Its image or its unit says so; every answer that names a version then names
-/// that one.
+/// The Kubernetes release that one of skidpad's programs stands in for. Its image or its unit sets the release, and every response that
+/// contains a version reports that one.
 #pragma once
 
 #include <string>
@@ -13,7 +13,7 @@ namespace skidpad::runtime {
 inline constexpr char release_variable[] = "SKIDPAD_RELEASE";
 inline constexpr char release_default[] = "v1.32.13";
 
-/// What is wrong with that release on purpose: the word for it, such as "never_ready". kube-apiserver looks at it.
+/// The variable that names a deliberate flaw of that release, such as "never_ready". kube-apiserver reads it.
 inline constexpr char flaw_variable[] = "SKIDPAD_FLAW";
 
 inline std::string release_of(const Runtime& runtime) {

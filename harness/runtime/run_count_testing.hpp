@@ -1,5 +1,5 @@
 /// @file run_count_testing.hpp
-/// How often a test repeats itself that draws at random: a few times for everybody, often in the night.
+/// How often a randomized test repeats: a few times by default, and many times in nightly runs.
 #pragma once
 
 #include <cstdlib>

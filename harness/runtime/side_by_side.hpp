@@ -1,6 +1,6 @@
 /// @file side_by_side.hpp
-/// Runs steps that can fail at the same time.
-/// Promise: a step that fails stops no other. If one is cancelled, so is the whole.
+/// Runs steps concurrently, each of which can fail.
+/// Promise: a step that fails does not stop the others. If one step is cancelled, the whole call is cancelled.
 #pragma once
 
 #include <optional>
@@ -11,7 +11,7 @@
 
 namespace skidpad::runtime {
 
-/// Ends when all steps have. @return  the first error in the order of `steps`
+/// Ends when all steps have ended. @return  the first error in the order of `steps`
 inline Task<Result<void>> side_by_side(std::vector<Task<Result<void>>> steps) {
   if (steps.size() == 1) co_return co_await steps.front();
   std::vector<std::optional<Result<void>>> results(steps.size());

@@ -20,7 +20,7 @@ struct Version {
 
 /// "v1.32.13", "1.32.13", "3.5.21-0". invalid for anything else.
 Result<Version> parse_version(std::string_view text);
-/// By the three numbers alone: a further part, such as "-rc.1" or "+k3s1", is no part of the order.
+/// Compares only the three numbers, and ignores a suffix such as "-rc.1" or "+k3s1".
 std::strong_ordering compare(const Version& one, const Version& other);
 
 }  // namespace skidpad::runtime

@@ -74,7 +74,7 @@ class YamlSyntaxReader : public YAML::EventHandler {
     try {
       YAML::Parser parser(stream_);
       while (parser.HandleNextDocument(*this)) continue;
-    } catch (const YAML::DeepRecursion& error) {  // whose own text is "bad file"
+    } catch (const YAML::DeepRecursion& error) {  // yaml-cpp's own message is "bad file"
       throw YamlError{YamlError::Cause::structure, places_.at(error.mark), "nested too deep"};
     } catch (const YAML::Exception& error) {
       throw YamlError{YamlError::Cause::syntax, places_.at(error.mark), error.msg};
@@ -215,7 +215,7 @@ class YamlTreeBuilder final : public YamlSyntaxReader {
       return parent.entries.push_back({.key = std::move(value.text), .key_position = value.position, .is_key_quoted = value.is_quoted});
     }
     YamlEntry& entry = parent.entries.back();
-    // A value left out is marked at the next token, maybe lines below; its key is where a reader looks.
+    // yaml-cpp places an omitted value at the next token, which may be lines below. Use the key's position, where a user would look.
     if (value.kind == Kind::null && parent.is_map() && value.position.line != entry.key_position.line) value.position = entry.key_position;
     entry.value = std::move(value);
     expects_key_ = parent.is_map();
@@ -248,7 +248,7 @@ const YamlValue* YamlValue::find_value(std::string_view key) const {
 }
 
 std::vector<YamlValue> read_yaml_trees(const std::string& text, std::size_t values_max, const YamlCheck& check) {
-  // Only aliases make more values than bytes: a bomb of them is refused long before the bound that holds for large documents.
+  // Only aliases can make more values than bytes. So an alias bomb is refused long before the limit for large documents is reached.
   YamlTreeBuilder builder(text, std::min(values_max, 10'000 + 20 * text.size()), check);
   try {
     builder.read();

@@ -1,7 +1,7 @@
 /// @file activity.hpp
-/// Tells the changes of objects that are work from those that go on for ever in a cluster at rest. Pure.
-/// No work are: a new time outside of `spec`; a counter or message that keeps taking new values while nothing else happens; and a status
-/// that changes and is back within a moment, as at each retry.
+/// Separates object changes that count as work from those that go on forever in a cluster at rest. Pure.
+/// These do not count as work: a new timestamp outside of `spec`; a counter or message that keeps taking new values while nothing else
+/// happens; and a status that changes and changes back within `moment`, as it does at each retry.
 #pragma once
 
 #include <map>
@@ -19,10 +19,10 @@ class Activity {
   static constexpr Duration moment = std::chrono::milliseconds(500);
 
   void begin_step(Duration now);
-  /// Work for certain. @param what  such as "created"
+  /// Notes a change that is certainly work. @param what  such as "created"
   void note(Duration now, const std::string& object, const std::string& what);
   void note_update(Duration now, const std::string& object, const client::ObjectPointer& before, const client::ObjectPointer& after);
-  /// Weighs the statuses that have had their moment.
+  /// Decides, for the status changes that have had time to change back, whether they were work.
   void advance(Duration now);
 
   /// A status has changed, and may yet change back.
@@ -30,11 +30,11 @@ class Activity {
   Duration worked_at() const { return worked_at_; }
   /// The last change that may have been work.
   Duration stirred_at() const { return std::max(stirred_at_, worked_at_); }
-  /// The last work that the step had not seen several times before.
+  /// The time of the last work that had not already occurred several times in this step.
   Duration progressed_at() const { return progressed_at_; }
   const std::string& last_object() const { return last_object_; }
   const std::string& last_change() const { return last_change_; }
-  /// JSON pointers.
+  /// The object's timestamps and counters that keep changing, as JSON pointers.
   std::vector<std::string> ticking(const std::string& object) const;
 
  private:
@@ -50,8 +50,8 @@ class Activity {
   void count(Duration time, const std::string& object, const std::string& what);
 
   std::map<std::string, Burst> bursts_;
-  std::map<std::string, std::set<std::string>> times_, counters_;  ///< the fields that tick, by object
-  std::map<std::string, std::set<std::string>> values_;            ///< of each field that may be a counter, since the last other work
+  std::map<std::string, std::set<std::string>> times_, counters_;  ///< the fields that keep changing, by object
+  std::map<std::string, std::set<std::string>> values_;            ///< the values of each possible counter since the last other work
   std::map<std::string, int> repeats_;
   Duration stirred_at_{}, worked_at_{}, progressed_at_{};
   std::string last_object_, last_change_;

@@ -1,5 +1,5 @@
 /// @file idle_clock.hpp
-/// Measures for how long every process of a cluster has had nothing to do, so that one which computes or waits for a core does not seem at
+/// Measures how long every process of a cluster has been idle, so that a process that computes or waits for a core does not seem to be at
 /// rest. Pure.
 #pragma once
 
@@ -18,7 +18,7 @@ class IdleClock {
     passed_ += time;
     for (const std::int64_t process : busy) longest_ = std::max(longest_, busy_for_[process] += time);
   }
-  /// A process that never sleeps only slows it down.
+  /// A process that never sleeps slows this clock down, but does not stop it.
   runtime::Duration idle() const { return std::max(passed_ - longest_, passed_ / 10); }
 
  private:

@@ -22,7 +22,7 @@ std::string lasting_part_of(const std::string& value) {
   return without_addresses_and_times(runtime::base64_decoded(value, runtime::Base64::lenient).value_or(value));
 }
 
-/// Its status changes at each further try.
+/// The status of such a pod changes at every restart.
 bool keeps_crashing(const Json& pod) {
   for (const char* const list : {"initContainerStatuses", "containerStatuses"}) {
     for (const Json& status : list_at(pod, {"status", list})) {
@@ -77,7 +77,7 @@ void ObjectLog::note_step_on(const client::ResourceType& type, const Json& objec
   entry.is_new = entry.is_new || is_new;
 }
 
-/// A watch may tell of an object before the write that makes it matter is known.
+/// A watch may report an object before the write that makes the object matter is known.
 Task<void> ObjectLog::follow_written() {
   scenario::KindResolver kinds(*run_.admin);
   for (;;) {
@@ -129,7 +129,7 @@ void ObjectLog::follow_defined(const Json& definition) {
   }
 }
 
-/// What runs or elects a controller, and the run's own traffic.
+/// Whether the object runs a controller, serves its leader election, or belongs to the run's own traffic.
 bool ObjectLog::is_machinery(const std::string& resource, const Json& object) const {
   const std::string& name = client::name_of(object);
   const std::string owner = text_at(client::controller_of(object), {"name"});
@@ -237,7 +237,7 @@ std::vector<std::string> ObjectLog::gaps() const {
   return found;
 }
 
-/// Only where its kind is followed.
+/// Always false if the owner's kind is not watched.
 bool ObjectLog::is_gone(const Json& owner, const std::string& namespace_name) const {
   return std::ranges::any_of(sources_, [&](const auto& entry) {
     const client::Informer* const informer = entry.second.informer.get();
@@ -246,7 +246,7 @@ bool ObjectLog::is_gone(const Json& owner, const std::string& namespace_name) co
       return false;
     }
     const auto is_owner = [&owner](const auto& stored) { return client::uid_of(*stored.second) == text_at(owner, {"uid"}); };
-    // In whichever namespace.
+    // Look for the owner in all namespaces.
     if (namespace_name.empty() && informer->type().namespaced()) return std::ranges::none_of(informer->store().objects(), is_owner);
     const ObjectPointer found = informer->store().find(informer->type().namespaced() ? namespace_name : "", text_at(owner, {"name"}));
     return !uids_.contains(text_at(owner, {"uid"})) && (!found || client::uid_of(*found) != text_at(owner, {"uid"}));

@@ -1,8 +1,9 @@
 /// @file object_log.hpp
-/// Follows the objects that can matter to a controller under test, and in a trial records when they come and go.
-/// An object matters if a controller or a step has written it, or its owner matters. On a cluster that the run has made, so do Nodes,
-/// volumes, custom resources, and the workloads, Services, ConfigMaps and Secrets outside of the system's namespaces. On another cluster,
-/// only workloads and claims in the namespaces that were written to. Events, Leases and the controllers' own pods never do.
+/// Watches the objects that can matter to a controller under test. In a trial, it records when they are created and deleted.
+/// An object matters if a controller or a step has written it, or if its owner matters. On a cluster that the run has created, Nodes,
+/// volumes and custom resources also matter, as do the workloads, Services, ConfigMaps and Secrets outside of the system namespaces. On any
+/// other cluster, only the workloads and claims in namespaces that were written to are added. Events, Leases and the controllers' own pods
+/// never matter.
 #pragma once
 
 #include "harness/history/controller_calls.hpp"
@@ -20,10 +21,10 @@ class ObjectLog {
  public:
   explicit ObjectLog(scenario::RunContext& run) : run_(run) {}
 
-  /// The run has its cluster.
+  /// Call this once the run's cluster exists.
   void start();
   void begin_step(std::int64_t step);
-  // These record nothing at once, so a listener of the recorder may call them.
+  // These methods record nothing immediately, so a listener of the recorder may call them.
   void note_controller(const history::CallsBegan& began);
   /// @param is_periodic  the scenario allows such updates for ever
   void note_write(const history::ControllerCall& call, bool is_periodic);
@@ -42,7 +43,7 @@ class ObjectLog {
  private:
   struct Source {
     std::unique_ptr<client::Informer> informer;  ///< null until its type is known
-    bool is_common = false;                      ///< followed in every run, written or not
+    bool is_common = false;  ///< followed in every run, written or not
   };
   struct Written {
     bool by_controller = false, by_step = false, is_new = false, is_periodic = false;
@@ -66,9 +67,9 @@ class ObjectLog {
 
   scenario::RunContext& run_;
   std::int64_t step_ = 0;
-  std::map<std::string, Source> sources_;                      ///< by resource
-  std::map<std::string, Written> written_;                     ///< by "RESOURCE [NAMESPACE/]NAME"
-  std::map<std::string, Followed> objects_;                    ///< likewise
+  std::map<std::string, Source> sources_;  ///< by resource
+  std::map<std::string, Written> written_;  ///< by "RESOURCE [NAMESPACE/]NAME"
+  std::map<std::string, Followed> objects_;  ///< likewise
   std::set<std::pair<std::string, std::string>> just_written_;  ///< resource and key
   std::set<std::string> uids_, namespaces_, controllers_;
   Activity activity_;

@@ -76,7 +76,7 @@ void ProcessLog::take_lines(const std::string& log, history::ControllerOutput& o
   }
 }
 
-/// When the container or the trial has ended.
+/// Called when the container or the trial has ended.
 Task<void> ProcessLog::read(Instance& instance) {
   history::ControllerOutput& output = instance.output;
   const std::int64_t age = instance.age;
@@ -111,7 +111,7 @@ Task<runtime::Result<void>> ProcessLog::stream(Instance& instance) {
   co_return runtime::success();
 }
 
-/// A log goes with its pod.
+/// Streams the log, because it is deleted with its pod.
 Task<void> ProcessLog::follow(Instance& instance) {
   while (!is_finished_ && !instance.has_ended && instance.age == 0 && has_pod(instance) && !instance.has_machine_stopped &&
          instance.streamed.size() < streamed_log_bytes_max) {

@@ -1,8 +1,8 @@
 /// @file process_log.hpp
 /// Records for a trial when the containers of its controllers end, and what they have printed.
 /// Promise: each instance of a container gets one `controller_output`, with a gap if its log could not be read in time or is too long.
-/// Limits: a log that was being streamed when a fault stopped its machine counts as whole, although lines that were on their way are lost.
-/// So does one whose stream an API server ends properly while the pod is being deleted.
+/// Limits: a log that was being streamed when a fault stopped its machine counts as complete, although lines in transit are lost. A log
+/// also counts as complete if an API server closes its stream normally while the pod is being deleted.
 #pragma once
 
 #include "harness/history/object_states.hpp"
@@ -17,10 +17,10 @@ class ProcessLog {
  public:
   ProcessLog(scenario::RunContext& run, const RecordedForm& form) : run_(run), form_(form) {}
 
-  /// At each change of a controller's pod.
+  /// Call this at each change of a controller's pod.
   void see(const std::string& controller, const Json& pod);
   void note_fault(const history::FaultInterval& fault);
-  /// Reads the logs that are still open, and records all.
+  /// Reads the logs that are still open, and records all logs.
   Task<void> finish();
 
  private:
@@ -29,7 +29,7 @@ class ProcessLog {
     std::string namespace_name, node;
     std::string streamed{};  ///< in case the log cannot be read afterwards
     bool has_ended = false, is_followed = false, is_deleting = false, is_streaming = false;
-    bool has_stream_ended = false, has_machine_stopped = false;  ///< properly, with its pod; and during a stream
+    bool has_stream_ended = false, has_machine_stopped = false;  ///< ended normally with its pod; stopped during a stream
     std::int64_t age = 0;  ///< a kubelet serves 0, the newest, and 1, the previous one
   };
 

@@ -1,5 +1,5 @@
 /// @file recorded_call.hpp
-/// A call of the record, as patterns and rules see it.
+/// A recorded call, in the form that patterns and rules match against.
 #pragma once
 
 #include "harness/calls/pattern.hpp"
@@ -19,7 +19,7 @@ inline calls::Call as_call(const history::ControllerCall& call) {
           .changed_fields = call.changed_fields};
 }
 
-/// As a disturbance names it.
+/// The call's text, as a disturbance names it.
 inline std::string call_text(const history::ControllerCall& call) { return calls::text_of(as_call(call)); }
 /// "pods", "statefulsets.apps"
 inline std::string resource_text(const history::ControllerCall& call) { return as_call(call).resource_in_group(); }

@@ -15,7 +15,7 @@ void replace_by_digest(Json& value) {
   if (value != "") value = short_digest_of(runtime::json_text(value));
 }
 
-/// Its conditions and extended resources. The rest of a Node's status is about its machine.
+/// Keeps the Node's conditions and extended resources. The rest of its status is about its machine.
 Json status_of_node(const Json& node) {
   Json conditions = Json::array();
   for (const Json& condition : runtime::list_at(node, {"status", "conditions"})) {
@@ -47,7 +47,7 @@ void RecordedForm::add_secret(const Json& secret) {
 void RecordedForm::add_credentials(const Json& object) {
   constexpr std::size_t values_max = 1000;  // each is searched for in every text, and a controller may renew a token at each write
   if (values_.size() >= values_max) return;
-  // The digest of a generated name would differ in every run, and then no wrong name could be told from the right one.
+  // Generated names are not hidden: their digests would differ in every run, so a wrong name would look the same as the right one.
   for (const std::string& value : scenario::secret_values_in(object, scenario::NameLike::kept)) {
     if (value.size() >= found_bytes_min && client::key_of(object).find(value) == std::string::npos) values_.emplace(value.size(), value);
   }
@@ -90,7 +90,7 @@ Json RecordedForm::of_object(const std::string& resource, Json object) const {
     for (Json& version : object["spec"]["versions"]) replace_by_digest(version["schema"]);
   }
   if (metadata.contains("annotations")) {
-    // Tools keep copies of the whole object there.
+    // Tools keep copies of the whole object in annotations.
     for (Json& annotation : metadata["annotations"]) is_secret || is_definition ? replace_by_digest(annotation) : hide_in(annotation);
   }
   hide_in(object);

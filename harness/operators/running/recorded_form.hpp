@@ -1,7 +1,7 @@
 /// @file recorded_form.hpp
-/// Makes objects and log lines fit for the record: without the values of Secrets and of credential fields, and without bulk. Pure.
-/// Limits: outside of its Secret, a value is found only if it is whole and has 8 bytes or more. A digest has 24 bits: it does not give a
-/// value away, but it can confirm a good guess.
+/// Prepares objects and log lines for the record: removes the values of Secrets and of credential fields, and bulky content. Pure.
+/// Limits: outside of its Secret, a value is found only if it appears in full and has 8 bytes or more. A digest has 24 bits: it does not
+/// reveal a value, but it can confirm a good guess.
 #pragma once
 
 #include <set>
@@ -12,7 +12,7 @@ namespace skidpad::operators {
 
 class RecordedForm {
  public:
-  /// Its values are hidden from now on, wherever they appear.
+  /// Hides the Secret's values from now on, wherever they appear.
   void add_secret(const Json& secret);
   /// The same for the credentials in another object, such as the password in a custom resource.
   void add_credentials(const Json& object);
@@ -23,7 +23,7 @@ class RecordedForm {
  private:
   void hide_in(Json& value) const;
 
-  std::set<std::pair<std::size_t, std::string>, std::greater<>> values_;  ///< the longest first, as one may hold another
+  std::set<std::pair<std::size_t, std::string>, std::greater<>> values_;  ///< longest first, because one value may contain another
 };
 
 }  // namespace skidpad::operators

@@ -24,8 +24,8 @@ bool runs_all_containers(const Json& pod) {
                      [](const Json& status) { return runtime::find(status, {"state"}).contains("running"); });
 }
 
-/// Every trial would wait out the delays of a controller's probes, and on a busy host their timeouts would restart it. They tolerate
-/// failures for no less time than before.
+/// Adjusts a controller's probes. Otherwise every trial would wait out their delays, and on a busy host their timeouts would restart the
+/// controller. The probes tolerate failures for at least as long as before.
 void fit_probes_to_trial(Json& container) {
   constexpr std::int64_t slow_start_seconds = 300;
   if (!container.contains("startupProbe") && container.contains("livenessProbe")) {
@@ -68,7 +68,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
         TrialBegan{
             .disturbed = !trial_->disturb.empty(), .baseline = baseline_ != nullptr ? encode(*baseline_) : "", .ignored = trial_->ignore});
     run_.view->pod_informer().add_handler(client::on_any_change([this](const client::ObjectPointer& pod) {
-      if (client::annotation(*pod, cluster::proxy_annotation).empty()) return;  // from before the trial, and about to be replaced
+      if (client::annotation(*pod, cluster::proxy_annotation).empty()) return;  // the pod predates the trial, and is about to be replaced
       for (const std::string& name : controllers_) {
         if (run_.own->find(name)->find_pod(client::name_of(*pod)) == pod) processes_.see(name, *pod);
       }
@@ -166,14 +166,14 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     return trial_ && trial_->linger && is_last_step() ? std::optional(run_.plan.resolved(*trial_->linger)) : std::nullopt;
   }
 
-  /// Until each probe has been sent again, and answered.
+  /// The time until each probe has been sent again and answered.
   Duration round_of_probes() const {
     Duration longest{};
     for (const scenario::Probe& probe : run_.plan.scenario.probes) longest = std::max(longest, 2 * run_.plan.resolved(probe.interval));
     return longest;
   }
 
-  /// One that has no pods is for the steady state to miss: a step may have scaled it down.
+  /// A controller without pods is left to the steady state check, because a step may have scaled it down.
   std::string controller_down() const {
     for (const std::string& name : controllers_) {
       const auto pods = run_.own->find(name)->pods();
@@ -182,7 +182,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     return "";
   }
 
-  /// After steps that have kept the API busy, a whole sample of its revision must show that it rests.
+  /// After steps that have kept the API busy, one full sampling interval of its revision must show that it is idle.
   Duration quiet_for_sample(Duration worked_at) const {
     constexpr double writes_min = 100, writes_per_second_min = 15;
     const auto writes = double(run_.view->newest_revision() - first_step_.revision);
@@ -190,7 +190,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     return is_compared() && is_last_step() && was_busy ? 2 * scenario::scrape_interval(run_.plan.timers) : Duration::zero();
   }
 
-  /// For how long nothing must have happened, as things are now.
+  /// How long nothing must have happened, given the current state.
   Duration quiet_needed() const {
     const Duration unaided = trial_ ? patience_ * 2 / 5 : Duration(6s);  // longer than the usual requeues
     if (is_hidden()) return Activity::moment;
@@ -236,7 +236,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     if (!crash.empty()) run_.observer.note(crash + "the run goes on waiting");
   }
 
-  /// False if it does not get quiet.
+  /// Returns false if the cluster does not become quiet.
   Task<bool> await_quiet(std::function<bool()> is_recovering) {
     auto* const load = dynamic_cast<driver::ShowsLoad*>(&run_.driver);
     const Activity& activity = objects_.activity();
@@ -263,7 +263,7 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
       if (calm.idle() >= Activity::moment && !activity.is_undecided() && quiet.idle() >= quiet_for_sample(worked) &&
           quiet.idle() >= quiet_needed()) {
         const Duration asked = run_.now();
-        // Without an API, all is quiet.
+        // A cluster whose API is down also looks quiet, so check that the API answers.
         const auto read = co_await run_.admin->get(client::types::namespaces, "", run_.plan.workload_namespace);
         if (read && std::max(activity.stirred_at(), disturbed_at_) < asked && !is_being_disturbed() && quiet.idle() >= quiet_needed()) {
           co_return true;
@@ -332,9 +332,9 @@ class RestWatcher final : public scenario::RestWatch, history::EventListener {
     std::int64_t revision = 0;
   } first_step_;
   std::int64_t disturbances_made_ = 0;  ///< since the last rest
-  Duration longest_pause_{};            ///< likewise
-  std::vector<history::Rested> rests_;  ///< only the last has its objects
-  std::vector<history::ObjectLife> lives_;  ///< since then
+  Duration longest_pause_{};  ///< likewise
+  std::vector<history::Rested> rests_;  ///< only the last one keeps its objects
+  std::vector<history::ObjectLife> lives_;  ///< since the last rest
   std::string given_up_;
   bool has_looked_for_crash_ = false;
 };

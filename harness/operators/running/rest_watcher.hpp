@@ -1,5 +1,5 @@
 /// @file rest_watcher.hpp
-/// Takes a run from one rest to the next. In a trial it also makes the disturbances, and records the objects at each rest.
+/// Waits after each step until the cluster is at rest. In a trial it also injects the disturbances, and records the objects at each rest.
 #pragma once
 
 #include "harness/scenario/rest/rest_watch.hpp"

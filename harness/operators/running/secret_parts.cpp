@@ -19,7 +19,7 @@ bool is_readable_text(const std::string& plain) {
   return plain.size() <= bytes_max && plain.find("-----BEGIN ") == std::string::npos && RE2::FullMatch(plain, text);
 }
 
-/// In a URL, or after a name that tells.
+/// Masks passwords in URLs, and values after a name such as "password" or "token".
 std::string without_passwords(std::string text) {
   static const RE2 in_url(R"((://[^:/@\s]*:)\S*@)"), named(R"re((?i)((?:passw(?:or)?d|pwd|token|secret|key)"? ?[=:] ?"?)[^\s;&"]+)re");
   RE2::GlobalReplace(&text, in_url, R"(\1#@)");
@@ -27,7 +27,7 @@ std::string without_passwords(std::string text) {
   return text;
 }
 
-/// Of all that may be base64, as in a header for basic authentication.
+/// Decodes every word that may be base64, as in a header for basic authentication.
 std::string decoded_words(const std::string& text) {
   static const RE2 word(R"(([A-Za-z0-9+/]{11,}={0,2}))");
   std::string all;
@@ -57,7 +57,7 @@ std::vector<std::string> hashes_of(const std::string& value) {
   return all;
 }
 
-/// A Unix time looks like a numeric password, so it counts only after a name that tells.
+/// A Unix time looks like a numeric password, so it counts only after a name that suggests a time.
 Json times_in(const std::string& text) {
   static const RE2 time(R"(\b(2\d{3}-\d\d-\d\d[T ]\d\d:\d\d:\d\d)[.\d]*(Z| ?[-+]\d\d:?\d\d)?)");
   Json all;
@@ -87,7 +87,7 @@ std::string without_addresses_and_times(std::string text) {
 }
 
 void SecretParts::add(const Json& secret) {
-  constexpr std::size_t bytes_min = 8, values_max = 1000;  // each is searched for in all others
+  constexpr std::size_t bytes_min = 8, values_max = 1000;  // each value is searched for in all the others
   for (const Json& encoded : runtime::list_at(secret, {"data"})) {
     std::string plain = plain_secret_value(encoded);
     if (plain.size() >= bytes_min && values_.size() < values_max && is_readable_text(plain)) values_[plain] = hashes_of(plain);

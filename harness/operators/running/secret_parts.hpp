@@ -10,21 +10,21 @@ namespace skidpad::operators {
 
 class SecretParts {
  public:
-  /// First, for each Secret that exists.
+  /// Call this first, for each Secret that exists.
   void add(const Json& secret);
-  /// For each key: `value`, as it is recorded in other objects; its `lines`, if it has several; the values of Secrets that it `contains`,
-  /// or `derives` by base64 or a hash without salt; the `rest` of its lines, without those and other passwords; and its `times`, as they
-  /// are. Certificates, keys and values above 64 KiB have only the first.
+  /// Returns for each key: `value`, as it is recorded in other objects; its `lines`, if it has several; the values of Secrets that it
+  /// `contains`, or `derives` by base64 or an unsalted hash; the `rest` of its lines, without the contained values and other passwords; and
+  /// its `times`, as plain text. Certificates, keys and values above 64 KiB have only `value`.
   Json of(const Json& secret) const;
 
  private:
   std::map<std::string, std::vector<std::string>> values_;  ///< each with its hashes
 };
 
-/// Of a member of `data`, without a final newline.
+/// Decodes a value of `data`, and drops a final newline.
 std::string plain_secret_value(const Json& encoded);
 
-/// These vary between runs too, and yet are right to change.
+/// Addresses and times also vary between runs, but it is correct for them to change.
 std::string without_addresses_and_times(std::string text);
 
 }  // namespace skidpad::operators

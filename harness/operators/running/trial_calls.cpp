@@ -65,7 +65,7 @@ Json patch_of_managers(const Json& object, bool with_ours) {
     if (text_at(manager, {"manager"}) != name) managers.push_back(manager);
   }
   if (with_ours) managers.push_back(std::move(ours));
-  if (managers.empty()) managers.push_back(Json::object());  // an empty list would leave them as they are
+  if (managers.empty()) managers.push_back(Json::object());  // an empty list would leave the managers unchanged
   return {{"metadata", {{"resourceVersion", text_at(object, {"metadata", "resourceVersion"})}, {"managedFields", std::move(managers)}}}};
 }
 
@@ -117,7 +117,7 @@ Task<void> TrialCalls::begin_lag(DisturbancePoint& point) const {
   if (point.looks_back) point.lag->revision = co_await revision();
 }
 
-/// Null if it is not there.
+/// Null if the object does not exist.
 Task<Json> TrialCalls::read(std::string path) const {
   const auto body = co_await runtime::with_timeout(runtime_, side_read_timeout, admin_->raw("GET", std::move(path)));
   co_return body ? driver::proxy::object_of_body(body.value()) : Json();
@@ -184,8 +184,8 @@ Task<calls::Interceptor::RulePointer> TrialCalls::refusing_rule(const PassingCal
   co_return tried.succeeded() ? calls::Interceptor::refusing(rules, as_call(tried), can_conflict) : nullptr;
 }
 
-/// Gives the object another resource version by adding a field manager, and removing it again. Controllers would copy a label or an
-/// annotation to other objects.
+/// Gives the object a new resource version by adding a field manager and removing it again. It uses no label or annotation, because
+/// controllers would copy those to other objects.
 Task<void> TrialCalls::touch(const PassingCall& passing) const {
   std::string path(passing.request.path());
   if (!passing.call.subresource.empty()) path.resize(path.rfind('/'));
@@ -211,7 +211,7 @@ Task<void> TrialCalls::carry_out(const PassingCall& passing, Rules rules) {
     co_return co_await passing.answer(reach(refusing, call).value());
   }
   if (refusing != nullptr) co_await touch(passing);
-  // Before it is known whether this is the call, because its event may overtake its answer.
+  // The lag begins before it is known whether this is the chosen call, because the call's watch event may arrive before its response.
   for (const auto& rule : rules) {
     if (point_of(rule).lag != nullptr && rule->choice.takes_next()) co_await begin_lag(point_of(rule));
   }

@@ -1,7 +1,7 @@
 /// @file trial_calls.hpp
-/// Hosts the interceptor for one controller's calls in a trial. It notes what each write changes, and tries a call before it refuses it.
-/// Promise: a call that would have failed anyway is never the one. A conflict is a real one, so the watch event that controllers may count
-/// on does come.
+/// Hosts the interceptor for one controller's calls in a trial. It notes what each write changes, and dry-runs a call before refusing it.
+/// Promise: a call that would have failed anyway is never chosen for the disturbance. An injected conflict is a real conflict, so the watch
+/// event that controllers may rely on does arrive.
 #pragma once
 
 #include "harness/calls/interceptor.hpp"
@@ -11,9 +11,10 @@
 
 namespace skidpad::operators {
 
-/// Before Leases, client-go kept their fields as JSON in this annotation of a ConfigMap or Endpoints; for some years in both places.
+/// Before Leases existed, client-go kept the lock's fields as JSON in this annotation of a ConfigMap or Endpoints. For some years it kept
+/// them in both places.
 inline constexpr char old_lock_annotation[] = "control-plane.alpha.kubernetes.io/leader";
-/// Null if it has none.
+/// Null if the object has no such lock.
 Json old_lock_in(const Json& object);
 
 /// Where a disturbance begins.
@@ -21,29 +22,29 @@ struct DisturbancePoint {
   scenario::Disturbance wanted;
   std::shared_ptr<calls::Rule> rule;  ///< its `held` are pods, whose calls and answers wait until a signal has arrived
   runtime::Event reached;
-  history::ControllerCall call;       ///< at which it was reached
-  std::string user_agent;             ///< of the last call that was refused
+  history::ControllerCall call;  ///< the call at which the point was reached
+  std::string user_agent;  ///< of the last call that was refused
   int refusals = 0;
-  driver::proxy::Lag* lag = nullptr;  ///< of a view
-  bool looks_back = false;            ///< the lag only notes the revision at this point, and is turned on later
-  bool holds_writes = false;          ///< of every pod, except for Leases and Events
+  driver::proxy::Lag* lag = nullptr;  ///< for a disturbance of the controller's view
+  bool looks_back = false;  ///< the lag only notes the revision at this point, and is turned on later
+  bool holds_writes = false;  ///< for every pod; Leases and Events are exempt
 };
 
 class TrialCalls {
  public:
-  /// @param admin  is there before the first call
+  /// @param admin  must be set before the first call
   TrialCalls(runtime::Runtime& runtime, const std::unique_ptr<client::KubernetesClient>& admin)
       : runtime_(runtime), admin_(admin), view_(runtime), interceptor_(runtime) {}
 
   DisturbancePoint& add(const scenario::Disturbance& wanted, calls::Effect effect);
-  /// One without a call is reached at once.
+  /// A point that names no call is reached immediately.
   runtime::Task<void> arm(DisturbancePoint& point);
   runtime::Task<void> serve(const driver::proxy::PassingCall& passing);
-  /// Of the cluster's store; "" if it does not answer.
+  /// The current revision of the cluster's store; "" if the cluster does not answer.
   runtime::Task<std::string> revision() const;
   driver::proxy::LaggingView& view() { return view_; }
 
-  /// When the controller last did each.
+  /// When the controller last did each of these things.
   struct Activity {
     runtime::Instant call{}, watch{}, write{}, new_work{};
     std::set<std::string> work;  ///< the different calls so far, except for Leases and Events
@@ -70,7 +71,7 @@ class TrialCalls {
   driver::proxy::LaggingView view_;
   calls::Interceptor interceptor_;
   std::list<DisturbancePoint> points_;
-  runtime::Mutex at_point_;  ///< calls that a point may mean go one by one
+  runtime::Mutex at_point_;  ///< serializes the calls that may match a point
 };
 
 }  // namespace skidpad::operators

@@ -1,4 +1,4 @@
-// What a trial need not answer for.
+// The waivers of trials: violations that do not count against a trial.
 #include "harness/check/conduct/call_record.hpp"
 #include "harness/history/controller_calls.hpp"
 #include "harness/operators/baseline/name_patterns.hpp"

@@ -1,5 +1,5 @@
 /// @file trial_story.hpp
-/// The record of a trial, told step by step.
+/// Builds the record of a trial step by step, for tests.
 #pragma once
 
 #include "harness/check/testing/calls.hpp"
@@ -43,7 +43,7 @@ struct TrialStory {
                              .fields = history::EventFields::write(std::move(event))});
   }
 
-  /// @param into      has add(), like this
+  /// @param into      has an add() method, like this struct
   /// @param baseline  none for an undisturbed run
   void tell(auto& into, const std::optional<Baseline>& baseline) const {
     into.add(1s, "run", TrialBegan{.disturbed = baseline.has_value(), .baseline = baseline ? encode(*baseline) : "", .ignored = ignored});
@@ -65,7 +65,7 @@ struct TrialStory {
     return whole.record;
   }
 
-  /// Of runs that all went like this.
+  /// The baseline of runs that all went like this one.
   Baseline learned() const { return learn_baseline(std::vector(2, finished())); }
 };
 

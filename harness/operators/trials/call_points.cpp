@@ -9,7 +9,7 @@ namespace {
 using history::ControllerCall;
 using history::ObjectLife;
 
-/// Of one call in one step. More are a loop.
+/// How many repetitions of one call in one step become points. More repetitions are a loop.
 constexpr std::uint32_t point_repeats_max = 3;
 
 /// Controller, step, call and a changed field, or "" for the call as such.
@@ -120,7 +120,7 @@ class PointSurvey {
       for (const char* key : {"generation", "resourceVersion", "managedFields"}) object["metadata"].erase(key);
       const Json leaves = object.flatten();
       for (const auto& [path, value] : leaves.items()) {
-        // A switch that is turned off again was often absent before.
+        // A flag that is set back to false was often absent before, so false counts as absent.
         if (!value.is_null() && value != false) now[state.resource][state.namespace_name + "/" + state.name + path] = value;
       }
     }
@@ -158,7 +158,7 @@ bool is_bookkeeping_field(std::string_view field) {
   return field.ends_with("Time") || field.ends_with("eneration") || field.ends_with("message") || field.starts_with("metadata.annotations");
 }
 
-/// Also those that only other runs made, and so have no point.
+/// Includes writes that only other runs made, and that therefore have no call point.
 std::vector<std::string> different_writes(const std::vector<CallPoint>& changes, const std::vector<PointSurvey>& runs) {
   std::vector<std::string> writes;
   std::set<std::string> calls, names;

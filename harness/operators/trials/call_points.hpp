@@ -16,13 +16,13 @@ struct CallPoint {
   scenario::Disturbance at;  ///< `how` is not set
   history::ControllerCall call;
   bool is_reliable = false;                 ///< every run made it
-  std::optional<std::uint32_t> made_again;  ///< of a delete: the step in which an object of that name is next created
+  std::optional<std::uint32_t> made_again;  ///< for a delete: the step that next creates an object of that name
 };
 
 /// What happened to the objects of one resource in one step.
 struct StepChange {
   bool creates = false, removes = false;
-  bool reduces = false;           ///< outside the statuses, a number has fallen or a field is gone
+  bool reduces = false;           ///< outside the statuses, a number has decreased or a field was removed
   bool undoes_last_step = false;  ///< apart from their statuses, the same objects are again as they were two steps before
   std::optional<std::uint32_t> made_again;  ///< the first later step that creates an object with the name of a removed one
 };
@@ -30,15 +30,15 @@ struct StepChange {
 struct CallPoints {
   std::vector<CallPoint> changes;  ///< writes that changed something, in the order of one run
   std::vector<CallPoint> others;   ///< writes that changed nothing, and reads that no cache answered
-  std::map<std::string, std::map<std::string, std::uint32_t>> watched;  ///< by controller and resource: the step in which it began
+  std::map<std::string, std::map<std::string, std::uint32_t>> watched;  ///< by controller and resource: the step in which the watch began
   std::map<std::uint32_t, std::map<std::string, StepChange>> changed;  ///< by step and resource
-  std::set<std::string> inputs;                                        ///< resources whose objects the scenario creates
-  std::set<std::string> electing;                                      ///< controllers that hold a Lease
+  std::set<std::string> inputs;  ///< resources whose objects the scenario creates
+  std::set<std::string> electing;  ///< controllers that hold a Lease
   std::vector<std::string> idle_writes;  ///< "update databases/status": updates that changed nothing, in every run
-  std::vector<std::string> writes;       ///< that changed something in any run, each once; see write_name()
-  std::uint32_t last_step = 0;                                         ///< that was made
+  std::vector<std::string> writes;  ///< distinct writes that changed something in any run; see write_name()
+  std::uint32_t last_step = 0;  ///< the last step that was made
 
-  /// In that step nothing came or went, and controllers that otherwise create objects changed no more than a status.
+  /// Whether no object was created or deleted in that step, and controllers that otherwise create objects changed no more than a status.
   bool is_ignored(std::uint32_t step) const;
 };
 

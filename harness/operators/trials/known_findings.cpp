@@ -76,7 +76,7 @@ bool KnownFinding::lists(const std::string& symptom) const {
 }
 
 bool KnownFinding::is_about(const std::string& explored, const OperatorFinding& finding) const {
-  // A pair shows the bugs of both its halves.
+  // A pair of disturbances shows the bugs of either one, so each part of the cause can match.
   const bool has_cause = ("+" + finding.cause + "+").find("+" + cause + "+") != std::string::npos;
   return scenario == explored && has_cause &&
          std::ranges::any_of(finding.symptoms, [this](const std::string& symptom) { return lists(symptom); });

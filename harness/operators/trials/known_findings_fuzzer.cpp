@@ -1,4 +1,4 @@
-// Whatever the bytes, a file of known findings is refused with its name, or read and written back as it was.
+// For any input, a file of known findings is either refused with an error that names it, or read and written back as it was.
 // Instrumented: harness/operators/trials/known_findings.cpp
 #include "harness/operators/trials/known_findings.hpp"
 #include "harness/runtime/fuzz_testing.hpp"

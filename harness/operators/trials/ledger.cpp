@@ -17,7 +17,8 @@ bool OperatorFinding::explains(const OperatorFinding& other) const {
     return std::ranges::all_of(
         some, [&all](const std::string& symptom) { return std::ranges::count(all, without_numbers(symptom), without_numbers) > 0; });
   };
-  // An object that is deleted once more says little, and so does a part of the symptoms. Then they must also share a step.
+  // An extra deletion is weak evidence for the same bug, and so is a partial match of the symptoms. In those cases the two findings must
+  // also have the same step.
   const auto is_telling = [](const std::string& symptom) { return !symptom.starts_with("no_extra_create_or_delete"); };
   const bool is_alike = std::ranges::any_of(other.symptoms, is_telling) && covers(other.symptoms, symptoms);
   return cause == other.cause && (is_alike || step == other.step) && covers(symptoms, other.symptoms);

@@ -1,6 +1,6 @@
 /// @file ledger.hpp
-/// What the exploration of an operator has planned, run and found. Its folder holds it as exploration.json, from which it resumes and is
-/// merged.
+/// What the exploration of an operator has planned, run and found. It is stored as exploration.json in the exploration's folder, and is
+/// used to resume and to merge explorations.
 #pragma once
 
 #include "harness/history/typed_event.hpp"
@@ -17,7 +17,7 @@ namespace trial_state {
 inline constexpr char left[] = "left";  ///< not run, or failed and not yet repeated
 inline constexpr char passed[] = "passed";
 inline constexpr char found[] = "found";
-inline constexpr char failed_once[] = "failed_once";  ///< and not when it was repeated
+inline constexpr char failed_once[] = "failed_once";  ///< it did not fail again when repeated
 inline constexpr char not_reached[] = "not_reached";  ///< the operator did not make that call again
 inline constexpr char unknown[] = "unknown";
 }  // namespace trial_state
@@ -26,15 +26,15 @@ struct TrialEntry {
   std::string name;       ///< its disturbances in words; the same on every machine
   bool is_extra = false;  ///< pairs, faults of nodes and repeated calls: an exploration is complete without them
   std::string state = trial_state::left;
-  std::string reason;     ///< unless it passed
-  std::string directory;  ///< of a run that was kept, from the exploration's folder
-  std::string cause;                  ///< if it has failed, and is no finding; see OperatorFinding
+  std::string reason;     ///< empty if it passed
+  std::string directory;  ///< of a kept run, relative to the exploration's folder
+  std::string cause;                  ///< set if it has failed but is not a finding; see OperatorFinding
   std::vector<std::string> symptoms;  ///< likewise
   std::string write;                  ///< one of Ledger::writes, if it disturbs one
 
-  /// It has failed, and is yet to be repeated.
+  /// The trial has failed, and has not been repeated yet.
   bool is_suspect() const { return state == trial_state::left && !symptoms.empty(); }
-  /// Although it has run. It gets new tries when the exploration is resumed.
+  /// The trial has run, but has no verdict. It is tried again when the exploration is resumed.
   bool lacks_verdict() const { return state == trial_state::unknown || state == trial_state::not_reached; }
   void fields(history::EventFields& f) {
     f.required("name", name), f.sparse("extra", is_extra), f.required("state", state), f.sparse("reason", reason),
@@ -43,7 +43,7 @@ struct TrialEntry {
   }
 };
 
-/// What a real API server made of a finding.
+/// The result of repeating a finding against a real API server.
 namespace real_server {
 inline constexpr char not_tried[] = "not_tried";
 inline constexpr char no_verdict[] = "no_verdict";  ///< it was tried, and neither failed in that way nor passed
@@ -52,22 +52,23 @@ inline constexpr char not_confirmed[] = "not_confirmed";
 }  // namespace real_server
 
 struct OperatorFinding {
-  std::vector<std::string> trials;    ///< that show it; the first was repeated and kept
+  std::vector<std::string> trials;    ///< the trials that show it; the first was repeated and kept
   /// "interrupted", "old_view", "unseen", "late_view", "frozen" or "undisturbed"; those of a pair joined by "+".
   std::string cause;
-  std::vector<std::string> symptoms;  ///< "GUARANTEE: SYMPTOM", which came again when it was repeated
-  std::string directory;              ///< of the run, from the exploration's folder
+  std::vector<std::string> symptoms;  ///< "GUARANTEE: SYMPTOM"; those that recurred in the repetition
+  std::string directory;              ///< of the run, relative to the exploration's folder
   std::int64_t failed = 0, runs = 0;  ///< of the first trial
   std::string real = real_server::not_tried;
   std::string real_note;  ///< the server's release, or why it was not tried or has no verdict
   std::int64_t found_after_seconds = 0;
-  std::int64_t step = 0;  ///< in which the first trial's disturbance ends
+  std::int64_t step = 0;  ///< the step in which the first trial's disturbance ends
 
-  /// Whether one bug may well be behind both, and this one shows all of it. Numbers in names, such as those of replicas, may differ.
+  /// Whether one bug may well cause both findings, and this finding has all symptoms of the other. Numbers in names, such as those of
+  /// replicas, may differ.
   bool explains(const OperatorFinding& other) const;
   /// A real API server has neither confirmed nor denied it.
   bool awaits_real_server() const { return real == real_server::not_tried || real == real_server::no_verdict; }
-  /// Adds the trials and symptoms of one that it explains.
+  /// Adds the trials and symptoms of a finding that this one explains.
   void absorb(const OperatorFinding& other);
   void fields(history::EventFields& f) {
     f.required("trials", trials), f.required("cause", cause), f.required("symptoms", symptoms), f.required("directory", directory),
@@ -82,17 +83,17 @@ struct Ledger {
   std::vector<std::string> arguments;  ///< of `skidpad run`, with which its trials ran
   std::int64_t shard = 1, shards = 1;
   std::vector<TrialEntry> trials;      ///< of this shard, in their order
-  std::vector<std::string> elsewhere;  ///< the trials, except extra ones, that it leaves to other shards
+  std::vector<std::string> elsewhere;  ///< the trials left to other shards, except extra ones
   std::vector<OperatorFinding> findings;
   std::vector<std::string> notes;  ///< what limits the result
   std::string obstacle;            ///< why no trial could run
   std::int64_t runs = 0, seconds = 0, processor_seconds = 0;
   bool has_ended = false;  ///< by itself or by its time limit; not by a signal
-  std::vector<std::string> writes;       ///< the different ones of undisturbed runs
-  std::vector<std::string> undisturbed;  ///< the directories of these runs
+  std::vector<std::string> writes;       ///< the distinct writes of the undisturbed runs
+  std::vector<std::string> undisturbed;  ///< the directories of the undisturbed runs
   std::vector<std::int64_t> unheard;     ///< steps after which no run has yet waited for late work; see rhythm.hpp
   std::vector<std::int64_t> restless;    ///< steps after which such work did not end
-  std::int64_t pause_seconds = 0;        ///< the longest before such work; 0 if there is none
+  std::int64_t pause_seconds = 0;        ///< the longest pause before such work; 0 if there is none
   void fields(history::EventFields& f) {
     f.required("scenario", scenario), f.required("digest", digest), f.field("arguments", arguments), f.field("shard", shard),
         f.field("shards", shards);
@@ -104,7 +105,7 @@ struct Ledger {
   }
 };
 
-/// Appends those that `all` lacks.
+/// Appends to `all` the texts that it lacks.
 void add_new_texts(const std::vector<std::string>& texts, std::vector<std::string>& all);
 
 /// Throws UsageError.

@@ -8,7 +8,7 @@
 namespace skidpad::operators {
 namespace {
 
-/// Of two results for one trial, the heavier counts.
+/// If one trial has two results, the one with the greater weight counts.
 std::ptrdiff_t weight_of_trial(const TrialEntry& trial) {
   using namespace trial_state;
   constexpr std::string_view suspect = "suspect";

@@ -1,5 +1,5 @@
 /// @file ledger_summary.hpp
-/// What the ledgers of an exploration come to: one for all shards, and whether it is complete.
+/// Merges the ledgers of an exploration's shards into one, and decides whether the exploration is complete.
 /// Promise: a missing shard, or a trial that one shard planned and none ran, makes it incomplete.
 #pragma once
 
@@ -7,22 +7,22 @@
 
 namespace skidpad::operators {
 
-/// Of the trials that failed once. A rare bug looks like that, so only a list of known findings accepts them.
+/// The failures of trials that failed only once. A rare bug looks like that, so they are accepted only if listed as known findings.
 std::vector<OperatorFinding> unrepeated_failures(const Ledger& ledger);
 
 std::size_t suspect_count(const Ledger& ledger);
 
-/// Those of Ledger::writes at which no trial came to a verdict.
+/// The entries of Ledger::writes for which no trial reached a verdict.
 std::vector<std::string> untested_writes(const Ledger& ledger);
 
-/// Why "nothing was found" would say too little; empty if the exploration is complete.
+/// The reasons why the exploration is incomplete, so that "nothing was found" would mean little; empty if it is complete.
 std::vector<std::string> gaps_of(const Ledger& ledger, const KnownFindings& known = {});
 
 struct LedgerPart {
   std::string folder;  ///< for errors
   Ledger ledger;
 };
-/// A shard may come twice. Throws UsageError if the parts are not of one exploration.
+/// A shard may appear twice. Throws UsageError if the parts do not belong to one exploration.
 Ledger merge_ledgers(const std::vector<LedgerPart>& parts);
 
 }  // namespace skidpad::operators

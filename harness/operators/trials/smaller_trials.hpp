@@ -1,6 +1,6 @@
 /// @file smaller_trials.hpp
-/// What can be left out of a trial: disturbances, single steps, and all steps from one on.
-/// Promise: a disturbance that stays still names the same steps, and a disturbed trial stays disturbed.
+/// What can be left out of a trial: disturbances, single steps, and all steps from a given one on.
+/// Promise: a remaining disturbance still refers to the same steps, and a disturbed trial stays disturbed.
 #pragma once
 
 #include <set>
@@ -9,7 +9,7 @@
 
 namespace skidpad::operators {
 
-/// Both count from 1, in the trial as it was at first.
+/// Steps and disturbances are numbered from 1, as in the original trial.
 struct TrialCut {
   std::set<std::uint32_t> steps, disturbances;
 
@@ -17,9 +17,9 @@ struct TrialCut {
   TrialCut with(TrialCut other) const;
 };
 
-/// The largest first.
+/// The largest cut comes first.
 std::vector<TrialCut> cuts_of(const scenario::Scenario& trial);
-/// None if what stays needs what is left out.
+/// None if the remaining parts depend on a part that is left out.
 std::optional<scenario::Scenario> cut_trial(const scenario::Scenario& trial, const TrialCut& cut);
 
 }  // namespace skidpad::operators

@@ -20,7 +20,7 @@ scenario::Disturbance lasting_until(std::uint32_t step, scenario::Disturbance at
   return at;
 }
 
-/// One patch can create an object or change it, and a controller may recover from only one of them.
+/// The same patch can create an object or change it, and a controller may recover in only one of the two cases.
 std::string work_of(const CallPoint& point) { return write_name(point.at) + (point.call.status == 201 ? " creates" : ""); }
 
 class TrialLister {
@@ -76,7 +76,8 @@ class TrialLister {
     return points_.changed.contains(step) && points_.changed.at(step).contains(resource);
   }
 
-  /// Whether a step asks for less, and whether objects go. A scale-down makes the same write as a scale-up, but by other code.
+  /// Whether a step reduces the desired state, and whether objects are deleted. A scale-down makes the same write as a scale-up, but from
+  /// different code.
   std::string direction_of(std::uint32_t step) const {
     if (!points_.changed.contains(step)) return "";
     const auto reduces = [this](const auto& entry) { return entry.second.reduces && points_.inputs.contains(entry.first); };
@@ -97,7 +98,7 @@ class TrialLister {
     const scenario::Disturbance& at = point.at;
     const CallPoint* const next = write_after(point);
     const bool is_status = point.call.subresource == "status", deletes = point.call.verb.starts_with("delete");
-    // The same write with the same one after it, in the same direction, is the same code again.
+    // The same write, followed by the same next write and in the same direction, exercises the same code again.
     const bool is_different =
         point.is_reliable && is_new({"write", at.process, work_of(point), next != nullptr ? work_of(*next) : "", direction_of(at.step)});
     const auto ranked = [is_different](Rank rank) { return is_different ? rank : std::max(rank, Rank::repeated); };
@@ -118,7 +119,7 @@ class TrialLister {
     add(Rank::costly, {disturbed_by(disturbances::unanswered, at), disturbed_by(disturbances::killed, next->at)});
   }
 
-  /// A view that made the controller act once makes it act again, and by then the object may be another one.
+  /// An old view that made the controller act once makes it act again, and by then the name may belong to a different object.
   void add_views_at(const CallPoint& point, bool is_different) {
     const scenario::Disturbance& at = point.at;
     const std::string resource = resource_text(point.call), step = std::to_string(at.step);
@@ -136,8 +137,8 @@ class TrialLister {
     add(may_do_twice ? Rank::usual : Rank::extra, {disturbed_by(disturbances::late_view, at, resource)});
   }
 
-  /// The controller takes a deleted object for the one that has its name now. It need not delete anything itself to do harm: it can hand
-  /// out the old UID, or clean up outside the API.
+  /// The controller mistakes a deleted object for the one that now has its name. It can do harm without deleting anything itself: it can
+  /// hand out the old UID, or clean up outside the API.
   void add_views_of_predecessors(const scenario::Disturbance& at) {
     if (!points_.changed.contains(at.step)) return;
     for (const auto& [resource, change] : points_.changed.at(at.step)) {
@@ -159,8 +160,8 @@ class TrialLister {
     const bool changes_again = changes_in(at.step + 1, resource);
     if (points_.inputs.contains(resource)) {
       add(change.creates || change.removes ? Rank::usual : Rank::first, {disturbed_by(disturbances::old_view, at, resource)});
-      // No controller can act on a change that was undone before it looked. One that it refuses as an update, it may accept together with
-      // an earlier one.
+      // No controller can act on a change that was undone before it saw it. And a change that it refuses as an update may be accepted if it
+      // arrives together with an earlier change.
       if (changes_again && !points_.changed.at(at.step + 1).at(resource).undoes_last_step && !points_.is_ignored(at.step + 1)) {
         add(Rank::likely, {disturbed_by(disturbances::unseen, lasting_until(at.step + 1, at), resource)});
       }

@@ -3,7 +3,7 @@
 namespace skidpad::operators {
 namespace {
 
-/// Of a trial that has failed, and of one that has no verdict.
+/// The maximum number of runs for a trial that has failed, and for a trial that has no verdict.
 constexpr std::int64_t suspect_runs_max = 3, undecided_runs_max = 2;
 
 }  // namespace
@@ -21,7 +21,7 @@ TrialQueue::TrialQueue(Ledger& ledger, const std::vector<PlannedTrial>& planned)
     const auto known = earlier.extract(trial.name());
     ledger.trials.push_back(known && !known.mapped().lacks_verdict() ? known.mapped() : TrialEntry{.name = trial.name()});
     TrialEntry& entry = ledger.trials.back();
-    entry.is_extra = trial.is_extra && (!known || known.mapped().is_extra);  // one that has failed stays needed
+    entry.is_extra = trial.is_extra && (!known || known.mapped().is_extra);  // a trial that has failed stays required
     entry.write = trial.write();
     courses_.push_back({.planned = trial});
     if (entry.is_suspect()) courses_.back().runs = 1, courses_.back().symptoms = entry.symptoms;
@@ -49,7 +49,7 @@ bool TrialQueue::has_suspect() const {
 }
 
 std::optional<std::size_t> TrialQueue::next_new() {
-  // A second try comes after the first ones of all other needed trials.
+  // A trial's second try comes after the first tries of all other required trials.
   const auto turn = [this](std::size_t index) { return std::pair(ledger_.trials[index].is_extra, courses_[index].runs); };
   std::optional<std::size_t> next;
   for (std::size_t index = 0; index < courses_.size(); ++index) {
@@ -109,7 +109,7 @@ void TrialQueue::ended(std::size_t index, TrialOutcome outcome) {
     entry.directory = entry.state == trial_state::unknown ? outcome.directory : "";
     return;
   }
-  // No longer extra.
+  // A trial that has failed no longer counts as extra.
   if (!outcome.symptoms.empty()) {
     entry = {.name = entry.name, .reason = outcome.symptoms.front(), .directory = outcome.directory, .write = entry.write};
   }

@@ -1,5 +1,5 @@
 /// @file trial_queue.hpp
-/// Which trial runs next, and what its runs add up to in the ledger.
+/// Chooses the next trial to run, and combines the results of its runs in the ledger.
 /// Promise: a finding has failed twice with the same symptom, and a trial that has failed never counts as passed.
 #pragma once
 
@@ -8,31 +8,31 @@
 
 namespace skidpad::operators {
 
-/// Of one run.
+/// The outcome of one run of a trial.
 struct TrialOutcome {
   std::vector<std::string> symptoms;        ///< see OperatorFinding
-  std::string state = trial_state::passed;  ///< or not_reached or unknown, apart from the symptoms
+  std::string state = trial_state::passed;  ///< or not_reached or unknown; independent of the symptoms
   std::string reason;                       ///< for that state
   std::string directory;
 };
 
 class TrialQueue {
  public:
-  /// What the ledger already says of a trial stays.
+  /// Keeps the results that the ledger already has.
   TrialQueue(Ledger& ledger, const std::vector<PlannedTrial>& planned);
 
   /// The index in the ledger of a trial that has no result. It counts as running until ended().
   std::optional<std::size_t> next_new();
-  /// The same for one that has failed. It waits while another that failed in the same way is repeated.
+  /// The same for a trial that has failed. A trial waits while another one that failed in the same way is being repeated.
   std::optional<std::size_t> next_repeat();
   /// Whether a failure is yet to be repeated.
   bool has_suspect() const;
   void ended(std::size_t index, TrialOutcome outcome);
-  /// Symptoms that two undisturbed runs share are a finding. A trial that has only those gets no verdict.
+  /// Symptoms that two undisturbed runs share are a finding. A trial that has only those symptoms gets no verdict.
   void undisturbed_ended(const TrialOutcome& outcome);
 
   const PlannedTrial& trial(std::size_t index) const { return courses_.at(index).planned; }
-  /// Null if it is not planned.
+  /// Null if no trial of that name is planned.
   const PlannedTrial* find(const std::string& name) const;
 
  private:
@@ -61,7 +61,7 @@ class TrialQueue {
   Course undisturbed_;
 };
 
-/// Those of `some` that are among `others`.
+/// The symptoms in `some` that are also in `others`.
 std::vector<std::string> shared_symptoms(std::vector<std::string> some, const std::vector<std::string>& others);
 
 }  // namespace skidpad::operators

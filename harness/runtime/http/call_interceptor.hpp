@@ -1,6 +1,7 @@
 /// @file call_interceptor.hpp
-/// Stands between the simulator's programs and their surroundings: it hears of each HTTP request and each use of a file beforehand, and
-/// decides what becomes of it. Promise: a call that is only listened to takes the course that it would take without.
+/// Sits between the simulator's programs and their environment. It is called before each HTTP request and each file access, and decides the
+/// outcome.
+/// Promise: a call that is only observed behaves exactly as it would without the interceptor.
 #pragma once
 
 #include <functional>
@@ -13,8 +14,8 @@ namespace skidpad::runtime {
 struct CallFate {
   enum class Course {
     usual,
-    rejected,     ///< not sent; the caller gets `rejection`, and of a stream an error
-    unanswered,   ///< not sent; the caller waits until its time is up
+    rejected,  ///< not sent; the caller gets `rejection`, or an error for a stream
+    unanswered,  ///< not sent; the caller waits until its time is up
     answer_lost,  ///< sent; the connection breaks before the answer
     interrupted,  ///< answered; `ended` may stop the caller before it has read the answer
   };
@@ -32,11 +33,11 @@ enum class FileCall {
 
 class CallInterceptor {
  public:
-  /// @param awaited_by  the coroutine that sends it, which leads to those that wait for it
+  /// @param awaited_by  the coroutine that sends the request; it links to the coroutines that await it
   virtual CallFate fate_of(Runtime& caller, const HttpRequest& request, const PromiseBase& awaited_by) = 0;
-  /// Asked when a program starts: the files of most are nobody's concern.
+  /// Called when a program starts. The file accesses of most programs are not intercepted.
   virtual bool minds_files_of(std::string_view program) const = 0;
-  /// A disk leaves no call `unanswered`, and the only way to interrupt one is to kill its caller. @param path  of a rename, the new one
+  /// A file call is never `unanswered`, and the only way to interrupt one is to kill its caller. @param path  for a rename, the new path
   virtual CallFate fate_of(Runtime& caller, FileCall call, const std::string& path) = 0;
 
  protected:

@@ -5,7 +5,7 @@
 namespace skidpad::runtime {
 namespace {
 
-/// What a parser makes of bytes that come in pieces of one size.
+/// The parser's result when the bytes arrive in pieces of one size.
 std::string parsed_in_pieces(std::string_view bytes, std::size_t piece, bool is_request) {
   const HttpParser::Limits limits{.head_bytes_max = 4096, .body_bytes_max = 10'000};
   const std::unique_ptr<HttpParser> parser = is_request ? HttpParser::for_request(limits) : HttpParser::for_response(limits, false);
@@ -14,7 +14,7 @@ std::string parsed_in_pieces(std::string_view bytes, std::size_t piece, bool is_
     put = parser->put(bytes.substr(0, piece));
   }
   if (put && !parser->done()) put = parser->put_end();
-  if (!put) return "refused";  // which of its mistakes is met first may depend on the pieces
+  if (!put) return "refused";  // which error is found first may depend on the pieces
   std::string text = parser->method + " " + parser->target + " " + std::to_string(parser->status) + "\n";
   for (const auto& [name, value] : parser->headers.fields()) text += name + ": " + value + "\n";
   return text + "\n" + parser->body;

@@ -23,7 +23,8 @@
 namespace skidpad::runtime {
 namespace {
 
-/// A child's end wakes who waits for it. Blocked, the signal stays until somebody asks; children get back what was there before.
+/// Wakes the parent when a child ends. SIGCHLD is blocked, so it stays pending until it is waited for. Children get the previous signal
+/// mask back.
 class ChildSignal {
  public:
   ChildSignal() {
@@ -41,13 +42,13 @@ class ChildSignal {
   sigset_t signals_{}, before_{};
 };
 
-/// Only what is allowed between fork() and exec(). False if this process is not to live.
+/// Uses only calls that are allowed between fork() and exec(). Returns false if this process must exit.
 bool detach(const char* output, pid_t parent) {
-  // Ctrl-C reaches the parent alone: two signals would end a run at once, and leave its cluster.
-  // Linux shares processors among sessions, so runs in one session would starve beside their machines.
+  // A new session, so that Ctrl-C reaches only the parent: two signals would end a run at once, and leave its cluster behind. Also, Linux
+  // divides processors among sessions, so runs in one session would starve beside their machines.
   ::setsid();
   ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-  if (::getppid() != parent) ::_exit(130);  // it was gone before we could ask to be told
+  if (::getppid() != parent) ::_exit(130);  // the parent died before PR_SET_PDEATHSIG was set
   const int nothing = ::open("/dev/null", O_RDONLY | O_CLOEXEC), file = ::open(output, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
   if (nothing < 0 || file < 0) return false;
   ::dup2(nothing, 0);
@@ -58,7 +59,7 @@ bool detach(const char* output, pid_t parent) {
   return true;
 }
 
-/// What main() does around its work, without ending what belongs to the parent.
+/// Handles errors as main() does, but does not clean up what belongs to the parent.
 [[noreturn]] void work_and_end(const std::function<int()>& work) {
   int code = 2;
   try {
@@ -79,7 +80,7 @@ pid_t start(const ChildRun& run, const ChildSignal& signal) {
   std::vector<char*> arguments;
   for (std::string& word : words) arguments.push_back(word.data());
   arguments.push_back(nullptr);
-  std::cout.flush();  // or the copy would print it, too
+  std::cout.flush();  // otherwise the fork would print the buffer too
   std::fflush(nullptr);
   const pid_t parent = ::getpid();
   const pid_t child = ::fork();
@@ -92,7 +93,7 @@ pid_t start(const ChildRun& run, const ChildSignal& signal) {
   ::_exit(127);
 }
 
-/// Waits in short steps, since a stop signal may come just before a wait without an end.
+/// Waits in short steps, because a stop signal may arrive just before a wait that has no timeout.
 pid_t wait_for_any(int& status, const ChildSignal& signal, const std::function<ChildrenGoOn()>& between) {
   for (;;) {
     const pid_t child = ::waitpid(-1, &status, WNOHANG);

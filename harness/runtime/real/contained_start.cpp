@@ -14,7 +14,7 @@
 namespace skidpad::runtime {
 namespace {
 
-/// For the calling thread alone, and what it starts.
+/// Affects only the calling thread and the processes that it starts.
 void mount_run_folder(const ProcessSpec::Folder& folder) {
   if (::unshare(CLONE_NEWNS) != 0 || ::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) return;
   if (::mount("skidpad", "/var/run", "tmpfs", MS_NOSUID | MS_NODEV, "size=1m,mode=755") != 0) return;
@@ -35,7 +35,7 @@ void hand_no_capability_down() {
 
 void start_contained(const ProcessSpec& spec, const std::function<void()>& start) {
   if (may_mount(spec)) return start();
-  // In a thread, since a capability that is given up cannot be taken back.
+  // Uses a separate thread, because a dropped capability cannot be regained.
   std::thread([&] {
     hand_no_capability_down();
     if (spec.run_folder) mount_run_folder(*spec.run_folder);

@@ -8,11 +8,12 @@
 
 namespace skidpad::runtime {
 
-/// A program of root gets the capabilities of the bounding set and of the inheritable one: this empties the latter, for the calling thread.
+/// A program run as root gets the capabilities of the bounding set and the inheritable set. This empties the inheritable set of the calling
+/// thread.
 void hand_no_capability_down();
 
-/// Calls `start` so that the process which it starts inherits no capability, and has the spec's `run_folder`. Where that cannot be mounted,
-/// it starts without. mounting_process.hpp describes the one exception.
+/// Calls `start` so that the process which it starts inherits no capability, and has the spec's `run_folder`. If the folder cannot be
+/// mounted, the process starts without it. mounting_process.hpp describes the one exception.
 void start_contained(const ProcessSpec& spec, const std::function<void()>& start);
 
 }  // namespace skidpad::runtime

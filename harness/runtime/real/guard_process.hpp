@@ -13,12 +13,12 @@ namespace skidpad::runtime {
 
 class GuardProcess {
  public:
-  /// In a session of its own, so that no signal to this program's process group reaches it. Throws if it cannot start.
+  /// Starts the command in its own session, so that no signal to this program's process group reaches it. Throws if it cannot start.
   explicit GuardProcess(std::vector<std::string> command);
 
   /// Gives it a line of input.
   void tell(const std::string& line) const;
-  /// Ends its input with that line, and waits for it. Whether it succeeded.
+  /// Sends this last line, closes the command's input, and waits for it. Returns whether it succeeded.
   bool finish(const std::string& last_line);
 
  private:

@@ -66,8 +66,8 @@ Result<pid_t> spawn_in_group(HostCommandSpec spec, std::array<int, 3> streams, p
   return process;
 }
 
-/// Reads at most what the largest pipe holds, so that a command that never stops writing meets its time limit. Whether something was
-/// dropped.
+/// Reads at most what the largest pipe holds, so that the time limit also applies to a command that never stops writing. Returns whether
+/// output was dropped.
 bool read_command_pipe(FileDescriptor& pipe, std::string& bytes, std::size_t bytes_max) {
   std::array<char, 65536> chunk;
   bool is_cut = false;

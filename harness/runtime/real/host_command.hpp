@@ -43,7 +43,7 @@ class HostCommand {
   HostCommand(const HostCommand&) = delete;
   ~HostCommand();
 
-  /// Blocks for at most so long. Gives the end once; do not call it again then.
+  /// Blocks for at most `wait_max`. Returns the command's result only once; do not call it again after that.
   std::optional<HostCommandEnd> poll(std::chrono::milliseconds wait_max = {});
 
  private:

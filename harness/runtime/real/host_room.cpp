@@ -16,7 +16,7 @@ constexpr std::size_t trials_per_processor_min = 3, trials_per_processor_max = 1
 constexpr std::int64_t trial_memory_reserve = std::int64_t{1} << 30;
 constexpr double trial_idle_share_min = 0.12;
 
-/// The number after the word, or without one the first number; 0 if there is none.
+/// The number after `word`, or the first number if no word is given; 0 if there is none.
 std::int64_t number_in_file(const char* file, std::string_view word = "") {
   std::ifstream text(file);
   for (std::string seen; seen != word && text >> seen;) {
@@ -26,7 +26,7 @@ std::int64_t number_in_file(const char* file, std::string_view word = "") {
   return number;
 }
 
-/// In a container, /proc tells of the whole host.
+/// In a container, /proc reports the memory of the whole host, so this also checks the cgroup's limit.
 std::int64_t memory_left() {
   const std::int64_t of_host = number_in_file("/proc/meminfo", "MemAvailable:") * 1024, limit = number_in_file("/sys/fs/cgroup/memory.max");
   if (limit == 0) return of_host;

@@ -1,5 +1,5 @@
 /// @file host_room.hpp
-/// How many local clusters this host takes at once. They mostly wait, so that is more than it has processors.
+/// How many local clusters this host can run at once. Clusters mostly wait, so the number is higher than the number of processors.
 #pragma once
 
 #include <chrono>

@@ -21,7 +21,7 @@ std::string link_named(const std::string& device);
 Result<void> request(std::uint16_t type, int flags, const std::string& body, const std::string& doing);
 /// @param setting  of IPv4, such as IPV4_DEVCONF_FORWARDING
 Result<void> switch_on(const std::string& device, std::uint16_t setting);
-/// `device` here, and `peer` in the namespace of that descriptor.
+/// Creates `device` in this namespace, and `peer` in the namespace of that descriptor.
 Result<void> create_veth_pair(const std::string& device, const std::string& peer, int peer_namespace);
 
 }  // namespace skidpad::runtime::netlink

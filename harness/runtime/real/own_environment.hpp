@@ -1,5 +1,5 @@
 /// @file own_environment.hpp
-/// This program's environment, for the user's own programs that it starts: they live by variables that nobody here can list.
+/// This program's environment, to pass on to the user's own programs. They depend on variables that skidpad cannot know in advance.
 #pragma once
 
 #include <unistd.h>

@@ -1,6 +1,6 @@
 /// @file own_file.hpp
-/// Which file this program's code comes from. Usually /proc/self/exe says so; but that is the dynamic loader in the release archive
-/// (packaging/launcher.cpp), and is missing where /proc is not mounted.
+/// Finds the file that this program's code comes from. That is usually /proc/self/exe. But in the release archive the link points to the
+/// dynamic loader (packaging/launcher.cpp), and it is missing where /proc is not mounted.
 #pragma once
 
 #include <sys/auxv.h>

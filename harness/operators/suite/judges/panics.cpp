@@ -12,7 +12,7 @@ using history::ControllerExited;
 using history::ControllerOutput;
 using OutputLines = std::span<const ControllerOutput::Line>;
 
-/// Mistakes in a program, whoever catches them. Frameworks also print a stack for each failed call, so a stack alone means nothing.
+/// Programming errors, even if they are caught. Frameworks also print a stack for each failed call, so a stack alone means nothing.
 bool shows_defect(const std::string& line) {
   static const RE2 words(
       R"(Observed a panic|http2?: panic serving|runtime error: |^fatal error: |ERROR: \w+Sanitizer|)"
@@ -23,7 +23,7 @@ bool shows_defect(const std::string& line) {
   return RE2::PartialMatch(line, words);
 }
 
-/// Also the way in which some programs give up on an error.
+/// A panic or an uncaught exception. Some programs also use these to exit on an ordinary error.
 bool shows_abort(const std::string& line) {
   static const RE2 words(R"(^panic: |\bpanicked at |^Exception in thread |^Unhandled [eE]xception|^terminate called)");
   return RE2::PartialMatch(line, words);
@@ -35,7 +35,7 @@ std::string panicking_file(OutputLines lines) {
       library(R"(runtime[/@]|k8s\.io/(apimachinery|client-go|klog)|go\.uber\.org|go-logr|net/http|/rustc/)");
   for (const auto& line : lines.first(std::min<std::size_t>(lines.size(), 40))) {
     re2::StringPiece rest(line.text);
-    // Without the places from which klog and zap say that they log.
+    // Skips the source locations that klog and zap add to their log lines.
     for (std::string folder, file, next; RE2::FindAndConsume(&rest, place, &folder, &file, &next);) {
       if (next.empty() && !RE2::PartialMatch(folder, library)) return file;
     }
@@ -45,7 +45,7 @@ std::string panicking_file(OutputLines lines) {
 
 Duration time_of_line(const ControllerOutput::Line& line) { return history::ConductAsked::span(line.at_ms); }
 
-/// Whether it had a reason to exit: it lost its Lease, or it could not start.
+/// Whether the controller had a reason to exit: it lost its Lease, or it could not start.
 bool had_to_exit(const Observed& run, const CallRecord& controller, const ControllerExited& exit, OutputLines lines) {
   static const RE2 lost(
       R"((?i)\b(leader ?election|leadership|lease) (was )?lost|lost (the |its )?(lease|leader)|stopped leading|failed to renew lease)");
@@ -78,7 +78,7 @@ void judge_instance(const Observed& run, const CallRecord& controller, const Con
   constexpr std::size_t quote_size_max = 400;
   const bool is_signalled = exit != nullptr && exit->exit_code > 128 && exit->exit_code < 160;
   const bool has_reason = exit != nullptr && !is_signalled && had_to_exit(run, controller, *exit, lines);
-  std::map<std::string, const ControllerOutput::Line*> panics;  ///< the first in each file
+  std::map<std::string, const ControllerOutput::Line*> panics;  ///< the first panic in each file
   for (std::size_t index = 0; index < lines.size(); ++index) {
     if (shows_defect(lines[index].text) || (!has_reason && shows_abort(lines[index].text))) {
       panics.emplace(panicking_file(lines.subspan(index)), &lines[index]);
@@ -116,7 +116,7 @@ Findings judge_panics(const Observed& run) {
       if (std::get<0>(key) != controller.name) continue;
       const auto [exit, output] = instance;
       const bool is_whole = output != nullptr && output->gap.empty();
-      // Only its last lines show whether it had a reason to exit.
+      // Only the last lines of the log show whether the controller had a reason to exit.
       judge_instance(run, controller, is_whole ? exit : nullptr, output != nullptr ? OutputLines(output->lines) : OutputLines(), found);
       if (!is_whole) doubt = "a part of the log of " + controller.name + " is missing" + (output != nullptr ? ": " + output->gap : "");
       has_log = true;

@@ -1,4 +1,4 @@
-// The objects of a trial: their state at each rest, and how often they came and went.
+// Judges the objects of a trial: their state at each rest, and how often they were created and deleted.
 #include "harness/operators/baseline/older_spec.hpp"
 #include "harness/operators/suite/judges.hpp"
 
@@ -10,11 +10,11 @@ using history::Rested;
 struct TrialStates {
   const Observed& run;
   const operators::Baseline* baseline;          ///< null if the run has none
-  std::vector<const Rested*> rests;  ///< that can be judged
+  std::vector<const Rested*> rests;  ///< only the rests that can be judged
   Findings found{};
 };
 
-/// Why the state after a step proves nothing; "" if it does.
+/// Why the state after a step cannot be judged; "" if it can.
 std::string doubt_about_rest(const Rested& rest, const operators::Baseline* baseline) {
   const std::string step = "step " + std::to_string(rest.step);
   if (!rest.gaps.empty()) return "objects may be missing after " + step + ": " + rest.gaps.front();
@@ -40,7 +40,7 @@ Findings judge_trial(const Observed& run) {
     else doubt = std::move(why);
   }
   if (doubt.empty() && (trial.rests.empty() || !trial.rests.back()->last)) doubt = "the record has no end state";
-  const auto& steps = run.header.expectations.faults;  // its scenario may have fewer than that of the undisturbed runs
+  const auto& steps = run.header.expectations.faults;  // the trial may have fewer steps than the undisturbed runs
   if (doubt.empty() && trial.baseline != nullptr &&
       trial.rests.back()->step < (steps ? std::ssize(*steps) : trial.baseline->learned().steps.back().step)) {
     doubt = "the trial ended after step " + std::to_string(trial.rests.back()->step);
@@ -57,7 +57,8 @@ std::string pattern_of_state(const TrialStates& trial, const history::ObjectStat
       .object_pattern(state.resource, state.namespace_name, state.name, runtime::text_at(object, {"metadata", "generateName"}));
 }
 
-/// All fields of one item of a list make one symptom. To accept a stale message of a condition must not hide a wrong status.
+/// All fields of one list item make one symptom. A condition's details are a separate symptom, so that accepting a stale message does not
+/// hide a wrong status.
 std::string symptom_of_difference(const operators::Difference& one, const std::vector<operators::Difference>& all) {
   if (one.field.empty()) return one.object + (one.is_extra ? " extra" : " missing");
   const std::string item = one.field.substr(0, std::min(one.field.rfind(']'), one.field.size()) + 1);
@@ -68,7 +69,7 @@ std::string symptom_of_difference(const operators::Difference& one, const std::v
   return one.object + " " + item + (is_detail ? operators::details_suffix : "");
 }
 
-/// Whoever has read the first password is locked out, although all objects agree on the second.
+/// If a generated password is replaced, a client that has read the first one is locked out, although all objects agree on the second.
 void judge_random_values(TrialStates& trial) {
   for (const auto* const replaced : trial.run.all<history::ValueReplaced>()) {
     if (replaced->time > trial.rests.back()->time || !trial.baseline->keeps_random_value(*replaced)) continue;
@@ -102,8 +103,8 @@ std::string judge_same_state(TrialStates& trial) {
          ", with " + counted(masked.size(), "masked field");
 }
 
-/// Whether the last so many of these objects were created in excess and then deleted, both in that step. The other order destroys something
-/// that is wanted.
+/// Whether the last `count` of these objects were created in excess and then deleted, both in that step. The opposite order, deleting
+/// first, destroys an object that is wanted.
 bool are_taken_back(const operators::Learned& learned, const std::map<std::string, operators::Turns>& turnover, const std::string& object,
                     std::int64_t step, std::int64_t count) {
   if (!turnover.contains("created " + object) || !turnover.contains("deleted " + object)) return false;

@@ -52,7 +52,7 @@ class RenewedCredentials final : public client::CredentialSource {
     return ended_count_ + (renewal_.valid() ? 1 : 0);
   }
 
-  /// None while the caller has to wait for that renewal.
+  /// None while the caller still has to wait for renewal number `awaited`.
   std::optional<Result<Credentials>> try_current(std::uint64_t awaited, WallTime now) {
     const std::scoped_lock lock(mutex_);
     collect_renewal(now);

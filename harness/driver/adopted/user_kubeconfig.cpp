@@ -21,7 +21,7 @@ struct MergedKubeconfig {
   std::map<std::string, Json> clusters, users, contexts;  ///< entries by name
 };
 
-/// A path starts at the file that names it. A command without a slash is no path: it is found on PATH.
+/// A relative path is resolved against the file that contains it. A command without a slash is not a path: it is looked up on PATH.
 Json with_absolute_paths(Json entry, const std::filesystem::path& directory) {
   for (const char* field :
        {"/cluster/certificate-authority", "/user/client-certificate", "/user/client-key", "/user/tokenFile", "/user/exec/command"}) {

@@ -10,12 +10,12 @@ namespace {
 using runtime::list_at;
 using runtime::text_at;
 
-/// A file of the archive. Its role is not known while it passes, since the manifest may come last.
+/// A file in the archive. Its role is unknown while it is read, because the manifest may come last.
 struct Blob {
   std::size_t place = 0;
   std::string link;  ///< `docker save` keeps a repeated layer once
   std::string digest, unpacked_digest;
-  std::string text;  ///< if it may be JSON
+  std::string text;  ///< the content, if it may be JSON
   std::vector<TarEntry> entries;
   std::string why_no_layer;
 };

@@ -17,11 +17,12 @@ struct ArchivedImage {
 /// As images name it: "amd64", "arm64".
 std::string host_architecture();
 
-/// The image for this machine. Errors: corrupt, to be put behind the name of the archive.
-/// @param pattern  chooses by name where the archive holds several
+/// Reads the image for this machine's platform. Errors: `corrupt`, with a message meant to follow the archive's name.
+/// @param pattern  selects by name if the archive holds several images
 runtime::Result<ArchivedImage> read_image_archive(ByteSource archive, const std::string& pattern);
 
-/// @param archive  the same bytes once more  @param directory  is created
+/// @param archive  a second stream of the same archive
+/// @param directory  is created
 runtime::Result<void> unpack_image(ByteSource archive, const ImageTree& tree, const std::string& directory);
 
 }  // namespace skidpad::driver::images

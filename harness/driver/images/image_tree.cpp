@@ -125,7 +125,7 @@ void ImageTree::add(ImageFile file) {
 }
 
 void ImageTree::add_layer(const std::vector<TarEntry>& entries, std::size_t place) {
-  // Whiteouts hide only what lower layers have, wherever they stand in theirs.
+  // Whiteouts hide only files of lower layers, wherever they appear in their own layer.
   for (const TarEntry& entry : entries) {
     budget_.spend(entry);
     if (const std::string path = inner_path_of(entry.path); last_part_of(path).starts_with(whiteout_prefix)) apply_whiteout(path);

@@ -29,13 +29,13 @@ std::string link_destination(const std::string& path, const std::string& link);
 
 struct ImageFile {
   TarEntry entry;  ///< a file, directory or symbolic link
-  /// The layer's place in the archive, and the entry's in the layer; equal for hard links to one file.
+  /// The layer's position in the archive, and the entry's position in the layer. Hard links to one file have the same origin.
   std::pair<std::size_t, std::size_t> origin;
 };
 
 class ImageTree {
  public:
-  /// The lowest first. Devices and pipes are left out.
+  /// Add the lowest layer first. Devices and pipes are left out.
   void add_layer(const std::vector<TarEntry>& entries, std::size_t place);
   const std::map<std::string, ImageFile>& files() const { return files_; }
 
@@ -44,7 +44,7 @@ class ImageTree {
     looked_up,
     made
   };
-  /// With the links among its parents followed.
+  /// Resolves the symbolic links in the path's parent directories.
   std::string resolve(const std::string& path, Parents parents, int links_followed = 0);
   std::string follow(const std::string& path, int links_followed);
   bool is_directory(const std::string& path) const;

@@ -14,7 +14,7 @@ struct evp_md_ctx_st;
 
 namespace skidpad::driver::images {
 
-/// To be put behind the archive's name: "is damaged: its end is missing".
+/// Its message is meant to follow the archive's name: "is damaged: its end is missing".
 struct ImageDamage {
   std::string what;
 };
@@ -27,13 +27,13 @@ using ByteSource = std::function<std::string_view()>;
 
 ByteSource file_bytes(const std::string& path);
 ByteSource memory_bytes(std::string_view bytes);
-/// Passes on what is not compressed. Unlike libarchive's filter, it verifies gzip's checksum.
+/// Decompresses gzip, and passes other data through. Unlike libarchive's filter, it verifies gzip's checksum.
 ByteSource without_gzip(ByteSource packed);
 
 class StreamDigest {
  public:
   StreamDigest();
-  /// Digests what passes through. Must outlive the result.
+  /// Hashes the bytes read through the returned source. This object must outlive that source.
   ByteSource watch(ByteSource source);
   /// "sha256:..."
   std::string finish();
@@ -62,9 +62,9 @@ class TarStream {
   explicit TarStream(ByteSource source);
   TarStream(const TarStream&) = delete;
 
-  /// None after the last, when the source has been read to its end.
+  /// None after the last entry; the source has then been read to its end.
   std::optional<TarEntry> next();
-  /// Of the entry that next() has returned.
+  /// The content of the entry that next() returned.
   ByteSource content();
 
  private:
@@ -72,7 +72,7 @@ class TarStream {
   void read_padding();
 
   ByteSource source_;
-  std::exception_ptr failure_;  ///< of the source, which must not unwind libarchive
+  std::exception_ptr failure_;  ///< thrown by the source; it must not unwind through libarchive
   std::string piece_;
   std::shared_ptr<::archive> tar_;
 };

@@ -1,6 +1,6 @@
 /// @file busy_threads.hpp
-/// Tells from /proc which descendants of a process have work to do.
-/// Limits: a new thread is noticed after a few looks. Without CONFIG_PROC_CHILDREN only the ancestor is seen.
+/// Finds out from /proc which descendants of a process have work to do.
+/// Limits: a new thread is noticed only after a few checks. Without CONFIG_PROC_CHILDREN only the ancestor is seen.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@ namespace skidpad::driver::process {
 
 class BusyThreads {
  public:
-  /// Those with a thread that is runnable or waits for a disk, each once.
+  /// The processes with a thread that is runnable or waits for a disk, without duplicates.
   std::vector<std::int64_t> processes_below(std::int64_t ancestor);
 
  private:

@@ -43,7 +43,7 @@ Result<ClusterDisks> ClusterDisks::open(const std::string& state_directory) {
   ClusterDisks disks(state_directory);
   TRY(make_directories(disks.images_, 0700));
   TRY(try_power_cut(disks.images_));
-  // So that machines that run already see a new volume.
+  // Lets machines that are already running see a new volume.
   if (::mount(nullptr, machines_directory(state_directory).c_str(), nullptr, MS_SHARED, nullptr) != 0) {
     return system_error("share the machines' disks");
   }
@@ -102,7 +102,7 @@ Result<void> ClusterDisks::restore_power() {
   return success();
 }
 
-/// A kubelet unmounts a volume when its pod has ended, which syncs it.
+/// Syncs a volume when a node stops using it, as a kubelet's unmount does after the pod has ended.
 Result<void> ClusterDisks::follow_users() {
   std::map<std::string, std::set<std::string>> users;
   for (const std::filesystem::path& file : request_files_in(client::machines::volume_users_folder(volumes_directory_))) {

@@ -1,7 +1,8 @@
 /// @file cluster_disks.hpp
-/// The file systems of one cluster: a disk for each machine, and one of its size for each claim. All lie in the cluster's memory disks, and
-/// go with those. Promise: a machine that loses power loses the unsynced writes on its disk, and on the volumes that no other machine uses.
-/// Its logs lose nothing.
+/// The file systems of one cluster: a disk for each machine, and one of the requested size for each claim. All are stored on the cluster's
+/// memory disks, and are deleted with them.
+/// Promise: a machine that loses power loses the unsynced writes on its disk, and on the volumes that no other machine uses. Its logs lose
+/// nothing.
 #pragma once
 
 #include <map>
@@ -14,21 +15,21 @@ namespace skidpad::driver::process {
 
 class ClusterDisks {
  public:
-  /// Once the memory disks are mounted. It tries a power cut first; the error says why this host cannot have one.
+  /// Call after the memory disks are mounted. Tries a power cut first; an error says why this host does not support one.
   static Result<ClusterDisks> open(const std::string& state_directory);
 
-  /// @param root  the machine's, which is empty
+  /// @param root  the machine's root directory, which must be empty
   Result<void> add_machine(const std::string& machine, const std::string& root);
   Result<void> sync_machine(const std::string& machine) const;
-  /// Its disk, and the volumes that it uses.
+  /// Syncs the machine's disk and the volumes that it uses.
   Result<void> flush(const std::string& machine);
   Result<void> remove_machine(const std::string& machine);
-  /// Before its processes are killed, so that their end writes nothing.
+  /// Call before killing the machine's processes, so that they write nothing as they exit.
   Result<void> cut_power(const std::string& machine);
-  /// After that.
+  /// Call after the processes have been killed.
   Result<void> restore_power();
 
-  /// Does what harness/client/machines/volume_requests.hpp asks for by now.
+  /// Handles the pending requests described in harness/client/machines/volume_requests.hpp.
   Result<void> serve_volume_requests();
   /// Null if there is none of that handle.
   LoopDisk* volume(const std::string& handle) { return volumes_.contains(handle) ? &volumes_.at(handle).disk : nullptr; }

@@ -13,7 +13,7 @@
 namespace skidpad::driver::process {
 namespace {
 
-/// Files and users, and the machine's own processes and network.
+/// The capabilities for files and users, and for the machine's own processes and network.
 constexpr int capabilities_kept[] = {CAP_CHOWN,      CAP_DAC_OVERRIDE,     CAP_FOWNER,  CAP_FSETID,     CAP_SETFCAP,
                                      CAP_SETUID,     CAP_SETGID,           CAP_SETPCAP, CAP_SYS_CHROOT, CAP_KILL,
                                      CAP_SYS_PTRACE, CAP_NET_BIND_SERVICE, CAP_NET_RAW, CAP_NET_ADMIN};
@@ -23,7 +23,7 @@ Result<void> mount_new(const char* type, const std::string& target, unsigned lon
   return success();
 }
 
-/// A node of its own, so that a chmod stays here. In a user namespace, where none can be made, the host's.
+/// Creates a separate device node, so that a chmod does not affect the host. A user namespace cannot create one, and uses the host's.
 Result<void> copy_device(const std::string& host, const std::string& own) {
   struct stat facts{};
   if (::stat(host.c_str(), &facts) != 0) return success();

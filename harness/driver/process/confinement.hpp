@@ -11,21 +11,21 @@ enum class Access {
   read_only,
   read_and_write
 };
-/// Without what is mounted below `source`. Devices on it cannot be opened.
+/// Not recursive: mounts below `source` are left out. Devices on the mount cannot be opened.
 Result<void> bind_mount(const std::string& source, const std::string& target, Access access);
-/// The same for a mount that is there.
+/// Applies the same protection to an existing mount.
 Result<void> protect_mount(const std::string& target, Access access);
 
-/// A /dev with null, zero, random and the like, and terminals and shared memory of its own. @param host_devices  where the host's /dev is
-/// to be seen
+/// Creates a /dev with null, zero, random and the like, and with its own terminals and shared memory.
+/// @param host_devices  the path of the host's /dev
 Result<void> make_own_devices(const std::string& host_devices);
 
 /// Mounts all of /proc that is not about a process read-only.
 Result<void> protect_kernel_settings();
 
-/// For this process and all that it starts: those that reach beyond the machine's namespaces, such as to mount, make devices, load modules,
-/// set the clock or reboot. The right to mount stays in the inheritable set alone, which the next program of root gets unless
-/// hand_no_capability_down() comes first.
+/// Drops, for this process and its descendants, the capabilities that reach beyond the machine's namespaces, such as mounting, creating
+/// devices, loading modules, setting the clock or rebooting. The right to mount stays only in the inheritable set. The next program that
+/// root executes gets it, unless hand_no_capability_down() is called first.
 Result<void> give_up_capabilities();
 
 }  // namespace skidpad::driver::process

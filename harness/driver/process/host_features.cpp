@@ -25,7 +25,7 @@ namespace skidpad::driver::process {
 
 namespace {
 
-/// Runs an attempt in a child, so that whatever it makes goes with it.
+/// Runs an attempt in a child process, so that whatever it creates disappears with the child.
 Result<void> in_child(const std::function<Result<void>()>& attempt) {
   int ends[2];
   if (::pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) return system_error("pipe");
@@ -60,7 +60,7 @@ bool file_holds(const char* path, std::string_view part) {
   return text && ("\n" + text.value()).find(part) != std::string::npos;
 }
 
-/// The kernel answers EPERM for most causes, so the settings have to tell which it is.
+/// The kernel answers EPERM for most causes, so the host's settings are checked to find the cause.
 std::string how_to_allow_namespaces() {
   const std::string container =
       "run the container as root with --cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add SYS_PTRACE --security-opt seccomp=unconfined "
@@ -82,7 +82,7 @@ std::string how_to_allow_namespaces() {
 
 FeatureTrial try_namespaces() {
   const Result<void> tried = in_namespaces(CLONE_NEWIPC | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS, []() -> Result<void> {
-    // Docker's seccomp profile refuses it even with CAP_SYS_ADMIN. Where it is allowed, it only finds no such path.
+    // Docker's seccomp profile refuses pivot_root even with CAP_SYS_ADMIN. Where it is allowed, it fails only because the path is missing.
     if (::syscall(SYS_pivot_root, "", "") != 0 && (errno == EPERM || errno == ENOSYS)) return system_error("pivot_root");
     return try_own_mounts();
   });
@@ -130,14 +130,14 @@ bool is_taken(const char* address, std::uint16_t port) {
   return ::bind(probe.get(), reinterpret_cast<const sockaddr*>(&place), sizeof place) != 0 && errno == EADDRINUSE;
 }
 
-/// Of the ports that machines on loopback addresses need, one line each.
+/// The ports that machines on loopback addresses need but that are in use, one line each.
 std::vector<std::string> taken_ports() {
   struct Needed {
     const char* address;
     std::uint16_t port;
     const char* server;
   };
-  // Each machine has an address of its own, where only a server on all addresses is in the way.
+  // Each machine has its own address, so only a server that listens on all addresses conflicts with it.
   constexpr char a_machine[] = "127.255.0.1";
   const Needed all[] = {
       {"127.0.0.1", 7443, "API balancer"}, {a_machine, 2379, "etcd"},     {a_machine, 2380, "etcd"},

@@ -1,5 +1,6 @@
 /// @file host_gateway.hpp
-/// The way from the cluster's network back to the host's, for probes of the user's servers. Without root, a process cannot return there.
+/// A gateway from the cluster's network back to the host's, for probes of the user's servers. Without root, a process cannot re-enter the
+/// host's network.
 /// Promise: it listens on the supervisor's own loopback device, which skidpad shares and no machine reaches.
 #pragma once
 
@@ -25,7 +26,7 @@ class HostGateway {
  private:
   void serve(std::promise<void> started, std::future<void> opened);
 
-  runtime::RealRuntime* runtime_ = nullptr;  ///< the thread's, which leaves it alone until it is opened
+  runtime::RealRuntime* runtime_ = nullptr;  ///< owned by the thread, which does not use it before open()
   std::unique_ptr<runtime::Listener> listener_;
   std::promise<void> opened_;
   std::promise<void> released_;  ///< nobody uses runtime_ any more

@@ -75,7 +75,7 @@ Result<void> LoopDisk::attach() {
       device_ = std::move(device);
       return success();
     }
-    if (errno != EBUSY && errno != ENXIO) break;  // otherwise somebody was quicker
+    if (errno != EBUSY && errno != ENXIO) break;  // these two errors mean that another process took the device first
   }
   return system_error("set up " + device_path_);
 }
@@ -85,7 +85,7 @@ Result<void> LoopDisk::mount() {
   const FileDescriptor place(::open(place_.c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)),
       setup(::fsopen("ext4", FSOPEN_CLOEXEC));
   if (!place.open() || !setup.open()) return system_error("mount " + place_);
-  // Without auto_da_alloc, ext4 does not sync for a program that renames a file and forgets to.
+  // With auto_da_alloc, ext4 would sync on behalf of a program that renames a file and forgets to sync it.
   for (const char* flag : {"noauto_da_alloc", "noinit_itable", "discard"}) ::fsconfig(setup.get(), FSCONFIG_SET_FLAG, flag, nullptr, 0);
   ::fsconfig(setup.get(), FSCONFIG_SET_STRING, "source", device_path_.c_str(), 0);
   if (::fsconfig(setup.get(), FSCONFIG_CMD_CREATE, nullptr, nullptr, 0) != 0) return system_error("open the file system for " + place_);
@@ -138,7 +138,7 @@ Result<void> LoopDisk::apply_troubles() {
   // A file without a name, which no program can see or delete.
   if (!ballast_.open()) ballast_ = FileDescriptor(::openat(root_.get(), ".", O_TMPFILE | O_WRONLY | O_CLOEXEC, 0));
   if (!ballast_.open()) return errno == ENOSPC ? success() : Result<void>(system_error("fill " + place_));
-  ::syncfs(root_.get());  // what was deleted is free only then
+  ::syncfs(root_.get());  // deleted blocks become free only after a sync
   off_t end = ::lseek(ballast_.get(), 0, SEEK_END);
   for (off_t piece = off_t{1} << 30; piece >= 1024; piece /= 2) {
     while (::fallocate(ballast_.get(), 0, end, piece) == 0) end += piece;

@@ -1,7 +1,7 @@
 /// @file loop_disk.hpp
 /// An ext4 file system in a sparse file, which can lose what was not synced. Needs root, loop devices and mkfs.ext4.
-/// Promise: it acts only through a handle that it has checked to be on its own loop device, so no link or other mount can lead it
-/// elsewhere. The loop device ends with the last mount, so unmounting a folder above it leaves nothing.
+/// Promise: it acts only through a handle that it has checked to be on its own loop device, so no link or other mount can redirect it. The
+/// loop device is released with its last mount, so unmounting a parent folder leaves nothing behind.
 #pragma once
 
 #include <cstdint>
@@ -16,17 +16,17 @@ class LoopDisk {
   static Result<LoopDisk> create(std::string image, std::string place, std::uint64_t size_bytes);
 
   Result<void> sync() const;
-  /// Drops what was not synced. Whoever has the file system open gets errors from now on.
+  /// Drops what was not synced. Processes that have the file system open get errors from now on.
   Result<void> cut_power();
   /// After cut_power(): mounts what is left at the same place.
   Result<void> restore_power();
   /// Where the kernel refuses to resize a mounted file system, the next restore_power() does it.
   Result<void> grow(std::uint64_t size_bytes);
   bool waits_to_grow() const { return waits_to_grow_; }
-  /// Takes all free space, or gives it back. It stays so through a power cut.
+  /// Takes all free space, or gives it back. The setting survives a power cut.
   Result<void> set_full(bool is_full);
-  /// Drops what was not synced, and lets every access fail, also after a power cut. At the end it is mounted anew, and whoever has it open
-  /// keeps getting errors.
+  /// Drops what was not synced, and makes every access fail, even after a power cut. When the fault ends, the file system is mounted again;
+  /// processes that still have it open keep getting errors.
   Result<void> set_failing(bool is_failing);
   /// Puts an empty file system of the same size in its place.
   Result<void> replace();

@@ -13,7 +13,7 @@ bool lies_in(const std::string& path, const std::string& directory) {
   return directory == "/" || path == directory || path.starts_with(directory + "/");
 }
 
-/// Those through which a write would reach the kernel, and those that mount something when they are looked at.
+/// True for file systems where a write would reach the kernel, and for those that mount something on access.
 bool holds_no_files(const HostMount& mount) {
   constexpr std::string_view types[] = {"autofs",   "binfmt_misc", "bpf",  "cgroup", "cgroup2",    "configfs", "debugfs", "devpts",
                                         "devtmpfs", "mqueue",      "nsfs", "proc",   "rpc_pipefs", "sysfs",    "tracefs"};
@@ -21,7 +21,7 @@ bool holds_no_files(const HostMount& mount) {
          lies_in(mount.path, "/dev");
 }
 
-/// Programs of a CI server's job need more of its home, such as /var/lib/jenkins, than their own folder.
+/// Programs in a CI job need the CI server's whole home, such as /var/lib/jenkins, not only their own folder.
 std::string with_its_surroundings(const std::string& path) {
   constexpr std::string_view homes = "/var/lib/";
   return path.starts_with(homes) ? path.substr(0, path.find('/', homes.size())) : path;
@@ -55,8 +55,8 @@ std::vector<MachineMount> plan_mounts(const MachineBoot& boot, const std::vector
   plan.put(MountKind::own_directory, "/tmp", boot.directory + "/tmp");
   if (boot.is_confined) {
     plan.put(MountKind::copy_on_write, "/", "/");
-    plan.put(MountKind::memory, "/run", "");                                  // with the sockets of systemd and of container engines
-    plan.put(MountKind::memory, runtime::parent_path(boot.directory), "");  // other machines' disks
+    plan.put(MountKind::memory, "/run", "");                                  // hides the sockets of systemd and of container engines
+    plan.put(MountKind::memory, runtime::parent_path(boot.directory), "");  // hides other machines' disks
     for (const std::string path : {"/var/lib", "/etc/kubernetes"}) plan.put(MountKind::own_directory, path, boot.directory + "/own" + path);
   }
   std::vector<std::string> visible = boot.visible_paths;

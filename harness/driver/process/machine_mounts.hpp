@@ -1,13 +1,13 @@
 /// @file machine_mounts.hpp
-/// Which file system a machine sees where: decided from the host's mounts, without touching anything.
-/// Promise: nothing of the host is writable but the machine's own directory, and no data of the host's services is in sight.
+/// Plans which file system a machine sees at each path, from the host's mounts and without touching anything.
+/// Promise: the machine can write nothing on the host except its own directory, and cannot see the data of the host's services.
 #pragma once
 
 #include "harness/driver/process/machine_boot.hpp"
 
 namespace skidpad::driver::process {
 
-/// As /proc/mounts shows the memory disks of a cluster.
+/// The source that /proc/mounts shows for a cluster's memory disks.
 inline constexpr char memory_disks_source[] = "skidpad-machines";
 
 struct HostMount {
@@ -17,7 +17,7 @@ struct HostMount {
 };
 
 enum class MountKind {
-  copy_on_write,  ///< the host's files, and above them what the machine has changed
+  copy_on_write,  ///< the host's files, overlaid with the machine's changes
   read_only,      ///< the host's files as they are at each moment
   writable,       ///< `source` itself
   own_directory,  ///< `source`, which is empty on a new disk
@@ -30,8 +30,8 @@ struct MachineMount {
   std::string source;  ///< on the host; "" for memory
 };
 
-/// Each after those that it lies in, "/" first; without /proc, /sys and /dev. A machine that is not confined keeps the host's root, and
-/// gets only a /tmp.
+/// Parent mounts come before the mounts nested in them, "/" first. Excludes /proc, /sys and /dev. A machine that is not confined keeps the
+/// host's root, and gets only a /tmp.
 std::vector<MachineMount> plan_mounts(const MachineBoot& boot, const std::vector<HostMount>& host);
 
 /// Where the machine keeps what it writes over the host's files in the mount at `path`.

@@ -19,8 +19,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A mount with all that it needs of the host, which is out of reach by name once the root has changed. So a link that the machine has made
-/// leads nowhere else.
+/// A mount with open handles for all that it needs from the host, whose paths are unreachable once the root has changed. So a link that the
+/// machine has created cannot redirect it.
 struct OpenMount {
   MachineMount plan;
   bool covers_host = true;
@@ -41,7 +41,7 @@ std::vector<HostMount> host_mounts() {
   return found;
 }
 
-/// Each as it is written, and where its links lead.
+/// Returns each path both as written and with its links resolved.
 std::vector<std::string> with_real_paths(const std::vector<std::string>& paths) {
   std::vector<std::string> all;
   for (const std::string& path : paths) {
@@ -54,7 +54,7 @@ std::vector<std::string> with_real_paths(const std::vector<std::string>& paths) 
   return all;
 }
 
-/// None for what has gone from the host, or is neither file nor directory.
+/// None if the source no longer exists on the host, or is neither a file nor a directory.
 Result<std::optional<OpenMount>> open_mount(MachineMount plan, const MachineBoot& boot) {
   OpenMount mount{.plan = std::move(plan)};
   mount.covers_host = is_on_host(mount.plan);
@@ -69,7 +69,7 @@ Result<std::optional<OpenMount>> open_mount(MachineMount plan, const MachineBoot
   mount.is_directory = S_ISDIR(facts.st_mode);
   if (mount.plan.kind == MountKind::copy_on_write && mount.is_directory) {
     const std::string layer = changes_directory(boot, mount.plan.path);
-    TRY(remove_tree(layer + ".work"));  // the kernel refuses that of an earlier volatile mount
+    TRY(remove_tree(layer + ".work"));  // the kernel refuses the work directory of an earlier volatile mount
     TRY(make_directories(layer + ".work"));
     const bool is_new = ::access(layer.c_str(), F_OK) != 0;
     TRY(make_directories(layer));
@@ -102,7 +102,7 @@ Result<void> attach(const OpenMount& mount, const std::string& target) {
                                                                                             : system_error("mount " + target);
   }
   if (mount.changes.open() && lay_changes_over(mount, target)) return success();
-  if (kind == MountKind::writable) {  // with the machine's disk, or the volumes, that are mounted in it
+  if (kind == MountKind::writable) {  // recursive, to include the machine's disk or the volumes mounted below it
     if (::mount(path_of(mount.source).c_str(), target.c_str(), nullptr, MS_BIND | MS_REC, nullptr) != 0) {
       return system_error("bind " + target);
     }
@@ -122,7 +122,7 @@ Result<void> make_mount_point(const std::string& path, bool is_directory) {
   return is_directory ? success() : write_text(path, "");
 }
 
-/// So that nothing mounted from now on spreads to the host. @param kind  with MS_SLAVE, the host's mounts still spread here
+/// Keeps later mounts from propagating to the host. @param kind  with MS_SLAVE, the host's mounts still propagate here
 Result<void> make_mounts_private(unsigned long kind = MS_PRIVATE) {
   const auto make_private = [kind](const char* path) { return ::mount(nullptr, path, nullptr, MS_REC | kind, nullptr) == 0; };
   if (make_private("/")) return success();
@@ -202,7 +202,7 @@ Result<void> enter_machine_root(const MachineBoot& boot) {
       fs::remove(mount.plan.path, error);
     }
     Result<void> point = make_mount_point(mount.plan.path, mount.is_directory);
-    if (!point && !mount.covers_host) continue;  // a read-only root does without
+    if (!point && !mount.covers_host) continue;  // a read-only root cannot get the mount point
     TRY(std::move(point));
     TRY(attach(mount, mount.plan.path));
   }

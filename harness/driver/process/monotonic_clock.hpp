@@ -1,5 +1,5 @@
 /// @file monotonic_clock.hpp
-/// For programs that have no runtime: time that nobody sets back.
+/// A monotonic clock for programs that have no runtime.
 #pragma once
 
 #include <time.h>

@@ -30,7 +30,7 @@ std::vector<HostProcess> processes_of_containers(std::int64_t init, const std::v
   std::set<std::string> spaces;
   for (const HostProcess& process : found) spaces.insert(mount_namespace_of(process.host_pid));
   for (const HostProcess& process : found) {
-    if (std::ranges::count(pids, process.pid) > 0) spaces.erase(mount_namespace_of(process.host_pid));  // the kubelet's
+    if (std::ranges::count(pids, process.pid) > 0) spaces.erase(mount_namespace_of(process.host_pid));  // that is the kubelet's namespace
   }
   spaces.erase("");
   for (const HostProcess& process : all) {
@@ -41,7 +41,7 @@ std::vector<HostProcess> processes_of_containers(std::int64_t init, const std::v
   return found;
 }
 
-/// What a program gets that writes a new file there.
+/// Tries to write a new file in the folder, and reports whether that fails with the expected error.
 PodTroubles::Sight try_writing_in(const std::string& folder, int expected) {
   const std::string block(1 << 16, 'x');
   const FileDescriptor file(::open(folder.c_str(), O_TMPFILE | O_WRONLY | O_CLOEXEC, 0));
@@ -131,7 +131,7 @@ Task<Result<void>> PodTroubles::add_tracer(Active& active) {
 
 Task<void> PodTroubles::follow_newcomers() {
   const runtime::Mutex::Held held = co_await changing_.lock();
-  // By ID, because forget() may come at any wait.
+  // Iterates by ID, because forget() may remove entries during any wait.
   for (auto next = active_.begin(); next != active_.end();) {
     const std::string id = next->first;
     Active& active = next->second;

@@ -38,7 +38,7 @@ std::uint64_t inode_at(const std::string& path) {
   return ::stat(path.c_str(), &facts) == 0 ? facts.st_ino : 0;
 }
 
-/// In front of an equal one.
+/// Adds the route in front of an existing equal route.
 Result<void> prepend_route(const std::string& to, unsigned char prefix_bits, const std::string& device, const std::string& source) {
   using namespace runtime::netlink;
   const rtmsg route{AF_INET, prefix_bits, 0, 0, RT_TABLE_MAIN, RTPROT_BOOT, RT_SCOPE_LINK, RTN_UNICAST, 0};

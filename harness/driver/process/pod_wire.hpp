@@ -1,6 +1,6 @@
 /// @file pod_wire.hpp
-/// Leads all packets of one pod through this process, where rules drop, delay or repeat them.
-/// It adds a TUN device to the pod and one to its node, whose routes come before those of the pod's veth pair.
+/// Routes all packets of one pod through this process, where rules drop, delay or duplicate them. It adds a TUN device to the pod and one
+/// to its node, whose routes take precedence over those of the pod's veth pair.
 /// Promise: devices and routes vanish with this object, and with this process.
 #pragma once
 
@@ -28,12 +28,12 @@ class PodWire {
   PodWire& operator=(const PodWire&) = delete;
   ~PodWire();
 
-  /// A packet meets one rule after the other.
+  /// Rules are applied to a packet one after the other.
   void set_rule(const client::machines::PodTrouble& trouble);
   void remove_rule(const std::string& id);
   /// How many packets that rule has changed.
   std::uint64_t packets_hit(const std::string& id) const;
-  /// Sends datagrams that the rule is for, because an idle pod sends none. Nothing for a rule on what certain peers send.
+  /// Sends datagrams that match the rule, because an idle pod sends none. Does nothing for an inbound rule that names specific peers.
   void send_samples(const client::machines::PodPackets& packets) const;
   /// False once the pod's network has been replaced by another of the same address.
   bool leads_to(const std::string& pod_network) const;

@@ -20,13 +20,13 @@ bool can_be_a_layer(const std::string& path) {
          FileDescriptor(::open_tree(AT_FDCWD, path.c_str(), OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC)).open();
 }
 
-/// The way from `directory` down to `path`; empty if that lies elsewhere.
+/// The relative path from `directory` down to `path`; empty if `path` is not below it.
 fs::path way_down(const fs::path& directory, const fs::path& path) {
   const fs::path way = path.lexically_relative(directory);
   return way.empty() || way == "." || *way.begin() == ".." ? fs::path() : way;
 }
 
-/// With those that lead to a visible path: a directory such as /home may be open to pass through, but not to list.
+/// Includes the entries that lead to a visible path, because a directory such as /home may allow traversal but not listing.
 std::set<fs::path> entry_names(const fs::path& directory, const std::vector<std::string>& visible_paths) {
   std::set<fs::path> names;
   std::error_code error;

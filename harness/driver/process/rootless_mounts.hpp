@@ -12,8 +12,8 @@ namespace skidpad::driver::process {
 Result<std::vector<MachineMount>> split_at_locked_mounts(const std::vector<MachineMount>& plans, const MachineBoot& boot,
                                                          const std::vector<HostMount>& host);
 
-/// Creates directories in the new upper layer over `source`, which makes them the machine's: those directly in it, and those that lead to a
-/// visible path.
+/// Creates directories in the new upper layer over `source`, so that the machine owns them: those directly in `source`, and those that lead
+/// to a visible path.
 void take_over_directories(const std::string& source, const std::string& layer, const std::vector<std::string>& visible_paths);
 
 }  // namespace skidpad::driver::process

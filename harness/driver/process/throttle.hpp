@@ -15,13 +15,14 @@ namespace skidpad::driver::process {
 
 class Throttle {
  public:
-  /// @param machine  the group that the processes are in, and return to  @param load  more than 90% counts as 90%
+  /// @param machine  the cgroup that the processes are in, and return to
+  /// @param load  more than 90% counts as 90%
   static Result<std::unique_ptr<Throttle>> begin(const Cgroup& machine, const std::vector<HostProcess>& processes, runtime::Ratio load);
   Throttle(const Throttle&) = delete;
   Throttle& operator=(const Throttle&) = delete;
   ~Throttle();
 
-  /// Those that have ended are passed over.
+  /// Skips processes that have ended.
   void add(const std::vector<HostProcess>& processes) const;
   /// How often the kernel has reported them frozen.
   int periods_frozen() const { return periods_frozen_; }

@@ -19,7 +19,7 @@ bool is_privileged() {
 
 bool in_user_namespace() {
   const auto map = read_text("/proc/self/uid_map");
-  return map && !map.value().ends_with(" 4294967295\n");  // the host's maps every ID
+  return map && !map.value().ends_with(" 4294967295\n");  // the host's namespace maps every ID
 }
 
 Result<void> become_privileged() {

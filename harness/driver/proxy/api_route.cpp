@@ -118,7 +118,7 @@ Task<Result<Answer>> ApiRoute::exchange(const HttpRequest& request, Event& calle
     }
     is_settled_ = is_settled_ || answer.has_value();
     if (answer || answer.error().code != ErrorCode::refused) co_return answer;
-    if (tried != current_) continue;  // another call has moved on
+    if (tried != current_) continue;  // another call has already switched servers
     if (is_settled_) co_return Error(ErrorCode::connection_lost, answer.error().message);
     if (current_ + 1 == servers_.size()) co_return answer;
     ++current_;

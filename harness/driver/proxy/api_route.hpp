@@ -1,8 +1,8 @@
 /// @file api_route.hpp
-/// The way from one connection of a controller to one API server.
-/// Promise: it fares as the direct connection would. It stays with its server and breaks with it, and its messages are held up by whatever
-/// is wrong with the link between the caller's node and that server, although they do not cross that link.
-/// Not modelled: packets that come twice or out of order, which TCP hides.
+/// The route from one connection of a controller to one API server.
+/// Promise: it behaves as the direct connection would. It stays with one server and breaks when that server does. Faults on the link
+/// between the caller's node and that server delay its messages, although they do not really cross that link.
+/// Not modelled: duplicated or reordered packets, which TCP hides.
 #pragma once
 
 #include "harness/client/kubernetes/kubeconfig.hpp"
@@ -34,7 +34,7 @@ struct Upstream {
   Task<Result<std::unique_ptr<runtime::Connection>>> dial(runtime::ConnectOptions to) const;
 };
 
-/// Whose certificate the server is shown.
+/// The client certificate that is presented to the server.
 enum class Certificate {
   none,
   administrators
@@ -44,17 +44,17 @@ class ApiRoute {
  public:
   ApiRoute(Upstream& upstream, runtime::Connection& caller, Certificate certificate);
 
-  /// Before the first call.
+  /// Call before the first request.
   void set_node(const std::string& node) { node_ = node; }
   /// The error `refused` means that no server could be reached, and `unavailable` that the caller gave up before its request had crossed
   /// the link.
   Task<Result<runtime::HttpResponse>> request(const runtime::HttpRequest& request, runtime::Event& caller_gone);
   Task<Result<runtime::HttpStream>> open_stream(const runtime::HttpRequest& request, runtime::Event& caller_gone);
-  /// Waits for as long as a message takes. False if the caller went away first.
+  /// Waits as long as a message takes to cross the link. False if the caller disconnected first.
   Task<bool> cross(Direction direction, std::size_t bytes, runtime::Event& caller_gone);
   /// Closes the caller's connection.
   void hang_up();
-  /// That connection no longer exists.
+  /// Call when the caller's connection no longer exists.
   void forget_caller();
 
  private:

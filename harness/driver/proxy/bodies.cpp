@@ -14,7 +14,7 @@ bool is_zero_value(const Json& value) {
   return value.empty() || value == 0 || value == false || (value.is_string() && value.get_ref<const std::string&>().empty());
 }
 
-/// By what each adds to a path. None for a value that is compared as a whole.
+/// The parts of a value, keyed by their path segment. None for a value that is compared as a whole.
 std::optional<std::map<std::string, const Json*>> named_parts(const Json& value) {
   if (value.is_primitive() && !value.is_null()) return std::nullopt;
   std::map<std::string, const Json*> parts;

@@ -10,8 +10,8 @@ namespace skidpad::driver::proxy {
 /// Null if it cannot be read.
 Json object_of_body(std::string_view body);
 
-/// The first 200 paths at which the answer to a write differs from the object before it, in printable ASCII. An item of a list is named by
-/// its `name` or `type`. What the server keeps for itself does not count, and an absent field equals an empty one.
+/// The first 200 paths at which the response to a write differs from the previous object, in printable ASCII. A list item is named by its
+/// `name` or `type`. The server's bookkeeping fields are ignored, and an absent field equals an empty one.
 std::vector<std::string> fields_changed(const Json& before, std::string_view answer);
 
 using calls::WatchFormat;

@@ -20,7 +20,7 @@ using namespace std::chrono_literals;
 
 constexpr Duration certificate_lifetime = 24h * 365 * 50;  // scenarios skip years
 constexpr std::size_t known_tokens_max = 1000;
-/// What is too large is for the API server to refuse.
+/// Generous, so that the API server is the one to refuse oversized requests.
 constexpr runtime::HttpServerLimits proxy_limits{.body_bytes_max = 64 << 20};
 
 history::ControllerCall call_of(const api::RequestInfo& info, const api::Query& query) {
@@ -46,7 +46,7 @@ calls::Call described_at_proxy(const HttpRequest& request) {
   return call;
 }
 
-/// Writes are told apart by their text without its numbers, and protobuf does not spell numbers with digits.
+/// Writes are distinguished by their text with the numbers removed. That needs JSON, because protobuf does not encode numbers as digits.
 std::string body_as_json(const HttpRequest& request) {
   if (!request.body.starts_with("k8s")) return request.body;
   try {
@@ -123,7 +123,7 @@ class ListeningProxy final : public CallProxy {
 
  private:
   struct OpenCall {
-    HttpRequest request;  ///< as it goes on, with its pod for an address
+    HttpRequest request;  ///< the request to forward, with the pod's name as its remote address
     api::RequestInfo info;
     history::ControllerCall call;
     Instant arrived;
@@ -136,7 +136,7 @@ class ListeningProxy final : public CallProxy {
     const auto is_also_at = [this](const HttpRequest& request, const std::string& address) {
       const auto node = node_addresses_.find(request.remote.address);
       if (node == node_addresses_.end()) return false;
-      // Anywhere, or on that node.
+      // The address may mean the leader on any node, or the leader on this pod's node.
       const bool means_leader = address == leading_pod || address == std::string(leading_pod) + "@" + node->second;
       return means_leader ? !options_.leads || options_.leads(node->first) : address == node->second;
     };
@@ -144,7 +144,7 @@ class ListeningProxy final : public CallProxy {
             body_as_json};
   }
 
-  /// While no API server takes connections, the proxy takes none: clients treat a refused connection otherwise than a broken one.
+  /// While no API server accepts connections, neither does the proxy: clients treat a refused connection differently from a broken one.
   Task<void> accept_pods(std::unique_ptr<runtime::Listener> listener) {
     for (;;) {
       runtime::TaskGroup accepting(unstoppable_);

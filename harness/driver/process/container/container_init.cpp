@@ -23,7 +23,8 @@ namespace skidpad::driver::process {
 namespace {
 
 constexpr int start_error_code = 128;
-/// Names the container of what `exec`, a probe or a hook has started. Those are the kubelet's children, and not the container's.
+/// Names the container of a process that `exec`, a probe or a hook has started. Such processes are children of the kubelet, not of the
+/// container.
 constexpr char exec_variable[] = "SKIDPAD_EXEC_IN";
 
 int container_exit_code(int status) { return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status); }
@@ -82,7 +83,7 @@ void copy_container_output(const FileDescriptor& output) {
   }
 }
 
-/// Passes SIGTERM on as `stop_signal`, and reaps orphans. @param parent  whose end is noticed through SIGCONT; 0 for none
+/// Passes SIGTERM on as `stop_signal`, and reaps orphans. @param parent  a process whose exit is signalled by SIGCONT; 0 for none
 int wait_for_container(pid_t child, int stop_signal, pid_t parent, const FileDescriptor& output, MemoryLimit limit = {}) {
   sigset_t all;
   ::sigfillset(&all);
@@ -123,7 +124,7 @@ class ContainerInit {
     if (monitor > 0) return wait_for_container(monitor, SIGTERM, 0, FileDescriptor());
     ::setsid();
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
-    ::prctl(PR_SET_PDEATHSIG, SIGCONT);  // which also wakes it if a fault has frozen the container
+    ::prctl(PR_SET_PDEATHSIG, SIGCONT);  // SIGCONT also wakes the monitor if a fault has frozen the container
     // The monitor of the last instance may still be at work.
     const FileDescriptor turn(::open(directory_.c_str(), O_DIRECTORY | O_CLOEXEC));
     if (::flock(turn.get(), LOCK_EX) != 0) return system_error("lock " + directory_);
@@ -164,7 +165,7 @@ class ContainerInit {
     return replace_process_by(std::move(command));
   }
 
-  /// Becomes the program, or the runtime that starts the image.
+  /// Executes the program, or the runtime that starts the image, in place of this process.
   Result<int> set_up(const std::string& scratch) const {
     ::setsid();
     if (!launch_.network_namespace.empty()) {

@@ -1,7 +1,7 @@
 /// @file container_user.hpp
-/// Who a container's processes are, and what they may do.
-/// Promise: no capability that confinement.hpp takes from a machine's programs. Limits: if skidpad runs without root, there is only one
-/// user, root.
+/// The user and the capabilities of a container's processes.
+/// Promise: they get no capability that confinement.hpp takes from a machine's programs.
+/// Limits: if skidpad runs without root, there is only one user, root.
 #pragma once
 
 #include "harness/client/machines/container_launch.hpp"
@@ -17,13 +17,14 @@ struct ContainerUser {
   std::string home = "/";
 };
 
-/// By /etc/passwd and /etc/group of the image, or of the machine for a program.
+/// Looks the user up in /etc/passwd and /etc/group of the image or, for a program, of the machine.
 Result<ContainerUser> find_container_user(const ContainerLaunch& launch);
 
-/// The default of container runtimes, as far as this machine has them: names by number.
+/// The default capabilities of container runtimes, as far as this machine has them. Maps number to name.
 std::map<int, std::string> container_capabilities();
 
-/// For the program that this process executes next. One of this machine can still read the files of whoever started skidpad.
+/// Applies to the program that this process executes next. A program of this machine, unlike an image, can still read the files of the user
+/// who started skidpad.
 Result<void> become_container_user(const ContainerUser& user, const ContainerLaunch& launch);
 
 /// Creates missing subPath folders, and gives the volumes to the pod's fsGroup.

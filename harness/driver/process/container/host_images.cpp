@@ -18,7 +18,7 @@ Result<void> unpack_archives(client::machines::ImagePatterns& patterns, const st
       substitute.config = found->second.config;
       continue;
     }
-    TRY(remove_tree(substitute.path));  // what a killed run has begun
+    TRY(remove_tree(substitute.path));  // leftovers of a killed run
     TRY(make_directories(folder, 0700));
     const auto image = images::read_image_archive(images::file_bytes(archive), pattern);
     const auto unpacked = image ? images::unpack_image(images::file_bytes(archive), image.value().tree, substitute.path) : image.error();

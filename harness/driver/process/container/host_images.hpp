@@ -7,8 +7,8 @@
 
 namespace skidpad::driver::process {
 
-/// Unpacks each archive into the store of `--stored` or else below `directory`, which only their owner can enter, and puts the result in
-/// its place.
+/// Unpacks each archive into the store of `--stored`, or else below `directory`, which only the current user can enter. In `patterns`,
+/// replaces the archive's path with that of the unpacked files.
 Result<void> unpack_archives(client::machines::ImagePatterns& patterns, const std::string& directory);
 
 }  // namespace skidpad::driver::process

@@ -16,7 +16,7 @@ Json oci_bind(const client::machines::ContainerMount& mount) {
   struct statvfs facts{};
   (void)::statvfs(mount.source.c_str(), &facts);
   if (mount.is_read_only) facts.f_flag |= ST_RDONLY;
-  // crun clears the protections of the source that are not named.
+  // crun clears any of the source's mount flags that the options do not repeat.
   constexpr std::pair<unsigned long, const char*> protections[] = {
       {ST_RDONLY, "ro"}, {ST_NODEV, "nodev"}, {ST_NOSUID, "nosuid"}, {ST_NOEXEC, "noexec"}};
   for (const auto& [flag, name] : protections) {
@@ -52,7 +52,7 @@ Json oci_configuration(const ContainerLaunch& launch, const ContainerUser& user)
   return config;
 }
 
-/// Both runtimes look there even if they manage no cgroup. crun is content with an empty tmpfs.
+/// Both runtimes read /sys/fs/cgroup even if they manage no cgroup. For crun an empty tmpfs is enough.
 Result<void> show_read_only_cgroups(const char* type) {
   if (::access("/sys/fs/cgroup", F_OK) != 0 && ::mount("tmpfs", "/sys", "tmpfs", MS_NODEV, "size=4k") == 0) {
     (void)make_directories("/sys/fs/cgroup");

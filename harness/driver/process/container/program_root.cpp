@@ -16,7 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A copy of a mount, taken while its source still has a name.
+/// A copy of a mount, taken while its source is still reachable by path.
 struct DetachedMount {
   FileDescriptor tree;
   std::string destination;

@@ -1,6 +1,6 @@
 /// @file program_root.hpp
-/// The file system of a container whose image is a program of this machine. It sees the node's folders, such as /usr, /etc and /home.
-/// Its own, and empty at each start, are /tmp, /run, /var/lib, /var/log, /dev/shm and whatever it creates in / or /var.
+/// The file system of a container whose image is a program of this machine. It sees the node's folders, such as /usr, /etc and /home. /tmp,
+/// /run, /var/lib, /var/log, /dev/shm and whatever it creates in / or /var are private, and empty at each start.
 #pragma once
 
 #include "harness/driver/process/container/container_user.hpp"

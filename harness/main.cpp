@@ -1,4 +1,4 @@
-// The one program. Called by the name of a fake or a controller it is that component, and by any other name the command line.
+// The single binary. When invoked under the name of a fake or a controller, it runs that component. Under any other name it is the CLI.
 #include <sys/auxv.h>
 
 #include <filesystem>
@@ -10,10 +10,10 @@
 
 namespace {
 
-/// The file that was started and each link on the way from there to the program, so that a user's link to fakes/kubelet is a kubelet; then
-/// argument 0.
+/// The names under which the program was invoked: the executed file and each symlink from there to the binary, then argument 0. So a user's
+/// symlink to fakes/kubelet runs a kubelet.
 std::vector<std::string> own_names(const char* argument_0) {
-  constexpr std::size_t links_max = 40;  // as the kernel
+  constexpr std::size_t links_max = 40;  // the kernel's limit
   std::vector<std::string> names;
   for (std::filesystem::path path : {reinterpret_cast<const char*>(::getauxval(AT_EXECFN)), argument_0}) {
     std::error_code is_no_link;

@@ -15,14 +15,14 @@ struct ConnectionCounts {
   std::uint64_t failed = 0;  ///< attempts that an endpoint refused or did not answer
 };
 
-/// Until stopped. An address that cannot be listened on is tried again.
+/// Runs until stopped. Retries if it cannot listen on the address.
 runtime::Task<void> accept_connections(runtime::Runtime& runtime, runtime::Endpoint at,
                                        std::function<void(std::unique_ptr<runtime::Connection>)> accepted);
 /// Tries until the port is free.
 runtime::Task<std::unique_ptr<runtime::DatagramSocket>> open_datagram_port(runtime::Runtime& runtime, runtime::Endpoint at);
 
-/// Copies bytes both ways, one chunk at a time, until both directions have ended or were idle for a day, as long as the kernel tracks a
-/// connection. A direction that is closed leaves the other open; one that breaks closes both.
+/// Copies bytes both ways, one chunk at a time, until both directions have ended or were idle for a day, which is how long the kernel
+/// tracks a connection. Closing one direction leaves the other open. An error in one closes both.
 runtime::Task<void> relay(runtime::Runtime& runtime, runtime::Connection& client, runtime::Connection& server);
 
 }  // namespace skidpad::fakes::kube_proxy

@@ -11,7 +11,7 @@ using runtime::Task;
 namespace {
 
 constexpr runtime::Duration flow_timeout = std::chrono::seconds(30);  // Linux's nf_conntrack_udp_timeout
-constexpr std::size_t flows_max = 256;  // each has a socket; the least recently used one makes room
+constexpr std::size_t flows_max = 256;  // each flow has a socket; the least recently used is evicted
 
 Task<void> return_answers(DatagramSocket& from, DatagramSocket& port, Endpoint client) {
   while (auto answer = co_await from.receive()) (void)port.send_to(client, std::move(answer.value().bytes));

@@ -1,7 +1,7 @@
 /// @file datagram_port.hpp
 /// One UDP port of a Service on this node.
-/// Promise: as with connection tracking, a client's datagrams go to one endpoint, drawn at random, until that leaves the Service or the
-/// client is silent for 30 s. What a silent endpoint gets is lost. Without endpoints, the port is closed.
+/// Promise: as with connection tracking, a client's datagrams go to one random endpoint, until that endpoint leaves the Service or the
+/// client is silent for 30 s. Datagrams to an unresponsive endpoint are lost. Without endpoints, the port is closed.
 #pragma once
 
 #include <map>

@@ -41,7 +41,7 @@ std::string DnsServer::answer(std::string_view message, std::optional<std::uint1
   DnsAnswer found;
   found.code = DnsCode::server_failure;
   if (services_.has_synced() && slices_.has_synced()) found = zone_.answer(*question);
-  // In turn, so that clients which take the first address spread.
+  // Rotate the records, so that clients which take the first address spread over all of them.
   if (found.records.size() > 1) {
     std::ranges::rotate(found.records, found.records.begin() + static_cast<std::ptrdiff_t>(question_count_ % found.records.size()));
   }

@@ -17,7 +17,7 @@ class DnsServer {
   std::uint64_t question_count() const { return question_count_; }
 
  private:
-  /// @param bytes_max  none: as much as the question allows for a datagram
+  /// @param bytes_max  none: the datagram size that the query allows
   std::string answer(std::string_view message, std::optional<std::uint16_t> bytes_max);
   runtime::Task<void> converse(std::unique_ptr<runtime::Connection> client);
 

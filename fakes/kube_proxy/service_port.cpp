@@ -19,7 +19,7 @@ class Handshake {
  public:
   Handshake(runtime::Runtime& runtime, runtime::StopState& stop) : runtime_(runtime), tasks_(stop) {}
 
-  /// The connection to the endpoint, which has been sent what the client wrote meanwhile; null if there is none.
+  /// Connects to the endpoint, and sends it what the client has written in the meantime. Null if no connection was made.
   Task<std::unique_ptr<Connection>> run(Connection& client, Endpoint endpoint) {
     tasks_.spawn("dial", dial(std::move(endpoint)));
     tasks_.spawn("client", wait_for_client_to_leave(client));
@@ -49,7 +49,7 @@ class Handshake {
       if (!bytes || bytes.value().empty()) break;
       early_bytes_ += bytes.value();
     }
-    // It may only have closed its own direction, and still wait for an answer.
+    // The client may have closed only its sending direction, and still be waiting for an answer.
     co_await runtime_.sleep_until(begun + first_retransmission);
     ended_.set();
   }

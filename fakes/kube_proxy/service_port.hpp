@@ -13,7 +13,7 @@ class ServicePort {
  public:
   /// @param counts  outlives the port
   ServicePort(runtime::Runtime& runtime, runtime::Endpoint at, ConnectionCounts& counts);
-  /// The port is open while there are any.
+  /// The port is open while it has endpoints.
   void set_endpoints(std::vector<runtime::Endpoint> endpoints);
 
  private:

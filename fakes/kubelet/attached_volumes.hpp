@@ -20,9 +20,9 @@ class AttachedVolumes {
 
   /// Notes which of a pod's volumes are provisioned ones. @param paths  on the node, by volume name
   void hold(const std::string& pod_uid, const std::map<std::string, std::string>& paths);
-  /// Whether all that the pod holds are reported and attached to this node.
+  /// Whether all of the pod's provisioned volumes are reported as in use and attached to this node.
   runtime::Task<bool> are_attached(std::string pod_uid);
-  /// From now on, a power cut of this node reaches what the pod holds.
+  /// From now on, a power cut of this node affects the pod's volumes.
   void mount(const std::string& pod_uid);
   void release(const std::string& pod_uid);
 
@@ -34,7 +34,7 @@ class AttachedVolumes {
   std::string node_name_;
   std::string directory_;
   std::map<std::string, std::set<std::string>> handles_;  ///< by pod UID
-  std::set<std::string> mounted_;                         ///< of those pods
+  std::set<std::string> mounted_;                         ///< UIDs of the pods whose volumes are mounted
   Json reported_ = Json::array();
   runtime::Mutex reporting_;
   runtime::Event changed_;

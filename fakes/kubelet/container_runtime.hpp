@@ -1,8 +1,9 @@
 /// @file container_runtime.hpp
-/// This kubelet runs containers by itself. While a file of a certain name lies in its root directory, it behaves like a kubelet whose
-/// container runtime has stopped. Promise: meanwhile containers keep running and none is started or ended, no pod's status is reported, and
-/// the Lease is renewed. After three periods of the node's status, 30 s by default, the node says Ready=False. What was put off is then
-/// done in its order.
+/// Emulates a stopped container runtime. This kubelet runs containers itself, but acts as if its runtime had stopped while a marker file
+/// exists in its root directory.
+/// Promise: during that time, containers keep running and none is started or stopped, no pod status is reported, and the Lease is renewed.
+/// After three node status periods, 30 s by default, the node reports Ready=False. When the runtime is back, the postponed work runs in
+/// order.
 #pragma once
 
 #include <deque>
@@ -16,19 +17,19 @@
 namespace skidpad::fakes::kubelet {
 
 inline constexpr char runtime_stopped_file[] = "runtime-stopped";
-/// On the kubelet's port for health: 503 while it knows that the runtime has stopped.
+/// Served on the kubelet's health port. Answers 503 while the kubelet knows that the runtime has stopped.
 inline constexpr char runtime_health_path[] = "/debug/runtime";
 
 class ContainerRuntime {
  public:
   ContainerRuntime(runtime::Runtime& runtime, const KubeletOptions& options);
 
-  /// To be called about once a second.
-  /// @return only when it changes: why the node is not Ready; "" when it is again
+  /// Call this about once a second.
+  /// @return why the node is not Ready, or "" when it is Ready again; none if nothing has changed
   std::optional<std::string> look();
   bool is_up() const { return up_.is_set(); }
   runtime::Event::Waiter wait_until_up() { return up_.wait(); }
-  /// At once if it is.
+  /// Runs the action once the runtime is up; at once if it already is.
   void when_up(std::function<void()> action);
 
  private:

@@ -1,6 +1,6 @@
 /// @file status_file.hpp
-/// What a kubelet tells whoever reads its disk: of each pod the file <root-dir>/pods/UID/status.json.
-/// Promise: the kubelet never reads it, so its own records (state.json) may change as they like.
+/// The kubelet writes <root-dir>/pods/UID/status.json for each pod, for other programs that read its disk.
+/// Promise: the kubelet never reads this file, so the format of its own records (state.json) is free to change.
 ///
 /// The file is replaced atomically whenever a container starts or ends, and removed with the pod. Ignore files of another `version`.
 ///     version, namespace, name, uid
@@ -17,7 +17,7 @@
 namespace skidpad::fakes::kubelet {
 
 inline constexpr char status_file_name[] = "/status.json";
-/// Grows when a field changes its meaning or goes; not for new ones.
+/// Increases when a field changes its meaning or is removed, but not when one is added.
 inline constexpr int status_file_version = 1;
 
 /// @param log_paths  one per container: where its newest instance writes

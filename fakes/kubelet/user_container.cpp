@@ -67,7 +67,7 @@ const Json& security_setting(const Json& pod, const Json& container, std::string
 
 runtime::Result<void> choose_user(const ContainerSite& site, const Image& image, ContainerLaunch& launch) {
   const bool is_non_root = security_setting(site.pod, site.container, "runAsNonRoot") == true;
-  // A program has no image that would name a user: this is the one of distroless images.
+  // A bare program has no image to name a user, so it gets the user of distroless images.
   std::string user = is_non_root ? "65532:65532" : "";
   if (image.kind == ImageKind::archive) user = image.substitute->config.user;
   if (const Json& named = security_setting(site.pod, site.container, "runAsUser"); named.is_number_integer()) user = named.dump();
@@ -114,7 +114,8 @@ runtime::Result<void> add_volume_mounts(const ContainerSite& site, ContainerLaun
   return runtime::success();
 }
 
-/// A program's files stay where they are on the host. If a volume covers that place, as an emptyDir at /tmp may, its folder gets another.
+/// A program's files keep their host path in the container. If a volume covers that path, as an emptyDir at /tmp may, the program's folder
+/// is mounted elsewhere.
 void show_program(const ContainerSite& site, const std::string& program, ContainerLaunch& launch) {
   const auto is_covered = [volumes = launch.mounts](const std::string& path) {
     return std::ranges::any_of(volumes, [&path](const ContainerMount& mount) { return (path + "/").starts_with(mount.destination + "/"); });
@@ -211,7 +212,7 @@ std::string hosts_file_of(const Json& pod, const std::string& address, const std
 runtime::ProcessSpec launcher_process(const std::string& launcher, const std::string& directory, const std::vector<std::string>& command) {
   runtime::ProcessSpec spec;
   spec.executable = launcher;
-  // With the slash, no fault takes the container's name for that of a program.
+  // The trailing slash keeps faults from mistaking the container's name for a program's name.
   spec.arguments = {client::machines::container_init_verb, directory + "/"};
   append_words(spec.arguments, command);
   runtime::let_mount(spec);

@@ -10,14 +10,14 @@
 
 namespace skidpad::fakes::kubelet {
 
-/// An idle process that faults can kill. It completes at once where others wait for that: as an init container, in a Job, and in a hook of
-/// Helm.
+/// An idle process that faults can kill. It exits at once where something waits for its completion: as an init container, in a Job, and in
+/// a Helm hook.
 runtime::ProcessSpec stand_in_process(const Json& pod, ContainerKind kind, const Environment& environment);
 
 /// What runs for a container of that pod. The store must have patterns.
 client::machines::ImageKind kind_in_pod(ImageStore& images, const Json& pod, ContainerKind kind, const std::string& image);
 
-/// Whether the manifest alone keeps the container from starting, whatever its image: it both forbids root and asks for it.
+/// Whether the manifest both forbids root and asks for it. The container then cannot start, whatever its image.
 bool breaks_non_root_policy(const Json& pod, const Json& container);
 
 struct ContainerSite {

@@ -19,7 +19,7 @@ namespace {
 
 constexpr char by_claim[] = "claim";
 constexpr char by_volume[] = "volume";
-constexpr int looks_per_unmount_wait = 360;  // each second with Kubernetes' timers
+constexpr int looks_per_unmount_wait = 360;  // one check per second with Kubernetes' default timers
 
 void add_claim_keys(const Json& pod, std::vector<std::string>& keys) {
   for (const Json& volume : list_at(pod, {"spec", "volumes"})) {
@@ -149,7 +149,7 @@ Task<Result<void>> Attacher::try_detach(std::string volume_name, std::string han
   Holder& holder = holders_[volume_name][node];
   const runtime::Instant now = client_.runtime().now();
   if (!holder.unneeded_since) holder.unneeded_since = now;
-  // Not from a cache: a kubelet reports a volume just before it mounts it.
+  // Read the Node without the cache: a kubelet reports a volume just before it mounts it.
   const auto object = co_await client_.get(types::nodes, "", node);
   if (!object && object.error().code != ErrorCode::not_found) co_return object.error();
   if (object && may_still_use(object.value(), handle) &&
@@ -159,7 +159,7 @@ Task<Result<void>> Attacher::try_detach(std::string volume_name, std::string han
   }
   const auto removed = co_await client_.remove(types::volume_attachments, "", holder.attachment);
   if (!removed && removed.error().code != ErrorCode::not_found) co_return removed.error();
-  // The node counts as a holder until the cache has lost the attachment too, which brings the volume here again.
+  // The node counts as a holder until the attachment has left the cache too. That event queues the volume again.
   if (!attachments_.store().find(holder.attachment)) holders_[volume_name].erase(node);
   co_return success();
 }

@@ -14,7 +14,7 @@ namespace skidpad::fakes::volume_provisioner {
 class Attacher {
  public:
   Attacher(client::InformerSet& informers, client::EventRecorder& events, runtime::Duration unmount_wait);
-  /// Once the informers have synced.
+  /// Call this after the informers have synced.
   runtime::Task<void> run();
 
  private:
@@ -23,7 +23,7 @@ class Attacher {
   struct Holder {
     std::string attachment;
     std::optional<runtime::Instant> unneeded_since;
-    std::set<std::string> kept_waiting;  ///< UIDs of the pods that were told of it
+    std::set<std::string> kept_waiting;  ///< UIDs of the pods that got a Multi-Attach Event
   };
 
   void enqueue_volumes_of(const client::ObjectPointer& pod);
@@ -40,7 +40,7 @@ class Attacher {
   client::Informer& volumes_;
   client::Informer& attachments_;
   client::WorkQueue queue_;  ///< of volumes
-  /// By volume and node. Noted before an attachment is created, since the cache shows it later. Only the one worker changes it.
+  /// By volume and node. Recorded before an attachment is created, because the cache lags. Only the single worker changes it.
   std::map<std::string, std::map<std::string, Holder>> holders_;
 };
 

@@ -121,7 +121,7 @@ Task<Result<void>> Provisioner::expand(Json claim) {
 }
 
 Task<Result<void>> Provisioner::reclaim(std::string volume_name) {
-  // Read again: data is not deleted on the word of a cache.
+  // Read the volume again: never delete data based only on a cache.
   CO_TRY(const Json volume, co_await client_.get(types::persistent_volumes, "", volume_name));
   if (!is_to_be_deleted(volume)) co_return success();
   runtime::Disk& disk = client_.runtime().disk();

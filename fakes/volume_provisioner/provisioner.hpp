@@ -12,7 +12,7 @@ namespace skidpad::fakes::volume_provisioner {
 class Provisioner {
  public:
   Provisioner(client::InformerSet& informers, client::EventRecorder& events, std::string directory);
-  /// Once the informers have synced.
+  /// Call this after the informers have synced.
   runtime::Task<void> run();
 
  private:

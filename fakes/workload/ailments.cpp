@@ -10,7 +10,7 @@ bool is_spared(const Json& ailment, const runtime::HttpRequest& request) {
   const std::string_view client = request.headers.get("User-Agent");
   if (except == "kubelet") return client.starts_with("kube-probe/");
   if (except.empty() || client == "skidpad-witness") return false;
-  if (client == "skidpad-observer") return true;  // it asks whether any host is served
+  if (client == "skidpad-observer") return true;  // the observer asks whether any host is served
   const Json& others = runtime::list_at(ailment, {"other_hosts"});
   return std::ranges::any_of(others, [&request](const Json& address) { return address == request.remote.address; }) ==
          (except == "other_hosts");

@@ -1,6 +1,6 @@
 /// @file ailments.hpp
-/// How the workload misbehaves on request: it hangs, refuses or answers 500, always or in turns, and for everybody or only for some.
-/// Promise: ailments overlap, and each ends by itself.
+/// Makes the workload misbehave on request. It hangs, refuses or answers 500, constantly or intermittently, for all clients or only some.
+/// Promise: ailments can overlap, and each ends independently.
 #pragma once
 
 #include <map>
@@ -14,19 +14,19 @@ class Ailments {
  public:
   /// @param wanted  {"symptom": "hang|refuse|error", "except": "kubelet|own_host|other_hosts", "other_hosts": [ADDRESS], "down_ms",
   /// "up_ms", "survives_restart"}
-  /// @return        false if that is not what it is, or there are too many
+  /// @return        false if the symptom is invalid, or there are too many ailments
   bool add(const std::string& name, const Json& wanted, runtime::Instant now);
   void remove(const std::string& name) { all_.erase(name); }
   bool empty() const { return all_.empty(); }
 
   /// "" if the request is served as usual.
   std::string symptom_for(const runtime::HttpRequest& request, runtime::Instant now) const;
-  /// The `except` of one that shows; "" if none has any.
+  /// The `except` of the first active ailment that has one; "" if none has.
   std::string still_served(runtime::Instant now) const;
   bool refuses_everybody(runtime::Instant now) const;
-  /// Until one that flaps comes or goes.
+  /// The time until a flapping ailment next turns on or off.
   runtime::Duration time_to_next_turn(runtime::Instant now) const;
-  /// Those for the next container, by name.
+  /// The ailments that survive a container restart, by name.
   Json surviving() const;
 
  private:

@@ -1,6 +1,6 @@
 /// @file relay.hpp
-/// Asks Services as a pod does: by name, through the cluster's DNS and the Service's own address.
-/// Promise: it asks only for the Services and names that it was given; whoever reaches it gets nowhere else.
+/// Calls Services as a pod does: by name, through the cluster's DNS and the Service's own address.
+/// Promise: it calls only the Services and names that it was given, so its clients cannot reach anything else through it.
 #pragma once
 
 #include "harness/runtime/http/http.hpp"

@@ -27,7 +27,7 @@ std::string bytes_of(const fs::path& path) {
   return std::move(bytes).str();
 }
 
-/// Ordinary files alone: a link would lead to what is no part of the run.
+/// Regular files only: a symlink would lead outside the run.
 Files files_below(const fs::path& directory) {
   Files files;
   std::uint64_t size = 0;
@@ -48,7 +48,7 @@ Files files_below(const fs::path& directory) {
   return files;
 }
 
-/// A scenario's file is named after it, or `skidpad run` refuses it.
+/// A scenario's file is named after the scenario, or `skidpad run` refuses it.
 std::string scenario_name(const history::Header& header) { return header.scenario + ".yaml"; }
 
 std::string verdict_in(const Files& run) {
@@ -88,7 +88,7 @@ std::string manifest_of(const Bundle& bundle) {
   return history::dump(json, 2) + "\n";
 }
 
-/// The folder that everything lies in, with its slash: an archive that somebody packed anew may have none.
+/// The archive's top-level folder, with its slash. An archive that somebody repacked may have none.
 std::string folder_of(const Files& files, const std::string& file) {
   for (const auto& [path, bytes] : files) {
     const std::size_t slash = path.find('/');
@@ -98,7 +98,7 @@ std::string folder_of(const Files& files, const std::string& file) {
   throw UsageError(file + ": holds no bundle.json; expected a file that `skidpad bundle` wrote");
 }
 
-/// The file that the manifest speaks of, if it is the one it speaks of.
+/// Takes a file that the manifest lists. Throws UsageError if it is missing or its checksum differs.
 std::string take(Files& files, const std::string& path, const std::string& sha256, const std::string& file) {
   const auto found = files.find(path);
   if (found == files.end()) throw UsageError(file + ": " + path + " is missing");

@@ -1,6 +1,7 @@
 /// @file bundle.hpp
-/// One run in one file: its run directory, its scenario as it ran, and what the programs were. The programs themselves are not in it.
-/// Promise: what read_bundle() returns is what make_bundle() was given, byte for byte; anything else is one UsageError that names the file.
+/// One run in one file: its run directory, its scenario as it ran, and a description of the programs. The programs themselves are not
+/// included.
+/// Promise: read_bundle() returns what make_bundle() was given, byte for byte, or throws one UsageError that names the file.
 #pragma once
 
 #include <string>
@@ -25,13 +26,13 @@ struct Bundle {
   history::Header header;  ///< of the run
   std::string verdict;  ///< "" if the run was never judged
   std::string scenario;  ///< the text of its file
-  bool scenario_is_later = false;  ///< the run kept no copy: it is the file as it was when the run was packed
+  bool scenario_is_later = false;  ///< the run kept no copy, so `scenario` is the file at the time of packing
   bool skidpad_is_later = false;  ///< this skidpad was built after the run
   Place place;
   Files run;  ///< the run directory
 };
 
-/// Reads a run directory. What the cluster needed while it lived is left out.
+/// Reads a run directory, without the files that only the running cluster needed.
 Bundle make_bundle(const std::string& directory, Place place);
 /// The bytes of the archive, with everything in one folder named after the run.
 std::string encode(const Bundle& bundle);

@@ -25,7 +25,7 @@ Texts timers_of(const history::Timers& timers) {
   return texts;
 }
 
-/// Only what both name: the simulator has no binaries, which the driver says already.
+/// Compares only binaries that both runs name. The simulator has none, and a different driver is already reported.
 void compare_binaries(const history::Header& then, const history::Header& now, std::vector<Difference>& differences) {
   for (const auto& [component, before] : then.binaries) {
     const auto after = now.binaries.find(component);

@@ -1,5 +1,5 @@
 /// @file difference.hpp
-/// What differs between a run and its repetition: the circumstances, and on the simulator every byte.
+/// Compares a run with its repetition: their circumstances and, on the simulator, every byte.
 #pragma once
 
 #include <string>
@@ -15,15 +15,15 @@ struct Difference {
   std::string now;
 };
 
-/// By which a repetition may end otherwise. Empty: nothing that is known.
+/// The differences that may give a repetition another outcome. Empty if none is known.
 std::vector<Difference> differences(const history::Header& then, const history::Header& now);
 
-/// One recorded file, twice.
+/// Compares one recorded file between the two runs.
 struct Comparison {
   std::string file;
   bool same = false;
   std::size_t lines = 0;       ///< of the first recording
-  std::size_t line = 0;        ///< the first that differs, from 1
+  std::size_t line = 0;        ///< the first line that differs, counted from 1
   std::string then;            ///< that line; "" if the file has ended
   std::string now;
 };

@@ -7,16 +7,16 @@
 namespace skidpad::calls {
 
 struct Call {
-  std::string program;  ///< where the host knows it for certain
+  std::string program;  ///< set if the host knows it for certain
   std::string address;  ///< of the caller; behind a proxy, the name of its pod
   std::string line;     ///< "PATCH /api/v1/nodes/worker-2", "WRITE /etc/kubernetes/pki/ca.key"
-  // Of a call to the Kubernetes API.
+  // The following fields describe a call to the Kubernetes API.
   std::string verb;  ///< as in RBAC
   std::string group, resource, subresource, namespace_name, name;
   std::string generate_name;                ///< of a create that leaves the name to the server
-  bool is_routine = false;                  ///< programs write that all the time, whatever they are doing: Leases and Events
+  bool is_routine = false;                  ///< a Lease or an Event, which programs write all the time
   std::vector<std::string> changed_fields;  ///< by an update or a patch, once it has been served or tried
-  const runtime::HttpRequest* request = nullptr;  ///< where the host serves HTTP
+  const runtime::HttpRequest* request = nullptr;  ///< set if the host serves HTTP
 
   bool edits() const { return verb == "update" || verb == "patch"; }
   bool is_write() const { return edits() || verb == "create" || verb == "delete" || verb == "deletecollection"; }

@@ -29,7 +29,7 @@ bool Choice::takes_once(const Call& call, bool is_named, runtime::Instant now) {
   const std::string read = how.reads_again && !call.is_write() ? kind + call.name + content : "";
   if (!read.empty() && read == missed_read_) spared_until_ = now;
   runtime::CallDice& known = read.empty() ? dice_ : reads_;
-  // A caller that ignores an error goes on at once. Another error would make it try everything again, and hide that.
+  // A caller that ignores an error continues at once. A second error would make it retry everything, and hide that it ignored the first.
   const bool is_drawn = is_named && now >= spared_until_ && known.hits_once(kind, content, how.takes_effect);
   if (is_drawn && count(call)) {
     missed_read_ = read;

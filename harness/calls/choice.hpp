@@ -1,5 +1,5 @@
 /// @file choice.hpp
-/// Which of the calls that a rule is about it hits, and a count of those. Pure.
+/// Chooses which of a rule's matching calls are hit, and counts them. Pure.
 /// Promise: the same seed and the same calls give the same hits.
 #pragma once
 
@@ -16,19 +16,19 @@ class Choice {
  public:
   /// Every different call is drawn once.
   struct EachOnce {
-    std::function<std::string(const Call&)> content;  ///< what sets a call apart from others with its action
-    bool takes_effect = false;                        ///< a call that is hit; see CallDice::hits_once()
+    std::function<std::string(const Call&)> content;  ///< what distinguishes calls with the same action
+    bool takes_effect = false;                        ///< a call takes effect although it is hit; see CallDice::hits_once()
     bool reads_again = false;                         ///< reads are drawn again after each different write
   };
-  /// Calls are drawn first. Of those, some are skipped, and some are hit.
+  /// Calls are first drawn. The first `skip` drawn calls are skipped, and the next `times` are hit.
   struct Options {
     double share = 1;
     std::uint32_t seed = 0;
     std::optional<EachOnce> each_once;  ///< in place of a share
     std::int64_t skip = 0;
-    std::int64_t times = 0;  ///< 0: all the others
+    std::int64_t times = 0;  ///< 0: all remaining calls
   };
-  /// Since the last one.
+  /// The counts since the previous tally.
   struct Tally {
     std::int64_t drawn = 0;
     std::map<std::string, std::int64_t> hit;  ///< by Call::action()
@@ -37,7 +37,8 @@ class Choice {
   Choice() = default;
   explicit Choice(Options options) : options_(std::move(options)), dice_(options_.seed) {}
 
-  /// Whether the call is hit. @param is_named  by the rule's patterns; others are never hit, but tell how the caller goes on
+  /// Whether the call is hit.
+  /// @param is_named  the rule's patterns match the call. Other calls are never hit, but show how the caller proceeds
   bool takes(const Call& call, bool is_named, runtime::Instant now);
   /// Counts a call as drawn. @return  whether it is hit
   bool count(const Call& call);
@@ -45,7 +46,7 @@ class Choice {
   bool takes_next() const { return drawn() >= options_.skip && (options_.times == 0 || drawn() < options_.skip + options_.times); }
   std::int64_t drawn() const { return counted_ + untold_.drawn; }
   bool is_each_once() const { return options_.each_once.has_value(); }
-  /// Goes on counting from a number that was reached elsewhere, such as by all servers together.
+  /// Continues counting from a number that was reached elsewhere, such as the total of all servers.
   Tally settle(std::int64_t drawn_before);
 
  private:
@@ -54,7 +55,7 @@ class Choice {
   Options options_;
   runtime::CallDice dice_;
   runtime::CallDice steps_, reads_;  ///< writes that have gone through, and reads since the last different one
-  std::string missed_read_;          ///< the read that was hit last; until it is repeated, its caller goes on without the answer
+  std::string missed_read_;          ///< the last read that was hit; until it retries, the caller runs without the answer
   runtime::Instant spared_until_{};
   std::int64_t counted_ = 0;
   Tally untold_;

@@ -1,4 +1,4 @@
-// Which rule hits a call. serving.cpp has what an HTTP caller then gets.
+// Decides which rule hits a call. serving.cpp produces the response for an HTTP caller.
 #include "harness/calls/interceptor.hpp"
 
 namespace skidpad::calls {

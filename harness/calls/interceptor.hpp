@@ -1,6 +1,6 @@
 /// @file interceptor.hpp
-/// Decides by rules what becomes of each call. The simulator, skidpad's API server and the proxy each host one.
-/// Promise: a call that no rule hits takes the course that it would take without.
+/// Applies rules to decide what happens to each call. The simulator, skidpad's API server and the proxy each host an interceptor.
+/// Promise: a call that no rule hits proceeds as it would without the interceptor.
 #pragma once
 
 #include <memory>
@@ -16,40 +16,41 @@ class Interceptor {
  public:
   using RulePointer = std::shared_ptr<Rule>;
   using Rules = std::vector<RulePointer>;
-  static constexpr runtime::Duration lateness = std::chrono::seconds(5);  ///< of events
+  static constexpr runtime::Duration lateness = std::chrono::seconds(5);  ///< the delay of watch events
 
   explicit Interceptor(runtime::Runtime& runtime) : runtime_(runtime) {}
 
   void add(RulePointer rule);
-  /// What it holds goes on.
+  /// Calls that the rule holds are released.
   void remove(const RulePointer& rule);
 
   /// Counts the call. Null if no rule hits it.
   RulePointer choose(const Call& call);
-  /// Gives an HTTP request the effect of a rule, which may be null.
-  /// @param pass_on  answers what gets through
-  /// @param made_up  is told the status of an answer that the interceptor gives itself
+  /// Applies a rule's effect to an HTTP request. The rule may be null.
+  /// @param pass_on  handles the requests that get through
+  /// @param made_up  receives the status of a response that the interceptor generates itself
   Task<void> serve(const Call& call, RulePointer rule, runtime::HttpResponder& responder, const runtime::HttpHandler& pass_on,
                    int& made_up);
-  /// The first rule in force with one of these effects that fits; null if there is none.
+  /// The first active rule that has one of these effects and satisfies `fits`; null if there is none.
   RulePointer lasting(std::initializer_list<Effect> effects, const std::function<bool(const Rule&)>& fits) const;
   /// Whether a rule holds back a call from that address, or is about to.
   bool holds(const std::string& address) const;
 
-  /// The rules that count successes and name this call. The host then tells them of its outcome.
+  /// The rules that count successes and match this call. The host then reports the call's outcome to them.
   Rules awaiting(const Call& call) const;
-  /// The first of them that has hit a call, and goes on hitting; null if there is none.
+  /// The first of these rules that has hit a call and keeps hitting; null if there is none.
   RulePointer repeating(const Rules& rules) const;
-  /// For a call that was tried without effect, and would succeed. Null if none refuses it; otherwise it is counted by all that refuse
-  /// calls.
-  /// @param can_conflict  it names a resource version
+  /// The rule that refuses a call which was tried without effect and would succeed; null if there is none. If there is one, all rules that
+  /// refuse calls count this call.
+  /// @param can_conflict  the call names a resource version
   static RulePointer refusing(const Rules& rules, const Call& tried, bool can_conflict);
   /// Whether refusing() could find a rule, so that trying the call is worth it.
   static bool may_refuse(const Rules& rules, bool can_conflict);
-  /// Counts a call that was served and has succeeded. @return  the rules that hit it, which are none that refuse calls
+  /// Counts a call that was served and has succeeded.
+  /// @return  the rules that hit it, except those that refuse calls
   static Rules succeeded(const Rules& rules, const Call& served);
-  /// Gives a call the effect of such a rule, which then counts no more. @return  the answer that the caller gets in place of the server's,
-  /// if any. A conflict has none: the host brings about a real one.
+  /// Applies the effect of a rule that counts successes. The rule then stops counting.
+  /// @return  the response that replaces the server's, if any. There is none for a conflict, because the host causes a real one.
   static std::optional<runtime::HttpResponse> hit(Rule& rule, const Call& call);
 
  private:

@@ -18,7 +18,7 @@ struct Trouble {
   std::string_view word;
   Effect effect;
   bool (*aims_at)(const Call&);
-  bool is_chosen = true;  ///< the order narrows it to some of those calls
+  bool is_chosen = true;  ///< the order selects only some of the calls that it aims at
 };
 
 bool is_any_call(const Call&) { return true; }
@@ -45,7 +45,7 @@ const Trouble* trouble_named(std::string_view word) {
   return found == std::end(troubles) ? nullptr : found;
 }
 
-/// "kube-scheduler" of "kube-scheduler/v1.32.13 (linux/amd64) ...".
+/// Extracts "kube-scheduler" from "kube-scheduler/v1.32.13 (linux/amd64) ...".
 std::string_view program_of(const HttpRequest& request) {
   const std::string_view agent = request.headers.get("User-Agent");
   return agent.substr(0, agent.find_first_of("/ "));
@@ -82,7 +82,8 @@ bool Orders::means(const Order& order, const HttpRequest& request) const {
          (program_of(request) == order.program || host_.is_of_program(request, order.program));
 }
 
-/// To remove one pod is the same step as to remove the next, and a Secret gets a new key at each try.
+/// The content that distinguishes calls. Deleting one pod counts as the same step as deleting the next. A Secret's body is ignored, because
+/// it has a new key on each attempt.
 std::string Orders::content_of(const Call& call) const {
   if (call.edits() && call.resource == "secrets") return call.name;
   if (call.edits()) return host_.body_as_text ? host_.body_as_text(*call.request) : call.request->body;
@@ -123,7 +124,7 @@ Task<void> Orders::handle(const HttpRequest& request, runtime::HttpResponder& re
   co_await interceptor_.serve(call, rule, responder, pass_on, outcome.status);
 }
 
-/// Null if it names no trouble.
+/// Null if the order names no known effect.
 std::shared_ptr<Orders::Order> Orders::read_order(const std::string& id, const HttpRequest& request, const Json& told) const {
   const Trouble* const trouble = trouble_named(runtime::text_at(told, {"trouble"}));
   if (trouble == nullptr) return nullptr;

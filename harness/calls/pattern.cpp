@@ -7,7 +7,8 @@
 namespace skidpad::calls {
 namespace {
 
-/// Removes the first `separator` and all behind it. @return  what was behind it; none without one
+/// Removes the first `separator` and everything after it.
+/// @return  the text after it; none if there is no separator
 std::optional<std::string> cut_at(std::string_view& text, char separator) {
   const std::size_t at = text.find(separator);
   if (at == std::string_view::npos) return std::nullopt;

@@ -1,12 +1,12 @@
 /// @file responders.hpp
-/// For standing between a server's answer and its caller.
+/// Responders that sit between a server's response and its caller.
 #pragma once
 
 #include "harness/runtime/http/http_server.hpp"
 
 namespace skidpad::calls {
 
-/// Passes everything on; for overriding a part.
+/// Forwards everything. Subclasses override parts of it.
 class ForwardingResponder : public runtime::HttpResponder {
  public:
   using Sent = runtime::Task<runtime::Result<void>>;
@@ -23,7 +23,7 @@ class ForwardingResponder : public runtime::HttpResponder {
   runtime::HttpResponder& caller_;
 };
 
-/// Keeps a whole answer from the caller.
+/// Captures a complete response instead of sending it to the caller.
 struct KeepingResponder final : ForwardingResponder {
   using ForwardingResponder::ForwardingResponder;
   Sent send(runtime::HttpResponse response) override {

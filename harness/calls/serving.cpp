@@ -1,4 +1,4 @@
-// The effects of rules, as an HTTP caller meets them.
+// Applies the effects of rules to HTTP requests.
 #include "harness/calls/interceptor.hpp"
 #include "harness/calls/responders.hpp"
 

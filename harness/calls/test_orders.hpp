@@ -8,7 +8,7 @@
 
 namespace skidpad::calls {
 
-/// Whether it is one for what lies below `path`: only administrators may give them.
+/// Whether the request is an order under `path`. Only administrators may give orders.
 inline bool is_test_order(const runtime::HttpRequest& request, std::string_view path) {
   const auto& groups = request.peer.organizations;
   return request.path().starts_with(path) && std::find(groups.begin(), groups.end(), "system:masters") != groups.end();

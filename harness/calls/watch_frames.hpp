@@ -1,5 +1,5 @@
 /// @file watch_frames.hpp
-/// Where one event of a watch ends: at a line break in JSON, and after the length that leads it in protobuf.
+/// Finds the end of a watch event: at a line break in JSON, and by its length prefix in protobuf.
 #pragma once
 
 #include <string_view>
@@ -13,7 +13,7 @@ enum class WatchFormat {
 
 inline constexpr std::size_t frame_length_bytes = 4;
 
-/// Of the first event in these bytes; 0 while it is incomplete.
+/// The size of the first event in these bytes; 0 while it is incomplete.
 inline std::size_t frame_size(WatchFormat format, std::string_view bytes) {
   if (format == WatchFormat::json) {
     const std::size_t end = bytes.find('\n');

@@ -22,7 +22,7 @@ Answers answers_without_secrets(std::vector<Question> questions, Answers given, 
         (question.is_secret() || question.type == QuestionType::string || question.type == QuestionType::multiline)) {
       question = {.variable = question.variable};
     }
-    // So that no error quotes it.
+    // Treat the answer as a secret, so that no error quotes it.
     else if (question.type == QuestionType::string && is_secret_answer(question, answer->second)) {
       question.type = QuestionType::password;
     }
@@ -34,7 +34,7 @@ Answers answers_without_secrets(std::vector<Question> questions, Answers given, 
   return answers;
 }
 
-/// By service. What belongs to none is untested.
+/// The fields of each service, by name. Fields outside any service are listed as untested.
 std::map<std::string, ServiceFields> fields_of_services(const TemplateVersion& version, const Rendered& rendered, Blueprint& blueprint) {
   std::map<std::string, ServiceFields> fields;
   for (const auto& [name, document] : rendered.files) {
@@ -94,7 +94,7 @@ std::string release_of_template(const TemplateVersion& version, std::vector<Serv
   return api != nullptr ? api->command.release : "";
 }
 
-/// A control-plane node is one with an API server, and runs at most one of each other component.
+/// A control-plane node is one with an API server. It runs at most one instance of each other component.
 void fit_to_control_plane(ServiceDraft& draft, const ServiceDraft* api) {
   PlannedService& planned = draft.planned;
   if (planned.is_global || planned.component.empty() || planned.plane != Plane::orchestration) return;

@@ -1,4 +1,4 @@
-// A Blueprint as run.json and the API hold it. One list of members for each type serves both directions.
+// Converts a Blueprint to and from the JSON in run.json and the API. One list of members for each type serves both directions.
 #include <algorithm>
 #include <array>
 

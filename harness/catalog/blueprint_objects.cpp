@@ -15,7 +15,7 @@ Json object_of_service(const char* api_version, const char* kind, const PlannedS
           {"spec", std::move(spec)}};
 }
 
-/// As a label selector, which is a node selector term too.
+/// Selects a plane's Nodes. The result works as a label selector and as a node selector term.
 Json nodes_of_plane(Plane plane) {
   if (plane == Plane::any) return Json::object();
   const Json expression = {{"key", role_label_of(plane)}, {"operator", plane == Plane::not_compute ? "DoesNotExist" : "Exists"}};

@@ -7,24 +7,25 @@
 namespace skidpad::catalog {
 
 inline constexpr char services_namespace[] = "kube-system";
-/// On every object of a service, with object_name() for a value.
+/// Set on every object of a service. The value is object_name().
 inline constexpr char service_label[] = "skidpad.dev/template-service";
-/// On its pods. It changes whenever they must be replaced.
+/// Set on a service's pods. The value changes whenever they must be replaced.
 inline constexpr char service_digest_annotation[] = "skidpad.dev/service-digest";
 /// Put before the image of a service that is a stand-in.
 inline constexpr char stand_in_prefix[] = "stand-in.invalid/";
 
-/// Of its HealthCheck, ScalePolicy and workload: the service's name as a DNS label, after "template-" unless it is a component.
+/// The name of a service's HealthCheck, ScalePolicy and workload: its own name as a DNS label, prefixed with "template-" unless it is a
+/// component.
 std::string object_name(const PlannedService& service);
 
-/// Its Deployment or DaemonSet, HealthCheck and ScalePolicy, as far as it has them.
+/// The service's Deployment or DaemonSet, HealthCheck and ScalePolicy, if it has them.
 std::vector<Json> objects_of(const PlannedService& service);
-/// Those of all services, in the order of creation.
+/// The objects of all services, in the order of creation.
 std::vector<Json> objects_of(const Blueprint& blueprint);
 
-/// The labels of its pods. Not for a kubelet.
+/// The labels of the service's pods. Do not call this for a kubelet.
 Json pod_labels_of(const PlannedService& service);
-/// The label that Nodes of a plane have; those of not_compute lack it. Not for Plane::any.
+/// The label that Nodes of a plane have; Nodes of not_compute lack it. Do not call this with Plane::any.
 std::string role_label_of(Plane plane);
 
 }  // namespace skidpad::catalog

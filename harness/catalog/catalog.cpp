@@ -36,7 +36,7 @@ bool is_version_folder(std::string_view name) {
   return !number.empty() && number[0] >= '0' && number[0] <= '9' && std::count(number.begin(), number.end(), '.') >= 2;
 }
 
-/// Project templates and charts for Helm lie in the same kind of folders, and are none of ours.
+/// Project templates and Helm charts use the same kind of folders, but are not templates for skidpad.
 bool has_compose_file(runtime::Disk& disk, const std::string& path) {
   const auto listed = disk.list(path);
   return listed && std::any_of(listed.value().begin(), listed.value().end(),
@@ -49,7 +49,7 @@ bool is_template_folder(runtime::Disk& disk, const std::string& path) {
                      [&](const std::string& name) { return is_version_folder(name) && has_compose_file(disk, path + "/" + name); });
 }
 
-/// Where every folder is meant to be a template for us, one without any compose file is a mistake that its author wants to hear of.
+/// Whether the folder is meant to be a template for skidpad. If so, a missing compose file is a mistake to report to its author.
 bool is_meant_as_template(runtime::Disk& disk, const std::string& group, const std::string& path) {
   if (group != "templates" && group != "infra-templates") return false;
   const std::vector<std::string> names = directories_in(disk, path);
@@ -109,7 +109,7 @@ Template read_one_template(runtime::Disk& disk, const std::string& root, const s
   return read;
 }
 
-/// Where templates lie, from the root on: the root itself may be a group of them, or one.
+/// Finds the template folders, relative to the root. The root itself may be a group of templates, or a single one.
 std::vector<std::string> find_folders(runtime::Disk& disk, std::string& root) {
   std::vector<std::string> folders;
   if (is_template_folder(disk, root)) {
@@ -134,7 +134,7 @@ std::vector<std::string> find_folders(runtime::Disk& disk, std::string& root) {
 
 const TemplateVersion* Template::find(std::string_view number_or_version) const {
   for (const bool by_number : {true, false}) {
-    // Of two with one version, the newer folder counts.
+    // If two folders have the same version, the newer one wins.
     for (auto version = versions.rbegin(); version != versions.rend(); ++version) {
       if ((by_number ? version->number : version->version) == number_or_version) return &*version;
     }

@@ -1,6 +1,6 @@
 /// @file catalog.hpp
-/// A catalog as Rancher 1.x has them: DIR/infra-templates/NAME/config.yml with the versions of each template in numbered folders.
-/// Promise: what cannot be read is a problem of its version or template alone; all others are there.
+/// A catalog in the layout of Rancher 1.x: DIR/infra-templates/NAME/config.yml, with the versions of each template in numbered folders.
+/// Promise: an unreadable file is a problem of its own version or template only. All others are still loaded.
 #pragma once
 
 #include "harness/catalog/template_folder.hpp"
@@ -9,7 +9,7 @@ namespace skidpad::catalog {
 
 struct Template {
   std::string id;               ///< the folder's name: "k8s"
-  std::string base;             ///< "infra" of infra-templates; "" of templates
+  std::string base;             ///< "infra" for infra-templates; "" for templates
   std::string folder;           ///< "infra-templates/k8s"
   std::string name;             ///< "Kubernetes"
   std::string category;
@@ -29,17 +29,16 @@ struct Catalog {
   std::vector<Template> templates;  ///< by folder
 };
 
+/// Fails with `not_found`, and says what was expected, if there is no template.
 /// @param root  the catalog's folder, or one within it: infra-templates, or a template
-/// not_found where there is no template, with what was expected.
 runtime::Result<Catalog> read_catalog(runtime::Disk& disk, const std::string& root);
 
-/// One version as a catalog will read it from a numbered folder: the name of its present folder says nothing.
-/// @param name  of the folder in problems
+/// Reads one version as a catalog will later read it from a numbered folder. The name of its current folder is ignored.
+/// @param name  how problems name the folder
 TemplateVersion read_version_to_publish(runtime::Disk& disk, const std::string& directory, const std::string& name);
 
-/// By its folder's name, "infra*k8s", "infra-templates/k8s" or its title. Of a catalog with one template, "" is that one; of others the one
-/// for Kubernetes.
-/// not_found, with the names there are.
+/// Finds a template by its folder's name, "infra*k8s", "infra-templates/k8s" or its title. "" selects the catalog's only template, or else
+/// the one for Kubernetes. Fails with `not_found` and the available names.
 runtime::Result<const Template*> find_template(const Catalog& catalog, std::string_view name);
 
 }  // namespace skidpad::catalog

@@ -14,7 +14,7 @@ namespace {
 
 std::string last_path_part(const std::string& path) { return path.substr(path.rfind('/') + 1); }
 
-/// @param may_be_short  as hyperkube takes it: "apiserver"
+/// @param may_be_short  also accept hyperkube's short names, such as "apiserver"
 std::string component_called(const std::string& word, bool may_be_short) {
   for (const char* name : component_names) {
     if (word == name || (may_be_short && "kube-" + word == name)) return name;
@@ -107,7 +107,7 @@ void read_program_of_script(const CommandWord& script, ComponentCommand& command
   }
 }
 
-/// For a component that its image or its service's name gives away.
+/// For a component that is recognised by its image or its service's name.
 void read_unnamed_program(std::span<const CommandWord> words, ComponentCommand& command) {
   if (!words.empty() && !is_flag_word(words[0])) {
     const std::string program = last_path_part(words[0].text.substr(0, words[0].text.find(' ')));
@@ -117,7 +117,7 @@ void read_unnamed_program(std::span<const CommandWord> words, ComponentCommand& 
   read_written_flags(words, command);
 }
 
-/// They come first, since flags win over them.
+/// Puts the ETCD_* variables before the flags, because flags override them.
 void read_etcd_variables(const ServiceFields& fields, ComponentCommand& command) {
   const auto flags = std::ssize(command.flags);
   constexpr std::string_view prefix = "ETCD_";

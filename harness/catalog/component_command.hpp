@@ -15,23 +15,23 @@ struct WrittenFlag {
   std::string field;  ///< "command.--v", or for etcd also "environment.ETCD_ELECTION_TIMEOUT"
   SourceLine source;
   bool has_one_dash = false;
-  bool has_stray_word = false;  ///< after it, which is neither its value nor a flag
+  bool has_stray_word = false;  ///< it is followed by a word that is neither its value nor a flag
 };
 
 struct ComponentCommand {
-  std::string component;  ///< empty: the service is none
+  std::string component;  ///< empty if the service is not a component
   std::string image;
-  std::string release;  ///< of the component, by its image's tag; empty if that names none
+  std::string release;  ///< the component's release, from its image tag; empty if the tag names none
   bool has_host_network = false;
   std::vector<WrittenFlag> flags;
-  bool has_other_words = false;  ///< a script around the program, or arguments that are no flags
+  bool has_other_words = false;  ///< a script around the program, or arguments that are not flags
   bool is_misspelled = false;    ///< the program's name is nearly the component's
 
   /// The last value of a flag; "true" for a bare one.
   std::string value_of(std::string_view name, std::string_view otherwise = "") const;
 };
 
-/// By the command; without a program in it by the image; and last by the service's name.
+/// Identifies the component by the command, then by the image if the command names no program, and finally by the service's name.
 ComponentCommand read_component_command(const Service& service, const ServiceFields& fields);
 
 /// Empty unless the image is named after one component.

@@ -13,7 +13,7 @@
 namespace skidpad::catalog {
 namespace {
 
-/// Of "80", "0.0.0.0:80" or "http://host:80"; 0 if it has none.
+/// The port in "80", "0.0.0.0:80" or "http://host:80"; 0 if there is none.
 std::int64_t port_named_in(std::string_view address) {
   address.remove_prefix(address.rfind(':') + 1);
   if (address.ends_with('/')) address.remove_suffix(1);
@@ -71,7 +71,7 @@ class PortTable {
     add_urls({.port_here = 2381, .other_paths = {"/version", "/members"}}, command_.value_of("listen-peer-urls", "http://:2380"));
   }
 
-  /// The API server also serves each of its checks by itself.
+  /// The API server also serves each of its checks at a path of its own.
   std::vector<std::string> single_checks(const std::vector<std::string>& paths) const {
     std::vector<std::string> checks;
     for (const std::string& path : paths) {
@@ -86,7 +86,7 @@ class PortTable {
   void add_apiserver() {
     ServedPort served{.port_here = 6443, .paths = {"/healthz", "/version"}};
     if (release_.minor >= 16) served.paths = {"/healthz", "/livez", "/readyz", "/version"};
-    // With RBAC, a client without credentials may ask only for the sum of the checks.
+    // With RBAC, an anonymous client may request only the overall result, not single checks.
     if (command_.value_of("authorization-mode").find("RBAC") == std::string::npos) served.other_paths = single_checks(served.paths);
     add(served, command_.value_of("secure-port", "6443"), command_.value_of("bind-address")).needs_credentials =
         refuses_anonymous() || release_.minor < 6;
@@ -98,7 +98,7 @@ class PortTable {
     }
   }
 
-  /// Scheduler and controller-manager gained a port with TLS, and later lost the one without.
+  /// The scheduler and the controller-manager gained a TLS port, and later lost their plain one.
   void add_elected(const char* plain_port, int plain_until, std::int64_t secure_port, int secure_since) {
     ServedPort served{.port_here = secure_port, .paths = {"/healthz"}};
     if (command_.component == "kube-scheduler" && release_.minor >= 31) served.paths = {"/healthz", "/livez", "/readyz"};
@@ -131,7 +131,7 @@ class PortTable {
   bool refuses_anonymous() const { return truth_of(command_.value_of("anonymous-auth")) == false; }
 
   const ComponentCommand& command_;
-  runtime::Version release_{99, 99, 0};  ///< one that is not known counts as the newest
+  runtime::Version release_{99, 99, 0};  ///< an unknown release counts as the newest
   std::vector<ServedPort> ports_;
 };
 

@@ -1,5 +1,5 @@
 /// @file component_ports.hpp
-/// Where a component answers, by its release, image and flags, and where the clusters that skidpad makes serve the same. Pure.
+/// The ports on which a component listens, given its release, image and flags, and the matching ports in skidpad's clusters. Pure.
 /// Promise: the ports do not depend on what a health check asks for.
 #pragma once
 
@@ -10,16 +10,16 @@ namespace skidpad::catalog {
 struct ServedPort {
   std::int64_t port = 0;
   std::int64_t port_here = 0;
-  std::vector<std::string> paths;        ///< of its health, which port_here serves too
+  std::vector<std::string> paths;        ///< health endpoints, which port_here serves too
   std::vector<std::string> other_paths;  ///< also answered with 200
   bool needs_credentials = false;
-  bool is_reachable = true;  ///< otherwise on the container's own loopback address
+  bool is_reachable = true;  ///< false: it listens only on the container's loopback address
 };
 
 std::vector<ServedPort> served_ports(const ComponentCommand& command);
 
 struct CheckRuling {
-  HealthCheck running;  ///< as written, if it has a flaw
+  HealthCheck running;  ///< the check to run; unchanged if it has a flaw
   std::string flawed_field, flaw;
   bool has_other_request = false;  ///< `running` asks for the component's health instead of another page
 };

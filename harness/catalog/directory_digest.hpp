@@ -8,7 +8,7 @@
 
 namespace skidpad::catalog {
 
-/// @param files  their bytes by their names
+/// @param files  file contents, by file name
 std::string directory_digest(const std::map<std::string, std::string>& files);
 
 }  // namespace skidpad::catalog

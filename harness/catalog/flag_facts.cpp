@@ -11,7 +11,7 @@ namespace {
 struct FlagSpan {
   MinorRelease first;
   MinorRelease last;
-  std::string_view names;  ///< between spaces; each is followed by a colon and its FlagType, unless it takes text
+  std::string_view names;  ///< space-separated; each is followed by a colon and its FlagType, unless it takes text
 };
 
 constexpr FlagSpan apiserver_flag_spans[] = {

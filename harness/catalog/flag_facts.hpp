@@ -29,7 +29,7 @@ struct FlagFact {
 };
 using FlagFacts = std::map<std::string_view, FlagFact>;
 
-/// By name. Empty for a program that is no component.
+/// The component's flags, by name. Empty for a program that is not a component.
 const FlagFacts& flag_facts(std::string_view component);
 /// The words that a flag takes, alone or between commas. Empty if it is not limited to words.
 const FlagFacts& flag_words(std::string_view component, std::string_view flag);

@@ -1,4 +1,4 @@
-// A catalog in a git repository: its newest commit alone, fetched by the program git.
+// Fetches a catalog from a git repository with the git program. Only the newest commit is fetched.
 #include "harness/catalog/source.hpp"
 #include "harness/runtime/http/http.hpp"
 
@@ -31,7 +31,7 @@ class GitFetch {
  private:
   std::string credential_file() const { return options_.cache + "/credentials"; }
 
-  /// Git reads them from a file that only we can read: arguments and environment are for all to see.
+  /// Git reads the credentials from a file that only this user can read, because arguments and environment are visible to others.
   Result<void> write_credentials() {
     const Location& location = options_.location;
     const std::size_t host = location.address.find("://");
@@ -64,7 +64,7 @@ class GitFetch {
     Words all = newest;
     std::erase(all, "--depth=1");
     auto fetched = co_await git("fetch", newest);
-    // A web server that knows nothing of git gives whole files alone.
+    // A plain web server without git support cannot serve a shallow fetch.
     if (!fetched && fetched.error().message.find("does not support shallow") != std::string::npos) {
       fetched = co_await git("fetch", std::move(all));
     }
@@ -110,12 +110,12 @@ class GitFetch {
     co_return failed;
   }
 
-  /// On one line, without what must not be told.
+  /// Puts git's message on one line and masks the password.
   std::string shown(std::string text) const {
     for (const std::string& secret : {options_.location.password, runtime::percent_encode(options_.location.password)}) {
       for (std::size_t at = 0; !secret.empty() && (at = text.find(secret, at)) != text.npos;) text.replace(at, secret.size(), "***");
     }
-    // After the cause, git gives the same advice for all of them.
+    // Drop the generic advice that git prints after every cause.
     text.resize(std::min(text.find("\nfatal: Could not read from remote repository."), text.size()));
     for (char& c : text) {
       if (static_cast<unsigned char>(c) < 0x20) c = ' ';

@@ -1,4 +1,4 @@
-// A catalog on a web server: one archive, or plain files that are found by the listings that servers make of their folders.
+// Fetches a catalog from a web server: one archive, or plain files found through the server's directory listings.
 #include <algorithm>
 
 #include "harness/catalog/source.hpp"
@@ -53,7 +53,7 @@ class HttpFetch {
       if (!root.ends_with('/')) root += '/';
       CO_TRY(co_await collect(root, "", 0, files));
     }
-    // An error page, or a server that shows no listings, must not take the place of the last good copy.
+    // An error page, or a server without directory listings, must not replace the last good copy.
     if (std::none_of(files.begin(), files.end(), [](const auto& file) { return file.first.find("compose.y") != std::string::npos; })) {
       const Error nothing(
           ErrorCode::not_found,
@@ -64,7 +64,7 @@ class HttpFetch {
   }
 
  private:
-  /// As forges pack a repository: all in one folder that is named after the commit.
+  /// Git hosting sites pack a repository into one folder that is named after the commit. This strips that folder.
   static void drop_common_folder(std::map<std::string, std::string>& files) {
     if (files.empty()) return;
     const std::string first = files.begin()->first.substr(0, files.begin()->first.find('/') + 1);
@@ -103,7 +103,7 @@ class HttpFetch {
       request.target = url.target.empty() ? "/" : url.target;
       request.headers.set("Host", url.host);
       request.headers.set("User-Agent", "skidpad");
-      // Not for where a server sends us on to.
+      // Do not send the credentials to another host after a redirect.
       if (!options_.location.password.empty() && host_of(address) == first_host) {
         request.headers.set("Authorization", "Basic " + runtime::base64_encode(options_.location.user + ":" + options_.location.password));
       }
@@ -147,7 +147,7 @@ class HttpFetch {
     return *client;
   }
 
-  /// Beside the last good copy first, then in its place.
+  /// Writes the files beside the last good copy, and then replaces it.
   Result<std::string> store(const std::map<std::string, std::string>& files) {
     runtime::Disk& disk = runtime_.disk();
     const std::string fresh = options_.cache + "/fresh", current = options_.cache + "/current";

@@ -6,13 +6,13 @@
 
 namespace skidpad::catalog {
 
-/// Those that its user gave. The others follow the defaults of each version.
+/// The answers that the user gave. The others follow the defaults of each version.
 Answers given_answers(const Blueprint& blueprint);
-/// Those for which the version has a question.
+/// The answers for which the version has a question.
 Answers answers_for(const TemplateVersion& version, Answers answers);
 
-/// A version without services changes only the release. One that cannot be rendered with the answers changes nothing, and has the flaw
-/// `invalid`.
+/// A version without services changes only the release. A version that cannot be rendered with the answers changes nothing, and has the
+/// flaw `invalid`.
 /// @param images  patterns of the user's images that the cluster can run
 Blueprint next_blueprint(const Blueprint& running, const TemplateVersion& version, const Answers& answers,
                          const std::vector<std::string>& images);

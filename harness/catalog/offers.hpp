@@ -1,7 +1,7 @@
 /// @file offers.hpp
-/// Which versions of a template a cluster may go to, and why not to the others (behaviour P6).
-/// Promise: nothing is offered that the cluster's manager does not fit, whose upgrade_from leaves out what runs, that was withdrawn, whose
-/// verdict expired, or that has mistakes.
+/// Which versions of a template a cluster may move to, and why the others are refused (behaviour P6).
+/// Promise: a version is not offered if it does not support the cluster's manager, its upgrade_from excludes the running version, it was
+/// withdrawn, its verdict has expired, or it has mistakes.
 #pragma once
 
 #include "harness/catalog/catalog.hpp"
@@ -11,8 +11,8 @@ namespace skidpad::catalog {
 struct OfferPolicy {
   std::string running;              ///< the version of the template that the cluster has
   std::string manager;              ///< the version of its manager; "": any will do
-  bool needs_verdict = false;       ///< only what the gate has passed
-  std::vector<std::string> keys;    ///< in PEM, of the gate
+  bool needs_verdict = false;       ///< offer only versions that have passed the gate
+  std::vector<std::string> keys;    ///< the gate's public keys, in PEM
   runtime::WallTime now{};
 };
 

@@ -12,11 +12,11 @@
 namespace skidpad::catalog {
 
 struct Problem {
-  std::string file;         ///< from the catalog's folder on
+  std::string file;         ///< relative to the catalog's folder
   std::size_t line = 0;     ///< 0: the file as a whole
   std::string field;        ///< "questions[2].type"; "" where there is none
   std::string what;
-  bool is_warning = false;  ///< Rancher's way of reading it is clear, and probably not what its author meant
+  bool is_warning = false;  ///< Rancher reads it unambiguously, but probably not as its author meant
 };
 /// "infra-templates/k8s/8/rancher-compose.yml:12: questions[2].type: ..."
 std::string to_text(const Problem& problem);
@@ -30,9 +30,9 @@ class FieldReader {
   /// @param path  of the map: "questions[2]"; "" for the outermost
   FieldReader(const YamlValue& map, std::string file, std::string path, Problems& problems);
 
-  /// Each key that is read is known; check_keys() names the others.
+  /// Reading a key marks it as known. check_keys() reports the other keys.
   std::string text(std::string_view key);
-  /// Of a key that Rancher takes in several spellings: the first that is there.
+  /// For a key that Rancher accepts in several spellings: reads the first one that is present.
   std::string text(std::initializer_list<std::string_view> spellings);
   std::optional<std::int64_t> integer(std::string_view key, std::int64_t least, std::int64_t most);
   std::optional<bool> truth(std::string_view key);

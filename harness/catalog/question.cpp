@@ -11,7 +11,7 @@ namespace {
 
 using language::in_quotes;
 
-constexpr std::int64_t number_max = 9'007'199'254'740'992;  // of what JavaScript, and so Rancher's page, can count
+constexpr std::int64_t number_max = 9'007'199'254'740'992;  // the limit of exact integers in JavaScript, and so in Rancher's UI
 
 constexpr std::array<std::pair<std::string_view, QuestionType>, 9> types{{{"string", QuestionType::string},
                                                                           {"boolean", QuestionType::boolean},
@@ -51,7 +51,7 @@ void check_question(const Question& question, FieldReader& fields) {
   }
   std::string initial = question.initial;
   if (initial.empty()) return;
-  // People get to see it, and can choose another one.
+  // An invalid default is only a warning: users see it and can choose another answer.
   if (const std::string trouble = accept_answer(question, initial); !trouble.empty()) fields.complain("default", trouble, true);
 }
 
@@ -158,7 +158,7 @@ std::string accept_answer(const Question& question, std::string& answer) {
         return std::find(question.options.begin(), question.options.end(), text) != question.options.end();
       };
       if (is_option(answer)) return "";
-      const auto truth = truth_of(answer);  // its options may say yes and no
+      const auto truth = truth_of(answer);  // the options may be "yes" and "no"
       const auto meant = std::find_if(question.options.begin(), question.options.end(),
                                       [&](const std::string& option) { return truth && truth_of(option) == truth; });
       if (meant == question.options.end()) return in_quotes(answer) + " is none of its options: " + listed(question.options);

@@ -1,5 +1,5 @@
 /// @file question.hpp
-/// What a template asks its user, and whether an answer will do (behaviour P5).
+/// The questions that a template asks its user, and the validation of answers (behaviour P5).
 /// Promise: an answer that is accepted is one that the template expects: of its type, among its options, within its limits.
 #pragma once
 
@@ -30,7 +30,7 @@ struct Question {
   std::string group;
   QuestionType type = QuestionType::string;
   bool required = false;
-  std::string initial;               ///< the answer of who gives none
+  std::string initial;               ///< the default answer
   std::vector<std::string> options;  ///< of an enum
   std::optional<std::int64_t> least, most;                ///< of an int
   std::optional<std::int64_t> length_least, length_most;  ///< in characters
@@ -44,12 +44,12 @@ std::vector<Question> read_questions(const YamlValue& list, const std::string& f
 
 using Answers = std::map<std::string, std::string>;
 
-/// Puts an answer into the form that templates compare with: `True` becomes "true", " 5" 5.
-/// @return why it will not do; "" if it will
+/// Puts an answer into the form that templates compare with: `True` becomes "true", and " 5" becomes "5".
+/// @return why the answer is invalid; "" if it is valid
 std::string accept_answer(const Question& question, std::string& answer);
 
-/// All answers that a template works with: those given, and the initial ones of all other questions.
-/// One problem for each that is missing, wrong or unknown; its field is the variable.
+/// All answers that a template uses: those given, and the defaults of all other questions.
+/// Adds one problem for each answer that is missing, invalid or unknown. The problem's field is the variable.
 Answers complete_answers(const std::vector<Question>& questions, Answers given, Problems& problems);
 
 }  // namespace skidpad::catalog

@@ -35,7 +35,7 @@ std::vector<std::string_view> flag_value_words(std::string_view value) {
   return words;
 }
 
-/// The end of a sentence about a flag or word that the release surely lacks; none if it may have it.
+/// Why the release certainly lacks a flag or word, as the end of a sentence; none if it may have it.
 std::optional<std::string> why_release_lacks(const std::string& component, MinorRelease release, const FlagFacts& facts,
                                              std::string_view name) {
   if (const auto fact = facts.find(name); fact != facts.end()) {
@@ -56,7 +56,7 @@ std::optional<std::string> why_release_lacks(const std::string& component, Minor
   return meant.empty() ? "" : "; is " + std::string(meant) + " meant?";
 }
 
-/// What Go would take instead of this value; empty if it takes the value.
+/// What Go's flag parser expects instead of this value; empty if it accepts the value.
 std::string expected_of_type(FlagType type, const std::optional<std::string>& value) {
   static const RE2 truth("1|t|T|true|True|TRUE|0|f|F|false|False|FALSE");
   static const RE2 integer(R"([-+]?(\d[\d_]{0,19}|0[xXoObB][[:xdigit:]_]+))");
@@ -74,7 +74,7 @@ std::string expected_of_type(FlagType type, const std::optional<std::string>& va
   return "";
 }
 
-/// The same for flags with a form of their own.
+/// Like expected_of_type(), for flags with a syntax of their own.
 std::string expected_of_form(const std::string& name, const std::string& value) {
   static const RE2 gates(R"(( *([\w-]*:)? *\w+ *= *(?i:1|t|true|0|f|false) *(,|$)|,)*)");
   static const RE2 ranges(R"(( *(\d{1,3}(\.\d{1,3}){3}/([12]?\d|3[012])|[[:xdigit:]]*:[[:xdigit:]:.]*/\d{1,3}) *(,|$))*)");
@@ -109,7 +109,7 @@ std::string why_value_is_refused(const FlagQuestion& flag, const std::string& na
   return "";
 }
 
-/// Empty for a flag that leaves the cluster's wiring alone.
+/// Why a flag belongs to the cluster's own setup, such as its files and addresses; empty if it does not.
 std::string why_flag_is_wiring(const FlagQuestion& flag, const std::string& name) {
   static const RE2 cloud(".*cloud.*|azure-.*|google-.*|provider-id");
   static const RE2 files(
@@ -129,14 +129,14 @@ std::string why_flag_is_wiring(const FlagQuestion& flag, const std::string& name
   if (RE2::FullMatch(name, files)) return "the cluster has files and certificates of its own";
   if (RE2::FullMatch(name, network)) return "the cluster has hosts, names and addresses of its own";
   if (RE2::FullMatch(name, storage)) return "the cluster stores its objects in its own way";
-  // The cluster's kubelets need Node and its controllers RBAC; other authorizers need files.
+  // The cluster's kubelets need the Node authorizer, and its controllers need RBAC. Other authorizers need files.
   static const RE2 complete_modes("Node,RBAC|RBAC,Node|AlwaysAllow|AlwaysDeny");
   const bool cuts_access =
       name == "authorization-mode" && (flag.component == "kubelet" || !RE2::FullMatch(flag.value.value_or(""), complete_modes));
   return cuts_access || RE2::FullMatch(name, access) ? "the cluster's components and probes authenticate in their own way" : "";
 }
 
-/// Whether skidpad's own component behaves differently for it.
+/// Whether the flag changes the behaviour of skidpad's own component.
 bool own_component_acts_on(const FlagQuestion& flag, const std::string& name) {
   static const RE2 etcd(
       "heartbeat-interval|election-timeout|snapshot-count|quota-backend-bytes|auto-compaction-(mode|retention)|pre-vote|strict-reconfig-"

@@ -20,7 +20,7 @@ std::string_view word_of(UnhealthyStrategy strategy) {
   return std::find_if(strategies.begin(), strategies.end(), [strategy](const auto& known) { return known.second == strategy; })->first;
 }
 
-/// The numbers of a health check under their keys.
+/// Calls `work` with the key, value and maximum of each numeric field of a health check.
 template <class Check, class Work>
 void for_each_number(Check& check, Work work) {
   work("port", check.port, 65'535);

@@ -1,6 +1,6 @@
 /// @file service.hpp
 /// A service of a template: what it runs, how many, where, and when it counts as healthy (behaviour P7).
-/// Promise: what is read of a health check or scale policy is written again as it was.
+/// Promise: a health check or scale policy that was read is written back unchanged.
 #pragma once
 
 #include <map>
@@ -13,7 +13,7 @@ namespace skidpad::catalog {
 enum class UnhealthyStrategy {
   none,
   recreate,
-  recreate_on_quorum  ///< only while so many others are healthy
+  recreate_on_quorum  ///< only while a quorum of the others is healthy
 };
 
 /// All times in milliseconds, as templates give them.
@@ -60,9 +60,9 @@ ScalePolicy read_scale_policy(const YamlValue& map, const std::string& file, con
 YamlValue to_yaml(const HealthCheck& check);
 YamlValue to_yaml(const ScalePolicy& policy);
 
-/// Those of a compose file, of version 1 or 2, joined to what is known of them from another one; the later file wins.
+/// Reads the services of a compose file of version 1 or 2, and merges them with those from earlier files. The later file wins.
 void read_services(const YamlValue& compose, const std::string& file, std::vector<Service>& services, Problems& problems);
-/// What only all files together show: sidekicks that are no services.
+/// Checks what needs all files together: that each sidekick is a service.
 void check_services(const std::vector<Service>& services, const std::string& file, Problems& problems);
 
 /// "GET /healthz on port 80 every 2 s", "3 (1 more at a time, at least 1)"

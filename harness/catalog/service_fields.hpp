@@ -1,6 +1,6 @@
 /// @file service_fields.hpp
-/// All that the rendered files say of one service, and an account of what a cluster takes from it.
-/// Promise: a field is untested until somebody says that it is applied.
+/// All fields that the rendered files give one service, and a record of which ones a cluster applies.
+/// Promise: a field counts as untested until it is marked as applied.
 #pragma once
 
 #include "harness/catalog/blueprint.hpp"
@@ -18,13 +18,13 @@ class ServiceFields {
   void read(const YamlValue& service, const std::string& file);
   void add(const std::string& field, SourceLine source, std::string text = "");
 
-  /// Each of these covers the fields within that one, too. Leaving out wins over applying.
+  /// Each of these functions also covers the nested fields. Leaving out wins over applying.
   void apply(const std::string& field);
   void leave_out(const std::string& field, const std::string& reason);
-  /// @param otherwise  the reason for the fields that nobody has spoken of
+  /// @param otherwise  the reason for fields that were neither applied nor left out
   std::vector<Untested> untested(const std::string& service, const std::string& otherwise) const;
 
-  /// Of a scalar; empty if there is none.
+  /// The text of a scalar field; empty if there is none.
   std::string text(const std::string& field) const;
 
   std::vector<CommandWord> entrypoint, command;

@@ -53,7 +53,7 @@ void find_wrong_image(const ServiceDraft& draft, const ServiceDraft* api, const 
   if (!why.empty()) add_misfit(blueprint, draft, "wrong_image", "image", why);
 }
 
-/// One timer must be longer than so many times another.
+/// One timer must be longer than a multiple of another.
 struct TimerOrder {
   const char *longer, *longer_default, *shorter, *shorter_default, *unit;
   double factor;

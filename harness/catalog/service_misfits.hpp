@@ -6,7 +6,7 @@
 
 namespace skidpad::catalog {
 
-/// After all services are planned. Timers that a component refuses are taken out of its flags.
+/// Call this after all services are planned. Timers that a component refuses are removed from its flags.
 void find_misfits(std::vector<ServiceDraft>& drafts, Blueprint& blueprint);
 
 }  // namespace skidpad::catalog

@@ -81,7 +81,7 @@ void put_sidekicks_into_plane(const ServiceDraft& primary, std::vector<ServiceDr
   }
 }
 
-/// Rancher takes any text, and the labels of Kubernetes' own domains have meanings.
+/// Rancher accepts any text as a label, but a Node does not. Labels in Kubernetes' own domains also have special meanings.
 bool is_unfit_for_node(const HostLabels::value_type& label) {
   const std::string name = "[A-Za-z0-9]([-_.A-Za-z0-9]{0,61}[A-Za-z0-9])?";
   return !client::cel::is_full_match(label.first + "=" + label.second, name + "=(" + name + ")?");

@@ -66,13 +66,13 @@ class ServicePlanner {
     return ruling.fate == FlagFate::refused && ruling.reason.find(" has no flag ") != std::string::npos;
   }
 
-  /// Earlier releases ignore arguments that are no flags.
+  /// Earlier releases ignore arguments that are not flags.
   bool refuses_stray_words() const {
     const auto release = runtime::parse_version(command_.release);
     return command_.component == "etcd" || (release && release.value().minor >= (command_.component == "kubelet" ? 10 : 20));
   }
 
-  /// Empty if the component starts with a flag that is written like this.
+  /// Why the component refuses a flag written in this form; empty if it starts with it.
   std::string why_form_is_refused(const WrittenFlag& flag) const {
     const std::string& who = command_.component;
     if (flag.has_one_dash && flag.name.size() > 1 && who != "etcd") return who + " refuses -" + flag.name + "; expected two dashes";
@@ -102,7 +102,7 @@ class ServicePlanner {
     return ruling;
   }
 
-  /// The cluster's etcd is seldom of the image's release. For a variable that it does not know, etcd only warns.
+  /// The cluster's etcd rarely has the same release as the image. etcd only warns about an unknown variable.
   static FlagRuling ruling_for_etcd(const FlagQuestion& question, bool is_variable) {
     FlagRuling ruling = rule_on_flag(question);
     if (is_variable && is_lacked(ruling)) ruling.fate = FlagFate::left_out;

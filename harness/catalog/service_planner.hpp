@@ -12,10 +12,10 @@ struct ServiceDraft {
   ServiceFields fields;
   ComponentCommand command;
   PlannedService planned;
-  std::string template_release = {};  ///< that the template claims to be of, whatever its images are; may be empty
+  std::string template_release = {};  ///< the release that the template claims, whatever its images are; may be empty
 };
 
-/// All but its plane. The Blueprint must have its release, and gets the service's flaws.
+/// Plans everything except the service's plane. The Blueprint must already have its release, and receives the service's flaws.
 void plan_service(ServiceDraft& draft, const BlueprintOptions& options, Blueprint& blueprint);
 
 /// Reads the planes from the affinities of etcd, the API server and the kubelets, and puts each service into one.

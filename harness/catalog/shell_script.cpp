@@ -8,7 +8,7 @@ namespace skidpad::catalog {
 
 std::vector<std::vector<std::string>> commands_of_script(std::string_view script) {
   static const RE2 substitution(R"(\$\((?:[^()]|\([^()]*\))*\)|`[^`]*`)", RE2::Latin1);
-  // Blanks, a comment or a redirection; else a word; else what ends a command.
+  // A token is whitespace, a comment or a redirection; otherwise a word; otherwise a command terminator.
   static const RE2 token(
       R"((?s)[ \t\r]+|\\\n|#[^\n]*|[\d&]?[<>]+&? *[^\s;&|()]*|((?:\\.|'[^']*'|"(?:\\.|[^"\\])*"|[^\s;&|()<>'"\\])+)|(['"].*|.))",
       RE2::Latin1);

@@ -1,7 +1,7 @@
 /// @file source.hpp
-/// Follows a catalog where it is kept. What was read last stays good while its source is away.
-/// Promise: a catalog is replaced as a whole or not at all; names and passwords appear in no message, no argument and no environment of a
-/// process.
+/// Keeps a catalog in sync with its source. The last good copy stays in use while the source is unavailable.
+/// Promise: a catalog is replaced as a whole or not at all. User names and passwords never appear in a message, or in a process's arguments
+/// or environment.
 #pragma once
 
 #include <memory>
@@ -14,27 +14,27 @@ namespace skidpad::catalog {
 
 struct SourceOptions {
   Location location;
-  std::string cache;      ///< a folder of its own for copies of what is elsewhere
-  std::string ca_pem;     ///< trusted for https; "": whom this machine trusts
-  runtime::Duration time_max = std::chrono::minutes(5);  ///< of one look
+  std::string cache;  ///< a dedicated folder for copies of remote catalogs
+  std::string ca_pem;  ///< CAs to trust for https; "": those of this machine
+  runtime::Duration time_max = std::chrono::minutes(5);  ///< of one fetch
 };
 
 struct SourceState {
-  std::optional<runtime::WallTime> read;        ///< when the catalog was there last
-  std::optional<runtime::WallTime> away_since;  ///< none while it is there
-  std::string why;                              ///< it is away
+  std::optional<runtime::WallTime> read;  ///< when the catalog was last read successfully
+  std::optional<runtime::WallTime> away_since;  ///< none while the source is available
+  std::string why;  ///< why the source is unavailable
 };
 
 class CatalogSource {
  public:
   CatalogSource(runtime::Runtime& runtime, SourceOptions options);
 
-  /// Looks once. Afterwards state() says how that went.
+  /// Fetches and reads the catalog once. state() then has the outcome.
   runtime::Task<void> look();
-  /// As last read; null if it never was.
+  /// The catalog as last read; null if it has never been read.
   const std::shared_ptr<const Catalog>& catalog() const { return catalog_; }
   const SourceState& state() const { return state_; }
-  /// Where it lies on this machine; what it held when state().read was set.
+  /// The catalog's folder on this machine, with the content from the time in state().read.
   const std::string& folder() const { return folder_; }
 
  private:
@@ -48,7 +48,7 @@ class CatalogSource {
   std::string folder_;
 };
 
-/// The work for each kind. Errors are told without credentials.
+/// Fetch functions for each kind of location. Their errors contain no credentials.
 runtime::Task<runtime::Result<std::string>> fetch_by_git(runtime::Runtime& runtime, SourceOptions options);
 runtime::Task<runtime::Result<std::string>> fetch_by_http(runtime::Runtime& runtime, SourceOptions options);
 

@@ -18,7 +18,7 @@ constexpr int depth_max = 8;
 
 constexpr std::string_view version_file = "template-version.yml";
 
-/// Both kinds in one.
+/// Whether the file combines docker-compose.yml and rancher-compose.yml.
 bool is_whole_compose_file(std::string_view name) { return name == "compose.yml" || name == "compose.yml.tpl"; }
 
 bool is_compose_file(std::string_view name, std::string_view kind) {
@@ -26,7 +26,7 @@ bool is_compose_file(std::string_view name, std::string_view kind) {
          name == std::string(kind) + "-compose.yaml";
 }
 
-/// Only the block `.catalog` of a file whose other parts are a template, and so no YAML yet. Lines keep their numbers.
+/// Extracts the block `.catalog` from a file whose other parts are a template, and so not yet YAML. Lines keep their numbers.
 std::string catalog_block_of(std::string_view text) {
   std::string block;
   bool is_inside = false;
@@ -60,7 +60,7 @@ std::size_t line_in(const std::string& message) {
   return line;
 }
 
-/// "line 12, column 3: has ..." as a problem of line 12.
+/// Turns "line 12, column 3: has ..." into a Problem at line 12.
 Problem problem_of(const std::string& file, const std::string& message) {
   const std::size_t line = line_in(message);
   const std::size_t end = line > 0 ? message.find(": ") : message.npos;
@@ -102,7 +102,7 @@ void read_withdrawal(TemplateVersion& version, const std::string& text, const st
   auto json = runtime::parse_json(text, 20);
   version.withdrawn = json ? runtime::text_at(json.value(), {"reason"}) : "";
   if (version.withdrawn->empty()) version.withdrawn = "without a reason";
-  // Withdrawn all the same: a file that somebody spoiled must not bring a bad version back.
+  // The version stays withdrawn: a corrupted file must not bring a bad version back.
   if (!json) version.problems.push_back({path, 0, "", "is no JSON: " + json.error().message, true});
 }
 
@@ -138,7 +138,7 @@ TemplateFile find_description(const TemplateVersion& version, const std::map<std
   const auto own = contents.find(std::string(version_file));
   if (own == contents.end()) return {};
   TemplateFile file{own->first, own->second};
-  (void)runtime::make_plain_text(file.text);  // what cannot be read is no YAML either
+  (void)runtime::make_plain_text(file.text);  // if this fails, parsing it as YAML fails too
   return file;
 }
 
@@ -169,7 +169,7 @@ class Interpolation {
     if (!value.is_scalar() || value.text.find('$') == value.text.npos) return;
     auto text = interpolate(value.text, answers_);
     if (!text) return problems_.push_back({file_, value.position.line, path, text.error().message});
-    // What an answer gives is text, even if it says true.
+    // A value from an answer is a string, even if it reads true.
     value.is_quoted = value.is_quoted || truth_of(text.value()).has_value();
     value.text = std::move(text.value());
   }
@@ -194,7 +194,7 @@ go_template::Value data_of(const TemplateVersion& version, const Answers& answer
   return data;
 }
 
-/// Rancher leaves such files alone.
+/// Rancher does not render files that begin with this marker.
 bool is_no_template(std::string_view text) {
   text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
   return text.starts_with("#notemplating") || text.starts_with("# notemplating");

@@ -1,7 +1,8 @@
 /// @file template_folder.hpp
-/// One version of a template: a numbered folder with docker-compose.yml and rancher-compose.yml, either of which may end in .tpl. Both may
-/// be one compose.yml, and the block .catalog may be a file of its own, template-version.yml. Promise: any files give a version and every
-/// problem with them; nothing is written, and nothing is read but what a template consists of.
+/// One version of a template: a numbered folder with docker-compose.yml and rancher-compose.yml, either of which may end in .tpl. The two
+/// may be combined in compose.yml, and the block .catalog may be a file of its own, template-version.yml.
+/// Promise: any set of files yields a version and a list of all its problems. Nothing is written, and only the template's own files are
+/// read.
 #pragma once
 
 #include "harness/catalog/question.hpp"
@@ -10,7 +11,7 @@
 
 namespace skidpad::catalog {
 
-/// What the gate puts beside a template, and is no part of it.
+/// The gate writes this file beside a template. It is not part of the template.
 inline constexpr char verdict_file[] = "verdict.dsse.json";
 inline constexpr char withdrawal_file[] = "withdrawn.json";
 
@@ -35,9 +36,9 @@ struct TemplateVersion {
   std::vector<TemplateFile> files;          ///< the compose files
   std::vector<std::string> other_files;     ///< README.md and the like
   std::string verdict;                      ///< the text of verdict_file; "" where there is none
-  std::optional<std::string> withdrawn;     ///< why
+  std::optional<std::string> withdrawn;     ///< the reason, if the version is withdrawn
   std::string digest;                       ///< of all its files, as the verdict names it
-  Problems problems;                        ///< those of its files alone
+  Problems problems;                        ///< only the problems of its own files
 
   /// The Kubernetes release that it stands for: its label skidpad.dev/release, or the numbers its version begins with; "" if neither.
   std::string release() const;
@@ -46,7 +47,7 @@ struct TemplateVersion {
 /// @param root    of the catalog
 /// @param folder  below it
 TemplateVersion read_template_version(runtime::Disk& disk, const std::string& root, const std::string& folder);
-/// @param version  what is known without the files: its folder as problems name it, and what the folder's name says
+/// @param version  what is known without the files: the folder's path for use in problems, and what its name implies
 TemplateVersion read_version_files(runtime::Disk& disk, const std::string& directory, TemplateVersion version);
 
 /// What Rancher tells templates besides the answers.
@@ -57,17 +58,16 @@ struct Surroundings {
 };
 
 struct Rendered {
-  std::vector<TemplateFile> templates;     ///< as the text templates give them, with ${NAME} in place
+  std::vector<TemplateFile> templates;     ///< the output of the text templates, still with ${NAME}
   std::vector<std::pair<std::string, YamlValue>> files;  ///< with answers in the place of ${NAME}, and without the block .catalog
   std::vector<Service> services;
 };
 
-/// @param answers  complete ones
-/// Problems are appended; what could be read is there all the same.
+/// Appends problems, and still returns what could be read.
+/// @param answers  must be complete
 Rendered render(const TemplateVersion& version, const Answers& answers, const Surroundings& surroundings, Problems& problems);
 
-/// Puts answers in the place of $NAME and ${NAME}; $$ is one $.
-/// invalid where a $ is followed by something else.
+/// Replaces $NAME and ${NAME} with answers; $$ is one $. Fails with `invalid` if a $ is followed by anything else.
 runtime::Result<std::string> interpolate(std::string_view text, const Answers& answers);
 
 }  // namespace skidpad::catalog

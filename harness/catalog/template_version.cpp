@@ -63,7 +63,7 @@ int compare_versions(std::string_view one, std::string_view other) {
   return (parts.size() > other_parts.size()) == longer_is_newer ? 1 : -1;
 }
 
-/// "1.2.3", with anything behind it.
+/// "1.2.3", with any suffix.
 bool has_three_numbers(std::string_view version) {
   version = version.substr(0, version.find_first_of("-+"));
   int numbers = 0;
@@ -79,7 +79,7 @@ bool has_three_numbers(std::string_view version) {
 struct Condition {
   std::string comparison;  ///< "", "<", "<=", ">", ">=", "!"
   std::string version;
-  std::string next;        ///< of "1.2.x": the first version behind all that it means; "" otherwise
+  std::string next;        ///< for "1.2.x", the first version after all that match; otherwise ""
 
   bool holds_for(std::string_view candidate) const {
     const int order = compare_versions(candidate, version);
@@ -127,7 +127,7 @@ Result<Condition> read_condition(std::string_view word) {
   return condition;
 }
 
-using Range = std::vector<std::vector<Condition>>;  ///< one of them holds if all within it hold
+using Range = std::vector<std::vector<Condition>>;  ///< matches if all conditions of one inner list hold
 
 Result<Range> read_range(std::string_view text) {
   Range range(1);

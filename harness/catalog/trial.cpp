@@ -31,11 +31,11 @@ Answers usual_answers(const TemplateVersion& version) {
 std::vector<std::string> options_of(const Question& question) {
   if (question.type == QuestionType::boolean) return {"true", "false"};
   if (question.type == QuestionType::enumeration) return question.options;
-  // Many templates ask whether a text was given at all.
+  // Many templates test whether a string is empty.
   return question.type == QuestionType::integer ? std::vector<std::string>() : std::vector<std::string>{question.required ? "x" : "", "x"};
 }
 
-/// The name that begins there.
+/// The name that begins at `at`.
 std::string word_at(std::string_view text, std::size_t at) {
   const std::size_t end =
       std::min(text.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789", at), text.size());
@@ -74,7 +74,7 @@ Rendered render_with_defaults(const TemplateVersion& version, Problems& problems
 
 Problems try_answers(const TemplateVersion& version) {
   const Answers usual = usual_answers(version);
-  // Only what stands between {{ and }} can make other services of other answers.
+  // Only the actions between {{ and }} can make the services depend on the answers.
   TemplateVersion changing = version;
   std::erase_if(changing.files, [](const TemplateFile& file) { return file.text.find("{{") == file.text.npos; });
   const auto asks_for = [&](const std::string& variable) {

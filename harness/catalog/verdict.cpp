@@ -31,7 +31,7 @@ bool is_signed_by(const std::string& pem, std::string_view bytes, std::string_vi
   const DigestContext context(EVP_MD_CTX_new());
   const bool holds = EVP_DigestVerifyInit(context.get(), nullptr, digest, nullptr, key.get()) == 1 &&
                      EVP_DigestVerify(context.get(), bytes_at(signature), signature.size(), bytes_at(bytes), bytes.size()) == 1;
-  if (!holds) (void)runtime::openssl_failure();  // it would be told of the next error
+  if (!holds) (void)runtime::openssl_failure();  // clear it, or it would be reported with the next error
   return holds;
 }
 

@@ -1,6 +1,6 @@
 /// @file verdict.hpp
-/// What the gate says of a template, as the file beside it: a DSSE envelope around an in-toto statement.
-/// Promise: it counts only for exactly the files it was given for, until it expires, and signed by one of the keys.
+/// The gate's verdict on a template, stored in a file beside it: a DSSE envelope around an in-toto statement.
+/// Promise: a verdict is valid only for exactly the files it was issued for, until it expires, and if one of the keys has signed it.
 #pragma once
 
 #include "harness/catalog/template_folder.hpp"
@@ -8,13 +8,13 @@
 
 namespace skidpad::catalog {
 
-/// A public key in PEM, ed25519 or ECDSA on P-256. What is wrong with it; "" if nothing is.
+/// Why the text is not a public key in PEM, ed25519 or ECDSA on P-256; "" if it is one.
 std::string trouble_with_key(const std::string& pem);
 
 struct VerdictTrouble {
   std::string what;         ///< "has no verdict"
   bool is_expired = false;  ///< and nothing else is wrong
-  bool is_edited = false;   ///< the files are not those that it is about
+  bool is_edited = false;   ///< the files differ from those that the verdict covers
 };
 /// Why the verdict of a version does not count; none if it does.
 /// @param keys  in PEM; without any, everything but the signature is checked

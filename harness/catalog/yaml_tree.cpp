@@ -48,7 +48,7 @@ bool has_controls(std::string_view text) {
   return std::any_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; });
 }
 
-/// Whether a plain scalar is text to every reader of YAML.
+/// Whether every YAML parser reads this unquoted scalar as a string.
 bool is_plain_text(std::string_view text) {
   constexpr std::string_view indicators = "-?:,[]{}#&*!|>'\"%@`= ~";
   if (text.empty() || text.back() == ' ' || text.back() == ':' || indicators.find(text.front()) != std::string_view::npos) return false;
@@ -63,7 +63,7 @@ bool is_number_like(std::string_view text) {
 }
 
 std::string in_double_quotes(std::string_view text) {
-  // JSON's escapes are YAML's.
+  // JSON's escapes are also valid in YAML.
   return Json(text).dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
@@ -83,7 +83,7 @@ class Writer {
   void write_entries(const YamlValue& value, std::size_t depth) {
     bool is_first = true;
     for (const YamlEntry& entry : value.entries) {
-      // The first entry of a map in a list stands right behind its dash.
+      // The first entry of a map in a list directly follows its dash.
       if (!is_first || !behind_dash_) text_ += std::string(depth, ' ');
       is_first = behind_dash_ = false;
       if (value.is_list()) {

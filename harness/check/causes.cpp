@@ -21,7 +21,7 @@ void add_unhealthy_members(const Observed& run, std::string_view layer, const st
 }
 
 void add_unready_objects(const Observed& run, const std::set<std::string>& diagnosed, Lines& lines) {
-  std::map<std::string, const ObjectSeen*> unready;  ///< as first seen so
+  std::map<std::string, const ObjectSeen*> unready;  ///< as first seen not Ready
   std::map<std::string, const KubernetesEvent*> warnings;
   for (const Seen& event : run.events) {
     if (const auto* const told = event.as<KubernetesEvent>(); told != nullptr && told->warning) warnings[told->subject] = told;
@@ -40,8 +40,8 @@ void add_unready_objects(const Observed& run, const std::set<std::string>& diagn
   }
 }
 
-/// What controllers last complained of, such as a webhook that refuses: within the last ten minutes, and only of a cluster that has not
-/// recovered.
+/// Adds the controllers' latest warnings, such as about a webhook that refuses. Only those of the last ten minutes, and only if the cluster
+/// has not recovered.
 void add_other_warnings(const JudgedRun& run, const std::set<std::string>& diagnosed, Lines& lines) {
   constexpr std::size_t warnings_max = 2;
   std::set<std::string> subjects;

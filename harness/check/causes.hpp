@@ -6,8 +6,8 @@
 
 namespace skidpad::check {
 
-/// At most eight lines, the most basic first: etcd and the API, then what the runner found when it gave up, then what is not Ready with its
-/// last warning.
+/// At most eight lines, the most basic first: etcd and the API, then what the runner found when it gave up, then the objects that are not
+/// Ready, each with its last warning.
 std::vector<std::string> causes_of(const JudgedRun& run);
 
 }  // namespace skidpad::check

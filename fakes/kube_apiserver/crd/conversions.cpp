@@ -5,7 +5,7 @@ namespace {
 
 constexpr const char* convertible_metadata[] = {"labels", "annotations"};
 
-/// What the answer depends on: of the metadata a webhook may change labels and annotations only.
+/// The cache key for a webhook's answer. Of the metadata it includes only labels and annotations, which are all that a webhook may change.
 std::string question_about(const Json& object, const std::string& api_version) {
   Json asked = object;
   asked["metadata"] = Json::object();

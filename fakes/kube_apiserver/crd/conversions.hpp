@@ -1,8 +1,8 @@
 /// @file conversions.hpp
-/// Custom resources in their other versions, where a webhook converts them.
-/// Objects are converted deep inside synchronous work, but a webhook takes its time. So that work throws ConversionNeeded; the server asks
-/// the webhook, notes the answer for the rest of the request, and begins the request again. Nothing is written before all answers are
-/// known.
+/// Converts custom resources between versions with the help of a conversion webhook.
+/// Objects are converted deep inside synchronous code, which cannot wait for a webhook. So that code throws ConversionNeeded. The server
+/// then calls the webhook, caches the answer for the rest of the request, and restarts the request. Nothing is written before all answers
+/// are known.
 #pragma once
 
 #include "fakes/kube_apiserver/crd/custom_definition.hpp"
@@ -12,7 +12,7 @@ namespace skidpad::fakes::kube_apiserver {
 /// What a webhook has answered during one request.
 class Conversions {
  public:
-  /// The object in that version, or null.
+  /// The converted object in that version; null if the webhook has not been asked for it.
   Json find(const Json& object, const std::string& api_version) const;
   void note(const Json& object, const std::string& api_version, const Json& converted);
   void forget() { known_.clear(); }
@@ -26,7 +26,8 @@ struct ConversionNeeded {
   std::string api_version;
 };
 
-/// Makes the object one of another version: by the webhook's answer, or else in name only. Throws ConversionNeeded.
+/// Converts the object to another version: with the webhook's answer, or without a webhook by changing only apiVersion. Throws
+/// ConversionNeeded.
 void change_version(Json& object, const std::string& api_version, const CustomDefinition& custom);
 
 }  // namespace skidpad::fakes::kube_apiserver

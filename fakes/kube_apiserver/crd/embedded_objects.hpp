@@ -1,5 +1,5 @@
 /// @file embedded_objects.hpp
-/// Objects inside of custom ones (x-kubernetes-embedded-resource): their kind, version and metadata.
+/// Checks the kind, version and metadata of objects embedded in custom resources (x-kubernetes-embedded-resource).
 #pragma once
 
 #include "fakes/kube_apiserver/api/api_error.hpp"
@@ -13,9 +13,9 @@ class EmbeddedError : public DecodeError {
   const FieldError error;
 };
 
-/// Drops what metadata does not know. Throws EmbeddedError.
+/// Drops unknown fields from the metadata. Throws EmbeddedError.
 void shape_embedded(Json& object, const std::string& path, FieldComplaints* complaints);
-/// All of them in a value.
+/// Checks all embedded objects in a value.
 void check_embedded_objects(const Json& value, const Json& schema, const std::string& path, FieldErrors& errors);
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -34,7 +34,7 @@ std::uint64_t scaled(std::uint64_t count, double factor) {
 
 std::uint64_t times_rounded_up(std::uint64_t length, std::uint64_t part_length) { return (length + part_length - 1) / part_length; }
 
-/// How long a text can get whose parts are replaced.
+/// Bounds the length of a string after replacing `from` with `to`.
 Size size_after_replacing(const Size& text, const Size& from, const Size& to) {
   Size made{0, 0};
   if (from.min == 0) {
@@ -56,7 +56,7 @@ class CostEstimation {
 
   struct Estimate {
     std::uint64_t cost = 0;
-    std::optional<Size> size;       ///< where the expression itself tells it
+    std::optional<Size> size;       ///< set if the expression itself determines it
     std::vector<std::string> path;  ///< from a variable into its schema
   };
   struct Names {
@@ -115,8 +115,8 @@ class CostEstimation {
     return start;
   }
 
-  /// What the schema says of the values at a path. The real one takes the first step for that to the variable, even where the path starts
-  /// within an expression.
+  /// The size that the schema allows for the values at a path. Like the real compiler, this treats the first step as the variable, even if
+  /// the path starts inside an expression.
   std::optional<Size> size_at(const std::vector<std::string>& path) const {
     if (path.empty()) return std::nullopt;
     const auto bounds = bounds_of(schema_at_path(path));
@@ -138,7 +138,7 @@ class CostEstimation {
             {}};
   }
 
-  /// Macros stand for loops, whose own steps count, too.
+  /// Macros expand to loops, whose own steps add to the cost.
   Estimate comprehension(const Node& node, const Names* names) const {
     Estimate range = of(node.parts[0], names);
     const Size count = size_of(node.parts[0], range);
@@ -210,7 +210,7 @@ class CostEstimation {
         return {text ? scaled(joined.max, per_character) : 1, text || lists ? std::optional<Size>(joined) : std::nullopt, {}};
       }
     }
-    // What has no known type may be bytes, whose text is no longer than they are.
+    // A value of unknown type may be bytes, and converting bytes to a string does not make them longer.
     if (name == "string" && sizes.size() == 1 && types_.type_of(node.parts[0]) == "dyn") {
       return {std::max<std::uint64_t>(scaled(sizes[0].max, per_character), 1), Size{sizes[0].min / 4, sizes[0].max}, {}};
     }
@@ -278,7 +278,7 @@ class CostEstimation {
   }
 
   const Json& schema_at_path(const std::vector<std::string>& path) const {
-    static const Json key = {{"type", "string"}, {"maxLength", 0}};  // as the real one counts them
+    static const Json key = {{"type", "string"}, {"maxLength", 0}};  // as the real compiler sizes map keys
     const Json* schema = &types_.schema();
     for (std::size_t i = 1; i < path.size(); ++i) {
       if (path[i] == "@keys") return key;

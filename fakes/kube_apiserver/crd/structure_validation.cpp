@@ -20,12 +20,12 @@ enum class Level {
   field
 };
 
-/// "either an integer or a text": the one choice that may name types.
+/// "integer or string" is the only choice that may name types.
 bool is_either_kind(const Json& options) { return options == Json::array({{{"type", "integer"}}, {{"type", "string"}}}); }
 
 void check_choices(const Json& schema, const std::string& path, FieldErrors& errors);
 
-/// A schema that stands under anyOf, allOf, oneOf or not: only values may be spoken of there.
+/// Checks a schema under anyOf, allOf, oneOf or not, which may only restrict values.
 void check_choice(const Json& part, const std::string& path, FieldErrors& errors) {
   static constexpr std::pair<const char*, const char*> forbidden[] = {
       {"type", "must be empty to be structural"},
@@ -77,7 +77,7 @@ void check_choices(const Json& schema, const std::string& path, FieldErrors& err
   }
 }
 
-/// Every field that a choice speaks of is part of the outline, too.
+/// Checks that every field named in a choice is also in the outline.
 /// @param outline  null if there is none
 void check_completeness(const Json& choice, const Json& outline, const std::string& path, const std::string& choice_path,
                         FieldErrors& errors) {
@@ -98,7 +98,7 @@ void check_completeness(const Json& choice, const Json& outline, const std::stri
   }
 }
 
-/// Kind, version and metadata of a whole object, or of one inside another.
+/// Checks the schema for kind, apiVersion and metadata of a top-level or embedded object.
 void check_object_fields(const Json& schema, const std::string& path, Level level, FieldErrors& errors) {
   const bool whole = level == Level::root || bool_at(schema, {"x-kubernetes-embedded-resource"});
   const Json& properties = list_at(schema, {"properties"});
@@ -167,7 +167,7 @@ void check_outline(const Json& schema, const std::string& path, Level level, Fie
   }
 }
 
-/// @param in_metadata  of an object: defaults there meet the rules of metadata, not those of the schema alone
+/// @param in_metadata  the schema is inside an object's metadata, where defaults must also meet the rules for metadata
 void check_defaults_below(const Json& schema, const std::string& path, bool whole, bool in_metadata, FieldErrors& errors) {
   whole = whole || bool_at(schema, {"x-kubernetes-embedded-resource"});
   const std::string at = path + ".default";
@@ -177,7 +177,7 @@ void check_defaults_below(const Json& schema, const std::string& path, bool whol
       Json pruned = given;
       FieldComplaints unknown;
       prune(pruned, schema, "", &unknown);
-      // What objects say of themselves is pruned silently.
+      // Unknown fields in metadata are pruned without an error.
       const auto counts = [](const std::string& each) { return each.find("metadata.") == std::string::npos; };
       if (std::any_of(unknown.begin(), unknown.end(), counts)) {
         errors.push_back(invalid_value(at, shown_any(given), "must not have unknown fields"));

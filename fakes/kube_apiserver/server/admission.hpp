@@ -1,6 +1,7 @@
 /// @file admission.hpp
-/// Everything that may fill in, change or refuse a write besides the rules of its kind: the built-in plug-ins, policies, webhooks and
-/// quotas. The single plug-ins: admission.cpp, node_restriction.hpp, limits.hpp, pod_security.hpp, policies.hpp, webhooks.hpp.
+/// Admission: everything that may default, mutate or reject a write, apart from the validation of its kind. That is the built-in plug-ins,
+/// policies, webhooks and quotas. For each plug-in, see admission.cpp, node_restriction.hpp, limits.hpp, pod_security.hpp, policies.hpp and
+/// webhooks.hpp.
 #pragma once
 
 #include "fakes/kube_apiserver/server/webhooks.hpp"
@@ -11,11 +12,11 @@ namespace skidpad::fakes::kube_apiserver {
 class Admission {
  public:
   explicit Admission(ServerContext& context) : context_(context), webhooks_(context) {}
-  /// Before a new object is checked: fills in what a cluster adds to it.
+  /// Runs before a new object is validated, and fills in what a cluster adds to it.
   Task<void> complete_new(Request& request, Json& object);
-  /// After a new object is checked.
+  /// Runs after a new object is validated.
   Task<void> judge_new(Request& request, const Json& object);
-  /// Webhooks have their say on a change later, see ObjectWriter::write().
+  /// Does not call webhooks. They see the change later, in ObjectWriter::write().
   void judge_change(Request& request, const Json& object, const Json& old);
   Task<void> judge_removal(Request& request, const Json& stored);
   void add_default_tolerations(Json& pod) const;

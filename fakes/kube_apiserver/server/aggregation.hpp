@@ -1,5 +1,5 @@
 /// @file aggregation.hpp
-/// APIs that another server of the cluster serves: an APIService names its Service, and requests of its group and version go there.
+/// Aggregated APIs: an APIService names the Service of another server, and requests for its group and version are forwarded there.
 #pragma once
 
 #include "fakes/kube_apiserver/server/backend.hpp"
@@ -13,13 +13,13 @@ bool is_served_elsewhere(const Json& api_service);
 class Aggregation {
  public:
   explicit Aggregation(ServerContext& context) : context_(context) {}
-  /// The APIService whose server answers requests for a path; null if this one does itself.
+  /// The APIService whose server handles requests for a path; null if this server handles them.
   ObjectPtr api_elsewhere(const std::string& path) const;
   Task<Answer> answer(Request& request, ObjectPtr api, runtime::HttpResponder& responder, bool& streamed);
-  /// Asks the other servers every few seconds for what they serve, and says in their APIServices whether they answer. Does not end by
-  /// itself.
+  /// Every few seconds, fetches discovery from the aggregated servers and records in their APIServices whether they are available. Runs
+  /// until stopped.
   Task<void> keep_looking();
-  /// What each of them listed, an APIResourceList, by "group/version".
+  /// The APIResourceList of each aggregated server, by "group/version".
   const std::map<std::string, Json>& served() const { return served_; }
 
  private:

@@ -1,18 +1,18 @@
 /// @file answers.hpp
-/// From objects to answers, in the form and version that the client asked for.
+/// Turns objects into responses, in the form and version that the client asked for.
 #pragma once
 
 #include "fakes/kube_apiserver/server/request.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// Bare metadata is asked for as that of one object or of a list. The real server sees only at the end which of them it has. Throws
-/// ApiError 406.
+/// Throws ApiError 406 if the client asked for PartialObjectMetadata but the result is a list, or the reverse. The real server notices this
+/// only at the end of the request.
 void check_form(const Request& request, const std::string& kind, bool list);
 Answer encode_answer(const Request& request, const Json& value, int status);
 /// One object: as it is, as a table or as bare metadata.
 Answer show_value(const Request& request, const Json& object, int status, runtime::WallTime now);
-/// The same of an object as the store holds it.
+/// Like show_value(), for an object from the store.
 Answer show(const Request& request, const ObjectPtr& object, int status, runtime::WallTime now);
 /// A stored object in the version that the request names.
 Json in_version(const Request& request, const Json& stored);

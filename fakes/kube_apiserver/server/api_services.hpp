@@ -11,10 +11,10 @@ inline constexpr const char* api_services_prefix = "/registry/apiregistration.k8
 class SystemObjects;
 
 std::vector<Json> built_in_api_services();
-/// Those that no other server answers are, from the beginning.
+/// Marks a local APIService as Available, which it is from the start. Leaves aggregated ones unchanged.
 void say_whether_available(Json& api_service, const std::string& now);
-/// Follows the definitions: adds what they serve, takes away what no definition serves any more, and says of all that is served here that
-/// it is.
+/// Syncs APIServices with the CustomResourceDefinitions: adds those that a definition serves, removes those that none serves any more, and
+/// marks all local ones as Available.
 Task<void> settle_api_services(ServerContext& context, SystemObjects& objects);
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -68,7 +68,7 @@ Task<Answer> exchange(runtime::Runtime& runtime, const Request& request, Backend
   }
   const int status = answer.value().status();
   if (request.info.subresource == "log" && request.resource != nullptr && status >= 400) {
-    // As the real server's response checker: the kubelet's text becomes a Status.
+    // Like the real server's response checker, turns the kubelet's text into a Status.
     std::string text;
     while (text.size() < 2048) {
       auto more = co_await answer.value().read_some();
@@ -111,12 +111,12 @@ Task<Answer> exchange(runtime::Runtime& runtime, const Request& request, Backend
     const auto written = co_await responder.write_chunk(std::move(bytes.value()));
     if (!written) break;
   }
-  // A body that broke off must look so to the client, too: then the last chunk is missing.
+  // If the body was cut off, leave out the last chunk, so that the client notices too.
   if (complete) (void)co_await responder.end_stream();
   co_return Answer(status, "", "");
 }
 
-/// Ends when the client of a stream is gone: the backend may have nothing to say for a long time.
+/// Ends when the client of a stream disconnects. The backend may send nothing for a long time.
 Task<void> notice_gone(runtime::Event& disconnected, runtime::StopState& stop) {
   co_await disconnected.wait();
   stop.request_stop();

@@ -8,7 +8,7 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// @param streamed  set as soon as the head of the answer is on its way
+/// @param streamed  set as soon as the response headers are being sent
 Task<Answer> connect(ServerContext& context, Request& request, runtime::HttpResponder& responder, bool& streamed);
 
 }  // namespace skidpad::fakes::kube_apiserver

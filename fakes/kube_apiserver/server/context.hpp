@@ -1,5 +1,5 @@
 /// @file context.hpp
-/// What the parts of the server share. Each part is made with it, and knows of other parts only those that it is given besides.
+/// State that the parts of the server share. Each part is constructed with it, and knows only the other parts that are passed to it.
 #pragma once
 
 #include "fakes/kube_apiserver/access/authenticator.hpp"
@@ -28,9 +28,9 @@ struct ServerOptions {
   /// Data of the ConfigMap kube-system/extension-apiserver-authentication, by which other components know whom to trust.
   std::map<std::string, std::string> authentication_facts;
   std::optional<runtime::TlsClientOptions> kubelet_client;
-  runtime::KeyPair aggregator_client;  ///< shown to servers of aggregated APIs; may be empty
+  runtime::KeyPair aggregator_client;  ///< client certificate for servers of aggregated APIs; may be empty
   std::optional<AuditOptions> audit;
-  std::optional<runtime::EffectiveVersion> effective_version;  ///< none: as its release is
+  std::optional<runtime::EffectiveVersion> effective_version;  ///< none: that of the server's release
 };
 
 struct ServerContext {
@@ -48,7 +48,7 @@ struct ServerContext {
   ServerOptions options;
   Metrics metrics;
   runtime::Random random;
-  bool bootstrapped = false;  ///< what every cluster starts with is there
+  bool bootstrapped = false;  ///< the cluster's initial objects exist
 
   /// Whether the server behaves as Kubernetes 1.MINOR or later.
   bool is_at_least(int minor) const {

@@ -28,7 +28,7 @@ std::string answer_problem(const Json& answer, const std::string& uid, const std
   return message.empty() ? "response.result.status was '" + status + "', not 'Success'" : message;
 }
 
-/// What a webhook must not change.
+/// Reports a change to a field that a webhook must not change.
 std::string identity_problem(const Json& asked, const Json& converted, const std::string& api_version) {
   const std::string given = text_at(converted, {"apiVersion"});
   const std::string invalid_type = " returned invalid object at index 0: invalid ";

@@ -8,11 +8,11 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// The same resource with a memory for the webhook's answers during one request; without a webhook just the same.
+/// The resource with a cache for the webhook's answers during one request. A resource without a webhook is returned unchanged.
 std::shared_ptr<const Resource> with_conversions(std::shared_ptr<const Resource> resource);
-/// Asks, and notes the answers for the rest of the request. Throws ApiError.
+/// Calls the webhook, and caches its answers for the rest of the request. Throws ApiError.
 Task<void> convert(ServerContext& context, const Request& request, ConversionNeeded needed);
-/// Asks about all objects at once that will be shown in the request's version.
+/// Converts, in one webhook call, all objects that will be returned in the request's version.
 Task<void> convert_ahead(ServerContext& context, const Request& request, const std::vector<ObjectPtr>& objects);
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -37,7 +37,7 @@ Task<void> DefinitionUpkeep::keep() {
   }
 }
 
-/// Deletes the objects of a definition that goes. False while finalizers hold some of them.
+/// Deletes the objects of a terminating definition. Returns false while finalizers hold some of them.
 Task<bool> DefinitionUpkeep::clear(const Json& definition) {
   const std::string now = context_.now_text();
   const std::string objects =

@@ -1,6 +1,6 @@
 /// @file definition_upkeep.hpp
-/// Establishes new custom resource definitions, and empties and removes those that go. Every server does so; who comes second finds nothing
-/// to do.
+/// Establishes new CustomResourceDefinitions. For a terminating one, deletes its objects and then the definition. Every server does this;
+/// the slower ones find nothing left to do.
 #pragma once
 
 #include "fakes/kube_apiserver/server/system_objects.hpp"
@@ -10,7 +10,7 @@ namespace skidpad::fakes::kube_apiserver {
 class DefinitionUpkeep {
  public:
   DefinitionUpkeep(ServerContext& context, SystemObjects& objects) : context_(context), objects_(objects) {}
-  /// Does not end by itself.
+  /// Runs until stopped.
   Task<void> keep();
 
  private:
@@ -19,7 +19,7 @@ class DefinitionUpkeep {
 
   ServerContext& context_;
   SystemObjects& objects_;
-  bool awaits_objects_ = false;  ///< of a definition that goes
+  bool awaits_objects_ = false;  ///< a terminating definition still has objects
 };
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -1,5 +1,5 @@
 /// @file deletion.hpp
-/// Deletion of objects: finalizers, grace of pods, what the garbage collector is told.
+/// Deletion of objects: finalizers, grace periods of pods, and instructions for the garbage collector.
 #pragma once
 
 #include "fakes/kube_apiserver/server/admission.hpp"
@@ -16,7 +16,7 @@ struct DeleteOptions {
 };
 /// From the JSON form. Throws ApiError 422.
 DeleteOptions delete_options_of(const Json& body);
-/// What is older or newer than the client thinks stays. Throws ApiError 409.
+/// Throws ApiError 409 if the object's UID or resourceVersion differs from the client's preconditions.
 void check_preconditions(const ObjectPtr& present, const Resource& resource, const DeleteOptions& options);
 
 class Deletion {
@@ -24,7 +24,8 @@ class Deletion {
   explicit Deletion(ServerContext& context) : context_(context), admission_(context), services_(context) {}
   Task<Answer> remove(Request& request);
   Task<Answer> remove_collection(Request& request);
-  /// Deletes one object as far as it goes now. The value is what the client is told; `removed` says whether the object is gone.
+  /// Deletes one object, or marks it for deletion if it cannot be removed yet. Returns the response body; `removed` says whether the object
+  /// is gone.
   Task<Json> remove_object(Request& request, const std::string& key, const DeleteOptions& options, bool& removed);
 
  private:

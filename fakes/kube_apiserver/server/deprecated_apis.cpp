@@ -14,9 +14,9 @@ struct DeprecatedApi {
   const char* warning;
 };
 
-/// Of those that this server serves.
+/// Only APIs that this server serves.
 constexpr DeprecatedApi deprecated_apis[] = {
-    {"", "v1", "componentstatuses", 19, "", ""},  // whose own answers carry the warning
+    {"", "v1", "componentstatuses", 19, "", ""},  // its own handler adds the warning
     {"", "v1", "endpoints", 33, "", "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"},
 };
 

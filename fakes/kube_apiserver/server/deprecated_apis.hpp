@@ -1,7 +1,7 @@
 /// @file deprecated_apis.hpp
-/// Which APIs the release that this server stands for calls deprecated: clients are warned, and the metric
-/// apiserver_requested_deprecated_apis says that somebody uses them, also who only reads. Source: APILifecycleDeprecated and
-/// APILifecycleRemoved in k8s.io/api; for custom resources, `deprecated` in their definitions.
+/// The APIs that are deprecated in the release that this server emulates. Clients get a warning, and the metric
+/// apiserver_requested_deprecated_apis records every use, including reads.
+/// Source: APILifecycleDeprecated and APILifecycleRemoved in k8s.io/api; for custom resources, `deprecated` in their definitions.
 #pragma once
 
 #include <optional>
@@ -12,8 +12,8 @@
 namespace skidpad::fakes::kube_apiserver {
 
 struct Deprecation {
-  std::string warning;          ///< "" where others say it
-  std::string removed_release;  ///< "1.32"; "" while it is not planned
+  std::string warning;          ///< "" if other code adds the warning
+  std::string removed_release;  ///< "1.32"; "" if no removal is planned
 };
 
 /// None for an API that is not deprecated in that release.

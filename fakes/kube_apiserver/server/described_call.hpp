@@ -7,7 +7,7 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// It refers to the request.
+/// The Call points to the request, which must outlive it.
 inline calls::Call described_call(const runtime::HttpRequest& request) {
   RequestInfo info = parse_request_info(request.method, std::string(request.path()), runtime::parse_query(request.query()));
   const bool is_routine = info.resource == "leases" || info.resource == "events";

@@ -9,7 +9,7 @@ namespace skidpad::fakes::kube_apiserver {
 class Discovery {
  public:
   Discovery(ServerContext& context, const Aggregation& aggregation) : context_(context), aggregation_(aggregation) {}
-  /// None for a path that is none of discovery's.
+  /// None if the path is not a discovery path.
   std::optional<Answer> answer(Request& request) const;
 
  private:

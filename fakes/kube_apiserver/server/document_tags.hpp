@@ -1,5 +1,5 @@
 /// @file document_tags.hpp
-/// Documents that clients keep, such as kubectl its discovery: who has the one that is served now gets 304 instead.
+/// ETags for documents that clients cache, as kubectl does with discovery. A client that has the current document gets 304.
 #pragma once
 
 #include "fakes/kube_apiserver/server/request.hpp"
@@ -8,9 +8,10 @@ namespace skidpad::fakes::kube_apiserver {
 
 /// Hexadecimal digits that change with the text.
 std::string document_hash(std::string_view text);
-/// The answer with its tag, or without its body if the request names that tag.
+/// Adds the ETag to the answer. If the request names that ETag, the answer is 304 without a body.
 Answer tagged(const Request& request, Answer answer, const std::string& hash);
-/// As `tagged`, for a document whose address may hold the hash: then it never changes; another hash leads to this one.
+/// Like tagged(), for a document whose URL may contain its hash. With the current hash, the answer is marked immutable. Any other hash is
+/// redirected to the current one.
 Answer tagged_by_address(const Request& request, Answer answer, const std::string& hash, runtime::WallTime now);
 
 }  // namespace skidpad::fakes::kube_apiserver

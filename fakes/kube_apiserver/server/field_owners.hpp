@@ -7,10 +7,11 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// An empty list of owners in a request forgets them, as [{}] does. Decoding would drop it: this puts it in the longer form.
+/// An empty managedFields list in a request clears the owners, as [{}] does. Decoding would drop the empty list, so this rewrites it as
+/// [{}].
 void keep_wish_for_no_owners(Json& object);
 
-/// Notes whose the fields are that an update changes.
+/// Records the owner of the fields that an update changes.
 /// @param old  null for a new object
 void track_fields(Json& object, const Json& old, const std::string& manager, const std::string& subresource, const std::string& time,
                   const Resource& resource);
@@ -18,27 +19,28 @@ void track_fields(Json& object, const Json& old, const std::string& manager, con
 /// Whether the field at ".spec.replicas" has an owner.
 bool is_owned(const Json& object, const std::string& path);
 
-/// Makes the request's manager the owner of spec.replicas, as its scale. Conflicts with other owners if the number changes without force.
+/// Makes the request's manager the owner of spec.replicas through the scale subresource. Conflicts with other owners if the number changes
+/// without force.
 void apply_replicas(Json& object, const Json& old, const Request& request);
 
-/// The type of what a request sends: an object of the resource, or what is asked of a subresource. Null if no schema tells.
+/// The type of a request's body: an object of the resource, or the subresource's own kind. Null if there is no schema for it.
 const Type* type_seen(const Request& request, const Resource& resource);
-/// Whoever asks for something, such as an eviction, is noted as its owner, though it is never stored.
+/// Records the requester as field manager of a subresource's body, such as an Eviction, although that is never stored.
 void own_asked(Json& asked, const Request& request, const std::string& now);
 
-/// Nobody who writes this subresource owns the field any more, such as ".spec.replicas".
+/// Removes a field, such as ".spec.replicas", from all managers that write through this subresource.
 void disown(Json& object, const std::string& path, const std::string& subresource);
 
-/// What one server-side apply wants of an object.
+/// The configuration that one server-side apply sends.
 class AppliedConfiguration {
  public:
   /// Throws ApiError if it does not fit the type of the request's resource.
   AppliedConfiguration(const Request& request, Json applied, std::string now);
-  /// The object with the configuration in it and the owners of its fields. Throws ApiError 409 with all conflicts, unless the request
-  /// forces it.
+  /// Merges the configuration into the object and updates the field owners. Throws ApiError 409 with all conflicts, unless the request sets
+  /// force.
   Json merged_with(const Json& live) const { return merge(live, true); }
   Json as_new() const;
-  /// "default/web; apps/v1, Kind=Deployment", by what the configuration says of itself.
+  /// "default/web; apps/v1, Kind=Deployment", from the configuration's own fields.
   const std::string& title() const { return title_; }
 
  private:

@@ -27,7 +27,7 @@ bool FlawedRelease::concerns(const runtime::HttpRequest& request) const {
   return false;
 }
 
-/// As it says itself: "kubelet/v1.32.13 (linux/amd64) ...".
+/// Judged by the User-Agent: "kubelet/v1.32.13 (linux/amd64) ...".
 bool FlawedRelease::is_older_kubelet(const runtime::HttpRequest& request) const {
   constexpr std::string_view program = "kubelet/";
   const std::string_view agent = request.headers.get("User-Agent");
@@ -40,7 +40,7 @@ bool FlawedRelease::is_older_kubelet(const runtime::HttpRequest& request) const 
 Task<bool> FlawedRelease::wear_out() {
   if (flaw_ != Flaw::leaks_memory) co_return false;
   const runtime::Instant end = runtime_.now() + leak_lifetime;
-  // Simulated programs share the memory of one real one, which is not to be taken.
+  // Simulated programs share the memory of one real process, so they must not really leak.
   const bool has_memory = runtime_.disk().exists("/proc/self/statm");
   while (runtime_.now() < end) {
     if (has_memory) leaked_.emplace_back(leak_bytes_per_second, 'x');

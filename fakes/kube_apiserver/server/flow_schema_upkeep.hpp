@@ -1,13 +1,14 @@
 /// @file flow_schema_upkeep.hpp
-/// The condition Dangling of FlowSchemas: whether the priority level they name exists.
-/// Promise: one that a client made has it within moments; those that are there from the start have it at once, without a further write.
+/// Maintains the Dangling condition of FlowSchemas, which says whether their priority level is missing.
+/// Promise: a FlowSchema that a client creates gets the condition within moments. The initial ones are created with it, without a second
+/// write.
 #pragma once
 
 #include "fakes/kube_apiserver/server/context.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// False if it says so already.
+/// Sets the condition. Returns false if it was already correct.
 bool say_whether_dangling(Json& schema, bool level_exists, const std::string& now);
 
 class FlowSchemaUpkeep {

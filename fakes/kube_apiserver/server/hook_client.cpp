@@ -9,7 +9,7 @@ namespace {
 
 using runtime::text_at;
 
-/// As Kubernetes' clients put a status without a body they understand.
+/// The message that Kubernetes' clients give for an error status, including one whose body they cannot parse.
 std::string refusal_text(const runtime::HttpResponse& answer) {
   if (const auto body = runtime::parse_json(answer.body);
       body && text_at(body.value(), {"kind"}) == "Status" && text_at(body.value(), {"apiVersion"}) == "v1") {
@@ -48,7 +48,7 @@ Type review_type(const std::string& kind, const Type& response) {
   return made;
 }
 
-/// A review as webhooks answer it.
+/// The type of the review that a webhook returns.
 const Type& answer_type(const std::string& kind) {
   static const Type admission_response = [] {
     Type made = local_struct("v1.AdmissionResponse", {{"uid", "s"},
@@ -72,7 +72,7 @@ const Type& answer_type(const std::string& kind) {
   return kind == "ConversionReview" ? conversion : admission;
 }
 
-/// Why a text is no answer to a review of this kind and version; "" if it is one. It need not say what it is.
+/// Why a text is not a valid response to a review of this kind and version; "" if it is valid. It may omit apiVersion and kind.
 std::string body_problem(const std::string& text, const std::string& api_version, const std::string& kind) {
   if (std::string problem = version_and_kind_problem(text); !problem.empty()) return problem;
   const Json answer = Json::parse(text);

@@ -1,5 +1,5 @@
 /// @file identity.hpp
-/// The Lease by which a server makes itself known, in kube-system, and the removal of those that nobody renews.
+/// Maintains the server's identity Lease in kube-system, and deletes identity Leases that are no longer renewed.
 #pragma once
 
 #include "fakes/kube_apiserver/server/system_objects.hpp"
@@ -9,7 +9,7 @@ namespace skidpad::fakes::kube_apiserver {
 class Identity {
  public:
   Identity(ServerContext& context, SystemObjects& objects) : context_(context), objects_(objects) {}
-  /// Does not end by itself.
+  /// Runs until stopped.
   Task<void> keep();
 
  private:

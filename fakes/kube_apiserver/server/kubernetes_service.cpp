@@ -42,7 +42,7 @@ Task<void> KubernetesService::reconcile(bool leaving) {
   const std::string own_key = std::string(master_prefix) + context_.options.advertise_address;
   client::EtcdClient& etcd = context_.store.etcd();
   if (leaving) {
-    // The key goes with it, unless another server of this address, which stays, has put its own in the meantime.
+    // Revoking the lease deletes the key, unless another server with this address has since written it under its own lease.
     (void)co_await etcd.lease_revoke(lease_);
   } else {
     bool alive = false;

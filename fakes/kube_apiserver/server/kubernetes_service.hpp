@@ -1,6 +1,6 @@
 /// @file kubernetes_service.hpp
-/// The endpoints of the Service default/kubernetes. Each server holds a key with a short lease; Endpoints and EndpointSlice list whose keys
-/// are alive.
+/// The endpoints of the Service default/kubernetes. Each server holds an etcd key with a short lease. The Endpoints and the EndpointSlice
+/// list the servers whose keys exist.
 #pragma once
 
 #include "fakes/kube_apiserver/server/context.hpp"
@@ -10,9 +10,9 @@ namespace skidpad::fakes::kube_apiserver {
 class KubernetesService {
  public:
   explicit KubernetesService(ServerContext& context) : context_(context) {}
-  /// Does not end by itself.
+  /// Runs until stopped.
   Task<void> keep();
-  /// Takes this server's address out.
+  /// Removes this server's address from the endpoints.
   Task<runtime::Result<void>> leave();
 
  private:

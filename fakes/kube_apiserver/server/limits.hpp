@@ -1,5 +1,5 @@
 /// @file limits.hpp
-/// What a namespace's LimitRanges do to new pods and claims, and its ResourceQuotas to new objects.
+/// Applies a namespace's LimitRanges to new pods and claims, and its ResourceQuotas to new objects.
 #pragma once
 
 #include "fakes/kube_apiserver/server/context.hpp"
@@ -7,15 +7,15 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// Fills in the amounts of a new pod that a LimitRange has defaults for.
+/// Fills in a new pod's requests and limits from the defaults of LimitRanges.
 void fill_in_limits(ServerContext& context, const Request& request, Json& object);
-/// Throws ApiError 403 if amounts of a pod or claim are out of a LimitRange's bounds.
+/// Throws ApiError 403 if the requests or limits of a pod or claim are outside a LimitRange's bounds.
 void admit_limits(ServerContext& context, const Request& request, const Json& object);
-/// Takes what the object needs from the namespace's quotas. Throws ApiError 403 if one has no room for it.
+/// Charges the object to the namespace's quotas. Throws ApiError 403 if that would exceed one of them.
 Task<void> admit_quota(ServerContext& context, const Request& request, const Json& object);
-/// Whether a change may need more of a quota: that of a service or of a claim.
+/// Whether an update may increase quota usage, as that of a Service or a claim can.
 bool may_need_more(const ServerContext& context, const Request& request);
-/// Takes what an object needs more than before.
+/// Charges an update's additional usage to the quotas.
 Task<void> admit_further_usage(ServerContext& context, const Request& request, const Json& object, const Json& old);
 
 }  // namespace skidpad::fakes::kube_apiserver

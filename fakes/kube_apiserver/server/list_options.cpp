@@ -59,7 +59,7 @@ ListOptions read_list_options(const Request& request, bool watch) {
   options.bookmarks = query_flag(request.query, "allowWatchBookmarks");
   if (query_has(request.query, "sendInitialEvents")) options.send_initial_events = query_flag(request.query, "sendInitialEvents");
   check_match(options, watch);
-  // Such watches begin with the state of things.
+  // Such watches begin with events for all existing objects.
   if (watch && !options.send_initial_events && (options.version.empty() || options.version == "0")) options.send_initial_events = true;
   if (!options.version.empty() && (options.version.find_first_not_of("0123456789") != std::string::npos || options.version.size() > 18)) {
     const std::string problem = "resourceVersion: Invalid value: " + in_quotes(options.version) + ": strconv.ParseUint: parsing " +

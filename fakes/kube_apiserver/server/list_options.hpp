@@ -1,5 +1,5 @@
 /// @file list_options.hpp
-/// What a client says of the objects it wants to see, watch or delete together.
+/// The options of a list, watch or deletecollection request.
 #pragma once
 
 #include "fakes/kube_apiserver/api/selector.hpp"

@@ -1,5 +1,5 @@
 /// @file lists.hpp
-/// Lists in chunks and at versions, and watches.
+/// Serves lists, with pagination and resourceVersion, and watches.
 #pragma once
 
 #include "fakes/kube_apiserver/server/context.hpp"
@@ -12,12 +12,12 @@ class Lists {
  public:
   Lists(ServerContext& context, AuditLog* audit) : context_(context), audit_(audit) {}
   Task<Answer> list(Request& request);
-  /// @param streamed  set as soon as the head of the answer is on its way
+  /// @param streamed  set as soon as the response headers are being sent
   Task<void> watch(Request& request, runtime::HttpResponder& responder, bool& streamed);
 
  private:
   ServerContext& context_;
-  AuditLog* const audit_;  ///< null without a log
+  AuditLog* const audit_;  ///< null without an audit log
 };
 
 }  // namespace skidpad::fakes::kube_apiserver

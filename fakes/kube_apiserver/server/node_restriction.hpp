@@ -1,6 +1,6 @@
 /// @file node_restriction.hpp
-/// The admission plug-in NodeRestriction: a node changes only itself and its own pods. What it may ask for at all is for the Node
-/// authoriser.
+/// The admission plug-in NodeRestriction: a node changes only itself and its own pods. The Node authoriser decides which requests it may
+/// make at all.
 #pragma once
 
 #include "fakes/kube_apiserver/server/context.hpp"
@@ -14,7 +14,7 @@ enum class Operation {
   remove
 };
 
-/// Throws ApiError 403. Does nothing for users that are no nodes, or without the plug-in.
+/// Throws ApiError 403. Does nothing if the user is not a node, or if the plug-in is disabled.
 /// @param object  null on removal
 /// @param old     null on creation
 void restrict_node(ServerContext& context, const Request& request, Operation operation, const Json& object, const Json& old);

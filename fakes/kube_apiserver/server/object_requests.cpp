@@ -17,7 +17,7 @@ namespace {
 using runtime::joined;
 using runtime::text_at;
 
-/// A patch may make something else of an object than it was.
+/// Handles a patch that changes the object's kind or apiVersion.
 void check_kind_kept(Request& request, const ObjectPtr& present, const Patch& patch, const Json& object) {
   const Resource& resource = *request.resource;
   const std::string kind = text_at(object, {"kind"});
@@ -30,7 +30,7 @@ void check_kind_kept(Request& request, const ObjectPtr& present, const Patch& pa
     if (kind.empty()) throw patch.refused(in_version(request, present->value()), "Object 'Kind' is missing in '" + object.dump() + "'");
     throw kind != resource.kind ? differs("kind", kind, resource.kind) : differs("apiVersion", api_version, resource.api_version());
   }
-  if (api_version.empty()) {  // read as the server's own form of the kind, whose fields have other names
+  if (api_version.empty()) {  // read as the kind's internal version, whose fields have other names
     for (const auto& [key, value] : object.items()) {
       if (key != "kind" && key != "apiVersion" && query_value(request.query, "fieldValidation").empty()) {
         request.warnings.push_back("unknown field " + in_quotes(key));
@@ -45,7 +45,7 @@ void check_kind_kept(Request& request, const ObjectPtr& present, const Patch& pa
   if (!problem.empty()) throw patch.refused(in_version(request, present->value()), problem);
 }
 
-/// The object with a patch on it, checked as the body of a PUT would be.
+/// Applies a patch to the object, and checks the result like the body of a PUT.
 Json patched(Request& request, const ObjectPtr& present, const Patch& patch) {
   const Resource& resource = *request.resource;
   Json object = patch.applied_to(in_version(request, present->value()));

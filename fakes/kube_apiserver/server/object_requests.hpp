@@ -1,5 +1,5 @@
 /// @file object_requests.hpp
-/// Get, create, replace and patch of single objects, and of their parts that are written in the same way (status and the like).
+/// Get, create, replace and patch of single objects, and of subresources that are written in the same way, such as status.
 #pragma once
 
 #include "fakes/kube_apiserver/server/object_writer.hpp"

@@ -49,13 +49,13 @@ void drop_duplicate_owners(Request& request, Json& object) {
       doubled);
 }
 
-/// The server counts the templates of a DaemonSet in an annotation, which whoever writes the object owns.
+/// The server counts a DaemonSet's template generations in an annotation. The client that writes the object owns that field.
 void note_template_generation(Json& object, const Resource& resource) {
   if (resource.kind == "DaemonSet" && !resource.custom) object["metadata"]["annotations"].emplace(template_generation, "0");
 }
 
-/// A Job without labels has those of its pods: whoever writes it owns them, and what the server adds to the pods' comes to them, too.
-/// @return whether it took any over
+/// A Job without labels gets those of its pod template, including the ones that the server adds. The client that writes the Job owns them.
+/// @return whether it copied any labels
 bool label_as_template(Json& object, const Resource& resource) {
   if (resource.kind != "Job" || resource.custom || !find(object, {"metadata", "labels"}).empty()) return false;
   const Json& labels = find(object, {"spec", "template", "metadata", "labels"});
@@ -63,14 +63,14 @@ bool label_as_template(Json& object, const Resource& resource) {
   return labels.is_object();
 }
 
-/// A dry run takes neither address nor ports: the real server shows the range's own address, and ports after those that were asked for,
-/// or from beyond the usual range.
+/// A dry run allocates no cluster IP or node ports. The real server returns the base address of the range, and ports that follow the
+/// requested ones or lie above the usual range.
 void show_as_untaken(Json& spec, const Json& asked, const std::string& range) {
   if (text_at(asked, {"clusterIP"}).empty() && !text_at(spec, {"clusterIP"}).empty()) {
     spec["clusterIP"] = range.substr(0, range.find('/'));
     spec["clusterIPs"] = Json::array({spec["clusterIP"]});
   }
-  std::int64_t last = 0;  // the highest of those asked for and shown so far
+  std::int64_t last = 0;  // the highest node port requested or returned so far
   const auto next = [&last] { return last = (last == 0 ? 32768 : last) + 1; };
   std::map<std::int64_t, std::int64_t> shown;
   const Json& wanted = list_at(asked, {"ports"});
@@ -79,7 +79,7 @@ void show_as_untaken(Json& spec, const Json& asked, const std::string& range) {
     if (!port.contains("nodePort")) continue;
     const std::int64_t number = runtime::integer_at(port, {"port"});
     std::int64_t& node_port = shown[number];
-    for (const Json& each : wanted) {  // one number of two protocols has one node port
+    for (const Json& each : wanted) {  // a port number with two protocols gets one node port
       if (node_port == 0 && runtime::integer_at(each, {"port"}) == number) node_port = runtime::integer_at(each, {"nodePort"});
     }
     last = std::max(last, node_port);
@@ -91,7 +91,7 @@ void show_as_untaken(Json& spec, const Json& asked, const std::string& range) {
   if (spec.contains("healthCheckNodePort") && !asked.contains("healthCheckNodePort")) spec["healthCheckNodePort"] = next();
 }
 
-/// The present object in the request's version. `converted` holds it where it is stored in another one.
+/// The current object in the request's version. If it is stored in another version, `converted` holds the result.
 const Json& seen_before(const ObjectPtr& present, const Resource& resource, Json& converted) {
   if (!stored_differently(resource)) return present->value();
   converted = present->value();
@@ -100,7 +100,7 @@ const Json& seen_before(const ObjectPtr& present, const Resource& resource, Json
 }
 
 void throw_if_any(const FieldErrors& errors, const Resource& resource, const Json& object) {
-  // Events of both groups are one kind inside, the older one.
+  // Events of both API groups are one kind internally: the older, core one.
   const std::string group = resource.kind == "Event" ? "" : resource.group;
   if (!errors.empty()) throw invalid(group, resource.kind, text_at(object, {"metadata", "name"}), errors);
 }
@@ -114,7 +114,7 @@ constexpr int attempts_max = 10;
 
 }  // namespace
 
-/// What tells a new object from all others. Webhooks may have named it.
+/// Sets a new object's namespace, UID, creation time and generated name. A webhook may already have named it.
 void ObjectWriter::identify(Request& request, Json& object) {
   const Resource& resource = *request.resource;
   Json& metadata = object["metadata"];
@@ -128,7 +128,7 @@ void ObjectWriter::identify(Request& request, Json& object) {
   const std::string prefix = text_at(metadata, {"generateName"});
   if (text_at(metadata, {"name"}).empty() && !prefix.empty()) {
     metadata["name"] = prefix.substr(0, name_length_max - suffix_length) + context_.random.name_suffix(suffix_length);
-    if (resource.kind == "Namespace") metadata["labels"]["kubernetes.io/metadata.name"] = metadata["name"];  // nobody's
+    if (resource.kind == "Namespace") metadata["labels"]["kubernetes.io/metadata.name"] = metadata["name"];  // no manager owns this label
   }
   request.info.name = text_at(metadata, {"name"});
 }
@@ -136,7 +136,7 @@ void ObjectWriter::identify(Request& request, Json& object) {
 Task<ObjectPtr> ObjectWriter::create(Request& request, Json object) {
   const Resource& resource = *request.resource;
   Json& metadata = object["metadata"];
-  // An update or applied configuration that creates may name one.
+  // An update or apply that creates the object may carry a resourceVersion.
   const bool is_plain_create = request.http.method == "POST" && !request.dry_run;
   if (is_plain_create && !text_at(metadata, {"resourceVersion"}).empty()) {
     throw plain_error("resourceVersion should not be set on objects to be created");
@@ -152,7 +152,7 @@ Task<ObjectPtr> ObjectWriter::create(Request& request, Json object) {
   if (!resource.custom) metadata["creationTimestamp"] = nullptr;
   const bool labelled_as_template = label_as_template(object, resource);
   if (!request.applying) {
-    normalise(object, resource);  // texts of a Secret belong to their keys in its data
+    normalise(object, resource);  // a Secret's stringData is owned as keys of its data
     note_template_generation(object, resource);
     for (const Json::json_pointer& place : request.empty_lists) object[place] = Json::array();
     track_fields(object, Json(), request.manager(), request.info.subresource, context_.now_text(), resource);
@@ -172,7 +172,7 @@ Task<ObjectPtr> ObjectWriter::create(Request& request, Json object) {
   stamp_times(object, Json(), resource, context_.now_text());
   drop_duplicate_owners(request, object);
   const bool is_service = resource.kind == "Service" && resource.group.empty();
-  std::vector<std::string> warnings;  // of a Service: only once it has its addresses
+  std::vector<std::string> warnings;  // for a Service, only once it has its addresses
   if (resource.custom) {
     check_custom(object, Json(), resource);
     make_whole(object);
@@ -224,7 +224,7 @@ Task<ObjectPtr> ObjectWriter::create(Request& request, Json object) {
   throw error;
 }
 
-/// A client's object with what the server completes, and with its owners noted: what mutating webhooks see.
+/// The client's object with the server's defaults and with managedFields recorded. This is what mutating webhooks see.
 Json ObjectWriter::prepared(Request& request, const ObjectPtr& present, Json object) {
   const Resource& resource = *request.resource;
   Json converted;
@@ -234,14 +234,14 @@ Json ObjectWriter::prepared(Request& request, const ObjectPtr& present, Json obj
   if (!resource.namespaced) metadata.erase("namespace");
   if (resource.kind == "Pod" && !resource.custom && request.sub == nullptr) {
     admission_.add_default_tolerations(object);
-    for (const char* key : {"priority", "preemptionPolicy"}) {  // given by the server when the pod was made
+    for (const char* key : {"priority", "preemptionPolicy"}) {  // set by the server when the pod was created
       const Json& before = find(old, {"spec", key});
       if (!before.is_null() && find(object, {"spec", key}).is_null()) object["spec"][key] = before;
     }
   }
   normalise(object, resource);
   (void)label_as_template(object, resource);
-  if (request.info.subresource == "ephemeralcontainers") {  // the real server notes no owners here
+  if (request.info.subresource == "ephemeralcontainers") {  // the real server records no field owners here
     metadata.erase("managedFields");
     if (const Json& before = find(old, {"metadata", "managedFields"}); before.is_array()) metadata["managedFields"] = before;
   } else if (!request.applying) {
@@ -251,7 +251,7 @@ Json ObjectWriter::prepared(Request& request, const ObjectPtr& present, Json obj
   return object;
 }
 
-/// Preconditions, what the server owns, checks; and removal if the last finalizer went.
+/// Checks preconditions, sets the server's own fields and validates. Removes the object if its last finalizer is gone.
 Change ObjectWriter::changed(Request& request, const ObjectPtr& present, Json object) {
   const Resource& resource = *request.resource;
   const std::string& name = request.info.name;
@@ -369,7 +369,7 @@ Task<ObjectPtr> ObjectWriter::write_directly(Request& request, Mutation mutation
   co_return co_await context_.store.update(std::move(key), std::move(mutation), std::move(extras));
 }
 
-/// A change that webhooks and quotas have a say in: computed on the present state, and written only onto that.
+/// Writes a change that involves webhooks or quotas. It is computed from the current object, and written only if that is still unchanged.
 Task<ObjectPtr> ObjectWriter::write_with_others(Request& request, Edit edit) {
   const Resource& resource = *request.resource;
   for (int attempt = 0; attempt < attempts_max; ++attempt) {
@@ -401,7 +401,7 @@ Task<ObjectPtr> ObjectWriter::write_with_others(Request& request, Edit edit) {
   throw conflict(resource, request.info.name, object_modified);
 }
 
-/// Events share leases: one a minute or a thousand events.
+/// Events share etcd leases: a new lease every minute or every thousand Events.
 Task<client::EtcdLeaseId> ObjectWriter::event_lease() {
   if (event_lease_.id != client::no_etcd_lease && context_.runtime.now() < event_lease_.until && event_lease_.uses < 1000) {
     ++event_lease_.uses;

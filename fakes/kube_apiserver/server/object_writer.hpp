@@ -1,5 +1,5 @@
 /// @file object_writer.hpp
-/// The way of every object into the store: what the server fills in, the checks of its kind, admission, and the write itself.
+/// The write path of every object: defaulting, validation for its kind, admission, and the write to the store.
 /// Promise: a refused or failed write changes nothing.
 #pragma once
 
@@ -8,20 +8,20 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// A change that a client wants to make of an object. Its parts run again if the object has changed meanwhile.
+/// A client's change to an object. Its functions run again if the object has changed in the meantime.
 struct Edit {
-  /// What the client makes of it, before any check. Throws if there is none.
+  /// The object as the client wants it, before any check. Throws if there is none.
   std::function<Json(const ObjectPtr& present)> wanted;
-  std::function<Change(const ObjectPtr& present, Json wanted)> checked;  ///< what is written of that
+  std::function<Change(const ObjectPtr& present, Json wanted)> checked;  ///< the write that results from `wanted`
   std::function<Json(const Json& stored)> shown;                         ///< how admission sees an object
 };
 
 class ObjectWriter {
  public:
   explicit ObjectWriter(ServerContext& context) : context_(context), admission_(context), webhooks_(context), services_(context) {}
-  /// Throws ApiError 409 if there is one of this name.
+  /// Throws ApiError 409 if an object of this name exists.
   Task<ObjectPtr> create(Request& request, Json object);
-  /// An object of the request's resource becomes what a PUT, a patch or an applied configuration makes of it.
+  /// Updates an object of the request's resource with the result of a PUT, a patch or an applied configuration.
   Task<ObjectPtr> change(Request& request, std::function<Json(const ObjectPtr& present)> wanted);
   Task<ObjectPtr> write(Request& request, Edit edit);
 

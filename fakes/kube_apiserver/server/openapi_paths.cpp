@@ -120,7 +120,7 @@ class PathOperations {
     parameters_[method] = parameters;
   }
 
-  /// What all requests take is told once, for the path.
+  /// Parameters that all operations share are listed once, for the path.
   void put(const std::string& path, Json& paths) {
     if (parameters_.empty()) return;
     for (const std::string& name : parameters_.begin()->second) {
@@ -178,7 +178,7 @@ void add_object_requests(PathOperations& path, const Resource& resource, const s
   }
 }
 
-/// Requests that go on to a kubelet or a pod.
+/// Requests that are forwarded to a kubelet or a pod.
 void add_connections(PathOperations& path, const Subresource& sub, const std::string& name) {
   const Json text = {{"type", "string"}};
   Names methods = {"get", "post"};

@@ -27,7 +27,7 @@ std::string definition_name(const std::string& type_id) {
 
 namespace {
 
-/// Types that are no objects but have a name, as the documents give it; "" for others.
+/// The OpenAPI name of a type that is not an object, such as Quantity; "" if it has none.
 std::string name_of_plain(const Type& type, std::string_view field) {
   switch (type.shape) {
     case Shape::time: return "io.k8s.apimachinery.pkg.apis.meta.v1.Time";
@@ -56,7 +56,7 @@ Json plain_definition(const Type& type, bool v3) {
   }
 }
 
-/// What a value is that is always written, though nobody set it; null if it has to be set.
+/// The zero value of a field that is serialised even when unset; null if the field has to be set.
 Json empty_value(const Type& type) {
   switch (type.shape) {
     case Shape::text: return "";
@@ -99,7 +99,7 @@ Json schema_of(const Type& type, const std::string& prefix, std::string_view fie
 /// A field that must be there.
 bool is_required(const Field& field) { return !field.omit_empty && !field.may_be_missing; }
 
-/// With what the documents say beside a type: in those of v3 a reference stands apart from that.
+/// Adds the field's enum and default to the schema of its type. In v3, a $ref is wrapped in allOf to keep it apart from these.
 Json schema_of_field(const Field& field, const std::string& prefix) {
   Json schema = schema_of(*field.type, prefix, field.name);
   if (!field.values.empty()) (schema.contains("items") ? schema["items"] : schema)["enum"] = field.values;

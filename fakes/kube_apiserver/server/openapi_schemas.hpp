@@ -1,5 +1,5 @@
 /// @file openapi_schemas.hpp
-/// Schemas of the API's types, as both versions of the OpenAPI documents hold them. A prefix tells which: what a reference begins with.
+/// Schemas of the API's types, for OpenAPI v2 and v3. `prefix` is the start of each $ref, and selects the version.
 #pragma once
 
 #include "fakes/kube_apiserver/api/resource_table.hpp"
@@ -17,11 +17,11 @@ extern const char* const object_metadata_description;
 std::string definition_name(const std::string& type_id);
 /// "com.example.v1.Foo" of a Foo in example.com/v1.
 std::string custom_definition_name(const Resource& custom);
-/// The kind that a schema is of.
+/// The value of a schema's x-kubernetes-group-version-kind.
 Json kind_extension(const Resource& resource, const std::string& kind);
 Json list_definition(const Resource& resource, const std::string& prefix);
-/// Adds the schemas that a type needs, itself included.
-/// @param field  that holds it: some say what anything is
+/// Adds the schema of a type and all schemas that it refers to.
+/// @param field  the name of the field that has this type; it selects the schema for a value of any type
 void collect_schemas(const Type& type, const std::string& prefix, Json& definitions, std::string_view field = "");
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -59,7 +59,7 @@ void add_schemas(const Resource& resource, Json& schemas) {
   }
 }
 
-/// What patches and watches refer to, and the kinds of answers that every group gives.
+/// Adds the schemas that patches and watches refer to, and the response kinds that all groups share.
 void add_general_schemas(Json& schemas) {
   const std::string meta = "io.k8s.apimachinery.pkg.apis.meta.v1.";
   const std::string anything = "io.k8s.apimachinery.pkg.runtime.RawExtension";
@@ -86,7 +86,7 @@ Json custom_schema(const Resource& custom) {
   return schema;
 }
 
-/// What every server says of itself beside its resources.
+/// The document for a path that every server has besides its resources.
 std::string general_document(const std::string& path, const std::string& release) {
   static const std::set<std::string> known = {".well-known/openid-configuration", "api", "apis", "openid/v1/jwks", "version"};
   const bool group = std::any_of(built_in_resources().begin(), built_in_resources().end(),
@@ -131,7 +131,7 @@ std::string openapi_v3_of(const std::string& group_version, const std::string& r
     collect_schemas(*Schema::instance().find(std::string("meta.v1.") + name), openapi_v3_prefix, schemas);
   }
   add_general_schemas(schemas);
-  for (const Resource& resource : built_in_resources()) {  // some lie in others, as claims do in a StatefulSet
+  for (const Resource& resource : built_in_resources()) {  // some kinds are embedded in others, as claims are in a StatefulSet
     const auto found = schemas.find(definition_name(resource.type->id));
     if (found != schemas.end()) found->emplace("x-kubernetes-group-version-kind", kind_extension(resource, resource.kind));
   }

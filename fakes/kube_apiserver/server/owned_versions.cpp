@@ -7,7 +7,7 @@
 namespace skidpad::fakes::kube_apiserver {
 namespace {
 
-/// The resource in another version, if it has that.
+/// The resource in another version; none if it has no such version.
 std::optional<Resource> resource_in(const Resource& resource, const std::string& api_version) {
   const std::size_t slash = api_version.find('/');
   const std::string group = slash == std::string::npos ? "" : api_version.substr(0, slash);

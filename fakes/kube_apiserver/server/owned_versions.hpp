@@ -1,5 +1,5 @@
 /// @file owned_versions.hpp
-/// A change of an object, as it looks in the versions that the owners of its fields speak of.
+/// A change to an object, converted to each API version that its field managers use.
 /// Source: Updater.update of structured-merge-diff, and the real server's answers.
 #pragma once
 
@@ -11,9 +11,9 @@ namespace skidpad::fakes::kube_apiserver {
 
 class OwnedVersions {
  public:
-  /// @param resource  whose form both states have; all outlive this
+  /// @param resource  the version that `old` and `now` are in; all three must outlive this object
   OwnedVersions(const Resource& resource, const Json& old, const Json& now) : resource_(resource), old_(old), now_(now) {}
-  /// Null if the object has no such version: its owners are forgotten, as those of events written through the other group.
+  /// Null if the object has no such version. Its managers are then dropped, as for Events written through the other API group.
   /// Throws ApiError 500 if the object does not fit the version.
   const FieldDifference* difference(const std::string& api_version);
 

@@ -18,8 +18,8 @@ std::string operations_problem(std::string_view text) {
   return json_type_problem(text, operations);
 }
 
-/// Whether the real server could not read these as operations.
-/// @param judged  their texts are looked at too: with fieldValidation=Ignore only the patch itself notices what is wrong with them
+/// Whether the real server would fail to decode these as JSON patch operations.
+/// @param judged  also check that op, path and from are strings. With fieldValidation=Ignore, only applying the patch notices that
 bool are_misshapen(const Json& operations, bool judged) {
   const auto is_other_than_text = [](const Json& value) { return !value.is_string() && !value.is_null(); };
   return !operations.is_array() || std::any_of(operations.begin(), operations.end(), [&](const Json& each) {

@@ -9,22 +9,22 @@ namespace skidpad::fakes::kube_apiserver {
 
 /// The media type without parameters.
 std::string patch_type(const Request& request);
-/// Refuses what the kind cannot be patched with; an applied configuration is no such patch.
+/// Refuses a patch type that the kind does not support. Server-side apply is not accepted here.
 void check_patch_type(const Resource& resource, const std::string& type);
 
 class Patch {
  public:
-  /// What is wrong with the text is said when it meets an object: one that is not there is worse.
-  /// @param type  of what is patched; null for custom resources
+  /// Errors in the patch are reported only when it is applied, because a missing object takes precedence.
+  /// @param type  of the patched object; null for custom resources
   Patch(const Request& request, const Type* type);
   bool strategic() const { return media_type_ == "application/strategic-merge-patch+json"; }
-  /// Fields given twice, and unknown ones of JSON patch operations.
+  /// Duplicate fields, and unknown fields in JSON patch operations.
   const FieldComplaints& complaints() const { return complaints_; }
-  /// The object with the patch on it, whatever comes of that. Throws ApiError.
+  /// Applies the patch, without validating the result. Throws ApiError.
   Json applied_to(Json object) const;
-  /// The refusal of what came of it.
+  /// The error that rejects the patched object.
   ApiError refused(Json object, const std::string& problem) const;
-  /// The same where the result does not fit its type.
+  /// Like refused(), for a result that does not fit its type.
   ApiError misfit(Json object, const DecodeError& error) const;
 
  private:

@@ -1,5 +1,5 @@
 /// @file paths.hpp
-/// Paths that are no resources: health, version, metrics, OpenAPI, discovery.
+/// Non-resource paths: health, version, metrics, OpenAPI, discovery.
 #pragma once
 
 #include "fakes/kube_apiserver/server/discovery.hpp"

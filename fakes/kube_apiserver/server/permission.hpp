@@ -8,9 +8,9 @@ namespace skidpad::fakes::kube_apiserver {
 
 /// Notes the decision for the audit log, too.
 void authorize(Authorizer& authorizer, Request& request);
-/// A PUT or an apply of what is not there needs the right to create, too.
+/// A PUT or an apply of an object that does not exist also needs permission to create it.
 void authorize_creation(Authorizer& authorizer, const Request& request, const std::string& name);
-/// Impersonate-User, -Group, -Uid and -Extra-*: from here on the request is somebody else's, if its user may act as them.
+/// Handles Impersonate-User, -Group, -Uid and -Extra-*. If the user may impersonate that identity, the request continues under it.
 void impersonate(Authorizer& authorizer, Request& request);
 
 }  // namespace skidpad::fakes::kube_apiserver

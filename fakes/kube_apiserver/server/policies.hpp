@@ -1,5 +1,5 @@
 /// @file policies.hpp
-/// ValidatingAdmissionPolicies: expressions that refuse, warn of or only note a write.
+/// ValidatingAdmissionPolicies: expressions that deny a write, warn about it or only audit it.
 #pragma once
 
 #include "fakes/kube_apiserver/server/context.hpp"

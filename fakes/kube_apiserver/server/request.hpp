@@ -8,10 +8,9 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// A reason that is no Status: the message is the answer, as plain text.
+/// With this reason, the response is the message as plain text, not a Status.
 inline constexpr const char* plain_page = "@page";
 
-/// A request on its way.
 struct Request {
   Request(const runtime::HttpRequest& http) : http(http) {}
   const runtime::HttpRequest& http;
@@ -26,16 +25,16 @@ struct Request {
   std::optional<Deprecation> deprecation;  ///< of the resource
   Representation representation;
   std::vector<std::string> warnings;
-  std::string flow_schema_uid;      ///< "" where no FlowSchema is asked
+  std::string flow_schema_uid;      ///< "" if no FlowSchema is consulted
   std::string priority_level_uid;
-  /// Who is noted as the owner of what the request changes.
+  /// The field manager that is recorded for the request's changes.
   std::string manager() const;
-  Json deletion;  ///< its options as they were sent, or null
-  std::vector<Json::json_pointer> empty_lists;  ///< of a body: those whose senders own them, though the store keeps nothing of them
+  Json deletion;  ///< the DeleteOptions as sent, or null
+  std::vector<Json::json_pointer> empty_lists;  ///< empty lists in the body: the sender owns them, though they are not stored
   bool dry_run = false;
   bool applying = false;  ///< server-side apply notes the owners itself
-  bool jointly = false;   ///< may be written together with others
-  /// What is asked of the subresource is of a kind of its own: an Eviction, a Scale.
+  bool jointly = false;   ///< may share a transaction with other writes
+  /// Whether the subresource has a kind of its own, such as Eviction or Scale.
   bool has_own_kind() const { return sub != nullptr && sub->kind != resource->kind; }
   /// The group and version of that kind.
   std::pair<std::string, std::string> own_version() const {

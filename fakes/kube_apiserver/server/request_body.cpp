@@ -39,7 +39,7 @@ std::string summary_of(std::string_view body) {
   return body.size() > bytes_max ? shown + " ..." : shown;
 }
 
-/// The refusal of a body whose kind was not found out.
+/// The error for a body whose kind cannot be determined.
 ApiError unrecognised(const std::string& kind, const std::string& problem, std::string_view body) {
   return bad_request("the object provided is unrecognized (must be of type " + kind + "): " + problem + " (" + summary_of(body) + ")");
 }
@@ -52,7 +52,7 @@ const Type& type_meta() {
   return type;
 }
 
-/// Refuses a body that says it is something else than what is asked for.
+/// Refuses a body whose apiVersion or kind does not match the request.
 void check_kind(const Request& request, const Json& object, const std::string& api_version, const std::string& kind,
                 const std::string& given_version, const std::string& given_kind) {
   if (given_kind == kind && given_version == api_version) return;
@@ -68,8 +68,8 @@ void check_kind(const Request& request, const Json& object, const std::string& a
   throw bad_request("the API version in the data (" + given_version + ") does not match the expected API version (" + api_version + ")");
 }
 
-/// What the schema of the version that a custom object says it has does not know: a version that is not defined knows nothing. Objects of
-/// other groups are not judged.
+/// Reports fields that are unknown in the version that the custom object names. In an undefined version, all fields are unknown. Objects of
+/// other groups are not checked.
 void judge_by_own_version(Json object, const std::string& given_version, const Resource& resource, FieldComplaints& complaints) {
   const std::string group = resource.group + "/";
   if (given_version.compare(0, group.size(), group) != 0) return;
@@ -85,7 +85,7 @@ std::string shown_texts(const std::vector<std::string>& texts) {
   return shown + "}";
 }
 
-/// Lists that Go writes even if there is nothing in them.
+/// Finds the empty lists that Go serialises although they are empty.
 void note_empty_lists(const Json& value, const Type& type, const Json::json_pointer& place, std::vector<Json::json_pointer>& found) {
   for (const auto& [name, member] : value.items()) {
     const Field* field = type.field(name);
@@ -161,7 +161,7 @@ Json decode_body(Request& request, const Type* type, const std::string& api_vers
   FieldComplaints complaints;
   FieldComplaints* const wanted = validation == "Ignore" ? nullptr : &complaints;
   Json object;
-  std::vector<std::string> doubled;  // keys of YAML
+  std::vector<std::string> doubled;  // duplicate YAML keys
   if (media == MediaType::protobuf) {
     try {
       object = decode_protobuf(body, type);

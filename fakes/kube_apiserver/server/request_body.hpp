@@ -15,14 +15,14 @@ void read_write_options(Request& request, const char* options_kind);
 Json decode_body(Request& request, const Type* type, const std::string& api_version, const std::string& kind, bool default_fields);
 /// The applied configuration, from YAML or JSON. Refuses a request without a field manager and one for another version or kind.
 Json read_applied(Request& request, const std::string& api_version, const std::string& kind);
-/// An object that was sent to a name's own path has to say the same name, and the same namespace or none. Throws ApiError 400.
+/// Checks that an object sent to a named path has the same name, and the same namespace or none. Throws ApiError 400.
 void check_identity(const Request& request, const Json& object);
 
-/// Complains of values besides All.
+/// Reports an error for any value other than All.
 void check_dry_run(const std::vector<std::string>& values, FieldErrors& errors);
-/// What keeps the server from finding out what a text is; "" if nothing does.
+/// Why the server cannot read apiVersion and kind from a text; "" if it can.
 std::string version_and_kind_problem(const std::string& text);
-/// Why an object that says it is of the given kind cannot be taken for the wanted one; "" if it can.
+/// Why an object of the given kind cannot be converted to the wanted one; "" if it can.
 std::string conversion_problem(const Json& object, const std::string& given_version, const std::string& given_kind,
                                const std::string& api_version, const std::string& kind);
 

@@ -37,7 +37,7 @@ void check_reviewed_selector(const Json& attributes, const char* key, FieldError
   }
 }
 
-/// Those of the requirements that are understood; the others are passed over.
+/// The requirements that the server understands. It skips the others.
 std::vector<std::string> understood_fields(const Json& requirements) {
   std::vector<std::string> terms;
   for (const Json& requirement : requirements) {
@@ -68,7 +68,7 @@ void check_reviewed_selectors(const Json& resource_attributes, FieldErrors& erro
 ReviewedSelectors read_reviewed_selectors(const Json& resource_attributes) {
   ReviewedSelectors selectors;
   std::vector<std::string> ignored;
-  /// @param understood  of so many requirements
+  /// @param understood  how many of the `count` requirements were understood
   const auto note = [&](const char* key, std::size_t understood, std::size_t count) {
     if (understood == count) return;
     ignored.push_back(attributes_path + "." + key + (understood > 0 ? " partially" : "") + " ignored due to parse error");

@@ -10,7 +10,7 @@ void check_reviewed_selectors(const Json& resource_attributes, FieldErrors& erro
 
 struct ReviewedSelectors {
   std::string fields;   ///< as in a query: "spec.nodeName=a"
-  std::string ignored;  ///< which of them, as the review's evaluationError says it: those are wider than they were meant
+  std::string ignored;  ///< the evaluationError that names ignored selectors; these match more than intended
 };
 ReviewedSelectors read_reviewed_selectors(const Json& resource_attributes);
 

@@ -18,7 +18,7 @@ std::size_t end_of_text(std::string_view json, std::size_t quote) {
   return std::min(quote + 1, json.size());
 }
 
-/// What a member of the outermost object holds, as it is written.
+/// The raw text of a member of the outermost object.
 std::string_view member_text(std::string_view json, std::string_view member) {
   int depth = 0;
   std::string_view name;
@@ -44,7 +44,7 @@ std::string_view member_text(std::string_view json, std::string_view member) {
   return {};
 }
 
-/// Without blanks, and with signs escaped that mean something in HTML, as Go writes what it holds as text.
+/// Removes spaces and escapes HTML characters, as Go does when it writes raw JSON.
 std::string compact(std::string_view json) {
   std::string text;
   for (std::size_t i = 0; i < json.size(); ++i) {
@@ -59,7 +59,7 @@ std::string compact(std::string_view json) {
   return text;
 }
 
-/// As Go writes a value that it has read: keys in order.
+/// The text that Go writes for a decoded value, with sorted keys.
 std::string usual_text(Json value) {
   make_whole(value);
   std::string text;
@@ -72,7 +72,7 @@ std::string stored_text(const Json& stored) {
   return text.empty() ? usual_text(runtime::find(stored, {"data"})) : text;
 }
 
-/// How a request writes data that it does not change.
+/// The text that a request would write for data whose value it does not change.
 std::string text_by(const Request& request, const Json& object, const std::string& before) {
   const std::string_view type = request.http.headers.get("Content-Type");
   if (request.http.method == "PATCH") {
@@ -81,10 +81,11 @@ std::string text_by(const Request& request, const Json& object, const std::strin
   }
   const MediaType form = body_type(type);
   if (form == MediaType::json) return std::string(member_text(request.http.body, "data"));
-  return form == MediaType::protobuf ? before : usual_text(runtime::find(object, {"data"}));  // protobuf's text came from here
+  // A protobuf client got its text from this server.
+  return form == MediaType::protobuf ? before : usual_text(runtime::find(object, {"data"}));
 }
 
-/// An apply that changes nothing writes what is there.
+/// An apply that changes nothing writes the stored text again.
 bool is_same_but_for_owners(Json object, Json stored) {
   for (Json* each : {&object, &stored}) {
     each->erase(data_text);

@@ -13,14 +13,14 @@ using runtime::text_at;
 
 struct ContinueToken {
   Revision revision = 0;
-  std::string start;  ///< the key to go on with, below the scope's prefix
+  std::string start;  ///< the key to continue from, relative to the scope's prefix
 };
 
 std::string encode_token(const ContinueToken& token) {
   return runtime::base64_url_encode(Json({{"v", "meta.k8s.io/v1"}, {"rv", token.revision}, {"start", token.start}}).dump());
 }
 
-/// The form of a token, for what the decoder says of one that has another.
+/// The type of a continue token, so that the decoder can describe a malformed one.
 const Type& token_type() {
   static const Type type = local_struct("storage.continueToken", {{"v", "s"}, {"rv", "l"}, {"start", "s"}});
   return type;
@@ -39,7 +39,7 @@ bool is_clean_key(std::string_view key) {
   return true;
 }
 
-/// Tokens of any list are taken, also those of another kind: they say where in the order of names to go on.
+/// Accepts the token of any list, even of another kind. A token says at which name to continue.
 ContinueToken decode_token(const std::string& text) {
   const auto refused = [](const std::string& why) { return bad_request("invalid continue token: continue key is not valid" + why); };
   if (const auto fault = runtime::base64_fault(text, true)) throw refused(": illegal base64 data at input byte " + std::to_string(*fault));
@@ -65,10 +65,10 @@ ContinueToken decode_token(const std::string& text) {
 struct Stock {
   std::vector<ObjectPtr> objects;
   Revision revision = 0;
-  std::string from;  ///< a key below the scope's prefix
+  std::string from;  ///< a key relative to the scope's prefix
 };
 
-/// What was there at a revision. An error "Expired" has other words, as `expire` gives them.
+/// The objects at a past revision. An "Expired" error is replaced by the one that `expire` returns.
 Task<std::vector<ObjectPtr>> read_past(ServerContext& context, std::string prefix, Revision revision, std::function<ApiError()> expire) {
   std::optional<ApiError> failure;
   try {
@@ -142,7 +142,7 @@ std::string selected_node(const Resource& resource, const ListOptions& options) 
 
 Task<Selection> select_objects(ServerContext& context, const Request& request, const ListOptions& options) {
   const Resource& resource = *request.resource;
-  // Nothing to go on with.
+  // A request for a single object ignores the continue token.
   const bool one_object = options.fields.exact("metadata.name") && (!resource.namespaced || !request.info.object_namespace.empty());
   const bool goes_on = !options.continue_token.empty() && !one_object;
   const Stock stock = goes_on ? co_await stock_after(context, request, options) : co_await stock_at(context, request, options);

@@ -1,5 +1,5 @@
 /// @file selection.hpp
-/// The objects that a list shows, or that are deleted together: chosen by selectors, in chunks, at a version.
+/// Selects the objects of a list or deletecollection request, by selectors, pagination and resourceVersion.
 #pragma once
 
 #include "fakes/kube_apiserver/server/context.hpp"
@@ -9,10 +9,10 @@ namespace skidpad::fakes::kube_apiserver {
 
 struct Selection {
   std::vector<ObjectPtr> objects;
-  Json metadata;  ///< of the list: its version, and how to go on
+  Json metadata;  ///< the list's resourceVersion and continue token
 };
 
-/// The node whose pods or whose Node alone the options select; "" if there is none.
+/// The node's name, if the options select only that Node or only its pods; otherwise "".
 std::string selected_node(const Resource& resource, const ListOptions& options);
 
 /// Throws ApiError. The request and its options outlive the task.

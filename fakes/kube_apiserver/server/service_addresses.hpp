@@ -11,11 +11,12 @@ namespace skidpad::fakes::kube_apiserver {
 class ServiceAddresses {
  public:
   explicit ServiceAddresses(ServerContext& context) : context_(context) {}
-  /// Null if there is one of this name.
+  /// Null if a Service of this name exists.
   Task<ObjectPtr> create(Request& request, Json object);
   Task<ObjectPtr> update(Request& request, Mutation mutation);
-  /// What must be written beside a Service: its addresses and ports taken (object) and given back (old). Fills them into the object.
-  /// @param dry_run  does not ask whether others have what the Service wants
+  /// The extra writes for a Service: allocates the addresses and ports of `object`, and releases those of `old`. Fills the allocated ones
+  /// into `object`.
+  /// @param dry_run  does not check whether other Services use the requested ones
   Task<WriteExtras> extras(Json* object, const Json* old, bool dry_run = false);
 
  private:

@@ -33,7 +33,7 @@ Json kubernetes_service(const ServerOptions& options) {
   return service;
 }
 
-/// By which other components know whom to trust.
+/// The ConfigMap that tells other components which clients to trust.
 Json authentication_facts(const ServerOptions& options) {
   Json facts = named_object("v1", "ConfigMap", "extension-apiserver-authentication");
   facts["metadata"]["namespace"] = "kube-system";
@@ -41,7 +41,7 @@ Json authentication_facts(const ServerOptions& options) {
   return facts;
 }
 
-/// Whether the server undoes what others make of the spec.
+/// Whether the server reverts changes to the object's spec.
 bool keeps_its_spec(const Json& object) {
   const std::string name = text_at(object, {"metadata", "name"});
   const bool mandatory = name == "catch-all" || (name == "exempt" && text_at(object, {"kind"}) == "FlowSchema");
@@ -82,8 +82,8 @@ Task<bool> SystemObjects::ensure(Json object) {
 
 Task<void> SystemObjects::ensure_beside_others(Json object) { (void)co_await ensure(std::move(object)); }
 
-/// Servers of one cluster that start together would all write the same hundred objects. Who made the first namespace does it;
-/// the others look on, and go to work themselves when the last object has not come in time.
+/// Servers of one cluster that start together would all write the same hundred objects. So only the server that created the first namespace
+/// writes them. The others wait, and take over if the last object does not appear in time.
 Task<void> SystemObjects::wait_for_another() {
   const std::string last = find_built_in_kind("v1", "Service")->storage_key("default", "kubernetes");
   const runtime::Instant due = context_.runtime.now() + bootstrap_wait_max;
@@ -109,10 +109,10 @@ Task<void> SystemObjects::make_all() {
   if (!context_.options.authentication_facts.empty()) objects.push_back(authentication_facts(context_.options));
   Json tracking = named_object("v1", "ConfigMap", "kube-apiserver-legacy-service-account-token-tracking");
   tracking["metadata"]["namespace"] = "kube-system";
-  tracking["data"]["since"] = context_.now_text().substr(0, 10);  // a controller that clears away unused tokens waits a year from then
+  tracking["data"]["since"] = context_.now_text().substr(0, 10);  // the controller that cleans up unused tokens waits a year from this date
   objects.push_back(std::move(tracking));
   {
-    // Those that wait together go to etcd in one transaction.
+    // Writes that are pending together go to etcd in one transaction.
     runtime::TaskGroup writers(co_await runtime::CurrentStop());
     for (Json& object : objects) writers.spawn("bootstrap", ensure_beside_others(std::move(object)));
     co_await writers.join();
@@ -120,7 +120,7 @@ Task<void> SystemObjects::make_all() {
   (void)co_await ensure(kubernetes_service(context_.options));
 }
 
-/// The object, with the spec that it should have.
+/// Restores the object with the spec that it should have.
 Task<void> SystemObjects::restore(Json object) {
   const Resource& resource = *find_built_in_kind(text_at(object, {"apiVersion"}), text_at(object, {"kind"}));
   const ObjectPtr found = context_.store.cached(resource.storage_key("", text_at(object, {"metadata", "name"})));

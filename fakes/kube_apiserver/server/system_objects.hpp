@@ -12,8 +12,8 @@ class SystemObjects {
   /// Creates an object through the same path as a client would, unless it is there. True if this call has made it.
   Task<bool> ensure(Json object);
   Task<void> make_all();
-  /// Makes what somebody deletes again, and undoes changes of the rules for flow control, some things within seconds, others within a
-  /// minute. Does not end by itself.
+  /// Recreates deleted objects, and reverts changes to the flow control rules: some within seconds, others within a minute. Runs until
+  /// stopped.
   Task<void> keep();
 
  private:

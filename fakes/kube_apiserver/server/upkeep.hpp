@@ -26,7 +26,7 @@ class Upkeep {
         definitions_(context, objects_),
         flow_schemas_(context),
         identity_(context, objects_) {}
-  /// Does not end by itself.
+  /// Runs until stopped.
   Task<void> run();
   /// Takes this server's address out of the kubernetes Endpoints.
   Task<runtime::Result<void>> leave() { return service_.leave(); }

@@ -53,7 +53,7 @@ class MessageSender final : public runtime::HttpResponder {
   std::unique_ptr<runtime::Connection> take_connection(std::string& already_read) override { return caller_.take_connection(already_read); }
 
  private:
-  /// Those that are complete.
+  /// Takes the events that are complete.
   std::vector<std::string> take_events() {
     const std::size_t head = is_binary_ ? calls::frame_length_bytes : 0;
     std::vector<std::string> events;
@@ -82,7 +82,7 @@ class MessageSender final : public runtime::HttpResponder {
   runtime::HttpResponder& caller_;
   std::string key_, unsent_;
   bool is_binary_ = false;
-  runtime::Random masks_{0};  ///< a server draws none
+  runtime::Random masks_{0};  ///< unused: a server does not mask its frames
   std::unique_ptr<runtime::WebSocket> socket_;
   runtime::Event gone_;
   runtime::TaskGroup tasks_;

@@ -36,7 +36,7 @@ std::string patch_problem(const Json& object, const Json& operation) {
              : "Unexpected kind: " + kind;
 }
 
-/// The object as a webhook's patch makes it.
+/// The object after a webhook's patch.
 Json patched(const Json& object, const Json& operations) {
   try {
     return apply_json_patch(object, operations);

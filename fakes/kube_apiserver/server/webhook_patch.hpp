@@ -1,5 +1,5 @@
 /// @file webhook_patch.hpp
-/// What a mutating webhook makes of an object.
+/// Applies a mutating webhook's patch to an object.
 #pragma once
 
 #include "fakes/kube_apiserver/server/request.hpp"
@@ -8,7 +8,7 @@ namespace skidpad::fakes::kube_apiserver {
 
 /// The operations in a webhook's response; empty if it wants no change. Throws ApiError 500.
 Json patch_in(const Json& response);
-/// The object with the operations done, in the form that the server keeps. Throws ApiError 500 if they do not fit.
+/// Applies the operations, and returns the object in the form that the server stores. Throws ApiError 500 if they do not fit.
 /// @param resource  the version that the object is in
 Json patched_by_webhook(const Request& request, const Json& object, const Json& operations, const Resource& resource);
 

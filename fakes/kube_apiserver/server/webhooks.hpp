@@ -1,5 +1,5 @@
 /// @file webhooks.hpp
-/// Admission webhooks: somebody else may change or refuse what is asked of the server.
+/// Calls admission webhooks, which may mutate or reject a request.
 #pragma once
 
 #include "fakes/kube_apiserver/server/admission_match.hpp"
@@ -10,24 +10,24 @@ namespace skidpad::fakes::kube_apiserver {
 class Webhooks {
  public:
   explicit Webhooks(ServerContext& context) : context_(context) {}
-  /// Whether there are any, for whatever request.
+  /// Whether any webhook is configured, for any request.
   bool any() const;
 
-  /// What the first round of mutating webhooks leaves to a second one, which follows if they changed anything.
+  /// State for the second round of mutating webhooks (reinvocation), which runs if the first round changed anything.
   struct Rounds {
     bool changed = false;
     bool begun = false;
-    std::set<std::string> asked;  ///< that may be asked once more
-    std::set<std::string> again;  ///< of these, those whose object somebody changed since
+    std::set<std::string> asked;  ///< called webhooks that may be reinvoked
+    std::set<std::string> again;  ///< the subset whose object has changed since their call
     Json result;
     void ask_again();
   };
-  /// The object as the mutating webhooks of one round want it.
+  /// Runs one round of mutating webhooks, and returns the mutated object.
   /// @param operation  CREATE, UPDATE, DELETE or CONNECT; `object` is null for DELETE
   Task<Json> mutate_once(Request& request, const char* operation, Json object, Json old, Rounds& rounds);
-  /// Both rounds, where the server itself has nothing to add in between.
+  /// Runs both rounds. For requests where the server adds nothing between them.
   Task<Json> mutate(Request& request, const char* operation, Json object, Json old);
-  /// Throws ApiError if a validating webhook refuses. All are asked, whatever the first says.
+  /// Throws ApiError if a validating webhook refuses. All webhooks are called, even if the first one refuses.
   Task<void> admit(Request& request, const char* operation, Json object, Json old);
 
  private:
@@ -43,7 +43,7 @@ class Webhooks {
   ServerContext& context_;
 };
 
-/// What is asked of a subresource and never stored, such as an eviction, as the mutating webhooks want it.
+/// Runs the mutating webhooks on a subresource's body that is never stored, such as an Eviction.
 /// @param operation  CREATE or CONNECT
 Task<Json> complete_asked(ServerContext& context, Request& request, const char* operation, Json object);
 /// Throws ApiError if a policy or a validating webhook refuses it.

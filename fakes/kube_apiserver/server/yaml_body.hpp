@@ -6,10 +6,10 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// The first document of a text. A key met twice is no error, and told in `doubled`.
+/// Reads the first document of a text. A duplicate key is not an error, but is reported in `doubled`.
 runtime::Result<Json> read_yaml_body(const std::string& text, std::vector<std::string>& doubled);
 
-/// 2.0 is as good as 2 wherever numbers do not come from JSON text.
+/// Turns numbers such as 2.0 into integers. They are equivalent wherever numbers do not come from JSON text.
 void make_whole(Json& value);
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -9,7 +9,7 @@
 namespace skidpad::fakes::kube_apiserver {
 namespace {
 
-constexpr std::size_t folding_column = 80;  // lines are folded at the first space behind it
+constexpr std::size_t folding_column = 80;  // lines are folded at the first space after this column
 
 struct YamlCharacter {
   char32_t code;
@@ -26,7 +26,7 @@ YamlCharacter yaml_character_at(std::string_view text, std::size_t at) {
   return {code, text.substr(at, length)};
 }
 
-/// What may stand outside double quotes. The library escapes all characters beyond the first plane.
+/// Whether a character may appear outside double quotes. The library escapes all characters beyond the Basic Multilingual Plane.
 bool is_yaml_printable(char32_t code) {
   if (code == 0x2028 || code == 0x2029 || code == 0xFEFF) return false;
   return code == '\n' || (code >= 0x20 && code <= 0x7E) || (code >= 0xA0 && code <= 0xD7FF) || (code >= 0xE000 && code <= 0xFFFD);
@@ -49,7 +49,7 @@ bool reads_as_number(std::string text) {
   return std::from_chars(begin, end, number).ptr == end;
 }
 
-/// Whether a reader would take the text without quotes for a number, a time, a truth or nothing.
+/// Whether a parser would read the unquoted text as a number, a timestamp, a boolean or null.
 bool reads_as_other_type(std::string_view text) {
   static const std::set<std::string_view> words = {"y",    "Y",    "yes",   "Yes",   "YES",   "true",  "True",  "TRUE", "on",   "On",
                                                    "ON",   "n",    "N",     "no",    "No",    "NO",    "off",   "Off",  "OFF",  "null",
@@ -59,12 +59,12 @@ bool reads_as_other_type(std::string_view text) {
   if (std::string_view("0123456789+-.").find(text[0]) == std::string_view::npos) return false;
   if (reads_as_number(std::string(text))) return true;
   constexpr std::size_t time_size_max = 64;
-  static const std::string times(R"([-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?|)"  // 1:30, a number to base 60 for old readers
+  static const std::string times(R"([-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?|)"  // 1:30, a base-60 number for old parsers
                                  R"(\d{4}-\d\d?-\d\d?([Tt]\d\d?:\d\d?:\d\d?(\.\d+)?(Z|[-+]\d\d:\d\d)| \d\d?:\d\d?:\d\d?(\.\d+)?)?)");
   return text.size() <= time_size_max && client::cel::is_full_match(std::string(text), times);
 }
 
-/// The styles in which the text would still be itself; double quotes always do.
+/// The styles that preserve the text. Double quotes always do.
 struct YamlStyles {
   bool plain = true;
   bool single_quoted = true;
@@ -158,7 +158,7 @@ class YamlLineWriter {
   std::size_t column_ = 0;
 };
 
-/// The lines as they are, behind a mark that says what becomes of the line break at the end.
+/// Writes a literal block. Its chomping indicator says what happens to the final line break.
 void write_yaml_block(std::string& out, std::string_view text, std::size_t indent) {
   out += '|';
   if (text.front() == ' ' || text.front() == '\n') out += '2';

@@ -14,7 +14,7 @@ enum class YamlRole {
   value
 };
 
-/// Appends the text to a document in the making.
+/// Appends the text to the document that is being written.
 /// @param indent  of the mapping or list that the text is in
 void write_yaml_scalar(std::string& out, std::string_view text, std::size_t indent, YamlRole role);
 

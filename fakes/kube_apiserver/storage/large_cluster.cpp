@@ -67,7 +67,7 @@ std::vector<ObjectPtr> Store::pods_on(const std::string& node, const std::string
 
 std::optional<std::vector<ObjectPtr>> Store::cached_list_at(const std::string& prefix, Revision revision, const EventStream& events) const {
   if (revision < events.complete_after() || revision > revision_) return std::nullopt;
-  std::map<std::string_view, ObjectPtr> earlier;  // null where it was not there yet
+  std::map<std::string_view, ObjectPtr> earlier;  // null if the object did not exist yet
   for (const StoreEvent& event : events.history_) {
     if (event.revision > revision && event.object->key().starts_with(prefix)) earlier.try_emplace(event.object->key(), event.previous);
   }

@@ -1,5 +1,5 @@
 /// @file admission_requests.hpp
-/// For tests of admission: requests with JSON on both ways, and configurations of webhooks at a HookServer.
+/// For tests of admission: requests that send and receive JSON, and webhook configurations that point to a HookServer.
 #pragma once
 
 #include "fakes/kube_apiserver/testing/hook_server.hpp"

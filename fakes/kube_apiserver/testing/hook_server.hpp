@@ -20,7 +20,7 @@ inline runtime::KeyPair make_hook_certificate(ApiWorld& world) {
 /// The caBundle of a webhook's clientConfig.
 inline std::string hook_authority() { return runtime::base64_encode(ApiWorld::authority_pem()); }
 
-/// Serves until stop(), which must have ended before it goes.
+/// Serves until stop(), which must finish before the server is destroyed.
 class HookServer {
  public:
   HookServer(runtime::Runtime& runtime, const runtime::KeyPair& pair, runtime::HttpHandler handler)

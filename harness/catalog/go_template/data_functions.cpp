@@ -9,7 +9,7 @@
 namespace skidpad::catalog::go_template {
 namespace {
 
-/// Lists that a template counts up to.
+/// The longest list that a template can generate by counting.
 constexpr std::int64_t count_max = 10'000;
 
 template <class Number>
@@ -20,7 +20,7 @@ Number number_in(const std::string& text) {
   return read.ec == std::errc() && read.ptr == text.data() + text.size() ? number : Number{};
 }
 
-/// 0 for what is no number.
+/// 0 for a value that is not a number.
 std::int64_t to_integer(const Value& value) {
   if (const std::string* text = value.as<std::string>()) return number_in<std::int64_t>(*text);
   if (const Integer* number = value.as<Integer>()) return number->number;
@@ -35,7 +35,7 @@ double to_real(const Value& value) {
   return real != nullptr ? *real : static_cast<double>(to_integer(value));
 }
 
-/// As Go counts: what is too large begins again at the other end.
+/// Integers wrap around on overflow, as in Go.
 template <class Work>
 Value calculate(const Arguments& arguments, std::size_t least, std::size_t most, Work work) {
   arguments.expect(least, most);
@@ -106,8 +106,8 @@ Value join(const Arguments& arguments) {
   return text;
 }
 
-/// At spaces that stand outside of quotation marks, which stay. Rancher's own, with its habits: two spaces give an empty piece, one at the
-/// end belongs to the last.
+/// Splits at spaces outside of quotation marks, and keeps the marks. Reproduces the quirks of Rancher's function: two spaces give an empty
+/// piece, and a trailing space stays in the last piece.
 Value split_preserving_quotes(const Arguments& arguments) {
   arguments.expect(1, 1);
   const std::string& text = arguments.text(0);
@@ -134,7 +134,7 @@ Value dict(const Arguments& arguments) {
 
 Value set(const Arguments& arguments) {
   arguments.expect(3, 3);
-  // A dict inside of itself would never be printed to its end.
+  // Printing a dict that contains itself would never end.
   if (arguments[2].map() != nullptr || arguments[2].list() != nullptr) {
     arguments.refuse("puts a dict or list into a dict; expected a text, number or truth");
   }

@@ -33,7 +33,7 @@ class Execution {
       case Node::Kind::action: {
         const Value value = evaluate(node.pipeline, dot);
         if (node.pipeline.variables.empty()) write(value.text());
-        return;  // what it declares stays for the rest of the branch
+        return;  // its variables stay visible for the rest of the branch
       }
       case Node::Kind::if_else: {
         const bool is_true = evaluate(node.pipeline, dot).is_true();
@@ -155,7 +155,7 @@ class Execution {
     while (variables_.size() > visible) variables_.pop_back();
   }
 
-  /// What functions make counts as steps, so that lists and texts cannot double without end.
+  /// The results of functions count as steps, so that lists and strings cannot double without end.
   void pay_for(const Value& value) {
     if (const std::string* text = value.as<std::string>()) steps_ += text->size() / 100;
     steps_ += 1;

@@ -11,7 +11,7 @@
 namespace skidpad::catalog::go_template {
 namespace {
 
-/// Wider fields are mistakes of the template.
+/// A wider field is an error in the template.
 constexpr int width_max = 10'000;
 
 struct Verb {
@@ -110,7 +110,7 @@ std::optional<std::string> text_text(std::string text, const Verb& verb) {
   }
 }
 
-/// Of one value; a verb that does not fit its type shows as Go shows it.
+/// Formats one value. A verb that does not fit its type gives the same output as in Go.
 std::string formatted(const Value& value, const Verb& verb) {
   const auto misfit = [&] {
     return std::string("%!") + verb.letter + "(" + value.type() + (value.is_nothing() ? "" : "=" + value.text()) + ")";

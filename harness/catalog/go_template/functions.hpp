@@ -1,14 +1,15 @@
 /// @file functions.hpp
-/// What templates can call: the functions of Go's text/template, those of the sprig library that gave Rancher's templates theirs, and
-/// Rancher's own splitPreserveQuotes.
-/// Promise: equal arguments give equal results. Functions that would not (dates, random texts, keys, the environment) are refused by name.
+/// The functions that templates can call: those of Go's text/template, those of the sprig library that Rancher used, and Rancher's own
+/// splitPreserveQuotes.
+/// Promise: equal arguments give equal results. Functions that would break this (dates, random strings, keys, the environment) are refused
+/// by name.
 #pragma once
 
 #include "harness/catalog/go_template/value.hpp"
 
 namespace skidpad::catalog::go_template {
 
-/// The values behind a function's name, as Go types them. Each reader throws Mistake for another type, as Go does.
+/// The arguments of a function call, with their Go types. Each accessor throws Mistake for another type, as Go fails.
 class Arguments {
  public:
   Arguments(std::string_view function, std::vector<Value> values) : function_(function), values_(std::move(values)) {}
@@ -18,7 +19,7 @@ class Arguments {
   const std::string& text(std::size_t at) const;
   std::int64_t integer(std::size_t at) const;
   Map& map(std::size_t at) const;
-  /// How many there may be; `most` 0: any number.
+  /// Checks the number of arguments; `most` 0: no upper limit.
   void expect(std::size_t least, std::size_t most) const;
   [[noreturn]] void refuse(const std::string& why) const;
 
@@ -31,7 +32,7 @@ class Arguments {
 using Function = Value (*)(const Arguments& arguments);
 using Functions = std::map<std::string_view, Function>;
 
-/// One table for each file of them.
+/// One table for each source file of functions.
 const Functions& standard_functions();
 const Functions& text_functions();
 const Functions& data_functions();

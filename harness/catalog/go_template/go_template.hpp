@@ -1,10 +1,10 @@
 /// @file go_template.hpp
 /// Go's text/template, as catalogs use it: actions, pipelines, variables, if, range, with, define, trim markers, and the functions that
 /// Rancher's templates can call (functions.hpp).
-/// Promise: any text gives either the text that Go would write or one error with its line, in bounded time and memory; nothing is read
-/// but the text and the data.
-/// As in the Go of Rancher's days, what stands behind a parenthesis as in `(ne .A "x") .B` is ignored; as in today's, `and` and `or` end
-/// early, and a value that is not there can be compared.
+/// Promise: any text gives either the text that Go would write or one error with its line, in bounded time and memory. Only the text and
+/// the data are read.
+/// As in the Go release that Rancher used, operands after a parenthesis, as in `(ne .A "x") .B`, are ignored. As in current Go, `and` and
+/// `or` short-circuit, and a missing value can be compared.
 #pragma once
 
 #include <string>
@@ -19,8 +19,8 @@ namespace skidpad::catalog::go_template {
 inline constexpr std::size_t steps_max = 100'000;
 inline constexpr std::size_t bytes_max = 4 << 20;
 
+/// Fails with `invalid` and "line 12: ..."
 /// @param data  what `.` and `$` are
-/// invalid, with "line 12: ..."
 runtime::Result<std::string> render(std::string_view text, Value data);
 
 }  // namespace skidpad::catalog::go_template

@@ -12,7 +12,7 @@ constexpr std::string_view blanks = " \t\r\n";
 
 bool is_blank(char c) { return blanks.find(c) != std::string_view::npos; }
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
-/// Bytes of other letters than those of ASCII count as letters.
+/// All non-ASCII bytes count as letters.
 bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || static_cast<unsigned char>(c) >= 0x80; }
 bool is_word(char c) { return is_letter(c) || is_digit(c); }
 
@@ -69,7 +69,7 @@ class Lexer {
     }
   }
 
-  /// At blanks and "-}}".
+  /// Whether whitespace and "-}}" come next.
   bool closes_with_trim() const {
     const std::size_t content = text_.find_first_not_of(blanks, at_);
     return content != text_.npos && content > at_ && text_.substr(content).starts_with("-}}");
@@ -159,7 +159,7 @@ class Lexer {
     advance_to(at + 1);
   }
 
-  /// What stands behind a backslash; the place of its last character.
+  /// Reads the escape sequence after a backslash. Returns the position of its last character.
   std::size_t read_escaped(std::size_t at, std::string& content) const {
     constexpr std::string_view letters = "abfnrtv\\'\"", meant = "\a\b\f\n\r\t\v\\'\"";
     const char c = at < text_.size() ? text_[at] : ' ';

@@ -1,5 +1,5 @@
 /// @file lexer.hpp
-/// Cuts a Go template into texts and the tokens of its actions; what `{{-` and `-}}` trim is gone already, and so are comments.
+/// Splits a Go template into texts and the tokens of its actions. Drops comments, and the whitespace that `{{-` and `-}}` trim.
 #pragma once
 
 #include <string>
@@ -24,7 +24,7 @@ struct Token {
   };
   Kind kind = Kind::text;
   std::size_t line = 1;
-  bool after_space = false;  ///< a field belongs to what stands right before it
+  bool after_space = false;  ///< without a space, a field belongs to the previous token
   std::string text;
   Value constant;
 };

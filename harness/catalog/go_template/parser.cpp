@@ -7,7 +7,7 @@
 namespace skidpad::catalog::go_template {
 namespace {
 
-/// Of actions within actions, and of parentheses.
+/// The maximum nesting of actions and of parentheses.
 constexpr std::size_t depth_max = 100;
 
 class Parser {
@@ -22,7 +22,7 @@ class Parser {
  private:
   using Ends = std::set<std::string_view>;
 
-  /// Up to an action that begins with one of `ends`, which is left to the caller: behind its {{.
+  /// Parses up to an action that begins with one of `ends`. Stops after its {{, and leaves the rest to the caller.
   std::vector<Node> parse_nodes(const Ends& ends, std::size_t depth) {
     if (depth > depth_max) throw Mistake{line(), "has more than " + std::to_string(depth_max) + " actions within each other"};
     const std::size_t opened = opened_;
@@ -84,7 +84,7 @@ class Parser {
     nodes.push_back(std::move(node));
   }
 
-  /// Behind the word, to the end of the action's {{end}}.
+  /// Parses from after the keyword to the end of the action's {{end}}.
   void parse_branches(Node& node, const std::string& first, std::size_t depth) {
     node.pipeline = parse_pipeline(depth, first == "range");
     expect_close();
@@ -218,7 +218,7 @@ class Parser {
 
   std::vector<Token> tokens_;
   std::size_t at_ = 0;
-  std::size_t opened_ = 1;  ///< the last {{if}} and the like
+  std::size_t opened_ = 1;  ///< the line of the last {{if}} or similar action
   std::string opened_word_;
   Syntax syntax_;
 };

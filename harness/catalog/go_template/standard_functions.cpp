@@ -1,4 +1,4 @@
-// The functions of text/template itself. `and` and `or` are the execution's: they do not evaluate all of their arguments.
+// The built-in functions of text/template. `and` and `or` are in execution.cpp, because they do not evaluate all of their arguments.
 #include <algorithm>
 #include <array>
 
@@ -19,7 +19,7 @@ std::string print(const Arguments& arguments, bool always_spaces) {
   return text;
 }
 
-/// As Go compares: numbers of one kind, texts and truths; whatever is not there equals only what is not there either.
+/// Compares as Go does: numbers of one kind, strings and booleans. A missing value equals only another missing value.
 bool are_equal(const Arguments& arguments, const Value& one, const Value& other) {
   if (one.is_nothing() || other.is_nothing()) return one.is_nothing() && other.is_nothing();
   if (one.list() != nullptr || other.list() != nullptr || one.map() != nullptr || other.map() != nullptr) {

@@ -1,5 +1,5 @@
 /// @file syntax.hpp
-/// A Go template taken apart: what the parser makes of the text, and the execution walks through.
+/// The syntax tree of a Go template, which the parser builds and the execution walks.
 #pragma once
 
 #include <map>
@@ -37,7 +37,7 @@ struct Command {
 
 struct Pipeline {
   std::size_t line = 1;
-  std::vector<std::string> variables;  ///< that it sets, with their $
+  std::vector<std::string> variables;  ///< the variables that it sets, with their $
   bool declares = true;                ///< `:=`, not `=`
   std::vector<Command> commands;
 };
@@ -53,8 +53,8 @@ struct Node {
   };
   Kind kind = Kind::text;
   std::size_t line = 1;
-  std::string text;      ///< or the name of the template that is called
-  Pipeline pipeline;     ///< without commands where there is none
+  std::string text;      ///< the text, or the name of the called template
+  Pipeline pipeline;     ///< has no commands if the node has no pipeline
   std::vector<Node> body;
   std::vector<Node> otherwise;
 };

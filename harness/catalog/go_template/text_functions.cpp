@@ -29,7 +29,7 @@ std::string replaced_all(std::string_view text, std::string_view old, std::strin
   return result.append(text);
 }
 
-/// Each letter by the one before it, at first a space.
+/// Maps each character with change(previous, current). The first character's predecessor is a space.
 template <class Change>
 std::string changed(std::string text, Change change) {
   char before = ' ';
@@ -66,7 +66,7 @@ std::string part(const Arguments& arguments) {
   return text.substr(static_cast<std::size_t>(begin), static_cast<std::size_t>(end - begin));
 }
 
-/// Of goutils: at most `width` bytes, "..." where something is left out.
+/// As in goutils: at most `width` bytes, with "..." where something is left out.
 std::string abbreviated(const std::string& text, std::int64_t offset, std::int64_t width) {
   const auto size = static_cast<std::int64_t>(text.size());
   if (size <= width) return text;
@@ -167,7 +167,7 @@ Value of_text(const Arguments& arguments, Work work) {
   arguments.expect(1, 1);
   return Value(work(arguments.text(0)));
 }
-/// A function of two.
+/// A function of two texts.
 template <class Work>
 Value of_texts(const Arguments& arguments, Work work) {
   arguments.expect(2, 2);

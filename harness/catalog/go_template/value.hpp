@@ -1,7 +1,7 @@
 /// @file value.hpp
-/// The values that a Go template works on: those of Go that templates of a catalog can come across.
-/// Integers remember whether Go would hold them as int or int64, and lists and maps their type, since functions refuse other types than
-/// theirs.
+/// The values that a Go template works on, limited to the Go types that occur in a catalog's templates.
+/// Integers remember whether Go would hold them as int or int64, and lists and maps remember their type, because functions refuse arguments
+/// of other types.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ namespace skidpad::catalog::go_template {
 struct List;
 struct Map;
 
-/// What a template does wrong, and where: leaves parser and execution, and is caught where they are called.
+/// An error in a template, with its line. The parser and the execution throw it, and their caller catches it.
 struct Mistake {
   std::size_t line = 1;  ///< 0: not known yet
   std::string what;
@@ -29,7 +29,7 @@ struct Integer {
 
 class Value {
  public:
-  /// Of a key that is not there.
+  /// The value of a missing key.
   Value() = default;
   Value(bool truth) : content_(truth) {}
   Value(Integer number) : content_(number) {}
@@ -47,7 +47,7 @@ class Value {
   /// Shared by all copies: a template can change a dict.
   Map* map() const;
   bool is_nothing() const { return std::holds_alternative<std::monostate>(content_); }
-  /// Neither false, 0, empty nor nothing.
+  /// True unless the value is false, 0, empty or missing.
   bool is_true() const;
   /// As fmt prints it with %v.
   std::string text() const;
@@ -66,7 +66,7 @@ struct List {
 struct Map {
   std::string type = "map[string]interface {}";
   std::map<std::string, Value> entries;
-  bool is_struct = false;  ///< another field than these is a mistake
+  bool is_struct = false;  ///< accessing any other field is an error
 };
 
 inline Value int_value(std::int64_t number) { return Value(Integer{number, false}); }

@@ -1,5 +1,5 @@
-// What a run costs a cluster of 100 nodes that was there before, while it only looks on: time to adopt it, its requests to the
-// API, its memory, and how long a change takes from the request that makes it into the run's record. Needs root.
+// Measures what a run costs an existing cluster of 100 nodes while the run only observes it: the time to adopt the cluster, the run's API
+// requests and memory, and the delay from a request that changes an object until the run records the change. Needs root.
 #include <benchmark/benchmark.h>
 
 #include <csignal>
@@ -37,17 +37,17 @@ deadline: "2m"
 )";
 
 struct RequestCounts {
-  double of_administrators = 0;  ///< the run is the only one, but for this program's looks at the counters
+  double of_administrators = 0;  ///< all from the run, except for this program's reads of the counters
   double of_others = 0;
 };
 
-/// As the API servers count them.
+/// Reads request counts from the API servers' metrics.
 class Requests {
  public:
   Requests(std::string state_directory, client::Kubeconfig admin)
       : state_directory_(std::move(state_directory)), admin_(std::move(admin)) {}
 
-  /// In a thread of its own: who enters the cluster's network cannot leave it.
+  /// Uses a separate thread, because a thread that enters the cluster's network cannot leave it.
   RequestCounts since_last_asked() {
     const auto inside = [this] {
       const auto driver = std::move(driver::process::ProcessDriver::join(state_directory_).value());
@@ -82,12 +82,12 @@ class Requests {
   RequestCounts so_far_;
 };
 
-/// The record of a run that goes on.
+/// Follows the record of a run that is still in progress.
 class Trace {
  public:
   Trace(runtime::Runtime& runtime, fs::path file) : runtime_(runtime), file_(std::move(file)) {}
 
-  /// Until a further line has both.
+  /// Waits for a new line that contains both strings.
   Task<void> wait_for(std::string one, std::string other) {
     for (const Instant due = runtime_.now() + 1min; runtime_.now() < due;) {
       std::ifstream stream(file_);
@@ -107,7 +107,7 @@ class Trace {
   std::streamoff read_ = 0;
 };
 
-/// The median, of nodes that are cordoned.
+/// Cordons several nodes, and returns the median time until the run records the change.
 Task<Duration> time_to_see_a_change(client::KubernetesClient& api, Trace& trace) {
   std::vector<Duration> times;
   for (std::size_t worker = 1; worker <= changes; ++worker) {

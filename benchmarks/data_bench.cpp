@@ -1,4 +1,4 @@
-// The key `data`: how long a verdict takes, what long-lived clients cost, and how a long history is judged.
+// Measures the scenario key `data`: the time to a verdict, the cost of long-lived clients, and the judging of a long history.
 #include <benchmark/benchmark.h>
 #include <sys/resource.h>
 

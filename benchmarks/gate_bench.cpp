@@ -1,4 +1,5 @@
-// The verdict on a template that rests on 1,000 runs: derived for the first time, and verified by someone who has judged these runs before.
+// Measures a template's verdict that is based on 1,000 runs: deriving it for the first time, and verifying it when these runs have been
+// judged before.
 #include <benchmark/benchmark.h>
 #include <unistd.h>
 
@@ -25,7 +26,7 @@ void write(const fs::path& file, const std::string& text) {
   std::ofstream(file, std::ios::binary) << text;
 }
 
-/// With the first place changed where `what` stands.
+/// Replaces the first occurrence of `what`.
 std::string replaced(std::string text, const std::string& what, const std::string& with) {
   const std::size_t at = text.find(what);
   return at == std::string::npos ? text : text.replace(at, what.size(), with);
@@ -40,7 +41,7 @@ class Quiet {
   std::streambuf* before_ = std::cout.rdbuf(nowhere_.rdbuf());
 };
 
-/// One simulated node loss, and copies of it that differ as runs of other seeds do.
+/// Simulates one node loss, then makes copies of the run that differ as runs with other seeds would.
 void make_results(const cli::Installation& installation, const fs::path& folder) {
   cli::RunCommand command;
   command.driver = scenario::DriverName::sim;

@@ -18,7 +18,7 @@ using namespace std::chrono_literals;
 using runtime::Result;
 using runtime::Task;
 
-/// With the settings of Rancher's templates.
+/// Uses the settings of Rancher's templates.
 std::string hang_scenario(runtime::Duration at) {
   return R"(topology: {type: overlapping-planes, etcd: 1, control_plane: 1, workers: 3}
 install: [{wait: false, object: {apiVersion: skidpad.dev/v1, kind: HealthCheck, metadata: {name: web},

@@ -53,7 +53,7 @@ void install_200_objects(benchmark::State& state) {
 }
 BENCHMARK(install_200_objects)->UseManualTime()->Iterations(3)->Unit(benchmark::kMillisecond);
 
-/// With a definition of a megabyte, as operators have.
+/// Uses a CRD of one megabyte, as operators have.
 void stored_against_fresh(benchmark::State& state) {
   const ScenarioRun run("stored", scenario);
   const std::string fields = numbered("NAME: {type: string, description: " + std::string(200, 'a') + "},\n  ", 4000);

@@ -1,6 +1,8 @@
-// What a night costs beside its runs. Overhead: a run that does not apply to the simulator ends at once, so all that is left of its time is
-// the matrix's, judging and reports included. Merge: two parts with 5,000 results each, as text, without run directories. Page: the report
-// of a night with 1,000 runs, in a browser.
+// Measures what a night costs in addition to its runs.
+// Overhead: a run that does not apply to the simulator ends at once, so its remaining time is the matrix's own work, including judging and
+// reports.
+// Merge: two parts with 5,000 results each, as text, without run directories.
+// Page: the report of a night with 1,000 runs, in a browser.
 #include <benchmark/benchmark.h>
 #include <fcntl.h>
 #include <sys/resource.h>
@@ -22,7 +24,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A folder, and nothing on standard output meanwhile: the benchmark's own report goes there.
+/// A temporary folder. Also silences standard output while it exists, because the benchmark's own report goes there.
 class Workplace {
  public:
   Workplace() : output_(::dup(1)) {
@@ -46,7 +48,7 @@ class Workplace {
   std::string path_;
 };
 
-/// Of this process and of its runs: what a cell costs however busy the machine is.
+/// CPU time of this process and its runs. It measures the cost of a cell regardless of how busy the machine is.
 double processor_seconds() {
   double seconds = 0;
   for (const int who : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
@@ -111,7 +113,7 @@ void merge_of_10000(benchmark::State& state) {
 }
 BENCHMARK(merge_of_10000)->Iterations(3)->UseRealTime()->Unit(benchmark::kMillisecond);
 
-/// The first of these programs that there is; "" if none is.
+/// The first of these browsers that is installed; "" if none is.
 std::string find_browser() {
   const char* folders = std::getenv("PATH");
   std::istringstream path(folders == nullptr ? "" : folders);
@@ -133,7 +135,7 @@ std::string output_of(const std::string& command) {
   return text;
 }
 
-/// The page itself writes down when it was there and answered, counted from the moment at which the browser began to load it.
+/// The page itself records when it had loaded and responded, measured from when the browser began to load it.
 void page_of_1000(benchmark::State& state) {
   const std::string browser = find_browser();
   if (browser.empty()) return state.SkipWithError("not measured: no browser; mend: apt-get install chromium");

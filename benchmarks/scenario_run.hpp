@@ -20,9 +20,9 @@ class ScenarioRun {
   ScenarioRun& operator=(const ScenarioRun&) = delete;
   ~ScenarioRun() { std::filesystem::remove_all(folder_); }
 
-  /// Where it is recorded, until the next one.
+  /// The run directory. The next run replaces it.
   std::filesystem::path record() const { return folder_ / "run"; }
-  /// Its result.json; null if it did not pass.
+  /// Runs the scenario and returns its result.json; null if it did not pass.
   Json run(const std::string& flag = "--seed=1") const {
     std::filesystem::remove_all(record());
     if (run_skidpad({"run", file_.string(), "--driver=process", flag, "--out=" + record().string()}) != 0) return {};

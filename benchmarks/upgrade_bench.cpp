@@ -1,6 +1,6 @@
-// A control plane that hosts itself goes to the next minor version of Kubernetes: 3 API servers, 2 controller-managers, 2 schedulers and 5
-// nodes. Beside it, what the timers alone ask for: each API server has to be Ready for a while before the next one is exchanged. In one
-// step: to prove a release takes as long as one wants it to.
+// Upgrades a self-hosted control plane to the next minor version of Kubernetes: 3 API servers, 2 controller-managers, 2 schedulers and 5
+// nodes. Compares the time with the floor that the timers set: each API server must be Ready for a while before the next one is replaced.
+// The upgrade has one stage, without a proving time, because that time is freely configurable.
 #include <benchmark/benchmark.h>
 
 #include "benchmarks/scenario_run.hpp"

@@ -1,5 +1,5 @@
-// What many files would instantiate for themselves: the precompiled header does it for them, and its object file has the code. Measured: a
-// file that writes much JSON compiles in two thirds of the time. Nothing calls this.
+// Instantiates templates that many files would otherwise each instantiate. The precompiled header does it once, and its object file holds
+// the code. Measured: a file that writes much JSON compiles in two thirds of the time. Nothing calls these functions.
 #pragma once
 #include "harness/runtime/runtime.hpp"
 
@@ -8,7 +8,7 @@ namespace skidpad::common_templates {
 using runtime::Result;
 using runtime::Task;
 
-/// A string literal of each length is a type of its own to the JSON library.
+/// To the JSON library, each length of string literal is a different type.
 template <std::size_t length>
 void use_literal(Json& json, const char (&text)[length]) {
   json = Json{{text, text}};
@@ -29,7 +29,7 @@ void use_value(Json& json, Value&& value) {
   json = std::forward<Value>(value);
   json.push_back(std::forward<Value>(value));
 }
-/// As a variable, as a constant, and as a value that is made on the spot.
+/// Uses the value as a variable, as a constant, and as a temporary.
 template <class Value>
 void use_values_of(Json& json, Value& value) {
   use_value(json, value);

@@ -8,7 +8,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Until the end of one direction. A broken one breaks both; a closed one leaves the other open.
+/// Copies one direction until it ends. An error closes both directions; a clean close leaves the other one open.
 Task<void> copy(Connection& from, Connection& to) {
   for (;;) {
     auto bytes = co_await from.read_some();
@@ -28,7 +28,7 @@ Task<void> copy(Connection& from, Connection& to) {
 
 Task<void> Bridge::run() {
   for (;;) {
-    (void)runtime_.network().add_local_address(former_.address);  // listening tells whether it is there
+    (void)runtime_.network().add_local_address(former_.address);  // if this fails, listen() reports it
     runtime::ListenOptions listen;
     listen.at = former_;
     auto listener = runtime_.network().listen(std::move(listen));

@@ -1,7 +1,7 @@
 /// @file bridge.hpp
-/// Takes connections to an address at which nobody is any more to where he is now.
-/// Promise: bytes in order, both directions on their own; nothing of them is read. The address is this machine's own while the bridge
-/// stands.
+/// Forwards connections from a machine's former address to its current one.
+/// Promise: bytes are forwarded in order and are not inspected. The two directions are independent. This machine holds the former address
+/// while the bridge runs.
 #pragma once
 
 #include <memory>
@@ -12,12 +12,12 @@ namespace skidpad::controllers::bootstrapper {
 
 class Bridge {
  public:
-  /// @param former  address and port that others still ask for
+  /// @param former  the old address and port, which others still connect to
   Bridge(runtime::Runtime& runtime, runtime::Endpoint former, std::string now)
       : runtime_(runtime), former_(std::move(former)), now_(std::move(now)), sessions_(runtime.stop()) {}
-  /// New connections lead there from now on.
+  /// Sets the address to which new connections are forwarded.
   void lead_to(std::string now) { now_ = std::move(now); }
-  /// Until stopped. A port that is taken is tried again.
+  /// Runs until stopped. Retries if the port is in use.
   runtime::Task<void> run();
 
  private:

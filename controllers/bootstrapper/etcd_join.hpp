@@ -10,7 +10,7 @@ namespace skidpad::controllers::bootstrapper {
 
 struct EtcdJoin {
   std::string directory = "/etc/kubernetes";
-  std::string manifest;  ///< path of etcd's static pod, outside the kubelet's folder; its --initial-cluster says whom to ask
+  std::string manifest;  ///< path of etcd's static pod, outside the kubelet's folder; its --initial-cluster lists the members to contact
 };
 
 /// Keeps trying until the member votes; fails only for bad input.

@@ -21,7 +21,7 @@ constexpr std::uint16_t etcd_client_port = 2379;
 
 bool is_digit(char letter) { return letter >= '0' && letter <= '9'; }
 
-/// Paths and texts.
+/// Pairs of path and content.
 using Manifests = std::vector<std::pair<std::string, std::string>>;
 
 Result<Manifests> manifests_in(runtime::Disk& disk, const std::string& directory) {
@@ -41,7 +41,7 @@ Result<Manifests> manifests_in(runtime::Disk& disk, const std::string& directory
   return manifests;
 }
 
-/// What etcd's manifest on this machine says, by flag; empty without one.
+/// The flags in this machine's etcd manifest; empty if there is no such manifest.
 std::map<std::string, std::string> etcd_flags_in(const Manifests& manifests) {
   for (const auto& [path, text] : manifests) {
     if (text.find("--initial-advertise-peer-urls") == std::string::npos) continue;
@@ -53,7 +53,7 @@ std::map<std::string, std::string> etcd_flags_in(const Manifests& manifests) {
   return {};
 }
 
-/// All members, by "a=https://10.0.0.1:2380,b=...".
+/// Parses the members from "a=https://10.0.0.1:2380,b=...".
 std::vector<runtime::Endpoint> members_in(const std::string& initial_cluster) {
   std::vector<runtime::Endpoint> members;
   for (std::size_t at = 0; at < initial_cluster.size();) {
@@ -95,7 +95,7 @@ bool replace_address(std::string& text, const std::string& from, const std::stri
 Result<std::set<std::string>> addresses_to_bridge(runtime::Disk& disk, const std::string& directory, const MovedAddresses& moved) {
   TRY(const Manifests manifests, manifests_in(disk, directory));
   std::set<std::string> machines, addresses;
-  // Its own manifests may have been changed already, while pods from the API know its member of etcd as it was.
+  // This machine's manifests may be updated already, while pods from the API still use the old address of its etcd member.
   if (auto flags = etcd_flags_in(manifests); !flags.empty()) machines.insert(host_of(flags["initial-advertise-peer-urls"]));
   for (const auto& [before, now] : moved) {
     if (is_named(manifests, before)) machines.insert(now);

@@ -18,10 +18,10 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr std::uint16_t etcd_ports[] = {2379, 2380};
-constexpr Duration boot_time = 2min;             ///< in which all machines of a cluster come back after a power cut
+constexpr Duration boot_time = 2min;             ///< all machines of a cluster are back within this time after a power cut
 constexpr Duration look_interval_booting = 2s;
 constexpr Duration ask_interval_max = 1min;
-constexpr Duration retry_interval = 5s;          ///< after trouble with the disk: the machine may not serve meanwhile
+constexpr Duration retry_interval = 5s;          ///< after a disk error; the machine may be unable to serve until the retry
 
 class Upkeep {
  public:
@@ -40,7 +40,7 @@ class Upkeep {
     runtime::Instant next_renewal = runtime_.now();
     std::string told;
     for (bool moved = false;;) {
-      // First of all, with no question asked: what starts beside us reads its certificates now.
+      // Renew before asking the provider: the programs that start alongside this one read their certificates now.
       if (moved || runtime_.now() >= next_renewal) {
         const Result<void> done = renew();
         const std::string problem = done ? "" : done.error().message;
@@ -62,7 +62,7 @@ class Upkeep {
   }
 
  private:
-  /// Whether that is news.
+  /// Asks the provider for the changed addresses. Returns whether they differ from the known ones.
   Task<bool> ask_who_moved() {
     if (options_.provider.empty()) co_return false;
     auto server = client::machines::provider_options(runtime_, options_.provider, "");
@@ -85,7 +85,7 @@ class Upkeep {
         TRY(build_bridges(moved));
       }
       const auto changed = serve_at(runtime_.disk(), options_.directory, runtime_.network().own_address(), moved);
-      if (!changed || !changed.value().empty()) etcd_knows_ = false;  // after an error some may have changed
+      if (!changed || !changed.value().empty()) etcd_knows_ = false;  // some manifests may have changed despite an error
       if (!changed) return changed.error();
       for (const std::string& path : changed.value()) runtime_.log().info("address_changed", {{"file", path}});
     }
@@ -114,9 +114,9 @@ class Upkeep {
 
   runtime::Runtime& runtime_;
   MachineUpkeep options_;
-  bool etcd_knows_;  ///< the address that its manifest on this machine has
+  bool etcd_knows_;  ///< whether etcd knows the address in this machine's etcd manifest
   std::map<Endpoint, std::unique_ptr<Bridge>> bridges_;
-  runtime::TaskGroup bridging_;  ///< last: it ends before what it uses
+  runtime::TaskGroup bridging_;  ///< declared last, so that it is destroyed before what it uses
 };
 
 }  // namespace

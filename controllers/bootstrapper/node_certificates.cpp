@@ -24,7 +24,7 @@ struct Kept {
   CertificateFacts facts;
 };
 
-/// @param unread  gets an error of the disk, which keeps nothing else from being found
+/// @param unread  receives a disk error; the search continues after it
 void collect(runtime::Disk& disk, runtime::Pki& pki, const std::string& directory, int depth, std::vector<Kept>& found,
              std::optional<runtime::Error>& unread) {
   const auto noted = [&unread](auto read) {
@@ -63,7 +63,7 @@ enum class Plane {
   front_proxy
 };
 
-/// By the names of file and folder.
+/// Decides by the names of the file and its folder.
 Plane plane_of(const std::string& path) {
   const std::string folder = runtime::parent_path(path);
   const std::string last_two = path.substr(runtime::parent_path(folder).size());
@@ -71,7 +71,7 @@ Plane plane_of(const std::string& path) {
   return last_two.find("front-proxy") != std::string::npos ? Plane::front_proxy : Plane::cluster;
 }
 
-/// Addresses that belong into the certificate since machines have moved.
+/// The new addresses of moved machines that the certificate still lacks.
 std::vector<std::string> missing_addresses(const std::vector<std::string>& all, const std::map<std::string, std::string>& moved) {
   const auto has = [](const std::vector<std::string>& list, const std::string& address) {
     return std::find(list.begin(), list.end(), address) != list.end();
@@ -111,7 +111,7 @@ Result<CertificateLook> renew_node_certificates(runtime::Disk& disk, runtime::Pk
     }
     TRY(const KeyPair signer, runtime::signing_authority(pki, authority->pair, now));
     runtime::CertificateSpec spec = runtime::for_another_term(kept.facts, options.lifetime);
-    spec.client = true;  // etcd's members ask each other with the certificate they serve with
+    spec.client = true;  // etcd's members use their serving certificate as a client certificate too
     spec.ip_addresses.insert(spec.ip_addresses.end(), missing.begin(), missing.end());
     TRY(const KeyPair renewed, pki.issue(signer, spec));
     TRY(write(disk, kept, renewed));

@@ -1,10 +1,10 @@
 /// @file node_certificates.hpp
-/// A machine that was off until its certificates ran out can ask nobody for new ones. What lies on its disk with the key of its authority
-/// is issued again there, for the same names. Which authority that is, names tell as kubeadm gives them: etcd/peer and
-/// apiserver-etcd-client are etcd's, front-proxy-client is the front proxy's, the rest the cluster's. Promise: a file is replaced whole, a
-/// key before its certificate. Whose authority's key is not there is left alone, and named once it has run out. A kubelet's own certificate
-/// is left to the kubelet until it has run out. Limit: programs must read their files again. Those of Kubernetes and etcd do, save for what
-/// lies within a kubeconfig.
+/// Renews certificates locally: a machine that was off until its certificates expired cannot request new ones. A certificate is reissued
+/// for the same names if its CA's key is on the disk. kubeadm's file names determine the CA: etcd's for etcd/peer and
+/// apiserver-etcd-client, the front proxy's for front-proxy-client, and the cluster's for the rest.
+/// Promise: each file is replaced atomically, a key before its certificate. A certificate whose CA key is missing is left alone, and is
+/// reported once it has expired. A kubelet's own certificate is left to the kubelet until it has expired.
+/// Limit: programs must reload their files. Kubernetes and etcd do, except for certificates embedded in a kubeconfig.
 #pragma once
 
 #include <map>
@@ -16,18 +16,18 @@ namespace skidpad::controllers::bootstrapper {
 using runtime::Duration;
 
 struct NodeCertificates {
-  /// Looked through with all that is below them: NAME.crt with NAME.key, authorities among them, and NAME.pem with both.
+  /// Searched recursively for NAME.crt with NAME.key (including CAs), and for NAME.pem that holds both.
   std::vector<std::string> directories = {"/etc/kubernetes/pki", "/etc/kubernetes/checkpoint-secrets", "/var/lib/kubelet/pki"};
   Duration lifetime = std::chrono::hours(24 * 365);
-  bool only_run_out = false;  ///< others renew them in time
-  /// Where machines are now, by their addresses before: a certificate for one of those is issued for both.
+  bool only_run_out = false;  ///< only expired ones; something else renews the rest in time
+  /// Maps former addresses to current ones. A certificate for a former address is reissued for both.
   std::map<std::string, std::string> moved{};
 };
 
 struct CertificateLook {
   std::vector<std::string> renewed;  ///< files
-  std::vector<std::string> lost;  ///< that have run out, without an authority here
-  std::optional<runtime::Error> unread;  ///< of a file or directory that was passed over
+  std::vector<std::string> lost;  ///< expired certificates whose CA key is not on this machine
+  std::optional<runtime::Error> unread;  ///< the error for a file or directory that was skipped
 };
 
 /// Errors: io, a file that cannot be written.

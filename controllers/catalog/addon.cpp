@@ -12,7 +12,7 @@ namespace {
 
 using cluster::access_rule;
 
-/// For copies of catalogs that are elsewhere.
+/// Holds local copies of remote catalogs.
 constexpr char directory[] = "/var/lib/skidpad-catalog";
 
 /// Only a cluster that was made from a template lets the controller change anything but the ClusterVersion.

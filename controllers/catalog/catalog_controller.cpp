@@ -116,7 +116,7 @@ class CatalogController {
       dirty_.reset();
       auto done = co_await run_reconcile(runtime_, host_.metrics(), "cluster", pass());
       note("cluster", done);
-      co_await runtime_.sleep_for(settings_.poll_interval / 10);  // whatever wakes us, the API servers have more to do than to answer us
+      co_await runtime_.sleep_for(settings_.poll_interval / 10);  // limits the load on the API servers, however often the loop is woken
       if (done) backoff.reset();
       const Duration wait = done ? settings_.poll_interval / (is_rolling_ ? 4 : 1) : backoff.next(runtime_.random());
       (void)co_await dirty_.wait_for(runtime_, wait);
@@ -124,7 +124,7 @@ class CatalogController {
   }
 
   void note(const char* what, const Result<void>& result) {
-    // A rollout writes objects whose status keeps changing.
+    // Conflicts are expected during a rollout: it writes objects whose status keeps changing.
     const char* const failure = !result && rollout_ && result.error().code == ErrorCode::conflict ? "conflict" : "error";
     host_.metrics().count(reconcile_total, {{"controller", what}, {"result", result ? "ok" : failure}});
     if (result || result.error().code == ErrorCode::conflict) return;
@@ -148,7 +148,7 @@ class CatalogController {
     if (version) seen.cluster = cluster_view_of(version.value());
     for (const auto& [release, told] : releases) seen.releases.insert(release);
     seen.now = runtime_.wall_now();
-    // What is decided points into the catalog, which may be replaced meanwhile.
+    // Keep the catalog alive: the decision points into it, and it may be replaced meanwhile.
     const std::shared_ptr<const templates::Catalog> catalog = find_source(seen);
     CO_TRY(co_await announce_new_releases(seen, std::move(releases)));
     if (rollout_) {
@@ -185,7 +185,7 @@ class CatalogController {
     return catalog;
   }
 
-  /// The definitions, and the objects where they are missing.
+  /// Creates the CRDs, and the objects if they are missing.
   Task<Result<void>> set_up() {
     for (Json& definition : custom_resource_definitions()) {
       auto defined = co_await client_.create(client::types::custom_resource_definitions, std::move(definition));
@@ -216,7 +216,7 @@ class CatalogController {
     co_return success();
   }
 
-  /// Those that the version operator can take the cluster to.
+  /// The releases to which the version operator can upgrade the cluster.
   Task<Result<Releases>> read_releases() {
     client::ListOptions offered;
     offered.namespace_name = "kube-system";
@@ -231,7 +231,7 @@ class CatalogController {
     co_return releases;
   }
 
-  /// First the memory, then the deed: whoever leads next goes on from there.
+  /// Saves the status before the decision is carried out, so that the next leader can continue from it.
   Task<Result<Json>> save(Json object, Decision decision) {
     Json status = to_json(decision.status);
     if (status == runtime::find(object, {"status"})) co_return object;
@@ -239,7 +239,7 @@ class CatalogController {
     co_return co_await client_.update_status(types::cluster_templates, std::move(object));
   }
 
-  /// That what was published since the cluster was made is offered, too.
+  /// Announces releases that were published after the cluster was created, so that they are offered too.
   Task<Result<void>> announce_new_releases(Observation& seen, Releases known) {
     if (seen.source == nullptr || settings_.new_releases_from.empty()) co_return success();
     for (const templates::TemplateVersion& version : seen.source->versions) {
@@ -275,7 +275,7 @@ class CatalogController {
 
   Task<Result<void>> carry_out(Decision decision, std::string resource_version) {
     if (!decision.spec_patch.is_null()) {
-      decision.spec_patch["metadata"]["resourceVersion"] = resource_version;  // or what the owner has written meanwhile would be lost
+      decision.spec_patch["metadata"]["resourceVersion"] = resource_version;  // do not overwrite the administrator's edits
       auto patched =
           co_await client_.patch(types::cluster_templates, "", object_name, client::PatchType::merge, std::move(decision.spec_patch));
       if (!patched) co_return patched.error();

@@ -1,7 +1,7 @@
 /// @file catalog_controller.hpp
-/// The program catalog: follows catalogs of cluster templates, tells the cluster's owner which versions can be taken, and has the version
-/// operator take the cluster to the one that is.
-/// Promise: a cluster is never sent to a version that it is not offered; while a catalog is away, its last good state counts.
+/// The program catalog: follows catalogs of cluster templates, shows the administrator which versions are on offer, and has the version
+/// operator upgrade the cluster to the chosen one.
+/// Promise: a cluster is never sent to a version that it is not offered. While a catalog is unreachable, its last good state is used.
 #pragma once
 
 #include "harness/runtime/runtime.hpp"

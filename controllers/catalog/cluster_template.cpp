@@ -36,7 +36,7 @@ std::vector<std::string> texts_at(const Json& json, std::string_view key) {
   return texts;
 }
 
-/// {start: "02:00", duration: 4h}, as the schema has checked it.
+/// Parses {start: "02:00", duration: 4h}, which the schema has already validated.
 std::optional<Window> window_of(const Json& json) {
   const std::string start = text_at(json, {"start"});
   if (start.size() != 5) return std::nullopt;

@@ -1,6 +1,6 @@
 /// @file cluster_template.hpp
-/// What users write of catalogs and of the template that their cluster follows, and what they are told in turn.
-/// Promise: what is read from a status is what was written into one; unknown fields of a spec are the schema's business.
+/// The specs that users write for catalogs and for their cluster's template, and the statuses that they get back.
+/// Promise: a status reads back as it was written. Unknown fields of a spec are left to the schema.
 #pragma once
 
 #include <optional>
@@ -23,10 +23,10 @@ using runtime::WallTime;
 namespace types {
 inline const client::ResourceType catalogs{"skidpad.dev", "v1", "catalogs", "Catalog", client::Scope::cluster};
 inline const client::ResourceType cluster_templates{"skidpad.dev", "v1", "clustertemplates", "ClusterTemplate", client::Scope::cluster};
-/// The version operator's.
+/// The version operator's resource.
 inline const client::ResourceType cluster_versions{"skidpad.dev", "v1", "clusterversions", "ClusterVersion", client::Scope::cluster};
 }  // namespace types
-/// The one ClusterTemplate of a cluster, and the Catalog that the controller's own flags name.
+/// The name of a cluster's only ClusterTemplate, and of the Catalog that the controller's own flags describe.
 inline constexpr char object_name[] = "cluster";
 inline constexpr char own_catalog_name[] = "default";
 inline constexpr char cluster_version_name[] = "version";
@@ -38,12 +38,12 @@ struct CatalogSpec {
   std::string branch;
   Duration poll_interval = std::chrono::hours(1);
   bool needs_verdict = false;
-  std::vector<std::string> keys;  ///< of the gate, in PEM
+  std::vector<std::string> keys;  ///< the gate's keys, in PEM
   friend bool operator==(const CatalogSpec&, const CatalogSpec&) = default;
 };
 CatalogSpec catalog_spec_of(const Json& object);
 
-/// What the owner does with an upgrade, as Rancher 1.x has it.
+/// What the administrator can do with an upgrade, as in Rancher 1.x.
 enum class Action {
   none,
   cancel,
@@ -53,8 +53,8 @@ enum class Action {
 
 struct Wish {
   std::string catalog;          ///< "": the only one
-  std::string template_name;    ///< "": the only one, or that for Kubernetes
-  std::string version;          ///< to take an offer is to write its version here
+  std::string template_name;    ///< "": the only template, or the one for Kubernetes
+  std::string version;          ///< writing an offered version here accepts the offer
   std::string manager_version;
   templates::Answers answers;
   Action action = Action::none;
@@ -63,7 +63,7 @@ struct Wish {
   std::string generation;  ///< of the spec
   std::string rewritten;   ///< the generation that the controller rewrote last
 };
-/// Written together with the spec, so that a successor can tell a write that was lost from one that the owner has undone.
+/// Written together with the spec, so that the next leader can distinguish a lost write from one that the administrator has undone.
 inline constexpr char rewritten_annotation[] = "skidpad.dev/rewritten-generation";
 Wish wish_of(const Json& object);
 
@@ -89,9 +89,9 @@ struct ShownRefusal {
   friend bool operator==(const ShownRefusal&, const ShownRefusal&) = default;
 };
 
-/// A change of the spec that belongs to a new status. The status is saved first, so the change may still be to do.
+/// A change of the spec that belongs to a new status. The status is saved first, so the change may still be pending.
 struct Rewrite {
-  std::string generation;  ///< of the spec that it is for
+  std::string generation;  ///< of the spec that this change applies to
   std::string from, to;    ///< spec.version
   Action action = Action::none;  ///< to be removed
   friend bool operator==(const Rewrite&, const Rewrite&) = default;
@@ -99,18 +99,18 @@ struct Rewrite {
 
 struct Status {
   State state = State::active;
-  std::string version;                ///< what runs
-  std::string target;                 ///< under way there, or just arrived
-  std::string previous;               ///< the way back; "" once an upgrade is finished
-  bool ordered = false;               ///< the ClusterVersion has said what this state wants
+  std::string version;                ///< the running version
+  std::string target;                 ///< the version being upgraded to, or just reached
+  std::string previous;               ///< the version to roll back to; "" once an upgrade is finished
+  bool ordered = false;               ///< the ClusterVersion has named the release that this state needs
   std::string message;
-  std::vector<std::string> failed;    ///< was taken back here: never taken automatically again
+  std::vector<std::string> failed;    ///< versions rolled back in this cluster; never taken automatically again
   std::vector<ShownOffer> offers;     ///< the newest first
   std::vector<ShownRefusal> refused;  ///< newer versions that are not offered
   std::optional<Rewrite> rewrite;
-  std::optional<RolloutProgress> rollout;  ///< of an upgrade, in a cluster that was made from a template
-  std::optional<RolloutProgress> repair;   ///< of new machines, between upgrades
-  std::vector<std::string> not_taken;      ///< of the template
+  std::optional<RolloutProgress> rollout;  ///< progress of an upgrade, in a cluster that was made from a template
+  std::optional<RolloutProgress> repair;   ///< progress of updating new machines, between upgrades
+  std::vector<std::string> not_taken;      ///< settings of the template that the cluster does not apply
   friend bool operator==(const Status&, const Status&) = default;
 };
 Status status_of(const Json& object);

@@ -25,7 +25,7 @@ std::string release_of(const Observation& seen, const std::string& version) {
   return found == nullptr ? version.substr(0, version.find_first_of("-+")) : found->release();
 }
 
-/// Which version of the template a release stands for: the newest; the release itself where the template has none.
+/// The newest template version with this release; the release itself if the template has none.
 std::string version_for(const Observation& seen, const std::string& release) {
   if (seen.source == nullptr) return release;
   const auto& versions = seen.source->versions;
@@ -80,7 +80,7 @@ void enter(State state, Decision& decision, std::string message) {
   decision.status.rollout.reset();
 }
 
-/// What is left to do of the status' rewrite. A field that the owner has changed since is the owner's.
+/// Plans the rest of the status' pending rewrite. A field that the administrator has changed since then is left alone.
 void go_on_with_rewrite(const Wish& wish, Decision& decision) {
   std::optional<Rewrite>& rewrite = decision.status.rewrite;
   if (rewrite && (wish.rewritten.empty() || wish.rewritten != rewrite->generation)) {
@@ -91,13 +91,13 @@ void go_on_with_rewrite(const Wish& wish, Decision& decision) {
   else decision.spec_patch["metadata"]["annotations"][rewritten_annotation] = rewrite->generation;
 }
 
-/// The owner's field is to name this version, and the action is done.
+/// Rewrites the spec: sets spec.version to this version and clears the action.
 void settle_wish(const Observation& seen, const std::string& version, Decision& decision) {
   decision.status.rewrite = Rewrite{seen.wish.generation, seen.wish.version, version, seen.wish.action};
   go_on_with_rewrite(seen.wish, decision);
 }
 
-/// The offer to take without asking, now; null if there is none.
+/// The offer to accept automatically now; null if there is none.
 const ShownOffer* automatic_offer(const Observation& seen, const Status& status) {
   if (!seen.wish.automatic || (seen.wish.window && !seen.wish.window->contains(seen.now))) return nullptr;
   const auto next = std::find_if(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) {
@@ -106,7 +106,7 @@ const ShownOffer* automatic_offer(const Observation& seen, const Status& status)
   return next == status.offers.end() ? nullptr : &*next;
 }
 
-/// The rollout orders the release itself, when its turn has come. It takes over what was left unfinished.
+/// Starts a rollout, which takes over any unfinished work. The rollout requests the release itself when it reaches that step.
 void set_out_for(const Observation& seen, const std::string& version, Decision& decision) {
   if (!seen.whole) return;
   Status& status = decision.status;
@@ -131,7 +131,7 @@ std::string taken_back_here(const std::string& version) { return version + " was
 
 constexpr std::string_view nothing_to = "there is nothing to ";
 
-/// An action without an upgrade that it could be about.
+/// The message for an action when there is no upgrade to apply it to.
 std::string answer_to(Action action) {
   return std::string(nothing_to) +
          (action == Action::finish   ? "finish"
@@ -149,7 +149,7 @@ void rest(const Observation& seen, Decision& decision) {
     return offer.version == status.failed.back();
   });
   const std::string taken_back = failed_here ? taken_back_here(status.failed.back()) : "";
-  if (!failed_here || !status.message.starts_with(taken_back)) status.message = taken_back;  // which may go on with the reason
+  if (!failed_here || !status.message.starts_with(taken_back)) status.message = taken_back;  // keep an appended reason
   if (!failed_here && status.offers.empty() && !status.refused.empty()) {
     status.message = status.refused.front().version + " is not offered: it " + status.refused.front().why;
   }
@@ -191,7 +191,7 @@ void go_back(const Observation& seen, Decision& decision, const std::string& why
   settle_wish(seen, seen.wish.version == status.target ? status.previous : seen.wish.version, decision);
 }
 
-/// Into `rollout` during an upgrade or a rollback, and into `repair` otherwise.
+/// Records the progress in `rollout` during an upgrade or a rollback, and in `repair` otherwise.
 void note_progress(const WholeView& whole, bool is_at_rest, Decision& decision) {
   Status& status = decision.status;
   status.not_taken = whole.not_taken;
@@ -208,7 +208,7 @@ void note_progress(const WholeView& whole, bool is_at_rest, Decision& decision) 
   if (whole.is_done) status.repair.reset();
 }
 
-/// An upgrade under way, as the version operator carries it out.
+/// Tracks an upgrade while the version operator carries it out.
 void follow(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
   const std::string release = release_of(seen, status.target);
@@ -233,7 +233,7 @@ void follow(const Observation& seen, Decision& decision) {
 
 void follow_back(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
-  // The way back has been taken, and nothing can be finished.
+  // The rollback has already begun, and there is nothing to finish, so just clear the action.
   if (seen.wish.action != Action::none) return settle_wish(seen, seen.wish.version, decision);
   if (seen.whole) {
     status.message =
@@ -271,7 +271,8 @@ void follow_finished(const Observation& seen, Decision& decision) {
   status.message = message;
 }
 
-/// What this state wants of the ClusterVersion. Once that has said so and then says something else, its owner has taken over.
+/// Requests the release that this state needs in the ClusterVersion. If the ClusterVersion has named it and later names another, the
+/// administrator has taken over.
 void keep_order(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
   const bool is_under_way = seen.status.state == State::upgrading || seen.status.state == State::rolling_back;
@@ -308,7 +309,7 @@ Decision decide(const Observation& seen) {
   Status& status = decision.status;
   status = seen.status;
   go_on_with_rewrite(seen.wish, decision);
-  if (status.rewrite) return decision;  // until then the spec would be mistaken for the owner's wish
+  if (status.rewrite) return decision;  // until it is applied, the spec would be mistaken for the administrator's request
   if (seen.cluster.version.empty()) {
     status.message = "waits for the version operator, which upgrades clusters";
     return decision;

@@ -1,7 +1,7 @@
 /// @file decision.hpp
-/// What becomes of a cluster's template: which versions it is offered, and how an upgrade goes on, is cancelled, rolled back or finished.
-/// Pure. Promise: only what is offered is begun; one upgrade at a time; and a version that was taken back here is not taken automatically
-/// again.
+/// Decides which template versions a cluster is offered, and how an upgrade proceeds, is cancelled, rolled back or finished. Pure.
+/// Promise: only an upgrade to an offered version begins, and only one at a time. A version that was rolled back in this cluster is not
+/// taken automatically again.
 #pragma once
 
 #include <set>
@@ -15,16 +15,16 @@ struct ClusterView {
   std::string version;    ///< the Kubernetes release that runs; "": not known yet
   std::string desired;
   bool is_settled = false;  ///< nothing is under way, and the operator has read what is desired
-  std::string failed;     ///< the release that was taken back last
+  std::string failed;     ///< the release that was rolled back last
   std::string failure;
   std::string progress;
 };
 ClusterView cluster_view_of(const Json& cluster_version);
 
-/// Of a cluster that was made from a template, and takes all of each version: see rollout/rollout.hpp.
+/// The state of a cluster that was made from a template, and so applies all of each version: see rollout/rollout.hpp.
 struct WholeView {
-  std::string running;                      ///< the version that it last had whole
-  std::optional<RolloutProgress> progress;  ///< after this look
+  std::string running;                      ///< the last version that was rolled out completely
+  std::optional<RolloutProgress> progress;  ///< after this reconcile
   bool is_done = false;
   std::string waits_for, failure;
   std::vector<std::string> not_taken;
@@ -34,12 +34,12 @@ struct Observation {
   Wish wish;
   Status status;
   ClusterView cluster;
-  std::optional<WholeView> whole;               ///< none: it takes only the release
+  std::optional<WholeView> whole;               ///< none: the cluster takes only the Kubernetes release
   const templates::Template* source = nullptr;  ///< null: there is no catalog yet
-  std::string why_not;                          ///< there is none
-  bool is_source_awaited = false;               ///< this leader has not tried to read it yet
+  std::string why_not;                          ///< why `source` is null
+  bool is_source_awaited = false;               ///< this leader has not tried to read the catalog yet
   templates::OfferPolicy policy;
-  std::set<std::string> releases;               ///< that the cluster can get
+  std::set<std::string> releases;               ///< the releases that the cluster can get
   WallTime now{};
 };
 

@@ -5,7 +5,7 @@
 namespace skidpad::controllers::catalog {
 namespace {
 
-/// Of a source that is away.
+/// How soon an unreachable source is polled again.
 constexpr Duration retry_interval = std::chrono::minutes(1);
 
 std::size_t version_count(const templates::Catalog& catalog) {
@@ -14,7 +14,7 @@ std::size_t version_count(const templates::Catalog& catalog) {
   return count;
 }
 
-/// With a key that is none, no verdict would ever count, and nobody would know why.
+/// Reports a malformed key. With such a key no verdict would ever count, and nobody would know why.
 std::string trouble_with_keys(const std::vector<std::string>& keys) {
   for (std::size_t at = 0; at < keys.size(); ++at) {
     if (const std::string trouble = templates::trouble_with_key(keys[at]); !trouble.empty()) {
@@ -24,7 +24,7 @@ std::string trouble_with_keys(const std::vector<std::string>& keys) {
   return "";
 }
 
-/// Of a Catalog object.
+/// The status of a Catalog object.
 Json status_of_source(const FollowedCatalog& followed, const std::string& address) {
   Json status = {{"source", address}, {"why", followed.mistake}};
   if (!followed.source) return status;

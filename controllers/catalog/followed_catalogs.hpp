@@ -1,5 +1,5 @@
 /// @file followed_catalogs.hpp
-/// The Catalog objects of the cluster, each with its source, looked at as often as it says.
+/// The Catalog objects of the cluster, each with its source, which is polled at the interval that the object specifies.
 #pragma once
 
 #include "controllers/catalog/cluster_template.hpp"
@@ -18,15 +18,15 @@ struct FollowedCatalog {
 
 class FollowedCatalogs {
  public:
-  /// @param directory  for copies of what is elsewhere, and for sources without a leading slash
-  /// @param changed  told when there is something new
+  /// @param directory  for copies of remote catalogs, and for sources without a leading slash
+  /// @param changed  notified when there is something new
   FollowedCatalogs(runtime::Runtime& runtime, client::KubernetesClient& client, std::string directory, runtime::Event& changed);
 
-  /// Looks at each that is due, and says in its object how that went.
+  /// Polls each catalog that is due, and writes the result to its object.
   Task<Result<void>> look();
-  /// Whether it has been through all of them once.
+  /// Whether all catalogs have been polled once.
   bool has_looked() const { return has_looked_; }
-  /// By name; "" is the only one. Null, and why, if there is none.
+  /// Finds a catalog by name; "" means the only one. If there is none, returns null and sets `why_not`.
   const FollowedCatalog* find(const std::string& name, std::string& why_not) const;
 
  private:

@@ -1,5 +1,5 @@
 /// @file new_release.hpp
-/// A release of Kubernetes that a catalog names and nobody has told the version operator of. Pure.
+/// Describes a Kubernetes release that a catalog names but the version operator does not know yet. Pure.
 #pragma once
 
 #include <map>
@@ -12,8 +12,8 @@ namespace skidpad::controllers::catalog {
 /// release.json by release, as docs/controllers/version-operator.md has them.
 using Releases = std::map<std::string, Json>;
 
-/// What the version operator is to be told: the same as of the release that is closest, with images of its own tag. Null for a release that
-/// is known, that is none, or that has no relative among the known ones.
+/// The release.json for the version operator: a copy of the closest known release, with this version as the image tag. Null if the release
+/// is already known, if the version is malformed, or if no known release is older or of the same minor version.
 Json new_release(const Releases& known, const std::string& version);
 
 }  // namespace skidpad::controllers::catalog

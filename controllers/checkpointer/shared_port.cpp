@@ -15,7 +15,7 @@ constexpr std::size_t connection_count = 8;
 constexpr char on_all_addresses[] = "--bind-address=0.0.0.0";
 constexpr std::string_view advertise_flag = "--advertise-address=";
 
-/// Of a container that listens on all addresses; "" for any other, and for one that does not say.
+/// The --advertise-address of a container that listens on all addresses; "" for any other container, or if the flag is missing.
 std::string advertised_address(const Json& container) {
   const Json& command = runtime::list_at(container, {"command"});
   if (std::find(command.begin(), command.end(), on_all_addresses) == command.end()) return "";
@@ -27,13 +27,13 @@ std::string advertised_address(const Json& container) {
   return "";
 }
 
-/// Every one is a connection of its own.
+/// Each call opens its own connection.
 Task<void> ask_once(runtime::Runtime& runtime, runtime::HttpClientOptions options, std::size_t& served_count, bool& is_any_unready) {
   runtime::HttpClient http(runtime, std::move(options));
   runtime::HttpRequest request;
   request.target = "/readyz";
   const auto answer = co_await http.request(std::move(request));
-  // A refusal is an answer; 500 is that of a server that has not begun everything yet.
+  // A rejected request still shows that the server serves. 500 comes from a server that has not finished starting.
   if (answer && answer.value().status < 500) ++served_count;
   else if (answer) is_any_unready = true;
 }
@@ -79,7 +79,7 @@ Task<Listeners> ask_listeners(runtime::Runtime& runtime, runtime::Endpoint at, r
   options.servers = {std::move(at)};
   options.connect_timeout = options.request_timeout = timeout;
   options.tls.emplace();
-  options.tls->insecure = true;  // nothing is told, and nothing believed but that somebody answers
+  options.tls->insecure = true;  // no secret is sent, and the only conclusion is that a server answers
   std::size_t served_count = 0;
   bool is_any_unready = false;
   runtime::StopState& stop = co_await runtime::CurrentStop();

@@ -1,9 +1,12 @@
 /// @file shared_port.hpp
-/// Whether a parent serves yet where its copy does, too. An API server with --permit-port-sharing takes the port when it begins and answers
-/// 4 to 10 s later: what the kernel gives to it until then waits, and without the copy everything would. It also calls itself, and does not
-/// come up if its copy gets one of the first calls. So where a parent listens on all addresses, its copy listens on the advertised one
-/// alone: the kernel gives it every client, and the parent all that comes over loopback. Limit: where both listen on one address, asked is
-/// whoever gets the connection, and one look in 256 takes a parent that begins for one that serves.
+/// Finds out whether a parent pod serves yet on a port that it shares with its copy.
+///
+/// An API server with --permit-port-sharing binds the port at startup and answers 4 to 10 s later. Connections that the kernel gives it
+/// until then wait, and without the copy all connections would. It also calls itself, and does not come up if its copy gets one of the
+/// first calls. So if a parent listens on all addresses, its copy listens only on the advertised one. The kernel then sends every client to
+/// the copy, and all loopback traffic to the parent.
+/// Limit: if both listen on the same address, either may get a connection, and one check in 256 mistakes a starting parent for a serving
+/// one.
 #pragma once
 
 #include <optional>
@@ -13,13 +16,13 @@
 
 namespace skidpad::controllers::checkpointer {
 
-/// The port that this pod and its copy may hold at once; none where one has to end before the other begins.
+/// The port that this pod and its copy may hold at the same time; none if one must terminate before the other starts.
 std::optional<std::uint16_t> shared_port(const Json& pod);
 
-/// Where this pod itself is most likely to answer, beside its copy.
+/// The address at which the parent, rather than its copy, is most likely to answer.
 std::string address_of_parent(const Json& parent, const std::string& node_address);
 
-/// Leaves loopback to the parent of this copy, if that listens on all addresses.
+/// Keeps the copy from listening on loopback, if its parent listens on all addresses.
 void keep_off_loopback(Json& copy);
 
 enum class Listeners {
@@ -27,7 +30,7 @@ enum class Listeners {
   one_is_not_ready,
   one_is_silent
 };
-/// Over several new connections. No answer tells who gave it.
+/// Probes over several new connections. A response does not show which listener sent it.
 runtime::Task<Listeners> ask_listeners(runtime::Runtime& runtime, runtime::Endpoint at, runtime::Duration timeout);
 
 }  // namespace skidpad::controllers::checkpointer

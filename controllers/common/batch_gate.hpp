@@ -18,21 +18,21 @@ std::string why_not_healthy(const Json& check, const std::string& name, const st
 /// What a template says about a component of a release.
 struct ComponentGate {
   std::string component;
-  Json nodes;  ///< a LabelSelector of the nodes that it is about
+  Json nodes;  ///< a LabelSelector of the nodes that it applies to
   std::vector<std::string> flags;
   std::string check;             ///< name of its HealthCheck in kube-system; "" for none
   runtime::Duration interval{};  ///< between two batches
-  runtime::Duration patience{};  ///< by which a batch may take longer than the progress deadline
+  runtime::Duration patience{};  ///< how much longer than the progress deadline a batch may take
 };
 
-/// The catalog controller's word to the version operator, in an annotation of the ClusterVersion.
+/// The catalog controller's instructions to the version operator, in an annotation of the ClusterVersion.
 struct TemplateOrder {
   std::string version;                                      ///< of the template
   std::map<std::string, std::vector<ComponentGate>> gates;  ///< by release
   std::map<std::string, std::size_t> scales;                ///< of the components that do not run on every control-plane node
 };
 inline constexpr char template_order_annotation[] = "skidpad.dev/template-order";
-/// Empty if it has none.
+/// Empty if the ClusterVersion has no such annotation.
 TemplateOrder template_order_of(const Json& cluster_version);
 std::string to_annotation(const TemplateOrder& order);
 

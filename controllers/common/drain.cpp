@@ -7,7 +7,7 @@ namespace {
 
 constexpr const char* cordoned_by_us = "cordoned";
 
-/// Evicting it would change nothing.
+/// Evicting such a pod would change nothing.
 bool stays_with_its_node(const client::ObjectPointer& pod) { return client::comes_back_to_its_node(*pod) || client::is_pod_finished(*pod); }
 
 }  // namespace
@@ -44,7 +44,7 @@ runtime::Task<runtime::Result<void>> evict_pods(client::KubernetesClient& client
     if (evicted) continue;
     const runtime::Error& error = evicted.error();
     const bool is_gone = error.code == runtime::ErrorCode::not_found || error.code == runtime::ErrorCode::conflict;
-    // 429 is a budget's "not now": it gives way when another pod is Ready elsewhere.
+    // 429 means that a disruption budget refuses for now. It allows the eviction once another pod is Ready elsewhere.
     if (!is_gone && error.http_status != 429) co_return error;
   }
   co_return runtime::success();

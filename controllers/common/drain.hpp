@@ -22,7 +22,7 @@ Json uncordon_patch(const Json& node, const std::string& mark);
 runtime::Task<runtime::Result<PodList>> pods_to_drain(client::KubernetesClient& client, std::string node);
 /// Asks once for each eviction. A budget's refusal is not an error.
 runtime::Task<runtime::Result<void>> evict_pods(client::KubernetesClient& client, PodList pods);
-/// Deletes all its pods by force, sooner than the garbage collector would. Only for a node whose machine is gone (N10).
+/// Force-deletes all the node's pods, sooner than the garbage collector would. Only for a node whose machine is gone (N10).
 runtime::Task<runtime::Result<void>> delete_pods_of(client::KubernetesClient& client, std::string node);
 
 }  // namespace skidpad::controllers

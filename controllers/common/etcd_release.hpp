@@ -1,5 +1,5 @@
 /// @file etcd_release.hpp
-/// Between which releases of etcd a cluster's members may go, one after the other. Pure.
+/// Which rolling upgrades between releases of etcd are allowed. Pure.
 /// Source: etcd's upgrade guides: patches of one minor version, and one minor version up, from a late enough patch.
 #pragma once
 
@@ -19,7 +19,7 @@ struct EtcdVersion {
   friend auto operator<=>(const EtcdVersion&, const EtcdVersion&) = default;
   std::string text() const { return std::to_string(major) + "." + std::to_string(minor) + "." + std::to_string(patch); }
   bool is_same_minor(const EtcdVersion& other) const { return major == other.major && minor == other.minor; }
-  /// none for anything but "3.4.23".
+  /// Accepts only the form "3.4.23"; none for anything else.
   static std::optional<EtcdVersion> parse(std::string_view text) {
     const auto read = runtime::parse_version(text);
     if (!read) return std::nullopt;
@@ -28,7 +28,7 @@ struct EtcdVersion {
   }
 };
 
-/// "" if members may go from one to the other one at a time, else why not.
+/// Why members may not be upgraded one at a time between these versions; "" if they may.
 inline std::string why_no_upgrade(const EtcdVersion& from, const EtcdVersion& to) {
   if (to < from) return "a downgrade is refused: etcd may not read the newer data";
   if (to.major != from.major || to.minor > from.minor + 1) return "more than one minor version in one step is refused";
@@ -40,7 +40,7 @@ inline std::string why_no_upgrade(const EtcdVersion& from, const EtcdVersion& to
   return "";
 }
 
-/// Where to go next on the way to `goal`, by as few stops as the offered releases allow; none: there is no way.
+/// The next version on the way to `goal`, using as few intermediate versions as the offered releases allow; none: there is no path.
 inline std::optional<EtcdVersion> next_stop(const EtcdVersion& from, const EtcdVersion& goal, std::vector<EtcdVersion> offered) {
   std::sort(offered.rbegin(), offered.rend());
   for (const EtcdVersion& stop : offered) {

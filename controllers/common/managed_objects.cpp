@@ -111,7 +111,7 @@ ManagedDifference managed_difference(const std::string& set, const Json& list, c
     } else if (object == nullptr || client::annotation(*object, managed_digest) != digest) {
       manifest["metadata"]["labels"][managed_label] = set;
       manifest["metadata"]["annotations"][managed_digest] = digest;
-      // Its label may be removed meanwhile.
+      // Require this resourceVersion, because the object's label may be removed meanwhile.
       if (object != nullptr) manifest["metadata"]["resourceVersion"] = client::resource_version_of(*object);
       difference.outdated.push_back(std::move(manifest));
     } else if (client::is_deleting(*object) || !has_managed_object_rolled_out(*object)) {
@@ -132,7 +132,7 @@ runtime::Task<runtime::Result<ManagedDifference>> ManagedObjects::compare(Json l
   std::vector<Json> live;
   for (const client::ResourceType& type : managed_types()) {
     auto listed = co_await client_.list_all(type, here);
-    if (!listed && listed.error().code == runtime::ErrorCode::not_found) continue;  // the cluster lacks that definition
+    if (!listed && listed.error().code == runtime::ErrorCode::not_found) continue;  // the cluster lacks this CRD
     if (!listed) co_return listed.error();
     for (const client::ObjectPointer& object : listed.value().items) live.emplace_back(*object)["kind"] = type.kind;
   }

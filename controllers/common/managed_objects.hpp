@@ -15,7 +15,7 @@ inline constexpr char managed_label[] = "skidpad.dev/managed";
 inline constexpr std::size_t managed_objects_max = 500;
 
 std::span<const client::ResourceType> managed_types();
-/// What a controller needs for them, as in a Role.
+/// The RBAC rules that a controller needs to manage these objects.
 Json managed_objects_rules();
 /// What is wrong with a list of manifests, such as "[2].kind: ..."; "" if nothing is.
 std::string managed_list_problem(const Json& list, const std::string& namespace_name = "kube-system");
@@ -27,7 +27,7 @@ struct ManagedDifference {
   ManagedDifference() {}
   std::vector<Json> outdated;        ///< manifests that are yet to be applied, in the order of the list
   std::vector<std::string> unready;  ///< titles of applied workloads that have not rolled out
-  std::vector<std::string> foreign;  ///< titles in the list that belong to somebody else's objects
+  std::vector<std::string> foreign;  ///< titles in the list whose live objects do not belong to this set
   std::vector<Json> surplus;         ///< objects of the set that the list lacks
 };
 
@@ -39,11 +39,11 @@ class ManagedObjects {
   ManagedObjects(client::KubernetesClient& client, std::string set, std::string namespace_name = "kube-system")
       : client_(client), set_(std::move(set)), namespace_(std::move(namespace_name)) {}
 
-  /// From the API itself, with one request for each type. The list must have no problem.
+  /// Compares the list with the API itself, with one request for each type. The list must pass managed_list_problem().
   runtime::Task<runtime::Result<ManagedDifference>> compare(Json list);
-  /// Some of ManagedDifference::outdated.
+  /// Applies manifests from ManagedDifference::outdated.
   runtime::Task<runtime::Result<void>> apply(std::vector<Json> manifests);
-  /// Some of ManagedDifference::surplus. An object that has changed since then is a conflict.
+  /// Deletes objects from ManagedDifference::surplus. An object that has changed since the comparison is a conflict.
   runtime::Task<runtime::Result<void>> prune(std::vector<Json> objects);
 
  private:

@@ -1,6 +1,6 @@
 /// @file member_survey.hpp
-/// One look at the members of the cluster's own etcd.
-/// Promise: nothing comes from a cache, and the list is that of a leader with a quorum.
+/// Checks the members of the cluster's own etcd.
+/// Promise: nothing comes from a cache, and the member list comes from a leader with a quorum.
 #pragma once
 
 #include <set>
@@ -22,9 +22,9 @@ class MemberSurveyor {
  public:
   MemberSurveyor(runtime::Runtime& runtime, runtime::TlsClientOptions tls) : runtime_(runtime), tls_(std::move(tls)) {}
 
-  /// Asks at all addresses at once. Empty if no leader is among them.
+  /// Queries all addresses concurrently. Empty if no leader is among them.
   runtime::Task<std::vector<SurveyedMember>> survey(std::vector<std::string> addresses);
-  /// A client of that member alone.
+  /// A client that talks only to the member at this address.
   client::EtcdClient& etcd_at(const std::string& address);
 
  private:

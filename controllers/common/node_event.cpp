@@ -35,7 +35,7 @@ runtime::Task<runtime::Result<void>> report_once(client::KubernetesClient& clien
     fields["reason"] = entry.reason;
     fields["error"] = created.error().message;
     client.runtime().log().warning("event_not_written", fields);
-    // An Event that the API will never take must not stand in the way of a repair.
+    // An Event that the API will never accept must not block a repair.
     if (code != ErrorCode::invalid && code != ErrorCode::unsupported && code != ErrorCode::not_found) co_return created.error();
   }
   co_return runtime::success();

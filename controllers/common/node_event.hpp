@@ -10,15 +10,15 @@ namespace skidpad::controllers {
 struct NodeEvent {
   std::string node;
   std::string uid;
-  std::string occasion;  ///< tells it from others of the same node and reason; "worker-2-r1"
+  std::string occasion;  ///< distinguishes it from other Events of the same node and reason; "worker-2-r1"
   std::string reason;    ///< "RemediationStarted"
   std::string message;
   bool warning = false;
 };
 
-/// In the namespace `default`.
+/// The Event's name in the namespace `default`.
 std::string event_name(const NodeEvent& entry);
-/// Fails only where trying again may help.
+/// Returns an error only if a retry may help.
 runtime::Task<runtime::Result<void>> report_once(client::KubernetesClient& client, std::string component, NodeEvent entry);
 
 }  // namespace skidpad::controllers

@@ -24,7 +24,7 @@ runtime::Task<runtime::Result<T>> run_reconcile(runtime::Clock& clock, client::M
   co_return result;
 }
 
-/// The waits after errors in a row. They double from `first` to `last`, and jitter adds up to half. None exceeds five minutes.
+/// The delays after consecutive errors. They double from `first` to `last`, and jitter adds up to half. None exceeds five minutes.
 class ErrorBackoff {
  public:
   ErrorBackoff(runtime::Duration first, runtime::Duration last) : first_(first), last_(last) {}

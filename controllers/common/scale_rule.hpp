@@ -25,7 +25,7 @@ struct ScaleRule {
 struct ScaleFacts {
   std::int64_t size = 0;
   std::int64_t healthy = 0;
-  std::optional<std::int64_t> room{};  ///< for how many further instances there are eligible hosts; none: not known
+  std::optional<std::int64_t> room{};  ///< how many more instances have an eligible host; none: unknown
 };
 
 enum class ScaleReason {
@@ -45,7 +45,7 @@ struct ScaleStep {
   friend bool operator==(const ScaleStep&, const ScaleStep&) = default;
 };
 
-/// The rule must have no problem. The minimum holds whatever the health and the room.
+/// The rule's problem() must be "". The minimum applies regardless of health and eligible hosts.
 ScaleStep next_scale(const ScaleRule& rule, const ScaleFacts& facts);
 
 }  // namespace skidpad::controllers

@@ -1,6 +1,6 @@
 /// @file state_store.hpp
-/// A controller's state in its ConfigMap: read from the API itself, never from a cache, and written only over what was read.
-/// Promise: of two instances that both believe to lead, at most one can write; the other gets `conflict` and must read again.
+/// A controller's state in its ConfigMap. It is read from the API itself, never from a cache, and written only if it is unchanged since.
+/// Promise: if two instances both believe that they are the leader, at most one can write. The other gets `conflict` and must read again.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
@@ -14,7 +14,8 @@ class StateStore {
   StateStore(client::KubernetesClient& client, std::string namespace_name, std::string name)
       : client_(client), namespace_(std::move(namespace_name)), name_(std::move(name)) {}
 
-  /// An empty state where there is none yet. corrupt if it is unreadable: that is for a person to look at, not to overwrite.
+  /// Returns an empty state if none exists yet. Fails with `corrupt` if it is unreadable: a person should inspect it, so it is not
+  /// overwritten.
   runtime::Task<runtime::Result<State>> load() {
     object_ = nullptr;
     auto read = co_await client_.get(client::types::config_maps, namespace_, name_);
@@ -39,7 +40,7 @@ class StateStore {
     co_return runtime::success();
   }
 
-  /// Whether the API answers at all, by way of its store.
+  /// Whether the API can answer a request that needs its storage.
   runtime::Task<bool> reachable() {
     auto read = co_await client_.get(client::types::config_maps, namespace_, name_);
     co_return read.has_value() || read.error().code == runtime::ErrorCode::not_found;

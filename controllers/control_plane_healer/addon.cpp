@@ -60,7 +60,7 @@ Json own_object_rule(const char* group, const char* resource, const std::string&
   return rule;
 }
 
-/// Whichever machine survives has an instance.
+/// So that an instance is left, whichever machine survives.
 void put_one_on_each_node(Json& deployment) {
   const Json term = {{"topologyKey", "kubernetes.io/hostname"}, {"labelSelector", deployment["spec"]["selector"]}};
   deployment["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] =

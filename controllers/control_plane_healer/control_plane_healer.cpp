@@ -18,7 +18,7 @@ struct Inputs {
   client::machines::MachineProviderClientOptions provider;
   runtime::TlsClientOptions etcd_tls;
   std::vector<MachineSpec> templates;
-  std::optional<client::machines::MachineKit> kit;  ///< instead
+  std::optional<client::machines::MachineKit> kit;  ///< instead of `templates`
 };
 
 Result<std::vector<MachineSpec>> parse_templates(const std::string& text) {

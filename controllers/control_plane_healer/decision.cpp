@@ -54,14 +54,14 @@ Symptom symptom_of(const Survey& seen, const Seat& seat) {
   return seat.is_marked(annotations::remediate) ? Symptom::requested : health_of(seen, seat);
 }
 
-/// Without its kubelet, nothing would restart the member.
+/// Also requires a Ready Node: without its kubelet, nothing would restart the member.
 bool is_dependable(const Survey& seen, const Seat& seat) { return has_healthy_voter(seen, seat) && seat.is_ready(); }
 
 bool is_due(const Situation& it, const Seat& seat) {
   const SeatRecord& record = it.state.seats.at(seat.name);
   if (seat.is_marked(annotations::remediate)) return true;
   if (!record.unhealthy_since) return false;
-  // None of these comes back by itself. A provider's word alone is not enough while the Node still reports.
+  // A missing machine, Node or member does not come back by itself. But do not rely on the provider alone while the Node still reports.
   if (!seat.machine) return !record.was_ready;
   const bool lacks_member = seat.runs_etcd && !it.seen.members.empty() && it.seen.member_of(seat) == nullptr;
   if (record.had_node && (!seat.node || lacks_member)) return true;
@@ -149,7 +149,7 @@ Gate quorum_remains(const Situation& it, const Seat& seat) {
   if (std::ranges::any_of(it.seen.members, is_other_learner)) return deferred("etcd has a learner");
   if (it.seen.voter_of(seat) == nullptr) return std::nullopt;
   std::int64_t remaining = std::ssize(it.seen.members) - 1;
-  // A working member is not given up to shrink a cluster that is short of members already.
+  // Do not remove a working member from a cluster that is already short of members.
   if (has_healthy_voter(it.seen, seat)) remaining = std::max(remaining, count_others(it, seat, &Seat::runs_etcd));
   const std::int64_t healthy = count_others(it, seat, [&](const Seat& other) { return is_dependable(it.seen, other); });
   if (healthy >= remaining / 2 + 1) return std::nullopt;
@@ -157,7 +157,7 @@ Gate quorum_remains(const Situation& it, const Seat& seat) {
                     " members would be healthy");
 }
 
-/// In the order of N4. Its last gate, the leadership, is a step of the replacement.
+/// Checks the gates in the order of N4. N4's last gate, etcd's leadership, is a step of the replacement instead.
 Gate first_closed_gate(const Situation& it, const Seat& seat) {
   for (const auto gate : {not_held, no_other_replacement, within_retry_limits, has_other_replicas, no_machine_in_transit, members_known,
                           components_remain, quorum_remains}) {
@@ -199,7 +199,8 @@ std::optional<Decision> make_way(const Situation& it, const Seat& seat) {
   return std::nullopt;
 }
 
-/// Only time tells a slow machine from a failed one: its Node can be Ready long before its learner has a name (cluster-api issue 14197).
+/// Only a timeout distinguishes a slow machine from a failed one: its Node can be Ready long before its learner has a name (cluster-api
+/// issue 14197).
 Decision await_join(const Situation& it, const Seat& seat, WallTime created) {
   const Symptom symptom = health_of(it.seen, seat);
   if (symptom == Symptom::none) return {Action::close, seat.name};
@@ -222,7 +223,7 @@ Decision next_step(const Situation& it, const Replacement& open) {
   }
   if (const Gate closed = members_known(it, seat)) return waiting(seat, *closed);
   if (!open.failure.empty()) {
-    // Once it votes, it leaves only through the gates.
+    // Once the new machine's member votes, it may only be removed through the gates.
     const bool is_settled = is_vacant(it.seen, seat) || it.seen.voter_of(seat) != nullptr;
     return {is_settled ? Action::close : Action::remove_machine, seat.name};
   }
@@ -251,12 +252,12 @@ void remember(State& state, const Survey& seen, WallTime now) {
     record.generation = std::max(record.generation, seat.generation);
     record.had_node = seat.node || (record.had_node && !is_new);
     if (seat.node) record.skip = seat.is_marked(annotations::skip_remediation);
-    // A Node that falls silent, or comes back, gets the full time again.
+    // Restart the timer when a Node goes silent or comes back.
     if (std::exchange(record.was_ready, is_ready) != is_ready || is_new || !record.unhealthy_since) record.unhealthy_since = now;
     if (health_of(seen, seat) == Symptom::none && (!seat.runs_etcd || !seen.members.empty())) record.unhealthy_since.reset();
     const bool is_being_replaced = state.open && state.open->seat == seat.name;
     if (seat.node && !is_being_replaced) record.labels = labels_to_hand_on(*seat.node);
-    // The answer to the order may have been lost.
+    // The response to the create request may have been lost.
     if (is_being_replaced && !state.open->created && seat.occupant == state.open->new_machine) state.open->created = now;
   }
 }

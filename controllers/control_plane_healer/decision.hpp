@@ -12,7 +12,7 @@ struct Situation {
   const Survey& seen;
   const State& state;  ///< after remember()
   WallTime now;
-  WallTime watching_since;  ///< without an outage, a change of leader, or a node that came back
+  WallTime watching_since;  ///< no outage, change of leader or returning node since then
 };
 
 enum class Action {
@@ -20,8 +20,8 @@ enum class Action {
   begin,
   withdraw,
   move_leader,
-  remove_member,   ///< of another seat, whose machine waits for its turn
-  remove_machine,  ///< its member first, and its Node last
+  remove_member,   ///< of another slot, whose machine is replaced later
+  remove_machine,  ///< removes its member first, and its Node last
   create_machine,
   abandon,  ///< the new machine has failed
   close,
@@ -31,16 +31,16 @@ struct Decision {
   Action action = Action::wait;
   std::string seat{};
   std::string why{};
-  client::MemberId successor{};               ///< of move_leader
-  std::map<std::string, Refusal> refusals{};  ///< by seat
+  client::MemberId successor{};               ///< for move_leader
+  std::map<std::string, Refusal> refusals{};  ///< by slot
 };
 
-/// Whether a silent node reports again. Others that fell silent with it may be about to follow. Ask before remember().
+/// Whether a silent node reports again. Other nodes that went silent with it may be about to return too. Call before remember().
 bool has_node_returned(const State& state, const Survey& seen);
-/// Brings the records of the seats up to date.
+/// Updates the records of the slots.
 void remember(State& state, const Survey& seen, WallTime now);
 Decision decide(const Situation& it);
-/// The attempts that one more replacement would follow: 0 unless that is a retry.
+/// The number of attempts that precede the next replacement: 0 unless it is a retry.
 std::int64_t attempts_before(const Policy& policy, const SeatRecord& seat, WallTime now);
 
 }  // namespace skidpad::controllers::control_plane_healer

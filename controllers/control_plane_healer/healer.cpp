@@ -62,7 +62,7 @@ Task<Result<bool>> Healer::reconcile() {
     limit_times(state_, now());
   }
   CO_TRY(seen_, co_await surveyor_.survey(templates_, state_));
-  if (kit_) {  // after the survey: the plane mover gives up a seat before it takes anything away
+  if (kit_) {  // after the survey: the plane mover drops a slot before it removes anything in it
     CO_TRY(const bool have_changed, co_await read_seats());
     if (have_changed || seats_.empty()) co_return have_changed;
   }

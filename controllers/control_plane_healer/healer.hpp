@@ -16,27 +16,27 @@ class Healer {
  public:
   Healer(client::ControllerHost& host, client::machines::MachineProviderClient& provider, runtime::TlsClientOptions etcd_tls,
          Settings settings, std::vector<MachineSpec> templates);
-  /// In place of templates: the seats are those of the ClusterTopology, and their machines come from the kit.
+  /// Instead of using templates, takes the slots from the ClusterTopology and builds their machines from the kit.
   void follow_topology(client::machines::MachineKit kit) { kit_ = std::move(kit); }
   /// Heals until stopped. May be called again after leadership was lost and won.
   Task<void> lead();
 
  private:
-  /// Whether the next step can follow at once.
+  /// Returns whether the next step can follow at once.
   Task<Result<bool>> reconcile();
-  /// Whether they have changed.
+  /// Reads the slots from the ClusterTopology. Returns whether they have changed.
   Task<Result<bool>> read_seats();
   Task<Result<void>> update_status(std::map<std::string, Refusal> refusals);
   Task<Result<void>> save();
   /// The wall time when we began to lead, plus the time since: a jump of the clock shortens no wait.
   WallTime now() const { return led_from_ + (runtime_.now() - led_since_); }
 
-  // healer_steps.cpp. Seats are those of seen_.
+  // Defined in healer_steps.cpp. Each Seat argument comes from seen_.
   Task<Result<bool>> act(Decision decision);
   Task<Result<void>> begin(const Seat& seat, std::string cause);
   Task<Result<void>> announce();
   Task<Result<void>> withdraw(const Seat& seat, std::string why);
-  /// Whether there is nothing left to wait for.
+  /// Returns true once there is nothing left to wait for.
   Task<Result<bool>> drain(const Seat& seat);
   Task<Result<void>> move_leader(const Seat& seat, Decision decision);
   Task<Result<void>> remove_member(const Seat& seat);
@@ -63,14 +63,14 @@ class Healer {
   Settings settings_;
   std::vector<MachineSpec> templates_;
   std::optional<client::machines::MachineKit> kit_;
-  std::vector<client::TopologySeat> seats_;  ///< with a kit
+  std::vector<client::TopologySeat> seats_;  ///< used only with a kit
   Surveyor surveyor_;
   StateStore<State, state_from_json> store_;
 
   State state_;
-  std::optional<State> stored_;  ///< none: read it first
+  std::optional<State> stored_;  ///< none: must be loaded first
   Survey seen_;
-  std::set<std::string> reported_;  ///< reasons, of the open replacement
+  std::set<std::string> reported_;  ///< Event reasons already reported for the open replacement
   runtime::Instant led_since_{};
   WallTime led_from_{};
   WallTime watching_since_{};

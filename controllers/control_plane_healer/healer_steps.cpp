@@ -38,7 +38,7 @@ Task<Result<bool>> Healer::act(Decision decision) {
   }
   if (!done) co_return done.error();
   CO_TRY(co_await save());
-  co_return decision.action != Action::move_leader;  // the new leader gets a poll interval to show that it lasts
+  co_return decision.action != Action::move_leader;  // wait one poll interval to see whether etcd's new leader lasts
 }
 
 Task<Result<void>> Healer::begin(const Seat& seat, std::string cause) {
@@ -70,7 +70,8 @@ Task<Result<void>> Healer::withdraw(const Seat& seat, std::string why) {
 }
 
 Task<Result<bool>> Healer::drain(const Seat& seat) {
-  // The pods of a silent node cannot end in good order. Without its member, a kubelet of kubeadm may have no API server left.
+  // Skip the drain if it cannot work. The pods of a silent node cannot terminate gracefully, and a kubeadm kubelet may have no API server
+  // left once its etcd member is gone.
   if (!seat.is_ready() || open().created || (seat.runs_etcd && seen_.voter_of(seat) == nullptr)) co_return true;
   if (!seat.is_marked(cordon_mark)) {
     CO_TRY(co_await api_.patch(client::types::nodes, "", seat.occupant, client::PatchType::merge, cordon_patch(*seat.node, cordon_mark)));
@@ -114,7 +115,7 @@ Task<Result<void>> Healer::remove_member(const Seat& seat) {
 
 Task<Result<void>> Healer::remove_machine(const Seat& seat) {
   CO_TRY(co_await remove_member(seat));
-  // A removed member stops by itself and closes its connections. Cut off sooner, it would leave the other API servers waiting for a
+  // A removed member stops by itself and closes its connections. If its machine were deleted sooner, the other API servers would wait for a
   // timeout.
   if (const SurveyedMember* const voter = seen_.voter_of(seat); voter != nullptr && voter->is_healthy) {
     co_await runtime_.sleep_for(member_stop_time);
@@ -148,7 +149,7 @@ Task<Result<void>> Healer::create_machine(const Seat& seat) {
   co_return runtime::success();
 }
 
-/// A kubelet may not give itself a role.
+/// The healer labels the Node, because a kubelet may not give itself a role.
 Task<Result<void>> Healer::label_new_node() {
   const Seat& seat = *seen_.seat(open().seat);
   if (!open().created || !seat.node) co_return runtime::success();

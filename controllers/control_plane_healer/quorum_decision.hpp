@@ -7,7 +7,7 @@
 
 namespace skidpad::controllers::control_plane_healer {
 
-/// What a voter says from its own state, which needs no quorum.
+/// What a voter reports from its local state, which needs no quorum.
 struct VoterAnswer {
   client::EtcdStatus status;
   std::vector<std::string> voters;  ///< by the names of their machines

@@ -16,7 +16,7 @@ struct QuorumSettings {
   runtime::Duration snapshot_every = std::chrono::minutes(5);
   std::string snapshot_directory = "/tmp";
   std::int64_t revision_margin = 5000;
-  // The healer's own.
+  // The same values as in the healer's settings.
   runtime::Duration poll_interval{}, unhealthy_after{};
   bool paused = false;
 

@@ -11,7 +11,7 @@ namespace {
 
 constexpr char repair_marker_key[] = "/skidpad.dev/quorum-repair";
 constexpr char raising_key[] = "/skidpad.dev/raise-revision";
-/// etcd syncs their writes together.
+/// Concurrent writers are faster, because etcd syncs their writes together.
 constexpr int raising_writers = 32;
 
 Task<void> write_up_to(client::EtcdClient& etcd, client::Revision target, Result<void>& outcome) {

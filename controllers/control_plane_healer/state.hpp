@@ -1,6 +1,6 @@
 /// @file state.hpp
-/// What the healer keeps in its ConfigMap: its status, and all that a new leader cannot find out by looking.
-/// A seat is the place of one control-plane or etcd machine. It has the name of its first machine, and outlasts it.
+/// What the healer keeps in its ConfigMap: its status, and everything that a new leader cannot observe in the cluster.
+/// A slot (`Seat` in the code) is the place of one control-plane or etcd machine. It is named after its first machine, and outlasts it.
 #pragma once
 
 #include "controllers/control_plane_healer/settings.hpp"
@@ -17,13 +17,13 @@ struct Refusal {
 struct SeatRecord {
   std::string machine;  ///< the latest; it may be gone
   std::string address;
-  std::int64_t generation = 0;                ///< the highest that was given out
+  std::int64_t generation = 0;                ///< the highest that was assigned
   std::map<std::string, std::string> labels;  ///< for the next Node
   bool had_node = false;
   bool was_ready = false;
-  bool skip = false;  ///< outlasts the Node that said so
+  bool skip = false;  ///< kept after the annotated Node is gone
   std::optional<WallTime> unhealthy_since;
-  std::int64_t attempts = 0;  ///< replacements in a row, none of which lasted
+  std::int64_t attempts = 0;  ///< consecutive replacements, none of which stayed healthy
   std::optional<WallTime> attempt_ended;
   std::optional<Refusal> refusal;
   std::optional<WallTime> refused_since;
@@ -38,7 +38,7 @@ struct Replacement {
   WallTime started{};
   std::optional<WallTime> handover_began;
   std::optional<WallTime> created;
-  std::string failure;  ///< not empty: the new machine is being taken away again
+  std::string failure;  ///< not empty: the new machine is being removed again
   bool operator==(const Replacement&) const = default;
 };
 
@@ -49,7 +49,7 @@ struct State {
 };
 
 Json to_json(const State& state);
-/// invalid, with the field.
+/// Fails with `invalid`, naming the field.
 Result<State> state_from_json(const Json& json);
 /// An earlier leader's clock may have been ahead, which must not prolong any wait.
 void limit_times(State& state, WallTime now);

@@ -93,7 +93,7 @@ Task<Result<void>> Surveyor::add_nodes(Survey& seen) {
 Task<void> Surveyor::add_members(Survey& seen) {
   std::vector<std::string> addresses;
   for (const Seat& seat : seen.seats) {
-    // While the planes move, a machine can have a member that its seat has not, or no longer.
+    // While the planes move, a machine can have an etcd member although its slot has none yet, or none any more.
     if (seat.machine && (seat.runs_etcd || carries(seat.machine->spec, "etcd", "true")) && !seat.address.empty() &&
         !seat.is(MachineState::off)) {
       addresses.push_back(seat.address);

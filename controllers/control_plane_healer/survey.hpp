@@ -1,6 +1,6 @@
 /// @file survey.hpp
-/// One look at the control plane: the provider's machines, their Nodes and pods, and etcd's members.
-/// Promise: nothing comes from a cache, and the member list is that of a leader with a quorum.
+/// A snapshot of the control plane: the provider's machines, their Nodes and pods, and etcd's members.
+/// Promise: nothing comes from a cache, and the member list comes from a leader with a quorum.
 #pragma once
 
 #include <set>
@@ -23,7 +23,7 @@ struct Seat {
   bool is_joining = false;
   std::string occupant;  ///< the name and address of its machine, or of the last one
   std::string address;
-  std::int64_t generation = 0;  ///< the highest whose name is taken
+  std::int64_t generation = 0;  ///< the highest generation whose machine name is in use
   std::optional<Machine> machine;
   client::ObjectPointer node;
   std::set<std::string> ready_pods;  ///< by the label `component`
@@ -48,9 +48,9 @@ class Surveyor {
   Surveyor(client::KubernetesClient& api, client::machines::MachineProviderClient& provider, runtime::TlsClientOptions etcd_tls)
       : api_(api), provider_(provider), etcd_(api.runtime(), std::move(etcd_tls)) {}
 
-  /// One seat for each template. Both arguments outlive the call.
+  /// Returns one slot for each template. Both arguments must outlive the call.
   Task<Result<Survey>> survey(const std::vector<MachineSpec>& templates, const State& state);
-  /// A client of that member alone.
+  /// A client that talks only to the member at this address.
   client::EtcdClient& etcd_at(const std::string& address) { return etcd_.etcd_at(address); }
 
  private:

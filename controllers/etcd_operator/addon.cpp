@@ -21,7 +21,7 @@ std::vector<std::string> command_of(const cluster::ClusterSpec& spec) {
   using namespace std::chrono_literals;
   const history::Timers& timers = spec.timers;
   const Duration beat = timers.healer_poll_interval;
-  // Starting a process takes its time whatever the profile says.
+  // Starting a process takes a minimum time, whatever the timer profile says.
   const auto at_least = [](Duration duration, Duration least) { return format_go_duration(std::max(duration, least)); };
   std::vector<std::string> command = {"etcd-operator",
                                       "--kubeconfig=/etc/etcd-operator/kubeconfig.conf",

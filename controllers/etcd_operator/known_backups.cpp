@@ -36,7 +36,7 @@ Task<Result<KnownBackups>> known_backups(client::KubernetesClient& client, std::
     known.any_wanted |= find(*backup, {"spec", "backupPolicy"}).is_object();
     known.any_verified |= !list_at(*backup, {"status", "backups"}).empty();
     WallTime time;
-    // What a clock that was ahead has dated may be of any age.
+    // Ignore a date in the future: a backup dated by a clock that was ahead may be of any age.
     const bool is_dated =
         runtime::parse_rfc3339(text_at(*backup, {"status", "lastSuccessDate"}), time) && time <= client.runtime().wall_now();
     if (is_dated && (!known.newest || time > *known.newest)) known.newest = time;
@@ -46,8 +46,8 @@ Task<Result<KnownBackups>> known_backups(client::KubernetesClient& client, std::
 
 namespace {
 
-/// Whole or not: what was stored after the newest counted backup, and whose verification was cut short. Earlier ones may be of a cluster
-/// that had this name before.
+/// The backups, intact or not, that were stored after the newest one in the status and whose verification was interrupted. Earlier ones may
+/// belong to a previous cluster of the same name.
 Task<Result<std::vector<Json>>> uncounted_backups(client::KubernetesClient& client, Json backup) {
   std::vector<Json> found;
   const Json& counted = list_at(backup, {"status", "backups"});
@@ -57,7 +57,7 @@ Task<Result<std::vector<Json>>> uncounted_backups(client::KubernetesClient& clie
   const std::string prefix = place.value().prefix;
   BackupName newest;
   if (!BackupName::parse(text_at(counted.back(), {"object"}), prefix, newest)) co_return found;
-  // A clock that was ahead must not hide what was stored when it was right again.
+  // A date from a clock that was ahead must not hide the backups stored after the clock was corrected.
   const bool is_misdated = newest.time > client::amz_date(client.runtime().wall_now());
   const std::string since = is_misdated ? client::amz_date(client::created_at(backup).value_or(WallTime())) : newest.time;
   auto objects = co_await place.value().store->list(prefix);
@@ -75,7 +75,7 @@ Task<Result<std::vector<Json>>> uncounted_backups(client::KubernetesClient& clie
 Task<Result<Json>> best_backup(client::KubernetesClient& client, std::string namespace_name, std::string cluster) {
   auto backups = co_await backups_of(client, std::move(namespace_name), std::move(cluster));
   if (!backups) co_return backups.error();
-  // Only what is gone or damaged is passed over: a store that is away for a moment must not cost the newest data.
+  // Skip only backups that are missing or damaged: a brief outage of the store must not cost the newest data.
   const auto is_lost = [](const Error& error) {
     return error.code == ErrorCode::not_found || error.code == ErrorCode::corrupt || error.code == ErrorCode::invalid;
   };

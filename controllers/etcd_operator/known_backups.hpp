@@ -1,5 +1,5 @@
 /// @file known_backups.hpp
-/// Which backups there are of a cluster, whichever EtcdBackup took them.
+/// Finds a cluster's backups, across all its EtcdBackups.
 #pragma once
 
 #include "controllers/etcd_operator/model.hpp"
@@ -9,7 +9,7 @@ namespace skidpad::controllers::etcd_operator {
 
 using runtime::Task;
 
-/// By the status of its EtcdBackups.
+/// What the statuses of a cluster's EtcdBackups report.
 struct KnownBackups {
   KnownBackups() {}
   bool any_verified = false;
@@ -17,7 +17,7 @@ struct KnownBackups {
   std::optional<WallTime> newest;
 };
 Task<Result<KnownBackups>> known_backups(client::KubernetesClient& client, std::string namespace_name, std::string cluster);
-/// The newest one that is still whole in its store, as `Recovery::source`. not_found if none is.
+/// The newest backup that is still intact in its store, as `Recovery::source`. not_found if there is none.
 Task<Result<Json>> best_backup(client::KubernetesClient& client, std::string namespace_name, std::string cluster);
 
 }  // namespace skidpad::controllers::etcd_operator

@@ -56,8 +56,8 @@ Task<MemberAnswer> MemberContacts::ask(runtime::Endpoint at, std::uint16_t metri
     // A member that was restarted without a quorum serves no client, but its metrics tell how far its log goes.
     runtime::Endpoint metrics{at.address, metrics_port};
     const std::string text = co_await metrics_of(std::move(metrics));
-    // All that was known to be committed is applied again at the start. etcd_server_proposals_committed_total stays 0 then, where a member
-    // asks before it stands for election (--pre-vote, the default since 3.5).
+    // Use the applied index: at startup, etcd applies everything that it knew to be committed. etcd_server_proposals_committed_total stays
+    // 0 in this state with --pre-vote, the default since 3.5.
     const auto applied = value_in(text, "etcd_server_proposals_applied_total");
     answer.answers = applied.has_value();
     answer.status.raft_index = applied.value_or(0);

@@ -1,5 +1,5 @@
 /// @file member_contacts.hpp
-/// How the members of one cluster are reached and asked. Connections outlast the looks.
+/// Connects to the members of one cluster and queries them. Connections are kept between reconciles.
 #pragma once
 
 #include <set>
@@ -20,14 +20,14 @@ class MemberContacts {
   void show_certificate(runtime::TlsClientOptions tls);
   void keep_only(const std::set<std::string>& addresses);
 
-  /// @param hopeless  the quorum is known to be lost: a member without a leader is not asked what only a quorum can answer
+  /// @param hopeless  the quorum is known to be lost, so a member without a leader gets no request that needs a quorum
   Task<MemberAnswer> ask(runtime::Endpoint at, std::uint16_t metrics_port, bool hopeless);
 
   /// As last seen; none while no leader is known (E22).
   std::vector<Source> sources;
 
  private:
-  /// "" without an answer.
+  /// "" if the member does not answer.
   Task<std::string> metrics_of(runtime::Endpoint metrics);
 
   runtime::Runtime& runtime_;

@@ -19,7 +19,7 @@ std::optional<std::set<MemberId>> members_with_other_data(const MembersByData& h
   std::set<MemberId> suspects;
   if (heard.size() == 1) {
     if (heard.begin()->second.size() == voters) return std::nullopt;
-    return suspects;  // who is the first to hear of an alarm, or the last to hear of its end, differs from nobody
+    return suspects;  // no suspects: a member may just be the first to see an alarm, or the last to see it end
   }
   for (const auto& [data, alike] : heard) {
     if (alike.size() < quorum_of(voters)) suspects.insert(alike.begin(), alike.end());

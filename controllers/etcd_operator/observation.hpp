@@ -1,6 +1,6 @@
 /// @file observation.hpp
-/// One look at a cluster: what the API and etcd said of it at one time. The observer makes it; what is decided and done afterwards only
-/// reads it.
+/// One observation of a cluster: what the API and etcd reported about it at one time. The observer creates it. Later decisions and steps
+/// only read it.
 #pragma once
 
 #include <map>
@@ -12,7 +12,7 @@
 
 namespace skidpad::controllers::etcd_operator {
 
-/// What one member said of itself.
+/// What one member reported about itself.
 struct MemberAnswer {
   MemberAnswer() {}
   bool answers = false;
@@ -28,32 +28,32 @@ struct Source {
   Revision revision = 0;
 };
 
-/// The pod of a member, or one that calls itself so.
+/// The pod of a member, or a pod that is labelled as one.
 struct PodSight {
   PodSight() {}
   std::string uid;
   std::string host;
   std::string address;
   std::string version;         ///< of etcd, by its annotation
-  std::string start;           ///< how it was begun: normal, forced or restored
+  std::string start;           ///< how it was started: normal, forced or restored
   PodState state = PodState::none;
   bool host_exists = true;
-  bool data_lost = false;      ///< its init container looked, and the data it had is gone
+  bool data_lost = false;      ///< its init container found that its earlier data is gone
 };
 
 struct Observation {
   Observation() {}
   Json object;                                  ///< the EtcdCluster
   ClusterSpec spec;
-  ClusterStatus status;                         ///< what is remembered, completed by what was seen
+  ClusterStatus status;                         ///< the stored status, completed by what was observed
   std::map<std::string, PodSight> pods;         ///< by name
   std::map<std::string, MemberAnswer> answers;  ///< by address
   std::uint16_t client_port = 0;                ///< where members answer: the clients' port, or the operator's own in a recovery
-  std::uint64_t cluster_id = 0;                 ///< by etcd's word; 0 while no leader is known
-  std::vector<Source> sources;                  ///< who is in touch with a quorum, the highest revision first
-  bool data_differs = false;                    ///< etcd says so; it may not know whose
-  std::set<std::string> maybe_promoted;         ///< learners by the status, while there is no list: voters unless they deny it
-  ClusterSight sight;                           ///< all of this, as decisions are made from it
+  std::uint64_t cluster_id = 0;                 ///< as etcd reports it; 0 while no leader is known
+  std::vector<Source> sources;                  ///< members in contact with a quorum, the highest revision first
+  bool data_differs = false;                    ///< etcd reports corrupt data; it may not know on which member
+  std::set<std::string> maybe_promoted;         ///< learners in the status while etcd has no list; count as voters unless they deny it
+  ClusterSight sight;                           ///< a summary of all this, as input for decisions
 
   /// Null if there is none of this name.
   const MemberSight* member(const std::string& name) const;
@@ -61,11 +61,11 @@ struct Observation {
   const MemberAnswer* answer(const std::string& name) const;
 };
 
-/// Voters that know of an alarm about corrupt data, by the revision and the hash of theirs.
+/// The voters that report an alarm about corrupt data, grouped by the revision and hash of their data.
 using MembersByData = std::map<std::pair<Revision, std::uint32_t>, std::vector<MemberId>>;
 
-/// Those that differ from the majority; without a majority all that differ from any other. None where all voters agree: then etcd's word
-/// counts.
+/// The members whose data differs from the majority's; without a majority, all that differ from any other. None if all voters agree: then
+/// etcd's alarm decides.
 std::optional<std::set<MemberId>> members_with_other_data(const MembersByData& heard, std::size_t voters);
 
 }  // namespace skidpad::controllers::etcd_operator

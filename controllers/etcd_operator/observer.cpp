@@ -25,7 +25,7 @@ std::string address_of(const Json& node) {
   return "";
 }
 
-/// From a status' "memberID:1234 alarm:CORRUPT ", or "alarm:CORRUPT " of etcd since 3.5.7, which names nobody: then 0.
+/// Parses "memberID:1234 alarm:CORRUPT " in a status. Since 3.5.7 etcd reports "alarm:CORRUPT " without a member, which yields the ID 0.
 std::set<MemberId> corrupt_members(const client::EtcdStatus& status) {
   std::set<MemberId> members;
   constexpr std::string_view before = "memberID:";
@@ -72,7 +72,7 @@ bool has_url(const client::Member& member, const ClusterSpec& spec, const Member
   return std::find(member.peer_urls.begin(), member.peer_urls.end(), peer_url(spec, record)) != member.peer_urls.end();
 }
 
-/// Pods that know their place are members' too, should the status have been lost (E23).
+/// If the status was lost, rebuilds the member records from the host and address annotations of the pods (E23).
 void recall_from_pods(Observation& seen) {
   if (!seen.status.members.empty()) return;
   for (const auto& [name, pod] : seen.pods) {
@@ -88,7 +88,7 @@ void recall_from_pods(Observation& seen) {
   }
 }
 
-/// What etcd lists and nobody remembers (a status edited by hand) is remembered again.
+/// Restores the records of members that etcd lists but the status lacks, as after a manual edit.
 void recall_from_list(Observation& seen, const client::MemberList& list, const client::Informer& nodes) {
   for (const client::Member& member : list.members) {
     const bool known = std::any_of(seen.status.members.begin(), seen.status.members.end(),
@@ -104,8 +104,8 @@ void recall_from_list(Observation& seen, const client::MemberList& list, const c
   }
 }
 
-/// Whether the first member of a recovery listens on the port that clients do not know. In the last phase only a restored one is asked
-/// there.
+/// Whether the first member of a recovery listens on the port that clients do not know. In the last phase, that port is used only for a
+/// member restored from a backup.
 bool is_hidden_from_clients(const Observation& seen) {
   const auto& recovery = seen.status.recovery;
   if (!recovery || recovery->phase < Recovery::Phase::restore) return false;
@@ -166,7 +166,7 @@ Task<Result<void>> Observer::look_for_backups(Observation& seen) {
   if (!backups) co_return backups.error();
   const KnownBackups& known = backups.value();
   seen.sight.backup_known = known.any_verified;
-  // A new request is not dated yet.
+  // A new request has no targetSince yet.
   const auto asked = text_at(seen.status.rest, {"targetVersion"}) == seen.spec.version ? upgrade_asked(seen.status) : std::nullopt;
   seen.sight.backup_awaited = known.any_wanted && (!asked || !known.newest || *known.newest < *asked);
   co_return success();
@@ -189,7 +189,7 @@ Task<void> Observer::ask(Observation& seen, std::string address) {
 }
 
 Task<void> Observer::ask_members(Observation& seen) {
-  // Members that are stopped for a restore may serve until they have ended, and tell how far clients have come.
+  // Members that are being stopped for a restore may serve until they terminate, and show which revision clients have reached.
   const auto& recovery = seen.status.recovery;
   const bool serves_still = recovery && !seen.pods.empty() && !recovery->requested_by.empty();
   if (recovery && recovery->phase < Recovery::Phase::restore && !serves_still) co_return;
@@ -205,8 +205,8 @@ Task<void> Observer::ask_members(Observation& seen) {
   co_await group.join();
 }
 
-/// etcd blames whoever differs from the leader, which may itself be wrong. Nobody can write under this alarm, so voters that know of it can
-/// be compared: one that does not is behind, and its data may differ for that alone.
+/// etcd blames any member that differs from the leader, but the leader may be the wrong one. No writes succeed under this alarm, so the
+/// voters that report it can be compared. A voter that does not report it is behind, and its data may differ for that reason alone.
 Task<void> Observer::compare_data(const Observation& seen, Membership& membership) {
   MembersByData by_data;
   std::size_t voters = 0;
@@ -225,7 +225,7 @@ Task<void> Observer::compare_data(const Observation& seen, Membership& membershi
   if (auto suspects = members_with_other_data(by_data, voters)) membership.corrupt = std::move(*suspects);
 }
 
-/// From a member that just proved to be in touch with the quorum: others may remember an older list.
+/// Reads the list from a member that just proved to be in contact with the quorum: others may have an older list.
 Task<Observer::Membership> Observer::read_membership(Observation& seen) {
   Membership membership;
   ClusterStatus& status = seen.status;
@@ -241,7 +241,7 @@ Task<Observer::Membership> Observer::read_membership(Observation& seen) {
     source.revision = answer.status.header.revision;
     seen.sources.push_back(std::move(source));
   }
-  if (status.recovery) revision_seen_at_.reset();  // the revisions that we add are not the clients'
+  if (status.recovery) revision_seen_at_.reset();  // the recovery's own writes do not count as clients' writes
   else if (!seen.sources.empty()) note_write_rate(status);
   std::stable_sort(seen.sources.begin(), seen.sources.end(), [](const Source& a, const Source& b) { return a.revision > b.revision; });
   if (!from.empty()) {
@@ -254,7 +254,7 @@ Task<Observer::Membership> Observer::read_membership(Observation& seen) {
   }
   if (membership.list) seen.cluster_id = membership.list->header.cluster_id;
   else seen.sources.clear();
-  // Only now: a backup may be looking for a member meanwhile.
+  // Publish the list only when it is complete: a backup may be choosing a member meanwhile.
   contacts_.sources = seen.sources;
   seen.data_differs = data_differs_;
   co_return membership;
@@ -262,7 +262,7 @@ Task<Observer::Membership> Observer::read_membership(Observation& seen) {
 
 void Observer::note_write_rate(ClusterStatus& status) {
   const Instant now = runtime_.beat_now();
-  // One look may follow another within a millisecond, in which nobody has written.
+  // Two observations may be only a millisecond apart, which is too short to see any writes.
   if (revision_seen_at_ && now - *revision_seen_at_ < around_.settings.poll_interval / 4) return;
   const Revision seen_before = std::min(std::exchange(revision_seen_, status.revision_seen), status.revision_seen);
   if (revision_seen_at_) {
@@ -272,8 +272,8 @@ void Observer::note_write_rate(ClusterStatus& status) {
   revision_seen_at_ = now;
 }
 
-/// Whoever promoted a learner may have died before he wrote that down, and without a quorum there is no list that tells. But first he noted
-/// that it has data.
+/// The operator may have crashed after promoting a learner but before recording that, and without a quorum there is no member list to
+/// check. But before a promotion it notes in the identity ConfigMap that the member has data.
 Task<Result<void>> Observer::look_for_promotions(Observation& seen) {
   const std::vector<MemberRecord>& members = seen.status.members;
   if (std::all_of(members.begin(), members.end(), [](const MemberRecord& record) { return record.voter; })) co_return runtime::success();
@@ -281,7 +281,7 @@ Task<Result<void>> Observer::look_for_promotions(Observation& seen) {
   if (!noted && noted.error().code != runtime::ErrorCode::not_found) co_return noted.error();
   for (const MemberRecord& record : members) {
     if (noted && !record.voter && find(noted.value(), {"data"}).contains(record.name)) seen.maybe_promoted.insert(record.name);
-    // After its status was emptied, the note also tells that the cluster has begun (E16, E23).
+    // If the status was emptied, the ConfigMap also shows that the cluster was already created (E16, E23).
     if (noted && !record.seed && seen.status.cluster_id.empty()) seen.status.cluster_id = text_at(noted.value(), {"data", record.name});
   }
   co_return runtime::success();
@@ -304,7 +304,7 @@ MemberSight Observer::see_member(const Observation& seen, const MemberRecord& re
   }
   if (const auto found = seen.answers.find(record.address); found != seen.answers.end()) {
     const MemberAnswer& answer = found->second;
-    // Two members of different ages may have had one address; etcd says who answers.
+    // An old and a new member may have had the same address; the member ID shows which one answers.
     const bool is_it = entry == nullptr || entry->id == answer.status.header.member_id;
     member.answers = answer.answers && is_it;
     member.healthy = (answer.linearizable || answer.serializable) && is_it;
@@ -338,7 +338,7 @@ void Observer::see_members(Observation& seen, const Membership& membership) {
   };
   if (membership.list) {
     recall_from_list(seen, *membership.list, around_.nodes);
-    // A member that was decided on and never came to etcd's list is forgotten: the operator died in between.
+    // Forget a member that was recorded but never added to etcd's list: the operator crashed in between.
     if (!status.recovery) {
       const auto is_forgotten = [&](const MemberRecord& record) {
         return sight.created && entry_of(record) == nullptr && !seen.pods.contains(record.name);
@@ -373,20 +373,20 @@ void Observer::see_members(Observation& seen, const Membership& membership) {
   }
 }
 
-/// Since when, or for how long, things have been as they are.
+/// Tracks how long each condition has lasted.
 void Observer::note_times(Observation& seen) {
   ClusterSight& sight = seen.sight;
   const Instant now = runtime_.now();
-  // Members may have been back between two looks that are far apart: we know no more than a new leader would.
+  // Members may have been back between two observations that are far apart, so restart the timers as a new leader would.
   const Duration gap_max =
       std::max(around_.settings.policy.unhealthy_after, 2 * around_.settings.poll_interval + 4 * around_.settings.probe_timeout);
   if (now - std::exchange(looked_, now) > gap_max) {
     unhealthy_since_.clear();
     quorum_lost_since_.reset();
   }
-  // After a lost quorum every member gets its time to come back: none is given up for the silence before (E12).
+  // After a lost quorum, every member gets the full time to come back: its silence during the loss does not count (E12).
   if (sight.leader_known && quorum_lost_since_) unhealthy_since_.clear();
-  // A leader before may have begun a defragmentation that is not over.
+  // An earlier leader may have started a defragmentation that is still running.
   const Json& defragmentation = find(seen.status.rest, {"defragmentation"});
   WallTime silent_until;
   const bool one_is_silent =
@@ -402,7 +402,7 @@ void Observer::note_times(Observation& seen) {
   if (WallTime last; runtime::parse_rfc3339(text_at(defragmentation, {"lastAttempt"}), last)) {
     sight.defragmented_for = runtime_.wall_now() - last;
   }
-  // A step of the wall clock must not end the pause, so it lasts from when we learn of the attempt. Dates are in whole seconds.
+  // A jump of the wall clock must not end the pause, so count it from when the attempt was first observed. Dates are in whole seconds.
   const std::string attempt = text_at(defragmentation, {"lastAttempt"});
   if (std::exchange(defragmentation_seen_, attempt) != attempt) defragmented_after_ = now;
   if (sight.defragmented_for && defragmented_after_) {
@@ -418,7 +418,8 @@ void Observer::note_times(Observation& seen) {
   if (!sight.created || sight.leader_known) {
     quorum_lost_since_.reset();
   } else if (!quorum_lost_since_) {
-    // The loss may have begun before this operator did: its grace goes on. Counted, since the clocks of two hosts may be far apart.
+    // The loss may have begun before this operator started, so continue its grace period. The status holds a duration rather than a time,
+    // since the clocks of two hosts may be far apart.
     quorum_lost_since_ = now - std::chrono::seconds(integer_at(seen.object, {"status", "quorumLostSeconds"}));
   }
   if (quorum_lost_since_) sight.quorum_lost_for = now - *quorum_lost_since_;
@@ -434,7 +435,7 @@ void Observer::find_hosts(Observation& seen) {
   for (const MemberSight& member : seen.sight.members) {
     if (!member.recorded && member.pod == PodState::none) continue;
     taken.insert(member.host);
-    if (member.recorded && member.listed) ++crowd[member.zone];  // a record stays where the answer to a removal was lost
+    if (member.recorded && member.listed) ++crowd[member.zone];  // a record remains if the response to a removal was lost
   }
   for (const auto& [key, pod] : around_.members.store().objects()) {
     const Json& containers = list_at(*pod, {"spec", "containers"});

@@ -1,6 +1,6 @@
 /// @file observer.hpp
-/// Looks at one cluster: records, pods, answers of members, hosts. The truth is read from the API and from etcd each time; remembered
-/// between looks is only since when things have been as they are.
+/// Observes one cluster: records, pods, answers of members, hosts. The state is read from the API and from etcd each time. Between
+/// observations, only the times at which conditions began are remembered.
 ///
 /// After a gap longer than --unhealthy-after in which a reconcile was missed, the timers of silent members restart: they may have been back
 /// meanwhile.
@@ -18,17 +18,17 @@ class Observer {
   /// @param cluster  the EtcdCluster as just read
   Task<Result<Observation>> look(Json cluster);
 
-  /// A new member did not come up there: for a while others are tried first.
+  /// Notes that a new member failed to start on this host. Other hosts are preferred for a while.
   void note_failed_host(const std::string& host) { failed_hosts_[host] = runtime_.now(); }
-  /// etcd refused a further member, and will for a moment.
+  /// Notes that etcd refused to add a member, and will keep refusing for a moment.
   void note_refused_member();
 
  private:
-  /// What the member says that is in touch with the quorum.
+  /// The membership, as reported by a member that is in contact with the quorum.
   struct Membership {
     Membership() {}
     std::optional<client::MemberList> list;
-    std::set<MemberId> corrupt;  ///< who has other data than a majority, as far as is known
+    std::set<MemberId> corrupt;  ///< members known to have other data than the majority
   };
 
   Task<Result<void>> read_certificates(Observation& seen);
@@ -53,16 +53,16 @@ class Observer {
   std::map<std::string, Instant> unstarted_since_;
   std::optional<Instant> quorum_lost_since_;
   Instant looked_{};
-  std::optional<std::string> defragmentation_seen_;  ///< the date of the last attempt, at the last look
-  std::optional<Instant> defragmented_after_;  ///< the first look that knew of it
+  std::optional<std::string> defragmentation_seen_;  ///< the date of the last attempt, as last observed
+  std::optional<Instant> defragmented_after_;  ///< when that attempt was first observed
   std::optional<Instant> revision_seen_at_;
-  Revision revision_seen_ = 0;  ///< then
+  Revision revision_seen_ = 0;  ///< at revision_seen_at_
   std::map<std::string, Instant> failed_hosts_;
   std::optional<Instant> no_member_before_;
-  bool data_differs_ = false;  ///< until a member in touch with the quorum says otherwise
+  bool data_differs_ = false;  ///< kept until a member in contact with the quorum reports otherwise
 };
 
-/// Since when a version is wanted that not all members have: a backup comes first (U15).
+/// When the version was requested that some members do not run yet. The upgrade waits for a backup first (U15).
 std::optional<WallTime> upgrade_asked(const ClusterStatus& status);
 
 }  // namespace skidpad::controllers::etcd_operator

@@ -18,7 +18,8 @@ Action decide_without_leader(const Policy& policy, const ClusterSight& sight) {
       continue;
     }
     if (!member.answers) silent = &member;
-    // What is committed on one member is a part of what is on any with a higher index. A term says nothing: whoever was alone raised it.
+    // A member with a higher index has everything that one with a lower index has committed. The term means nothing here: an isolated
+    // member keeps raising it.
     if (member.answers && (best == nullptr || member.index > best->index)) best = &member;
   }
   if (!sight.quorum_lost_for) return Action::wait("E22", "no leader is known");
@@ -80,8 +81,7 @@ RecoveryStep start_again(const Observation& seen) {
   const auto pod = seen.pods.find(name);
   if (pod == seen.pods.end()) return RecoveryStep(Step::start_normally, name);
   if (pod->second.state == PodState::terminating) return RecoveryStep(Step::wait, name);
-  // On a wiped disk the backup is restored once more, without the revision that was raised: the member has to show that before it is opened
-  // to clients.
+  // On a wiped disk the backup is restored again, without the raised revision. So check the member's revision before opening it to clients.
   const Recovery& recovery = *seen.status.recovery;
   if (recovery.from_backup && pod->second.state != PodState::failed) {
     if (!serves(seen, name)) return RecoveryStep(Step::wait, name);

@@ -17,7 +17,7 @@ using Step = RecoveryStep::Verb;
 
 namespace {
 
-/// Lies below every key that Kubernetes or a sane program uses, and is gone again afterwards.
+/// Sorts below every key that Kubernetes or a sane program uses, and is deleted afterwards.
 constexpr char revision_key[] =
     "\x01"
     "etcd-operator/raise-revision";
@@ -38,7 +38,7 @@ void note_as_overtaken(ClusterStatus& status) {
   if (overtaken.size() > overtaken_max) overtaken.erase(0);
 }
 
-/// Two revisions.
+/// Raises the revision by two.
 Task<void> write_and_remove(EtcdClient& etcd, std::size_t number, std::size_t& failures) {
   const std::string key = std::string(revision_key) + "-" + std::to_string(number);
   client::PutRequest request(key, "");
@@ -51,8 +51,8 @@ Task<void> write_and_remove(EtcdClient& etcd, std::size_t number, std::size_t& f
   if (!removed) ++failures;
 }
 
-/// Another token, another cluster ID: old members cannot mix in. Recoveries are counted anew after the status was emptied, but members are
-/// not.
+/// A new token gives a new cluster ID, so old members cannot join. The token includes the member's name, because recovery numbers restart
+/// after the status was emptied, but member numbers do not.
 std::string token_of(const Json& cluster, const Recovery& recovery, const std::string& member) {
   return client::uid_of(cluster) + "-" + recovery.id + "-" + member;
 }
@@ -93,7 +93,7 @@ Task<Result<bool>> RecoverySteps::begin(Action action, bool being_backed_up) {
 
 Task<Result<void>> RecoverySteps::go_on() {
   const Phase before = memory_.status.recovery->phase;
-  // Whoever goes on must not start without its data from now on.
+  // From the restart phase on, the remaining member must not start without its data.
   const RecoveryStep step = next_recovery_step(seen_);
   if (before == Phase::restart && step.verb != Step::fail && step.verb != Step::forget_survivor) {
     CO_TRY(co_await tools_.note_data(step.member));
@@ -133,7 +133,7 @@ Task<Result<void>> RecoverySteps::take(RecoveryStep step) {
                    "Recovery " + recovery->id + ": the host or the disk of " + step.member + " is gone");
       memory_.drop_member(step.member);
       co_await tools_.drop_certificates(step.member);
-      // It may have served clients already, and been backed up: the revision is noted anew, and the backup chosen anew.
+      // The lost member may already have served clients and been backed up, so note the revision and choose the backup again.
       if (recovery->phase == Phase::restart && recovery->from_backup && recovery->requested_by.empty()) {
         recovery->source["mayBeOutdated"] = true;
       }
@@ -161,13 +161,14 @@ Task<Result<void>> RecoverySteps::take(RecoveryStep step) {
   co_return success();
 }
 
-/// Clients went on after the last look that a member answered, and go on until theirs is stopped.
+/// Allows for clients that kept writing after the last answer from a member, and that keep writing until their member is stopped.
 Revision RecoverySteps::newest_revision_possible() const {
   const auto seconds = static_cast<Revision>(runtime::seconds(2 * tools_.around.settings.poll_interval)) + 1;
   return memory_.status.revision_seen + seconds * integer_at(memory_.status.rest, {"revisionsPerSecond"});
 }
 
-/// A restore that somebody asked for ends members that serve. What we saw of that may not have been saved, or nobody may have looked.
+/// Estimates the writes since a requested restore began. Such a restore stops members that still serve, and their last revisions may not
+/// have been observed or saved.
 Revision RecoverySteps::revisions_since_start() const {
   const Recovery& recovery = *memory_.status.recovery;
   runtime::WallTime started;
@@ -177,7 +178,7 @@ Revision RecoverySteps::revisions_since_start() const {
 }
 
 Task<Result<void>> RecoverySteps::stop_members() {
-  // An earlier try, or a kubelet that is slow to end them, may have left a quorum running.
+  // An earlier attempt, or a kubelet that is slow to stop the members, may have left a quorum running.
   Revision& revision_min = memory_.status.recovery->revision_min;
   if (memory_.status.revision_seen > revision_min) {
     revision_min = newest_revision_possible();
@@ -271,7 +272,7 @@ Task<Result<Revision>> RecoverySteps::write_until(EtcdClient& etcd, Revision now
   co_return now;
 }
 
-/// --force-new-cluster of etcd before 3.5.25 and 3.6.6 leaves learners that the last snapshot of the log held, and no other could join.
+/// Before etcd 3.5.25 and 3.6.6, --force-new-cluster keeps the learners from the log's last snapshot, and they would block any new learner.
 Task<Result<void>> RecoverySteps::remove_others(EtcdClient& etcd, MemberId survivor) {
   CO_TRY(const client::MemberList list, co_await etcd.member_list());
   for (const client::Member& member : list.members) {
@@ -284,13 +285,13 @@ Task<Result<void>> RecoverySteps::remove_others(EtcdClient& etcd, MemberId survi
   co_return success();
 }
 
-/// Above every revision a client may have seen, and compacted there: a watch that asks for less is told to list again.
+/// Raises the revision above any that a client may have seen, and compacts there. A watch from an older revision then has to list again.
 Task<Result<void>> RecoverySteps::raise_revision(std::string member) {
   const runtime::Endpoint at = tools_.endpoint_of(*memory_.record(member));
   EtcdClient& etcd = tools_.contacts.client(at);
   auto status = co_await etcd.status(at);
   if (!status) {
-    // The pod may have failed meanwhile; the phase before brings it up.
+    // The pod may have failed meanwhile; the previous phase starts it again.
     memory_.status.recovery->phase = Phase::restore;
     co_return success();
   }
@@ -301,7 +302,7 @@ Task<Result<void>> RecoverySteps::raise_revision(std::string member) {
   if (reached < aim) co_return success();
   auto compacted = co_await etcd.compact(aim, false);
   if (!compacted && compacted.error().code != ErrorCode::gone) co_return runtime::wrap(compacted.error(), "compacting after the recovery");
-  // Saved with the phase: clients may be served before another look is.
+  // Save this together with the phase: clients may be served before the next observation is saved.
   memory_.status.revision_seen = std::max(memory_.status.revision_seen, reached);
   memory_.status.recovery->phase = Phase::restart;
   co_return success();
@@ -332,14 +333,14 @@ void RecoverySteps::finish(const MemberAnswer& answer) {
   done["requestedBy"] = recovery.requested_by;
   done["startedAt"] = recovery.started;
   done["finishedAt"] = runtime::format_rfc3339(tools_.around.client.runtime().wall_now());
-  // Its EtcdRestore may not look before another recovery has ended.
+  // Keep a restore's result separately: its EtcdRestore may not read it until another recovery has ended.
   if (const std::string restore = text_at(recovery.source, {"restoreUID"}); !restore.empty()) {
     note_as_overtaken(status);
     status.finished_restore = restore;
     status.rest["lastRestore"] = done;
   } else if (!status.rest.contains("lastRestore")) {
     note_as_overtaken(status);
-    status.finished_restore.clear();  // of an older release, which told its end in lastRecovery alone
+    status.finished_restore.clear();  // set by an older release, which used only lastRecovery
   }
   status.rest["lastRecovery"] = std::move(done);
   status.phase = "Running";

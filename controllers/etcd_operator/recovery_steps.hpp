@@ -1,12 +1,11 @@
 /// @file recovery_steps.hpp
-/// Begins a cluster again from one member's data or from a backup: each step is in the status before it is made, so that whoever leads
-/// next goes on with it, and old data is kept aside (E13, E16, K8, K11). What comes next is decided in recovery_decision.hpp.
+/// Rebuilds a cluster from one member's data or from a backup. Each step is saved in the status before it is taken, so that the next leader
+/// can continue, and old data is kept aside (E13, E16, K8, K11). recovery_decision.hpp decides which step comes next.
 ///
 /// etcd 3.4 cannot raise its revision from outside, so the operator writes until it is high enough. Meanwhile the member serves on
-/// metricsPort
-/// + 1, which clients do not know. A member that loses its disk restores the backup again, so the revision is checked once more before
-/// clients are let in. During a requested restore old members may serve on unseen: the last known rate of writes is added for as long as
-/// they took to stop, up to 15 minutes.
+/// metricsPort + 1, which clients do not know. A member that loses its disk restores the backup again, so the revision is checked once more
+/// before clients are let in. During a requested restore, old members may keep serving unobserved. To cover that, the last known write rate
+/// is added for as long as they took to stop, up to 15 minutes.
 #pragma once
 
 #include "controllers/etcd_operator/recovery_decision.hpp"
@@ -18,10 +17,10 @@ class RecoverySteps {
  public:
   explicit RecoverySteps(StepTools tools) : tools_(tools), seen_(tools.seen), memory_(tools.memory) {}
 
-  /// From a survivor, from a backup, or the news that neither is left. False if nothing was begun.
-  /// @param being_backed_up  a backup is under way that may hold newer data than those there are
+  /// Begins a recovery from a survivor or from a backup, or reports that neither is left. False if nothing was begun.
+  /// @param being_backed_up  a backup is in progress that may hold newer data than the existing ones
   Task<Result<bool>> begin(Action action, bool being_backed_up);
-  /// The next step of the recovery in the status.
+  /// Takes the next step of the recovery that the status describes.
   Task<Result<void>> go_on();
 
  private:
@@ -35,7 +34,7 @@ class RecoverySteps {
   Task<Result<void>> begin_cluster(std::string member);
   Task<Result<void>> remove_others(client::EtcdClient& etcd, MemberId survivor);
   Task<Result<void>> raise_revision(std::string member);
-  /// The revision to reach. Fixed at the first look: writes of ours must not move it.
+  /// The revision to reach. It is fixed on the first call, so that the operator's own writes do not move it.
   Task<Result<Revision>> fix_aim(client::EtcdClient& etcd, Revision now);
   /// The revision reached: `end`, or one more.
   Task<Result<Revision>> write_until(client::EtcdClient& etcd, Revision now, Revision end);

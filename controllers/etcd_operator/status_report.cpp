@@ -19,7 +19,7 @@ class Reporter {
     name_members();
     note_beginning();
     tell_settings();
-    // Once a recovery has ended the old members, the cluster serves only the operator.
+    // Once a recovery has stopped the old members, the cluster serves only the operator.
     const std::optional<Recovery>& recovery = report_.status.recovery;
     report_.quorum_lost = created_ && (!sight_.leader_known || (recovery && recovery->phase >= Recovery::Phase::restore));
     tell_phase();
@@ -34,7 +34,7 @@ class Reporter {
       const bool counts = sight_.leader_known ? member.listed : member.recorded;
       if (!counts) continue;
       (member.healthy && !member.learner ? ready : unready).push_back(member.name);
-      // What it answers, not what its image is called (E23).
+      // Use the version that the member reports, not its image's name (E23).
       const MemberAnswer* const answer = member.healthy ? seen_.answer(member.name) : nullptr;
       const std::string runs = answer != nullptr ? answer->status.version : member.version;
       const auto version = EtcdVersion::parse(runs);
@@ -47,8 +47,8 @@ class Reporter {
     members["unready"] = std::move(unready);
   }
 
-  /// The first healthy member makes the cluster: from here on it has an identity that nothing may silently replace (E16). There are
-  /// more of them where somebody emptied the status (E23).
+  /// The cluster exists once its first member is healthy. From then on it has an identity that nothing may silently replace (E16). If
+  /// somebody emptied the status, several members may be healthy already (E23).
   void note_beginning() {
     if (!report_.status.cluster_id.empty() || !sight_.leader_known || report_.ready_count == 0) return;
     char text[32];
@@ -65,13 +65,13 @@ class Reporter {
     rest["size"] = sight_.leader_known ? voter_count(sight_) : static_cast<std::size_t>(runtime::integer_at(rest, {"size"}));
     rest["clientPort"] = seen_.spec.client_port;
     rest["controlPaused"] = seen_.spec.paused;
-    // While no member has a pod, what they ran last decides with which release they may start.
+    // While no member has a pod, the version that they ran last decides which release they may start with.
     const bool is_restored_on_request = report_.status.recovery && !report_.status.recovery->requested_by.empty();
     if (lowest_version_.empty() && !is_restored_on_request) lowest_version_ = text_at(rest, {"currentVersion"});
     rest["currentVersion"] = lowest_version_;
     const std::string target = lowest_version_.empty() || lowest_version_ == seen_.spec.version ? "" : seen_.spec.version;
     WallTime since;
-    const bool ahead = runtime::parse_rfc3339(text_at(rest, {"targetSince"}), since) && since > now_;  // by a clock that was ahead
+    const bool ahead = runtime::parse_rfc3339(text_at(rest, {"targetSince"}), since) && since > now_;  // dated by a clock that was ahead
     if (target != text_at(rest, {"targetVersion"}) || ahead) rest["targetSince"] = runtime::format_rfc3339(now_);
     rest["targetVersion"] = target;
     rest["observedGeneration"] = runtime::integer_at(seen_.object, {"metadata", "generation"});
@@ -83,7 +83,7 @@ class Reporter {
     if (!report_.quorum_lost) {
       status.rest.erase("quorumLostSeconds");
     }
-    // For the next leader; in steps, or each look would write.
+    // Saved for the next leader. Rounded to 10 s, or every reconcile would write the status.
     else if (!status.recovery) {
       status.rest["quorumLostSeconds"] =
           static_cast<std::int64_t>(runtime::seconds(sight_.quorum_lost_for.value_or(Duration::zero()))) / 10 * 10;
@@ -92,7 +92,7 @@ class Reporter {
       status.phase = "Recovering";
       status.reason = std::string(to_text(status.recovery->phase));
     } else if (report_.quorum_lost) {
-      if (action_.verb == Action::Verb::fail_no_backup) return;  // that step tells it
+      if (action_.verb == Action::Verb::fail_no_backup) return;  // that step reports it
       status.phase = "QuorumLost";
       status.reason = action_.reason;
     } else if (whole_) {
@@ -144,7 +144,7 @@ class Reporter {
   WallTime now_;
   StatusReport report_;
   bool created_ = sight_.created;
-  bool whole_ = false;             ///< as many healthy voters as are wanted, and nobody else
+  bool whole_ = false;             ///< the desired number of healthy voters, and no other members
   std::string lowest_version_;
 };
 

@@ -1,6 +1,6 @@
 /// @file status_report.hpp
-/// What is told of a cluster after a look, and what was decided then: its status, with conditions, and events. Pure.
-/// Promise (E23): told is what members answer, not what was asked of them.
+/// Builds a cluster's status, with conditions, and its Events from one observation and the decision made on it. Pure.
+/// Promise (E23): the report shows what the members answer, not what was requested of them.
 #pragma once
 
 #include "controllers/etcd_operator/observation.hpp"
@@ -17,12 +17,12 @@ struct StatusReport {
   StatusReport() {}
   ClusterStatus status;
   std::vector<Event> events;
-  bool has_begun = false;     ///< just now: the cluster has its identity from this look on (E16)
+  bool has_begun = false;     ///< the cluster got its identity in this observation (E16)
   bool quorum_lost = false;
   std::size_t ready_count = 0;
 };
 
-/// @param status  as remembered, which steps may have changed since the look
+/// @param status  the remembered status, which steps may have changed since the observation
 StatusReport report_on(const Observation& seen, ClusterStatus status, const Action& action, WallTime now);
 
 }  // namespace skidpad::controllers::etcd_operator

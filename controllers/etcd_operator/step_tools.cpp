@@ -52,7 +52,7 @@ Task<Result<void>> StepTools::note_data(std::string member) const {
 
 Task<void> StepTools::drop_certificates(std::string member) const {
   if (!seen.spec.tls || !seen.spec.tls->generated) co_return;
-  constexpr int tries_max = 5;  // a Secret that will not go must not hold up a repair
+  constexpr int tries_max = 5;  // a Secret that cannot be deleted must not block a repair
   for (int tries = 0; tries < tries_max; ++tries) {
     auto removed = co_await around.client.remove(client::types::secrets, client::namespace_of(seen.object), member_secret_name(member));
     if (removed || removed.error().code == ErrorCode::not_found) co_return;

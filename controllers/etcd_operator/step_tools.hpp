@@ -1,6 +1,6 @@
 /// @file step_tools.hpp
-/// What every step works with: the look it was decided on, what is remembered, and a hand on pods and on what lies beside them.
-/// Promise: each of these may be repeated after a crash, by any leader.
+/// What every step works with: the observation it was decided on, the remembered status, and helpers for pods and their related objects.
+/// Promise: any leader may repeat each of these helpers after a crash.
 #pragma once
 
 #include "controllers/etcd_operator/cluster_memory.hpp"
@@ -14,14 +14,14 @@ struct StepTools {
   ClusterMemory& memory;
   const Observation& seen;
 
-  /// With a member's certificates, where the operator issues them.
+  /// Also creates the member's certificates, if the operator issues them.
   Task<Result<void>> create_pod(MemberPod pod) const;
   Task<Result<void>> delete_pod(std::string name, bool at_once) const;
-  /// Its pod refuses to start without data from now on (E16, E17).
+  /// Records that the member has data. From now on its pod refuses to start without it (E16, E17).
   Task<Result<void>> note_data(std::string member) const;
-  /// Of a member that will not come back.
+  /// Deletes the certificates of a member that will not come back.
   Task<void> drop_certificates(std::string member) const;
-  /// Of all former members, if some may be left.
+  /// Deletes the certificates of all former members, if some may be left.
   Task<void> drop_certificates_left() const;
 
   runtime::Endpoint endpoint_of(const MemberRecord& member) const { return runtime::Endpoint{member.address, seen.client_port}; }

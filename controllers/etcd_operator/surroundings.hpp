@@ -17,7 +17,7 @@ struct OperatorSettings {
   Duration probe_timeout = std::chrono::seconds(5);
   Policy policy;
   PodSettings pods;
-  std::int64_t revision_slack = 1000;   ///< how far above the newest revision seen a cluster goes on after a recovery
+  std::int64_t revision_slack = 1000;   ///< after a recovery, a cluster resumes this far above the newest revision seen
 };
 
 struct Surroundings {

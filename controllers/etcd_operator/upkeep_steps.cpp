@@ -8,12 +8,12 @@ using runtime::ErrorCode;
 
 namespace {
 
-/// etcd copies everything that is in use, and answers nobody meanwhile. 200 MB took 4 s on a busy disk.
+/// etcd copies all data in use, and answers no requests meanwhile. 200 MB took 4 s on a busy disk.
 Duration defragment_time_max(const MemberSight& member) {
   return std::chrono::minutes(1) + std::chrono::seconds(member.file_bytes / 10'000'000);
 }
 
-/// etcd's strict reconfiguration check: nothing happened, and some seconds later it will.
+/// etcd's strict reconfiguration check: nothing was changed, and a retry will succeed some seconds later.
 bool refused_for_now(const Error& error) { return error.message.find("etcdserver: unhealthy cluster") != std::string::npos; }
 
 }  // namespace
@@ -25,14 +25,14 @@ Task<Result<bool>> UpkeepSteps::carry_out(Action action) {
     case Action::Verb::start_pod:
       CO_TRY(co_await memory_.save());
       CO_TRY(co_await start_pod(member));
-      // Its addition was cut short, before anybody had told of it.
+      // Adding this member was interrupted before its Event was recorded.
       if (const MemberSight* sight = seen_.member(member); sight != nullptr && sight->learner && !sight->started) {
         tell_added(member, sight->host, why);
       }
       memory_.tell(EventType::normal, "MemberStarted", "Pod of member " + member + " created" + why);
       break;
     case Action::Verb::delete_pod:
-      // Its removal was cut short.
+      // The member's removal was interrupted.
       if (seen_.sight.leader_known && !seen_.member(member)->listed) co_await tools_.drop_certificates(member);
       CO_TRY(co_await tools_.delete_pod(member, !seen_.member(member)->host_exists));
       memory_.tell(EventType::normal, "PodDeleted", "Pod of member " + member + " deleted" + why);
@@ -92,7 +92,7 @@ Task<Result<void>> UpkeepSteps::create_seed(HostSight host) {
   co_return runtime::success();
 }
 
-/// Of a member that is listed, or remembered while etcd cannot be asked.
+/// Starts the pod of a member that etcd lists, or that is in the status while etcd cannot be asked.
 Task<Result<void>> UpkeepSteps::start_pod(std::string member) {
   MemberPod pod;
   pod.member = *memory_.record(member);
@@ -104,7 +104,7 @@ Task<Result<void>> UpkeepSteps::start_pod(std::string member) {
     const bool belongs = other.name == member || (!first && (other.listed || !seen_.sight.leader_known));
     if (record != nullptr && belongs) pod.initial_cluster.push_back(tools_.initial_peer(*record));
   }
-  // One that was added just now.
+  // A member that was just added is not in the observation yet.
   if (seen_.member(member) == nullptr) pod.initial_cluster.push_back(tools_.initial_peer(pod.member));
   co_return co_await tools_.create_pod(std::move(pod));
 }
@@ -115,7 +115,7 @@ Task<Result<void>> UpkeepSteps::add_member(HostSight host) {
   memory_.status.rest["adding"] = record.name;  // until etcd is known to list it
   CO_TRY(co_await memory_.save());
   Result<client::MemberAdded> added = Error(ErrorCode::unavailable, "no member is in touch with a quorum");
-  // Each voter judges by its own connections, and one may have been told to judge less strictly.
+  // Try every voter: each judges by its own connections, and one may be configured to be less strict.
   for (const Source& voter : seen_.sources) {
     if (!tools_.around.may_act()) co_return Error(ErrorCode::conflict, "the Lease has ended");
     const std::vector<std::string> urls{peer_url(seen_.spec, record)};
@@ -124,7 +124,7 @@ Task<Result<void>> UpkeepSteps::add_member(HostSight host) {
   }
   if (added || refused_for_now(added.error())) memory_.status.rest.erase("adding");
   if (!added && refused_for_now(added.error())) {
-    // Neither etcd nor the API heard of the name: it can be used.
+    // Neither etcd nor the API has seen the name, so it can be reused.
     memory_.drop_member(record.name);
     memory_.status.next_member = number;
     observer_.note_refused_member();
@@ -139,8 +139,8 @@ Task<Result<void>> UpkeepSteps::promote(std::string member, std::string why) {
   auto promoted = co_await etcd->member_promote(seen_.member(member)->id);
   if (!promoted && promoted.error().code != ErrorCode::conflict) co_return runtime::wrap(promoted.error(), "promoting " + member);
   if (promoted) memory_.tell(EventType::normal, "MemberPromoted", "Member " + member + " votes from now on" + why);
-  // A member syncs that an entry is committed only with the next entry, and would come back from a power cut as a learner. To list the
-  // alarms makes one.
+  // A member syncs an entry's commit only with the next entry, so after a power cut it would come back as a learner. Listing the alarms
+  // adds such an entry.
   if (promoted) (void)co_await etcd->alarms(seen_.sources.front().at);
   co_return runtime::success();
 }
@@ -153,7 +153,7 @@ Task<Result<void>> UpkeepSteps::remove_member(std::string name) {
     if (!removed && removed.error().code != ErrorCode::not_found) co_return runtime::wrap(removed.error(), "removing " + name);
   }
   if (member.learner && !member.started) observer_.note_failed_host(member.host);
-  co_await tools_.drop_certificates(name);  // while its pod still reminds us of it
+  co_await tools_.drop_certificates(name);  // first, while its pod can still trigger a retry
   memory_.drop_member(name);
   CO_TRY(co_await tools_.delete_pod(name, !member.host_exists));
   co_return runtime::success();
@@ -164,7 +164,7 @@ Task<Result<void>> UpkeepSteps::move_leader(std::string from, std::string to) {
   co_return co_await etcd->move_leader(tools_.endpoint_of(*memory_.record(from)), seen_.member(to)->id);
 }
 
-/// The attempt is written down first: whoever leads next keeps the pause, too.
+/// Records the attempt first, so that the next leader also keeps the pause.
 Task<Result<void>> UpkeepSteps::defragment(std::string member) {
   runtime::Runtime& runtime = tools_.around.client.runtime();
   Json& note = memory_.status.rest["defragmentation"];

@@ -1,5 +1,5 @@
 /// @file upkeep_steps.hpp
-/// The steps of a cluster's normal life: it begins, grows, shrinks, replaces members, is upgraded and defragmented.
+/// The routine steps for a cluster: create, grow, shrink, replace members, upgrade and defragment.
 ///
 /// Members are defragmented --defragment-pause apart. Each has a minute and 10 s per 100 MB before that counts as a failure.
 /// Limit: a step that took effect although its call to etcd timed out has no Event.
@@ -26,8 +26,8 @@ class UpkeepSteps {
   Task<Result<void>> move_leader(std::string from, std::string to);
   Task<Result<void>> defragment(std::string member);
   Task<Result<void>> disarm_alarm(std::string why);
-  /// Membership is etcd's, which knows nothing of our Lease (O2).
-  /// @param leaving  an address: whoever takes itself out may be gone before it answers.
+  /// A client for membership changes. Checks the operator's Lease first, because etcd knows nothing of it (O2).
+  /// @param leaving  an address to avoid: a member that removes itself may stop before it answers.
   Result<client::EtcdClient*> membership_client(const std::string& leaving = "");
 
   StepTools tools_;

@@ -1,5 +1,5 @@
 /// @file addon.hpp
-/// What the harness has to know of the health agent. It has no key of its own: the health checker brings its DaemonSet.
+/// What the harness has to know of the health agent. It has no scenario key of its own: its DaemonSet comes with the health checker.
 #pragma once
 
 #include "harness/cluster/addon.hpp"

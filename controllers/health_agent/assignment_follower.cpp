@@ -9,7 +9,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A balancer may lead to a hung API server more than once although others work.
+/// A load balancer may pick a hung API server more than once although others work.
 constexpr std::int64_t failed_reads_for_outage = 3;
 
 }  // namespace
@@ -45,7 +45,7 @@ Task<void> AssignmentFollower::run() {
 bool AssignmentFollower::is_api_away() const { return failed_reads_ >= failed_reads_for_outage; }
 
 Task<bool> AssignmentFollower::read() {
-  // Short at first, to notice an outage in time. Then longer, so that a slow API is not away for ever.
+  // Short at first, to notice an outage in time. Then longer, so that a slow API does not count as down for ever.
   const Duration timeout = is_api_away() ? 5s : 1s;
   const auto got = co_await runtime::with_timeout(
       runtime_, timeout, api_.get(client::types::config_maps, "kube-system", health::assignment_name(settings_.node_name)));
@@ -81,7 +81,7 @@ Task<void> AssignmentFollower::carry_out_orders() {
     for (const AssignedTarget& target : check.targets) {
       if (!target.recreate || target.host != settings_.node_name || runtime_.now() > fresh_until) continue;
       if (may_be_up(check, target)) continue;
-      (void)co_await recreator_.recreate(check, target, Recreator::DecidedBy::controller);  // the report tells of a failure
+      (void)co_await recreator_.recreate(check, target, Recreator::DecidedBy::controller);  // a failure shows up in the report
     }
   }
 }
@@ -91,12 +91,12 @@ bool AssignmentFollower::may_be_up(const AssignedCheck& check, const AssignedTar
   const Duration time_to_rise =
       check.probe.response_timeout + std::min<std::int64_t>(check.probe.healthy_threshold, 100) * check.probe.interval;
   if (check.outage && api_back_at_ && runtime_.now() - *api_back_at_ < time_to_rise) return true;
-  // Any healthy report wins, also one that the controller has not read yet. And this host must have seen a failure itself.
+  // Any healthy finding overrides the order, even one that the controller has not read yet. This host must also have seen a failure itself.
   const TargetState& state = *checks_.find({check.key(), target.name});
   return state.finding.status == ProbeStatus::up || !state.is_suspect();
 }
 
-/// The watch alone will not do: the API server that it is connected to may be what hangs.
+/// Polling is needed besides the watch, because the watch may be connected to the API server that hangs.
 Duration AssignmentFollower::read_period() const {
   if (failed_reads_ > 0) return is_api_away() ? 1s : 250ms;
   for (const AssignedCheck& check : assignment_->checks) {

@@ -1,6 +1,6 @@
 /// @file assignment_follower.hpp
-/// Follows this host's assignment, keeps it on disk, carries out its orders, and knows whether the API is away.
-/// Promise: an order counts only in an answer that the API has just given, never from the disk or from a watch, since it can be withdrawn.
+/// Follows this host's assignment, keeps it on disk, carries out its orders, and knows whether the API is down.
+/// Promise: an order is carried out only from a fresh API response, never from the disk or from a watch, since it can be withdrawn.
 #pragma once
 
 #include "controllers/health_agent/recreator.hpp"
@@ -15,13 +15,13 @@ class AssignmentFollower {
 
   /// Never null.
   std::shared_ptr<const health::Assignment> assignment() const { return assignment_; }
-  /// Several reads in a row have failed, each over a new connection.
+  /// True once several reads in a row have failed, each over a new connection.
   bool is_api_away() const;
   /// Call when a finding has changed: while something fails, the assignment is read more often.
   void wake() { woken_.set(); }
 
  private:
-  /// Whether assignment() is now what the API has.
+  /// Reads the assignment. Returns whether assignment() now matches the API.
   Task<bool> read();
   bool take(const Json& config_map);
   Task<void> carry_out_orders();

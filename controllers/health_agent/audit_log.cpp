@@ -11,7 +11,7 @@ struct StepWords {
   const char* reason;
   const char* verb;
 };
-/// By AuditStep.
+/// Indexed by AuditStep.
 constexpr StepWords step_words[] = {
     {"Removing", "removing"}, {"Creating", "creating"}, {"Reconciled", "reconciled"}, {"ReplacementFailed", "failed to replace"}};
 
@@ -71,7 +71,7 @@ Task<void> AuditLog::run() {
     while (waiting_.empty()) co_await added_.wait();
     const Json event = waiting_.front();
     const auto created = co_await api_.create(client::types::events, event);
-    // An Event that the API will never take must not hold up the others.
+    // An Event that the API will never accept must not block the others.
     const bool is_settled = created || created.error().code == ErrorCode::already_exists || created.error().code == ErrorCode::invalid;
     if (is_settled) {
       std::erase(waiting_, event);

@@ -1,6 +1,6 @@
 /// @file audit_log.hpp
-/// The audit lines of what the agent did by itself. They wait on its disk until the API is back, and become Events on the HealthCheck.
-/// Promise: in order, once each, and dated when they happened. Limit: the newest 300 wait.
+/// Audit lines for what the agent did on its own. They are queued on disk until the API is back, and then become Events on the HealthCheck.
+/// Promise: the Events come in order, once each, and are dated when they happened. Limit: only the newest 300 are queued.
 #pragma once
 
 #include "controllers/health_agent/outage_decision.hpp"
@@ -28,7 +28,7 @@ class AuditLog {
     std::string instance;
     bool is_created = false;
   };
-  /// From `removing` until `reconciled` or `failed`, also across a restart.
+  /// A replacement is open from `removing` until `reconciled` or `failed`, also across a restart.
   std::optional<OpenReplacement> open_replacement(const TargetKey& target) const;
 
  private:

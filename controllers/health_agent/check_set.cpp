@@ -33,7 +33,7 @@ void CheckSet::update(const TargetKey& key, const AssignedCheck& check, const As
   const bool is_other_pace = entry.settings != check.probe;
   entry.settings = check.probe;
   entry.address = target.address;
-  // Elsewhere, whoever may create a pod could have the agent send requests to the host's private ports.
+  // Only in kube-system. Otherwise anyone who may create a pod could make the agent send requests to the host's private ports.
   entry.is_in_host_network = target.address == settings_.node_address && check.namespace_name == "kube-system";
   finding.settings = question;
   if (finding.instance != target.instance) {

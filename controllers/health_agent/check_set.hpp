@@ -1,6 +1,7 @@
 /// @file check_set.hpp
 /// The checks that this host runs: one task for each target, so that none waits for another.
-/// Promise: results are counted for one instance and one question only. A check starts one interval after the last one ended.
+/// Promise: results are counted only for one instance and one fingerprint() of the probe settings. A check starts one interval after the
+/// last one ended.
 #pragma once
 
 #include "controllers/health_agent/hysteresis.hpp"
@@ -8,7 +9,7 @@
 
 namespace skidpad::controllers::health_agent {
 
-/// Why counting began. `ended`: the agent has ended the instance, and the next one will be `recreated`.
+/// Why counting began. `ended`: the agent has killed the instance, and the next one will be `recreated`.
 enum class Origin {
   assigned,
   restarted,
@@ -20,7 +21,7 @@ struct TargetState {
   Origin origin = Origin::assigned;
   health::ProbeFinding finding;
   Instant since;        ///< when counting began
-  bool was_up = false;  ///< since then
+  bool was_up = false;  ///< it has been up since counting began
   bool is_suspect() const { return finding.failing || finding.status == ProbeStatus::down; }
 };
 
@@ -30,11 +31,11 @@ class CheckSet {
   CheckSet(Runtime& runtime, const Settings& settings, client::Metrics& metrics, std::function<void()> changed);
 
   void assign(const health::Assignment& assignment);
-  /// Counts from the start if the node runs another instance than was thought, which the API may not be there to tell.
+  /// Restarts the counting if the node runs a different instance than assumed. The API may be down and unable to report that.
   void note_instance(const TargetKey& target, const std::string& instance);
   void count_anew(const TargetKey& target, Origin origin);
 
-  /// Null if this host does not check it. Not to be kept across a wait.
+  /// Null if this host does not check the target. Do not keep the pointer across a wait.
   const TargetState* find(const TargetKey& target) const;
   std::map<TargetKey, health::ProbeFinding> findings() const;
 

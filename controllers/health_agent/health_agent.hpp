@@ -1,6 +1,6 @@
 /// @file health_agent.hpp
-/// The health agent of one host. It checks the containers that the health checker assigns to it, reports on them, and recreates its host's
-/// own.
+/// The health agent of one host. It checks the containers that the health checker assigns to it, reports on them, and recreates those that
+/// run on its host.
 #pragma once
 
 #include "harness/runtime/runtime.hpp"

@@ -24,7 +24,7 @@ std::string process_file(runtime::Disk& disk, const std::string& pid, const char
   return text ? std::move(text.value()) : "";
 }
 
-/// Those that live, and whose file of that name has the text.
+/// The live processes whose /proc file of that name contains the text.
 Result<std::vector<HostProcess>> processes_with(runtime::Disk& disk, const char* file,
                                                 const std::function<bool(const std::string&)>& is_meant) {
   TRY(const auto names, disk.list("/proc"));

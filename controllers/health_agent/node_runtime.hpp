@@ -13,11 +13,11 @@ struct RunningInstance {
   std::vector<runtime::ProcessId> processes;  ///< none if nothing runs
 };
 
-/// An error means that nothing is known, which is not the same as that nothing runs.
+/// An error means that the state is unknown, not that nothing runs.
 Result<RunningInstance> find_running(Runtime& runtime, const Settings& settings, const std::string& namespace_name,
                                      const AssignedTarget& target);
 
-/// With SIGKILL, since what hangs handles no other signal. Waits up to two seconds for the end.
+/// Uses SIGKILL, since a hung process handles no other signal. Waits up to two seconds for the processes to exit.
 Task<Result<void>> end_processes(Runtime& runtime, std::vector<runtime::ProcessId> processes);
 
 }  // namespace skidpad::controllers::health_agent

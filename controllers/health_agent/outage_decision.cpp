@@ -9,7 +9,7 @@ namespace {
 
 using health::Vote;
 
-/// Of the reporters that have answered. One whose latest check failed does not vouch for it (behaviour H10).
+/// The votes of the reporters that have answered. A reporter whose latest check failed does not vouch for the target (behaviour H10).
 std::vector<Vote> votes_on(const AssignedCheck& check, const AssignedTarget& target, const Poll& poll) {
   std::vector<Vote> votes;
   for (const std::string& reporter : target.reporters) {

@@ -1,5 +1,5 @@
 /// @file outage_decision.hpp
-/// Whether a host may recreate one of its containers while the API is away. Pure, and by the controller's rules.
+/// Whether a host may recreate one of its containers while the API is down. Pure; uses the controller's rules.
 #pragma once
 
 #include "controllers/health_agent/settings.hpp"
@@ -8,8 +8,8 @@ namespace skidpad::controllers::health_agent {
 
 /// What the agents have just answered.
 struct Poll {
-  std::size_t asked_count = 0;                 ///< with this host
-  std::map<std::string, AgentReport> answers;  ///< by host, with this one's
+  std::size_t asked_count = 0;                 ///< including this host
+  std::map<std::string, AgentReport> answers;  ///< by host, including this one
 };
 
 /// The counters of an audit line.
@@ -23,11 +23,11 @@ struct Census {
 };
 Census take_census(const AssignedCheck& check, const Poll& poll);
 
-/// These two also make sound members fail their checks, so a member needs time to recover once they are over.
+/// These two conditions also make healthy members fail their checks, so a member needs time to recover once they are over.
 inline constexpr std::string_view cut_off = "too few agents answer";
 inline constexpr std::string_view below_quorum = "too few members are healthy";
 
-/// Why the target's host must leave it alone; "" if it may recreate it. The check has an outage rule.
+/// Why the host must leave the target alone; "" if it may recreate it. The check must have an outage rule.
 std::string_view reason_to_hold(const AssignedCheck& check, const AssignedTarget& target, const Poll& poll);
 
 }  // namespace skidpad::controllers::health_agent

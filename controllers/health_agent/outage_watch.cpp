@@ -10,13 +10,13 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// As long as a failure takes to be noticed, and a recovery after it.
+/// The time to notice a failure, plus the time to notice the recovery.
 Duration time_to_recover(const health::ProbeSettings& probe) {
   const auto checks = [](std::int64_t threshold) { return std::min<std::int64_t>(threshold, 50); };
   return (probe.interval + probe.response_timeout) * (checks(probe.unhealthy_threshold) + checks(probe.healthy_threshold));
 }
 
-/// Every check that selects the member has its quorum and its turn, as with the controller.
+/// As in the controller, every check that selects the member must keep its quorum and replace one member at a time.
 std::string_view reason_of_any_check(const health::Assignment& assignment, const AssignedCheck& check, const AssignedTarget& target,
                                      const Poll& poll) {
   if (const std::string_view own = reason_to_hold(check, target, poll); !own.empty()) return own;
@@ -30,7 +30,7 @@ std::string_view reason_of_any_check(const health::Assignment& assignment, const
   return "";
 }
 
-/// With a new feed, which takes nothing but an answer to this very request.
+/// Uses a new feed, which accepts only a response to this very request.
 Task<void> ask_agent(Runtime& runtime, std::string host, std::string address, Poll& poll) {
   health::ReportFeed feed(runtime, host, {address, health::agent_port});
   if (co_await feed.pull(0s, 1s)) poll.answers[host] = feed.last();
@@ -102,7 +102,7 @@ Task<void> OutageWatch::try_recreate(const AssignedCheck& check, const AssignedT
   const bool is_fresh = runtime_.now() - asked_at < 2s;  // this host may have been paused
   if (hold.empty() && is_fresh && runtime_.now() >= spared_until && is_candidate(check, target)) {
     audit_.add(AuditStep::removing, check, target.name, target.instance, take_census(check, poll));
-    (void)co_await recreator_.recreate(check, target, Recreator::DecidedBy::agents);  // follow_replacement() sees a failure
+    (void)co_await recreator_.recreate(check, target, Recreator::DecidedBy::agents);  // follow_replacement() notices a failure
   }
   claim_.clear();
 }
@@ -131,7 +131,7 @@ bool OutageWatch::is_initializing(const AssignedCheck& check, const std::string&
   const Duration first = check.outage->initializing_timeout.value_or(Duration::max()),
                  again = check.outage->reinitializing_timeout.value_or(Duration::max());
   Duration timeout = state->origin == Origin::restarted ? again : first;
-  if (state->origin == Origin::assigned) timeout = std::max(first, again);  // its past is not known here
+  if (state->origin == Origin::assigned) timeout = std::max(first, again);  // its history is unknown here
   return runtime_.now() - state->since < timeout;
 }
 

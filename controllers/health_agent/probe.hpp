@@ -1,6 +1,6 @@
 /// @file probe.hpp
 /// One check of one target, over a new connection.
-/// Promise: it ends within the response timeout. Of an answer only the status is kept, and a redirect is not followed.
+/// Promise: it ends within the response timeout. Only the response's status is kept, and a redirect is not followed.
 /// Limit: TLS neither verifies the server nor shows a client certificate, as with a kubelet's probes.
 #pragma once
 
@@ -8,14 +8,14 @@
 
 namespace skidpad::controllers::health_agent {
 
-/// Of an answer that begins like "HTTP/1.1 200 OK\r\n".
+/// The status code of a response that begins like "HTTP/1.1 200 OK\r\n".
 std::optional<int> status_of_answer(std::string_view answer);
 
 class Probe {
  public:
-  /// @param is_in_host_network  of this very host, so that it may listen on the loopback address alone
+  /// @param is_in_host_network  the target is in this host's network, so it may be listening only on the loopback address
   Probe(Runtime& runtime, std::string address, bool is_in_host_network);
-  /// Passes with a status from 200 to 399; without a request line, with a connection.
+  /// Passes on a status from 200 to 399. Without a request line, passes if it can connect.
   Task<Result<void>> check(health::ProbeSettings settings);
 
  private:

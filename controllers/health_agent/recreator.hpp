@@ -1,6 +1,6 @@
 /// @file recreator.hpp
-/// Ends an instance so that the kubelet starts a new one in the same pod, and remembers that on disk.
-/// Promise: it never ends another instance than the one that is named, and none twice.
+/// Kills an instance so that the kubelet starts a new one in the same pod, and records that on disk.
+/// Promise: it kills only the named instance, and never twice.
 #pragma once
 
 #include "controllers/health_agent/check_set.hpp"
@@ -17,7 +17,7 @@ class Recreator {
   };
   /// Succeeds also if the target's instance has ended by itself.
   Task<Result<void>> recreate(const AssignedCheck& check, AssignedTarget target, DecidedBy decided_by);
-  /// Of the last ten minutes, the oldest first.
+  /// The recreations of the last ten minutes, oldest first.
   std::vector<health::Recreation> recreations() const;
 
  private:

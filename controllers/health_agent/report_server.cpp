@@ -6,7 +6,7 @@ namespace skidpad::controllers::health_agent {
 namespace {
 
 constexpr Duration report_wait_max = std::chrono::minutes(1);
-/// A report costs in proportion to its findings. Gathering changes for as long bounds the share of time that is spent on reports.
+/// A report's cost is proportional to its findings. Collecting changes for a proportional time limits the share of time spent on reports.
 constexpr Duration gathering_per_finding = std::chrono::microseconds(200);
 
 }  // namespace

@@ -13,7 +13,7 @@ class ReportServer {
  public:
   ReportServer(Runtime& runtime, client::Metrics& metrics, std::function<AgentReport()> report);
   Task<void> serve(std::unique_ptr<runtime::Listener> listener);
-  /// Answers those who wait.
+  /// Wakes the requests that are waiting for a change.
   void note_change();
 
  private:
@@ -25,7 +25,7 @@ class ReportServer {
   std::function<AgentReport()> report_;
   std::string epoch_;
   std::int64_t sequence_ = 0;
-  std::int64_t outdated_ = 0;  ///< reports up to this number lack a change
+  std::int64_t outdated_ = 0;  ///< reports up to this number lack the latest change
   std::int64_t finding_count_ = 0;
   runtime::Event changed_;
 };

@@ -1,5 +1,5 @@
 /// @file state_file.hpp
-/// The agent's files. A disk that is lost or full costs it its memory, and never stops it.
+/// The agent's state files. If the disk is lost or full, the agent loses its saved state but keeps running.
 #pragma once
 
 #include "controllers/health_agent/settings.hpp"
@@ -8,7 +8,7 @@ namespace skidpad::controllers::health_agent {
 
 /// Null if the file is missing or damaged.
 Json load_state(Runtime& runtime, const std::string& path);
-/// If that fails, the old file goes too, so that the next start does not act on it.
+/// If saving fails, the old file is deleted, so that the next start does not act on it.
 void save_state(Runtime& runtime, const std::string& path, const std::string& text);
 
 }  // namespace skidpad::controllers::health_agent

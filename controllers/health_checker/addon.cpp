@@ -34,7 +34,7 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                             access_rule({"skidpad.dev"}, {"scalepolicies"}, {"list", "watch"}),
                             access_rule({"skidpad.dev"}, {"scalepolicies/status"}, {"update"}),
                             access_rule({"apps"}, {"deployments/scale", "statefulsets/scale"}, {"update"}),
-                            access_rule({""}, {"pods"}, {"patch"}),  // their deletion cost
+                            access_rule({""}, {"pods"}, {"patch"}),  // to set their deletion cost
                             access_rule({""}, {"events"}, {"create", "patch"})});
   pods.own_namespace_rules = Json::array({access_rule({"coordination.k8s.io"}, {"leases"}, {"get", "create", "update"}),
                                           access_rule({""}, {"configmaps"}, {"get", "list", "watch", "create", "update", "delete"})});

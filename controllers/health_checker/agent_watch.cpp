@@ -7,7 +7,7 @@
 namespace skidpad::controllers::health_checker {
 namespace {
 
-// In ping intervals. With one of 5 s these are Rancher's 15 s, 30 s, 180 s and 900 s.
+// In ping intervals. With an interval of 5 s, these are Rancher's 15 s, 30 s, 180 s and 900 s.
 constexpr int ping_timeout = 3;
 constexpr int pings_until_reconnecting = 6;
 constexpr int pings_until_disconnected = 36;
@@ -15,14 +15,14 @@ constexpr int pings_before_any_removal = 180;
 
 constexpr Duration host_tick = std::chrono::milliseconds(500);
 constexpr Duration answer_delay_max = std::chrono::seconds(3);
-/// News that come faster are taken together.
+/// Changes that arrive faster than this are batched.
 constexpr Duration pull_pause = std::chrono::milliseconds(20);
 constexpr std::size_t order_error_size_max = 300;
 constexpr std::size_t symptom_size_max = 80;
 constexpr char hosts_metric[] = "controller_health_hosts";
 constexpr char refused_reports_metric[] = "controller_health_reports_refused_total";
 
-/// Short and in printable ASCII, since it goes into a status.
+/// Shortens an agent's text and limits it to printable ASCII, since it goes into a status.
 std::string agents_words(const std::string& text, std::size_t size_max) {
   std::string words = text.substr(0, size_max);
   std::ranges::replace_if(words, [](char letter) { return letter < ' ' || letter > '~'; }, '?');
@@ -34,7 +34,7 @@ Vote vote_of(health::ProbeStatus status) {
   return status == health::ProbeStatus::up ? Vote::up : Vote::down;
 }
 
-/// Only a member's own host can have ended it.
+/// Only a member's own host can have killed it.
 void add_recreations(const health::AgentReport& report, const std::string& check_key, Service& service) {
   for (const health::Recreation& recreation : report.recreations) {
     const auto found = service.subjects.find(recreation.target.second);
@@ -132,7 +132,7 @@ Task<void> AgentWatch::follow_nodes() {
 Task<void> AgentWatch::pull(Contact& contact) {
   const Duration timeout = std::max(ping_timeout * settings_.ping_interval, report_age_max());
   health::AgentReport announced;
-  Duration wait{};  // none after a failure, so that a host that is back is seen at once
+  Duration wait{};  // no wait after a failure, so that a returning host is seen at once
   for (;;) {
     const auto changed = co_await contact.feed.pull(wait, timeout);
     if (!changed) {

@@ -1,6 +1,6 @@
 /// @file agent_watch.hpp
 /// Pulls the reports of every host's agent, and notices hosts that fall silent (behaviours H5 and H14).
-/// Every replica does so, which lets a new leader decide at once. Time in which this program stood still is not held against a host.
+/// Every replica does so, which lets a new leader decide at once. Time in which this program was paused does not count against a host.
 #pragma once
 
 #include <set>
@@ -20,7 +20,7 @@ class AgentWatch {
   AgentWatch(client::ControllerHost& host, Caches& caches, const Settings& settings, Listener listener);
 
   Task<void> run();
-  /// Set once every agent has answered or has had its time.
+  /// Set once every agent has answered or timed out.
   runtime::Event& warmed_up() { return warmed_up_; }
   /// For the leader: deletes the Nodes of workers that stay disconnected, if the settings allow it.
   Task<void> remove_lost_hosts();

@@ -1,5 +1,5 @@
 /// @file annotated_pods.hpp
-/// Keeps one HealthCheck for each workload whose pods ask for it by annotations. The newest pod with valid ones decides.
+/// Keeps one HealthCheck for each workload whose pods request one through annotations. The newest pod with valid annotations decides.
 /// Promise: invalid annotations get an Event on their pod, and change nothing. A user's own HealthCheck is never touched.
 #pragma once
 

@@ -140,7 +140,7 @@ Task<Result<void>> Assigner::write(std::string name) {
   const health::Assignment assignment = assignment_for(host, stored);
   Json wanted = health::assignment_config_map(host, assignment);
   if (stored) wanted["metadata"] = stored->at("metadata");
-  // So that it goes when the add-on is uninstalled.
+  // So that the ConfigMap is deleted when the add-on is uninstalled.
   if (const ObjectPointer agents = caches_.daemon_sets.store().find(system_namespace, health::agent_name)) {
     wanted["metadata"]["ownerReferences"] = Json::array({client::owner_reference(*agents, client::types::daemon_sets)});
   }

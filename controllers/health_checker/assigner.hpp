@@ -1,6 +1,7 @@
 /// @file assigner.hpp
 /// Tells each host's agent, through its ConfigMap, what to check and what to recreate.
-/// Promise: an order comes only from a saved status. A new leader leaves the part of a check as it is until it has reconciled that check.
+/// Promise: an order comes only from a saved status. A new leader leaves a check's part of the assignments unchanged until it has
+/// reconciled that check.
 #pragma once
 
 #include "controllers/health_checker/caches.hpp"
@@ -18,7 +19,7 @@ class Assigner {
   Assigner(client::ControllerHost& host, Caches& caches);
   Task<void> lead();
   void assign(const std::string& check_key, Shares shares);
-  /// After the check was deleted.
+  /// Call after the check was deleted.
   void forget(const std::string& check_key);
 
  private:

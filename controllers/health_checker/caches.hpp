@@ -20,7 +20,7 @@ using runtime::Task;
 struct Caches {
   explicit Caches(client::InformerSet& informers);
 
-  /// Begins when a pod belongs to an EtcdCluster, because most clusters do not serve that kind.
+  /// Starts watching only once a pod belongs to an EtcdCluster, because most clusters do not serve that kind.
   Task<void> watch_etcd_clusters();
   std::vector<client::Informer*> workloads() { return {&deployments, &stateful_sets, &daemon_sets, &managed_etcds}; }
 

@@ -11,7 +11,7 @@ constexpr char check_reconciles_metric[] = "controller_reconcile_total";
 constexpr char changes_metric[] = "controller_health_changes_handled_total";
 constexpr char back_offs_metric[] = "controller_health_back_offs_total";
 constexpr int check_workers = 4;
-/// The agents do not announce the end of a replacement of their own.
+/// Poll at this interval, because the agents do not announce the end of a replacement that they began.
 constexpr Duration busy_agents_interval = std::chrono::seconds(1);
 
 bool wants_to_replace(const Service& service) {
@@ -218,8 +218,8 @@ Checker::Plan Checker::plan_for(const Json& check, const NamespaceView& view) {
   return plan;
 }
 
-/// Each write goes over the version that was read. Writing to a rival first fails if it has decided meanwhile, and voids any decision of
-/// its that is under way.
+/// Each write is conditional on the resourceVersion that was read. Rivals are written first: that fails if a rival has decided meanwhile,
+/// and invalidates any decision that a rival is still making.
 Task<Result<void>> Checker::save(ObjectPointer check, const Plan& plan) {
   for (const ObjectPointer& rival : plan.rivals) {
     Json status = runtime::find(*rival, {"status"});

@@ -1,7 +1,7 @@
 /// @file checker.hpp
-/// Reconciles HealthChecks: looks, decides, saves the decision in the status, and only then acts on it.
-/// Promise: a replacement begins only on objects that were read from the API just before, and only if neither its check nor a rival has
-/// changed since. So no crash, late write or second leader can lead to two at once. Nothing is done while nothing changes.
+/// Reconciles HealthChecks: observes, decides, saves the decision in the status, and only then acts on it.
+/// Promise: a replacement begins only on objects that were read from the API just before, and only if neither its check nor a rival (see
+/// rivals_of()) has changed since. So no crash, late write or second leader can lead to two at once. Nothing is done while nothing changes.
 #pragma once
 
 #include "controllers/health_checker/agent_watch.hpp"
@@ -25,7 +25,7 @@ class Checker {
     explicit Plan(WallTime now) : moment(now) {}
     Moment moment;
     Service service;
-    bool begins = false;  ///< a replacement
+    bool begins = false;  ///< whether a replacement begins
     std::vector<ObjectPointer> rivals;
   };
   /// Why a check is reconciled. Of several causes, the last in this list counts.
@@ -39,15 +39,15 @@ class Checker {
     client::Selector selector;
     std::string workload;
     std::set<std::string> dependents;  ///< checks whose last decision took this one into account
-    Cause cause = Cause::timer;        ///< of its next reconcile
-    bool has_written = false;          ///< its latest reconcile
+    Cause cause = Cause::timer;  ///< of its next reconcile
+    bool has_written = false;  ///< whether its latest reconcile wrote the status
     Credits credits;
     Instant not_before{};
   };
 
   void follow_checks();
   void follow_members();
-  /// @param pod  or the template of a workload
+  /// @param pod  a pod, or the pod template of a workload
   void enqueue_checks_of(const std::string& namespace_name, const std::string& workload, const Json& pod);
   void enqueue(const std::string& key, Cause cause = Cause::cluster);
   void enqueue_with_dependents(const std::string& key, Cause cause = Cause::cluster);
@@ -60,7 +60,7 @@ class Checker {
   Task<Result<void>> save(ObjectPointer check, const Plan& plan);
   Task<Result<void>> delete_pod(std::string namespace_name, const Service& service);
   void schedule_next(const std::string& key, const Plan& plan);
-  /// The calendar time, without the steps that this host's clock has made since we lead.
+  /// The wall time, ignoring jumps of this host's clock since this replica became the leader.
   WallTime now() const;
 
   client::ControllerHost& host_;

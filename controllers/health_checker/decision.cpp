@@ -7,7 +7,7 @@
 namespace skidpad::controllers::health_checker {
 namespace {
 
-/// For an agent to end a container, or a controller to make a new pod.
+/// How long an agent may take to kill a container, or a controller to create a new pod.
 constexpr Duration order_time_max = std::chrono::seconds(30);
 /// A kubelet's back-off grows to five minutes.
 constexpr Duration restart_time_max = std::chrono::minutes(5) + order_time_max;
@@ -32,7 +32,7 @@ std::vector<const Service*> services_with(const std::string& name, const Service
   return found;
 }
 
-/// How much longer than this service's verdict it can take until `affected` sees a failure of the same instant (H10).
+/// How long after this service's verdict `affected` may still miss a failure that began at the same instant (H10).
 Duration blind_time(const health::Spec& own, const health::Spec& affected) {
   return affected.interval + affected.response_timeout - own.interval * (own.unhealthy_threshold - 1);
 }
@@ -52,7 +52,7 @@ class Decider {
  private:
   using Step = Replacement::Step;
 
-  /// Whoever has been unhealthy for longest comes first, so one that cannot be cured does not starve the others.
+  /// The member that has been unhealthy for longest comes first, so one that cannot be fixed does not starve the others.
   void begin_next() {
     std::set<std::pair<WallTime, std::string>> waiting;
     for (const auto& [name, member] : status_.members) {
@@ -85,7 +85,7 @@ class Decider {
     return subject.restarts && !is_host_lost(around_.hosts, subject.node) ? Method::restart : Method::delete_pod;
   }
 
-  /// What speaks against ending this member. It is asked again for as long as the order stands.
+  /// Why this member must not be killed, if there is a reason. Checked again for as long as the order stands.
   std::optional<Remark> objection(const std::string& name) {
     if (status_.refusal) return status_.refusal;
     if (service_.spec.strategy == health::Strategy::none) return Remark{"StrategyNone", "the strategy is none"};

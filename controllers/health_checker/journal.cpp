@@ -9,7 +9,7 @@ constexpr char members_metric[] = "controller_health_members";
 constexpr char replacements_metric[] = "controller_health_replacements_total";
 /// The Event of an older line may have expired, and must not come back.
 constexpr Duration audit_age_max = std::chrono::minutes(30);
-/// Of one change of a status, which has them all.
+/// The most member Events for one change of a status. The status itself lists all members.
 constexpr int member_events_max = 20;
 
 std::string step_of(const AuditLine& line) {

@@ -7,7 +7,7 @@
 namespace skidpad::controllers::health_checker {
 namespace {
 
-/// For an assignment to reach an agent, and its report to come back.
+/// The time for an assignment to reach an agent, and for its report to come back.
 constexpr Duration report_delay_max = std::chrono::seconds(4);
 
 bool is_starting(const Member& member) { return member.state == State::initializing || member.state == State::reinitializing; }
@@ -19,11 +19,11 @@ bool has_vote(const Member& member, Vote vote) {
 bool may_report(const std::string& name, const Host& host, const Subject& subject, const health::Spec& spec) {
   const bool is_own = name == subject.node;
   if (!host.reports || host.skipped || (spec.loopback && !is_own)) return false;
-  // What listens in a host's own network may be out of reach for all others.
+  // A pod in the host network may be unreachable from all other hosts.
   return !host.cordoned || (is_own && subject.host_network);
 }
 
-/// Its own host, then those that report already, then others from a place in the list that depends on the member.
+/// Prefers the member's own host, then its current reporters, then other hosts, starting at a position that depends on the member.
 std::map<std::string, Vote> choose_reporters(const Member& member, const Subject& subject, const health::Spec& spec, const Hosts& hosts) {
   std::map<std::string, Vote> chosen;
   if (subject.address.empty() || subject.instance.empty() || hosts.empty()) return chosen;
@@ -68,8 +68,8 @@ bool stays_unsettled(const Member& member, const health::Spec& spec, Moment& mom
   return member.unsettled_since && moment.has_reached(*member.unsettled_since + verdict_time(spec));
 }
 
-/// A reporter without a verdict is waited for, but not for ever unless its latest check passed. A member that flaps from its start is then
-/// down.
+/// Waits for a reporter without a verdict: indefinitely if its latest check passed, otherwise for a limited time. After that time, a member
+/// that has flapped since its start counts as down.
 Vote joint_vote(const Member& member, const Subject& subject, const health::Spec& spec, Moment& moment) {
   const bool is_overdue = stays_unsettled(member, spec, moment);
   std::vector<Vote> votes;

@@ -14,7 +14,8 @@ void update_members(Service& service, const Hosts& hosts, Moment& moment);
 
 /// Whether a member counts for the quorum: it is healthy, it runs, and a reporter's latest check of it has succeeded.
 bool is_surely_healthy(const Member& member, const Subject& subject);
-/// An unhealthy member stays so while its reporters change or are gone. This tells whether the present ones find it down.
+/// Whether the current reporters find the member down. Its state does not show that: an unhealthy member stays unhealthy while its
+/// reporters change or are gone.
 bool is_surely_down(const Member& member, const Subject& subject, const health::Spec& spec, Moment& moment);
 bool is_host_lost(const Hosts& hosts, const std::string& node);
 std::string_view to_text(HostState state);

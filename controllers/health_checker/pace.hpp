@@ -15,7 +15,7 @@ inline client::WorkQueueOptions queue_options(std::string name) {
       .name = std::move(name), .backoff_first = std::chrono::milliseconds(50), .backoff_max = std::chrono::seconds(5), .has_jitter = true};
 }
 
-/// True for the failure that deserves an Event: the first ones pass, and later ones are no news.
+/// True for the one failure that deserves an Event: earlier ones may be transient, and later ones add nothing.
 inline bool is_lasting_failure(const client::WorkQueue& queue, const std::string& key) { return queue.requeue_count(key) % 64 == 6; }
 
 /// The pause grows with the work, so a stream of changes takes a bounded share of a core.
@@ -24,7 +24,7 @@ inline Duration pause_after(std::size_t items) { return std::chrono::microsecond
 /// Each reconcile of a check costs a credit. A check that spends over 1000 in 120 s backs off until that time is over (behaviour H12).
 class Credits {
  public:
-  /// @return  the least pause before the next reconcile
+  /// @return  the minimum pause before the next reconcile
   Duration spend(runtime::Instant now) {
     if (spent_ == 0 || now - since_ >= std::chrono::seconds(120)) {
       since_ = now;

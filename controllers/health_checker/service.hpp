@@ -1,5 +1,5 @@
 /// @file service.hpp
-/// What decisions are made from. A service is the members of one HealthCheck.
+/// The input for decisions. A service is the set of members of one HealthCheck.
 #pragma once
 
 #include "controllers/health_checker/status.hpp"
@@ -52,13 +52,13 @@ struct Subject {
   std::string container;
   std::string instance;  ///< "" before its first start
   bool running = false;
-  bool ready = false;    ///< its pod
+  bool ready = false;    ///< whether its pod is Ready
   bool restarts = true;  ///< it is started again in place when it ends
   bool movable = false;  ///< a controller makes a new pod as soon as this one is being deleted
   bool host_network = false;
   std::string recovery;                     ///< why it must be left alone
   std::string symptom;                      ///< why an agent finds it down
-  std::string order_error;                  ///< why its agent could not end it
+  std::string order_error;                  ///< why its agent could not kill it
   std::map<std::string, Opinion> opinions;  ///< about this instance, by host
 };
 
@@ -68,7 +68,7 @@ struct Service {
   std::int64_t scale = 0;
   std::map<std::string, Subject> subjects;
   bool is_control_plane = false;
-  bool agents_busy = false;  ///< with a replacement that they began while the API was away
+  bool agents_busy = false;  ///< the agents are still in a replacement that they began while the API was down
   Status status;
 };
 

@@ -18,7 +18,7 @@ constexpr std::string_view method_words[] = {"restart", "delete"};
 constexpr std::string_view step_words[] = {"removing", "withdrawn", "creating"};
 constexpr std::size_t reporters_shown_max = 5;
 
-/// The first value for an unknown word.
+/// Returns the enum's first value for an unknown word.
 template <class Enum>
 Enum from_word(std::span<const std::string_view> words, const std::string& word) {
   const auto found = std::ranges::find(words, word);

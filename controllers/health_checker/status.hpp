@@ -1,5 +1,5 @@
 /// @file status.hpp
-/// The status of a HealthCheck: what users read, and all that a new leader cannot find out by looking.
+/// The status of a HealthCheck: what users read, and everything that a new leader cannot observe in the cluster.
 #pragma once
 
 #include <map>
@@ -12,7 +12,7 @@ namespace skidpad::controllers::health_checker {
 
 using health::Vote;
 
-/// The status of so many still fits into one object of etcd.
+/// A status with this many members still fits into one etcd object.
 inline constexpr std::size_t members_max = 2000;
 
 enum class State {
@@ -52,7 +52,7 @@ struct Replacement {
   std::string member;  ///< from `creating` on, this and the UID are the successor's
   std::string uid;
   std::string node;
-  std::string instance;  ///< the one to end
+  std::string instance;  ///< the instance to kill
   Method method = Method::restart;
   Step step = Step::removing;
   WallTime since{};
@@ -86,7 +86,7 @@ struct Counters {
 };
 
 struct Status {
-  std::string probe;  ///< stands for the question that the members' states answer
+  std::string probe;  ///< identifies the probe settings that the members' states refer to
   std::map<std::string, Member> members;
   std::optional<Replacement> replacement;
   std::int64_t replacements = 0;
@@ -99,10 +99,10 @@ struct Status {
   std::optional<Remark> refusal;
   std::optional<Remark> hold;                ///< why no unhealthy member is being replaced
   std::string disagreement;                  ///< between reporters, if it lasts
-  std::map<std::string, std::string> hosts;  ///< of members, unless they are active
+  std::map<std::string, std::string> hosts;  ///< the states of the members' hosts that are not active
 };
 
-/// Takes what it can from any object. No time is later than `now`: an earlier leader's clock must not prolong a wait.
+/// Parses what it can from any object. Times are capped at `now`: an earlier leader's clock must not prolong a wait.
 Status status_of(const Json& check, WallTime now);
 /// @param check  as it is stored, for its generation and the times of its conditions
 Json to_json(const Status& status, const Json& check, WallTime now);

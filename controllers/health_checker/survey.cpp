@@ -132,7 +132,7 @@ class Surveyor {
     return selector_.matches({{"app", "etcd"}, {"etcd_cluster", client::name_of(workload)}});
   }
 
-  /// During a rollout, old pods are not asked the question of the new ones. Invalid annotations change nothing.
+  /// During a rollout, old pods are not checked with the new pods' probe settings. Invalid annotations change nothing.
   bool is_selected(const Json& pod) {
     if (spec_.workload.empty()) return selector_.matches(client::labels_of(pod));
     const Json& annotations = client::annotations_of(pod);
@@ -153,7 +153,7 @@ class Surveyor {
   Json agreeing_annotations_;
 };
 
-/// Errs towards yes, and is much cheaper than a survey.
+/// May select too many pods, but is much cheaper than a survey.
 std::function<bool(const ObjectPointer& pod)> rough_selection(const Json& check) {
   const auto parsed = client::Selector::from_label_selector(runtime::find(check, {"spec", "selector"}));
   return [selector = parsed ? parsed.value() : client::Selector::nothing(),
@@ -164,7 +164,7 @@ std::function<bool(const ObjectPointer& pod)> rough_selection(const Json& check)
 
 bool is_about_hosts(const Json& check) { return runtime::find(check, {"spec"}).contains("hostService"); }
 
-/// By name, with the check itself if it selects anything.
+/// The result is keyed by name, and includes the check itself if it selects anything.
 std::map<std::string, ObjectPointer> overlapping_checks(const Json& check, const NamespaceView& view) {
   std::vector<ObjectPointer> pods;
   std::ranges::copy_if(view.pods, std::back_inserter(pods), rough_selection(check));
@@ -176,7 +176,7 @@ std::map<std::string, ObjectPointer> overlapping_checks(const Json& check, const
   return found;
 }
 
-/// What the API server's schema cannot see.
+/// Finds errors that the API server's schema cannot detect.
 std::optional<Remark> refusal_of(const Service& service, const std::string& namespace_name) {
   const health::Spec& spec = service.spec;
   if (namespace_name != system_namespace && !spec.host_service.empty()) {

@@ -12,7 +12,7 @@ using language::Need;
 using language::SpanRule;
 using runtime::format_go_duration;
 
-/// As the program's flag takes it.
+/// Formats the amount for the program's flag.
 std::string flag_text(const language::Amount& amount) {
   if (amount.is_all()) return "100%";
   if (const auto* count = std::get_if<std::uint32_t>(&amount.value)) return std::to_string(*count);

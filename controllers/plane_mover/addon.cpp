@@ -67,7 +67,7 @@ std::vector<std::string> bundled_controllers(const cluster::ClusterSpec& spec) {
   return names;
 }
 
-/// Before the node healer would step in. A real API server takes its time to stop and to start, whatever the timers.
+/// Ends before the node healer would step in. But a real API server needs time to stop and to start, whatever the timers.
 runtime::Duration join_timeout_in(const cluster::ClusterSpec& spec) {
   return std::max<runtime::Duration>(spec.timers.healer_never_joined_after * 9 / 10,
                                      std::chrono::minutes(spec.is_foreign("kube-apiserver") ? 2 : 0));

@@ -22,14 +22,14 @@ std::vector<Seat> oldest(std::vector<Seat> seats, std::string_view role, std::in
   return seats;
 }
 
-/// Those of the seats that are to have a member.
+/// The slots that should have an etcd member.
 std::vector<Seat> etcd_hosts(const Goal& goal, const std::vector<Seat>& seats) {
   std::vector<Seat> hosts = oldest(seats, "control-plane", goal.etcd - goal.dedicated_etcd());
   std::ranges::copy(oldest(seats, "etcd", goal.dedicated_etcd()), std::back_inserter(hosts));
   return hosts;
 }
 
-/// From the end of the network, since the provider gives out addresses from its start; and in turn, so that none is soon used again.
+/// Picks from the end of the network, since the provider assigns addresses from its start. Rotates, so that no address is reused soon.
 std::string free_address(const Situation& it) {
   constexpr std::size_t count = client::machines::machines_per_network, turn = 40;
   const std::string& first = it.status.seats.front().address;
@@ -58,7 +58,7 @@ NextStep add_machines(const Situation& it) {
   return std::nullopt;
 }
 
-/// The machines of one increment come before its members, which keeps short the time in which etcd has two voters and needs both.
+/// Creates all machines of one increment before adding their members. That shortens the time in which etcd has two voters and needs both.
 NextStep grow_etcd(const Situation& it) {
   std::vector<Seat> hosts = etcd_hosts(it.goal, it.status.seats);
   const std::int64_t voters = std::ranges::count(hosts, true, &Seat::etcd);
@@ -77,7 +77,7 @@ NextStep repoint_api_servers(const Situation& it) {
   for (const Seat& seat : it.status.seats) {
     const Host& host = it.seen.host(seat.name);
     if (!seat.runs_api() || (host.points_at(servers) && !host.is_marked(machine_label::standby))) continue;
-    // It has to restart, so a second one stands in for it, and is removed in the end.
+    // The only API server has to restart, so a second one stands in for it, and is removed at the end.
     if (it.status.count("control-plane") == 1) return new_machine(it, "control-plane");
     return Step{Action::repoint_api_server, seat, servers};
   }
@@ -151,7 +151,7 @@ bool is_still_wanted(const Goal& goal, Status status, Sight seen) {
 
 std::vector<Seat> with_lasting_members(const Goal& goal, std::vector<Seat> seats) {
   const std::vector<Seat> hosts = etcd_hosts(goal, seats);
-  if (std::ranges::count(hosts, true, &Seat::etcd) < goal.etcd) return seats;  // none can go yet
+  if (std::ranges::count(hosts, true, &Seat::etcd) < goal.etcd) return seats;  // no member can be removed yet
   for (Seat& seat : seats) seat.etcd = std::ranges::count(hosts, seat.name, &Seat::name) > 0;
   return seats;
 }
@@ -187,7 +187,7 @@ std::string trouble_beside(const Sight& seen, const std::string& seat) {
       return "etcd lists the unexpected member " + client::to_text(member.id) + " at " + member.address;
     }
   }
-  // An open step goes on: an upgrade waits for its end.
+  // An upgrade does not block an open step; the upgrade waits for the step to end.
   const std::string component = seat.empty() ? mixed_component(seen) : "";
   return component.empty() ? "" : component + " is being upgraded";
 }
@@ -199,7 +199,7 @@ Json spec_for(const std::vector<Seat>& seats, bool is_standalone, const Json& et
   if (is_standalone && seats.size() == 1) spec["type"] = client::topology_type::standalone;
   const Goal usual = client::topology_goal(spec).value();
   if (!etcd_scale_policy.is_null()) spec["etcdScalePolicy"] = etcd_scale_policy;
-  // An even number is that of an unfinished move.
+  // An even member count comes from an unfinished move, so round it up.
   if (etcd_scale_policy.is_null() ? members != usual.etcd : overlaps && members > servers) {
     spec["etcd"] = std::min(members | 1, client::plane_size_max);
   }

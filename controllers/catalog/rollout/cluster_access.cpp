@@ -14,7 +14,7 @@ using runtime::Task;
 
 namespace {
 
-/// Pods come after the statuses that speak of them.
+/// Pods are listed after the objects whose statuses refer to them.
 const std::vector<client::ResourceType>& rollout_types() {
   static const client::ResourceType policies{"skidpad.dev", "v1", "scalepolicies", "ScalePolicy", client::Scope::namespaced};
   static const std::vector<client::ResourceType> all{client::cluster_topologies, types::cluster_versions,    policies,
@@ -31,7 +31,7 @@ Task<Result<ClusterSight>> ClusterAccess::look() {
     client::ListOptions options;
     if (type.scope == client::Scope::namespaced) options.namespace_name = "kube-system";
     const auto listed = co_await client_.list(type, std::move(options));
-    // There is no plane mover.
+    // The cluster has no plane mover.
     if (!listed && listed.error().code == runtime::ErrorCode::not_found && type == client::cluster_topologies) continue;
     if (!listed) co_return listed.error();
     for (const client::ObjectPointer& object : listed.value().items) sight.objects[type.kind][client::name_of(*object)] = object;

@@ -1,5 +1,5 @@
 /// @file cluster_access.hpp
-/// Looks at a cluster for a rollout, and writes what a step has decided, through the API and the machine provider.
+/// Reads a cluster's state for a rollout, and writes what a step has decided, through the API and the machine provider.
 #pragma once
 
 #include "controllers/catalog/rollout/step.hpp"
@@ -13,10 +13,10 @@ class ClusterAccess {
   ClusterAccess(client::KubernetesClient& client, client::machines::MachineProviderClient& provider)
       : client_(client), provider_(provider) {}
 
-  /// From the API itself: a cache could show a pod as healthy that is gone.
+  /// Reads from the API itself: a cache could show a deleted pod as healthy.
   runtime::Task<runtime::Result<ClusterSight>> look();
   runtime::Task<runtime::Result<void>> carry_out(Outcome outcome);
-  /// At each new step or leader. In between, the same flags are not written twice.
+  /// Call at each new step or leader. Between calls, the same flags are not written twice.
   void forget_writes() { written_.clear(); }
 
  private:

@@ -25,7 +25,7 @@ Json with_counts(const Json& spec, const ClusterSight& cluster) {
   return planes;
 }
 
-/// What the template leaves open stays as it is.
+/// Fields that the template does not set keep their values.
 Json topology_for(const RolloutInput& in, Json spec) {
   const templates::Blueprint& goal = in.goal.blueprint;
   const std::size_t etcd = goal.scale_of("etcd", static_cast<std::size_t>(runtime::integer_at(spec, {"etcd"})));
@@ -40,13 +40,13 @@ Json topology_for(const RolloutInput& in, Json spec) {
   return spec;
 }
 
-/// A cluster that was made on one host has all scales cut to 1, which must not undo its owner's move to more hosts.
+/// A cluster that was made on one host has all scales cut to 1. Ignore them, or they would undo the administrator's move to more hosts.
 std::size_t placed_scale(const templates::Blueprint& goal, const std::string& component) {
   constexpr std::size_t everywhere = templates::component_scale_max;
   return goal.has_one_host ? everywhere : goal.scale_of(component, everywhere);
 }
 
-/// The first control-plane nodes run it. Instances are added before any is removed, and one at a time.
+/// Places the component on the first control-plane nodes. Instances are added before any is removed, and one at a time.
 Outcome place_component(const RolloutInput& in, const Part& part) {
   const std::vector<std::string> nodes = in.cluster.nodes_of(Plane::orchestration);
   const std::size_t scale = std::min(placed_scale(in.goal.blueprint, part.name), nodes.size());
@@ -92,7 +92,7 @@ Outcome give_order(Json cluster_version, const TemplateOrder& order) {
           .objects = {{ObjectWrite::Verb::update, "ClusterVersion", std::move(cluster_version)}}};
 }
 
-/// With the gates of both releases, since the version operator may turn back by itself.
+/// The order includes the gates of both releases, since the version operator may roll back by itself.
 Outcome order_release(const RolloutInput& in, Json cluster_version) {
   TemplateOrder order{.version = in.goal.blueprint.version, .scales = template_order_of(cluster_version).scales};
   const Layout& paced = in.direction == Direction::back ? in.other : in.goal;

@@ -6,7 +6,8 @@
 namespace skidpad::controllers::catalog {
 namespace {
 
-/// A status cannot tell a new kubelet from the old one. So their HealthCheck is created again whenever one has changed.
+/// A HealthCheck's status cannot distinguish a new kubelet from the old one. So the kubelets' HealthCheck is recreated whenever a kubelet
+/// has changed.
 constexpr char checked_kubelets_annotation[] = "skidpad.dev/checked-kubelets";
 
 std::string digest_of_kubelets(const ClusterSight& cluster) {

@@ -20,8 +20,8 @@ Json rolling_strategy(std::size_t unavailable, std::size_t surge) {
   return {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxUnavailable", unavailable}, {"maxSurge", surge}}}};
 }
 
-/// A rollback in the middle of a rollout returns to pods that count as available until their ReplicaSet has read minReadySeconds. Room for
-/// the batch would count them twice.
+/// A rollback in the middle of a rollout returns to pods that count as available until their ReplicaSet has read minReadySeconds. Making
+/// room for the batch during that time would count them twice.
 bool counts_new_pods_as_available(const Json& workload, const Part& part) {
   if (!is_pod_of_version(runtime::find(workload, {"spec", "template"}), part)) {
     return client::annotations_of(workload).contains(own_pace_annotation);

@@ -25,7 +25,7 @@ struct Part {
   std::vector<Json> objects;
   Batches batches;
 
-  /// Whatever its batch size (behaviours U1, U15).
+  /// Whether instances are replaced one at a time, regardless of the batch size (behaviours U1, U15).
   bool goes_one_by_one() const { return name == "etcd" || name == "kube-apiserver"; }
   /// Null if it has none.
   const Json& object(std::string_view kind) const;
@@ -38,18 +38,18 @@ struct Layout {
   templates::Blueprint blueprint;
   std::vector<Part> parts;  ///< all six components, whether the template names them or not, and then the other services
 
-  /// Without objects if the version lacks it.
+  /// The part has no objects if this version lacks it.
   Part part(const std::string& name) const;
 };
 
-/// Those whose images the version operator exchanges, in its order.
+/// The components whose images the version operator replaces, in its order.
 inline constexpr const char* released_parts[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"};
-/// Those that may run on fewer nodes than the API server.
+/// The components that may run on fewer nodes than the API server.
 inline constexpr const char* placed_parts[] = {"kube-controller-manager", "kube-scheduler"};
 
 Layout layout_of(templates::Blueprint blueprint);
-/// What a cluster does not take of it, as "SERVICE: FIELD, FIELD (REASON)".
-/// @param answers, release  that the cluster has now
+/// The settings of this version that a cluster does not apply, as "SERVICE: FIELD, FIELD (REASON)".
+/// @param answers, release  the cluster's current ones
 std::vector<std::string> not_taken_of(const Layout& layout, const templates::Answers& answers, const std::string& release);
 
 }  // namespace skidpad::controllers::catalog

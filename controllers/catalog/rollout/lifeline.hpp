@@ -1,7 +1,8 @@
 /// @file lifeline.hpp
-/// Takes back flags with which the only API server or etcd member does not start. No leader can do that, since there is none without an
-/// API. Promise: the flags to return to are on the node's disk before any is changed. They are used only after the API has been away for
-/// the whole patience, and only if the upgrade was still at that step when the API last answered.
+/// Reverts flags with which the only API server or etcd member does not start. A leader cannot do that, because without an API there is no
+/// leader.
+/// Promise: the previous flags are saved on the node's disk before any is changed. They are restored only after the API has been
+/// unreachable for the full `patience`, and only if the upgrade was still at that step when the API last answered.
 #pragma once
 
 #include "controllers/catalog/rollout/step.hpp"
@@ -16,11 +17,11 @@ class Lifeline {
            runtime::Duration patience)
       : client_(client), provider_(client.runtime(), std::move(provider)), path_(directory + "/lifeline.json"), patience_(patience) {}
 
-  /// Notes the way back if the step changes the flags of a component that has too few instances to lose one.
+  /// Saves the previous flags if the step changes the flags of a component that has too few instances to lose one.
   runtime::Result<void> prepare(const RolloutInput& in, const RolloutProgress& progress);
-  /// Why this step has failed; "" unless its flags had to be taken back.
+  /// Why this step has failed; "" unless its flags had to be reverted.
   std::string failure(const RolloutProgress& progress) const;
-  /// Whether the program leads or not.
+  /// Runs whether or not the program is the leader.
   runtime::Task<void> run();
 
  private:

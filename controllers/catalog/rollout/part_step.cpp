@@ -1,4 +1,4 @@
-// One part's way to another version, batch by batch.
+// Moves one part to another version, batch by batch.
 #include <algorithm>
 
 #include "controllers/catalog/rollout/held_workload.hpp"
@@ -9,7 +9,7 @@ namespace {
 
 bool is_deployment(const PartSight& sight) { return runtime::text_at(sight.workload, {"kind"}) == "Deployment"; }
 
-/// A rollback goes at the pace of the upgrade that it takes back. Whatever a template says, etcd keeps its quorum and the control plane an
+/// A rollback uses the pace of the upgrade that it reverts. Whatever a template says, etcd keeps its quorum and the control plane keeps one
 /// instance.
 Batches pace_of(const RolloutInput& in, const Part& part, const PartSight& sight) {
   Batches batches = in.direction == Direction::back ? in.other.part(part.name).batches : part.batches;
@@ -20,7 +20,8 @@ Batches pace_of(const RolloutInput& in, const Part& part, const PartSight& sight
   return batches;
 }
 
-/// Instances that are down go first, which costs nothing. Those on lost nodes cannot go, and use up room.
+/// Instances that are down are replaced first, which costs nothing. Instances on lost nodes cannot be replaced, but count towards the batch
+/// size.
 std::set<std::string> nodes_of_next_batch(const PartSight& sight, std::size_t size) {
   std::vector<PartInstance> old = sight.instances;
   std::erase_if(old, [](const PartInstance& instance) { return instance.is_new; });
@@ -45,11 +46,11 @@ FlagWrite flags_on(const std::string& node, const RolloutInput& in, const Part& 
   return {node, part.name, part.gate_on(in.cluster.find("Node", node)).flags};
 }
 
-/// Open until the batch's new instances exist.
+/// The outcome stays open until the batch's new instances exist.
 Outcome replace_batch(const RolloutInput& in, const Part& part, const PartSight& sight, const Batches& batches, const Batch& batch) {
   if (!sight.workload.is_null()) {
     if (Outcome held = update_workload(sight, held_workload(sight.workload, part, batches, batch)); held.is_open()) return held;
-    if (!is_observed(sight.workload)) return await_health(sight);  // a new pod would be like the old one
+    if (!is_observed(sight.workload)) return await_health(sight);  // a pod created now would still use the old template
   }
   Outcome outcome;
   if (is_deployment(sight) && sight.new_count() < std::min(sight.wanted, batch.passed + batches.size)) {
@@ -73,7 +74,7 @@ std::string crash_in_batch(const PartSight& sight) {
   return crashing == sight.instances.end() ? "" : crashing->name + " " + crashing->trouble;
 }
 
-/// Open until the last batch is healthy.
+/// The outcome stays open until the last batch is healthy.
 Outcome roll_batches(const RolloutInput& in, const Part& part, const PartSight& sight, Batch& batch) {
   const Batches batches = pace_of(in, part, sight);
   const bool has_more = sight.has_old() && (!is_deployment(sight) || sight.new_count() < sight.wanted);

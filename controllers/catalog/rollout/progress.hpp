@@ -11,7 +11,7 @@ namespace skidpad::controllers::catalog {
 
 struct Batch {
   std::size_t number = 0;       ///< within its step; 0: none has begun
-  std::set<std::string> nodes;  ///< whose instances it replaces; none for a Deployment, which chooses them itself
+  std::set<std::string> nodes;  ///< the nodes whose instances it replaces; empty for a Deployment, which chooses them itself
   std::size_t passed = 0;       ///< new instances that were healthy when it began
   friend bool operator==(const Batch&, const Batch&) = default;
 };

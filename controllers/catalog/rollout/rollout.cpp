@@ -11,7 +11,8 @@ struct RolloutStep {
   std::string name() const { return part.empty() ? verb : verb + " " + part; }
 };
 
-/// Planes come first, so that the rest finds all machines. The release takes its components' flags along, so it precedes them either way.
+/// Planes come first, so that later steps find all machines. The release step also sets its components' flags, so it precedes their steps
+/// in both directions.
 std::vector<RolloutStep> steps_of(const RolloutInput& in) {
   const bool is_back = in.direction == Direction::back;
   std::vector<std::string> parts;
@@ -32,7 +33,8 @@ std::vector<RolloutStep> steps_of(const RolloutInput& in) {
   return steps;
 }
 
-/// What is known not to work is not tried, such as a flag that the release refuses, or a check of a port that a component does not serve.
+/// Rejects a version that is known not to work, such as one with a flag that the release refuses, or with a check of a port that a
+/// component does not serve.
 Outcome validate_goal(const Layout& goal) {
   if (goal.blueprint.flaws.empty()) return {};
   return {.waits_for = "it is invalid", .failure = to_text(goal.blueprint.flaws.front().problem)};
@@ -85,8 +87,8 @@ Outcome take_step(const RolloutInput& in, const RolloutStep& step, RolloutProgre
   return take_part_step(in, step, progress);
 }
 
-/// A stall is reported, and ends an upgrade if the version may be its cause. A rollback has nowhere else to go: it leaves a step that lacks
-/// only health.
+/// Reports a stall, and fails an upgrade if the version may be the cause. A rollback has no version to fall back to, so it moves on from a
+/// step that only waits for health.
 void judge_stall(const RolloutInput& in, RolloutDecision& decision) {
   Outcome& outcome = decision.outcome;
   const runtime::Duration allowed = in.deadline + outcome.patience;

@@ -12,7 +12,7 @@ inline constexpr char rollout_done[] = "done";
 
 struct RolloutDecision {
   RolloutProgress progress;  ///< to be saved before anything of the outcome is written
-  Outcome outcome;           ///< a failure only on the way forward
+  Outcome outcome;           ///< contains a failure only during an upgrade
 };
 RolloutDecision decide_rollout(const RolloutInput& in, RolloutProgress progress);
 

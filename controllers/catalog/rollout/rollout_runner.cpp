@@ -12,7 +12,8 @@ bool is_same_batch(const RolloutProgress& one, const RolloutProgress& other) {
   return one.goal == other.goal && one.step == other.step && one.batch == other.batch;
 }
 
-/// At rest, only a cluster that has upgraded can have instances of another version. They wait for the controllers that replace machines.
+/// Between upgrades, only a cluster that has been upgraded before can have instances of another version. Their repair waits for the
+/// controllers that replace machines.
 bool may_have_strays(const BlueprintStore& store, const Observation& seen) { return store.layouts().size() > 1 && seen.cluster.is_settled; }
 
 }  // namespace

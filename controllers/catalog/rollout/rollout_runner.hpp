@@ -1,5 +1,6 @@
 /// @file rollout_runner.hpp
-/// The catalog controller's work in a cluster that was made from a template: it looks, lets decide_rollout() decide, and carries that out.
+/// The catalog controller's work in a cluster that was made from a template: it reads the cluster's state, calls decide_rollout(), and
+/// carries out the decision.
 /// Promise: nothing is written before the status says which batch it belongs to. Intervals and deadlines count only time in which this
 /// leader saw the cluster, by its own steady clock, so a new leader may wait longer but never less.
 #pragma once
@@ -26,14 +27,14 @@ class RolloutRunner {
 
   runtime::Task<void> guard_api() { return lifeline_.run(); }
   void begin_to_lead() { timed_.reset(); }
-  /// Those that the running version was given.
+  /// The answers that the running version was given.
   runtime::Task<Result<templates::Answers>> given_answers();
 
   /// Sets Observation::whole.
   runtime::Task<Result<void>> look(Observation& seen);
-  /// Before the decision's status is saved.
+  /// Call before the decision's status is saved.
   runtime::Task<Result<void>> prepare(const Observation& seen, const Decision& decision);
-  /// Afterwards.
+  /// Call after the decision's status is saved.
   runtime::Task<Result<void>> carry_out(const Decision& decision);
 
  private:
@@ -45,8 +46,8 @@ class RolloutRunner {
   BlueprintStore store_;
   ClusterAccess cluster_;
   Lifeline lifeline_;
-  std::optional<RolloutDecision> decided_;  ///< by this look
-  std::optional<RolloutDecision> timed_;    ///< by the last one
+  std::optional<RolloutDecision> decided_;  ///< the decision of this reconcile
+  std::optional<RolloutDecision> timed_;    ///< the last decision, which the timers refer to
   runtime::Instant looked_{};
   Duration stuck_for_{}, held_for_{}, resting_for_{};
 };

@@ -11,7 +11,7 @@ namespace {
 using runtime::integer_at;
 using runtime::text_at;
 
-/// As for the version operator.
+/// The same limit as in the version operator.
 constexpr std::int64_t instance_restarts_max = 4;
 
 std::string trouble_with_health(const Part& part, const ClusterSight& cluster, const PartInstance& instance, const Json& containers) {
@@ -47,7 +47,7 @@ PartSight sight_of_kubelets(const Part& part, const ClusterSight& cluster) {
     instance.trouble = instance.is_ready ? trouble_with_health(part, cluster, instance, nullptr) : "does not report as Ready";
     sight.instances.push_back(std::move(instance));
   }
-  // A kubelet that does not start does less harm on a worker.
+  // Workers come first: a kubelet that does not start does less harm there.
   std::ranges::stable_partition(sight.instances, [&](const PartInstance& instance) {
     return selects_labels(part.gates.front().nodes, cluster.find("Node", instance.node));
   });

@@ -1,5 +1,5 @@
 /// @file sight.hpp
-/// One look at what a cluster runs, and the instances of a part in it. Pure.
+/// A snapshot of what a cluster runs, and the instances of a part in that snapshot. Pure.
 #pragma once
 
 #include <set>
@@ -9,30 +9,31 @@
 namespace skidpad::controllers::catalog {
 
 struct KubeletSight {
-  std::vector<std::string> flags;  ///< of a template, as the machine provider has them
+  std::vector<std::string> flags;  ///< the template's flags, according to the machine provider
   bool is_off = false;
-  bool has_reported = false;  ///< since it was first seen with these flags: its Node stays Ready for a while without it
+  bool has_reported = false;  ///< since it was first seen with these flags; its Node stays Ready for a while without a kubelet
 };
 
 struct ClusterSight {
   ClusterSight() {}
-  std::map<std::string, std::map<std::string, client::ObjectPointer>> objects;  ///< of kube-system and of no namespace, by kind and name
+  /// Those in kube-system and cluster-scoped ones, by kind and name.
+  std::map<std::string, std::map<std::string, client::ObjectPointer>> objects;
   std::map<std::string, KubeletSight> kubelets;                                 ///< by node
 
   /// Null if there is none.
   const Json& find(const std::string& kind, const std::string& name) const;
   const Json& find(const Json& manifest) const { return find(runtime::text_at(manifest, {"kind"}), client::name_of(manifest)); }
   std::vector<client::ObjectPointer> all(const std::string& kind) const;
-  /// Their names, in order.
+  /// The names of the plane's nodes, in order.
   std::vector<std::string> nodes_of(templates::Plane plane) const;
 };
 
 /// A pod, or a kubelet.
 struct PartInstance {
   std::string name, uid, node;
-  bool is_new = false;  ///< it is as the version has it
+  bool is_new = false;  ///< it matches the version
   bool is_ready = false;
-  bool is_lost = false;  ///< with its node, for which no version is to blame
+  bool is_lost = false;  ///< its node is down, which is not the version's fault
   bool keeps_crashing = false;
   std::string trouble;  ///< why it is not Ready and healthy: "is initializing by ..."
 };
@@ -47,7 +48,7 @@ struct PartSight {
 };
 PartSight sight_of(const Part& part, const ClusterSight& cluster);
 
-/// @param pod  one, or the template of some
+/// @param pod  a pod or a pod template
 bool is_pod_of_version(const Json& pod, const Part& part);
 /// Whether the status is about the present spec.
 bool is_observed(const Json& object);

@@ -9,7 +9,7 @@
 namespace skidpad::controllers::health {
 namespace {
 
-/// Reading, annotations and the schema all follow one table of these.
+/// One field of a spec. A single table of these drives parsing, annotations and the schema.
 struct SpecField {
   enum Type {
     integer,
@@ -22,7 +22,7 @@ struct SpecField {
   Type type;
   const char* about;
   std::int64_t least = 0;
-  std::int64_t most = 0;  ///< of a text: its length
+  std::int64_t most = 0;  ///< for a text: the maximum length
   const char* pattern = "";
   const char* expected = "";  ///< the pattern in words
 };
@@ -65,7 +65,7 @@ runtime::Error refuse_spec_field(std::string_view field, const std::string& why)
   return {runtime::ErrorCode::invalid, std::string(field) + ": " + why};
 }
 
-/// An integer, or for a time also a duration such as "2s", in milliseconds.
+/// Parses an integer. A time may also be a duration such as "2s", and is returned in milliseconds.
 std::optional<std::int64_t> spec_number(const Json& value, SpecField::Type type) {
   if (value.is_number_integer()) return value.get<std::int64_t>();
   runtime::Duration duration{};
@@ -78,7 +78,7 @@ std::string spec_range(const SpecField& field) {
          (field.type == SpecField::time ? " milliseconds" : "");
 }
 
-/// "" if the value is good. It is never quoted, since it may hold anything.
+/// "" if the value is valid. The message never quotes the value, since it may hold anything.
 std::string flaw_of_spec_value(const SpecField& field, const Json& value) {
   if (field.type == SpecField::flag) return value.is_boolean() ? "" : "must be true or false";
   if (field.type == SpecField::text) {
@@ -159,7 +159,7 @@ Json label_selector_schema() {
   expression["properties"] = {{"key", text},
                               {"operator", {{"type", "string"}, {"enum", {"In", "NotIn", "Exists", "DoesNotExist"}}}},
                               {"values", {{"type", "array"}, {"items", text}}}};
-  // Were unknown fields dropped, the slip `selector: {app: web}` would select every pod.
+  // If unknown fields were dropped, the mistake `selector: {app: web}` would select every pod.
   Json selector = {{"type", "object"}, {"description", "The pods to check."}, {"x-kubernetes-preserve-unknown-fields", true}};
   selector["properties"] = {{"matchLabels", {{"type", "object"}, {"additionalProperties", text}}},
                             {"matchExpressions", {{"type", "array"}, {"items", expression}}}};

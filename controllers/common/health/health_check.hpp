@@ -1,6 +1,6 @@
 /// @file health_check.hpp
-/// What a user can ask of the health checker: the spec of a HealthCheck, and the marks on pods and Nodes.
-/// Promise: a Spec that was read here is safe to put on the wire. Every refusal names its field.
+/// What a user can ask of the health checker: the spec of a HealthCheck, and the annotations and labels on pods and Nodes.
+/// Promise: a Spec that was parsed here is safe to put on the wire. Every validation error names its field.
 #pragma once
 
 #include <optional>
@@ -15,7 +15,8 @@ inline const client::ResourceType health_checks{"skidpad.dev", "v1", "healthchec
 
 /// A pod's annotations with this prefix stand for the fields of a spec, as request-line does for requestLine.
 inline constexpr std::string_view annotation_prefix = "health.skidpad.dev/";
-/// On a pod, or on a Node for all that runs there: until this time (RFC 3339) it is initializing, and is not replaced.
+/// On a pod, or on a Node for everything that runs there. Until this time (RFC 3339) the target counts as initializing, and is not
+/// replaced.
 inline constexpr char recovering_until_annotation[] = "health.skidpad.dev/recovering-until";
 /// A Node with this label is never a reporter.
 inline constexpr char skip_label[] = "health.skidpad.dev/skip";
@@ -36,7 +37,7 @@ struct Spec {
   std::uint16_t port = 0;
   std::string request_line;  ///< "METHOD TARGET HTTP/1.x" without quotes; "" = only connect
   bool tls = false;
-  bool loopback = false;  ///< checked at 127.0.0.1, by its own host alone
+  bool loopback = false;  ///< checked at 127.0.0.1, only by its own host
   runtime::Duration interval = std::chrono::seconds(2);
   runtime::Duration response_timeout = std::chrono::seconds(2);
   std::int64_t healthy_threshold = 2;
@@ -50,14 +51,14 @@ struct Spec {
   bool operator==(const Spec&) const = default;
 };
 
-/// `invalid`, with a message that begins with the field: "port: must be ...".
+/// Fails with `invalid` and a message that begins with the field: "port: must be ...".
 runtime::Result<Spec> spec_from_json(const Json& spec);
 /// Times are in milliseconds.
 Json to_json(const Spec& spec);
 
 /// Whether any of a pod's annotations is meant as a field of a spec.
 bool asks_for_check(const Json& annotations);
-/// `invalid`, with a message that begins with the annotation.
+/// Fails with `invalid` and a message that begins with the annotation.
 runtime::Result<Spec> spec_from_annotations(const Json& annotations, const std::string& workload);
 
 /// The OpenAPI schema of a spec, with which the API server refuses bad ones.

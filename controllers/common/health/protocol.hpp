@@ -14,7 +14,7 @@ namespace skidpad::controllers::health {
 
 /// The DaemonSet in kube-system, the label `app` of its pods, and the source of their Events.
 inline constexpr char agent_name[] = "health-agent";
-/// On the address of every Node.
+/// Agents listen on this port at their Node's address.
 inline constexpr std::uint16_t agent_port = 9142;
 /// The label of the ConfigMaps that hold assignments. Its value is "true".
 inline constexpr char assignment_label[] = "skidpad.dev/health-assignment";
@@ -26,12 +26,12 @@ struct ProbeSettings {
   runtime::Duration response_timeout{};
   std::int64_t healthy_threshold = 2;
   std::int64_t unhealthy_threshold = 3;
-  bool tls = false;       ///< always; without it, only if the server turns plain HTTP away
-  bool loopback = false;  ///< at 127.0.0.1 first, for a target in this host's network
+  bool tls = false;       ///< always use TLS; if false, only if the server rejects plain HTTP
+  bool loopback = false;  ///< try 127.0.0.1 first, for a target in this host's network
   friend bool operator==(const ProbeSettings&, const ProbeSettings&) = default;
 };
 
-/// Differs between settings that ask different questions: by port, request line, TLS or loopback.
+/// Changes with the settings that define what is checked: port, request line, TLS and loopback.
 std::int64_t fingerprint(const ProbeSettings& settings);
 
 /// A container to check, or a host's kubelet.
@@ -43,12 +43,12 @@ struct AssignedTarget {
   std::string host;
   std::string address;
   std::vector<std::string> reporters;  ///< its own host checks it in any case
-  bool recreate = false;               ///< orders its host to end this instance, if it fails there too. Repeating it does nothing
-  bool in_recovery = false;            ///< agents leave it alone while the API is away, and do not count it as healthy
+  bool recreate = false;               ///< orders its host to kill this instance, if it fails there too; idempotent
+  bool in_recovery = false;            ///< agents leave it alone while the API is down, and do not count it as healthy
   friend bool operator==(const AssignedTarget&, const AssignedTarget&) = default;
 };
 
-/// Lets the agents recreate a check's containers while the API is away.
+/// Lets the agents recreate a check's containers while the API is down.
 struct OutageRule {
   std::int64_t scale = 0;
   std::int64_t quorum = 0;  ///< 0 for the strategy `recreate`
@@ -63,7 +63,7 @@ struct AssignedCheck {
   std::string name;
   std::string uid;  ///< of the HealthCheck, for Events
   ProbeSettings probe;
-  /// Those that this host reports on or runs. With an outage rule: all of the check's.
+  /// The targets that this host reports on or runs. With an outage rule: all targets of the check.
   std::vector<AssignedTarget> targets;
   std::optional<OutageRule> outage;
   std::string key() const { return namespace_name + "/" + name; }
@@ -77,10 +77,10 @@ struct Assignment {
   friend bool operator==(const Assignment&, const Assignment&) = default;
 };
 
-/// Of the host's ConfigMap in kube-system.
+/// The name of the host's ConfigMap in kube-system.
 std::string assignment_name(const std::string& host);
 Json assignment_config_map(const std::string& host, const Assignment& assignment);
-/// invalid, with the field, for anything that an agent must not act on.
+/// Fails with `invalid`, naming the field, for anything that an agent must not act on.
 runtime::Result<Assignment> read_assignment(const Json& config_map);
 
 /// `init` until a threshold is reached for the first time.
@@ -102,11 +102,11 @@ struct ProbeFinding {
 /// AssignedCheck::key() and the target's name.
 using TargetKey = std::pair<std::string, std::string>;
 
-/// An instance that an agent has ended, or has failed to end.
+/// An instance that an agent has killed, or has failed to kill.
 struct Recreation {
   TargetKey target;
   std::string instance;
-  bool ordered = true;  ///< false: the agents decided while the API was away, and write the Events themselves
+  bool ordered = true;  ///< false: the agents decided while the API was down, and write the Events themselves
   std::string error;    ///< why the last attempt failed; "" if the instance has ended
   runtime::Duration age{};
   friend bool operator==(const Recreation&, const Recreation&) = default;
@@ -121,7 +121,7 @@ struct AgentReport {
   std::map<TargetKey, ProbeFinding> findings;
   std::vector<Recreation> recreations;  ///< of the last ten minutes
   bool api_away = false;                ///< tested only while a target with an outage rule fails
-  std::vector<std::string> busy;        ///< checks of which this host is about to recreate a container, or waits for the new one
+  std::vector<std::string> busy;        ///< checks for which this host is about to recreate a container, or waits for the new one
   friend bool operator==(const AgentReport&, const AgentReport&) = default;
 };
 

@@ -16,8 +16,8 @@ inline constexpr char missing_sequence[] = "MissingSequence";
 inline constexpr char stale_report[] = "StaleReport";
 
 /// Replaces `last` with the report, or leaves it as it is. INIT never replaces what is known about the same instance.
-/// @param last   its host is the one that was asked
-/// @param nonce  of the request
+/// @param last  the previous report; its host is the one that was asked
+/// @param nonce  the nonce of the request
 runtime::Result<void> accept_report(AgentReport& last, AgentReport report, const std::string& nonce);
 
 class ReportFeed {

@@ -1,5 +1,5 @@
 /// @file rules.hpp
-/// The rules that the health checker decides by, and the agents too while the API is away. All are pure.
+/// The decision rules of the health checker, which the agents also use while the API is down. All are pure.
 #pragma once
 
 #include <span>
@@ -22,9 +22,9 @@ Vote aggregate(std::span<const Vote> votes);
 /// How many other members must be healthy for one to be replaced: 0 unless the strategy is recreateOnQuorum (H8).
 std::int64_t quorum_of(const Spec& spec, std::int64_t scale);
 
-/// After so many replacements of one service, each further one waits for the storm interval (H12).
+/// After this many replacements in one service, each further one waits for the storm interval (H12).
 inline constexpr std::int64_t replacements_before_storm = 5;
-/// After so many storm intervals without a replacement, the count starts again.
+/// After this many storm intervals without a replacement, the count starts again.
 inline constexpr std::int64_t storm_intervals_remembered = 10;
 
 }  // namespace skidpad::controllers::health

@@ -28,7 +28,7 @@ bool belongs_to(const Json& pod, const Json& target) {
   return text_at(owner, {"name"}) == client::name_of(target) + "-" + text_at(client::labels_of(pod), {"pod-template-hash"});
 }
 
-/// One HealthCheck's word on pods.
+/// What one HealthCheck reports about pods.
 class CheckedPods {
  public:
   explicit CheckedPods(const Json& check)
@@ -74,7 +74,7 @@ std::string why_unschedulable(const Json& pod) {
 
 std::string short_digest(const Json& facts) { return runtime::to_hex(runtime::sha256(facts.dump())).substr(0, 16); }
 
-/// None once it is over: its pods have their nodes, its lock has ended, or somebody else has scaled the workload.
+/// None once the attempt is over: its pods have their nodes, its lock has ended, or somebody else has scaled the workload.
 std::optional<Attempt> follow_attempt(const ScaleSight& seen) {
   std::optional<Attempt> attempt = seen.attempt;
   if (!attempt || attempt->from < seen.rule.min || attempt->from >= seen.rule.max) return std::nullopt;
@@ -172,7 +172,7 @@ Json status_for(const Json& policy, const ScaleSight& seen, const ScaleDecision&
                      std::ssize(seen.pods) == step.size;
   client::set_condition(status["conditions"], "Ready", rests ? "True" : "False", reason,
                         std::to_string(seen.healthy) + " of " + std::to_string(step.size) + " pods are healthy", now);
-  // The scheduler's words outlive the pod that they were about.
+  // Keep the scheduler's message after the pod that it was about is gone.
   const std::string why = seen.unschedulable.empty() ? text_at(client::condition_of(policy, "Locked"), {"message"}) : seen.unschedulable;
   client::set_condition(status["conditions"], "Locked", is_locked ? "True" : "False", reason, is_locked ? why : "", now);
   return status;

@@ -16,7 +16,7 @@ constexpr char steps_total[] = "controller_scale_steps_total";
 constexpr char errors_total[] = "controller_scale_errors_total";
 constexpr char locked_policies[] = "controller_scale_policies_locked";
 
-/// Creation times count in seconds, so the pods of two steps always differ in age.
+/// Creation times have a resolution of one second. With this interval, the pods of two steps always differ in age.
 constexpr Duration pass_interval = std::chrono::seconds(1);
 constexpr int doublings_max = 4;
 
@@ -127,7 +127,7 @@ Task<Result<void>> Scaler::reconcile(ObjectPointer policy, std::string in_charge
   }
   if (!resizes) co_return success();
   if (is_deployment && decision.step.reason == ScaleReason::above_maximum) {
-    // The step follows in the next pass, when the controller-manager has seen the marks.
+    // The step follows in the next pass, when the controller-manager has seen the deletion costs.
     if (auto unmarked = pods_to_mark(seen.pods, decision.step.size); !unmarked.empty()) co_return co_await mark(std::move(unmarked));
   }
   co_return co_await resize(policy, target, decision.step);

@@ -15,14 +15,15 @@ using runtime::Task;
 
 class Scaler {
  public:
-  /// Before the informers start. @param options  as the rest of the program has them, so that it shares its informers
+  /// Construct before the informers start.
+  /// @param options  the same as in the rest of the program, so that the informers are shared
   Scaler(client::ControllerHost& host, client::InformerSet& informers, const client::InformerOptions& options);
 
   /// Until stopped. May be called again after leadership was lost and won.
   Task<void> lead();
 
  private:
-  /// What a new leader may begin anew.
+  /// In-memory state, which a new leader can safely start afresh.
   struct Memory {
     std::optional<runtime::Instant> unschedulable_since, locked_since;
     runtime::Instant retry_at{};
@@ -44,7 +45,7 @@ class Scaler {
   client::InformerSet& informers_;
   client::Informer &policies_, &deployments_, &stateful_sets_, &pods_, &nodes_, &checks_;
   std::map<std::string, Memory> memories_;  ///< by the policy's key
-  runtime::Instant pod_ended_at_{};         ///< the last time that one may have
+  runtime::Instant pod_ended_at_{};         ///< the last time that a pod may have ended
 };
 
 }  // namespace skidpad::controllers::scaling

@@ -20,7 +20,7 @@ bool ApiNews::take() {
   const Instant now = api_.runtime().now();
   const bool is_sound = is_api_sound_();
   if (!std::exchange(was_api_sound_, is_sound) && is_sound) {
-    watching_.kill();  // they may hang on a machine that has lost its power meanwhile
+    watching_.kill();  // the watches may hang on a machine that has lost power meanwhile
     for (client::Informer& informer : informers_) watching_.spawn("news", informer.run());
   }
   if (!is_sound || !std::ranges::all_of(informers_, &client::Informer::has_synced)) trusted_from_ = now + watches_resume_within;

@@ -25,7 +25,7 @@ bool is_met(const Scenario& it, check::Requirement requirement) {
   return true;
 }
 
-/// What is missing, and what would be there instead.
+/// Says what is missing, and what is expected instead.
 std::string_view lack_of(check::Requirement requirement) {
   switch (requirement) {
     case check::Requirement::nothing: break;

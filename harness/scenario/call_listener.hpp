@@ -1,6 +1,6 @@
 /// @file call_listener.hpp
-/// Hears of the calls of a run's simulated controllers, and may let a mishap happen at one.
-/// Promise: the record is then that of a scenario which has this mishap as its last.
+/// Observes the calls of a run's simulated controllers, and may inject a mishap at one of them.
+/// Promise: the record is then the same as that of a scenario which lists this mishap last.
 #pragma once
 
 #include "harness/scenario/controller_call.hpp"
@@ -14,7 +14,8 @@ class CallListener {
     std::optional<Mishap> mishap;
     std::function<void(bool is_served)> ended;  ///< if no mishap hits the call; may be null
   };
-  /// @param site  see site_of(). @param is_hit  by a mishap of the scenario: then no wish is heeded
+  /// @param site  see site_of()
+  /// @param is_hit  a mishap of the scenario already hits this call, so the returned Wish is ignored
   virtual Wish before(const ControllerCall& call, std::string site, bool is_hit) = 0;
 
  protected:

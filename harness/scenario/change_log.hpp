@@ -1,5 +1,5 @@
 /// @file change_log.hpp
-/// For watchers that look again and again, and record only what has changed.
+/// For watchers that poll, and record only what has changed.
 #pragma once
 
 #include "harness/history/recorder.hpp"
@@ -18,7 +18,7 @@ class ChangeLog {
   void tell(const std::string& subject, T event) {
     if (note(subject, event)) recorder_.event(runtime_.now() - start_, subject, std::move(event));
   }
-  /// Only says whether it differs, and remembers it.
+  /// Remembers the event without recording it. Returns whether it differs from the last one.
   template <class T>
   bool note(const std::string& subject, const T& event) {
     Json fields = history::EventFields::write(event);

@@ -1,6 +1,7 @@
 /// @file client_pod.hpp
-/// The pod from which traffic and probes with `from: pod` ask their Service. The harness reaches it by a node port on its own node, and it
-/// passes each question on. Promise: it stays on one node, which is outside the blast radius if any is.
+/// The pod from which traffic and probes with `from: pod` call their Service. The harness reaches the pod through a node port on the pod's
+/// node, and the pod forwards each request.
+/// Promise: the pod stays on one node, which is outside the blast radius if any node is.
 #pragma once
 
 #include "harness/cluster/cluster_plan.hpp"
@@ -12,23 +13,23 @@ namespace skidpad::scenario {
 using cluster::client_pod_name;
 using cluster::is_client_pod;
 
-/// Where it carries connections to Services. Only the pod network reaches it.
+/// The port on which the pod tunnels connections to Services. It is reachable only from the pod network.
 inline constexpr std::uint16_t client_pod_tunnel_port = 8081;
 
-/// What it may be asked for; without any there is no such pod.
+/// The pod's arguments: the names that it may relay to, tunnel to or resolve. If there are none, the pod is not created.
 std::vector<std::string> client_pod_arguments(const Scenario& scenario);
 
-/// The Services of the workload that it has to ask by itself.
+/// The Services of the workload to which the pod itself sends the requests.
 std::set<std::string> services_asked_from_pod(const Scenario& scenario);
 
 /// All nodes, first those that no fault may touch. The pod runs on the first.
 std::vector<const cluster::NodePlan*> safest_nodes_first(const cluster::ClusterPlan& plan, const BlastRadius& radius);
 
-/// Its Deployment and its Service.
+/// The pod's Deployment and Service.
 std::vector<Json> client_pod_objects(const std::vector<std::string>& arguments, const std::string& node, const history::Timers& timers,
                                      const std::string& namespace_name, const std::string& image);
 
-/// What it is asked, so that it asks the Service for `path`.
+/// The path to request from the pod, so that it requests `path` from the Service.
 std::string path_via_client_pod(const std::string& service, const std::string& path);
 
 }  // namespace skidpad::scenario

@@ -26,7 +26,7 @@ Callee callee_of(const runtime::HttpRequest& request) {
   return request.path().starts_with("/api") ? Callee::api : Callee::other;
 }
 
-/// Its gateway takes questions by POST, too.
+/// Whether the request only reads. etcd's gateway uses POST for reads too.
 bool only_asks_etcd(const runtime::HttpRequest& request) {
   constexpr std::string_view questions[] = {"/range", "/list", "/status", "/hash", "/hashkv", "/snapshot", "/watch"};
   if (request.path().ends_with("/alarm")) return request.body.find("ACTIVATE") == std::string::npos;

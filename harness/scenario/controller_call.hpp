@@ -1,6 +1,5 @@
 /// @file controller_call.hpp
-/// One request of a simulated controller, or one use of a file: what a scenario calls it, whom it asks, and where in its source it comes
-/// from.
+/// One request or file access of a simulated controller: its name in a scenario, its destination, and its place in the controller's source.
 #pragma once
 
 #include <string>
@@ -21,7 +20,7 @@ enum class Callee {
 
 struct ControllerCall {
   std::string process;  ///< "node_healer"
-  std::string text;     ///< "PATCH /api/v1/nodes/worker-2"
+  std::string text;  ///< "PATCH /api/v1/nodes/worker-2"
   Callee callee = Callee::other;
   bool is_write = false;
 };
@@ -29,13 +28,13 @@ struct ControllerCall {
 ControllerCall describe_call(std::string process, const runtime::HttpRequest& request);
 /// "WRITE /etc/kubernetes/pki/etcd/peer.key"
 ControllerCall describe_call(std::string process, runtime::FileCall call, const std::string& path);
-/// Of a call's text, or of a pattern.
+/// @param text  a call's text, or a pattern
 bool is_file_call(std::string_view text);
 
-/// The lines that wait for a call, innermost first: "healer_steps.cpp:214 < healer.cpp:142". "" for one that a client library makes by
-/// itself.
+/// The source lines that await a call, innermost first: "healer_steps.cpp:214 < healer.cpp:142". "" for a call that a client library makes
+/// by itself.
 std::string site_of(const runtime::PromiseBase& awaited_by);
-/// No line waits for a disk. Files of one kind stand for a site: "/etc/kubernetes/pki/*.key".
+/// No source line awaits a disk call, so a pattern for similar files serves as its site: "/etc/kubernetes/pki/*.key".
 std::string site_of_file(const std::string& path);
 
 /// For calls::Pattern::of_line().

@@ -22,7 +22,7 @@ namespace {
 
 TimeSpan span_from(std::string_view text) { return parse_time_span(text).value.value(); }
 
-/// At least as long as both, whatever the timers are.
+/// A span that is at least as long as each of the two, whatever the timers are.
 TimeSpan covering(TimeSpan one, const TimeSpan& other) {
   TimeSpan rest;
   one.fixed = std::max(one.fixed, other.fixed);
@@ -70,7 +70,7 @@ std::string default_hypothesis(const Scenario& it) {
          to_text(first.target) + (it.faults.size() > 1 ? " and the faults that follow." : ".");
 }
 
-/// A machine that is not just a worker is destroyed, and the default steady state wants it back.
+/// Whether a fault destroys a machine that is not just a worker, and the default steady state requires it back.
 bool needs_new_control_plane_machine(const Scenario& it) {
   const Topology topology = largest_topology(it);
   if (it.topology.hosting == Hosting::self_hosted || topology.etcd < 3 || has_condition(it.steady_state)) return false;
@@ -81,7 +81,7 @@ bool needs_new_control_plane_machine(const Scenario& it) {
   });
 }
 
-/// Then nothing of skidpad's shall heal or crowd the cluster unasked.
+/// If so, skidpad adds nothing by default that would heal the cluster or take up room in it.
 bool is_about_own_things(const Scenario& it) { return !it.install.empty() || !it.controllers.own.empty(); }
 
 bool refers_to_default_workload(const Scenario& it) {
@@ -97,7 +97,7 @@ bool refers_to_default_workload(const Scenario& it) {
 }
 
 Controllers default_controllers(const Scenario& it) {
-  // Whatever repairs nodes has to stay up (controllers_up), which it cannot while the whole cluster is restored.
+  // A controller that repairs nodes must stay up (controllers_up), which it cannot while the whole cluster is restored.
   const bool is_repair_welcome = !is_about_own_things(it) || it.expect.nodes_replaced;
   const bool wants_repair =
       !it.redfish && is_repair_welcome && largest_topology(it).workers > 0 && std::ranges::none_of(it.faults, restores_cluster);
@@ -114,7 +114,7 @@ Controllers default_controllers(const Scenario& it) {
   return controllers;
 }
 
-/// Many trials run at once, so they go without the traffic and the probe that nothing in the scenario asks about.
+/// Many trials run at once, so they omit the default traffic and probe if nothing in the scenario refers to them.
 bool needs_no_load(const Scenario& it) {
   const bool limits_probes = it.steady_state.probe_success ||
                              std::ranges::any_of(it.expect.probe_limits(), [](const auto& limits) { return !limits.second->empty(); });
@@ -144,7 +144,7 @@ std::vector<Probe> default_probes(const Scenario& it) {
   return probes;
 }
 
-/// Beside those that every run is judged by.
+/// In addition to the guarantees that every run is judged by.
 std::vector<std::string> default_guarantees(Scenario it) {
   const auto restores = [](const Fault& fault) { return restores_cluster(fault) || fault.effects().has(history::Effect::restore_asked); };
   std::vector<std::string>& guarantees = it.expect.guarantees;
@@ -159,7 +159,7 @@ std::vector<std::string> default_guarantees(Scenario it) {
   return guarantees;
 }
 
-/// Only where the number is certain: a single fault takes workers away for good.
+/// Set only where the number is certain: a single fault removes workers permanently.
 std::optional<std::uint32_t> default_nodes_replaced(const Scenario& it) {
   const Fault& fault = it.faults.front();
   const auto repair = it.controllers.node_repair();

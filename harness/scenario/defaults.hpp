@@ -15,7 +15,7 @@ void apply_defaults(Scenario& scenario, const Value& document, std::string_view 
 /// A valid scenario name for any path: "tests/My Test.yml" gives "my-test".
 std::string name_from_file(std::string_view file);
 
-/// For clusters that skidpad did not create: only the user can say what may break there. Throws ScenarioError with the line to add.
+/// For clusters that skidpad did not create, where only the user can say what may break. Throws ScenarioError with the line to add.
 void require_written_blast_radius(const Scenario& scenario, std::string_view file);
 
 }  // namespace skidpad::scenario

@@ -11,7 +11,7 @@ using Objects = std::vector<client::ObjectPointer>;
 using runtime::integer_at;
 using runtime::text_at;
 
-/// Of each kind of trouble. More of them seldom say anything new.
+/// The limit for each kind of problem. More diagnoses seldom add anything.
 constexpr int diagnoses_max = 5;
 
 Task<Objects> list_briefly(RunContext& run, client::ResourceType type) {
@@ -24,7 +24,7 @@ void record(RunContext& run, const std::string& subject, std::string why) {
   run.recorder.event(run.now(), subject, history::Diagnosis{.why = std::move(why)});
 }
 
-/// A pod that is still on a cordoned node, and that its budget cannot spare.
+/// Records pods that are still on a cordoned node because their disruption budget allows no eviction.
 void record_held_drains(RunContext& run, const Objects& nodes, const Objects& pods, const Objects& budgets) {
   std::set<std::string> cordoned;
   for (const auto& node : nodes) {
@@ -48,7 +48,7 @@ void record_held_drains(RunContext& run, const Objects& nodes, const Objects& po
   }
 }
 
-/// As when a webhook or a quota refuses them.
+/// Records ReplicaSets that cannot create pods, as when a webhook or a quota refuses them.
 void record_refused_pods(RunContext& run, const Objects& replica_sets) {
   int count = 0;
   for (const auto& set : replica_sets) {
@@ -59,7 +59,7 @@ void record_refused_pods(RunContext& run, const Objects& replica_sets) {
   }
 }
 
-/// Those of a node that is not Ready say nothing new.
+/// Skips the pods on a node that is not Ready, which would add no information.
 void record_unready_pods(RunContext& run, const Objects& nodes, const Objects& pods) {
   int count = 0;
   for (const auto& pod : pods) {

@@ -1,5 +1,5 @@
 /// @file diagnosis.hpp
-/// When a run gives up, it records what is stuck and why, so that its report can say so: one event `diagnosis` for each.
+/// When a run gives up, it records what is stuck and why, for its report: one `diagnosis` event for each stuck object.
 #pragma once
 
 #include "harness/scenario/run_context.hpp"

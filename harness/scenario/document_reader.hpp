@@ -1,7 +1,7 @@
 /// @file document_reader.hpp
-/// From a tree of texts to plain records, by what their describe() functions say of each key: the reading of scenario files, and of other
-/// files that are written as scenarios are. Promise: a record is whole, or there is one Refusal that names the place, the key and what is
-/// expected there.
+/// Converts a YAML tree into plain records, as their describe() functions define each key. It reads scenario files, and other files in the
+/// same style.
+/// Promise: either the record is complete, or there is one Refusal that names the place, the key and what is expected there.
 #pragma once
 
 #include <algorithm>
@@ -70,8 +70,8 @@ inline std::string key_in_path(std::string_view key) {
   return plain ? std::string(key) : in_quotes(key);
 }
 
-/// Converts the tree into the model, one field at a time, and throws Refusal at the first that does not fit.
-/// What is spelled in another way than the language has it, and means one thing, is put right in the tree.
+/// Converts the tree into the model, one field at a time, and throws Refusal at the first field that does not fit. A nonstandard spelling
+/// that has only one possible meaning is corrected in the tree.
 class DocumentReader {
  public:
   template <Record T>
@@ -120,7 +120,7 @@ class DocumentReader {
     throw Refusal{stage, position, path.empty() ? "document" : std::move(path), std::move(what)};
   }
 
-  /// `Deadline`, `steady-state`, `steadyState`.
+  /// Corrects keys such as `Deadline`, `steady-state` and `steadyState`.
   void respell_keys(Value& map, const std::vector<std::string_view>& known, const std::string& path) const {
     for (Entry& entry : map.entries) {
       if (std::find(known.begin(), known.end(), entry.key) != known.end()) continue;
@@ -139,7 +139,7 @@ class DocumentReader {
     value.is_quoted = is_text;
   }
 
-  /// The strict reading, or what the text means all the same.
+  /// The strict reading of the text, or else a guess at what it means.
   template <class T>
   static Parsed<T> understood(Value& value, Parsed<T> strict, Parsed<T> (*guess)(std::string_view)) {
     if (strict.value || strict.beyond_form) return strict;
@@ -154,7 +154,7 @@ class DocumentReader {
     return std::string(path) + (path.empty() ? "" : ".") + std::string(key);
   }
 
-  /// What a key accepts, for when it is not there.
+  /// What a key accepts, for the error message when the key is missing.
   template <class T, class Rule>
   static std::string expected_for(const T& member, const Rule& rule) {
     if constexpr (!std::is_same_v<Rule, Plain>) return expected(rule);
@@ -180,13 +180,13 @@ class DocumentReader {
     refuse(value.position, path, std::string(found) + "; expected " + std::string(expected));
   }
 
-  /// The scalar's text, where YAML itself takes it for text.
+  /// The scalar's text, provided that YAML itself reads it as a string.
   const std::string& text_of(const Value& value, const std::string& path, const std::string& expected) const {
     require(value, Value::Kind::scalar, path, expected);
     if (!value.is_quoted) {
       const PlainType type = plain_type(value.text);
       if (type == PlainType::number) refuse(value.position, path, in_quotes(value.text) + " is a bare number; expected " + expected);
-      if (type == PlainType::boolean) {  // to YAML 1.1 only, where it is not true or false: a schema sees text then
+      if (type == PlainType::boolean) {  // except for true and false, only YAML 1.1 reads it so; a schema sees a string
         refuse(value.position, path, in_quotes(value.text) + " without quotes is a boolean to YAML; expected " + expected, Stage::sense);
       }
       if (type == PlainType::null) refuse(value.position, path, "is null to YAML; expected " + expected);
@@ -202,7 +202,7 @@ class DocumentReader {
     return std::move(*parsed.value);
   }
 
-  /// 1e2, 0x10 and 1_0 are numbers to YAML and to editors, and refused here all the same.
+  /// YAML and editors read 1e2, 0x10 and 1_0 as numbers, but they are refused here.
   std::uint32_t count_of(Value& value, const std::string& path, const std::string& expected) const {
     Parsed<std::uint32_t> parsed = understood(value, parse_count(value.text), guess_count);
     if (parsed.value) value.is_quoted = false;
@@ -273,7 +273,7 @@ class DocumentReader {
       member = Amount{};
       return;
     }
-    // "40" where a share may stand: maybe its % was forgotten.
+    // A quoted "40" where a percentage is allowed may have lost its %.
     const bool is_count = plain_type(bare_text(value.text)) == PlainType::number && !(rule.share_allowed && value.is_quoted);
     if (is_count || !rule.share_allowed) {
       if (!is_count) refuse(value.position, path, in_quotes(value.text) + " is not an amount; expected " + what);

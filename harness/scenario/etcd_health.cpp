@@ -3,7 +3,7 @@
 namespace skidpad::scenario {
 namespace {
 
-/// Of etcd's "memberID:1234 alarm:NOSPACE ".
+/// Extracts the alarm from etcd's "memberID:1234 alarm:NOSPACE ".
 std::string alarm_in(const std::vector<std::string>& errors) {
   constexpr std::string_view mark = "alarm:";
   for (const std::string& error : errors) {

@@ -29,17 +29,17 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Shorter than any server needs to be of use after its start.
+/// Shorter than the time that any server needs after its start to begin serving.
 constexpr Duration uphold_every = 100ms;
 constexpr int heal_tries_max = 30;
 
-/// The default one, which the written form of a scenario spells out, sets its faults no limit.
+/// The default blast radius does not limit the faults, even when the written form of a scenario spells it out.
 bool has_chosen_radius(const Scenario& scenario) {
   return !scenario.defaults.has("blast_radius") && scenario.blast_radius != radius_of_faults(scenario);
 }
 
-/// Where a fault between calls may hit a later leader: on all nodes that the blast radius allows, if it has room for them together;
-/// otherwise only where the fault began.
+/// The nodes on which a fault between calls may hit a later leader: all nodes that the blast radius allows, if it allows them all together;
+/// otherwise only the nodes where the fault began.
 std::vector<fault::TargetMachine> nodes_for_later_leaders(const RunContext& run, const Aimer& aimer, const Aim& aim,
                                                           const std::string& id) {
   std::set<std::string> names;
@@ -55,7 +55,7 @@ std::vector<fault::TargetMachine> nodes_for_later_leaders(const RunContext& run,
   return nodes;
 }
 
-/// What a fault of links does beyond its kind, by how strong it is.
+/// The additional effects of a network fault that depend on its strength.
 history::Effects effects_of_strength(const Fault& fault, const RunPlan& plan) {
   const Ratio chance = fault.settings.share("chance").value_or(Ratio{0, 1});
   if (fault.kind->word == "packet_loss" && chance.numerator * 10 >= chance.denominator * 3) return {history::Effect::node_silent};
@@ -94,7 +94,7 @@ Task<void> FaultSchedule::check_on_cluster() {
 Task<void> FaultSchedule::make_during_creation() {
   for (std::size_t index = 0; index < run_.plan.scenario.faults.size() && run_.plan.scenario.faults[index].during; ++index) {
     const Fault& wanted = run_.plan.scenario.faults[index];
-    // Each poll asks the machines. A sound bootstrap begins soon after they are there; its later steps may take minutes.
+    // Each poll queries the machines. A healthy bootstrap begins soon after they exist; its later steps may take minutes.
     const Duration begun_by = run_.now() + run_.plan.timers.machine_provision_delay + 1min;
     const Duration overdue = wanted.during == Creation::bootstrap ? begun_by : Duration::max();
     for (;;) {
@@ -115,7 +115,7 @@ bool FaultSchedule::all_made_during_creation() const {
 }
 
 Task<void> FaultSchedule::make_all() {
-  const auto& faults = run_.plan.scenario.faults;  // the later ones may change while an earlier one is waited for
+  const auto& faults = run_.plan.scenario.faults;  // later faults may change while an earlier one is awaited
   const Instant steady = run_.runtime.now();
   cluster_was_whole_ = true;
   const auto first = static_cast<std::size_t>(std::find_if(faults.begin(), faults.end(), [](const Fault& fault) { return !fault.during; }) -
@@ -131,7 +131,7 @@ Task<void> FaultSchedule::make_all() {
       const Instant since = run_.runtime.now();
       const Instant recovered_by = awaits_recovery ? begun + run_.plan.resolved(run_.plan.scenario.deadline) : since;
       (void)co_await await_rest(recovered_by);
-      // The deadline is for the cluster, and its judge has the record.
+      // The deadline is for the cluster's recovery, so the wait for rest does not count. The judge checks the recovery from the record.
       if (!awaits_recovery || steady_state_.missing().empty()) begun += run_.runtime.now() - since;
     }
     if (rest_ != nullptr && !rest_->given_up().empty()) co_return leave_out_from(index, rest_->given_up());
@@ -163,7 +163,7 @@ Task<void> FaultSchedule::make_all() {
     if (!faults[index].kind->is_step) noticed_by_ = run_.runtime.now() + steady_state_.felt_within();
     if (step_comes_first) look_for_trigger_of(++index + 1);
     if (faults[index].skips_time()) begun += run_.runtime.now() - before;
-    felt_until_ = std::max(felt_until_, run_.runtime.now());  // also of one that could not be made
+    felt_until_ = std::max(felt_until_, run_.runtime.now());  // also for a fault that could not be injected
   }
 }
 
@@ -187,7 +187,7 @@ Instant FaultSchedule::given_up_at() const {
   return patience ? felt_until_ + run_.plan.resolved(*patience) : Instant::max();
 }
 
-/// From now on, which is when the fault before it is recorded.
+/// Starts watching for the fault's trigger. It is called when the previous fault is recorded.
 void FaultSchedule::look_for_trigger_of(std::size_t index) {
   const auto& faults = run_.plan.scenario.faults;
   if (!triggers_) return;
@@ -201,7 +201,7 @@ void FaultSchedule::look_for_trigger_of(std::size_t index) {
   });
 }
 
-/// Ends when the fault is due: at its moment, or so long after it. None if that had not come by `due`.
+/// Returns when the fault is due: at its trigger, or the given delay after it. None if the trigger has not occurred by `due`.
 Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::size_t index, Instant due) {
   const Fault& wanted = run_.plan.scenario.faults[index];
   run_.observer.note("fault " + id_of(index) + " waits for " + (wanted.awaited ? awaited_in_words(*wanted.awaited) : *wanted.when));
@@ -218,7 +218,7 @@ Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::siz
     co_return history::TriggerSight{std::string(recovered), sight_of(steady), steady.sequence};
   }
   runtime::TaskGroup looks(run_.background);
-  if (index > 0) looks.spawn("steady_state", steady_state_.look_on());  // should the moment never come, this tells how the cluster fared
+  if (index > 0) looks.spawn("steady_state", steady_state_.look_on());  // if the trigger never occurs, this records how the cluster fared
   const std::optional<history::Event> event = co_await triggers_->wait_until(run_.runtime, due);
   co_await looks.stop_and_join();
   if (!event) co_return std::nullopt;
@@ -226,7 +226,7 @@ Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::siz
   co_return history::TriggerSight{*wanted.when, sight_of(*event), event->sequence};
 }
 
-/// A step may only now have brought the kind that it is about.
+/// The awaited kind may exist only now, because a step may have added it.
 Task<void> FaultSchedule::begin_to_await(std::size_t index) {
   const auto followed = co_await objects().awaited.follow(*run_.plan.scenario.faults[index].awaited, 30s);
   if (!followed && is_bad_kind(followed.error())) run_.refuse("faults[" + std::to_string(index) + "].when.kind", followed.error().message);
@@ -234,8 +234,8 @@ Task<void> FaultSchedule::begin_to_await(std::size_t index) {
   objects().awaited.accept_present_state();
 }
 
-/// After a recovery, until the fault is due. Who changes faults may do so at further moments: all timers are set at once, so that events
-/// keep the order that they have in a run with the change from the start.
+/// Waits after a recovery until the fault is due. The `change_faults` callback may ask to be called again at later moments. All timers are
+/// set at once, so that events keep the order that they have in a run that had the change from the start.
 Task<void> FaultSchedule::stay_calm(std::size_t index) {
   struct Alarm final : runtime::TimerNode {
     void fire() override { rung.set(); }
@@ -283,7 +283,7 @@ void FaultSchedule::go_without(std::size_t index, const char* joint, const std::
   look_for_trigger_of(index + 1);
 }
 
-/// A cluster is well before its controllers have taken their last steps.
+/// A cluster looks healthy before its controllers have finished their last steps.
 bool FaultSchedule::is_at_work() const { return run_.view->is_replacing() || (run_.managed_etcd && run_.managed_etcd->is_progressing()); }
 
 bool FaultSchedule::end_with_recovery() {
@@ -291,7 +291,8 @@ bool FaultSchedule::end_with_recovery() {
   const auto& faults = run_.plan.scenario.faults;
   bool all_ended = true;
   for (std::size_t index = 0; index < faults.size(); ++index) {
-    const bool is_ending = unfinished_.contains(id_of(index)) && !faults[index].aims_at_pods();  // the end of those may restart containers
+    // Healing a fault on pods may restart containers.
+    const bool is_ending = unfinished_.contains(id_of(index)) && !faults[index].aims_at_pods();
     if (!faults[index].duration || !lasting_.contains(id_of(index)) || is_ending) continue;
     if (!faults[index].until_recovered.value_or(false)) return false;
     all_ended = false;
@@ -360,7 +361,7 @@ Situation FaultSchedule::situation() const {
   situation.own_pods = [own = run_.own](const std::string& controller) { return own->find(controller)->pods(); };
   situation.gone = gone();
   const std::vector<std::string> workers = run_.view->worker_names();
-  // A replacement whose Node a fault has just deleted is there all the same.
+  // A replacement machine still exists, even if a fault has just deleted its Node.
   const auto has_no_node = [&](const fault::TargetMachine& machine) {
     return std::find(workers.begin(), workers.end(), machine.name) == workers.end() && !gone_.contains(machine.name);
   };
@@ -374,7 +375,7 @@ Situation FaultSchedule::situation() const {
   return situation;
 }
 
-/// Planned nodes without a machine: those that a fault took, and those that were replaced since.
+/// Planned nodes without a machine: those that a fault destroyed, and those that were replaced since.
 std::set<std::string> FaultSchedule::gone() const {
   std::set<std::string> gone = gone_;
   const std::vector<std::string> workers = run_.view->worker_names();
@@ -402,12 +403,12 @@ std::vector<fault::TargetMachine> FaultSchedule::machines_but(const std::vector<
 
 std::string FaultSchedule::id_of(std::size_t index) const { return run_.plan.scenario.faults[index].id(index); }
 
-/// False if the run goes on without the fault. @param from  gets every other node where the fault names none
+/// Returns false if the run continues without the fault. @param from  is set to all other nodes if the fault has no `from`
 Task<bool> FaultSchedule::take_aim(std::size_t index, Aim& target, Aim& from) {
   const Fault& wanted = run_.plan.scenario.faults[index];
   if (wanted.kind->is_step) co_return true;
   const auto take = [&](runtime::Result<Aim> found, Aim& aim, const char* key) {
-    // A selector that matched before the faults is no mistake of the scenario's.
+    // If a selector matched before the faults, its failure now is not an error in the scenario.
     const bool is_untried = may_appear_later(run_.plan.scenario, index) && !wanted.is_optional.value_or(false);
     if (found) {
       aim = found.value();
@@ -429,7 +430,7 @@ Task<bool> FaultSchedule::take_aim(std::size_t index, Aim& target, Aim& from) {
   co_return take(std::move(other), from, "from");
 }
 
-/// Where the fault does more, or less, than its words suggest.
+/// Adds a note wherever the fault does more, or less, than its description suggests.
 void FaultSchedule::tell_limits(std::size_t index, const Aim& target, const Aim& from, const ScopedFault& scoped) {
   const Fault& wanted = run_.plan.scenario.faults[index];
   const auto tell = [&](const std::string& text) {
@@ -538,7 +539,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
                      (aim.pods.empty() ? "" : " (" + pods_in_words(aim.pods) + ")") + why);
   tell_limits(index, aim, from, scoped);
   const std::shared_ptr<fault::Fault> made = std::move(fault);
-  lasting_[id] = made;  // from now on whoever ends the run takes it back
+  lasting_[id] = made;  // from now on, it is healed however the run ends
   asked_until_[id] = wanted.duration ? run_.runtime.now() + lasts : Instant::max();
   if (wanted.is_in_background() && !wanted.is_helm_step()) co_return co_await begin_in_background(index, made);
   unfinished_.insert(id);
@@ -600,15 +601,15 @@ Task<void> FaultSchedule::finish_in_background(std::size_t index, std::shared_pt
   in_background_.erase(id);
 }
 
-/// Of a kind that cannot overlap. One whose time is up may last a moment longer, as its witness took time. @return  one that stays; "" if
-/// none does
+/// Waits for earlier faults of the same kind, if that kind cannot overlap. A fault whose duration is over may last a moment longer, because
+/// its witness took time. @return  a fault that stays active; "" if there is none
 Task<std::string> FaultSchedule::await_end_of_rivals(std::size_t index, std::vector<fault::TargetMachine> targets) {
   const auto& faults = run_.plan.scenario.faults;
   const fault::Overlap overlap = faults[index].kind->overlap;
   for (std::size_t other = 0; other < index && overlap != fault::Overlap::adds_up; ++other) {
     const std::string id = id_of(other);
     if (faults[other].kind != faults[index].kind || !lasting_.contains(id)) continue;
-    if (faults[other].aims_at_pods() && faults[index].aims_at_pods()) continue;  // pods on one node do not meet
+    if (faults[other].aims_at_pods() && faults[index].aims_at_pods()) continue;  // faults on pods do not conflict, even on one node
     const auto is_its_node = [&](const fault::TargetMachine& target) { return std::ranges::count(earlier_[id], target.name) > 0; };
     if (overlap == fault::Overlap::refused_on_one_node && std::ranges::none_of(targets, is_its_node)) continue;
     if (asked_until_.at(id) > run_.runtime.now() + 1s && !unfinished_.contains(id)) co_return id;
@@ -617,8 +618,8 @@ Task<std::string> FaultSchedule::await_end_of_rivals(std::size_t index, std::vec
   co_return "";
 }
 
-/// It is given up when its duration and the steady state's `hold` would no longer fit before the deadline; one that is late anyway gets a
-/// minute, if that is left.
+/// The injection is abandoned when the fault's duration and the steady state's `hold` would no longer fit before the deadline. A fault that
+/// is late anyway gets a minute, if that much time is left.
 Task<runtime::Result<void>> FaultSchedule::inject(std::size_t index, fault::Fault& fault) {
   const Scenario& scenario = run_.plan.scenario;
   if (scenario.faults[index].skips_time()) co_return co_await fault.inject();
@@ -638,8 +639,8 @@ void FaultSchedule::await_controllers_after(const Fault& fault, Instant end, Dur
   const bool fails_calls = fault.duration && (fault.effects().has_any({calls_failing, provider_failing, machines_delayed, steps_unsure}) ||
                                               (fault.process && fault.effects().has(clock_wrong)));
   const bool holds_healer_back = fault.duration && fault.effects().has(history::Effect::node_marked);
-  // A steady state may hold all along, and the end of the fault has to be seen. A kubelet that goes on tells of its Node only at its next
-  // turn.
+  // The steady state may hold throughout, and the end of the fault must still be observed. A kubelet that resumes reports its Node only at
+  // its next status update.
   const bool is_told_by_kubelet = fault.process == "kubelet" || fault.effects().has(history::Effect::node_silent);
   const Duration seen_within =
       is_told_by_kubelet ? run_.plan.timers.node_status_update_frequency + std::chrono::seconds(1) : std::chrono::milliseconds(100);
@@ -651,7 +652,8 @@ void FaultSchedule::await_controllers_after(const Fault& fault, Instant end, Dur
 }
 
 Task<void> FaultSchedule::heal_with_recovery(std::size_t index, std::shared_ptr<fault::Fault> fault, Duration latest) {
-  constexpr int failed_looks_in_a_recovery = 12;  // who has repaired a cluster did not fail all the time; but judges need some calm
+  // A controller that repaired the cluster did not fail all the time, but judges need a fault-free period.
+  constexpr int failed_looks_in_a_recovery = 12;
   const std::shared_ptr<runtime::Event> recovery = recovered_;
   const Fault wanted = run_.plan.scenario.faults[index];
   co_await heal_later(id_of(index), std::move(fault), latest, recovery);
@@ -664,7 +666,7 @@ Task<void> FaultSchedule::have_witnessed(std::string id, std::shared_ptr<fault::
   record_sighting(id, sighting);
 }
 
-/// Another fault has ended, behind which they had no effect.
+/// Runs the witnesses of faults that had no effect until another fault ended.
 void FaultSchedule::witness_those_felt_now() {
   for (const auto& [id, fault] : lasting_) {
     if (!without_effect_.contains(id) || !fault->without_effect().empty()) continue;
@@ -714,7 +716,7 @@ Task<bool> FaultSchedule::await_new_worker(std::string id, Instant due) {
   }
 }
 
-/// What is in the inventory is in the snapshot, too, and must be there when everything has come back from it.
+/// Takes the inventory first, so that everything in it is also in the snapshot and must exist after the restore.
 Task<StoredSnapshot> FaultSchedule::store_snapshot(std::string id) {
   co_await run_.all(&Watcher::look_before_faults);
   const runtime::Endpoint member{run_.assets.plan.etcd_nodes().front()->address, 2379};
@@ -725,7 +727,7 @@ Task<StoredSnapshot> FaultSchedule::store_snapshot(std::string id) {
   co_return std::move(snapshot.value());
 }
 
-/// What an operator does: he lays the snapshot on each machine that is to be recovered.
+/// Does what an administrator would do: puts the snapshot on each machine that is to be recovered.
 Task<void> FaultSchedule::hand_out(const StoredSnapshot& snapshot) {
   const std::int64_t lost = std::max(snapshot.revision, run_.workload->revision_max());
   lost_etcd_ = {snapshot.cluster_id, lost};
@@ -762,13 +764,13 @@ Task<void> FaultSchedule::heal_later(std::string id, std::shared_ptr<fault::Faul
       record_healing(id, *fault, healed);
       co_return witness_those_felt_now();
     }
-    co_await run_.runtime.sleep_for(run_.plan.timers.leader_retry_period);  // another fault keeps away who has to hear of it
+    co_await run_.runtime.sleep_for(run_.plan.timers.leader_retry_period);  // another fault blocks a component that the healing needs
   }
 }
 
 void FaultSchedule::record_healing(const std::string& id, const fault::Fault& fault, const runtime::Result<void>& healed) {
   const bool is_part = unfinished_.erase(id) > 0;
-  if (is_part && healed && !fault.can_heal()) return;  // what it has destroyed stays so
+  if (is_part && healed && !fault.can_heal()) return;  // what the fault has destroyed stays destroyed
   if (const auto calls = fault.calls_hit()) {
     history::CallsHit hit;
     std::vector<std::string> told;

@@ -1,9 +1,9 @@
 /// @file fault_schedule.hpp
-/// Makes a scenario's faults one after the other, each at its time and on the nodes that its target means then; has them witnessed, and
-/// takes back those that end.
-/// Promise: a fault is recorded before it is made, and stays within the blast radius. One that cannot be made, at the latest by the
-/// deadline, aborts the run unless it is optional, and what there is of it is taken back; one whose moment does not come is recorded as
-/// such, and the run goes on without it and those after it.
+/// Injects a scenario's faults one after the other, each at its time and on the nodes that its target selects at that time. It runs their
+/// witnesses, and heals the faults that have an end.
+/// Promise: a fault is recorded before it is injected, and stays within the blast radius. If a fault cannot be injected, at the latest by
+/// the deadline, its partial effects are undone, and the run is aborted unless the fault is optional. If a fault's trigger never occurs,
+/// that is recorded, and the run continues without this fault and the later ones.
 #pragma once
 
 #include "harness/check/patience.hpp"
@@ -16,9 +16,9 @@
 
 namespace skidpad::scenario {
 
-/// What a controller that runs again needs to take the lead and finish a step.
+/// The time that a resumed controller needs to become the leader and finish a step.
 inline Duration time_to_catch_up(const history::Timers& timers) { return timers.leader_lease_duration + 2 * timers.healer_poll_interval; }
-/// Beyond that, for one whose calls have failed: its backoff, and the time after which a judge may call it late.
+/// The additional time for a controller whose calls have failed: its backoff, and the time after which a judge may call it late.
 inline Duration time_until_late(Duration failed_for, const history::Timers& timers) {
   return check::rest_after_errors(failed_for, timers) + timers.leader_lease_duration + std::chrono::seconds(6);
 }
@@ -30,32 +30,32 @@ class RestWatch;
 
 class FaultSchedule {
  public:
-  /// All outlive it.
+  /// The arguments must outlive this object.
   FaultSchedule(RunContext& run, SteadyStateWatch& steady_state);
   ~FaultSchedule();
 
-  /// Those with `during`, while the cluster is being made.
+  /// Injects the faults that have `during`, while the cluster is being created.
   Task<void> make_during_creation();
   bool all_made_during_creation() const;
   /// Refuses selectors and steps that cannot work on this cluster.
   Task<void> check_on_cluster();
-  /// The others, from now on.
+  /// Injects the remaining faults, starting now.
   Task<void> make_all();
-  /// After the faults so far, in a trial or a scenario with `when: at_rest`. False if the run gives up there.
-  /// @param recovered_by  until then there is no rest without the steady state
+  /// Waits for rest after the faults so far, in a trial or a scenario with `when: at_rest`. Returns false if the run gives up there.
+  /// @param recovered_by  until this time, the cluster counts as at rest only if the steady state holds
   Task<bool> await_rest(Instant recovered_by);
   std::size_t made() const { return earlier_.size(); }
-  /// The steady state holds: faults that last until then are ended, once all others are. @return  whether no fault with an end still waits
-  /// for it
+  /// Call this when the steady state holds. It ends the faults that last until recovery, once all other faults have ended.
+  /// @return  whether every fault that has an end has ended
   bool end_with_recovery();
-  /// Controllers that were hindered a moment ago may have something to finish until then, though the cluster is whole.
+  /// Until this time, recently disturbed controllers may still have work to finish, although the cluster is healthy.
   Instant controllers_caught_up() const { return controllers_caught_up_; }
-  /// From then on no recovery from the faults so far is waited for: see Scenario::give_up_after.
+  /// After this time, the run no longer waits for a recovery from the faults so far. See Scenario::give_up_after.
   Instant given_up_at() const;
-  /// Takes back whatever still lasts, is half made or half healed; never throws but for a stop.
+  /// Undoes every fault that is still active, half injected or half healed. Throws only when it is stopped.
   Task<void> heal_all();
-  /// After a snapshot was all that was left of etcd: members of the lost etcd must not find themselves in the new one, and who watched it
-  /// must be told to list anew.
+  /// Checks etcd after it was lost and restored from a snapshot. Members of the lost etcd must not be in the new one, and clients that
+  /// watched the lost etcd must be told to list again.
   Task<void> look_at_restored_etcd();
 
  private:
@@ -98,27 +98,27 @@ class FaultSchedule {
 
   RunContext& run_;
   SteadyStateWatch& steady_state_;
-  RestWatch* rest_;  ///< one of the run's watchers; null if it never waits for rest
-  Instant noticed_by_{};  ///< a node that the faults so far have silenced
+  RestWatch* rest_;  ///< one of the run's watchers; null if the run never waits for rest
+  Instant noticed_by_{};  ///< by then, any node that the faults so far have silenced is noticed
   std::optional<TriggerWatch> triggers_;  ///< only where a fault waits for one
   std::unique_ptr<ObjectAccess> objects_;  ///< once the run has its cluster
   fault::InForce in_force_;
-  std::map<std::string, std::shared_ptr<fault::Fault>> lasting_;  ///< from before their injection until they are taken back
-  std::set<std::string> unfinished_;  ///< those whose injection failed, or that are being injected or healed
+  std::map<std::string, std::shared_ptr<fault::Fault>> lasting_;  ///< from before their injection until they are healed
+  std::set<std::string> unfinished_;  ///< faults whose injection failed, or that are being injected or healed
   std::string being_made_;
   std::set<std::string> in_background_;
-  std::map<std::string, std::string> without_effect_;  ///< those that have had none yet, and why
-  std::map<std::string, Instant> asked_until_;  ///< their duration, from their injection
-  std::optional<Instant> deadline_;  ///< from the first fault on the whole cluster on
-  std::shared_ptr<runtime::Event> recovered_ = std::make_shared<runtime::Event>();  ///< another one for each recovery
-  std::vector<fault::TargetMachine> new_workers_;  ///< that were targets
+  std::map<std::string, std::string> without_effect_;  ///< faults that have had no effect yet, and why
+  std::map<std::string, Instant> asked_until_;  ///< each fault's injection time plus its duration
+  std::optional<Instant> deadline_;  ///< set from the first fault after the cluster's creation
+  std::shared_ptr<runtime::Event> recovered_ = std::make_shared<runtime::Event>();  ///< replaced at each recovery
+  std::vector<fault::TargetMachine> new_workers_;  ///< new workers that were targets
   std::map<std::string, std::vector<std::string>> earlier_;  ///< nodes of the faults made so far
-  std::set<std::string> gone_;  ///< those whose machines are destroyed
-  std::vector<fault::TargetMachine> last_without_node_;  ///< whose Node the last such fault deleted
-  int healings_ = 0;  ///< under way, of faults that end with a recovery
+  std::set<std::string> gone_;  ///< nodes whose machines are destroyed
+  std::vector<fault::TargetMachine> last_without_node_;  ///< machines whose Node the last such fault deleted
+  int healings_ = 0;  ///< in progress, of faults that end at a recovery
   Instant controllers_caught_up_{};
-  Instant felt_until_{};  ///< the faults so far
-  bool cluster_was_whole_ = false;  ///< before, workers may not have joined yet
+  Instant felt_until_{};  ///< when the effects of the faults so far end
+  bool cluster_was_whole_ = false;  ///< until it is set, workers may not have joined yet
   struct LostEtcd {
     std::uint64_t cluster_id;
     client::Revision revision;  ///< the newest that anybody saw

@@ -11,7 +11,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Beside the scenarios, and none itself.
+/// This folder lies beside the scenarios, but contains none.
 constexpr std::string_view folder_of_matrices = "nights";
 
 std::string bundled_name(const std::string& file) { return fs::path(file).stem(); }

@@ -1,5 +1,5 @@
 /// @file finder.hpp
-/// From a word to scenario files: a path, the name of a bundled scenario, or a group of them.
+/// Resolves a word to scenario files. The word is a path, the name of a bundled scenario, or the name of a group of them.
 /// `folder` holds the bundled scenarios, in conformance/, controllers/NAME/ and regression/.
 #pragma once
 
@@ -29,9 +29,9 @@ bool is_path(const std::string& word);
 /// The path itself, unless it leads to a scenario that has moved from conformance/ to a controller's folder.
 std::string follow_move(const std::string& path);
 
-/// The file that an argument means. A bundled scenario goes before a file of the same name in `from`.
-/// Throws UsageError, with the nearest name.
-/// @param from  where a file is searched whose name looks like a scenario's
+/// The file that an argument refers to. A bundled scenario takes precedence over a file of the same name in `from`. Throws UsageError, with
+/// the closest name.
+/// @param from  the folder to search for a file whose name looks like a scenario's name
 std::string find_scenario(const std::string& argument, const std::filesystem::path& folder, const std::filesystem::path& from = {});
 
 struct FoundScenario {
@@ -40,10 +40,10 @@ struct FoundScenario {
   Scenario scenario;
 };
 
-/// What the arguments of a command stand for. A group adds only the scenarios that are not there otherwise.
-/// Throws UsageError.
+/// Loads the scenarios that a command's arguments refer to. A group adds only the scenarios that are not included otherwise. Throws
+/// UsageError.
 std::vector<FoundScenario> load_scenarios(std::span<const std::string> arguments, const std::filesystem::path& folder);
-/// For commands that file their results by name. Throws UsageError if two files have one.
+/// For commands that store their results by name. Throws UsageError if two files have the same scenario name.
 void require_distinct_names(std::span<const FoundScenario> scenarios);
 
 }  // namespace skidpad::scenario

@@ -16,7 +16,7 @@ bool never_serves(const OfferedRelease& release) {
   return release.flaw == cluster::ReleaseFlaw::ends_at_start || release.flaw == cluster::ReleaseFlaw::never_ready;
 }
 
-/// Its versions only say how far apart its releases are.
+/// Whether the scenario's versions only say how far apart its releases are.
 bool counts_from_default(const Scenario& scenario) { return scenario.topology.release == runtime::release_default; }
 
 void redirect_upgrades(Scenario& scenario, const std::map<std::string, std::string>& goals) {
@@ -111,7 +111,7 @@ class VersionChoice {
     const runtime::Version written = numbers_of(release.version), first = numbers_of(runtime::release_default);
     const int minors = written.minor - first.minor;
     if (compare(written, first) <= 0) return "";
-    // One that skips a minor version is there to be refused.
+    // A release that skips a minor version exists only to be refused.
     const bool skips =
         std::ranges::none_of(taken_, [&](const std::string& other) { return numbers_of(other).minor + 1 >= from_.minor + minors; });
     if (never_serves(release) || skips) return unused(minors);

@@ -1,6 +1,7 @@
 /// @file fit_releases.hpp
-/// The releases of an upgrade scenario on a real cluster that skidpad makes, where each sound release has to come from a node image.
-/// Promise: a release that stands in for another is named, and a scenario that cannot have its releases is not applicable.
+/// Chooses the releases for an upgrade scenario on a real cluster that skidpad creates. There, each release without a flaw must come from a
+/// node image.
+/// Promise: a release that replaces another is reported, and a scenario whose releases are unavailable is not applicable.
 #pragma once
 
 #include "harness/scenario/fit_to_cluster.hpp"

@@ -27,7 +27,7 @@ bool means_etcd(const Target& target) {
          target.choice == Choice::etcd_minority || target.choice == Choice::etcd_majority;
 }
 
-/// What a cluster is made with; one that is there has it or not, and nobody can see it from outside.
+/// Settings that are chosen when a cluster is created. Whether an existing cluster has them cannot be seen from outside.
 std::string asks_for_making(const Topology& topology) {
   if (topology.etcd_in_pods) return "etcd in pods of the API";
   if (topology.certificate_lifetime || topology.authority_lifetime) return "certificates that end soon";
@@ -38,15 +38,16 @@ std::string asks_for_making(const Topology& topology) {
   return "";
 }
 
-/// The user's own controller is in the cluster already, as its owner runs it there: it is on trial, and nobody starts another.
+/// The user's own controller already runs in the cluster, as its administrator has set it up. That instance is tested, and no other is
+/// started.
 void leave_own_controller(Scenario& scenario, Fit& fit) {
   if (scenario.controllers.settings.erase(cluster::own_controller_word) == 0) return;
   scenario.expect.nodes_replaced.reset();
   fit.left_out.push_back("own_controller is not started: what is judged is what the cluster does with the controllers that it has");
 }
 
-/// The node healer can be missing, unless it is told to rest: then whatever else the cluster has is on trial. The others are what their
-/// scenarios are about.
+/// The node healer may be missing, unless the scenario pauses it. Without it, the cluster's own controllers are tested. Any other
+/// controller is the point of its scenario, and is required.
 std::string lacks_controller(Scenario& scenario, const cluster::ExistingCluster& cluster, Fit& fit) {
   for (const cluster::Addon* addon : cluster::addons()) {
     const std::string word(addon->word), why = cluster::why_not_installed(*addon, cluster);
@@ -101,7 +102,7 @@ std::string lacks_added_worker(const Scenario& scenario, const cluster::Existing
   return "";
 }
 
-/// Pods ask for less CPU where there is little, but each takes a place.
+/// Pods request less CPU where there is little, but each still counts against a node's pod limit.
 std::string lacks_room(const Scenario& scenario, const cluster::ExistingCluster& cluster) {
   if (cluster.rooms.empty()) return "";
   const std::int64_t wanted = pod_count(scenario.workload);
@@ -111,7 +112,8 @@ std::string lacks_room(const Scenario& scenario, const cluster::ExistingCluster&
   return "the scenario's workload is " + std::to_string(wanted) + " pods, and the cluster's nodes take " + std::to_string(places) + " more";
 }
 
-/// A lost worker's pods go to others; where there are none, the workload is away as long as the node is. Whether that was asked for.
+/// A lost worker's pods move to other workers. If there are none, the workload is down as long as the node is. Drops the limits on that
+/// downtime, and returns whether there were any.
 bool spare_lone_worker(Scenario& scenario, Fit& fit) {
   const auto& roles = scenario.blast_radius.roles;
   const bool loses_node = std::any_of(scenario.faults.begin(), scenario.faults.end(),
@@ -126,14 +128,14 @@ bool spare_lone_worker(Scenario& scenario, Fit& fit) {
   return fit.left_out.size() > before;
 }
 
-/// But for what every run ends with.
+/// Ignores `nothing_left_behind`, which every run ends with.
 bool asks_for_nothing(const Scenario& scenario) {
   Expect rest = scenario.expect;
   std::erase(rest.guarantees, suites::core::guarantee::nothing_left_behind.name);
   return rest == Expect{};
 }
 
-/// Of "...; expected ..." the part that is about the cluster.
+/// Drops the "; expected ..." part of a message, and keeps the part about the cluster.
 std::string without_advice(const Problem& problem) { return problem.path + ": " + problem.what.substr(0, problem.what.find("; expected")); }
 
 std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, Fit& fit) {

@@ -9,7 +9,7 @@
 namespace skidpad::scenario {
 namespace {
 
-/// As many may be missing as before, but never all.
+/// Adjusts a required count to a new total. As many may be missing as before, but never all.
 std::uint32_t shifted_count(std::uint32_t count, std::uint32_t before, std::uint32_t now) {
   return std::max(count + now, before + 1) - before;
 }

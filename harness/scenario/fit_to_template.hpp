@@ -14,7 +14,7 @@ bool runs_template(const RunPlan& plan);
 /// @return why the scenario does not apply to the template; "" if it does
 std::string fit_to_template(RunPlan& plan, DriverName driver);
 
-/// Once the plan has its cluster and its header.
+/// Call this once the plan has its cluster and its header.
 void plan_template(RunPlan& plan);
 
 /// Lines for --dry-run.

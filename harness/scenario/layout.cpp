@@ -7,17 +7,17 @@
 namespace skidpad::scenario {
 namespace {
 
-/// A line that says something.
+/// A line that has content.
 struct Line {
   std::size_t number = 0;           ///< from 1
   std::string_view content;         ///< without indentation and comment
   std::vector<std::size_t> begins;  ///< columns of its dashes and of what follows them
 };
 
-/// Where a line could go on.
+/// An indentation level at which a later line could continue.
 struct Level {
   std::size_t column = 0;
-  std::size_t line = 0;  ///< the last that began there
+  std::size_t line = 0;  ///< the last line that began in this column
 };
 
 Line read_line(std::string_view text, std::size_t number) {
@@ -86,7 +86,7 @@ std::optional<Refusal> find_layout_trouble(std::string_view text, std::size_t li
       return refuse_line(line, "begins in column " + std::to_string(column) + ", where nothing above it does; expected column " +
                                    std::to_string(deeper->column) + ", as line " + std::to_string(deeper->line) + " does");
     }
-    // Below a key, words may be its value; not if a key follows them.
+    // Plain words below a key may be its value, unless a key follows them.
     if (lacks_colon(line) && !is_deeper) return refuse_without_colon(line);
     if (!before.begins.empty() && before.begins.front() == column && lacks_colon(before)) return refuse_without_colon(before);
     for (const std::size_t begin : line.begins) {

@@ -1,5 +1,5 @@
 /// @file layout.hpp
-/// What a person would say of a text that is no YAML: which line is indented unlike its neighbours, or lacks its colon.
+/// Explains invalid YAML as a person would: which line is indented differently from its neighbours, or lacks its colon.
 #pragma once
 
 #include <optional>
@@ -8,7 +8,7 @@
 
 namespace skidpad::scenario {
 
-/// Looks at the lines as far as that where the parser gave up, from 1. None if they look right.
+/// Checks the lines up to the one where the parser gave up, counted from 1. None if they look right.
 std::optional<Refusal> find_layout_trouble(std::string_view text, std::size_t line_of_end);
 
 }  // namespace skidpad::scenario

@@ -1,20 +1,21 @@
 /// @file lost_workers.hpp
-/// Nodes that a scenario loses for good, on a cluster whose machines are its owner's.
-/// Promise: a machine is destroyed only if the run installs a healer for it. Otherwise it stays without power until the run ends, which the
-/// cluster cannot tell apart. A reinstalled worker needs no healer: the provider itself creates it again.
+/// Handles the nodes that a scenario loses permanently, on a cluster whose machines belong to its administrator.
+/// Promise: a machine is destroyed only if the run installs a healer for it. Otherwise it stays without power until the run ends, which
+/// looks the same to the cluster. A reinstalled worker needs no healer: the provider itself creates it again.
 #pragma once
 
 #include "harness/scenario/fit_to_cluster.hpp"
 
 namespace skidpad::scenario {
 
-/// Workers that nobody would replace lose their power instead. Why that will not do; "" if it does, or none is destroyed.
+/// Powers off workers instead of destroying them if nothing would replace them. Returns why the scenario does not apply; "" if it does, or
+/// if no machine is destroyed.
 std::string fit_lost_machines(Scenario& scenario, const cluster::ExistingCluster& cluster, Fit& fit);
 
-/// Where nobody replaces nodes, what is asked is whether the workload gets over their loss. Why that cannot be asked; "" if it can, or none
-/// is lost.
+/// Where nothing replaces nodes, the scenario instead tests whether the workload survives their loss. Returns why that cannot be tested; ""
+/// if it can, or if no node is lost.
 std::string do_without_lost_workers(Scenario& scenario, Fit& fit);
-/// Instead of that, where the cluster's own controllers replace them: the limits that are about skidpad's healer go.
+/// The alternative for a cluster whose own controllers replace the nodes: drops the limits that are about skidpad's healer.
 void leave_replacement_to_cluster(Scenario& scenario, Fit& fit);
 
 }  // namespace skidpad::scenario

@@ -46,7 +46,7 @@ history::Effects effects_of_mishap(MishapKind how, Callee callee) {
   return {calls_failing};
 }
 
-/// @return  what takes it back
+/// @return  a function that undoes the mishap
 std::function<void()> afflict(SimProcess& process, MishapKind how) {
   if (how == MishapKind::clock_jump) {
     process.machine().set_clock_offset_of(process.program_name(), clock_ahead_by);
@@ -54,7 +54,7 @@ std::function<void()> afflict(SimProcess& process, MishapKind how) {
       if (runtime::sim::Machine* const machine = world.machine(name)) machine->set_clock_offset_of(program, Duration::zero());
     };
   }
-  process.signal(runtime::Signal::stop);  // a kill takes effect only after the task that runs
+  process.signal(runtime::Signal::stop);  // a kill takes effect only after the current task
   if (how == MishapKind::killed) process.signal(runtime::Signal::kill);
   return [frozen = process.weak_from_this()] {
     if (const auto still_there = frozen.lock()) still_there->signal(runtime::Signal::resume);
@@ -68,7 +68,7 @@ MishapSchedule::MishapSchedule(RunContext& run, CallListener* listener)
   for (const Mishap& mishap : run_.plan.scenario.mishaps) plan(mishap);
   for (const fault::ProcessType& process : fault::process_types()) {
     if (process.self_hosted_only && !run_.plan.cluster.self_hosted) continue;
-    // Its program may serve as somebody else's tool.
+    // The program of a controller that does not run may still be used as a tool by another.
     if (!process.controller.empty() && !run_.plan.scenario.controllers.runs(process.controller)) continue;
     if (is_bundled_controller(process.word)) processes_[fault::program_of(process.word)] = process.word;
   }
@@ -110,7 +110,7 @@ CallFate MishapSchedule::fate_of(runtime::Runtime& caller, const runtime::HttpRe
   auto& process = static_cast<SimProcess&>(caller);
   const auto controller = processes_.find(process.program_name());
   if (!*is_open_ || controller == processes_.end()) return {};
-  if (process.paused()) return {.course = CallFate::Course::unanswered};  // it was killed at a file within this very step
+  if (process.paused()) return {.course = CallFate::Course::unanswered};  // the process was killed at a file call within this same step
   return decide(process, describe_call(controller->second, request), listener_ == nullptr ? "" : site_of(awaited_by));
 }
 
@@ -162,7 +162,7 @@ void MishapSchedule::begin(Planned& planned, SimProcess& process, const Controll
                      process.host_name());
   const Instant over = until + (how == MishapKind::timed_out ? answer_awaited_max(call.callee) : Duration(std::chrono::milliseconds(10)));
   Duration rest = spoils_calls(how) ? time_until_late(lasts, run_.plan.timers) : Duration::zero();
-  // On a worker it is a step of a member's start, which may have failed before, and whose restart nobody else waits for.
+  // On a worker, a disk call is a step in a member's start. The start may have failed before, and nothing else waits for the restart.
   if (call.callee == Callee::disk && run_.view && run_.view->is_worker(process.host_name())) rest += run_.plan.timers.kubelet_backoff_max;
   run_.mishaps_felt_until = std::max(run_.mishaps_felt_until, over + rest + time_to_catch_up(run_.plan.timers));
   std::function<void()> undo = spoils_calls(how) ? nullptr : afflict(process, how);

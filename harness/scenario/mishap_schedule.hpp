@@ -1,6 +1,6 @@
 /// @file mishap_schedule.hpp
-/// Lets a scenario's mishaps happen, each at its call of a simulated controller, and records them as faults.
-/// Promise: until the first one happens the run is the same as without any. One whose call never comes is recorded as not made.
+/// Injects a scenario's mishaps, each at its call of a simulated controller, and records them as faults.
+/// Promise: until the first mishap, the run is the same as without any. A mishap whose call never comes is recorded as not made.
 #pragma once
 
 #include <list>
@@ -21,7 +21,7 @@ class MishapSchedule final : private runtime::CallInterceptor {
   MishapSchedule& operator=(const MishapSchedule&) = delete;
   ~MishapSchedule();
 
-  /// None happens from now on.
+  /// No mishap happens from now on.
   void end();
 
  private:
@@ -45,10 +45,10 @@ class MishapSchedule final : private runtime::CallInterceptor {
   RunContext& run_;
   CallListener* listener_;
   runtime::sim::World* world_;                                 ///< null on other drivers
-  std::map<std::string, std::string, std::less<>> processes_;  ///< by their programs
+  std::map<std::string, std::string, std::less<>> processes_;  ///< by program name
   calls::Interceptor interceptor_;
   std::list<Planned> planned_;
-  std::shared_ptr<bool> is_open_ = std::make_shared<bool>(true);  ///< calls may outlast this
+  std::shared_ptr<bool> is_open_ = std::make_shared<bool>(true);  ///< calls may outlive this object
 };
 
 }  // namespace skidpad::scenario

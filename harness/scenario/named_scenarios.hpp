@@ -1,8 +1,8 @@
 /// @file named_scenarios.hpp
-/// Scenarios as a policy or a matrix names them: by name, by suite (conformance), or by a path that begins at the folder of that file.
+/// Scenarios as a policy or a matrix names them: by name, by suite (conformance), or by a path relative to the folder of that file.
 /// Promise: a word means the same scenarios in every key, however the list of scenarios spells them.
-/// The controllers' tests were once part of `conformance`. One that a file names singly still is, for that file: no limit loses its
-/// scenario.
+/// The controllers' tests were once part of `conformance`. A test that a file names individually still counts as part of it for that file,
+/// so that no limit loses its scenario.
 #pragma once
 
 #include <filesystem>
@@ -22,8 +22,8 @@ struct NamedScenario {
   std::string file;
   std::string sha256;      ///< of the file's text
   Scenario scenario;
-  bool is_named = false;   ///< by a word of its own, and not only as one of a suite
-  bool is_earlier = false;  ///< a run's copy stands for the bundled file, which has changed or is gone
+  bool is_named = false;   ///< named individually, and not only as part of a suite
+  bool is_earlier = false;  ///< a run's copy replaces the bundled file, which has changed or is gone
 };
 
 /// How the bundled scenarios of an earlier release differ.
@@ -51,23 +51,24 @@ class NamedScenarios {
   /// Adds what a word of the list stands for. A suite may hold a scenario that is also named.
   /// @return  what is wrong with the word, without a place; "" if nothing is. A mistake within a scenario's file throws its ScenarioError.
   std::string add(const std::string& word);
-  /// After the list, for each word of another key: if it means a controller's test and the list has `conformance`, adds that test.
+  /// Call this after the list, for each word of another key. If the word means a controller's test and the list has `conformance`, adds
+  /// that test.
   void keep_in_profile(const std::string& word);
   /// If the list has `conformance` and no scenario that fits, adds the controllers' tests that do.
   void keep_in_profile_if_needed(const std::function<bool(const NamedScenario&)>& fits);
-  /// After the list, if controller_tests_key is true. @return  what is wrong with that key, as for add()
+  /// Call this after the list, if controller_tests_key is true. @return  what is wrong with that key, as for add()
   std::string add_controller_tests();
-  /// For a user whose file lacks controller_tests_key; "" if that leaves nothing open.
+  /// A note for a user whose file lacks controller_tests_key; "" if the file is unambiguous without it.
   std::string note_on_profile() const;
-  /// Members of the list's suites that are left out as added since.
+  /// Members of the list's suites that are left out because they were added after the earlier release.
   const std::set<std::string>& skipped_as_newer() const { return skipped_as_newer_; }
   /// In the order of the list.
   const std::vector<NamedScenario>& all() const { return all_; }
 
-  /// The names of those in the list that a word of another key stands for; none if it fits none.
+  /// The names of the listed scenarios that a word of another key refers to; empty if it matches none.
   std::vector<std::string> meant_by(const std::string& word) const;
   bool is_suite(const std::string& word) const;
-  /// For a word that fits none: ', did you mean "node-loss"?', or "".
+  /// For a word that matches no scenario: ', did you mean "node-loss"?', or "".
   std::string hint_for(const std::string& word) const;
 
  private:
@@ -76,7 +77,7 @@ class NamedScenarios {
   std::string controller_test(const std::string& word) const;
   std::string add_file(NamedScenario added);
   bool is_bundled(const std::string& file) const;
-  /// Where the file would be of a scenario that only the earlier release has; "" for any other word.
+  /// The path that a scenario would have if it exists only in the earlier release; "" for any other word.
   std::string place_of_removed(const std::string& word) const;
 
   std::filesystem::path folder_;

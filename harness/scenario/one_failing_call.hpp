@@ -10,7 +10,7 @@ namespace skidpad::scenario {
 class OneFailingCall final : private runtime::CallInterceptor {
  public:
   /// @param verb  the program's first argument
-  /// @param skip  so many of its requests go through first
+  /// @param skip  how many of its requests go through first
   OneFailingCall(runtime::sim::World& world, std::string verb, std::size_t skip);
   OneFailingCall(const OneFailingCall&) = delete;
   OneFailingCall& operator=(const OneFailingCall&) = delete;

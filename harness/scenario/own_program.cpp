@@ -16,7 +16,8 @@ namespace {
 
 constexpr char command_path[] = "controllers.own_controller.command", folder_path[] = "controllers.own_controller.folder";
 
-/// The word of a command that names a file: one of the first two, as an interpreter may come before it, and none that a shell would change.
+/// The word of a command that names a file. It is one of the first two, because an interpreter may come first, and it is not a word that a
+/// shell would change.
 std::string file_word(const std::string& command) {
   std::istringstream words(command);
   std::string word;
@@ -44,7 +45,7 @@ std::optional<Problem> look_for_program(const Settings& settings) {
   return std::nullopt;
 }
 
-/// What a fault does to our healer it does to the other.
+/// Redirects the faults that target skidpad's node healer to the user's controller.
 void aim_at_own(Scenario& scenario) {
   const auto& targets = language::target_words();
   const auto leader =
@@ -98,7 +99,7 @@ void put_own_controller(Scenario& scenario, const Settings& own_controller) {
     return;
   }
   Settings settings = own_controller;
-  // A scenario that loses more than half of its workers has raised the fuse for whoever heals them.
+  // A scenario that loses more than half of its workers has raised the fuse, so the user's controller gets that setting too.
   const std::size_t workers = node_count(scenario.topology, Role::worker);
   if (const auto healer = scenario.controllers.node_repair(); healer && resolve(healer->max_unhealthy, workers) > workers / 2) {
     settings.set("max_unhealthy", healer->max_unhealthy);
@@ -107,7 +108,8 @@ void put_own_controller(Scenario& scenario, const Settings& own_controller) {
   controllers.emplace(cluster::own_controller_word, std::move(settings));
   aim_at_own(scenario);
   (void)drop_unjudgeable(scenario);
-  std::erase(scenario.expect.guarantees, suites::core::guarantee::one_leader_acts.name);  // by metrics that only ours have
+  // It needs metrics that only skidpad's controllers have.
+  std::erase(scenario.expect.guarantees, suites::core::guarantee::one_leader_acts.name);
 }
 
 }  // namespace skidpad::scenario

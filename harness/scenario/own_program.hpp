@@ -1,5 +1,5 @@
 /// @file own_program.hpp
-/// The program of `controllers.own_controller`, as a scenario's file or a command line names it, among the files of this machine.
+/// Finds the program of `controllers.own_controller` on this machine, as a scenario file or a command line names it.
 #pragma once
 
 #include <filesystem>
@@ -11,14 +11,14 @@ namespace skidpad::scenario {
 /// Null if it has no own controller.
 const Settings* own_controller_of(const Scenario& scenario);
 
-/// Writes out the folder in which it is started, so that a copy of the scenario elsewhere means the same program.
-/// What is wrong with the command, if that shows before it is run.
+/// Writes the program's working directory into the scenario, so that a copy of the scenario elsewhere means the same program. Returns what
+/// is wrong with the command, if that can be seen before it runs.
 std::optional<Problem> find_own_program(Scenario& scenario, const std::filesystem::path& file);
 
-/// The settings of a controller that is started so in this folder, with the path of its program from the root. Throws UsageError.
+/// The settings of a controller that is started by this command in this folder, with the absolute path of its program. Throws UsageError.
 Settings own_controller_by(const std::string& command, const std::filesystem::path& folder);
-/// Another command for the scenario's own controller. Where it had none, that takes the node healer's place, also as a target of faults,
-/// and what only ours can be judged by is left out.
+/// Sets the command of the scenario's own controller. If the scenario had none, the new controller replaces the node healer, also as a
+/// target of faults, and checks that work only for skidpad's healer are dropped.
 void put_own_controller(Scenario& scenario, const Settings& own_controller);
 
 /// The file that the user wrote: the program, or the script behind an interpreter. Empty if the command names none.

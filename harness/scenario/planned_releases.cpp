@@ -18,7 +18,7 @@ std::string text_of(int major, int minor, int patch) {
   return "v" + std::to_string(major) + "." + std::to_string(minor) + "." + std::to_string(patch);
 }
 
-/// Of those that others built: the nearest patch, or the newest patch of the next minor version. Null if there is none.
+/// Among the prebuilt releases: the nearest later patch, or the newest patch of the next minor version. Null if there is none.
 const KubernetesRelease* find_built(const std::vector<KubernetesRelease>& built, const Version& from, bool minor) {
   const KubernetesRelease* best = nullptr;
   for (const KubernetesRelease& release : built) {
@@ -30,13 +30,13 @@ const KubernetesRelease* find_built(const std::vector<KubernetesRelease>& built,
   return best;
 }
 
-/// What the scenario asks for, out of what there is.
+/// Finds the releases that the scenario asks for among the available ones.
 class ReleaseFinder {
  public:
   ReleaseFinder(const RunPlan& plan, Version from)
       : built_(plan.options.kubernetes_releases), is_fitted_(plan.options.existing != nullptr), from_(std::move(from)) {}
 
-  /// Null if it cannot be had; missing() then says why.
+  /// Null if the release is unavailable; missing() then says why.
   std::optional<KubernetesRelease> find(const OfferedRelease& wanted) {
     const bool minor = wanted.version == cluster::next_minor;
     const bool is_open = minor || wanted.version == cluster::next_patch;
@@ -73,11 +73,11 @@ class ReleaseFinder {
   const std::vector<KubernetesRelease>& built_;
   bool is_fitted_;  ///< fit_releases() has chosen among them
   Version from_;
-  mutable int patches_ = 0;  ///< several flawed ones may each be the next patch
+  mutable int patches_ = 0;  ///< several flawed releases may each be the next patch
   std::string missing_;
 };
 
-/// What is offered in the place of the releases that the scenario says are sound.
+/// The release that is offered instead of the scenario's releases that have no flaw.
 OfferedRelease release_asked_for(const std::string& text, const std::vector<OfferedRelease>& sound) {
   const auto flaw = cluster::find_flaw(text);
   if (!flaw) return {text, {}};
@@ -124,7 +124,7 @@ std::string find_releases(RunPlan& plan) {
     plan.releases.push_back(std::move(*found));
   }
   std::erase_if(plan.releases, [&](const KubernetesRelease& release) { return release.version == plan.release; });
-  // A version is on offer once: where `--to` names one that the scenario gives a flaw, it has that flaw.
+  // Each version is offered only once. If `--to` names a version to which the scenario gives a flaw, it has that flaw.
   std::set<std::string> flawed;
   for (const KubernetesRelease& release : plan.releases) {
     if (release.flaw) flawed.insert(release.version);

@@ -47,7 +47,7 @@ runtime::Task<Json> admissible_deployment(client::KubernetesClient& api, Json de
   if (refusal.empty()) co_return deployment;
   Json restricted = with_restricted_pods(deployment);
   if (refusal.find("violates PodSecurity") != std::string::npos) co_return restricted;
-  const std::string remaining = co_await refusal_of_pod(api, restricted);  // another policy engine may ask for the same
+  const std::string remaining = co_await refusal_of_pod(api, restricted);  // another policy engine may require the same restrictions
   co_return remaining.empty() ? restricted : deployment;
 }
 

@@ -9,7 +9,7 @@ namespace skidpad::scenario {
 NodeSet nodes_with(const Topology& topology, Role role) {
   std::uint32_t begin = 0;
   if (role == Role::worker && topology.workers == 0 && topology.type == TopologyType::overlapping_planes) {
-    role = Role::control_plane;  // they carry the workload
+    role = Role::control_plane;  // these nodes run the workload
   }
   if (topology.type == TopologyType::separated_planes && role != Role::control_plane) begin += topology.control_plane;
   if (topology.type == TopologyType::separated_planes && role == Role::worker) begin += topology.etcd;

@@ -1,5 +1,5 @@
 /// @file reach.hpp
-/// Which nodes a scenario's faults may touch, as far as its topology shows before there is a cluster.
+/// Which nodes a scenario's faults may touch, as far as its topology shows before the cluster exists.
 #pragma once
 
 #include "harness/scenario/scenario.hpp"

@@ -1,7 +1,7 @@
 /// @file rehearsal.hpp
-/// The faults of a scenario on a cluster that is there, one after the other and without their waits, by a driver that changes nothing.
-/// What its backend is asked to do is what a run would do to the nodes: for --dry-run.
-/// Promise: the API is only read; what a fault would change there is said in words.
+/// For --dry-run: goes through a scenario's faults on an existing cluster, in order and without their waits, with a driver that changes
+/// nothing. The requests to the driver's backend show what a real run would do to the nodes.
+/// Promise: the API is only read. What a fault would change there is described in words.
 #pragma once
 
 #include "harness/driver/driver.hpp"
@@ -9,7 +9,7 @@
 
 namespace skidpad::scenario {
 
-/// @param tell  one line each: which fault comes, and on whom
+/// @param tell  gets one line for each fault and its targets
 runtime::Task<void> rehearse(driver::Driver& driver, RunPlan plan, std::function<void(const std::string&)> tell);
 
 }  // namespace skidpad::scenario

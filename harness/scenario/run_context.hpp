@@ -1,5 +1,5 @@
 /// @file run_context.hpp
-/// What the parts of a run share: its plan and record, and its cluster with what looks at it, once that is made.
+/// What the parts of a run share: its plan, its record and, once they exist, its cluster and the watchers of that cluster.
 #pragma once
 
 #include "harness/check/guarantee_type.hpp"
@@ -52,7 +52,7 @@ struct RunContext {
     const auto& asked = plan.scenario.expect.guarantees;
     return std::find(asked.begin(), asked.end(), type.name) != asked.end();
   }
-  /// One step of every watcher.
+  /// Calls this method on every watcher.
   void all(void (Watcher::*step)()) const {
     for (const auto& watcher : watchers) (*watcher.*step)();
   }
@@ -65,7 +65,7 @@ struct RunContext {
   [[noreturn]] void refuse(const std::string& field, const std::string& what) const;
   [[noreturn]] void refuse(const Manifest& manifest, const std::string& what) const;
 
-  const std::function<std::vector<Duration>(std::size_t made)> change_faults;  ///< null if nobody does: see Runner::before_faults
+  const std::function<std::vector<Duration>(std::size_t made)> change_faults;  ///< may be null: see Runner::before_faults
   std::function<void(const PassingEvent&)> change_waiting_fault;  ///< likewise: see Runner::before_trigger
   driver::Driver& driver;
   runtime::Runtime& runtime;
@@ -79,24 +79,24 @@ struct RunContext {
   std::unique_ptr<ClusterView> view;
   std::vector<Manifest> installed;  ///< what `install` has applied so far, each with its namespace
   std::vector<std::unique_ptr<Watcher>> watchers;
-  const KeptEtcd* managed_etcd = nullptr;  ///< of a watcher; null where no controller keeps one
+  const KeptEtcd* managed_etcd = nullptr;  ///< owned by a watcher; null if no controller manages an etcd
   std::string managed_etcd_version;
-  SteadyObjects* objects = nullptr;  ///< of a watcher: see objects/steady_objects.hpp
-  SubjectBoard* subjects = nullptr;  ///< of a watcher
+  SteadyObjects* objects = nullptr;  ///< owned by a watcher: see objects/steady_objects.hpp
+  SubjectBoard* subjects = nullptr;  ///< owned by a watcher
   Proving* proving = nullptr;  ///< likewise
   ChartWatcher* charts = nullptr;  ///< a watcher
   OwnControllers* own = nullptr;  ///< a watcher; null where no controller calls through a proxy
-  /// Not a child of the program's own stop: after Ctrl-C healing still works, then these are stopped.
+  /// Not a child of the program's own stop state, so that healing still works after Ctrl-C. The background tasks are stopped afterwards.
   runtime::StopState background;
   runtime::TaskGroup tasks;
   std::unique_ptr<RunningWorkload> workload;
   std::optional<Instant> faults_began;
-  std::optional<Instant> first_fault;  ///< of those since then
-  Instant mishaps_felt_until{};  ///< no recovery counts sooner
-  client::machines::MachineProviderClientOptions provider;  ///< as controllers reach it; no address where the cluster was there before
+  std::optional<Instant> first_fault;  ///< the first fault since `faults_began`
+  Instant mishaps_felt_until{};  ///< no recovery counts before this time
+  client::machines::MachineProviderClientOptions provider;  ///< as controllers reach it; no address for an existing cluster
 };
 
-/// Of the controllers' metrics.
+/// How often the controllers' metrics are scraped.
 inline Duration scrape_interval(const history::Timers& timers) {
   return std::max<Duration>(timers.healer_poll_interval, std::chrono::milliseconds(500));
 }

@@ -9,9 +9,9 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// For the workload to begin and end, and for the last look at each node: 30 to 170 s on clusters of kind.
+/// For the workload to start and stop, and for the last check of each node: 30 to 170 s on kind clusters.
 constexpr Duration around_faults = 90s;
-/// To the next minor release, on clusters of kind.
+/// The time to upgrade one node to the next minor release, on kind clusters.
 constexpr Duration upgrade_of_node = 3min;
 
 }  // namespace

@@ -1,6 +1,6 @@
 /// @file run_length.hpp
-/// How long a run occupies a cluster that was there, said before it begins.
-/// Promise: from the plan alone. Limits: an estimate; nobody knows how quickly the cluster starts its pods.
+/// Estimates in advance how long a run occupies an existing cluster.
+/// Promise: it uses only the plan. Limits: it is an estimate, because it is unknown how quickly the cluster starts its pods.
 #pragma once
 
 #include "harness/scenario/run_plan.hpp"

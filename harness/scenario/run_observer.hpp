@@ -1,5 +1,5 @@
 /// @file run_observer.hpp
-/// Who is told while a run goes on; for the live view. All texts are for people.
+/// Receives the progress of a run, for the live view. All texts are for people.
 #pragma once
 
 #include <string>
@@ -13,7 +13,7 @@ class RunObserver {
  public:
   virtual ~RunObserver() = default;
   virtual void phase(std::string_view name) = 0;
-  virtual void status(const Json& status) = 0;   ///< {"nodes":"7/8","pods":"9/10","etcd":"3/3","api":"3/3"}; at every look
+  virtual void status(const Json& status) = 0;   ///< {"nodes":"7/8","pods":"9/10","etcd":"3/3","api":"3/3"}; at every check
   virtual void first_fault_begins() {}
   virtual void note(const std::string& text) = 0;
 };

@@ -1,7 +1,9 @@
 /// @file scenario_folder_testing.hpp
-/// For tests of files that name scenarios: a folder with bundled suites and a scenario of one's own, which goes with its owner.
-///     bundled/conformance: first, second, real-only (driver process), pinned (v1.31.14), frozen (stop_process); bundled/regression: old;
-///     own/mine.yaml bundled/controllers/my_healer: moved, unnamed
+/// For tests of files that name scenarios: a folder with bundled suites and a user's scenario. It is deleted with this object.
+/// bundled/conformance: first, second, real-only (driver process), pinned (v1.31.14), frozen (stop_process)
+/// bundled/regression: old
+/// bundled/controllers/my_healer: moved, unnamed
+/// own/mine.yaml
 #pragma once
 
 #include <stdlib.h>

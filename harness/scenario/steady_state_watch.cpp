@@ -40,7 +40,7 @@ std::vector<Condition> SteadyStateWatch::look() const {
   return conditions;
 }
 
-/// Of the last two rounds of probes: the holding time asks for more, and must not count twice.
+/// Uses only the last two rounds of probes. The hold time already covers a longer period, which must not count twice.
 Condition SteadyStateWatch::look_at_probes(Ratio least) const {
   Duration interval = 250ms;
   const Scenario& scenario = run_.plan.scenario;
@@ -91,7 +91,7 @@ void SteadyStateWatch::tell(const char* stage, const std::vector<Condition>& con
   run_.recorder.event(run_.now(), stage, history::SteadyStateLook{.ok = all_hold(conditions), .conditions = conditions});
 }
 
-/// Without an API, nodes and pods are only as they were last heard of; and without a controller-manager a dead node stays Ready.
+/// Without an API, the view of nodes and pods is stale. Without a controller-manager, a dead node stays Ready.
 Task<void> SteadyStateWatch::require_fresh_view(std::vector<Condition>& conditions) {
   const history::Timers& timers = run_.plan.timers;
   if (run_.runtime.now() - api_seen_at_ > timers.node_monitor_grace_period) {
@@ -99,7 +99,8 @@ Task<void> SteadyStateWatch::require_fresh_view(std::vector<Condition>& conditio
   }
   const Duration patience = timers.node_monitor_grace_period + timers.leader_lease_duration;
   if (std::min(run_.view->unrenewed_for(controller_manager), run_.runtime.now() - api_back_at_) <= patience) co_return;
-  // It may be our watch that hears nothing; and one that elects no leader may have left its Lease long before the run.
+  // Read the Lease directly, because skidpad's watch may be what is stale. Also, a controller-manager without leader election may have
+  // abandoned its Lease long before the run.
   const auto lease = co_await run_.admin->get(client::types::leases, "kube-system", controller_manager);
   const auto renewed = lease ? client::time_at(lease.value(), {"spec", "renewTime"}) : std::nullopt;
   const Duration age = renewed ? run_.runtime.wall_now() - *renewed : Duration::zero();
@@ -126,7 +127,7 @@ Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<
     }
     if (run_.runtime.now() >= (holds ? due : std::min(due, given_up))) {
       if (holds) co_await require_fresh_view(conditions);
-      if (!all_hold(conditions)) tell(stage, conditions);  // what is missing now, which need not be what was at first
+      if (!all_hold(conditions)) tell(stage, conditions);  // what is missing now may differ from what was missing at first
       if (!all_hold(conditions) || run_.runtime.now() >= confirmed_by_) co_return false;
     }
     co_await run_.runtime.sleep_for(between);
@@ -136,7 +137,7 @@ Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<
 Task<bool> SteadyStateWatch::regain(Instant due, std::function<bool()> healed, Instant given_up) {
   noticed_from_ = run_.runtime.now();
   nodes_given_up_ = run_.plan.nodes_given_up;
-  // A trial has let its faults be felt before it came to rest.
+  // A trial has already waited for its faults to take effect, before it came to rest.
   std::function<bool()> enough = [this, healed = std::move(healed)] {
     return (run_.plan.scenario.trial || run_.runtime.now() >= noticed_from_ + felt_within()) && healed();
   };
@@ -155,8 +156,8 @@ Task<void> SteadyStateWatch::look_on() {
   co_await regain(Instant::max(), std::move(never), Instant::max());
 }
 
-/// Without an API nobody notices any silence, nor while nobody leads those who would: when a server comes back, controllers elect a leader
-/// first, and its patience begins anew.
+/// Nothing notices a silent node while the API is down, or while the controller-manager has no leader. When a server comes back, the
+/// controllers first elect a leader, whose grace period starts again.
 void SteadyStateWatch::watch_for_outage() {
   const history::Timers& timers = run_.plan.timers;
   const std::size_t before = std::exchange(api_servers_, run_.view->api_servers().healthy);

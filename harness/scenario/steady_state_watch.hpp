@@ -1,5 +1,5 @@
 /// @file steady_state_watch.hpp
-/// Looks whether a scenario's steady state holds, and records when that changes.
+/// Checks whether a scenario's steady state holds, and records when that changes.
 #pragma once
 
 #include "harness/scenario/run_context.hpp"
@@ -12,17 +12,18 @@ class SteadyStateWatch {
 
   /// Waits until the conditions have held without a break for the asked time. False when `due` came first.
   Task<bool> reach(Instant due) { return hold("before", due, {}); }
-  /// The same after the faults, but not before these had time to be felt and `healed` says that none is still to be taken back.
-  /// @param given_up  from then on, a look at which it does not hold is the last
+  /// The same after the faults. It does not succeed before the faults have had time to take effect and `healed` says that none is left to
+  /// heal.
+  /// @param given_up  after this time, the first check that fails ends the wait
   Task<bool> regain(Instant due, std::function<bool()> healed, Instant given_up);
-  /// The same for the last time. `due` is for the steady state to come back; the watch goes on beyond it for as long as it takes to confirm
-  /// that.
+  /// The same for the final recovery. The steady state must be back by `due`, and the watch continues beyond `due` for as long as it takes
+  /// to confirm that.
   Task<bool> regain_for_good(Instant due, std::function<bool()> healed, Instant given_up);
-  /// Records how it is after a fault until stopped, while the next one waits.
+  /// Records the state after a fault while the next fault waits. Runs until it is stopped.
   Task<void> look_on();
   /// What does not hold now, for people; "" if everything does.
   std::string missing() const;
-  /// What the conditions of probes observe, of those that do not hold now.
+  /// The observed values of the probe conditions that do not hold now.
   std::map<std::string, std::string> failing_probes() const;
   Duration felt_within() const;
 
@@ -40,11 +41,11 @@ class SteadyStateWatch {
 
   RunContext& run_;
   std::size_t nodes_given_up_ = 0;  ///< none before the faults
-  std::size_t api_servers_ = 0;  ///< that were ready at the last look
-  Instant api_seen_at_{};  ///< the last look at which one was
-  Instant api_back_at_{};  ///< since when one has been
+  std::size_t api_servers_ = 0;  ///< how many were ready at the last check
+  Instant api_seen_at_{};  ///< the last check at which an API server was ready
+  Instant api_back_at_{};  ///< since when an API server has been ready
   Instant confirmed_by_{};  ///< until then a steady state that holds is watched beyond its due time
-  Instant noticed_from_{};  ///< since when somebody can have noticed what is silent
+  Instant noticed_from_{};  ///< since when the control plane has been able to notice a silent node
 };
 
 }  // namespace skidpad::scenario

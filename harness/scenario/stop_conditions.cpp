@@ -5,7 +5,7 @@
 namespace skidpad::scenario {
 namespace {
 
-/// Of two limits the one that is reached first, by `first`.
+/// Keeps whichever limit is reached first, as compared by `first`.
 template <class T, class First>
 void take_stricter(std::optional<T>& limit, const std::optional<T>& other, First first) {
   if (other && (!limit || first(*other, *limit))) limit = other;

@@ -1,5 +1,6 @@
 /// @file stop_conditions.hpp
-/// When a run ends early: what the scenario says, and what the owner of a cluster that was there says in the inventory.
+/// The conditions that end a run early: those of the scenario, and those that the administrator of an existing cluster sets in the
+/// inventory.
 #pragma once
 
 #include "harness/client/stop_conditions.hpp"
@@ -7,9 +8,9 @@
 
 namespace skidpad::scenario {
 
-/// Of both, whichever is stricter.
+/// The stricter value of the two sources, for each condition.
 client::StopConditions stop_conditions_of(const RunPlan& plan);
-/// A floor that the whole cluster does not reach would end every run.
+/// A minimum that even the healthy cluster does not reach would end every run.
 std::optional<Problem> check_stop_conditions(const Scenario& scenario);
 
 }  // namespace skidpad::scenario

@@ -13,9 +13,9 @@ namespace {
 
 constexpr Duration stop_look_interval = 250ms;
 constexpr Duration alerts_interval = 5s;
-/// A single look may miss a member that is late by a moment.
+/// A single check may miss a member that answers a moment late.
 constexpr Duration below_for = 1s;
-/// For so long a Prometheus may be away with the node that it runs on, and nothing is said of it.
+/// A Prometheus may be down with its node for this long before that is reported.
 constexpr Duration blind_max = 30s;
 
 }  // namespace
@@ -55,7 +55,7 @@ std::optional<StopWatch::Met> StopWatch::look() {
   };
   if (auto met = below("nodes_ready_below", wanted_.nodes_ready_below, run_.view->nodes(), "nodes are ready")) return met;
   if (auto met = below("etcd_healthy_below", wanted_.etcd_healthy_below, run_.view->etcd(), "etcd members are healthy")) return met;
-  // The owner's floor is for every scenario, and some have a smaller workload.
+  // The administrator's minimum applies to every scenario, and some have a smaller workload.
   const Health pods = workload_pods(run_);
   const auto floor = wanted_.pods_ready_below ? std::optional(std::min(*wanted_.pods_ready_below, pods.wanted)) : std::nullopt;
   return below("pods_ready_below", floor, pods, "pods are ready");

@@ -1,7 +1,8 @@
 /// @file stop_watch.hpp
-/// Looks, while faults are made and the cluster recovers, whether one of the stop conditions holds, and then ends the run.
-/// Promise: one that holds before the first fault ends the run before it. Faults are taken back by whoever owns them, as after every other
-/// end. Limits: while a Prometheus does not answer, nobody knows what fires; that is recorded.
+/// Checks the stop conditions while faults are injected and the cluster recovers, and ends the run if one holds.
+/// Promise: a condition that already holds ends the run before the first fault. The owner of the faults heals them, as after any other end
+/// of a run.
+/// Limits: while a Prometheus does not answer, it is unknown which alerts fire. That is recorded.
 #pragma once
 
 #include "harness/scenario/run_context.hpp"
@@ -13,10 +14,10 @@ class StopWatch {
  public:
   explicit StopWatch(RunContext& run) : run_(run), wanted_(stop_conditions_of(run.plan)) {}
 
-  /// Aborts the run if one holds already, or an alert source does not answer; then looks on in the background.
-  /// @param end_run  called once, when one holds
+  /// Aborts the run if a condition already holds, or an alert source does not answer. Then keeps checking in the background.
+  /// @param end_run  called once, when a condition holds
   Task<void> begin(std::function<void()> end_run);
-  /// They count no longer.
+  /// The stop conditions no longer apply.
   void end() { over_ = true; }
   /// Why the run was ended; "" if it was not.
   const std::string& reason() const { return reason_; }
@@ -36,7 +37,7 @@ class StopWatch {
   RunContext& run_;
   const client::StopConditions wanted_;
   std::function<void()> end_run_;
-  std::optional<Instant> api_seen_;                  ///< last time
+  std::optional<Instant> api_seen_;                  ///< when the API last answered
   std::map<std::string, Instant> below_since_;       ///< by condition
   std::string reason_;
   bool over_ = false;

@@ -33,7 +33,7 @@ catalog::Blueprint upgraded_blueprint(const RunPlan& plan, const catalog::Bluepr
                    to_text(next.flaws.front().problem));
 }
 
-/// They have the scenario's first release, and the first of its `releases` if it lists any.
+/// The first version has the scenario's initial release. The second has the first of the scenario's `releases`, if it lists any.
 TemplateUpgrade take_versions_of_scenario(RunPlan& plan) {
   RunPlan found = plan;
   (void)find_releases(found);  // the plan itself will say what is missing

@@ -21,7 +21,7 @@ struct TemplateUpgrade {
 
 /// Whether the scenario is one for two versions.
 bool upgrades_template(const Scenario& scenario);
-/// Why a cluster is never offered that version, whatever its manager; "" if it may be.
+/// Why that version is never offered to a cluster, whatever manages it; "" if it may be.
 std::string why_never_offered(const catalog::Blueprint& from, const catalog::TemplateVersion& to);
 
 /// Before fit_to_template(). Throws UsageError for a version that cannot be rendered.
@@ -29,7 +29,7 @@ std::string why_never_offered(const catalog::Blueprint& from, const catalog::Tem
 std::string choose_template_versions(RunPlan& plan);
 /// The first version, and the services of the next if there is one: the timers of a run must fit the flags of both.
 catalog::Blueprint with_next_services(const RunPlan& plan);
-/// Once the plan has its cluster and its header.
+/// Call this once the plan has its cluster and its header.
 void plan_template_upgrade(RunPlan& plan);
 
 }  // namespace skidpad::scenario

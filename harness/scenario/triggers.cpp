@@ -28,7 +28,7 @@ bool is_object(const Event& event, std::string_view kind) {
   return event.kind == history::event_kind::object && event.subject.starts_with(kind);
 }
 
-/// Nodes that join are not Ready at first: that is no loss.
+/// A joining node is not Ready at first, which does not count.
 bool node_not_ready(const Event& event, const Event* before) {
   return is_object(event, "Node/") && before != nullptr && text_at(before->fields, {"ready"}) == "True" &&
          text_at(event.fields, {"ready"}) != "True";
@@ -49,7 +49,7 @@ bool wait_for_rest_ended(const Event& event, const Event*) { return event.kind =
 
 bool seat_taken(const Event& event, const Event*) { return event.kind == history::SeatTaken::kind; }
 
-/// Somebody holds the Lease who did not before, and not for the first time.
+/// The Lease has a new holder, and is not seen for the first time.
 bool leader_changed(const Event& event, const Event* before) {
   const std::string holder = text_at(event.fields, {"holder"});
   return is_object(event, "Lease/kube-system/") && before != nullptr && !holder.empty() && holder != text_at(before->fields, {"holder"});
@@ -64,7 +64,7 @@ Trigger leader_of(std::string_view controller, std::string_view lease) {
   return trigger;
 }
 
-/// What a controller tells by an Event of this reason.
+/// A trigger for a step that a controller reports in an Event with this reason.
 Trigger step(std::string_view controller, std::string_view source, std::string_view reason, std::string_view about) {
   Trigger trigger{std::string(controller) + ":" + words_of_reason(reason), std::string(about), std::string(controller), {}};
   trigger.is_in = [source, reason](const Event& event, const Event*) {
@@ -74,8 +74,8 @@ Trigger step(std::string_view controller, std::string_view source, std::string_v
   return trigger;
 }
 
-/// For steps that a controller tells by Events of one reason: a trigger for those whose message fits. None where that controller is not
-/// built in.
+/// Where a controller reports several steps in Events with one reason, adds a trigger for the Events whose message matches. Adds nothing if
+/// that controller is not built in.
 void add_narrower(std::vector<Trigger>& found, std::string_view wider, const std::string& word, std::string about,
                   std::function<bool(const std::string&)> fits) {
   const auto any = std::find_if(found.begin(), found.end(), [wider](const Trigger& trigger) { return trigger.text == wider; });

@@ -16,16 +16,16 @@ namespace skidpad::scenario {
 struct Trigger {
   std::string text;     ///< "node_not_ready", "node_healer:remediation_started"
   std::string about;    ///< a sentence for the reference
-  std::string process;  ///< without which it never comes, as faults name it; "" for none
+  std::string process;  ///< the process that the trigger depends on, as faults name it; "" for none
   /// Pure. @param before  the last event of the same kind and subject; null if there was none
   std::function<bool(const history::Event& event, const history::Event* before)> is_in;
 };
 const std::vector<Trigger>& triggers();
-/// The one that no single event shows: the steady state has been regained, and what the faults before did had time to be felt.
+/// The only trigger that no single event shows: the steady state has been regained, and the earlier faults have had time to take effect.
 inline constexpr std::string_view recovered = history::when_recovered;
-/// With a fault's ID, the subject of the note that is recorded when what its `when` map says has come.
+/// This prefix and a fault's ID form the subject of the note that is recorded when the condition in the fault's `when` map is met.
 inline constexpr std::string_view awaited_prefix = "when/";
-/// Null if there is none. The words of Awaited have one.
+/// Null if there is no such trigger. The words of Awaited also have triggers.
 const Trigger* find_trigger(std::string_view word);
 
 /// An event of the run, while a fault waits for its trigger.

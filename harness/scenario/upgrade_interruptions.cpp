@@ -23,13 +23,13 @@ bool is_upgrade(const Fault& fault) { return fault.kind->word == fault::upgrade_
 
 Target target_of(std::string_view text) { return parse_target(text).value.value(); }
 
-/// A new worker takes the place of one that is lost, as in a cluster that drives itself.
+/// The healer replaces a lost worker, as in a self-driving cluster.
 void add_healer(Scenario& scenario) {
   const cluster::Addon* const healer = cluster::find_addon(cluster::program_for(cluster::Duty::replaces_nodes));
   if (healer != nullptr) scenario.controllers.settings.emplace(healer->word, default_settings(healer->keys));
 }
 
-/// The most telling word for a step: of two that are seen in the same event, the longer one.
+/// The most specific trigger for a step. If two match the same event, the longer name wins.
 const Trigger* step_in(const history::Event& event) {
   const Trigger* found = nullptr;
   for (const Trigger& trigger : triggers()) {
@@ -110,7 +110,7 @@ std::vector<std::string> upgrade_steps(const history::RunRecord& record) {
     const bool is_new =
         step != nullptr && !step->text.ends_with("_completed") && std::find(steps.begin(), steps.end(), step->text) == steps.end();
     if (!is_new) continue;
-    // Told with the one before, it is the same moment.
+    // A step that is reported together with the previous one is the same moment, and replaces it.
     if (last && event.time - *last < same_moment_max) steps.pop_back();
     steps.push_back(step->text);
     last = event.time;

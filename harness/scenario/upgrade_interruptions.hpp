@@ -1,7 +1,7 @@
 /// @file upgrade_interruptions.hpp
-/// What can come between an upgrade of Kubernetes and its end, and the scenario for each: a cluster like that of another scenario, one
-/// upgrade, one interruption at one of its steps.
-/// Promise: whatever steps the version operator tells of in a recorded upgrade are found; a new one needs no change here.
+/// The ways to interrupt a Kubernetes upgrade, and the scenario for each: the cluster of another scenario, one upgrade, and one
+/// interruption at one of its steps.
+/// Promise: all steps that the version operator reports in a recorded upgrade are found, so a new step needs no change here.
 #pragma once
 
 #include "harness/history/record.hpp"
@@ -24,12 +24,12 @@ std::span<const Interruption> upgrade_interruptions();
 /// Null if there is none of that name.
 const Interruption* find_interruption(std::string_view word);
 
-/// The moments that an upgrade went through, each once and in their order, as words of `when`. Those that tell of an end are left out: what
-/// begins next begins at the same moment.
+/// The steps of a recorded upgrade as values of `when`, in order and without duplicates. Steps that report an end are left out, because the
+/// next step begins at the same moment.
 std::vector<std::string> upgrade_steps(const history::RunRecord& record);
 /// For people: "API server replaced", "kube-scheduler begins" ...
 std::string title_of_step(std::string_view step);
-/// ... and what it is: "a node is Ready with its new kubelet, and open for pods".
+/// The explanation of a step: "a node is Ready with its new kubelet, and open for pods".
 std::string_view meaning_of_step(std::string_view step);
 
 /// Whether a scenario asks for an upgrade, and so can be interrupted.

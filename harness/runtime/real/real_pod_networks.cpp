@@ -33,7 +33,7 @@ std::string index_bytes(const std::string& device) { return bytes(::if_nametoind
 /// The node's end of a pod's veth pair.
 std::string device_of(const std::string& address) { return "veth" + std::to_string(ntohl(::inet_addr(address.c_str()))); }
 
-/// So that the caller stays in its namespaces.
+/// Runs the work in a separate thread, so that the caller stays in its namespaces.
 Result<void> in_own_thread(const std::function<Result<void>()>& work) {
   Result<void> result = success();
   std::thread([&] { result = work(); }).join();

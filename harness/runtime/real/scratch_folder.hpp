@@ -1,5 +1,5 @@
 /// @file scratch_folder.hpp
-/// A folder of our own for as long as a command needs it.
+/// A private temporary folder that exists for as long as a command needs it.
 #pragma once
 
 #include <cstdlib>

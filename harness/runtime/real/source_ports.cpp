@@ -25,7 +25,7 @@ class UnansweredAttempts {
   void remove(const Endpoint& to, std::uint16_t source_port) { began_.erase({source_port, to}); }
 
  private:
-  /// As long as a socket repeats its SYN, and then Linux's nf_conntrack_tcp_timeout_syn_sent.
+  /// The time for which a socket retransmits its SYN, plus Linux's nf_conntrack_tcp_timeout_syn_sent.
   static constexpr Duration remembered_for = 30s + 120s;
 
   std::map<std::pair<std::uint16_t, Endpoint>, std::chrono::steady_clock::time_point> began_;

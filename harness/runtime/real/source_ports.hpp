@@ -14,7 +14,7 @@ struct ConnectionAttempt {
   std::uint16_t source_port = 0;
 };
 
-/// The attempt counts as unanswered until note_answer(). If hardly any other port is free, it takes that of an unanswered one.
+/// The attempt counts as unanswered until note_answer(). If hardly any other port is free, it reuses the port of an unanswered attempt.
 Result<ConnectionAttempt> start_connecting(const Endpoint& to);
 /// The other side accepted or refused the connection.
 void note_answer(const Endpoint& to, std::uint16_t source_port);

@@ -31,7 +31,8 @@ void make_own_store_folder(const std::filesystem::path& folder) {
   if ((::mkdir(folder.c_str(), 0700) != 0 && errno != EEXIST) || ::stat((folder / ".").c_str(), &facts) != 0) {
     throw refusal(error_text(errno));
   }
-  // What is stored there gets run. A group may be the user's own, but then the inner folder must still be theirs.
+  // Stored files get executed. Group write access is allowed, as the group may be the user's own, but the user must still own the inner
+  // folder.
   if (facts.st_uid != ::geteuid() || (facts.st_mode & S_IWOTH) != 0) throw refusal("another user can change it");
 }
 
@@ -73,7 +74,7 @@ Json StoredWork::find() const {
 }
 
 void StoredWork::keep(const Json& result) const {
-  // The brackets make any part of the text invalid, which is what a run leaves that is killed here.
+  // The brackets make a truncated text invalid JSON. A run that is killed here leaves such a text.
   if (!place_.empty()) std::ofstream(place_ + ".json") << '[' << json_text(result) << ']';
 }
 

@@ -1,6 +1,7 @@
 /// @file stored_work.hpp
-/// Results that take a run time to prepare, kept for later runs in the folder of `--stored`.
-/// Promise: a result is seen whole or not at all, and only by the build that made it. Of runs that want it at once, one does the work.
+/// Results that are slow to prepare, kept for later runs in the folder of `--stored`.
+/// Promise: a result is visible completely or not at all, and only to the build that made it. If several runs want it at once, only one
+/// does the work.
 #pragma once
 
 #include <filesystem>
@@ -10,17 +11,17 @@
 
 namespace skidpad::runtime {
 
-/// For this process from now on; "" = nowhere. Throws UsageError unless the folder is, or can be made as, one that only this user can
-/// change.
+/// Sets the store's folder for this process; "" means no store. Throws UsageError unless only this user can change the folder, or it can be
+/// created that way.
 void store_work_in(const std::filesystem::path& folder);
 
-/// The path, with what changes when the file is written, replaced or removed.
+/// The path, plus the metadata that changes when the file is written, replaced or removed.
 std::string file_stamp(const std::filesystem::path& file);
 
 /// One result. Other runs that want it wait while this object lives. Without a store it finds nothing and keeps nothing.
 class StoredWork {
  public:
-  /// @param key  all that the result depends on
+  /// @param key  everything that the result depends on
   explicit StoredWork(const std::string& key);
   /// Null if there is none.
   Json find() const;
@@ -34,7 +35,7 @@ class StoredWork {
   FileDescriptor lock_;
 };
 
-/// So that work which depends on the time of day comes out differently when it is repeated.
+/// Waits for the next second, so that work which depends on the time of day gives a different result when it is repeated.
 void wait_for_another_second();
 
 }  // namespace skidpad::runtime

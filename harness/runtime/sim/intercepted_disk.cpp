@@ -5,7 +5,8 @@
 namespace skidpad::runtime::sim {
 namespace {
 
-/// Leaves the task of a process that is about to be killed. No program catches it, as it is neither Cancelled nor a std::exception.
+/// Thrown to unwind the task of a process that is about to be killed. No program catches it, as it is neither Cancelled nor a
+/// std::exception.
 struct Stopped {};
 
 class InterceptedDisk final : public Disk {
@@ -52,7 +53,7 @@ class InterceptedDisk final : public Disk {
     using enum CallFate::Course;
     CallInterceptor* const interceptor = process_.call_interceptor();
     if (interceptor == nullptr || !process_.alive()) return act();
-    if (process_.paused()) throw Stopped();  // a task that began the stopped one
+    if (process_.paused()) throw Stopped();  // the caller is the task that started the stopped task
     const CallFate fate = interceptor->fate_of(process_, call, path);
     const auto trouble = [&path] { return Error(ErrorCode::io, path + ": input/output error"); };
     if (fate.course == rejected) return trouble();

@@ -1,8 +1,8 @@
 /// @file intercepted_disk.hpp
-/// A machine's disk as one simulated process sees it: the world's CallInterceptor hears of each file that it reads, writes, renames or
-/// removes, and decides what becomes of that. Promise: a process that is stopped at such a call runs no further, although a disk never
-/// makes it wait. Not intercepted: status(), make_directories() and sync(). To list a directory is to read its path with a slash at the
-/// end.
+/// A machine's disk as one simulated process sees it. The world's CallInterceptor is called for each file that the process reads, writes,
+/// renames or removes, and decides the outcome. Listing a directory counts as reading its path with a trailing slash.
+/// Promise: a process that is stopped at such a call runs no further, although disk calls never wait.
+/// Not intercepted: status(), make_directories() and sync().
 #pragma once
 
 #include <memory>
@@ -11,7 +11,7 @@
 
 namespace skidpad::runtime::sim {
 
-/// @param process  outlives it
+/// @param process  must outlive the disk
 std::unique_ptr<Disk> make_intercepted_disk(SimProcess& process);
 
 }  // namespace skidpad::runtime::sim

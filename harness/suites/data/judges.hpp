@@ -12,7 +12,7 @@ namespace guarantee {
 extern const GuaranteeType data_intact, data_writable;
 }
 
-/// Why the clients' writes say too little about the run's faults; "" if they say enough. The run has a DataAccount.
+/// Why the clients' writes say too little about the run's faults; "" if they say enough. The run must have a DataAccount.
 std::string doubt_about_clients(const JudgedRun& run);
 
 }  // namespace skidpad::suites::data

@@ -37,7 +37,7 @@ Findings judge_writable(const JudgedRun& run) {
       found.stated({"late", history::data_subject}, {*due, gap.end}, evidence("beyond the limit of the recovery time"));
     }
   }
-  // The client may as well ask a replica that is no longer the primary.
+  // This is no proof of a failure: the client may be writing to a replica that is no longer the primary.
   if (data.is_last_gap_open && !data.gaps.empty()) {
     return found.cannot_tell("no write was acknowledged from " + describe(data.gaps.back().begin) + " to the end" +
                              last_errors_in(run, data.gaps.back()));

@@ -7,11 +7,11 @@
 namespace skidpad::suites::etcd_operator {
 namespace {
 
-/// A member lost its data when another had just been away.
+/// Whether a member lost its data just after another member had been unavailable.
 bool is_quorum_destroyed(const JudgedRun& run) {
   const auto* const status = run.last<ClusterStatus>();
   const auto* const members = run.last<EtcdMembers>();
-  // Of two voters both are needed.
+  // With two voters, the quorum needs both.
   if (status == nullptr || members == nullptr || members->serves || status->may_recover || status->voters > 2) return false;
   std::set<std::string> silent;
   for (const EtcdMembers* const look : run.all<EtcdMembers>()) {
@@ -29,7 +29,7 @@ bool is_quorum_destroyed(const JudgedRun& run) {
   });
 }
 
-/// A learner's data is not enough to begin again from. A host that is away for too long is replaced, and loses its disk.
+/// A learner's data is not enough to rebuild the cluster. A host that is unavailable for too long is replaced, and loses its disk.
 bool is_all_data_destroyed(const JudgedRun& run) {
   const EtcdMembers* served = nullptr;
   for (const EtcdMembers* const look : run.all<EtcdMembers>()) served = look->serves ? look : served;

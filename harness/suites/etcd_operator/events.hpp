@@ -11,7 +11,7 @@ using history::EtcdRecovery;
 using history::EventFields;
 using history::TypedEvent;
 
-/// The EtcdCluster: what its administrator wants, and the operator's own account. Recorded when it changes. Subject: the cluster.
+/// The EtcdCluster: its spec, and the status that the operator reports. Recorded when it changes. Subject: the cluster.
 struct ClusterStatus : TypedEvent {
   static constexpr std::string_view kind = "etcd_status";
   std::int64_t generation = 0;
@@ -23,7 +23,7 @@ struct ClusterStatus : TypedEvent {
   std::string phase, version;
   std::int64_t ready = 0, voters = 0;
   std::vector<std::string> ready_members;
-  bool defragments = false;              ///< it waits for a member that does
+  bool defragments = false;              ///< the operator waits for a member that is defragmenting
   std::int64_t defragment_failures = 0;  ///< in a row
 
   void fields(EventFields& f) {
@@ -38,7 +38,7 @@ struct ClusterStatus : TypedEvent {
   bool is_recovering() const { return phase == "Recovering"; }
 };
 
-/// The object store beside the EtcdBackup. Recorded when either changes. Subject: the cluster.
+/// The contents of the object store, and the EtcdBackup. Recorded when either changes. Subject: the cluster.
 struct Backups : TypedEvent {
   static constexpr std::string_view kind = "etcd_backups";
   struct Object {
@@ -49,10 +49,10 @@ struct Backups : TypedEvent {
       f.required("name", name), f.sparse("revision", revision), f.field("whole", whole), f.sparse("damaged", damaged);
     }
   };
-  bool answers = true;  ///< the store does
+  bool answers = true;  ///< whether the store answers
   std::vector<Object> objects;
   std::string of_former_cluster;     ///< an object that an earlier cluster of that name left
-  std::vector<std::string> claimed;  ///< what the operator counts, the newest last
+  std::vector<std::string> claimed;  ///< the backups that the status lists, the newest last
   std::int64_t every_seconds = 0, count_max = 0;
   bool unwanted = false;  ///< there is no EtcdBackup any more
   bool said_stale = false;
@@ -65,7 +65,7 @@ struct Backups : TypedEvent {
     f.field("count_max", count_max), f.sparse("unwanted", unwanted), f.field("said_stale", said_stale), f.field("failures", failures),
         f.milliseconds("since_last_look_ms", since_last_look);
   }
-  /// Revisions by name.
+  /// The revisions of the intact backups, by name.
   std::map<std::string, std::int64_t> whole() const {
     std::map<std::string, std::int64_t> found;
     for (const Object& object : objects) {
@@ -73,7 +73,7 @@ struct Backups : TypedEvent {
     }
     return found;
   }
-  /// When all was last seen to be as before.
+  /// When the previous state was last observed.
   runtime::Duration last_look() const { return time - since_last_look; }
 };
 
@@ -116,12 +116,12 @@ struct OldData : TypedEvent {
   void fields(EventFields& f) { f.field("recovery", recovery), f.required("members", members); }
 };
 
-/// What had come of an EtcdCluster or EtcdBackup that a fault asked for, when it was deleted again. Subject: the fault's ID.
+/// The state of an EtcdCluster or EtcdBackup that a fault created, at the time of its deletion. Subject: the fault's ID.
 struct Outcome : TypedEvent {
   static constexpr std::string_view kind = history::event_kind::outcome;
   std::optional<std::int64_t> size, serving;   ///< of a cluster; serving: members that answered a linearizable read
-  std::optional<std::int64_t> claimed, whole;  ///< of a backup: how many its status names, and how many of them the store holds unharmed
-  std::string phase, reason;                   ///< the operator's
+  std::optional<std::int64_t> claimed, whole;  ///< of a backup: how many its status lists, and how many of them are intact in the store
+  std::string phase, reason;                   ///< as the operator reports them
   void fields(EventFields& f) {
     f.sparse("size", size), f.sparse("serving", serving), f.sparse("claimed", claimed), f.sparse("whole", whole), f.sparse("phase", phase),
         f.field("reason", reason);

@@ -18,7 +18,7 @@ void add_for_etcd_operator(std::vector<Disturbance>& kinds) {
       kinds.push_back({.kind = word, .target = target, .process = "etcd", .length = Length::of_its_own});
     }
   }
-  // During a recovery nobody leads.
+  // During a recovery there is no leader.
   kinds.push_back({.kind = types::delete_pods, .target = "all_workers", .process = "etcd", .length = Length::of_its_own});
   kinds.push_back({.kind = types::add_etcd, .target = "one_worker", .length = Length::long_one});
   kinds.insert(kinds.end(), 2, {.kind = types::etcd_times_out, .target = "all_workers", .length = Length::long_one});
@@ -62,7 +62,7 @@ void add_for_etcd(std::vector<ChangeOfMind>& all, const Scenario& scenario) {
   }
 }
 
-/// Then the operator must not be made to sign certificates.
+/// If so, the operator must not be made to sign certificates.
 bool has_wrong_operator_clock(const Scenario& scenario) {
   return std::ranges::any_of(scenario.faults, [](const Fault& fault) {
     return fault.settings.has("offset") && fault.process.value_or("etcd_operator") == "etcd_operator";
@@ -76,7 +76,7 @@ std::string managed_etcd_by_tls(Scenario& scenario, Random&) {
   return "with TLS between the operator's members";
 }
 
-/// A new version of etcd can be taken back only while some member still has the old one.
+/// An upgrade of etcd can be rolled back only while some member still has the old version.
 bool delays_taking_back(const Scenario& scenario) {
   const auto comes_between = [](const Fault& before, const Fault& fault) {
     return fault.settings.text("version") == "first" && before.kind->word != fault.kind->word && before.is_optional.value_or(false);
@@ -84,7 +84,7 @@ bool delays_taking_back(const Scenario& scenario) {
   return std::adjacent_find(scenario.faults.begin(), scenario.faults.end(), comes_between) != scenario.faults.end();
 }
 
-/// The etcd operator may not have mended one loss of data by the time that a scenario has for the next.
+/// A hindered etcd operator may not have repaired one loss of data by the time that the scenario sets for the next.
 bool hurries_hindered_operator(const Scenario& scenario) {
   bool is_hindered = false, has_lost = false;
   for (const Fault& fault : scenario.faults) {
@@ -98,7 +98,7 @@ bool hurries_hindered_operator(const Scenario& scenario) {
   return false;
 }
 
-/// Whoever watches the members turns to any worker when they are silent, and might find their copy there.
+/// When the members do not answer, their watcher tries any worker, and might find the restored copy of the cluster there.
 bool hits_members_beside_copy(const Scenario& scenario) {
   const auto hits_members = [](const Fault& fault) {
     return fault.is_optional.value_or(false) && fault.effects().has(history::Effect::member_hit) &&
@@ -114,7 +114,7 @@ class EtcdOperatorHints final : public Hints {
     if (scenario.controllers.kept_etcd()) add_for_etcd_operator(all);
   }
 
-  /// Also of the cluster's own members, where an upgrade exchanges them.
+  /// Also adds timeouts for the members of the cluster's own etcd, if an upgrade replaces them.
   void add_failing_helpers(std::vector<Fault>& all, const Scenario& scenario, std::optional<runtime::Ratio> chance) const override {
     if (std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.effects().has(history::Effect::steps_unsure); })) return;
     if (scenario.controllers.kept_etcd()) all.push_back(hitting(optional_fault(types::etcd_times_out, "all_workers"), chance));
@@ -161,7 +161,7 @@ class EtcdOperatorHints final : public Hints {
     return !base.controllers.kept_etcd() || !hurries_hindered_operator(variation) || hurries_hindered_operator(base);
   }
 
-  /// Not where it signs certificates.
+  /// The etcd operator cannot tolerate a wrong clock if it signs certificates.
   bool bears_wrong_clock(const Scenario& scenario, std::string_view controller) const override {
     const auto etcd = scenario.controllers.kept_etcd();
     return controller != "etcd_operator" || !etcd || !etcd->tls;

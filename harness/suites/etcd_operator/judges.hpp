@@ -28,8 +28,8 @@ inline bool is_recovery_step(const Seen& event, const std::string& step) {
   return event.reported("RecoveryStep") != nullptr && event.reported("RecoveryStep")->message.ends_with(": " + step);
 }
 
-/// Two steps of the operator are a tenth of its poll interval apart; where we look more often we see who led when it was stopped or
-/// removed.
+/// Whether the harness can see which member was the leader when it was stopped or removed. For that it must poll more often than the
+/// operator takes steps, which are a tenth of its poll interval apart.
 inline bool steps_are_seen(const history::Timers& timers) { return timers.healer_poll_interval / 10 > 500ms; }
 
 /// When no member served.
@@ -39,19 +39,19 @@ inline std::vector<Interval> silences_of(const Observed& run) {
   return silent.until(run.end);
 }
 
-/// Not applicable where nobody watched members, and unknown where none ever answered.
+/// Not applicable if no members were watched, and unknown if none ever answered.
 inline Findings held_by_members(const Observed& run, Findings& found, std::string reason) {
   const std::vector<const EtcdMembers*> looks = run.all<EtcdMembers>();
   if (looks.empty()) return found.nothing_to_judge("no cluster of the etcd operator was watched");
   return std::ranges::any_of(looks, &EtcdMembers::serves) ? found.held(std::move(reason)) : found.cannot_tell("no member ever answered");
 }
 
-/// A recovery as members and status show it, with who had lost their data by then.
+/// A recovery as the members and the status show it, with the number of voters that had lost their data by then.
 struct Restart {
   Duration time{};
-  std::string how;  ///< for people
+  std::string how;  ///< human-readable
   std::int64_t voters = 0, lost = 0;
-  bool may_have_unseen_voter = false;  ///< a learner may have got its vote since the last look
+  bool may_have_unseen_voter = false;  ///< a learner may have been promoted since the last observation
   std::optional<Duration> backup_named;  ///< when the status said that it was from a backup
 };
 std::vector<Restart> restarts_of(const Observed& run);

@@ -8,13 +8,13 @@ namespace {
 
 using enum history::Effect;
 
-/// Requests to the operator and troubles of its store name members as their targets, and do nothing to them.
+/// Requests to the operator and faults of its backup store name members as their targets, but do not affect them.
 bool hits_member(const FaultInterval& fault) {
   return fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, pods_deleted}) &&
          !fault.effects.has_any({etcd_changed, restore_asked, backups_troubled, etcd_fragmented, member_accused});
 }
 
-/// Faults of other nodes do nothing to the cluster, unless a fault on links keeps its operator away from it.
+/// Faults of other nodes do not affect the etcd cluster, unless a network fault cuts its operator off from it.
 Impairments on_members(const JudgedRun& run, const FaultFilter& counts) {
   std::set<std::string> hosts;
   for (const EtcdMembers* const look : run.all<EtcdMembers>()) {
@@ -31,7 +31,7 @@ const ImpairmentKind operator_hindered{
     "The control plane is impaired, or a fault affects the etcd operator or makes etcd's answers to it unreliable.",
     [](const JudgedRun& run) {
   Impairments found = hindrances_of(run, "etcd_operator") + during(run, Effects{steps_unsure});
-      // After a step of etcd that timed out it looks again soon.
+      // After a call to etcd has timed out, the operator reconciles again soon.
   for (Impairment& one : found) one.fails_calls = one.fails_calls && !is_caused_by(run, one, steps_unsure);
   return found;
 }};
@@ -53,7 +53,7 @@ const ImpairmentKind member_stopped{
     "member_stopped", "A fault stops, cuts off or damages a member of the operator's cluster.",
     [](const JudgedRun& run) { return on_members(run, [](const FaultInterval& fault) { return hits_member(fault) && !is_mild(fault); }); }};
 
-/// A majority is right, whatever etcd says.
+/// Only an alarm about a minority of the voters is an excuse: the majority's data counts as correct, whatever etcd reports.
 Impairments find_minority_accused(const JudgedRun& run) {
   const Impairments alarms = during(run, Effects{member_accused});
   Impairments found;
@@ -66,7 +66,7 @@ Impairments find_minority_accused(const JudgedRun& run) {
     for (const EtcdMembers* const look : run.all<EtcdMembers>()) {
       voters = look->serves && look->time <= alarm.time.begin ? look->voter_count() : voters;
     }
-    // Where alarms end one by one, a few are accused for a moment.
+    // When the alarms end one by one, only a minority is accused for a moment.
     found.push_back({2 * std::ssize(accused) < voters ? alarm.time : Interval{alarm.time.end, alarm.time.end}, alarm.nodes, alarm.cause});
   }
   return found;
@@ -91,7 +91,7 @@ const ImpairmentKind store_troubled{"store_troubled", "A fault affects the objec
 const ImpairmentKind backup_spoiled{"backup_damaged", "A fault has damaged a backup, until it is reverted.",
                                     [](const JudgedRun& run) { return during(run, Effects{backup_damaged}); }};
 
-/// Each request explains what its own EtcdRestore does: the first that appears after it.
+/// Each request explains only the actions of its own EtcdRestore, which is the first one to appear after the request.
 Impairments find_restore_requested(const JudgedRun& run) {
   const std::vector<const RestoreStatus*> statuses = run.all<RestoreStatus>();
   std::set<std::string> taken;
@@ -108,7 +108,7 @@ Impairments find_restore_requested(const JudgedRun& run) {
     Duration last = request.time.begin;
     for (const RestoreStatus* const status : statuses) {
       if (status->uid != (*own)->uid) continue;
-      // One that has failed is tried again, and we may hear of that only when it has come some way.
+      // A failed restore is retried, and we may observe the retry only after it has made some progress.
       if (status->phase != "Failed") under_way.set(last, true);
       under_way.set(last = status->time, !status->has_ended());
     }
@@ -120,7 +120,8 @@ const ImpairmentKind restore_requested{"restore_requested",
                                        "An administrator has asked for a restore of this cluster, while that EtcdRestore is under way.",
                                        find_restore_requested};
 
-/// The last look may be older than a removal. That counts only if the operator had reported it by then, and the next look confirms it.
+/// The voters at `time`. A member may have been removed since the last observation. That counts only if the operator had reported the
+/// removal by then, and the next observation confirms it.
 std::vector<Member> voters_at(const JudgedRun& run, const EtcdMembers& last_look, Duration time) {
   const auto looks = run.all<EtcdMembers>();
   const auto next = std::ranges::find_if(
@@ -145,7 +146,7 @@ Impairments find_majority_hit(const JudgedRun& run) {
     const EtcdMembers* before = nullptr;
     for (const EtcdMembers* const look : run.all<EtcdMembers>()) before = look->serves && look->time <= hit.time.begin ? look : before;
     if (before == nullptr) continue;
-    // The last look may be older than the loss of a member.
+    // A member may have been lost since the last observation.
     const auto is_hit = [&](const Member& member) {
       return std::ranges::any_of(run.faults, [&](const FaultInterval& fault) {
         return (hits_member(fault) || fault.effects.has(member_accused)) && fault.is_on(member.node) &&
@@ -178,7 +179,7 @@ const ImpairmentKind unsettled{
     "etcd_cluster_unsettled",
     "A fault affects a member, or the status of the EtcdCluster does not match its spec. Applies to the etcd operator.", find_unsettled};
 
-/// Its clients are those of the traffic of kind etcd.
+/// The clients of the operator's cluster are those that send the traffic of kind etcd.
 Impairments find_left_down(const JudgedRun& run) {
   const std::vector<Interval> silences = silences_of(run);
   const auto* const status = run.last<ClusterStatus>();

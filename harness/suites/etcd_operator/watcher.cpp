@@ -1,4 +1,4 @@
-// Makes the etcd operator's cluster before the traffic begins, and compares its members' data at the end.
+// Creates the etcd operator's cluster before the traffic begins, and compares its members' data at the end.
 #include "harness/check/patience.hpp"
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/scenario/run_context.hpp"
@@ -38,7 +38,7 @@ class EtcdOperatorWatcher final : public Watcher {
     }
   }
 
-  /// What the faults kept the operator from is still to be done.
+  /// Waits for the operator to finish the work that the faults have delayed.
   Task<void> stay_idle() override {
     if (!etcd_) co_return;
     const Instant due = run_.runtime.now() + check::rest_after_errors_max(run_.plan.timers) + 2min;

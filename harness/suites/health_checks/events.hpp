@@ -27,7 +27,7 @@ struct CheckSeen : history::TypedEvent {
   Duration interval{}, timeout{}, initializing{}, reinitializing{};
   std::int64_t healthy_threshold = 0, unhealthy_threshold = 0;
   std::int64_t quorum = 0;  ///< as written
-  std::int64_t scale = 0;  ///< at least
+  std::int64_t scale = 0;  ///< a lower bound
   bool tls = false, loopback = false, retain_ip = false, of_hosts = false;
   void fields(history::EventFields& f) {
     f.sparse("uid", uid), f.sparse("port", port), f.sparse("request_line", request_line), f.sparse("strategy", strategy),
@@ -70,10 +70,10 @@ struct MemberSeen : history::TypedEvent {
   static constexpr std::string_view kind = "health_member";
   std::string uid;  ///< "" once it is gone
   std::string node, address, instance;
-  std::string killed;  ///< the latest instance that SIGKILL ended, unless its kubelet had a reason of its own
+  std::string killed;  ///< the latest instance killed by SIGKILL, unless its kubelet had its own reason to kill it
   std::int64_t restarts = 0;
   bool running = false, host_network = false, never_restarts = false, movable = false;
-  bool marked = false;  ///< as recovering
+  bool marked = false;  ///< marked as recovering
   bool may_recover = false;  ///< another controller may be working on it
   void fields(history::EventFields& f) {
     f.sparse("uid", uid), f.sparse("node", node), f.sparse("address", address), f.sparse("instance", instance), f.sparse("killed", killed),
@@ -103,7 +103,7 @@ struct ProbeAnswer : history::TypedEvent {
   std::string result;  ///< ok, error, refused or timeout; "" where the harness cannot tell
   std::string only;  ///< own_host or other_hosts, if the workload says that it serves nobody else
   Duration took{};
-  Duration since{};  ///< the last probe with the previous result was sent
+  Duration since{};  ///< how long ago the last probe with the previous result was sent
   void fields(history::EventFields& f) {
     f.sparse("result", result), f.sparse("only", only), f.milliseconds("took_ms", took), f.milliseconds("since_ms", since);
   }
@@ -112,7 +112,7 @@ struct ProbeAnswer : history::TypedEvent {
 struct HostSeen : history::TypedEvent {
   static constexpr std::string_view kind = "health_host";
   bool exists = false, skipped = false, cordoned = false;
-  std::string false_reports;  ///< of which kind, while a pod stands in for its agent
+  std::string false_reports;  ///< the kind of false report, while a pod stands in for the host's agent
   void fields(history::EventFields& f) {
     f.sparse("exists", exists), f.sparse("skipped", skipped), f.sparse("cordoned", cordoned), f.sparse("false_reports", false_reports);
   }

@@ -10,7 +10,7 @@ namespace {
 
 namespace health_checks = suites::health_checks;
 
-/// At one pod of these.
+/// A fault at one of the pods that match the selector.
 Blow blow_at_pod(double weight, fault::Kind kind, std::string selector, int graces) {
   Blow blow = blow_of(weight, kind, "any_node", graces);
   blow.kind += " " + selector;

@@ -51,7 +51,7 @@ bool is_in_work(const Json& object) {
   return has("coming-image") || has("upgrading-kubelet") || has("cordoned-for-replacement") || has("reboot-step");
 }
 
-/// The named one, or the one that declares the port, or the first.
+/// The container that the spec names, or else the one that declares the port, or else the first.
 const Json& checked_container(const Json& pod, const Json& spec) {
   static const Json none;
   const std::string named = text_at(spec, {"container"});

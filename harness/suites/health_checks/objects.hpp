@@ -13,7 +13,7 @@ inline constexpr std::uint16_t agent_port = 9142;
 /// On a pod that stands in for its node's agent.
 inline constexpr char false_reports_label[] = "skidpad.dev/false-reports";
 
-/// `scale` only if the spec gives one.
+/// Sets `scale` only if the spec gives one.
 CheckSeen read_spec(const Json& check);
 CheckStatus read_status(const Json& check);
 MemberStatus read_member_status(const Json& member);
@@ -24,12 +24,12 @@ MemberSeen member_of_pod(const Json& pod, const Json& node, const Json& spec, ru
 /// "Deployment/web"
 std::string owning_workload(const Json& pod);
 
-/// Those that stand for fields of a spec, without their prefix.
+/// The annotations that stand for fields of a spec, without their prefix.
 using CheckAnnotations = std::map<std::string, std::string>;
 CheckAnnotations check_annotations(const Json& pod);
-/// The name of one that must be refused; "" if the harness knows of none.
+/// The name of an annotation that must be refused; "" if the harness knows of none.
 std::string invalid_annotation(const CheckAnnotations& annotations);
-/// The names of those that the spec does not reflect.
+/// The names of the annotations that the spec does not reflect.
 std::vector<std::string> unheeded_annotations(const CheckAnnotations& annotations, const CheckSeen& spec);
 
 }  // namespace skidpad::suites::health_checks

@@ -38,7 +38,7 @@ class PodPort {
   PortPlace place_;
   bool is_forwarded_;
   bool is_way_broken_ = false;
-  std::size_t server_ = 0;  ///< of the API, to forward
+  std::size_t server_ = 0;  ///< the API server that forwards
   runtime::StopState forwarding_;
   std::optional<client::ForwardedPort> forward_;
   runtime::HttpClient http_;

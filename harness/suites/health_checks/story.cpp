@@ -61,7 +61,7 @@ Replacement ordered_replacement(CheckStory& check, Duration time, const CheckSta
   return found;
 }
 
-/// Of the line "removing NAME (INSTANCE, ...".
+/// Parses the audit line "removing NAME (INSTANCE, ...".
 Replacement agents_replacement(CheckStory& check, const AuditLineSeen& seen) {
   std::istringstream words(seen.line);
   std::string verb, name, instance;
@@ -106,8 +106,8 @@ std::vector<SpecTerm> CheckStory::terms() const {
   return found;
 }
 
-/// From the earliest moment at which enough checks in a row can have failed, or a new container has yet to come up, until it has been up
-/// for long enough.
+/// From the earliest moment at which enough consecutive checks can have failed, or while a new container has yet to come up, until the
+/// member has been up for long enough.
 Times CheckStory::may_count_as_down(const MemberStory& member) const {
   std::vector<Duration> onsets = member.status.changes_of(&MemberStatus::instance);
   Times cured;

@@ -10,15 +10,16 @@ namespace skidpad::suites::health_checks {
 
 /// From a reporter's verdict to the status (behaviour H3).
 inline constexpr Duration report_time = 4s;
-/// After so many replacements there is one per storm interval, until so many intervals pass without any (behaviour H12).
+/// After `replacements_unlimited` replacements, only one is allowed per storm interval, until `storms_remembered` intervals pass without
+/// any (behaviour H12).
 inline constexpr std::int64_t replacements_unlimited = 5, storms_remembered = 10;
 
 /// What the harness' own probes prove. Between two different results nothing is known.
 struct Probed {
   Series<ProbeAnswer> answers;
   Times up, down;
-  Times hanging;  ///< of `down`: each probe took its whole timeout
-  Times silent;   ///< of `down`: there was not even an error
+  Times hanging;  ///< part of `down`: each probe took its whole timeout
+  Times silent;   ///< part of `down`: there was not even an error
 };
 
 struct HostStory : Probed {
@@ -39,11 +40,11 @@ struct MemberStory : Probed {
 struct Replacement {
   const MemberStory* member;
   std::string instance;
-  Interval decided;         ///< an agent's Event gives only the second
+  Interval decided;         ///< an agent's Event is only accurate to the second
   std::int64_t number = 0;  ///< 0 if the agents decided
   bool deletes_pod = false;
-  Duration closed = no_end;  ///< it is no longer open in the status
-  Duration ended = no_end;   ///< the instance, while it was open
+  Duration closed = no_end;  ///< when the status stopped listing it as open
+  Duration ended = no_end;   ///< when the instance terminated, if the replacement was still open
 
   bool was_carried_out() const { return ended != no_end; }
 };
@@ -63,9 +64,9 @@ struct CheckStory {
   std::vector<Replacement> replacements;       ///< in order
 
   std::vector<SpecTerm> terms() const;
-  /// When reporters that keep their thresholds could hold the member to be down.
+  /// When reporters that respect their thresholds could consider the member down.
   Times may_count_as_down(const MemberStory& member) const;
-  /// The most members beside these that a careful controller can have taken for healthy.
+  /// The largest number of members, except those left out, that a careful controller could have considered healthy.
   std::int64_t healthy_besides(const std::function<bool(const MemberStory&)>& is_left_out, Interval time, bool by_status) const;
 };
 

@@ -1,5 +1,6 @@
 /// @file times.hpp
-/// Sets of run time, and states that are recorded at each change. With them a rule reads as it is spoken: `healthy & down` must not last.
+/// Sets of time intervals, and states that are recorded at each change. They let a rule be written directly: `healthy & down` must not
+/// last.
 #pragma once
 
 #include <functional>
@@ -11,20 +12,20 @@ namespace skidpad::suites::health_checks {
 using check::Interval;
 using runtime::Duration;
 
-/// The end of what has not ended. Times can be added to it.
+/// The end of an interval that is still open. Durations can be added to it without overflow.
 inline constexpr Duration no_end = Duration::max() / 4;
 
 /// Intervals in order, which do not overlap. Two that touch stay two, so that a limit applies to each.
 class Times {
  public:
   Times() = default;
-  /// Joins those that are at most `gap` apart, and drops those without length.
+  /// Joins intervals that are at most `gap` apart, and drops empty ones.
   explicit Times(std::vector<Interval> parts, Duration gap = {});
 
   auto begin() const { return parts_.begin(); }
   auto end() const { return parts_.end(); }
   bool empty() const { return parts_.empty(); }
-  /// Null if none contains it.
+  /// The interval that contains `time`; null if there is none.
   const Interval* around(Duration time) const;
   bool contains(Duration time) const { return around(time) != nullptr; }
   bool covers(Interval time) const { return contains(time.begin) && around(time.begin)->contains(time.end); }
@@ -34,9 +35,9 @@ class Times {
   Times operator|(const Times& other) const;
   Times operator~() const;
   Times operator-(const Times& other) const { return *this & ~other; }
-  /// When it has held for so long.
+  /// The times at which it has held for at least `length`.
   Times after(Duration length) const;
-  /// Each lasts so much longer.
+  /// Extends each interval by `length`.
   Times prolonged(Duration length) const;
   Times bridged(Duration gap) const { return Times(parts_, gap); }
   Times split_at(const std::vector<Duration>& moments) const;
@@ -45,7 +46,7 @@ class Times {
   std::vector<Interval> parts_;
 };
 
-/// When at least so many of them hold.
+/// When at least `count` of the sets hold.
 Times at_least(std::int64_t count, const std::vector<Times>& all);
 
 /// The events of one kind and subject.
@@ -53,7 +54,7 @@ template <class T>
 struct Series {
   std::vector<const T*> changes;
 
-  /// Without fields before the first.
+  /// The state at `time`; an empty one before the first change.
   const T& at(Duration time) const {
     static const T none;
     const auto next = std::ranges::upper_bound(changes, time, {}, &T::time);
@@ -67,7 +68,7 @@ struct Series {
     }
     return Times(std::move(parts));
   }
-  /// When this part of the state became another.
+  /// The times at which this part of the state changed.
   template <class Part>
   std::vector<Duration> changes_of(Part part) const {
     std::vector<Duration> moments;
@@ -78,7 +79,7 @@ struct Series {
     }
     return moments;
   }
-  /// The first time from then on at which it holds, however briefly; no_end if there is none.
+  /// The first time at or after `from` at which the predicate holds, however briefly; no_end if there is none.
   Duration first(Duration from, const std::function<bool(const T&)>& holds) const {
     if (holds(at(from))) return from;
     const auto found = std::ranges::find_if(changes, [&](const T* state) { return state->time > from && holds(*state); });

@@ -12,7 +12,7 @@ Impairments api_server_losses(const JudgedRun& run) {
   for (const Level* const level : run.all<Level>()) {
     if (level->subject == "api" && std::exchange(healthy, level->healthy) > level->healthy) moments.push_back({level->time, level->time});
   }
-  for (const KubernetesEvent* const event : run.all<KubernetesEvent>()) {  // an exchange may fit between two polls
+  for (const KubernetesEvent* const event : run.all<KubernetesEvent>()) {  // an API server may be replaced between two polls
     if (event->time > run.period().begin && event->reason == "Killing" && event->subject.starts_with("Pod/kube-apiserver-")) {
       moments.push_back({event->time, event->time});
     }

@@ -14,7 +14,7 @@ using client::ObjectPointer;
 using runtime::Task;
 using runtime::text_at;
 
-/// The last recorded state of some subjects. One that is no longer there is recorded without fields.
+/// The last recorded state of some subjects. A subject that has disappeared is recorded without fields.
 template <class T>
 class RecordedStates {
  public:

@@ -14,14 +14,14 @@ bool was_hindered(const JudgedRun& run) {
   });
 }
 
-/// Up to the runner's last look at the steady state.
+/// The events up to the runner's last check of the steady state.
 auto before_audit(const JudgedRun& run) {
   return run.events |
          std::views::take_while([end = run.phase("steady_state_after").value_or(run.end)](const Seen& event) { return event.time <= end; });
 }
 
 bool is_fuse_blown(const JudgedRun& run) {
-  std::set<std::string> lost, begun;  // workers that wait for their replacement, and those that do not
+  std::set<std::string> lost, begun;  // workers whose replacement has yet to begin; workers whose replacement has begun
   bool is_restricted = false;
   for (const Seen& event : run.events) {
     if (const FaultInterval* const fault = run.fault_at(event); fault != nullptr && fault->effects.has(Effect::machine_gone)) {
@@ -38,7 +38,8 @@ bool is_fuse_blown(const JudgedRun& run) {
   return is_restricted && run.expected.unhealthy_nodes_max && lost.size() > unhealthy_workers_max(run) && was_hindered(run);
 }
 
-/// The healer takes that for a room or a switch, which comes back. False where any other worker is away, too.
+/// The healer takes the loss of a whole zone for an outage of a room or a switch, which will come back. False if any other worker is
+/// unavailable too.
 bool is_zone_lost_at_once(const JudgedRun& run) {
   std::map<std::string, std::map<std::string, std::optional<Duration>>> silent_since;  // by zone and node
   for (const Seen& event : before_audit(run)) {
@@ -68,7 +69,7 @@ bool is_zone_lost_at_once(const JudgedRun& run) {
   return is_any_lost;
 }
 
-/// It tries a worker's place five times, and then leaves it alone for an hour.
+/// The healer tries five times to replace a worker, and then leaves its slot alone for an hour.
 bool has_healer_given_up(const JudgedRun& run) {
   constexpr int tries_max = 5;
   const Impairments shortages = during(run, Effects{Effect::machines_delayed});
@@ -86,7 +87,7 @@ bool has_healer_given_up(const JudgedRun& run) {
   return false;
 }
 
-/// The healer had not written down that the old machine is gone, and leaves the Node alone as it is asked to.
+/// The healer had not recorded that the old machine is gone, and now leaves the Node alone as requested.
 bool is_replacement_held_for_good(const JudgedRun& run) {
   std::string replaced;
   std::map<std::string, std::string> wishes;

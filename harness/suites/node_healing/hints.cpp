@@ -41,7 +41,7 @@ std::vector<Blow> blows_for_healer(const TimedStep& step, const Scenario& scenar
 std::string other_patience(Scenario& scenario, Random& random) {
   const auto healer = scenario.controllers.node_repair();
   if (!healer || healer->unhealthy_after) return "";
-  // Who begins sooner runs out of attempts before there are machines again.
+  // A healer that begins sooner runs out of attempts before new machines are available again.
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(),
                   [](const scenario::Fault& fault) { return fault.is(types::no_new_machines); })) {
     return "";
@@ -51,11 +51,11 @@ std::string other_patience(Scenario& scenario, Random& random) {
   return "with a healer that waits " + patience;
 }
 
-constexpr std::ptrdiff_t losses_in_one_place_max = 5;  ///< after more the healer waits for minutes, then gives up, and should
+constexpr std::ptrdiff_t losses_in_one_place_max = 5;  ///< after more losses, the healer rightly waits for minutes and then gives up
 
 bool is_loss(const Fault& fault) {
   using enum history::Effect;
-  // Until it has joined it counts against the fuse.
+  // An added worker counts against the fuse until it has joined.
   return !fault.duration && fault.effects().has_any({power_lost, machine_gone, node_deleted, node_marked, worker_added});
 }
 
@@ -97,7 +97,7 @@ std::vector<Fault>::const_iterator retirement_in(const std::vector<Fault>& fault
   });
 }
 
-/// A healer that ends before it has written down that a Node is to be left alone cannot know of it once the Node has gone.
+/// If the healer terminates before it has recorded that a Node is to be left alone, it cannot know that once the Node is deleted.
 bool may_forget_retirement(const Scenario& variation, const Scenario& base) {
   if (retirement_in(base.faults) == base.faults.end()) return false;
   const auto ends_healer = [](const Fault& fault) {
@@ -147,7 +147,7 @@ class NodeHealingHints final : public Hints {
     return step.trigger.starts_with("node_healer:") ? blows_for_healer(step, scenario) : std::vector<Blow>();
   }
 
-  /// How long it lasts tells whether the healer waits for more than a machine.
+  /// The length of the step shows whether the healer waits for more than a machine.
   std::string setting_of(const TimedStep& step, const Scenario& /*scenario*/) const override {
     return step.trigger.starts_with("node_healer:") ? std::to_string(std::lround(std::log2(runtime::seconds(step.lasts) + 1) * 4)) : "";
   }
@@ -158,7 +158,7 @@ class NodeHealingHints final : public Hints {
     const auto healer = base.controllers.node_repair();
     if (!healer) return true;
     if (may_forget_retirement(variation, base) || (brings_retired_back(variation) && !brings_retired_back(base))) return false;
-    // Above its fuse the healer replaces nobody, and it should not.
+    // Above its fuse the healer rightly replaces no worker.
     const std::size_t losses_max =
         std::max<std::size_t>({1, resolve(healer->max_unhealthy, node_count(base.topology, language::Role::worker)), losses_at_once(base)});
     return losses_at_once(variation) <= losses_max &&

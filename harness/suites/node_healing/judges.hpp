@@ -19,7 +19,7 @@ extern const GuaranteeType one_remediation_at_a_time, fuse_respected, healer_pat
 
 std::vector<Waiver> waivers();
 
-/// The healer's backoff after so many replacements in one place that failed, or did not last.
+/// The healer's backoff after that many replacements in one worker's slot have failed, or did not last.
 inline Duration healers_wait_after(int failures) { return std::min<Duration>(10s * (1 << std::clamp(failures - 1, 0, 5)), 5min); }
 
 /// How many workers may be unhealthy while the healer still acts.
@@ -27,7 +27,7 @@ inline std::size_t unhealthy_workers_max(const Observed& run) {
   return static_cast<std::size_t>(std::max<std::int64_t>(1, run.expected.unhealthy_nodes_max.value_or(0)));
 }
 
-/// The subject under which a worker and its replacements are one.
+/// The common subject of a worker and its replacements.
 inline std::string lineage_of(const std::string& worker) { return "the place of " + place_of(worker); }
 
 /// Whether a replacement in that worker's place had begun and not finished.

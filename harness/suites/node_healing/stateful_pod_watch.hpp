@@ -1,6 +1,7 @@
 /// @file stateful_pod_watch.hpp
-/// Records on which machines the pods of users' StatefulSets run. Their processes have no mark, so it goes by the API and the machines'
-/// power. Limits: a pod that is deleted on a Ready node counts as stopped. On any other node it runs on until the machine is off, gone or
+/// Records on which machines the pods of users' StatefulSets run. Their processes cannot be identified, so this relies on the API and the
+/// machines' power state.
+/// Limits: a pod that is deleted on a Ready node counts as stopped. On any other node it runs on until the machine is off, gone or
 /// restarted.
 #pragma once
 
@@ -11,7 +12,7 @@ namespace skidpad::suites::node_healing {
 
 class StatefulPodWatch {
  public:
-  /// Before the run's view starts.
+  /// Construct it before the run's view starts.
   explicit StatefulPodWatch(scenario::RunContext& run);
   StatefulPodWatch(const StatefulPodWatch&) = delete;
   runtime::Task<void> run();
@@ -19,7 +20,7 @@ class StatefulPodWatch {
  private:
   void follow(const Json& pod, bool is_deleted);
   bool is_ready(const std::string& node) const;
-  /// Drops the copies that cannot run any more. Why that could not be checked; "" if it could.
+  /// Drops the copies that cannot run any more. Returns why that could not be checked; "" if it could.
   runtime::Task<std::string> drop_stopped_copies();
 
   scenario::RunContext& run_;

@@ -18,7 +18,7 @@ const ImpairmentKind provider_fails{"provider_fails", "A fault makes calls to th
 const ImpairmentKind machine_destroyed{"machine_destroyed", "A fault has destroyed a node's machine. It stays destroyed.",
                                        [](const JudgedRun& run) { return from_then_on(run, {machine_gone}); }};
 
-/// The pods of a deleted Node are the garbage collector's until its kubelet has registered it again.
+/// The garbage collector may delete the pods of a deleted Node until its kubelet has registered it again.
 Impairments find_node_deleted(const JudgedRun& run) {
   Impairments deletions = from_then_on(run, {node_deleted});
   for (Impairment& deletion : deletions) {
@@ -33,7 +33,7 @@ Impairments find_node_deleted(const JudgedRun& run) {
 const ImpairmentKind node_object_deleted{"node_deleted", "A fault has deleted a Node object, until its kubelet registers it again.",
                                          find_node_deleted};
 
-/// What labels a deleted Node had is known only to a healer that saw it, and a replacement may be deleted before it has any.
+/// Only a healer that saw a Node before its deletion knows its labels, and a replacement may be deleted before it has any.
 Impairments find_labels_lost(const JudgedRun& run) {
   const auto only_fails_calls = [&run](const Impairment& one) { return is_caused_by(run, one, calls_failing); };
   const bool has_seen_all =

@@ -1,4 +1,4 @@
-// What is looked at after workers were replaced: their machines, their labels, and how the pods are spread over them.
+// Observes the workers after replacements: their machines, their labels, and how the pods are spread over them.
 #include "harness/cluster/manifests.hpp"
 #include "harness/history/spread_patience.hpp"
 #include "harness/scenario/own/users_pods.hpp"
@@ -28,7 +28,7 @@ class NodeHealingWatcher final : public Watcher {
     }
   }
 
-  /// Where the scheduler put a pod back, whoever spreads them has to wait before the next try.
+  /// If the scheduler put a pod back on the same node, the pod spreader has to wait before it tries again.
   Task<void> settle() override {
     if (!run_.asks_for(suites::node_healing::guarantee::workload_spread)) co_return;
     const Duration look_every = run_.plan.timers.healer_poll_interval;
@@ -67,7 +67,7 @@ class NodeHealingWatcher final : public Watcher {
     return seen;
   }
 
-  /// To hand on the labels of a lost worker is what ours promises.
+  /// Our node healer promises to pass a lost worker's labels on to its replacement.
   void add_labels(suites::node_healing::Machines& seen) const {
     const std::vector<cluster::NodePlan>& planned = run_.assets.plan.nodes;
     const bool is_zoned = std::ranges::any_of(planned, [](const cluster::NodePlan& node) { return !node.zone.empty(); });
@@ -82,7 +82,7 @@ class NodeHealingWatcher final : public Watcher {
     }
   }
 
-  /// Whether no worker that takes pods has two of a workload more than another.
+  /// Whether each workload's pod counts differ by at most one between the workers that accept pods.
   bool is_workload_even() const {
     std::map<std::string, std::size_t> open;
     for (const auto& [name, node] : run_.view->node_informer().store().objects()) {

@@ -31,7 +31,8 @@ runtime::Task<Writers> sweep_for_writers(client::machines::MachineProviderClient
 }  // namespace
 
 runtime::Task<void> watch_writers(scenario::RunContext& run) {
-  const std::chrono::milliseconds interval(run.driver.existing() != nullptr ? 2000 : 500);  // there, each list is a command on a node
+  // In an existing cluster, each listing runs a command on a node.
+  const std::chrono::milliseconds interval(run.driver.existing() != nullptr ? 2000 : 500);
   Json recorded;
   for (;;) {
     Writers seen = co_await sweep_for_writers(run.driver.machines());

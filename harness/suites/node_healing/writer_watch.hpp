@@ -7,7 +7,7 @@
 
 namespace skidpad::suites::node_healing {
 
-/// Until stopped.
+/// Runs until stopped.
 runtime::Task<void> watch_writers(scenario::RunContext& run);
 
 }  // namespace skidpad::suites::node_healing

@@ -1,6 +1,6 @@
-/// The owner asks the etcd operator for a second cluster, on other ports of the same workers, and later deletes it.
-/// Promise: each such fault uses the same name, so that a later one meets whatever an earlier one has left. Before the deletion each member
-/// is asked for a linearizable read.
+/// The administrator asks the etcd operator for a second cluster, on other ports of the same workers, and later deletes it.
+/// Promise: each such fault uses the same name, so that a later one runs into any leftovers of an earlier one. Before the deletion each
+/// member is asked for a linearizable read.
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/suites/etcd_operator/faults/asked_object_fault.hpp"
 #include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"

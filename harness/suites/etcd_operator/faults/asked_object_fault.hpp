@@ -1,6 +1,6 @@
 /// @file asked_object_fault.hpp
-/// An owner's action that asks the etcd operator for something by one more object, and later deletes that object.
-/// Promise: the outcome is looked at once, before the first try to delete.
+/// An administrator's action that creates one more object for the etcd operator, and later deletes that object.
+/// Promise: the outcome is checked once, before the first attempt to delete.
 /// Witness: what the API server's own store holds.
 #pragma once
 
@@ -18,7 +18,7 @@ class AskedObjectFault : public Fault {
   Task<Sighting> witness() final;
 
  protected:
-  /// The object is `name`, and begins with the spec of `model`, which the run has already.
+  /// The new object is named `name`. Its spec starts as a copy of that of the existing object `model`.
   AskedObjectFault(Scene scene, client::ResourceType type, std::string model, std::string name);
 
   const Scene& scene() const { return scene_; }
@@ -30,7 +30,7 @@ class AskedObjectFault : public Fault {
   Scene scene_;
   client::ResourceType type_;
   std::string model_, name_;
-  bool is_made_ = false;  ///< or it may be
+  bool is_made_ = false;  ///< the object was, or may have been, created
   Json outcome_;
 };
 

@@ -15,7 +15,7 @@ Task<Result<runtime::Endpoint>> find_backup_store(client::KubernetesClient& admi
   if (pods.items.empty()) co_return runtime::Error(runtime::ErrorCode::not_found, "no pod of the object store");
   runtime::Endpoint at{runtime::text_at(*pods.items.front(), {"status", "podIP"}), cluster::object_store_port};
   if (client::annotation(*pods.items.front(), cluster::run_label).empty()) co_return at;
-  // It was installed into an existing cluster, whose pod network is not routed to this machine.
+  // The store was installed into an existing cluster, whose pod network is not routed to this machine.
   CO_TRY(const Json service, co_await admin.get(client::types::services, cluster::managed_etcd_namespace, "object-store"));
   for (const Json& port : runtime::list_at(service, {"spec", "ports"})) {
     at = {runtime::text_at(*pods.items.front(), {"status", "hostIP"}), static_cast<std::uint16_t>(runtime::integer_at(port, {"nodePort"}))};

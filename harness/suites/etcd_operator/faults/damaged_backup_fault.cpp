@@ -1,5 +1,5 @@
-/// The newest backup of the etcd operator's cluster has rotted since it was verified.
-/// Promise: one bit of that one object is flipped, and is right again when the fault ends, unless the object has been deleted.
+/// The newest backup of the etcd operator's cluster is corrupted after it was verified.
+/// Promise: one bit of that one object is flipped, and is restored when the fault ends, unless the object has been deleted.
 /// Witness: the object, read again.
 #include "harness/suites/etcd_operator/faults/backup_store.hpp"
 #include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"

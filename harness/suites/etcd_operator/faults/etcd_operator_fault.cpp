@@ -131,7 +131,7 @@ class EtcdRestoreFault final : public LastingFault {
                                           cluster::undo_of_creation(scene_.driver.existing(), restores, object)));
       auto created = co_await scene_.admin.create(restores, object);
       if (created) co_return success();
-      // Another one before it may have had the name.
+      // An earlier EtcdRestore may already have the name.
       if (created.error().code != runtime::ErrorCode::already_exists) {
         co_return runtime::wrap(created.error(), "creating EtcdRestore " + name_);
       }
@@ -176,7 +176,7 @@ class BackupStoreFault final : public Fault {
     co_return co_await order(wanted);
   }
   bool can_heal() const override { return true; }
-  /// A request that has come in meanwhile is answered no sooner for that.
+  /// The end of the fault does not speed up a request that arrived during it.
   Duration lingers(std::optional<Duration> /*cluster_age*/) const override {
     constexpr Duration backup_time_max = 1min;  // the operator's default
     return trouble_ == StoreTrouble::silent ? backup_time_max : std::min(slow_, backup_time_max);
@@ -185,13 +185,13 @@ class BackupStoreFault final : public Fault {
     if (at_.address.empty()) co_return success();  // the store was not found
     const Json nothing = Json::object();
     auto healed = co_await order(nothing);
-    // A probe that was kept is no backup; it must not stay in the bucket.
+    // A probe object that was stored is no backup; it must not stay in the bucket.
     auto store = co_await open();
     if (healed && store) (void)co_await store.value()->remove(probe_name);
     co_return healed;
   }
 
-  /// As any user of the store would notice it.
+  /// Checks the fault as any client of the store would notice it.
   Task<Sighting> witness() override {
     Sighting sighting;
     sighting.witness = "S3 API";
@@ -304,7 +304,7 @@ class DataCorruption final : public LastingFault {
  private:
   static constexpr char first_log[] = "0000000000000000-0000000000000000.wal";
 
-  /// In the text of an entry, so that its checksum is wrong for certain: a damaged length could pass for a torn write.
+  /// Damages the payload of an entry, so that its checksum is certainly wrong: a damaged length could pass for a torn write.
   Task<Result<void>> damage(std::string machine, std::string path) {
     auto bytes = co_await scene_.driver.machines().read_file(machine, path);
     if (!bytes) co_return bytes.error();

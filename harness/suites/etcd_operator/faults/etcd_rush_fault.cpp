@@ -1,6 +1,6 @@
-/// Somebody writes to the etcd operator's cluster in a hurry, so that its revision rises much faster than before.
-/// Promise: only one key of its own is written. The fault is made when the last write is answered.
-/// Witness: the revision that a member tells afterwards.
+/// A client sends a burst of writes to the etcd operator's cluster, so that its revision rises much faster than before.
+/// Promise: only one key, the fault's own, is written. The fault counts as injected when the last write is answered.
+/// Witness: the revision that a member reports afterwards.
 #include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
 #include "harness/suites/etcd_operator/faults/managed_etcd_fault.hpp"
 #include "harness/suites/etcd_operator/faults/member_certificates.hpp"

@@ -1,7 +1,7 @@
 /// @file etcd_timeout_fault.cpp
-/// What an operator asks of etcd's members times out, and it cannot know whether it happened.
-/// Promise: members that start on the targets meanwhile are affected within a second, and sooner in place of one that is missing. Witness:
-/// the removal of a member that does not exist times out.
+/// An operator's requests to etcd's members time out, and it cannot know whether they took effect.
+/// Promise: members that start on the targets meanwhile are affected within a second, and sooner if they replace a missing one.
+/// Witness: the removal of a member that does not exist times out.
 #include "harness/cluster/self_hosted.hpp"
 #include "harness/fault/each_once.hpp"
 #include "harness/runtime/task_group.hpp"
@@ -14,7 +14,7 @@ namespace {
 class EtcdTimeouts final : public Fault {
  public:
   /// @param is_own  the members are those of the cluster's own etcd, not the etcd operator's
-  /// @param moves_into_pods  it begins with a first member on other ports
+  /// @param moves_into_pods  that etcd begins with a bootstrap member on other ports
   EtcdTimeouts(Scene scene, bool is_own, bool moves_into_pods, Json order, std::vector<TargetMachine> targets)
       : runtime_(scene.driver.runtime()),
         admin_(scene.admin),
@@ -31,12 +31,12 @@ class EtcdTimeouts final : public Fault {
   bool can_heal() const override { return true; }
   Task<Result<void>> heal() override {
     Json never = {{"numerator", 0}, {"denominator", 1}};
-    co_await tell(std::move(never));  // a member that does not hear it forgets by itself
+    co_await tell(std::move(never));  // on a member that misses this, the fault expires by itself
     co_return runtime::success();
   }
   bool wears_off() const override { return true; }
   Task<void> uphold() override {
-    // A member that is missing may start at any moment, and is asked something at once.
+    // A missing member may start at any moment, and gets requests at once.
     if (is_one_missing_ || runtime_.now() - last_told_ >= tell_every) co_await tell(order_);
   }
 
@@ -58,18 +58,19 @@ class EtcdTimeouts final : public Fault {
       sighting.confirmed = sighting.evidence.ends_with("request timed out");
       if (sighting.confirmed || removed || removed.error().code != runtime::ErrorCode::not_found) break;
     }
-    // With another seed a member begins anew, so that the first removal is left for the operator.
+    // A new seed resets the member's state, so that the operator's first removal still times out after the witness's.
     if (runtime::bool_at(order_, {"each_once"})) order_["seed"] = static_cast<std::uint32_t>(runtime::integer_at(order_, {"seed"}) + 1);
     co_return sighting;
   }
 
  private:
-  static constexpr std::uint16_t own_metrics_port = 2381, boot_metrics_port = 12381, managed_metrics_port = 2382;  ///< they never have TLS
+  /// These ports never use TLS.
+  static constexpr std::uint16_t own_metrics_port = 2381, boot_metrics_port = 12381, managed_metrics_port = 2382;
   static constexpr Duration tell_every = std::chrono::seconds(1), answer_time_max = std::chrono::milliseconds(250);
   static constexpr int trial_calls_max = 1000;
   static constexpr client::MemberId nobody{1};
 
-  /// Those who heard it. All are told at once: a host that is away must not keep the others waiting.
+  /// Returns the members that received the order. It is sent to all in parallel: an unreachable host must not delay the others.
   Task<std::vector<runtime::Endpoint>> tell(Json order) {
     std::vector<runtime::Endpoint> told;
     runtime::TaskGroup calls(co_await runtime::CurrentStop());

@@ -1,4 +1,5 @@
-/// The store holds a backup that a former cluster of the same name has left: old, whole, and at a higher revision than any of this one.
+/// The store holds a backup that a former cluster of the same name has left: old, intact, and at a higher revision than any of this
+/// cluster.
 /// Promise: one object is added, with the bytes of the oldest backup, and nothing else is touched.
 /// Witness: the object, read again.
 #include "harness/suites/etcd_operator/faults/backup_store.hpp"

@@ -1,5 +1,5 @@
 /// @file member_certificates.hpp
-/// What a client needs to reach the members of the etcd operator's cluster where they speak TLS.
+/// What a client needs to reach the members of the etcd operator's cluster if they use TLS.
 #pragma once
 
 #include "harness/client/etcd/etcd_client.hpp"
@@ -7,10 +7,10 @@
 
 namespace skidpad::fault {
 
-/// Those that the operator made for clients; not_found where it has made none.
+/// The client certificates that the operator has issued; not_found if there are none.
 runtime::Task<runtime::Result<runtime::TlsClientOptions>> read_member_certificates(client::KubernetesClient& admin);
 
-/// For a client of the members at these addresses, with those certificates if there are any.
+/// The options for a client of the members at these addresses, with the client certificates if there are any.
 runtime::Task<client::EtcdClientOptions> member_client_options(client::KubernetesClient& admin, std::vector<std::string> addresses);
 
 inline constexpr std::uint16_t member_client_port = 2379;

@@ -1,5 +1,6 @@
-/// The owner asks for one backup of the etcd operator's cluster, by an EtcdBackup without a policy beside the one that has one, and later
-/// deletes it. Promise: it goes to a folder of its own. Before the deletion each backup that its status names is read from the store and
+/// The administrator asks for one backup of the etcd operator's cluster by creating a second EtcdBackup, without a policy, and later
+/// deletes that object.
+/// Promise: the backup goes to a folder of its own. Before the deletion each backup that the status lists is read from the store and
 /// checked.
 #include "harness/client/etcd/snapshot_check.hpp"
 #include "harness/cluster/managed_etcd.hpp"

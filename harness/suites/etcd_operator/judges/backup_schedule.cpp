@@ -1,5 +1,5 @@
-// Backups come as often, and as many of them stay, as the administrator asked. One that is missed is made good, failures are retried with a
-// backoff, and the status says when they are too old.
+// Backups are taken as often, and as many are kept, as the administrator asked. A missed backup is made up for, failures are retried with a
+// backoff, and the status says when the backups are too old.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -38,7 +38,7 @@ class Schedule {
     const std::set<std::string> now = whole_names(look);
     const bool has_more = is_written_again(std::exchange(counted_, look.claimed), look.claimed) || !std::ranges::includes(before_, now);
     if (has_more) follow_new_backup(look.time);
-    // Only a new backup is followed by pruning. One more may be there that was just stored, and one for each restore.
+    // Pruning happens only after a new backup. So allow one extra backup that was just stored, and one for each restore.
     const Duration pruned_at = taken.size() > 1 ? taken[taken.size() - 2] : looked_at_;
     const auto spare =
         1 + std::ranges::count_if(restores_end_, [pruned_at](const auto& restore) { return restore.second >= pruned_at - heard_late_max; });
@@ -47,7 +47,7 @@ class Schedule {
                     {pruned_at - heard_late_max, look.time},
                     std::to_string(now.size()) + " backups are kept, and " + std::to_string(look.count_max) + " were wanted");
     }
-    // A damaged one takes a place, and is judged by backups_kept.
+    // A damaged backup counts towards the number, and is judged by backups_kept.
     if (!std::ranges::includes(now, before_) && std::ssize(look.objects) < look.count_max) {
       found_.within({"too_few", "backups"}, {looked_at_, look.time},
                     "a backup was deleted, and only " + std::to_string(now.size()) + " of " + std::to_string(look.count_max) + " are kept");
@@ -61,14 +61,14 @@ class Schedule {
     judge_age(unwanted_since_.value_or(run_.end));
   }
 
-  std::vector<Duration> taken;  ///< when each new one was first seen
+  std::vector<Duration> taken;  ///< when each new backup was first seen
   Duration every{};
 
  private:
   void follow_counts(const Backups& look) {
     const std::string newest = look.claimed.empty() ? "" : look.claimed.back();
     if (std::exchange(newest_counted_, newest) == newest) return;
-    if (!look.answers) counted_at_.push_back(look.time);  // whether it is there is judged when the store answers
+    if (!look.answers) counted_at_.push_back(look.time);  // whether the backup exists is judged when the store answers
     if (look.failures > 0) {
       found_.within(
           {"failures_kept", "backups"}, {looked_at_ - heard_late_max, look.time},
@@ -80,7 +80,7 @@ class Schedule {
     if (!unwanted_since_) judge_gap(look.time);
     unwanted_since_ = unwanted_since_.value_or(look.time);
     const std::set<std::string> now = whole_names(look);
-    // After a silence of the store, a backup that we see first may be an old one.
+    // After an outage of the store, a backup that we see for the first time may be an old one.
     if (!std::exchange(was_store_silent_, !look.answers) && look.time - *unwanted_since_ > heard_late_max &&
         !std::ranges::includes(before_, now)) {
       found_.at({"unwanted", "backups"}, look.time, "a backup was taken after backups were disabled");
@@ -91,7 +91,7 @@ class Schedule {
   void follow_new_backup(Duration now) {
     judge_gap(now);
     taken.push_back(now);
-    // The first after a disturbance may come at any time, and so the second is as near to it as the schedule has it.
+    // The first backup after a disturbance may come at any time, so the next scheduled one may follow it closely.
     const std::size_t count = taken.size();
     if (count > 2 && now - taken[count - 2] + slack_ < every) {
       found_.within({"too_often", "backups"}, {taken[count - 3] - heard_late_max - slack_, now},
@@ -112,20 +112,20 @@ class Schedule {
     }
   }
 
-  /// A store that is down gets a rest between two tries: at most the next one of the schedule comes sooner.
+  /// While the store is down, the operator must pause between two attempts. Only the next scheduled backup may come sooner.
   void judge_backoff(const Backups& look) {
     const Duration rest = std::min<Duration>(every, 5s) - 1500ms;
     std::erase_if(failures_, [&](const auto& count) { return look.time - count.first >= rest || count.second > look.failures; });
     if (!failures_.empty() && look.failures - failures_.front().second > 2) {
       found_.within({"no_backoff", "backups"}, {failures_.front().first, look.time}, "failed backups were retried without a backoff");
     }
-    // The count was read before the store was asked, and that may have kept us waiting.
+    // The failure count was read before the store was queried, so it is stale if that query was slow.
     if (look.time - std::exchange(failures_read_at_, look.time) <= heard_late_max) failures_.emplace_back(look.time, look.failures);
   }
 
   void judge_age(Duration end) {
     if (taken.empty()) return;
-    // During an attempt it says nothing.
+    // The operator does not update the status during a backup attempt.
     const Duration late = 2 * run_.timers.healer_poll_interval + run_.timers.leader_lease_duration + 1min;
     std::vector<Interval> fresh, stale;
     for (const auto* const times : {&taken, &counted_at_}) {
@@ -152,7 +152,7 @@ class Schedule {
   std::set<std::string> before_;
   std::vector<std::string> counted_;
   std::string newest_counted_;
-  std::vector<Duration> counted_at_;  ///< when the operator counted a new one while the store was too slow for us to see it
+  std::vector<Duration> counted_at_;  ///< when the status listed a new backup while the store was too slow for us to see it
   std::vector<std::pair<Duration, std::int64_t>> failures_;
   std::map<std::string, Duration> restores_end_;
   std::optional<Duration> unwanted_since_, wanted_since_;

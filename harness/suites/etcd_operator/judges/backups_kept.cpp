@@ -1,5 +1,6 @@
-// Judged from the object store: once it held a whole backup it always holds one, the newest goes only for a newer one, and old ones go
-// first. What the operator counts is there and whole, and nothing damaged lies about. A restore takes the newest backup.
+// Judged from the object store: once it has held an intact backup, it always holds one. The newest is deleted only if a newer one exists,
+// and old ones are deleted first. Each backup that the status lists exists and is intact, and no damaged one is left. A restore uses the
+// newest backup.
 #include <limits>
 
 #include "harness/suites/etcd_operator/judges.hpp"
@@ -13,8 +14,8 @@ std::int64_t newest_of(const std::map<std::string, std::int64_t>& revisions) {
   return newest;
 }
 
-/// Until when a recovery needed the backup of each revision. One that was asked for ends when its cluster is whole.
-/// One that starts over may end with another backup than it began with, so whatever is the newest meanwhile counts, too.
+/// Until when a recovery needed the backup of each revision. A requested recovery ends when its cluster is healthy. A recovery that starts
+/// over may end with another backup than it began with, so any backup that is the newest meanwhile counts too.
 std::map<std::int64_t, Duration> needed_until(const Observed& run) {
   std::map<std::int64_t, Duration> revisions;
   std::map<std::string, std::int64_t> asked_by;
@@ -44,7 +45,7 @@ void judge_store(const Observed& run, Findings& found) {
   // A status is written later than an object is deleted.
   Spells missing(found, "counted_missing", heard_late_max), damaged(found, "damaged", heard_late_max);
   std::set<std::string> names;
-  const Backups* before = nullptr;  ///< the last look at which the store answered
+  const Backups* before = nullptr;  ///< the last observation in which the store answered
   for (const Backups* const look : run.all<Backups>()) {
     const auto there = look->whole();
     names.insert(look->claimed.begin(), look->claimed.end());
@@ -93,10 +94,10 @@ void judge_choices(const Observed& run, Findings& found) {
     std::string name;
     Duration seen{};
   };
-  std::map<std::int64_t, Stored> ever;       ///< every whole object, by revision
+  std::map<std::int64_t, Stored> ever;       ///< every intact object, by revision
   std::optional<std::int64_t> newest_asked;  ///< the newest revision when a restore was asked for
   const EtcdRecovery* unasked = nullptr;     ///< the last recovery, if it was from a backup that the operator chose
-  Duration begun{};                          ///< the recovery under way
+  Duration begun{};                          ///< the start of the current recovery
   for (const Seen& event : run.events) {
     if (event.premise({Effect::restore_asked}) != nullptr) newest_asked = ever.empty() ? 0 : ever.rbegin()->first, begun = event.time;
     if (event.reported("RecoveryStarted") != nullptr || event.reported("RecoveryRestarted") != nullptr) begun = event.time;
@@ -116,7 +117,7 @@ void judge_choices(const Observed& run, Findings& found) {
     if (recovery == nullptr) continue;
     const std::int64_t restored = recovery->backup_revision();
     unasked = restored > 0 && recovery->requested_by.empty() ? recovery : nullptr;
-    // We may hear of the recovery late: those from the revision that it was raised to were taken since.
+    // We may observe the recovery late. Backups at or above the revision that it was raised to were taken after it.
     const std::int64_t newest_possible = newest_asked && !recovery->requested_by.empty() ? *newest_asked
                                          : recovery->raised_to > 0                       ? recovery->raised_to - 1
                                                                                          : std::numeric_limits<std::int64_t>::max();
@@ -127,7 +128,7 @@ void judge_choices(const Observed& run, Findings& found) {
       });
       const std::string evidence =
           "the backup of revision " + std::to_string(restored) + " was restored, and " + passed_over.name + " is newer";
-      // An operator that chooses by itself lists the store. A request may name the newest that the status counts.
+      // An operator that chooses the backup itself lists the store. A request may name the newest backup in the status.
       const bool was_known = was_counted || (recovery->requested_by.empty() && passed_over.seen < begun);
       found.within({was_known ? "older_restored" : "uncounted_passed_over", passed_over.name},
                    {was_known ? begun : std::min(begun, passed_over.seen), event.time}, evidence);

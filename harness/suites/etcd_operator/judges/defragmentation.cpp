@@ -7,10 +7,10 @@
 namespace skidpad::suites::etcd_operator {
 namespace {
 
-/// What the operator reports. It gives up after some failures in a row, so a success has to end the row.
+/// Judges the operator's reports. It gives up after some consecutive failures, so a success has to reset the count.
 void judge_reports(const Observed& run, Findings& found) {
   std::int64_t failures = 0;
-  std::optional<Duration> succeeded;  ///< and the count has not fallen since
+  std::optional<Duration> succeeded;  ///< time of a success after which the count has not fallen
   Periods in_company;
   std::string cluster;
   for (const EtcdMembers* const look : run.all<EtcdMembers>()) {
@@ -31,7 +31,7 @@ void judge_reports(const Observed& run, Findings& found) {
     }
     const KubernetesEvent* const success = event.reported("Defragmented");
     if (success != nullptr && failures > 0) succeeded = event.time;
-    // A member answers nobody meanwhile.
+    // A member serves no requests while it is defragmented.
     if (success != nullptr && success->subject == cluster &&
         !touches_any(in_company.until(run.end), {event.time - run.look, event.time + run.look})) {
       found.at({"sole_member", "etcd"}, event.time, "the only member was defragmented, which interrupted service");
@@ -47,11 +47,11 @@ Findings judge_defragmented(const Observed& run) {
     Duration seen{};
   };
   std::map<std::string, Fragmented> fragmented;  ///< by ID, as last seen
-  Duration since{};                              ///< when the first of them was
-  std::optional<Duration> last;                  ///< when one was made small again, at the earliest
-  bool have_all_answered = true;                 ///< at the look before; one waits for who is silent, and comes late
-  std::string leader;                            ///< its ID
-  Duration new_leader_until{};                   ///< the operator may have chosen it by a look from before its election
+  Duration since{};                              ///< when the first of them was seen fragmented
+  std::optional<Duration> last;                  ///< the earliest possible time of the last defragmentation
+  bool have_all_answered = true;                 ///< in the previous poll; a poll that waits for a silent member is late
+  std::string leader;                            ///< the leader's ID
+  Duration new_leader_until{};                   ///< until then, the operator may act on a check from before the election
   std::size_t count = 0;
   for (const EtcdMembers* const look : run.all<EtcdMembers>()) {
     const bool is_timely =

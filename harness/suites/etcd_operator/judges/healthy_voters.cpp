@@ -1,10 +1,11 @@
-// A voter that answered a linearizable read at the last look is not removed, unless there are more voters than wanted.
+// A voter that answered a linearizable read at the last observation is not removed, unless there are more voters than wanted.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
 namespace {
 
-/// Around that time: we may hear of a new size after the operator has acted on it, or of its act after the next size.
+/// The smallest desired size around `time`. We may observe a new size only after the operator has acted on it, or its action only after the
+/// next size.
 std::int64_t least_size_wanted(const std::vector<const EtcdMembers*>& looks, Duration time) {
   std::optional<std::int64_t> least;
   for (const EtcdMembers* const look : looks) {

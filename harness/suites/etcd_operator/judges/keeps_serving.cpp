@@ -1,4 +1,4 @@
-// The operator's cluster does not stop serving by itself. How long it may take to come back is for etcd_whole_in_time.
+// The operator's cluster does not stop serving by itself. etcd_whole_in_time judges how long it takes to recover.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {

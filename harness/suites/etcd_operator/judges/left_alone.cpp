@@ -10,19 +10,19 @@ Findings judge_paused(const Observed& run) {
   std::set<std::string> pods;           ///< by UID
   const auto accuse = [&found](Duration time) { found.at({"changed", "etcd"}, time, "the members changed while the cluster was paused"); };
   Duration paused_since = Duration::max();
-  std::optional<Duration> silent_since;  ///< what we see after an outage may be as old as its beginning
+  std::optional<Duration> silent_since;  ///< a change seen after an outage may date from its beginning
   std::int64_t generation = 0;
   bool ever = false;
   for (const Seen& event : run.events) {
     if (const auto* const status = event.as<ClusterStatus>()) {
       const bool has_missed_a_change = status->generation > std::exchange(generation, status->generation) + 1;
       if (has_missed_a_change || !status->paused) paused_since = Duration::max();
-      // What had begun before may still be finished.
+      // A step that began before the pause may still be finished.
       if (status->paused && paused_since == Duration::max()) paused_since = event.time + run.timers.healer_poll_interval;
       ever = ever || status->paused;
     }
     if (const auto* const look = event.as<MemberPods>()) {
-      // In a recovery nobody serves, and the pods alone tell what is done.
+      // During a recovery no member serves, so only the pods show what the operator does.
       const std::size_t known = pods.size();
       for (const MemberPods::Pod& pod : look->pods) pods.insert(pod.uid);
       if (pods.size() > known && event.time > paused_since) accuse(event.time);
@@ -42,21 +42,21 @@ Findings judge_paused(const Observed& run) {
 Findings judge_without_quorum(const Observed& run) {
   Findings found;
   std::vector<Interval> silences = silences_of(run);
-  if (!silences.empty() && !run.all<EtcdMembers>().front()->serves) silences.erase(silences.begin());  // it had not begun to serve
+  if (!silences.empty() && !run.all<EtcdMembers>().front()->serves) silences.erase(silences.begin());  // the cluster had not begun to serve
   if (silences.empty()) return found.nothing_to_judge("the quorum was never lost");
-  std::map<std::string, std::string> running;  ///< members' pods at the last look: node by UID
+  std::map<std::string, std::string> running;  ///< members' pods at the last observation: node by UID
   bool is_recovering = false, knows_of_loss = false;
-  Duration recovering = -1h;  ///< when that was last said: what it stopped for a recovery is seen a little later
+  Duration recovering = -1h;  ///< when a recovery was last reported; the pods that it stops are seen a little later
   for (const Seen& event : run.events) {
     if (const auto* const status = event.as<ClusterStatus>();
         status != nullptr && (std::exchange(is_recovering, status->is_recovering()) || is_recovering)) {
       recovering = event.time;
     }
     if (const auto* const status = event.as<ClusterStatus>()) knows_of_loss = status->phase == "QuorumLost";
-    if (event.reported("RecoveryStep") != nullptr) recovering = event.time;  // a quick one begins and ends between two looks at the status
+    if (event.reported("RecoveryStep") != nullptr) recovering = event.time;  // a quick recovery fits between two polls of the status
     const auto* const look = event.as<MemberPods>();
     if (look == nullptr) continue;
-    // The operator has seen the silence, and it was not our own look that hung on a member while the others served.
+    // Find an outage that the operator must have seen, and that is not just our own poll hanging on one member while the others served.
     const auto silence = std::ranges::find_if(silences, [&](Interval time) {
       return time.begin + (knows_of_loss ? heard_late_max : run.look) < event.time && (event.time + 1s < time.end || time.end == run.end);
     });

@@ -1,6 +1,6 @@
-// How the operator adds and removes members, judged from outside: one joins at a time, as a learner, on a Ready host of its own, in the
-// emptiest zone and under a new name. One is removed only after its time, never while it leads, and never at the cost of the quorum. One
-// that is of no use is removed.
+// How the operator adds and removes members, judged from outside. Members join one at a time, as learners, each on a Ready host of its own,
+// in the emptiest zone and under a new name. A member is removed only after its timeout, never while it leads, and never at the cost of the
+// quorum. A useless member is removed.
 #include "harness/history/etcd_patience.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
@@ -52,7 +52,7 @@ class Hosts {
   }
 
  private:
-  /// Of one too many the operator cannot know which zone will be needed; so only those that come are judged.
+  /// Only added members are judged. When it removes a surplus member, the operator cannot know which zone will be needed.
   void judge_zone(const EtcdMembers& now, const Member& added) {
     if (now.zones < 2) return;
     std::map<std::string, std::int64_t> crowds;
@@ -112,8 +112,8 @@ class Steps {
   /// A voter whose disk was lost.
   struct Emptied {
     Duration at{};
-    bool is_unseen = false;  ///< nobody served then, or since
-    bool was_away = false;   ///< at the last look
+    bool is_unseen = false;  ///< no member served at that time, or since
+    bool was_away = false;  ///< at the last observation
   };
 
   void look(const EtcdMembers& now) {
@@ -132,7 +132,7 @@ class Steps {
 
   void follow_loss(const Premise& loss) {
     for (const auto& [id, node] : homes_) {
-      // It has promised nothing, and may begin again.
+      // A learner has acknowledged nothing, so it may start again with an empty disk.
       const bool learns = before_ != nullptr && before_->find(id) != nullptr && !before_->find(id)->voter;
       if (loss.is_on(node) && !learns) emptied_.try_emplace(id, Emptied{.at = loss.time.begin, .is_unseen = before_ == nullptr});
     }
@@ -156,11 +156,12 @@ class Steps {
   void judge_joining(const EtcdMembers& now) {
     std::vector<std::string> joining;
     for (const Member& member : now.members) {
-      // etcd gives no vote to a learner that lags behind; that one answers at the very next moment need not be seen.
+      // etcd does not promote a learner that lags behind. So a promoted member counts as established, even if it does not answer right
+      // afterwards.
       const bool is_promoted = before_ != nullptr && before_->find(member.id) != nullptr && !before_->find(member.id)->voter;
       if (member.voter && (member.healthy || before_ == nullptr || is_promoted)) established_.insert(member.id);
       if (!member.voter || !established_.contains(member.id)) joining.push_back(member.label());
-      // A member tells its name when it starts, and etcd promotes only a learner that has caught up.
+      // A member publishes its name when it starts, and etcd promotes only a learner that has caught up.
       const auto promotes_it = [&member](const KubernetesEvent* told) {
         return told->reason == "MemberPromoted" && told->message.starts_with("Member " + member.name + " ");
       };
@@ -173,12 +174,13 @@ class Steps {
     if (joining.size() > 1) found_.at({"joining_at_once", joining.back()}, now.time, listed(joining) + " were joining at once");
   }
 
-  /// What a member acknowledged is gone with its disk: it may come back only as a new one.
+  /// A member that loses its disk loses the writes that it acknowledged, so it may come back only as a new member.
   void judge_emptied(const EtcdMembers& now) {
     for (auto& [id, emptied] : emptied_) {
       const Member* const member = now.find(id);
       const bool votes = member != nullptr && member->serves();
-      // In a silent cluster it is away already; but the look that ends the silence may have asked it before the loss.
+      // In a cluster that does not serve, the member is already away. But the poll that ends the outage may have reached it before it lost
+      // its disk.
       const bool was_away = emptied.was_away || (std::exchange(emptied.is_unseen, false) && now.time - emptied.at > heard_late_max);
       if (votes && was_away) {
         found_.at({"votes_again", member->name, member->node}, now.time,
@@ -188,13 +190,13 @@ class Steps {
     }
   }
 
-  /// A member that is of no use is removed, or the cluster bears one loss less for good. Only while there is a quorum and the operator may
-  /// act.
+  /// A useless member must be removed, or the cluster permanently tolerates one failure fewer. This applies only while there is a quorum
+  /// and the operator may act.
   void judge_useless(Duration now) {
     const auto is_unwell_voter = [](const Member& member) { return member.voter && !member.healthy; };
     for (const auto& [id, node] : homes_) {
       const Member* const member = before_ == nullptr || is_idle_ ? nullptr : before_->find(id);
-      // A learner that runs gets no vote while a voter is unwell.
+      // A running learner is not promoted while a voter is unhealthy.
       const bool is_useless = member != nullptr && !member->healthy &&
                               (member->voter || member->version.empty() || std::ranges::none_of(before_->members, is_unwell_voter));
       useless_.keep(id, now, is_useless ? member->label() + " did not respond, and was still a member" : "", node);
@@ -203,7 +205,7 @@ class Steps {
 
   void judge_change(const EtcdMembers& now) {
     changes += now.voter_count() != before_->voter_count();
-    // An operator's look may be as old as its longest question: half its period, and then the step is made.
+    // When the operator takes a step, its view may be as old as its slowest request: half its poll interval.
     for (const auto& [id, since] : now.voter_count() > before_->voter_count() ? unhealthy_since_ : std::map<std::string, Duration>()) {
       const Member* const still = now.find(id);
       if (still != nullptr && !still->healthy && now.time - since > run_.timers.healer_poll_interval / 2 + 2s) {
@@ -211,7 +213,7 @@ class Steps {
                       "a voter was added while " + still->name + " was unhealthy since " + describe(since));
       }
     }
-    // The removal was between the two looks: those count that were healthy at either.
+    // The removal happened between the two observations, so count the members that were healthy at either.
     const auto stays_healthy = [this](const Member& member) {
       const Member* const was = before_->find(member.id);
       return was == nullptr ? member.serves() : was->voter && (was->healthy || member.healthy);
@@ -222,7 +224,7 @@ class Steps {
       if (steps_are_seen(run_.timers) && member.leader && member.healthy && before_->members.size() > 1) {
         found_.at({"leader_removed", member.name, member.node}, now.time, member.name + " was removed as the leader, before the followers");
       }
-      // Where one is too many a dead one may go sooner. We may see its silence later than the operator.
+      // If there is a surplus voter, a dead one may be removed sooner. We may notice its silence later than the operator.
       const bool is_one_too_many = before_->voter_count() > std::min(before_->wanted, now.wanted).value_or(before_->voter_count()) ||
                                    now.time - shrunk_at_ <= run_.look;
       const auto since = unhealthy_since_.find(member.id);
@@ -243,12 +245,12 @@ class Steps {
   Findings& found_;
   Duration patience_;
   Spells useless_, alarm_;
-  const EtcdMembers* before_ = nullptr;  ///< null while nobody serves
+  const EtcdMembers* before_ = nullptr;  ///< null while no member serves
   const EtcdMembers* last_served_ = nullptr;
   bool is_idle_ = false;  ///< the operator is paused, or sees no quorum
   Duration silent_since_{}, shrunk_at_ = -1h;
-  Duration back_since_{};  ///< an outage ended then in which everybody was silent: each gets its time anew
-  std::map<std::string, std::string> homes_;  ///< node by member ID, also while nobody answers
+  Duration back_since_{};  ///< end of an outage of all members; each member's timeout restarts then
+  std::map<std::string, std::string> homes_;  ///< node by member ID, also while no member answers
   std::map<std::string, Emptied> emptied_;  ///< by ID
   std::set<std::string> hasty_voters_;  ///< judged already
   std::set<std::string> established_;  ///< voters that have once been healthy, or caught up as learners

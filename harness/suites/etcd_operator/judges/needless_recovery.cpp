@@ -1,5 +1,5 @@
-// A cluster is started again only when so many voters have lost their data that no quorum can come back, from a backup only when all have,
-// and never empty.
+// A cluster is rebuilt only when so many voters have lost their data that no quorum can come back, from a backup only when all have, and
+// never empty.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -36,7 +36,7 @@ class Restarts {
   }
 
   void follow(const EtcdRecovery& recovery) {
-    // A recovery that starts over ends with another member, and no status tells of the cluster that was given up.
+    // A recovery that starts over ends with another member, and no status reports the abandoned cluster.
     if (is_seen_ && !recovery.member.empty() && std::ranges::count(begun_with_->members, recovery.member, &Member::name) == 0) {
       is_seen_ = false;
     }
@@ -49,7 +49,8 @@ class Restarts {
     const bool was_silent = std::exchange(is_silent_, !now.serves);
     if (!now.serves) return;
     if (served_ != nullptr) {
-      // Without a quorum of those before nobody can have voted them out. The survivor need not be alone any more: it grows within a look.
+      // If less than a quorum of the earlier voters is left, the others cannot have been removed by a vote. The survivor may no longer be
+      // alone: the cluster can grow between two observations.
       const auto kept =
           std::ranges::count_if(served_->members, [&now](const Member& member) { return member.voter && now.find(member.id) != nullptr; });
       const bool has_lost_one =
@@ -63,7 +64,7 @@ class Restarts {
         begun_with_ = &now;
       }
     }
-    // Who answers right after its loss was asked before it.
+    // If a member answers right after it lost its data, the request was sent before the loss.
     std::erase_if(lost_, [&now](const auto& loss) {
       return now.find(loss.first) == nullptr || (now.find(loss.first)->healthy && now.time - loss.second >= 2s);
     });
@@ -74,7 +75,7 @@ class Restarts {
   const EtcdMembers *served_ = nullptr, *begun_with_ = nullptr;
   std::map<std::string, Duration> lost_;  ///< by member ID
   bool is_silent_ = false, has_unseen_voter_ = false;
-  bool is_told_ = false, is_seen_ = false;  ///< the recovery under way: by the operator's status, by the members
+  bool is_told_ = false, is_seen_ = false;  ///< the current recovery was reported in the status; was seen in the members
 };
 
 Findings judge_restarts(const Observed& run) {

@@ -10,7 +10,7 @@
 namespace skidpad::suites::etcd_operator {
 namespace {
 
-/// One step towards the members.
+/// One change of the membership.
 struct Change {
   Duration time{};
   std::string action;  ///< as the operator's counter calls it
@@ -19,8 +19,8 @@ struct Change {
 
 struct Changes {
   std::vector<Change> steps;
-  std::map<std::string, std::string> names;  ///< by ID; etcd does not know that of a member that never started
-  std::vector<Interval> outages;             ///< in which no member served, though some had
+  std::map<std::string, std::string> names;  ///< by ID; etcd has no name for a member that never started
+  std::vector<Interval> outages;             ///< periods in which no member served, after the cluster first had
   std::string cluster;                       ///< as metrics call it; "" if none ever served
 };
 
@@ -30,12 +30,12 @@ Changes changes_of(const Observed& run) {
   Periods silent;
   for (const EtcdMembers* const look : run.all<EtcdMembers>()) {
     silent.set(look->time, !look->serves && !changes.cluster.empty());
-    // Others may have joined before anybody looked; the first member begins the cluster.
+    // Other members may have joined before the first observation; only the first member counts as initial.
     const auto first =
         std::ranges::min_element(look->members, {}, [](const Member& member) { return std::pair(!member.voter, member.name); });
     if (changes.cluster.empty() && first != look->members.end()) before[first->id] = first->voter;
     if (look->serves) changes.cluster = "kube-system/" + look->subject;
-    // What happened in an outage is no step of its own: a cluster is started again there.
+    // Changes during an outage do not count as steps: they come from rebuilding the cluster.
     std::map<std::string, bool> now;
     for (const Member& member : look->members) {
       now[member.id] = member.voter;
@@ -68,7 +68,7 @@ bool reports_unanswered_removal(const KubernetesEvent* event) {
   return event->reason == "PodDeleted" && event->message.find("no member of the cluster") != std::string::npos;
 }
 
-/// Events which say that a new member has had its time to start, and come long before that is over.
+/// Finds Events that say a new member did not start in time, but come long before that time is over.
 void judge_joiners(const Observed& run, Findings& found) {
   constexpr std::string_view said = "did not start within ";
   std::map<std::string, Duration> added;  ///< by "Member data-3"
@@ -147,9 +147,9 @@ class Gauges {
     std::set<std::string> claimed, known;
     for (const Backups* const look : run.all<Backups>()) claimed.insert(look->claimed.begin(), look->claimed.end());
     for (const Backups* const look : run.all<Backups>()) {
-      std::set<std::string> there(look->claimed.begin(), look->claimed.end());  // a troubled store shows them later
+      std::set<std::string> there(look->claimed.begin(), look->claimed.end());  // a faulty store shows them later
       for (const auto& [name, revision] : look->whole()) there.insert(name);
-      // A name that a clock ahead has given, and that was pruned since, comes again when its time does.
+      // A backup name from a clock that ran ahead may be pruned, and then be used again when that time comes.
       if (!look->objects.empty()) std::erase_if(known, [&there](const std::string& name) { return !there.contains(name); });
       for (const std::string& name : there) {
         if (known.insert(name).second && claimed.contains(name)) backups_.push_back(look->time);
@@ -165,10 +165,10 @@ class Gauges {
     const auto truths = cluster == gauge.labels.end() ? truths_.end() : truths_.find(gauge.metric + " " + cluster->second);
     if (truths == truths_.end()) return;
     const std::set<double> allowed = true_between(truths->second, begin, end);
-    // While members come and go there are elections, which may be over before our next look.
+    // Membership changes cause elections, which may be over before our next poll.
     const bool may_be_election = gauge.metric == "etcd_operator_members_ready" && allowed.size() > 1 && gauge.value < *allowed.begin();
     if (allowed.empty() || allowed.contains(gauge.value) || may_be_election) return;
-    // The operator does not look while it waits for etcd to take a step, which without a quorum it never does.
+    // The operator does not check the cluster while it waits for etcd to apply a change, which never happens without a quorum.
     const bool is_lost_for_long =
         gauge.metric == "etcd_operator_quorum_lost" && true_between(truths->second, begin - 10s, end) == std::set<double>{1};
     found.within({is_lost_for_long ? "quorum_gauge" : "gauge", gauge.metric}, {begin, gauge.time},
@@ -180,12 +180,12 @@ class Gauges {
     // Only the run's own EtcdBackup is watched, which is named after its cluster.
     if (const auto name = gauge.labels.find("backup"); name != gauge.labels.end() && !name->second.ends_with("-backup")) return;
     const auto next = std::ranges::upper_bound(backups_, gauge.time);
-    // Of one that the run was too short to see.
+    // Skip the age of a backup that the run was too short to see.
     if (next == backups_.begin() || std::isnan(gauge.value) ||
         std::abs(gauge.value) < runtime::seconds(gauge.time + heard_late_max - run_.end)) {
       return;
     }
-    // Any that was the newest to it or to us lately.
+    // Accept the age of any backup that was recently the newest, for the operator or for us.
     for (auto backup = backups_.begin(); backup != backups_.end() && *backup <= gauge.time + heard_late_max; ++backup) {
       const bool was_newest_lately = std::next(backup) == backups_.end() || *std::next(backup) >= gauge.time - run_.look;
       if (was_newest_lately && std::abs(gauge.value - runtime::seconds(gauge.time - *backup)) <= runtime::seconds(run_.look)) return;
@@ -196,10 +196,10 @@ class Gauges {
 
   const Observed& run_;
   std::map<std::string, Truths> truths_;  ///< by metric and cluster
-  std::vector<Duration> backups_;  ///< when each that the operator counts was first counted, or seen whole
+  std::vector<Duration> backups_;  ///< when each backup in the status was first listed there, or seen intact
 };
 
-/// Where one instance led all along. What happens during an outage is not seen step by step.
+/// Applies only if one instance was the leader throughout. Individual steps during an outage are not seen.
 void judge_counters(const Observed& run, Findings& found) {
   const Changes changes = changes_of(run);
   if (run.handovers("etcd-operator").size() > 1 || std::ranges::any_of(run.all<KubernetesEvent>(), reports_unanswered_removal)) return;

@@ -33,7 +33,7 @@ void judge_promotions(const Observed& run, Findings& found) {
                  "a running learner waited for its promotion");
   }
   std::ranges::sort(waits, {}, &Interval::length);
-  if (waits.size() < learners_min || half_a_poll <= 4s) return;  // our look and its own take so long
+  if (waits.size() < learners_min || half_a_poll <= 4s) return;  // our poll and the operator's take that long
   const Interval median = waits[(waits.size() - 1) / 2];
   found.lasted({"promotion", "learners"}, median, half_a_poll,
                "most running learners waited " + describe(median.length()) + " or longer for their promotion");
@@ -43,7 +43,7 @@ Findings judge_prompt(const Observed& run) {
   Findings found;
   const Duration patience = run.look + run.timers.leader_lease_duration;
   Spells corrupt(found, "corrupt_kept", patience), outdated(found, "upgrade", patience + 1min);  // an upgrade waits for a backup
-  /// By member ID: who comes to the same node later has the data of the majority.
+  /// By member ID, because a later member on the same node has the data of the majority.
   std::map<std::string, Duration> accused_until;
   const EtcdMembers* look = nullptr;
   const ClusterStatus none{};
@@ -68,7 +68,7 @@ Findings judge_prompt(const Observed& run) {
                 is_free && !accused.empty() && 2 * std::ssize(accused) < look->voter_count()
                     ? accused.front() + " has different data from the majority, and is still a member"
                     : "");
-    // Two voters bear no restart.
+    // With two voters, a restart would lose the quorum.
     outdated.set("etcd", event.time,
                  is_free && !upgradable.empty() && accused.empty() && look->voter_count() >= 3
                      ? listed(upgradable) + " could be upgraded to " + status->wanted_version + ", and none was"

@@ -1,4 +1,4 @@
-// How the operator starts a cluster again: only when it may, after the grace period, when the old members have ended, and with their data
+// How the operator rebuilds a cluster: only when it may, after the grace period, when the old members have terminated, and with their data
 // kept aside. Clients never see the revision go back, and watchers are told to list again.
 #include "harness/check/tolerances.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
@@ -36,9 +36,9 @@ Findings judge_grace(const Observed& run) {
 
 Findings judge_old_cluster(const Observed& run) {
   Findings found;
-  std::set<std::string> known, old;  ///< pods by UID: at the last look, and at the last before the recovery
+  std::set<std::string> known, old;  ///< pods by UID: at the last observation, and at the last before the recovery
   bool is_recovering = false, has_looked = false, ever = false;
-  bool is_said_to_have_ended = false;  ///< before that, a step from before the recovery may still bring a pod
+  bool is_said_to_have_ended = false;  ///< until then, a step from before the recovery may still create a pod
   for (const Seen& event : run.events) {
     if (const auto* const status = event.as<ClusterStatus>()) {
       if (!std::exchange(is_recovering, status->is_recovering())) old = known;
@@ -55,7 +55,7 @@ Findings judge_old_cluster(const Observed& run) {
       if (pod.deleting || (is_said_to_have_ended && old.contains(pod.uid))) ending = pod.name;
       else if (!known.contains(pod.uid)) begun = pod.name;
     }
-    // The first look may be from before the recovery, unless the operator has said that the old members are gone.
+    // The first observation may be from before the recovery, unless the operator has reported that the old members are gone.
     if ((std::exchange(has_looked, is_recovering) || is_said_to_have_ended) && !begun.empty() && !ending.empty()) {
       found.at({"beside_old", begun}, event.time, begun + " was started, and " + ending + " had not stopped yet");
     }

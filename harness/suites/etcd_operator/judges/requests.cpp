@@ -1,4 +1,4 @@
-// What the operator is asked for in the middle of a run comes about: a further cluster serves, and a single backup is taken once.
+// The operator fulfils requests made in the middle of a run: a further cluster serves, and a single backup is taken once.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -11,7 +11,7 @@ std::optional<Duration> asked_at(const Observed& run, const Outcome& outcome) {
   return std::nullopt;
 }
 
-/// The last stretch before `end` in which so many workers took pods.
+/// The final part of `time`, up to its end, in which at least `size` workers accepted pods.
 Interval time_with_hosts(const Observed& run, std::int64_t size, Interval time) {
   std::set<std::string> hosts;
   Periods enough;
@@ -33,7 +33,7 @@ Findings judge_added_cluster(const Observed& run) {
     if (!outcome->serving || !outcome->size || !asked) continue;
     is_asked = true;
     has_served = has_served || outcome->serving >= outcome->size;
-    // A lost host is noticed, and each member then takes a few looks, and the 5 s for which etcd wants the last one connected.
+    // A lost host must be noticed. Each member then takes a few reconciles, and the 5 s for which etcd wants the previous member connected.
     const Duration time_to_grow = run.timers.node_monitor_grace_period + run.timers.healer_unhealthy_after +
                                   run.timers.leader_lease_duration + (*outcome->size + 1) * run.look;
     const Interval time = time_with_hosts(run, *outcome->size, {*asked, outcome->time});
@@ -50,7 +50,7 @@ Findings judge_added_cluster(const Observed& run) {
 
 Findings judge_single_backup(const Observed& run) {
   Findings found;
-  const Duration time_to_back_up = 1min + run.timers.leader_lease_duration + run.look;  // a try that hangs has to end
+  const Duration time_to_back_up = 1min + run.timers.leader_lease_duration + run.look;  // a hanging attempt has to time out
   bool is_taken = false;
   for (const Outcome* const outcome : run.all<Outcome>()) {
     const std::optional<Duration> asked = asked_at(run, *outcome);

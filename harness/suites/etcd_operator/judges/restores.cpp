@@ -1,5 +1,5 @@
-// Every restore that was asked for finishes, once, and is called finished only when its cluster is whole. No member is stopped for it while
-// no backup can be read. One that a later restore has overtaken may fail.
+// Every requested restore finishes, once, and is reported as finished only when its cluster is healthy. No member is stopped for it while
+// no backup can be read. A restore that a later one has overtaken may fail.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -9,7 +9,7 @@ void judge_finish(const Observed& run, const RestoreStatus& finished, Findings& 
   const EtcdMembers* members = nullptr;
   bool is_restored = false;
   for (const Seen& event : run.events) {
-    if (event.time > finished.time + heard_late_max) break;  // we look at one after the other
+    if (event.time > finished.time + heard_late_max) break;  // the restore and the members are polled one after the other
     if (const auto* const other = event.as<RestoreStatus>();
         other != nullptr && other->subject == finished.subject && other->uid != finished.uid && other->phase == "Finished") {
       is_restored = false;
@@ -17,7 +17,7 @@ void judge_finish(const Observed& run, const RestoreStatus& finished, Findings& 
     if (const auto* const recovery = event.as<EtcdRecovery>()) is_restored = is_restored || recovery->subject == finished.cluster;
     if (const auto* const look = event.as<EtcdMembers>(); look != nullptr && look->subject == finished.cluster) members = look;
   }
-  if (members == nullptr) return;  // of a cluster that is not watched
+  if (members == nullptr) return;  // its cluster is not watched
   const std::string said = "EtcdRestore " + finished.subject + " was reported as finished, but ";
   if (!is_restored) {
     found.at({"nothing_restored", finished.subject}, finished.time, said + "nothing had been restored");
@@ -45,7 +45,7 @@ bool is_overtaken_unwatched(const Observed& run, const RestoreStatus& failed) {
   return false;
 }
 
-/// Members that were stopped for a restore, and stayed so although the restore did not get on.
+/// Finds members that were stopped for a restore, and stayed stopped although the restore made no progress.
 void judge_stops(const Observed& run, Findings& found) {
   Spells stopped(found, "stopped_unread", run.look);
   bool is_unread = false, is_store_silent = false;  ///< a restore was asked for, and the store has not answered since
@@ -73,7 +73,7 @@ Findings judge_restores(const Observed& run) {
   Findings found;
   std::map<std::string, const RestoreStatus*> last;  ///< by name
   std::string last_run;  ///< "EtcdRestore/NAME"
-  std::set<std::string> overtaken;  ///< those that ran before it
+  std::set<std::string> overtaken;  ///< the restores that ran before `last_run`
   for (const Seen& event : run.events) {
     if (const auto* const recovery = event.as<EtcdRecovery>();
         recovery != nullptr && !recovery->requested_by.empty() && recovery->requested_by != last_run) {
@@ -84,7 +84,7 @@ Findings judge_restores(const Observed& run) {
     }
     const auto* const restore = event.as<RestoreStatus>();
     if (restore == nullptr) continue;
-    // Another one has its name now.
+    // A new EtcdRestore may reuse the name of an earlier one.
     if (const RestoreStatus* const before = std::exchange(last[restore->subject], restore);
         before == nullptr || before->uid != restore->uid) {
       overtaken.erase("EtcdRestore/" + restore->subject);

@@ -1,5 +1,5 @@
-// A backup holds what was acknowledged a whole look of the operator before the backup ahead of it was stored: otherwise it comes from a
-// member that was left behind. Judged until the first recovery, at which revisions leap.
+// A backup must hold every write that was acknowledged at least one reconcile of the operator before the previous backup was stored.
+// Otherwise it comes from a lagging member. Judged until the first recovery, at which revisions jump.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -23,7 +23,7 @@ Findings judge_current(const Observed& run) {
   if (run.last<Backups>() == nullptr) return found.nothing_to_judge("no backups were watched");
   const std::map<Duration, std::int64_t> acknowledged = acknowledged_revisions(run);
   std::set<std::string> seen;
-  std::optional<Duration> last_stored;  ///< at the earliest
+  std::optional<Duration> last_stored;  ///< the earliest time at which the last backup can have been stored
   std::size_t judged = 0;
   for (const Seen& event : run.events) {
     if (event.as<EtcdRecovery>() != nullptr || (event.as<ClusterStatus>() != nullptr && event.as<ClusterStatus>()->is_recovering())) {

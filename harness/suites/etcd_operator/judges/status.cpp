@@ -1,10 +1,10 @@
-// What the operator says of its cluster, beside what is seen of it from outside.
+// Compares the status that the operator reports with its cluster as seen from outside.
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
 namespace {
 
-/// Where all data and all backups are gone nobody need wait any longer, and the operator has to say so.
+/// If all data and all backups are gone, waiting is pointless, and the operator has to report that.
 void judge_hope(const Observed& run, const ClusterStatus& status, Findings& found) {
   std::set<std::string> with_data;  ///< nodes of voters
   std::optional<Duration> hopeless_since;
@@ -51,7 +51,7 @@ Findings judge_truthful(const Observed& run) {
     if (const auto* const said = event.as<ClusterStatus>()) {
       ++count;
       status = said;
-      // Both are told at once, so that this can never be true. Learners count for neither.
+      // Both numbers are reported in one write, so no delay can explain this. Learners count for neither.
       if (said->available && said->ready > said->voters) {
         found.at({"more_than_vote", "etcd"}, event.time,
                  std::to_string(said->ready) + " members were reported as ready, of " + std::to_string(said->voters) + " that vote");
@@ -69,8 +69,8 @@ Findings judge_truthful(const Observed& run) {
   return found.held(counted(count, "status") + ", none that overstated the health for longer than " + describe(run.look));
 }
 
-/// "" if the status and the members are one.
-/// @param has_defragmenting_failed  which is another reason to call the cluster degraded
+/// "" if the status matches the members.
+/// @param has_defragmenting_failed  another reason to report the cluster as degraded
 std::string difference(const ClusterStatus& status, const EtcdMembers& look, bool has_defragmenting_failed) {
   const std::set<std::string> said(status.ready_members.begin(), status.ready_members.end());
   std::set<std::string> seen, versions;

@@ -5,7 +5,7 @@
 namespace skidpad::suites::etcd_operator {
 namespace {
 
-/// Of "3.4.23": 4.
+/// "3.4.23" -> 4
 int minor_of(const std::string& version) { return std::atoi(version.c_str() + std::min(version.size(), version.find('.') + 1)); }
 
 /// Whether there is a backup from after the last change of the EtcdCluster.
@@ -35,7 +35,7 @@ class FreshBackup {
  private:
   std::set<std::string> stored_;
   std::optional<Duration> last_stored_;
-  std::string wanted_, taken_for_;  ///< the latter had its backup before the administrator changed something else
+  std::string wanted_, taken_for_;  ///< taken_for_: a version whose backup was taken before another change of the spec
   bool is_watched_ = false, is_taken_ = false;
 };
 
@@ -46,7 +46,7 @@ class Upgrade {
   void follow(const Seen& event) {
     backup_.follow(event);
     if (event.premise({Effect::etcd_changed}) != nullptr) is_changing_ = true, first_stopped_.reset();
-    // Members and store are looked at in turn.
+    // The members and the store are polled one after the other.
     if (unsecured_ && event.time - unsecured_->first > 1s) report_unsecured();
     if (unsecured_ && !backup_.lacks_for(unsecured_->second.version)) unsecured_.reset();
     if (first_stopped_ && !backup_.wanted().empty() && minor_of(backup_.wanted()) - minor_of(first_stopped_->version) > 1) {
@@ -56,7 +56,7 @@ class Upgrade {
       first_stopped_.reset();
       has_stopped_one_ = true;
     }
-    // An election that had begun before a member was stopped may have taken its lead.
+    // A member may have lost the leadership in an election that began before it was stopped.
     if (const KubernetesEvent* const killing = is_electing_ ? event.reported("Killing") : nullptr) {
       for (auto& [id, member] : known_) member.leader = member.leader && killing->subject != "Pod/" + member.name;
     }
@@ -76,7 +76,7 @@ class Upgrade {
   std::size_t changes = 0;
 
  private:
-  /// As a member last answered; `healthy` says whether that was at the last look.
+  /// Each member as it last answered; `healthy` says whether that was at the last observation.
   using Known = std::map<std::string, Member>;
 
   void follow(const EtcdMembers& look, bool was_electing) {
@@ -84,7 +84,7 @@ class Upgrade {
     Known now;
     for (const Member& member : look.members) {
       Member& last = now[member.id] = known_.contains(member.id) ? known_.at(member.id) : Member();
-      // It runs; a member that comes back may have made it vote just then.
+      // The member runs and has only missed a read: a returning member may have started an election just then.
       const bool has_lost_a_read = !member.version.empty() && last.healthy;
       if (member.voter && !member.healthy && !has_lost_a_read) silent_since_.try_emplace(member.id, look.time);
       else silent_since_.erase(member.id);
@@ -97,7 +97,7 @@ class Upgrade {
       last = member;
       answered_at_[member.id] = look.time;
     }
-    // While the lead changes hands some answer, and others not.
+    // While the leadership changes, some members answer and others do not.
     const auto led_on = [this](const auto& one) {
       return one.second.leader && one.second.healthy && known_.contains(one.first) && known_.at(one.first).leader;
     };
@@ -116,7 +116,7 @@ class Upgrade {
     std::ranges::stable_sort(silent, {}, [this](const Member* member) { return silent_since_.at(member->id); });
     for (std::size_t index = 1; index < silent.size(); ++index) {
       const Member &first = *silent[index - 1], &last = *silent[index];
-      // The operator stops a member for what it saw a moment before: a member that has just fallen silent shares the blame.
+      // The operator stops a member based on what it saw a moment before. So a member that has only just fallen silent shares the blame.
       const Duration since = silent_since_.at(last.id);
       const bool is_news = since - silent_since_.at(first.id) <= 3 * heard_late_max;
       if (told_together_.emplace(last.id, since).second) {
@@ -169,11 +169,11 @@ class Upgrade {
   Findings& found_;
   FreshBackup backup_;
   Known known_;
-  std::set<std::string> ever_run_;                              ///< releases, until the look before
+  std::set<std::string> ever_run_;  ///< etcd releases, up to the previous observation
   std::map<std::string, Duration> silent_since_, answered_at_;  ///< by ID
   std::set<std::pair<std::string, Duration>> told_together_;
-  std::optional<std::pair<Duration, Member>> unsecured_;  ///< a change without a backup that we had seen
-  std::optional<Member> first_stopped_;                   ///< since the last change of the EtcdCluster
+  std::optional<std::pair<Duration, Member>> unsecured_;  ///< a version change for which no backup has been seen
+  std::optional<Member> first_stopped_;  ///< since the last change of the EtcdCluster
   Duration first_stopped_at_{};
   bool is_changing_ = false, is_electing_ = false, has_stopped_one_ = false;
 };

@@ -1,5 +1,5 @@
-// The operator gives its cluster all its members soon, as long as it serves, is not paused and has workers enough. Nothing stays of a
-// member that it removed.
+// The operator soon brings its cluster to full size, as long as the cluster serves, is not paused and has enough workers. Nothing is left
+// of a member that it removed.
 #include "harness/history/etcd_patience.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
@@ -40,7 +40,7 @@ Findings judge_whole(const Observed& run) {
   return look == nullptr ? held_by_members(run, found, "") : found.held("the cluster had all its members, or regained them in time");
 }
 
-/// A pod that runs on, or a Secret with keys that still open doors.
+/// Finds leftovers of removed members: a pod that still runs, or a Secret with keys that are still valid.
 Findings judge_cleared(const Observed& run) {
   Findings found;
   Spells left(found, "left_over", run.look), ending(found, "never_ends", run.look);

@@ -30,11 +30,12 @@ Task<void> BackupWatch::run(Duration poll_interval) {
   for (;;) {
     if (news.take() || !backup) {
       backup = co_await admin_.get(fault::etcd_backups, cluster::managed_etcd_namespace, cluster::managed_etcd_backup);
-      if (!backup && backup.error().code == runtime::ErrorCode::not_found) backup = Json::object();  // its owner wants none any more
+      // The administrator no longer wants backups.
+      if (!backup && backup.error().code == runtime::ErrorCode::not_found) backup = Json::object();
     }
     if (backup) {
       has_backup_ |= !runtime::list_at(backup.value(), {"status", "backups"}).empty();
-      if (!answers_) store = co_await open_store();  // its pod may be elsewhere by now
+      if (!answers_) store = co_await open_store();  // the store's pod may have moved
       co_await look_at(backup.value(), store.get());
     }
     co_await runtime_.sleep_for(poll_interval);

@@ -12,11 +12,11 @@ class BackupWatch {
  public:
   BackupWatch(client::KubernetesClient& admin, const ClusterView& view, history::Recorder& recorder, Instant start)
       : runtime_(admin.runtime()), admin_(admin), view_(view), recorder_(recorder), start_(start), log_(runtime_, recorder, start) {}
-  /// Until stopped.
+  /// Runs until stopped.
   Task<void> run(Duration poll_interval);
-  /// By the operator's account, at any time so far.
+  /// Whether the operator has reported a backup at any time so far.
   bool has_backup() const { return has_backup_; }
-  /// One is wanted, and the store has shown no new one for longer than their interval.
+  /// Whether backups are scheduled, and the store has shown no new one for longer than their interval.
   bool is_overdue() const { return every_ > Duration::zero() && now() - newest_at_ > every_; }
 
  private:
@@ -31,9 +31,9 @@ class BackupWatch {
   history::Recorder& recorder_;
   Instant start_;
   bool has_backup_ = false;
-  std::set<std::string> whole_backups_;  ///< read once and found whole
+  std::set<std::string> whole_backups_;  ///< read once and found intact
   ChangeLog log_;
-  bool answers_ = false;  ///< the store did, at the last look
+  bool answers_ = false;  ///< the store answered the last poll
   Duration looked_at_{}, newest_at_{}, every_{};
 };
 

@@ -1,4 +1,4 @@
-// Pods of the workload stop serving, or serve only some, while their processes keep running.
+// Pods of the workload stop serving, or serve only some hosts, while their processes keep running.
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/fault/fault_type.hpp"
 #include "harness/scenario/workload_objects.hpp"
@@ -56,7 +56,7 @@ class BrokenPodsFault final : public fault::Fault {
     co_return runtime::success();
   }
 
-  /// Otherwise it ends with the container.
+  /// If it cannot be healed, the fault ends when the container terminates.
   bool can_heal() const override { return is_healed_ || runtime::bool_at(ailment_, {"survives_restart"}); }
   Task<Result<void>> heal() override {
     Result<void> healed = runtime::success();
@@ -91,7 +91,7 @@ class BrokenPodsFault final : public fault::Fault {
             {client::key_of(pod), {text_at(pod, {"status", "podIP"}), static_cast<std::uint16_t>(scenario::workload_port + above)}}};
   }
 
-  /// A pod that refuses connections still listens on the port of its ailments.
+  /// A pod that refuses connections still listens on the control port for its ailments.
   Task<Result<void>> tell(client::ObjectPointer pod, std::string method, std::string body) {
     const runtime::HttpRequest request{
         .method = std::move(method), .target = "/control/ailments/" + scene_.fault_id, .body = std::move(body)};
@@ -106,7 +106,7 @@ class BrokenPodsFault final : public fault::Fault {
     co_return runtime::success();
   }
 
-  /// Its container may be waiting for a restart. `not_found` if the pod is gone.
+  /// Retries, because the pod's container may be waiting for a restart. `not_found` if the pod is gone.
   Task<Result<void>> tell_until_heard(client::ObjectPointer pod, std::string method, std::string body) {
     runtime::Runtime& runtime = scene_.driver.runtime();
     const runtime::Instant due = runtime.now() + restart_within_;
@@ -122,7 +122,7 @@ class BrokenPodsFault final : public fault::Fault {
     }
   }
 
-  /// How a request failed; "" if none did. One that flaps may be up just now.
+  /// How a request failed; "" if none did. A flapping pod may be up just now.
   Task<std::string> await_failure(client::ObjectPointer pod) {
     runtime::Runtime& runtime = scene_.driver.runtime();
     const runtime::Instant due = runtime.now() + 5s + std::chrono::milliseconds(runtime::integer_at(ailment_, {"up_ms"}));

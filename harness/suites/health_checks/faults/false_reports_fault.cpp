@@ -15,9 +15,9 @@ using runtime::ErrorCode;
 using runtime::Result;
 using runtime::Task;
 
-/// It says that everything is down, and has no flaw but the one that is asked for.
+/// The report says that everything is down, and has only the requested flaw.
 Json falsified(Json report, const std::string& how) {
-  constexpr std::size_t findings_max = 100;  // it travels as an argument
+  constexpr std::size_t findings_max = 100;  // the report is passed as a command-line argument
   Json findings = Json::array();
   for (Json finding : runtime::list_at(report, {"findings"})) {
     finding["status"] = "DOWN";
@@ -55,7 +55,7 @@ class FalseReportsFault final : public fault::Fault {
   }
 
   bool can_heal() const override { return true; }
-  /// The agent's pod has been failing for want of its port. A new one need not wait for the kubelet's back-off.
+  /// The agent's pod has been failing because its port was taken. A new pod need not wait for the kubelet's back-off.
   Task<Result<void>> heal() override {
     Result<void> healed = runtime::success();
     for (const auto& [node, report] : reports_) {
@@ -112,7 +112,7 @@ class FalseReportsFault final : public fault::Fault {
     }
   }
 
-  /// Within a few seconds.
+  /// Waits up to 3 s for the false report to be served.
   Task<bool> serves_false_report(fault::TargetMachine target) {
     for (const runtime::Instant due = runtime_.now() + 3s; runtime_.now() < due;) {
       const auto report = co_await read_report(target);
@@ -132,7 +132,7 @@ class FalseReportsFault final : public fault::Fault {
     co_return Error(ErrorCode::timeout, "the health agent of " + target.name + " keeps its port");
   }
 
-  /// @param phase  "": until it is gone
+  /// @param phase  "" waits until the pod is gone
   Task<Result<void>> await_stand_in(std::string node, std::string phase) {
     for (const runtime::Instant due = runtime_.now() + 1min; runtime_.now() < due;) {
       const auto pod = co_await scene_.admin.get(client::types::pods, namespace_, stand_in_name(node));

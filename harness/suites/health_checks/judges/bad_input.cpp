@@ -6,7 +6,7 @@ namespace {
 
 constexpr Duration refusal_time = 10s;
 
-/// From the first such Event on. One that is repeated is only counted up.
+/// From the first such Event on, because a repeated Event only increments its count.
 Times refused_from(const Observed& run, const std::string& subject, std::string_view reason, const std::string& naming) {
   for (const KubernetesEvent* const event : run.all<KubernetesEvent>()) {
     if (event->subject == subject && event->reason == reason && event->message.find(naming) != std::string::npos) {

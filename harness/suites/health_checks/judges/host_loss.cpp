@@ -1,4 +1,4 @@
-// A silent host is reconnecting, then disconnected, and is removed only on request; none of it sooner than its time (H14).
+// A silent host becomes reconnecting, then disconnected, and is removed only on request. None of this happens too early (H14).
 #include "harness/suites/health_checks/story.hpp"
 
 namespace skidpad::suites::health_checks {
@@ -6,12 +6,12 @@ namespace {
 
 struct HostStep {
   std::string state, reason;
-  int pings;  ///< of silence
+  int pings;  ///< length of the silence, in pings
 };
 const HostStep host_steps[] = {{"reconnecting", "HostReconnecting", 6}, {"disconnected", "HostDisconnected", 42}};
 constexpr int pings_before_removal = 180;
 
-/// The last answer may have come one ping before the silence, and a ping that is under way at its end may take three.
+/// The last answer may have come one ping interval before the silence, and a ping that is in flight when the silence ends may take three.
 Times may_have_been_silent(const Story& story, const HostStory& host, Duration length) {
   const Duration ping = story.settings.ping;
   return (~host.up | host.hanging.prolonged(3 * ping + report_time))

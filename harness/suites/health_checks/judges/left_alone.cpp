@@ -44,7 +44,8 @@ bool has_audited_cause(const CheckStory& check, const std::string& name, Interva
   });
 }
 
-/// The API shows a kill late if one of its servers, or of etcd's, was missing. It cannot have come while the container still answered.
+/// The API shows a kill late if an API server or an etcd member was missing. The kill cannot have happened while the container still
+/// answered.
 Interval time_of_kill(const Observed& run, const MemberStory& member, Interval life) {
   std::map<std::string, Series<Level>> levels;
   for (const Level* const level : run.all<Level>()) levels[level->subject].changes.push_back(level);

@@ -4,7 +4,7 @@
 namespace skidpad::suites::health_checks {
 namespace {
 
-/// @param check  any that selects the member
+/// @param check  any check that selects the member
 void check_others(const CheckStory& check, const Replacement& replacement, Findings& found) {
   const MemberStory& member = *replacement.member;
   const Interval time = replacement.decided;
@@ -23,7 +23,7 @@ void check_others(const CheckStory& check, const Replacement& replacement, Findi
   }
 }
 
-/// The earlier one has the turn until its successor is up, or has used up its time.
+/// The earlier replacement blocks the later one until its new instance is up, or has used up its time to initialize.
 void check_turn(const CheckStory& check, const Replacement& earlier, const Replacement& later, Findings& found) {
   const MemberStory& first = *earlier.member;
   const Duration time = later.decided.end;

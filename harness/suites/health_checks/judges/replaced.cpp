@@ -48,7 +48,7 @@ Times while_node_is_ready(const Observed& run, const std::string& node) {
   return seen.where([](const history::ObjectSeen& it) { return it.ready == "True"; });
 }
 
-/// In place by its host's agent, or else as a new pod. A Ready Node may have lost only its agent.
+/// When the member can be replaced: in place by its host's agent, or else as a new pod. A Ready Node may have lost only its agent.
 Times replaceable(const Story& story, const CheckStory& check, const MemberStory& member) {
   Times found;
   for (const Duration time : member.seen.changes_of(&MemberSeen::node)) {

@@ -58,7 +58,7 @@ class ReporterRules {
   Findings& found_;
   Duration allowed_;
   std::map<std::string, Times> eligible_;
-  std::map<std::size_t, Times> available_;  ///< at least so many hosts are eligible
+  std::map<std::size_t, Times> available_;  ///< by count: when at least that many hosts are eligible
 };
 
 Findings judge_reporters(const Observed& run) {

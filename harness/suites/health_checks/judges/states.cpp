@@ -42,7 +42,8 @@ class StateRules {
     found_.within(member_.charge(rule, time.end), time, member_.title() + " " + what);
   }
 
-  /// By the same reporters, whose agents all answer. A new reporter counts from zero, and so does each for a new container.
+  /// When the member is watched by the same reporters, whose agents all answer. A new reporter counts from zero, and so does every reporter
+  /// for a new container.
   Times steadily_watched() const {
     Times watched = member_.status.where([](const MemberStatus& it) { return !it.reporters.empty() && it.recovery.empty(); });
     for (const auto& host : story_.hosts) {

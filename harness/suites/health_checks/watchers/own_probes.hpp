@@ -1,7 +1,7 @@
 /// @file own_probes.hpp
-/// The harness asks each member its check's question by itself, and each agent whether it is there.
-/// Limits: about 200 probes a second in all. What listens only on its host's loopback is out of reach, unless the API server forwards to
-/// it.
+/// The harness itself probes each member as its check specifies, and each agent for whether it answers.
+/// Limits: about 200 probes a second in all. A member that listens only on its host's loopback is out of reach, unless the API server
+/// forwards to it.
 #pragma once
 
 #include "harness/scenario/run_context.hpp"
@@ -22,7 +22,7 @@ class OwnProbes {
  public:
   explicit OwnProbes(scenario::RunContext& run) : run_(run) {}
 
-  /// From now on exactly these run, by subject.
+  /// From now on, runs exactly these probes, by subject.
   void keep(const std::map<std::string, ProbeOrder>& orders);
   /// As in ProbeAnswer.
   std::string result_of(const std::string& subject) const;
@@ -32,7 +32,7 @@ class OwnProbes {
     std::string subject;
     ProbeOrder order;
     std::string result{}, only{};
-    Duration sent{};  ///< of the last that has a result
+    Duration sent{};  ///< when the last probe with a result was sent
     bool is_wanted = true;
   };
 

@@ -19,7 +19,7 @@ class CheckSelection {
   bool has(const Json& object) const {
     return workload_.empty() ? selector_.matches(client::labels_of(object)) : has_template(object, owning_workload(object));
   }
-  /// A pod whose annotations ask another question belongs to another version of its workload.
+  /// A pod whose annotations specify a different probe belongs to another version of its workload.
   bool has_template(const Json& pod, const std::string& workload) const {
     if (workload_.empty()) return has(pod);
     const CheckAnnotations asked = workload == workload_ ? check_annotations(pod) : CheckAnnotations();

@@ -11,7 +11,7 @@ struct SurveyedStores {
   const client::Store &checks, &pods, &nodes, &deployments, &stateful_sets;
 };
 
-/// Each by its subject.
+/// Each map is keyed by subject.
 struct Survey {
   std::map<std::string, CheckSeen> checks;
   std::map<std::string, MemberSeen> members;

@@ -1,5 +1,5 @@
-/// The owner orders one more worker, which may never come up; or one that does not, and deletes it again.
-/// Promise: the cluster counts as whole only when it has a worker that is to stay, or one in its place.
+/// The administrator orders one more worker, which may never join. Or orders one that does not join, and deletes it again.
+/// Promise: if the worker is meant to stay, the cluster counts as healthy only when it has that worker or a replacement.
 /// Witness: the provider's answer about that machine.
 #include "harness/fault/fault_type.hpp"
 

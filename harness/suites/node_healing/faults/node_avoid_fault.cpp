@@ -1,5 +1,5 @@
-/// No fault, but its owner's wish: the scheduler is to put pods elsewhere if it can, by a taint with the effect PreferNoSchedule.
-/// Promise: only that taint comes and goes; what runs there stays.
+/// Not a fault, but an administrator's action: a taint with the effect PreferNoSchedule makes the scheduler avoid the node.
+/// Promise: only that taint is added and removed; pods on the node stay.
 /// Witness: etcd.
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/node_edit.hpp"

@@ -35,7 +35,7 @@ class NodeMarkFault final : public Fault {
     return missing_ + edit_.gone() == targets_.size() ? "its Node is gone, and the mark with it" : "";
   }
 
-  /// The API server said that it is written; whether it is, its store tells.
+  /// The API server has acknowledged the write; its store shows whether it really happened.
   Task<Sighting> witness() override {
     Sighting sighting;
     sighting.witness = store_name(scene_);
@@ -47,7 +47,7 @@ class NodeMarkFault final : public Fault {
       const bool read = stored && stored.value();
       const StoredMetadata node = read ? stored_metadata(stored.value()->value) : StoredMetadata();
       const bool holds = (mark_.annotation.empty() ? node.labels : node.annotations).contains(word);
-      // A healer may have been quicker than this look: a Node that is gone was marked.
+      // A healer may have been faster than this check: a Node that is gone counts as marked.
       const bool as_wished = stored && (!read || holds == !mark_.annotation.empty());
       sighting.confirmed = sighting.confirmed && as_wished;
       sighting.evidence +=
@@ -74,10 +74,10 @@ namespace {
 
 constexpr char no_healer[] = "the node healer does not run; expected controllers.node_healer, enabled";
 
-/// What its owner wants of a node.
+/// What the administrator requests for a node.
 struct Wish {
   NodeMark mark;
-  bool for_healer = true;  ///< else for a control plane that hosts itself
+  bool for_healer = true;  ///< if false, it is meant for a self-hosted control plane
 };
 const std::array marks{
     language::Word<Wish>{{{"skidpad.dev/skip-remediation", ""}}, "leave_alone", "no healer ever replaces it"},

@@ -1,4 +1,4 @@
-// No fault, but its owner's wish: a worker's label skidpad.dev/pool gets another value, or is taken off. Witness: etcd.
+// Not a fault, but an administrator's action: a worker's label skidpad.dev/pool is changed or removed. Witness: etcd.
 #include "harness/cluster/cluster_plan.hpp"
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/node_edit.hpp"
@@ -18,7 +18,7 @@ class NodePoolFault final : public Fault {
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) {
-      if (pool_.empty()) {  // the healer may yet have to hand the label on
+      if (pool_.empty()) {  // the healer may not have passed the label on yet
         CO_TRY(const Json node, co_await scene_.admin.get(client::types::nodes, "", target.name));
         if (!client::labels_of(node).contains(cluster::pool_label)) {
           co_return runtime::Error(runtime::ErrorCode::invalid, "node " + target.name + " is in no pool that it could leave");
@@ -35,7 +35,7 @@ class NodePoolFault final : public Fault {
   Task<Result<void>> take_back_part() override { return label_.take_back(); }
   std::string without_effect() const override { return label_.without_effect(); }
 
-  /// As it was written, since a controller may undo it at once.
+  /// Reads the Node as of the write, since a controller may undo the change at once.
   Task<Sighting> witness() override {
     Sighting sighting;
     sighting.witness = store_name(scene_);
@@ -54,7 +54,7 @@ class NodePoolFault final : public Fault {
  private:
   bool is_in_pool(std::string_view stored) const {
     constexpr std::string_view label = cluster::pool_label;
-    constexpr std::size_t bytes_between_max = 3;  // a label's name and its value, in JSON and in Protobuf
+    constexpr std::size_t bytes_between_max = 3;  // between a label's name and its value, in JSON and in Protobuf
     if (!stored_metadata(stored).labels.contains(cluster::pool_label)) return pool_.empty();
     return !pool_.empty() &&
            stored.substr(stored.find(label) + label.size(), bytes_between_max + pool_.size()).find(pool_) != std::string_view::npos;

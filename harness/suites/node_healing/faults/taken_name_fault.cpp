@@ -1,5 +1,5 @@
 /// Somebody else has machines under the names that a node healer will want.
-/// Promise: when the fault ends they are deleted again, and those that have gone by then are named.
+/// Promise: when the fault ends they are deleted again, and any that are already gone are reported.
 /// Witness: the provider's answers about these machines.
 #include <algorithm>
 

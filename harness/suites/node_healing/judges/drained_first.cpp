@@ -1,5 +1,5 @@
-// A worker that is Ready, and is replaced because its administrator wants that or because it came back too late, is drained before its
-// machine goes.
+// A Ready worker is drained before its machine is deleted, whether it is replaced on the administrator's request or because it came back
+// too late.
 #include "harness/check/metrics.hpp"
 #include "harness/check/tolerances.hpp"
 #include "harness/suites/node_healing/judges.hpp"
@@ -7,7 +7,7 @@
 namespace skidpad::suites::node_healing {
 namespace {
 
-/// The longest time in between in which the drain stood still: the node was paused, or no healer ran.
+/// The longest period within `time` in which the drain stood still: the node was paused, or no healer ran.
 Duration held_up(const Observed& run, const Periods& paused, Interval time) {
   std::vector<Interval> stops = paused.until(time.end);
   if (const auto healer = job_availability(run.metrics, "node-healer")) {
@@ -22,9 +22,9 @@ Duration held_up(const Observed& run, const Periods& paused, Interval time) {
 Findings judge_drained_first(const Observed& run) {
   Findings found;
   std::set<std::string> ready;
-  std::map<std::string, Duration> replaced_since;   ///< workers that were Ready then, or when they came back, and still are
+  std::map<std::string, Duration> replaced_since;  ///< workers that were Ready when their replacement began, or came back, and still are
   std::map<std::string, Duration> silent_replaced;  ///< workers that were silent when their replacement began
-  std::map<std::string, std::string> node_of;       ///< by pod of the workload that was not evicted
+  std::map<std::string, std::string> node_of;  ///< by pod of the workload that was not evicted
   std::map<std::string, Periods> paused;
   std::size_t judged = 0;
   for (const Seen& event : run.events) {
@@ -36,7 +36,7 @@ Findings judge_drained_first(const Observed& run) {
       replaced_since.erase(failure->subject), silent_replaced.erase(failure->subject);
     }
     if (const ObjectSeen* const pod = event.workload_pod()) {
-      // A kubelet reports the end of a pod before that goes. One that goes while it runs was deleted by force.
+      // A kubelet reports that a pod has terminated before the pod is deleted. A pod that is deleted while Running was deleted by force.
       const bool is_forced = pod->is_deleted() && pod->phase == "Running" && replaced_since.contains(pod->node);
       if (!is_forced && (pod->is_deleted() || pod->deleting)) node_of.erase(pod->subject);
       else node_of[pod->subject] = pod->node;

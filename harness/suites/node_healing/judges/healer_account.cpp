@@ -12,7 +12,7 @@ class Workers {
  public:
   explicit Workers(const Observed& run) : wanted_(static_cast<std::size_t>(run.topology("workers").value_or(0))) {}
 
-  /// False from when on the record no longer tells how many the healer must count.
+  /// Returns false once the record no longer shows how many workers the healer must count.
   bool follow(const Seen& event) {
     if (event.remediation("failed") != nullptr) return false;
     if (const auto* const move = event.as<history::TopologyWish>(); move != nullptr && move->seat.starts_with("worker-")) return false;
@@ -29,12 +29,12 @@ class Workers {
     else waiting_.try_emplace(node, event.time);
     if (worker->wish == "replace") unwanted_.insert(node);
     else if (worker->wish.empty()) unwanted_.erase(node);
-    // Of two wishes the record shows only this one.
+    // If a Node has two requests, the record shows only `leave_alone`.
     return places_.size() <= wanted_ && (worker->wish != "leave_alone" || !(worker->is_deleted() || unwanted_.contains(node)));
   }
-  /// One that is being replaced counts until it is gone, though its replacement may be Ready already.
+  /// A worker that is being replaced counts until it is gone, though its replacement may be Ready already.
   std::size_t unhealthy() const { return std::max(ill_.size(), wanted_ - std::min(wanted_, well_.size())); }
-  /// Since when one that may be replaced has been away.
+  /// Since when the longest-waiting replaceable worker has been unhealthy.
   std::optional<Duration> waiting_since() const {
     const auto first = std::ranges::min_element(waiting_, {}, [](const auto& one) { return one.second; });
     return first == waiting_.end() ? std::nullopt : std::optional(first->second);
@@ -51,10 +51,10 @@ Findings judge_fuse_told(const Observed& run) {
   const std::size_t allowed = unhealthy_workers_max(run);
   const Duration patience = run.timers.node_monitor_grace_period + run.look;
   Workers workers(run);
-  std::optional<Duration> blown, whole, told;  ///< since when; when it was last said
-  std::map<Duration, Duration> silences;       ///< from when it should have said so, until when it had not
+  std::optional<Duration> blown, whole, told;  ///< since when the fuse is blown; since when it is not; when it was last reported
+  std::map<Duration, Duration> silences;       ///< periods in which the healer should have reported the fuse, but had not
   Duration whole_last{}, until = run.end;
-  bool is_busy = false, was_held_back = false;  // what it has begun it ends first
+  bool is_busy = false, was_held_back = false;  // the healer first finishes a replacement that it has begun
   const auto pass = [&](Duration now) {
     if (!blown || whole || is_busy || !workers.waiting_since()) return;
     const Duration ripe = std::max(*blown, *workers.waiting_since() + run.timers.healer_unhealthy_after);
@@ -83,7 +83,7 @@ Findings judge_fuse_told(const Observed& run) {
       whole_last = event.time;
       whole = whole.value_or(event.time);
     } else {
-      // The healer may have missed a short moment in which all was well.
+      // The healer may have missed a short moment in which enough workers were healthy.
       if (!blown || (whole && event.time - *whole > run.look)) blown = event.time;
       whole.reset();
     }
@@ -98,20 +98,20 @@ Findings judge_fuse_told(const Observed& run) {
                        : found.nothing_to_judge("max_unhealthy never blocked the node healer for long");
 }
 
-/// Its counters beside the replacements that its Events told of.
+/// Compares the healer's counters with the replacements that its Events reported.
 void judge_counters(const Observed& run, Findings& found) {
   std::map<std::string, std::vector<Duration>> seen{{"started", {}}, {"finished", {}}, {"failed", {}}};
   for (const Remediation& one : remediations(run)) {
     seen["started"].push_back(one.started);
     if (one.ended) seen[one.finished ? "finished" : "failed"].push_back(*one.ended);
   }
-  std::map<std::string, std::size_t> told;  // more where it could not write an end down, and the replacement then ended otherwise
+  std::map<std::string, std::size_t> told;  // higher if the healer could not record an outcome, and the replacement then ended differently
   for (const RemediationStep* const step : run.all<RemediationStep>()) {
     told[step->state] += step->reason.starts_with("Given up") ? 0 : 1;
     if (step->state == "restricted") seen[step->state].push_back(step->time);
   }
   for (const auto& [what, times] : seen) {
-    // What happened just before the last scrape may not be in it.
+    // The last scrape may miss what happened just before it.
     const auto settled = std::ranges::count_if(times, [&](Duration time) { return time + run.look < run.metrics.back().time; });
     const double count = counter_increase(run.metrics, run.expected.remediation_metric, {{"result", what}}).value_or(0);
     if (count < double(settled) || count > double(told[what])) {

@@ -22,7 +22,7 @@ std::vector<Fault> ways_to_go(const Scenario& scenario) {
   }
   if (!may_lose_control_plane_node(scenario)) return ways;
   ways.push_back(optional_fault(types::power_off, "one_control_plane"));
-  // The operator exchanges members of etcd, and has to see that the others are well.
+  // The operator replaces etcd members, and must check that the others are healthy.
   if (scenario.controllers.have(cluster::Duty::upgrades_cluster) && scenario.topology.etcd > 1) {
     ways.insert(ways.end(), 3, optional_fault(types::kill_process, "one_etcd", "etcd"));
   }
@@ -40,7 +40,7 @@ std::vector<Fault> draw_absences(const Scenario& scenario, const std::vector<std
   fault.name = "absent_" + std::to_string(scenario.faults.size());
   const language::Target same = language::parse_target("same_as_" + *fault.name).value.value();
   std::vector<Fault> absences;
-  // One step of each stretch, so that the last ones have their turn, too.
+  // Picks one step from each part of the sequence, so that late steps are hit too.
   const std::size_t count = std::min(absences_max, steps.size());
   for (std::size_t stretch = 0; stretch < count; ++stretch) {
     const std::size_t begin = stretch * steps.size() / count, end = (stretch + 1) * steps.size() / count;

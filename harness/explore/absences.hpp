@@ -1,14 +1,15 @@
 /// @file absences.hpp
-/// One node, or its kubelet or member of etcd, goes away at step after step of a controller, and comes back: whoever checks only at the
-/// beginning takes the next step all the same. Promise: it is always the same one, so that no quorum is lost to these faults alone, and
-/// each time too briefly for a node healer to give it up.
+/// Takes one node, or its kubelet or etcd member, down at successive steps of a controller, and brings it back each time. A controller that
+/// checks health only at the beginning takes its next step regardless.
+/// Promise: the target is always the same, so these faults alone never cost a quorum. Each outage is too short for a node healer to give
+/// the node up.
 #pragma once
 
 #include "harness/explore/disturbances.hpp"
 
 namespace skidpad::explore {
 
-/// They follow the scenario's last fault. None without steps, or where the cluster can spare nobody.
+/// The faults follow the scenario's last fault. Empty if there are no steps, or if the cluster can spare no node.
 /// @param steps  see last_steps_of()
 std::vector<scenario::Fault> draw_absences(const scenario::Scenario& scenario, const std::vector<std::string>& steps,
                                            const TimerValue& timer_value, runtime::Random& random);

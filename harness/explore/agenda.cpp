@@ -5,12 +5,12 @@
 namespace skidpad::explore {
 namespace {
 
-constexpr Work past_work_max = 2'000'000;  ///< of the run as written: four scenarios in five
+constexpr Work past_work_max = 2'000'000;  ///< cost limit for the run as written; four in five scenarios meet it
 
 }  // namespace
 
 std::optional<Turn> Agenda::next() {
-  constexpr std::size_t sweeps_unheard_max = 32;  // so many can run at once; what they show counts that much later
+  constexpr std::size_t sweeps_unheard_max = 32;  // this many sweeps can run at once; their results are used that much later
   if (turns_.is_next_as_written()) {
     const Turn turn = turns_.next();
     if (turn.is_surveyed) lessons_.push_back({turn});
@@ -20,7 +20,7 @@ std::optional<Turn> Agenda::next() {
   if (guided_ == 0) turns_.prefer(guide_.by_novelty());
   had_past_last_ = guided_ > 0 && !had_past_last_ && !without_past_.empty();
   if (had_past_last_) return turns_.with_a_past(*without_past_.extract(without_past_.begin()).mapped());
-  const std::size_t beat = guided_++ % 4;  // variations, mishaps, blows, mishaps
+  const std::size_t beat = guided_++ % 4;  // variations, mishaps, faults at a step, mishaps
   if (beat == 0) return turns_.next();
   if (auto blows = beat == 2 ? blows_.next() : std::nullopt) {
     return Turn{.scenario = blows->first, .number = guided_, .blows = std::move(blows->second)};

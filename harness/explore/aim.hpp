@@ -12,20 +12,21 @@ struct Aim {
   bool is_after_faults = false;  ///< then the run has to end as it does without the mishap
 };
 
-/// Aims in one run, which is forked at each of them.
+/// The aims of one run, which is forked at each of them.
 struct Sweep {
-  std::vector<scenario::Mishap> before;  ///< which that run has itself
-  std::vector<std::string> end;          ///< of that run
+  std::vector<scenario::Mishap> before;  ///< the mishaps that this run already has
+  std::vector<std::string> end;          ///< the end state of this run
   std::vector<Aim> aims;
 };
 
-/// Without limits of time, and without what holds only while controllers are left in peace. It runs as the scenario does.
+/// The scenario with longer deadlines, and without expected times or the guarantees that hold only for undisturbed controllers. It runs as
+/// the original does.
 scenario::Scenario with_time_for_mishaps(scenario::Scenario scenario, const Sweep& sweep);
 
 /// @param stem  from with_time_for_mishaps()
 scenario::Scenario with_mishap(scenario::Scenario stem, const Sweep& sweep, const Aim& aim);
 
-/// Without what it expects of its very faults, so that some can be left out.
+/// The scenario without the expectations that depend on its exact faults, so that some faults can be left out.
 scenario::Scenario with_open_end(scenario::Scenario scenario);
 
 }  // namespace skidpad::explore

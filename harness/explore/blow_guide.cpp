@@ -9,7 +9,7 @@
 namespace skidpad::explore {
 namespace {
 
-/// What makes the same step another one: why it is taken, and what it is taken on.
+/// What distinguishes occurrences of the same step: why it is taken, and what it acts on.
 std::string setting_of(const scenario::Scenario& scenario, const TimedStep& step) {
   for (const Hints* const suite : hints()) {
     if (std::string setting = suite->setting_of(step, scenario); !setting.empty()) return setting;
@@ -24,7 +24,7 @@ std::string setting_of(const scenario::Scenario& scenario, const TimedStep& step
 double BlowGuide::Candidate::score() const { return worth / std::sqrt(1.0 + *of_kind) / ((1.0 + *in_setting) * (1.0 + *in_setting)); }
 
 void BlowGuide::learn(const scenario::Scenario& scenario, const Survey& survey) {
-  // Variations have no mishaps, and their faults come after the creation.
+  // Variations have no mishaps, and their faults come after the cluster is created.
   if (!scenario.mishaps.empty() || (!scenario.faults.empty() && scenario.faults.back().during)) return;
   scenario::Scenario struck = scenario;
   struck.faults.emplace_back();
@@ -35,7 +35,7 @@ void BlowGuide::learn(const scenario::Scenario& scenario, const Survey& survey) 
       if (!is_fair(struck, scenario)) continue;
       const double work = static_cast<double>(survey.work) * (1 + blow.seconds / std::max(survey.seconds, 60.0)),
                    by_chance = 1 + static_cast<double>(random_.below(300)) / 1000;
-      // Among many faults a blow mostly hits what is away already.
+      // In a scenario with many faults, one more mostly hits something that is already down.
       const double is_plain = 1 / (1 + 0.1 * static_cast<double>(scenario.faults.size()));
       candidates_.push_back({&scenario, std::move(blow.fault), &tries_[blow.kind], &tries_[blow.kind + setting],
                              blow.weight * by_chance * is_plain / std::cbrt(work)});
@@ -50,7 +50,7 @@ std::optional<std::pair<const scenario::Scenario*, std::vector<scenario::Fault>>
   const scenario::Scenario* const scenario = best->scenario;
   const auto begin = std::ranges::find(candidates_, scenario, &Candidate::scenario);
   const auto end = std::find_if(begin, candidates_.end(), [scenario](const Candidate& other) { return other.scenario != scenario; });
-  const double good_enough = 0.6 * best->score();  // beside it, since the cluster is made anyway
+  const double good_enough = 0.6 * best->score();  // a lower bar for further faults, since the cluster is created anyway
   std::vector<scenario::Fault> faults;
   for (; faults.size() < blows_max && best->score() >= good_enough; best = std::ranges::max_element(begin, end, {}, &Candidate::score)) {
     faults.push_back(best->fault);

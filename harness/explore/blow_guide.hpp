@@ -1,7 +1,7 @@
 /// @file blow_guide.hpp
-/// Which blows to try next: each kind once at each step of a controller, then in each setting in which that step is taken. Of the scenarios
-/// that come to a step, the cheap ones are taken. Promise: no blow is tried twice in one scenario; equal seeds and equal lessons give equal
-/// blows.
+/// Chooses the next faults to inject at a controller's step (Blow): each kind once at each step, then once in each setting in which that
+/// step occurs. Among the scenarios that reach a step, it prefers cheap ones.
+/// Promise: no such fault is tried twice in one scenario. Equal seeds and equal surveys give equal faults.
 #pragma once
 
 #include "harness/explore/blows.hpp"
@@ -13,23 +13,23 @@ class BlowGuide {
  public:
   explicit BlowGuide(std::uint64_t seed) : random_(runtime::Random(seed).split("blows")) {}
 
-  /// Of a run as written. @param scenario  outlives it
+  /// Learns from a run as written. @param scenario  must outlive this guide
   void learn(const scenario::Scenario& scenario, const Survey& survey);
-  /// For a run each. None when all have been tried.
+  /// Returns a scenario and faults to try on it, one per run. None when all have been tried.
   std::optional<std::pair<const scenario::Scenario*, std::vector<scenario::Fault>>> next();
 
  private:
   struct Candidate {
     const scenario::Scenario* scenario = nullptr;
     scenario::Fault fault;
-    std::uint32_t *of_kind = nullptr, *in_setting = nullptr;  ///< in tries_
-    /// For its cost, if nothing like it has been tried; 0 once it has been itself.
+    std::uint32_t *of_kind = nullptr, *in_setting = nullptr;  ///< counters in tries_
+    /// Its value relative to its cost, if nothing similar has been tried; 0 once it has been tried itself.
     double worth = 0;
     double score() const;
   };
 
   runtime::Random random_;
-  std::vector<Candidate> candidates_;  ///< those of a scenario together
+  std::vector<Candidate> candidates_;  ///< grouped by scenario
   std::map<std::string, std::uint32_t> tries_;
 };
 

@@ -1,5 +1,5 @@
 /// @file blows.hpp
-/// A blow is a second fault at a certain step of a repair or an upgrade: what the controller counts on just then goes away.
+/// A Blow is a second fault at a certain step of a repair or an upgrade. It takes away something that the controller relies on just then.
 #pragma once
 
 #include "harness/explore/moments.hpp"
@@ -8,20 +8,21 @@
 namespace skidpad::explore {
 
 struct Blow {
-  scenario::Fault fault;  ///< with its moment
-  std::string kind;       ///< equal for blows that do the same at the same step, in whichever scenario
-  double weight = 1;      ///< how much it is wanted
-  double seconds = 0;     ///< by which it makes a run longer, with stock timers
+  scenario::Fault fault;  ///< including its trigger
+  std::string kind;       ///< equal for the same fault at the same step, in any scenario
+  double weight = 1;      ///< relative priority
+  double seconds = 0;     ///< the time that it adds to a run, with stock timers
 };
 
-// In times that a node may be silent.
+// In multiples of node_monitor_grace_period.
 inline constexpr int hiccup_graces = 1, noticed_graces = 3, given_up_graces = 10;
 
 Blow blow_of(double weight, fault::Kind kind, const std::string& target, int graces = 0, std::string_view process = "");
-/// The first few nodes of a role, as targets: one of them is the node that a step is about, one has had its turn, and one has it before it.
+/// The first few nodes of a role, as targets. They cover the node that a step acts on, a node that is already done, and one that is still
+/// to come.
 std::vector<std::string> each_of(const std::string& role, std::uint32_t count);
 
-/// All that fit the scenario: at the step, and just before the next one if that is long in coming.
+/// All faults that fit the scenario: at the step, and just before the next step if that comes much later.
 std::vector<Blow> blows_at(const TimedStep& step, const scenario::Scenario& scenario);
 
 }  // namespace skidpad::explore

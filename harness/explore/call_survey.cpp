@@ -108,7 +108,7 @@ void CallSurvey::served(CallPlace place) {
 }
 
 void CallSurvey::keep(const CallPlace& place, std::string situation) {
-  // A run with a mishap is of interest only for lines that no other comes to.
+  // After a mishap, each site is kept only once: such a run matters only for sites that no other run reaches.
   if (!kept_.insert(place.process + place.site + (hit_ ? "" : situation)).second) return;
   places_.try_emplace({place.process + place.call, place.skip}, place).first->second.situations.push_back(std::move(situation));
 }

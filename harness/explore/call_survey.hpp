@@ -1,7 +1,8 @@
 /// @file call_survey.hpp
-/// Where in a run mishaps could happen. Of the thousands of calls that its controllers make, it keeps for each line of their code the first
-/// after something has happened, the last before, and one for each line that comes next. Promise: a mishap with a place's call and `skip`
-/// hits that very call in a run of the same scenario and seed.
+/// Finds the places in a run where mishaps could happen. Controllers make thousands of calls. For each source line that makes calls (a
+/// site), the survey keeps the first call after something has happened, the last call before that, and one call for each site that comes
+/// next.
+/// Promise: a mishap with a place's call and `skip` hits exactly that call in a run of the same scenario and seed.
 #pragma once
 
 #include <map>
@@ -15,7 +16,7 @@
 
 namespace skidpad::explore {
 
-/// Begins the situation of a call whose answer leads its controller to the site that follows these words.
+/// Prefix of a situation. The rest names the site that the call's response leads the controller to.
 inline constexpr std::string_view followed_by = "followed by ";
 
 struct CallPlace {
@@ -24,7 +25,7 @@ struct CallPlace {
   std::string site;  ///< see scenario::site_of()
   std::vector<std::string> situations;  ///< "after power_off", "before MemberAdded"
   bool is_write = false;
-  bool is_after_faults = false;  ///< none begins or ends later, so that a delay loses no race
+  bool is_after_faults = false;  ///< no fault begins or ends later, so a delay cannot lose a race with one
   Work work_before = 0;
 };
 
@@ -33,8 +34,8 @@ struct Survey {
   std::vector<TimedStep> steps;
   std::vector<std::string> end;  ///< see check::facts_of_end()
   Work work = 0;  ///< of the whole run
-  double seconds = 0;  ///< likewise
-  bool went_on = false;  ///< at the last mishap the controller made its next call at once, in spite of the error
+  double seconds = 0;  ///< duration of the whole run
+  bool went_on = false;  ///< at the last mishap, the controller made its next call at once despite the error
 };
 
 Json to_json(const Survey& survey);
@@ -45,13 +46,13 @@ class CallSurvey final : public history::EventListener {
   void recorded(const history::Event& event) override;
   /// How many calls like this one were noted.
   std::uint32_t count_of(const scenario::ControllerCall& call) const;
-  /// @return  to be told whether it was served: one that fails anyway is no place. May be null.
+  /// @return  a callback that takes whether the call was served, since a call that fails anyway is no place for a mishap. May be null.
   std::function<void(bool)> note(const scenario::ControllerCall& call, std::string site, bool is_hit, runtime::Instant now, Work work);
-  /// Places and `went_on`.
+  /// Fills in only `places` and `went_on`.
   Survey result() const;
 
  private:
-  /// What a controller has called since it last told of something, or a fault began or ended.
+  /// The calls that a controller has made since its last Event, or since a fault began or ended.
   struct Stretch {
     std::string began_with;
     std::map<std::string, CallPlace> last;  ///< by site
@@ -67,11 +68,11 @@ class CallSurvey final : public history::EventListener {
 
   std::map<std::string, std::uint32_t> counts_;
   std::map<std::string, Stretch> stretches_;  ///< by program
-  std::map<std::string, std::string> faults_;  ///< what they are, by id
-  std::set<std::string> kept_;  ///< sites in situations
+  std::map<std::string, std::string> faults_;  ///< fault kind by fault id
+  std::set<std::string> kept_;  ///< the combinations of site and situation already kept
   std::map<std::pair<std::string, std::uint32_t>, CallPlace> places_;
   std::string last_fault_ = "the start";
-  bool is_creating_ = false, has_faults_ = false;  ///< between the two a cluster has to be calm
+  bool is_creating_ = false, has_faults_ = false;  ///< between creation and the first fault, the cluster must stay fault-free
   std::optional<Hit> hit_;
   bool went_on_ = false;
 };

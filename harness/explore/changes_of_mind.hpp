@@ -1,5 +1,5 @@
 /// @file changes_of_mind.hpp
-/// An owner who wants something else while a controller is at work, and later takes that back.
+/// An administrator changes the desired state while a controller is at work, and later withdraws that request.
 #pragma once
 
 #include "harness/scenario/scenario.hpp"
@@ -19,7 +19,7 @@ const scenario::Fault* last_with(const scenario::Scenario& scenario, std::string
 /// All that can follow the last fault of a scenario.
 std::vector<ChangeOfMind> changes_of_mind(const scenario::Scenario& scenario);
 
-/// Whether what its owner wanted for a while is now his last word, so that the scenario would fail with any controller.
+/// Whether a request that was temporary in `scenario` is never withdrawn in `smaller`, which would then fail with any controller.
 bool drops_withdrawal(const scenario::Scenario& smaller, const scenario::Scenario& scenario);
 
 }  // namespace skidpad::explore

@@ -27,7 +27,7 @@ void add_stock_leader(std::vector<Disturbance>& kinds, const language::TargetWor
   kinds.push_back({.kind = types::disturb_calls, .target = word.text, .process = process});
 }
 
-/// It is why anybody looks.
+/// Adds many faults for a controller under test, because it is the subject of the exploration.
 void add_controller(std::vector<Disturbance>& kinds, const language::TargetWord& word, const std::string& process, bool clock_may_jump) {
   for (const fault::Kind kind : {types::kill_process, types::fail_pods}) {
     kinds.push_back({.kind = kind, .target = word.text, .process = process, .length = Length::of_its_own});
@@ -51,14 +51,14 @@ void add_controller(std::vector<Disturbance>& kinds, const language::TargetWord&
   }
 }
 
-/// Whoever leads there is gone without a word, and comes back with what he knew.
+/// A leader on that node disappears without notice, and comes back with stale knowledge.
 void add_silent_control_plane_node(std::vector<Disturbance>& kinds) {
   for (const fault::Kind word : {types::power_off, types::partition}) {
     kinds.push_back({.kind = word, .target = "one_control_plane", .length = Length::long_one});
   }
 }
 
-/// Where clients use the cluster's own etcd, it is on trial itself.
+/// If clients use the cluster's own etcd, then etcd itself is under test.
 void add_for_own_etcd(std::vector<Disturbance>& kinds, const Scenario& scenario) {
   if (!has_own_etcd_on_trial(scenario)) return;
   constexpr std::size_t weight = 8;
@@ -111,7 +111,7 @@ std::vector<Disturbance> kinds_for(const Scenario& scenario) {
   }
   add_for_own_etcd(kinds, scenario);
   for (const Hints* const suite : hints()) suite->add_disturbances(kinds, scenario);
-  // The API calls a frozen program Ready until its probes have failed, and a bootstrapper has only its word.
+  // The API reports a frozen program as Ready until its probes fail, and a bootstrapper has no other source of information.
   if (has_pivot(scenario)) {
     std::erase_if(kinds, [](const Disturbance& kind) { return kind.kind == types::stop_process && kind.process.starts_with("kube_"); });
   }
@@ -133,7 +133,7 @@ std::optional<language::SettingValue> draw(const language::KeyRule& rule, Random
   return std::nullopt;
 }
 
-/// Half of the keys that need not be there are otherwise than they mostly are.
+/// Sets about half of the optional keys to random values instead of their defaults.
 void change_some(std::span<const language::Key> keys, language::Settings& settings, Random& random) {
   for (const language::Key& key : keys) {
     const bool is_further_time = key.need == language::Need::optional && std::holds_alternative<language::SpanRule>(key.rule);
@@ -142,7 +142,7 @@ void change_some(std::span<const language::Key> keys, language::Settings& settin
   }
 }
 
-/// If all calls fail, only the first one of each look is ever made.
+/// Makes only some calls fail. If all failed, a reconcile would never get past its first call.
 void fail_now_and_then(Fault& fault, Random& random) {
   if (fault.settings.text("how") != "failing" && fault.settings.text("how") != "timed_out") return;
   fault.settings.set("chance", language::parse_ratio(std::to_string(5 << random.below(4)) + "%").value.value());
@@ -185,7 +185,7 @@ bool fill(std::span<const language::Key> keys, language::Settings& settings, Ran
 }
 
 bool may_lose_control_plane_node(const Scenario& scenario) {
-  // One that is switched on too soon keeps its address.
+  // A machine that is switched on too soon keeps its address.
   const auto moves_machines = [](const Fault& fault) { return fault.settings.text("addresses") == "changed"; };
   return scenario.topology.control_plane > 1 && !has_pivot(scenario) &&
          std::none_of(scenario.faults.begin(), scenario.faults.end(), moves_machines);
@@ -259,7 +259,7 @@ std::optional<Fault> draw_hindrance(const Scenario& scenario, const TimerValue& 
   change_some(fault.kind->keys, fault.settings, random);
   if (random.chance({1, 3})) fault.settings.set("how", std::string("failing"));
   fail_now_and_then(fault, random);
-  if (random.chance({3, 4})) fault.settings.set("spare_leases", true);  // or it mostly loses the lead before it comes to any step
+  if (random.chance({3, 4})) fault.settings.set("spare_leases", true);  // otherwise it usually loses leadership before any step
   if (random.chance({1, 3})) {
     fault = optional_fault(random.chance({1, 2}) ? types::stop_process : types::kill_process, "all_control_planes", chosen.process);
   } else {
@@ -279,14 +279,14 @@ Fault draw_disturbance(const Scenario& scenario, const TimerValue& timer_value, 
   // Machines keep their addresses: not every controller is made to follow them.
   if (chosen.kind != types::power_off) change_some(fault.kind->keys, fault.settings, random);
   fail_now_and_then(fault, random);
-  // There are few calls.
+  // The provider gets few calls, so the chance must be high.
   if (chosen.kind == types::machines_unreliable && random.chance({1, 2})) fault.settings.set("chance", runtime::Ratio{1, 2});
   if (fault.effects().has(history::Effect::worker_added)) fault.settings.set("joins", random.chance({1, 2}));
   if (!chosen.key.empty()) fault.settings.set(chosen.key, std::string(chosen.value));
   if (fault.settings.has("offset")) fault.settings.set("offset", rounded(long_tailed(random, 10s, 1h)));
   const Duration lease = timer_value(Timer::leader_lease_duration);
   const Duration longest = chosen.length == Length::brief ? 3 * lease : 24 * timer_value(Timer::node_monitor_grace_period);
-  // Many are short; but controllers lose patience only with long ones.
+  // Many faults are short, but only long ones make controllers time out.
   if (chosen.length != Length::of_its_own) {
     fault.duration = rounded(long_tailed(random, random.chance({1, 3}) ? longest / 4 : lease / 20, longest));
   }

@@ -1,7 +1,7 @@
 /// @file disturbances.hpp
-/// What else may break while a cluster repairs itself, and what its owner may come to want meanwhile.
-/// Promise: all of it fits the scenario's controllers, and ends by itself. None costs etcd a member's data, or a cluster its last API
-/// server.
+/// What else may break while a cluster repairs itself, and what its administrator may request meanwhile.
+/// Promise: every disturbance fits the scenario's controllers, and ends by itself. None destroys an etcd member's data, or takes down a
+/// cluster's last API server.
 #pragma once
 
 #include "harness/fault/fault_types.hpp"
@@ -14,14 +14,14 @@ namespace types = fault::types;
 using runtime::Duration;
 using TimerValue = std::function<Duration(language::Timer)>;
 
-/// How long it may last at the most.
+/// The maximum duration of a disturbance.
 enum class Length {
   of_its_own,  ///< the fault takes no time, or is over at once
-  brief,       ///< a few elections: what everybody needs is away
-  long_one     ///< 20 minutes with the timers of stock Kubernetes: a controller forgets nothing sooner than its patience ends
+  brief,       ///< a few leader elections, because everything depends on the target
+  long_one     ///< 20 minutes with stock timers, long enough for a controller's timeouts to expire
 };
 
-/// One that may be drawn.
+/// A kind of disturbance that may be drawn.
 struct Disturbance {
   fault::Kind kind;
   std::string_view target;
@@ -30,41 +30,41 @@ struct Disturbance {
   std::string_view key = "", value = "";  ///< a setting that is not drawn
 };
 
-/// Without a time to begin at. Controllers on trial are hit most often.
-/// @param swarm  equal ones draw from the same half of all kinds, so that some runs have much of few kinds
+/// Draws a fault without a start time. The controllers under test are hit most often.
+/// @param swarm  selects half of all kinds to draw from, so that some runs have many faults of few kinds
 scenario::Fault draw_disturbance(const scenario::Scenario& scenario, const TimerValue& timer_value, std::uint64_t swarm,
                                  runtime::Random& random);
 
-/// A controller on trial is frozen or kept down everywhere, its calls meet trouble, or the machine provider refuses changes, for about as
-/// long as a repair takes; none if no such controller runs.
+/// For about as long as a repair takes, a controller under test is frozen or kept down on all nodes, its calls are disturbed, or the
+/// machine provider refuses changes. None if no such controller runs.
 std::optional<scenario::Fault> draw_hindrance(const scenario::Scenario& scenario, const TimerValue& timer_value, runtime::Random& random);
 
-/// With the settings that need no value. Among other faults its target may be away, and then the run goes on without it.
+/// An optional fault with default settings. If other faults have removed its target, the run continues without it.
 scenario::Fault optional_fault(std::string_view kind, std::string_view target, std::string_view process = "");
 inline scenario::Fault optional_fault(fault::Kind kind, std::string_view target, std::string_view process = "") {
   return optional_fault(kind().word, target, process);
 }
 
-/// For a while, beside its own faults.
+/// Whether the scenario can lose a control-plane node for a while, in addition to its own faults.
 bool may_lose_control_plane_node(const scenario::Scenario& scenario);
 
-/// The provider has one trouble at a time: the end of a second would end the first, too.
+/// The provider supports one fault at a time: ending a second one would also end the first.
 bool has_provider_trouble(const scenario::Scenario& scenario);
-/// A controller asks the machine provider for something.
+/// Whether any controller calls the machine provider.
 bool uses_provider(const scenario::Scenario& scenario);
-/// Workers that fall silent for a while, in each way.
+/// Adds each way in which a worker can stop responding for a while.
 void add_silent_worker(std::vector<Disturbance>& all);
 
-/// Those on trial that elect a leader, as a fault's `process` names them.
+/// The controllers under test that elect a leader, as a fault's `process` names them.
 std::vector<std::string> controllers_of(const scenario::Scenario& scenario);
-/// After which the controller may give up, if its owner has set one.
+/// The time after which the controller may give up, if the administrator has set one.
 std::optional<language::TimeSpan> progress_deadline_of(const scenario::Scenario& scenario, const std::string& controller);
 
-/// A worker is lost, or its Node deleted and never registered again, and its owner may forbid to replace it: such a cluster is right never
-/// to recover.
+/// Whether a worker is lost, or its Node is deleted and never registered again, while the administrator may forbid replacing it. Such a
+/// cluster is right never to recover.
 bool strands_worker(const scenario::Scenario& scenario);
 
-/// A value for each key that has to be there; false where only the scenario's author can know one.
+/// Draws a value for each required key. False if only the scenario's author can know one.
 bool fill(std::span<const language::Key> keys, language::Settings& settings, runtime::Random& random);
 
 /// From `low` to `high`, each order of magnitude as likely as the next: most waits are short, and some are very long.

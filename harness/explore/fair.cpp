@@ -23,7 +23,7 @@ runtime::Duration sum_of_fixed_times(const Scenario& scenario) {
   return sum;
 }
 
-/// A cluster ends when the successors of its authorities expire too.
+/// A cluster cannot recover once the successors of its certificate authorities have expired too.
 bool may_outlast_authorities(const Scenario& variation, const Scenario& base) {
   return base.topology.authority_lifetime &&
          sum_of_fixed_times(variation) > std::max(sum_of_fixed_times(base), base.topology.authority_lifetime->fixed * 3 / 2);
@@ -43,7 +43,7 @@ bool is_fair(const scenario::Mishap& mishap, bool is_after_faults, const Scenari
         std::any_of(base.faults.begin(), base.faults.end(), [](const Fault& fault) { return fault.settings.has("offset"); });
     if (has_wrong_clock || !base.controllers.runs(mishap.process) || !bears_wrong_clock(base, mishap.process)) return false;
   }
-  // An operator that sees no progress for longer than its owner allows is right to turn back.
+  // An operator that sees no progress for longer than the administrator allows is right to roll back.
   const auto deadline = progress_deadline_of(base, mishap.process);
   if (deadline && spoils_calls(mishap.how) && mishap.duration) return false;
   // Its own pod does not serve meanwhile.

@@ -1,12 +1,12 @@
 /// @file fair.hpp
-/// Which variations of a scenario a sound cluster has to recover from. After the others its controllers are right to give up.
+/// Decides which variations of a scenario a correct cluster must recover from. After the others, its controllers are right to give up.
 #pragma once
 
 #include "harness/scenario/scenario.hpp"
 
 namespace skidpad::explore {
 
-/// @param base  what it varies: all that this asks for is taken to be fair
+/// @param base  the scenario that was varied; everything in it is assumed to be fair
 bool is_fair(const scenario::Scenario& variation, const scenario::Scenario& base);
 
 /// The same for one more mishap. @param is_after_faults  see CallPlace

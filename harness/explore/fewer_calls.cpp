@@ -19,7 +19,7 @@ std::size_t sum_of(const fault::CallCounts& counts) {
   return sum;
 }
 
-/// By place; only faults that pick calls, and that are made after a trial begins.
+/// Keyed by fault index. Includes only faults that select calls and are injected after a trial begins.
 std::map<std::size_t, fault::CallCounts> by_place(const Scenario& scenario, const CallsHit& hit) {
   std::map<std::size_t, fault::CallCounts> places;
   for (std::size_t index = 0; index < scenario.faults.size(); ++index) {
@@ -29,7 +29,8 @@ std::map<std::size_t, fault::CallCounts> by_place(const Scenario& scenario, cons
   return places;
 }
 
-/// Each fault keeps to the other kinds that it has hit. One that skips calls stays as it is: other ones would be skipped.
+/// Restricts each fault to the kinds of calls that it has hit, minus `kinds`. A fault with `skip` is left unchanged, because it would then
+/// skip different calls.
 Narrowed without_kinds(const Scenario& scenario, const CallsHit& hit, std::span<const std::string> kinds) {
   Narrowed narrowed{scenario, {}, "without " + runtime::joined(kinds, ", ")};
   for (auto [index, counts] : by_place(scenario, hit)) {
@@ -55,10 +56,10 @@ void add_fewer_kinds(const Scenario& scenario, const CallsHit& hit, std::vector<
       all.push_back(without_kinds(scenario, hit, std::span(kinds).subspan(begin, std::min(length, kinds.size() - begin))));
     }
   }
-  all.push_back(without_kinds(scenario, hit, {}));  // at least the file says which they are
+  all.push_back(without_kinds(scenario, hit, {}));  // removes no kind, but makes the scenario file list them
 }
 
-/// From the end first, which leaves the run as it was up to there.
+/// Shortens from the end first, which leaves the run unchanged up to that point.
 void add_shorter_stretches(const Scenario& scenario, const CallsHit& hit, std::vector<Narrowed>& all) {
   for (const auto& [index, counts] : by_place(scenario, hit)) {
     const language::Settings& now = scenario.faults[index].settings;

@@ -15,14 +15,15 @@ using scenario::Scenario;
 
 namespace {
 
-/// Faults wait for them. An operator tells of a step when its write was acknowledged; if that is done and not answered, nobody tells.
+/// Whether faults wait for this controller's Events. An operator reports a step once its write is acknowledged, so if the write takes
+/// effect but the response is lost, there is no Event.
 bool needs_its_events(const Scenario& scenario, const std::string& controller) {
   const auto waits = [&](const Fault& fault) { return fault.when.value_or("").starts_with(controller + ":"); };
   return controller != cluster::word_for(cluster::Duty::replaces_nodes) &&
          std::any_of(scenario.faults.begin(), scenario.faults.end(), waits);
 }
 
-/// Of the machine provider, and of whatever else controllers work on.
+/// Faults for calls to the machine provider, and to the other services that controllers work on.
 std::vector<Fault> trouble_with_helpers(const Scenario& scenario, std::optional<Ratio> of_provider, std::optional<Ratio> of_others) {
   std::vector<Fault> faults;
   if (uses_provider(scenario) && !has_provider_trouble(scenario)) {
@@ -32,14 +33,15 @@ std::vector<Fault> trouble_with_helpers(const Scenario& scenario, std::optional<
   return faults;
 }
 
-/// Either the API fails or the others do: an error that a controller passes over shows only if no second one makes it try again.
+/// Either API calls fail or the other calls do: an error that a controller ignores shows only if no second error makes it retry.
 std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
   std::vector<Fault> faults = trouble_with_helpers(scenario, std::nullopt, std::nullopt);
   if (!faults.empty() && random.chance({1, 3})) return faults;
   faults.clear();
   for (const std::string& controller : controllers_of(scenario)) {
     faults.push_back(trouble_with_calls(controller, draw_error(random), std::nullopt));
-    // What is read at every look has failed once long before it matters. But so many failures at each step would use up a short deadline.
+    // A read in every reconcile would use up its one failure long before it matters, so reads fail again. But that many failures at each
+    // step would exceed a short progress deadline.
     if (!progress_deadline_of(scenario, controller)) faults.back().settings.set("reads_again", true);
     else faults.push_back(trouble_with_calls(controller, "failing", Ratio{1, 25}));
   }
@@ -47,7 +49,7 @@ std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
   return faults;
 }
 
-/// A version operator that keeps ending is taken for a bad release, and from some there is no way back.
+/// A version operator that keeps crashing is taken for a bad release, and some releases cannot be rolled back.
 std::vector<std::string> who_may_keep_ending(const Scenario& scenario) {
   const bool has_flaw =
       std::any_of(scenario.releases.begin(), scenario.releases.end(), [](const auto& release) { return release.flaw.has_value(); });
@@ -145,7 +147,7 @@ std::vector<Fault> draw_day(Day day, const Scenario& scenario, Duration own_faul
   for (const Hints* const suite : faults.empty() ? std::span<const Hints* const>() : hints()) {
     suite->add_bystanders(faults, scenario, random);
   }
-  // A healer that fails at each step waits ever longer; an upgrade has more steps.
+  // A healer that fails at each step backs off ever longer; an upgrade has more steps.
   const int graces = scenario.controllers.have(cluster::Duty::upgrades_cluster) ? 120 : 80;
   const Duration limit = std::min<Duration>(own_faults_last + graces * timer_value(language::Timer::node_monitor_grace_period), 15min);
   for (Fault& fault : faults) {
@@ -153,7 +155,7 @@ std::vector<Fault> draw_day(Day day, const Scenario& scenario, Duration own_faul
     fault.duration = rounded(limit);
     fault.until_recovered = true;
   }
-  // They stay in the API all day, where a controller may count them, wait for them, or take them for pods that run.
+  // Failed pods stay in the API for the whole profile, where a controller may count them, wait for them, or take them for running pods.
   if (!faults.empty() && !scenario.workload.deployments.empty() && random.chance({1, 3})) {
     faults.push_back(optional_fault(types::fail_pods, "worker_with_workload", "workload"));
     faults.back().after = rounded(10ms);

@@ -1,6 +1,7 @@
 /// @file hard_days.hpp
-/// Trouble that lasts all through a repair, so that one run brings it to every step that the scenario asks of a controller.
-/// Promise: none of it keeps a sound controller from getting on for good, and all of it ends when the cluster has recovered, or at a limit.
+/// Fault profiles (Day): faults that last through a whole repair, so that one run disturbs every step that the scenario requires of a
+/// controller.
+/// Promise: no profile blocks a correct controller permanently. Each ends when the cluster has recovered, or at a time limit.
 #pragma once
 
 #include "harness/explore/disturbances.hpp"
@@ -8,32 +9,33 @@
 namespace skidpad::explore {
 
 enum class Day {
-  second_tries,  ///< each different call to the API fails once, or each to the machine provider and etcd
-  crashes,  ///< controllers are killed at each different write
-  lost_answers,  ///< each different write takes effect unanswered, and the leaders' clocks are wrong
-  bad,  ///< calls fail or lose their answers by chance, also the ones that went through before
-  handovers,  ///< leaders are frozen at each different write until they have lost the lead
-  absences,  ///< a node goes away at step after step: see absences.hpp
+  second_tries,  ///< each distinct call fails once: either API calls, or calls to the machine provider and etcd
+  crashes,  ///< controllers are killed at each distinct write
+  lost_answers,  ///< each distinct write takes effect but loses its response, and the leaders' clocks are wrong
+  bad,  ///< calls fail or lose their responses at random, including calls that succeeded before
+  handovers,  ///< leaders are frozen at each distinct write until they have lost leadership
+  absences,  ///< a node goes down at successive steps: see absences.hpp
   much_later,  ///< the same faults again, after hours or weeks: see old_age.hpp
-  with_a_past,  ///< likewise, and a worker has been away for a moment before the first
+  with_a_past,  ///< like much_later, and a worker is briefly down before the first fault
 };
 
-/// @param chance  none: each different call, once
+/// @param chance  none = hit each distinct call once
 scenario::Fault hitting(scenario::Fault fault, std::optional<runtime::Ratio> chance);
-/// On every node where the controller may come to lead.
+/// Disturbs the controller's calls on every node where it may become the leader.
 scenario::Fault trouble_with_calls(const std::string& controller, const char* how, std::optional<runtime::Ratio> chance);
 /// After a timeout a controller cannot know that nothing happened, and may take the step for done.
 const char* draw_error(runtime::Random& random);
 
-/// For people: fault profile "each call fails once".
+/// The human-readable name, such as: fault profile "each call fails once".
 std::string_view name_of(Day day);
 
-/// The cluster for these days. Kubelets wait ever longer with a controller that keeps ending: the day would be over after its first few
-/// steps.
+/// Adapts the cluster to these fault profiles by capping the restart back-off. Otherwise kubelets would wait ever longer to restart a
+/// crashing controller, and the profile would end after its first few steps.
 scenario::Scenario prepared_for(std::span<const Day> days, scenario::Scenario scenario);
 
-/// Each follows the one before at once. None where the scenario has nobody who could have such a day, and none for the last three.
-/// @param own_faults_last  so long; the limit lies beyond that, up to a quarter of an hour
+/// The faults of a profile, each directly after the previous one. Empty if the scenario has no controller that the profile applies to, and
+/// for the last three values of Day.
+/// @param own_faults_last  how long the scenario's own faults last; the time limit is longer than that, up to 15 minutes
 std::vector<scenario::Fault> draw_day(Day day, const scenario::Scenario& scenario, Duration own_faults_last, const TimerValue& timer_value,
                                       runtime::Random& random);
 

@@ -1,6 +1,6 @@
 /// @file hints.hpp
-/// What exploration has to know of a suite's controllers: what is worth doing to them, and after what they are right to give up.
-/// Promise: exploration knows controllers only by their hints. Each function is asked about every scenario, also one without those
+/// What exploration needs to know about a suite's controllers: which faults are worth trying, and after which they are right to give up.
+/// Promise: exploration knows controllers only through their hints. Each function is called for every scenario, even one without those
 /// controllers.
 #pragma once
 
@@ -18,8 +18,8 @@ using scenario::Scenario;
 
 /// Why a cluster cannot come back, whatever its controllers do.
 struct BeyondRepair {
-  std::string why;                                    ///< for people; "" if it could have
-  std::vector<const check::GuaranteeType*> also_lost{};  ///< beside the guarantees about the recovery
+  std::string why;                                    ///< human-readable; "" if it could have recovered
+  std::vector<const check::GuaranteeType*> also_lost{};  ///< guarantees that may fail besides those about the recovery
 };
 
 class Hints {
@@ -29,21 +29,21 @@ class Hints {
   // What is worth doing.
 
   virtual void add_disturbances(std::vector<Disturbance>& /*all*/, const Scenario& /*scenario*/) const {}
-  /// Faults that may stand in for one which keeps a controller down.
+  /// A fault that may be used instead of one that keeps a controller down.
   virtual std::optional<Fault> draw_hindrance(const Scenario& /*scenario*/, Random& /*random*/) const { return std::nullopt; }
-  /// Faults that make single calls to what its controllers work on fail, other than the API.
-  /// @param chance  none: each different call, once
+  /// Adds faults that fail single calls to the services, other than the API, that the suite's controllers work on.
+  /// @param chance  none = hit each distinct call once
   virtual void add_failing_helpers(std::vector<Fault>& /*all*/, const Scenario& /*scenario*/,
                                    std::optional<runtime::Ratio> /*chance*/) const {}
-  /// Beside what the day brings to every controller that has a leader.
+  /// Adds faults beyond those that the fault profile applies to every controller with a leader.
   virtual void add_to_day(Day /*day*/, std::vector<Fault>& /*all*/, const Scenario& /*scenario*/, Random& /*random*/) const {}
-  /// What other people have left where its controllers work.
+  /// Adds things that other people have left where the suite's controllers work.
   virtual void add_bystanders(std::vector<Fault>& /*all*/, const Scenario& /*scenario*/, Random& /*random*/) const {}
-  /// At a step of one of its controllers.
+  /// The faults to inject at a step of one of the suite's controllers.
   virtual std::vector<Blow> blows_at(const TimedStep& /*step*/, const Scenario& /*scenario*/) const { return {}; }
-  /// What makes the same step another one; "" if only the topology does.
+  /// What distinguishes occurrences of the same step; "" if only the topology does.
   virtual std::string setting_of(const TimedStep& /*step*/, const Scenario& /*scenario*/) const { return ""; }
-  /// A step that comes all the time.
+  /// Whether the step happens all the time.
   virtual bool is_routine(const TimedStep& /*step*/) const { return false; }
   virtual void add_changes_of_mind(std::vector<ChangeOfMind>& /*all*/, const Scenario& /*scenario*/) const {}
   virtual void add_cluster_changes(std::vector<ClusterChange>& /*all*/) const {}
@@ -57,7 +57,7 @@ class Hints {
   virtual BeyondRepair beyond_repair(const check::JudgedRun& /*run*/) const { return {}; }
 };
 
-/// Those of all suites. Defined in harness/suites/registry.cpp.
+/// The hints of all suites. Defined in harness/suites/registry.cpp.
 std::span<const Hints* const> hints();
 
 }  // namespace skidpad::explore

@@ -12,14 +12,14 @@ using scenario::MishapKind;
 namespace {
 
 constexpr std::size_t aims_max = 32, mishaps_max = 3;
-constexpr Work fork_work = 100'000;  ///< with the judging
+constexpr Work fork_work = 100'000;  ///< includes judging the run
 constexpr Work cheap_work = 2 * fork_work;
 
 struct Variant {
   MishapKind how;
   const char* duration;
-  double at_read, at_write;  ///< how much it is wanted
-  double delay_seconds;      ///< by which it makes a run longer, with stock timers
+  double at_read, at_write;  ///< relative priority
+  double delay_seconds;      ///< the time that it adds to a run, with stock timers
 };
 
 constexpr Variant variants[] = {
@@ -31,7 +31,7 @@ constexpr Variant variants[] = {
     {MishapKind::frozen, "2x leader_lease_duration", 0.2, 0.4, 30},
     {MishapKind::clock_jump, "3x healer_poll_interval", 0.2, 0.2, 20},
 };
-constexpr std::uint32_t single_error = 0;  ///< of these
+constexpr std::uint32_t single_error = 0;  ///< an index in `variants`
 
 scenario::Mishap mishap_at(const CallPlace& place, const Variant& variant) {
   return {place.process, place.call, place.skip, variant.how,
@@ -77,7 +77,7 @@ void MishapGuide::add(Origin origin) {
         const std::string& situation = place.situations[which];
         const bool is_for_branch = situation.starts_with(followed_by);
         if (is_for_branch && number != single_error) continue;
-        // To a controller that is hit itself one read is like another.
+        // If the mishap hits the controller itself rather than the call, all reads are equivalent.
         const std::string coarse =
             spoils_calls(variant.how) || place.is_write ? at_site : std::to_string(number) + place.process + situation;
         const double leads_to_step = situation.starts_with("before") ? 1.5 : 1,
@@ -92,12 +92,12 @@ void MishapGuide::add(Origin origin) {
 
 double MishapGuide::score_of(const Candidate& candidate) const {
   const bool may_be_passed_over = goes_on_[candidate.site] && spoils_calls(variants[candidate.variant].how);
-  // An error that is passed over takes the controller one way whatever the answer, and does harm where that would have been another. So
-  // each branch is worth a sweep.
+  // An ignored error sends the controller down one branch whatever the real response was. That does harm where the response would have led
+  // to another branch, so each branch is worth a sweep.
   if (candidate.is_for_branch) return may_be_passed_over ? 3 * candidate.worth / (1.0 + tries_[candidate.fine]) : 0;
   const double in_this_situation =
       (may_be_passed_over ? 0.6 : 0.25) * novelty_after(tries_[candidate.fine]) / std::sqrt(1.0 + tries_[candidate.coarse]);
-  // The first try at a site is worth a costly run. Situations are many, so there the cost counts in full.
+  // The first try at a site is worth an expensive run. There are many situations, so for later tries the cost counts in full.
   const double cheapness = std::min(1.0, std::sqrt(static_cast<double>(cheap_work) / static_cast<double>(candidate.work)));
   const std::uint32_t tries = tries_[candidate.coarse];
   return candidate.worth * (novelty_after(tries) + in_this_situation) * (tries == 0 ? 1 : cheapness);
@@ -118,7 +118,7 @@ MishapGuide::Choice MishapGuide::best_of(const Origin& origin) const {
       return taken.coarse == next.coarse || (taken.place == next.place && taken.variant == next.variant);
     };
     if (std::ranges::any_of(choice.candidates, is_alike)) continue;
-    if (ranked.back().first <= choice.score * 0.6) break;  // another run has better ones
+    if (ranked.back().first <= choice.score * 0.6) break;  // another run has better candidates
     choice.candidates.push_back(next);
     sum += ranked.back().first;
     forks += next.work;

@@ -13,7 +13,7 @@ using runtime::text_at;
 
 namespace {
 
-/// The same for every node, pod and number: "Node", "node-healer:RemediationStarted". "" for what is no news.
+/// Describes the event without node names, pod names or numbers: "Node", "node-healer:RemediationStarted". "" for an event of no interest.
 std::string what_happened(const Event& event) {
   if (event.kind == history::event_kind::kubernetes_event) {
     return text_at(event.fields, {"source"}) + ":" + text_at(event.fields, {"reason"});
@@ -36,7 +36,7 @@ std::vector<TimedStep> steps_after_faults(const history::RunRecord& record) {
       last_fault = event.time;
     }
     if (!last_fault || event.kind != history::event_kind::kubernetes_event) continue;
-    // The more exact ones stand last.
+    // The more specific triggers come last.
     const auto step = std::find_if(triggers.rbegin(), triggers.rend(), [&](const scenario::Trigger& trigger) {
       return !trigger.process.empty() && trigger.is_in(event, nullptr);
     });
@@ -49,7 +49,7 @@ std::vector<TimedStep> steps_after_faults(const history::RunRecord& record) {
 
 std::set<std::string> moments_of(const history::RunRecord& record) {
   std::set<std::string> moments;
-  std::map<std::string, std::string> lasting;  ///< faults that were not taken back, by id
+  std::map<std::string, std::string> lasting;  ///< faults that are still active, by id
   std::string trouble = "calm";
   const auto tell = [&] {
     std::set<std::string> kinds;
@@ -105,7 +105,7 @@ std::vector<TimedStep> timed_steps_of(const history::RunRecord& record) {
     return std::ranges::any_of(hints(), [&step](const Hints* suite) { return suite->is_routine(step); });
   });
   std::set<std::string> seen;
-  std::optional<TimedStep> news;  // the last one of an instant that had not come before
+  std::optional<TimedStep> news;  // the last new step among those of the same instant
   for (auto step = all.begin(); step != all.end(); ++step) {
     if (seen.insert(step->trigger).second) news = *step;
     const auto next = std::next(step);

@@ -1,6 +1,6 @@
 /// @file moments.hpp
-/// What a run got to see: each thing that the cluster told or did, together with the trouble it had at that time. Who looks for rare paths
-/// goes on from runs that saw something new.
+/// The moments of a run: each thing that the cluster reported or did, together with the faults that were active then. To find rare paths,
+/// exploration continues from runs that saw a new moment.
 #pragma once
 
 #include <map>
@@ -11,24 +11,24 @@
 
 namespace skidpad::explore {
 
-/// "node-healer:RemediationFailed during power_off, stop_process"; "" before the first fault is "calm".
+/// Such as "node-healer:RemediationFailed during power_off, stop_process". A moment with no active fault ends in "during calm".
 std::set<std::string> moments_of(const history::RunRecord& record);
 
-/// The words of scenario::triggers() that the run would have set off, once its faults had begun; with the number of faults that were made
-/// before.
+/// The names in scenario::triggers() that the run would have fired after its first fault, each with the number of faults injected before
+/// it.
 std::map<std::string, std::size_t> triggers_of(const history::RunRecord& record);
 
-/// Those of them that are a controller's steps, and came after the last fault and before the recovery was over: in their order, one for
-/// each Event, and none more than twice.
+/// The triggers that are a controller's steps and came between the last fault and the end of the recovery. They are in order, one for each
+/// Event, and none appears more than twice.
 std::vector<std::string> last_steps_of(const history::RunRecord& record);
 
 struct TimedStep {
   std::string trigger;
-  runtime::Duration after_faults{};  ///< since the last one began
+  runtime::Duration after_faults{};  ///< since the last fault began
   runtime::Duration lasts{};         ///< until the next step; zero for the last
 };
-/// The same steps, each only the first time. Without backups, which come all the time, and without those that are over before a fault could
-/// hit them.
+/// The same steps, but only the first occurrence of each. Leaves out backups, which happen all the time, and steps that are over before a
+/// fault could hit them.
 std::vector<TimedStep> timed_steps_of(const history::RunRecord& record);
 
 }  // namespace skidpad::explore

@@ -1,5 +1,5 @@
 /// @file old_age.hpp
-/// Hours or weeks between two troubles, skipped: what a controller forgets to forget, or forgets too soon, shows only then.
+/// Skips hours or weeks between two faults. Only then does it show that a controller keeps state too long, or drops it too soon.
 #pragma once
 
 #include "harness/explore/disturbances.hpp"
@@ -10,8 +10,8 @@ namespace skidpad::explore {
 /// little.
 std::optional<scenario::Fault> draw_skip(const scenario::Scenario& scenario, const TimerValue& timer_value, runtime::Random& random);
 
-/// A worker is without power until that is noticed, and back before it is given up: the first that the scenario names, or any. None where
-/// it has but one.
+/// Powers a worker off until that is noticed, and on again before the worker is given up. Takes the first worker that the scenario names,
+/// or any. None if the scenario has fewer than two workers.
 std::optional<scenario::Fault> hiccup_for(const scenario::Scenario& scenario, const TimerValue& timer_value);
 
 }  // namespace skidpad::explore

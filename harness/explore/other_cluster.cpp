@@ -14,7 +14,7 @@ using scenario::TrafficKind;
 
 namespace {
 
-/// Where the cluster's own etcd keeps its data and its members through all faults.
+/// Whether the cluster's own etcd keeps its data and its members through all faults.
 bool keeps_own_etcd(const Scenario& scenario) {
   const auto takes_data = [](const scenario::Fault& fault) {
     return fault.during || fault.effects().has(history::Effect::disk_lost) || fault.settings.text("addresses") == "changed";
@@ -70,14 +70,14 @@ std::string more_pods(Scenario& scenario, Random& random) {
   return "with " + std::to_string(deployment.replicas) + " pods of " + deployment.name;
 }
 
-/// Whoever drains a node, or moves a pod, meets pods that are ending.
+/// Makes a controller that drains a node, or moves a pod, deal with terminating pods.
 std::string slow_pods(Scenario& scenario, Random&) {
   if (scenario.workload.deployments.empty() || scenario.workload.deployments.front().slow_to_end) return "";
   scenario.workload.deployments.front().slow_to_end = true;
   return "with pods that are slow to terminate";
 }
 
-/// What is remembered of a worker's place shows when its replacement is hit, too.
+/// State that a controller keeps about a worker's slot shows only when the replacement is hit too.
 std::string always_the_same_worker(Scenario& scenario, Random&) {
   using Choice = language::Target::Choice;
   const auto draws_worker = [](const scenario::Fault& fault) {
@@ -112,7 +112,7 @@ std::string writes_to_etcd(Scenario& scenario, Random& random) {
   return "with clients that use etcd every " + language::to_text(every) + " and watch it";
 }
 
-/// What etcd does rarely comes often, and what it does at once it puts off.
+/// Makes etcd take snapshots often, and delay its backend commits.
 std::string other_etcd_settings(Scenario& scenario, Random& random) {
   if (!scenario.topology.etcd_arguments.empty()) return "";
   std::string told;
@@ -124,7 +124,7 @@ std::string other_etcd_settings(Scenario& scenario, Random& random) {
   return told.empty() ? "" : "with etcd" + told;
 }
 
-/// A fault of the creation comes at another of its steps, and lasts for another time.
+/// Shifts a fault during the cluster's creation to another time, and may change its duration.
 std::string other_creation(Scenario& scenario, Random& random) {
   if (!hits_creation(scenario)) return "";
   scenario::Fault& fault = scenario.faults.front();
@@ -136,9 +136,10 @@ std::string other_creation(Scenario& scenario, Random& random) {
   return told + ", for " + language::to_text(*fault.duration);
 }
 
-/// Workers that are away for a while say that they are not Ready, where they were silent.
+/// Workers that are down for a while report NotReady instead of falling silent.
 std::string runtimes_stop_instead(Scenario& scenario, Random&) {
-  if (!hits_workers_alone(scenario) || scenario.controllers.have(cluster::Duty::keeps_etcd)) return "";  // its members would run on
+  // The etcd operator's members would keep running.
+  if (!hits_workers_alone(scenario) || scenario.controllers.have(cluster::Duty::keeps_etcd)) return "";
   const std::vector<scenario::Fault> before = scenario.faults;
   for (scenario::Fault& fault : scenario.faults) {
     if (!fault.duration || fault.during || fault.from || !fault.effects().has(history::Effect::node_silent) ||

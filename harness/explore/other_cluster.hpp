@@ -1,7 +1,6 @@
 /// @file other_cluster.hpp
 /// The same faults on another cluster, drawn at random: more or fewer nodes, other settings of its controllers and its etcd, another load.
-/// Promise: what comes out is a sensible scenario, with the faults of the one that went in; only a worker that was to be drawn may be
-/// named.
+/// Promise: the result is a valid scenario with the same faults, except that a randomly chosen worker may become a specific one.
 #pragma once
 
 #include "harness/runtime/random.hpp"
@@ -10,24 +9,24 @@
 namespace skidpad::explore {
 
 struct ClusterChange {
-  /// Returns what it has done, for people; "" where it does not fit.
+  /// Returns a human-readable description of the change; "" if it does not fit the scenario.
   std::string (*change)(scenario::Scenario& scenario, runtime::Random& random);
   runtime::Ratio simulated, real;  ///< how often it is tried
 };
 
 struct OtherCluster {
   scenario::Scenario scenario;
-  std::vector<std::string> changes;  ///< for people: "with 7 workers"
+  std::vector<std::string> changes;  ///< human-readable: "with 7 workers"
 };
 
-/// @param is_simulated  otherwise etcd is the real one, and on trial itself
+/// @param is_simulated  if false, etcd is the real one, and is itself under test
 OtherCluster draw_other_cluster(scenario::Scenario scenario, bool is_simulated, runtime::Random& random);
 
-/// With one node for etcd and the control plane, where the scenario does without more: a run costs half as much, and whatever ends the API
-/// server is an outage.
+/// Uses a single node for etcd and the control plane, if the scenario needs no more. A run then costs half as much, and anything that stops
+/// the API server is an outage.
 OtherCluster small_cluster(scenario::Scenario scenario);
 
-/// Its first faults are made with its cluster, so that only another cluster can vary them.
+/// Whether the scenario's first faults are injected while its cluster is created. Only another cluster can vary such faults.
 bool hits_creation(const scenario::Scenario& scenario);
 
 }  // namespace skidpad::explore

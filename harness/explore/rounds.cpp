@@ -24,10 +24,10 @@ bool has_hard_day(const std::vector<Fault>& faults) {
 
 bool is_again_possible(const std::vector<Fault>& faults) {
   const auto has = [&](auto&& wanted) { return std::any_of(faults.begin(), faults.end(), wanted); };
-  // A worker that is replaced in vain again and again is given up, and should be.
+  // After repeated failed replacements a worker is given up, and should be.
   const bool wears_one_out = has([](const Fault& fault) { return fault.is(types::no_new_machines); }) &&
                              has([](const Fault& fault) { return !fault.duration && fault.target.choice == Target::Choice::indexed; });
-  // The second time it would be taken back at a given time, when it may be too late.
+  // In a repetition, the rollback would come at a fixed time, which may be too late.
   const bool takes_back = has([](const Fault& fault) { return fault.settings.text("version") == "first"; });
   const auto needs_backup = [](const Fault& fault) {
     return fault.effects().has(history::Effect::restore_asked) || fault.effects().has_any(history::data_lost);

@@ -1,5 +1,5 @@
 /// @file rounds.hpp
-/// A schedule of faults consists of rounds: each but the first begins with a fault that waits until the cluster has recovered.
+/// A schedule consists of rounds of faults. Each round but the first begins with a fault that waits until the cluster has recovered.
 #pragma once
 
 #include <vector>
@@ -8,14 +8,14 @@
 
 namespace skidpad::explore {
 
-/// The place of each one's first fault, beginning with 0.
+/// The index of each round's first fault, beginning with 0.
 std::vector<std::size_t> begins_of_rounds(const std::vector<scenario::Fault>& faults);
 inline std::size_t begin_of_last_round(const std::vector<scenario::Fault>& faults) { return begins_of_rounds(faults).back(); }
 inline std::vector<scenario::Fault> last_round(const std::vector<scenario::Fault>& faults) {
   return {faults.begin() + static_cast<std::ptrdiff_t>(begin_of_last_round(faults)), faults.end()};
 }
 
-/// Whether one of them lasts until the cluster has recovered.
+/// Whether any of the faults lasts until the cluster has recovered.
 bool has_hard_day(const std::vector<scenario::Fault>& faults);
 
 /// Whether these faults make sense a second time.

@@ -20,9 +20,9 @@ using scenario::Scenario;
 
 namespace {
 
-constexpr Duration small_enough = 1s;  ///< a wait is made no shorter
+constexpr Duration small_enough = 1s;  ///< waits are not shortened below this
 
-/// With this name a fault hits the same nodes wherever it stands.
+/// A name with which the fault hits the same nodes at any position in the schedule.
 std::string lasting_name(const Scenario& scenario, std::size_t index) {
   const Fault& fault = scenario.faults[index];
   return fault.name.value_or(std::string(fault.kind->word) + "_" + std::to_string(index + 1));
@@ -35,7 +35,7 @@ bool means_nodes_of(const Fault& fault, const std::string& name) {
   return means(fault.target) || (fault.from && means(*fault.from));
 }
 
-/// A fault that counted from one that has gone comes when it did before.
+/// Keeps the start time of a fault that was timed relative to a removed one.
 void take_place_of(const Fault& gone, Fault& next, const TimerValue& timer_value) {
   if (next.at || next.when || next.during || gone.during || !(gone.after || gone.at || gone.when)) return;
   const auto length_of = [&](const std::optional<TimeSpan>& span) {
@@ -49,12 +49,12 @@ void take_place_of(const Fault& gone, Fault& next, const TimerValue& timer_value
   (gone.after ? next.after : next.at) = wait;
 }
 
-/// Without the faults at these places, and those that meant their nodes. The others hit what they hit, and when they did.
+/// Removes the faults at these indexes, and those that refer to their nodes. The remaining faults keep their targets and times.
 std::optional<Scenario> without(const Scenario& scenario, const std::set<std::size_t>& places, const TimerValue& timer_value) {
   Scenario rest = scenario;
   rest.faults.clear();
   std::vector<std::string> gone_names;
-  std::optional<Fault> gone;  // the one before, if it has
+  std::optional<Fault> gone;  // the previous fault, if it was removed
   for (std::size_t index = 0; index < scenario.faults.size(); ++index) {
     Fault fault = scenario.faults[index];
     if (index >= *places.begin()) fault.name = lasting_name(scenario, index);
@@ -108,14 +108,15 @@ Scenario without_calms(Scenario scenario, const TimerValue& timer_value) {
   return scenario;
 }
 
-/// They have been made before a trial begins.
+/// The faults that are injected while the cluster is created, before a trial begins.
 std::vector<Fault> faults_of_creation(const Scenario& scenario) {
   std::vector<Fault> faults = scenario.faults;
   std::erase_if(faults, [](const Fault& fault) { return !fault.during; });
   return faults;
 }
 
-/// Losses of data that no approval of a recovery follows before the next: the etcd operator may be right to wait for ever.
+/// Counts the data losses that are not followed by an approval of the recovery before the next loss. The etcd operator may be right to wait
+/// forever after those.
 std::size_t unapproved_losses(const Scenario& scenario) {
   std::size_t count = 0;
   bool is_approved = false;
@@ -183,7 +184,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
       return;
     }
     if (faults_of_creation(*scenario) != faults_of_creation(smallest_)) return;
-    // Other faults have another end.
+    // Different faults lead to a different end state.
     if (!(smallest_.expect.end.empty() && smallest_.expect.objects.empty()) && scenario->faults != smallest_.faults) return;
     if (drops_withdrawal(*scenario, smallest_)) return;
     if (unapproved_losses(*scenario) > unapproved_losses(smallest_)) return;
@@ -198,7 +199,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
   if (const std::set<std::size_t> idle = idle_faults(smallest_, hit_); !idle.empty()) {
     add(without(smallest_, idle, timer_value_), "without idle ones");
   }
-  // One round is often enough, and the cheapest to try. Without long calms all further tries are cheaper.
+  // One round of faults is often enough, and the cheapest to try. Without long idle periods, all further tries are cheaper.
   if (std::vector<std::size_t> rounds = begins_of_rounds(smallest_.faults); rounds.size() > 1) {
     leave_out(0, rounds.back());
     leave_out(rounds[1], count);
@@ -206,7 +207,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     rounds.push_back(count);
     for (const auto& [begin, end] : stretches_of(rounds.size() - 1)) leave_out(rounds[begin], rounds[end]);
   }
-  // Trouble that comes in every round mostly matters in all of them, or in none.
+  // A fault that occurs in every round usually matters in all of them, or in none.
   for (const auto& [kind, places] : places_by_kind(smallest_)) {
     if (places.size() > 1) add(without(smallest_, places, timer_value_), "without any " + kind);
   }
@@ -222,7 +223,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     add(narrowed.idle.empty() ? std::move(narrowed.scenario) : without(narrowed.scenario, narrowed.idle, timer_value_),
         std::move(narrowed.step));
   }
-  // Times last: fewer faults say more than shorter waits.
+  // Times are reduced last: fewer faults are more informative than shorter waits.
   for (std::size_t index = count; index-- > 0;) {
     const std::string name = lasting_name(smallest_, index);
     for (const language::Key& key : smallest_.faults[index].kind->keys) {

@@ -1,6 +1,7 @@
 /// @file shrinker.hpp
-/// The smallest schedule of faults that still fails: one simplification after the other is tried, and kept if the run still fails as
-/// before. Promise: what it ends with has been seen to fail, and none of its simplifications failed when it was tried, as often as wanted.
+/// Finds the smallest schedule of faults that still fails. It tries one simplification after the other, and keeps each with which the run
+/// fails as before.
+/// Promise: the result has been seen to fail, and none of its simplifications failed in the requested number of tries.
 #pragma once
 
 #include <optional>
@@ -17,20 +18,19 @@ inline std::size_t size_of_schedule(const scenario::Scenario& scenario) { return
 class Shrinker {
  public:
   /// @param failing     a scenario that fails
-  /// @param tries_each  how often a simpler one is tried before it counts as one that does not fail: on real processes some fail only now
-  /// and then
-  /// @param hit         in the run that failed
+  /// @param tries_each  how often a simpler scenario is tried before it counts as passing; on real processes, some fail only now and then
+  /// @param hit         the calls that were hit in the run that failed
   Shrinker(scenario::Scenario failing, std::function<runtime::Duration(language::Timer)> timer_value, std::size_t tries_each = 1,
            CallsHit hit = {});
 
-  /// The next one to try; none when there is nothing left to make simpler.
+  /// The next scenario to try; none when there is nothing left to simplify.
   std::optional<scenario::Scenario> next();
-  /// What came of it.
+  /// Reports the result of the scenario that next() returned.
   void tried(bool still_fails, CallsHit hit = {});
   const scenario::Scenario& smallest() const { return smallest_; }
   /// Whether a schedule with fewer faults is still untried.
   bool may_leave_more_out() const;
-  /// By the smallest.
+  /// The number of calls that the smallest schedule hits.
   std::size_t calls_hit() const { return count_of(hit_); }
   std::size_t tries() const { return tries_; }
 
@@ -44,12 +44,12 @@ class Shrinker {
   std::function<runtime::Duration(language::Timer)> timer_value_;
   scenario::Scenario smallest_;
   CallsHit hit_;
-  std::set<std::string> vain_steps_;  ///< they are not tried again before all others were
-  bool has_shrunk_ = false;  ///< since the first of those
-  std::vector<Candidate> candidates_;  ///< of the smallest so far, the boldest last
+  std::set<std::string> vain_steps_;  ///< steps that lost the failure; retried only after all others
+  bool has_shrunk_ = false;  ///< since the first entry of vain_steps_
+  std::vector<Candidate> candidates_;  ///< simplifications of the smallest schedule, the biggest reduction last
   std::size_t tries_each_;
   std::size_t tries_ = 0;
-  std::size_t in_vain_ = 0;  ///< tries of the candidate
+  std::size_t in_vain_ = 0;  ///< tries of the current candidate that did not fail
 };
 
 }  // namespace skidpad::explore

@@ -17,8 +17,8 @@ struct Round {
   Work work = 0;
 };
 
-/// Hard days find most for what they cost, so they come before random variations. Little work at first, so that all have a turn
-/// soon; then more, since each begins with making a cluster.
+/// Fault profiles find the most for their cost, so they come before random variations. The budget is small at first, so that every scenario
+/// soon gets a round. It then grows, because each round must first create a cluster.
 const Round& round_number(std::size_t number) {
   static const Round rounds[] = {{{Day::second_tries, Day::crashes, Day::absences}, true, 3'000'000},
                                  {{Day::lost_answers, Day::bad, Day::much_later}, true, 3'000'000},
@@ -38,7 +38,7 @@ Turn turn_in_round(std::size_t rounds_before, const Scenario* scenario, std::siz
           .work = round.work};
 }
 
-/// What is on trial in a scenario: scenarios of equal ones show much the same.
+/// The components under test in a scenario. Scenarios with the same components find much the same.
 std::string on_trial(const Scenario& scenario) {
   std::string names = scenario.topology.hosting == scenario::Hosting::self_hosted ? "self_hosted " : "";
   for (const cluster::Addon* controller : cluster::addons()) {
@@ -59,7 +59,8 @@ Turn Turns::next() {
   if (waiting_.empty()) begin_round();
   Turn turn = waiting_.back();
   waiting_.pop_back();
-  // A costly scenario comes to one day in a turn, and shares most of its steps with others.
+  // An expensive scenario gets through only one fault profile per round, and shares most of its steps with other scenarios. So the first
+  // profile is chosen at random.
   if (!turn.days.empty()) {
     std::rotate(turn.days.begin(), turn.days.begin() + static_cast<std::ptrdiff_t>(random_.below(turn.days.size())), turn.days.end());
   }
@@ -75,7 +76,7 @@ void Turns::prefer(const std::vector<const Scenario*>& ranked) {
   turns_ = 0;
 }
 
-/// Each round reaches two thirds as far down the ranks as the one before it; a handful of scenarios simply take turns.
+/// Each pass reaches two thirds as far down the ranking as the previous one. A handful of scenarios simply alternate.
 Turn Turns::next_preferred() {
   const auto due = [this](const auto& entry) {
     return std::log(static_cast<double>(&entry - preferred_.data() + 10)) + std::log(1.5) * static_cast<double>(entry.second);
@@ -84,7 +85,7 @@ Turn Turns::next_preferred() {
   return turn_in_round(rounds++, scenario, turns_++);
 }
 
-/// Every scenario once, so that those with equal controllers are far from each other.
+/// Queues every scenario once, keeping scenarios with the same controllers far apart.
 void Turns::begin_round() {
   std::vector<const Scenario*> drawn;
   drawn.reserve(varied_.size());

@@ -1,17 +1,17 @@
 /// @file unfit_guarantees.hpp
-/// What a scenario can no longer expect once more happens in it than its author wrote.
+/// The guarantees that a scenario can no longer expect once it has more faults than its author wrote.
 #pragma once
 
 #include "harness/scenario/scenario.hpp"
 
 namespace skidpad::explore {
 
-/// It holds only while controllers are left in peace.
+/// Whether the guarantee holds only while controllers are undisturbed.
 bool needs_peace(std::string_view guarantee);
-/// It holds only for the very faults that a scenario has.
+/// Whether the guarantee holds only for the scenario's exact faults.
 bool is_about_the_end(std::string_view guarantee);
 
-/// Takes them out of what the scenario asks for, and leaves it something to expect.
+/// Removes the unfit guarantees from the scenario's expectations, but leaves it at least one guarantee.
 void expect_no(scenario::Scenario& scenario, bool (*is_unfit)(std::string_view guarantee));
 
 }  // namespace skidpad::explore

@@ -25,10 +25,11 @@ using runtime::Random;
 namespace {
 
 constexpr std::size_t faults_max = 32;
-constexpr int calm_graces_max = 75;       ///< in times that a node may be silent: an hour with the timers of stock Kubernetes
-constexpr int real_calm_graces_max = 30;  ///< likewise, where somebody waits for it
+constexpr int calm_graces_max = 75;       ///< in multiples of node_monitor_grace_period: an hour with stock timers
+constexpr int real_calm_graces_max = 30;  ///< the same, for runs in real time
 constexpr int tries_max = 20;
-constexpr Duration quick_deadline_enough = 10min;  ///< with quick timers: twice the longest wait of a controller that they do not shorten
+/// With short timers: twice the longest wait of a controller that those timers do not shorten.
+constexpr Duration quick_deadline_enough = 10min;
 /// After many outages of the API, whatever the timers: a minute each for controller-manager, scheduler and kubelet.
 constexpr Duration informers_rest_max = 3min;
 
@@ -43,7 +44,7 @@ std::string whole_seconds(Duration duration) {
                                           : std::chrono::duration_cast<std::chrono::seconds>(duration));
 }
 
-/// For runs in which what clients of etcd see proves nothing.
+/// For runs in which the observations of etcd's clients prove nothing.
 void judge_members_alone(Scenario& scenario) {
   expect_no(scenario, [](std::string_view name) { return name == "linearizable" || name == "no_acknowledged_write_lost"; });
   for (scenario::Traffic& traffic : scenario.workload.traffic) traffic.watchers = 0;
@@ -68,7 +69,7 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
     : timer_value_(std::move(timer_value)), is_simulated_(is_simulated), older_etcd_(std::move(older_etcd)) {
   if (is_simulated) mislead_controllers_alone(scenario);
   round_ = scenario.faults;
-  // What is left for a slow machine is wasted on the simulator, where a cluster that does not recover is watched to the end.
+  // The deadline's margin for a slow machine is wasted on the simulator, where a cluster that does not recover is watched to the end.
   TimeSpan deadline = scenario.deadline;
   if (is_simulated && timer_value_(language::Timer::node_monitor_grace_period) < 10s) {
     deadline.fixed = std::clamp(quick_deadline_enough, deadline.fixed / 12, deadline.fixed / 3);
@@ -77,24 +78,24 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
   if (find_contradiction(scenario, timer_value_)) scenario.deadline = deadline;  // its own faults need that long
   deadline_ = resolved(scenario.deadline);
   scenario.behaviours.clear();
-  scenario.mishaps.clear();  // they count the calls of one very run
-  // Clients of etcd turn to any worker when theirs is away, and might find the copy there.
+  scenario.mishaps.clear();  // they count the calls of one specific run
+  // Clients of etcd switch to any worker when theirs is down, and might reach the copy of etcd there.
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.has("into"); })) {
     judge_members_alone(scenario);
     scenario.workload.traffic.clear();
   }
-  // Nobody asks how long users missed something, so clients need not ask that often.
+  // Variations do not measure how long an outage lasts, so clients can send requests less often.
   const Duration ask_every = is_simulated ? timer_value_(language::Timer::node_monitor_grace_period) / 5 : Duration::zero();
   for (scenario::Probe& probe : scenario.probes) probe.interval = rounded(std::max(resolved(probe.interval), ask_every));
   for (scenario::Traffic& traffic : scenario.workload.traffic) traffic.every = rounded(std::max(resolved(traffic.every), ask_every));
   scenario.expect = {.guarantees = scenario.expect.guarantees, .commands = scenario.expect.commands};
   if (scenario.data) scenario.data->gap_max.reset();
-  // Who asks for what is judged anyway asks for something to judge, and a variation may have none.
+  // Listing a guarantee that is always judged demands evidence for it, and a variation may have none.
   expect_no(scenario, [](std::string_view name) { return is_judged_anyway(name) || needs_peace(name) || is_about_the_end(name); });
   scenario.stop_when = scenario::StopWhen{};
   scenario.deadline = rounded(deadline_ + 5 * timer_value_(language::Timer::node_monitor_grace_period));
-  // Deadlines add up with every change, and a cluster that is stuck would be watched for as long. A controller whose calls failed may rest
-  // for 45 of its looks.
+  // Each change extends the deadline, and a stuck cluster would be watched for all that time, so give up earlier. A controller whose calls
+  // failed may back off for 45 poll intervals.
   if (is_simulated) {
     scenario.give_up_after = rounded(resolved(scenario.deadline) + 45 * timer_value_(language::Timer::healer_poll_interval));
   }
@@ -137,7 +138,7 @@ Variation Varier::vary(const Variation& from, Random& random) const {
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
-    // A real cluster takes long to make: it is worth more than one disturbance.
+    // A real cluster takes long to create, so it is worth more than one disturbance.
     const bool storms = !is_simulated_ && from.changes.empty() && has_own_etcd_on_trial(from.scenario) && random.chance({7, 8});
     const Change change = storms ? &Varier::storm : changes[random.below(std::size(changes))];
     if (auto other = changed(std::move(variation), change, random)) return *other;
@@ -152,7 +153,7 @@ std::optional<Variation> Varier::on(Day day, Random& random, std::vector<std::st
   if (day == Day::absences) return changed(std::move(variation), &Varier::absences, random);
   if (day == Day::much_later) return changed(std::move(variation), &Varier::again_much_later, random);
   if (day == Day::with_a_past) return changed(std::move(variation), &Varier::with_a_past, random);
-  // What a wrong clock has written down shows when it is right again.
+  // Timestamps written with a wrong clock cause errors only once the clock is right again.
   if (day == Day::lost_answers) variation = changed(variation, &Varier::again_in_a_minute, random).value_or(variation);
   const std::vector<std::size_t> begins = begins_of_rounds(base_.scenario.faults);
   for (auto begin = begins.rbegin(); begin != begins.rend(); ++begin) {
@@ -203,7 +204,7 @@ std::vector<Variation> Varier::with_other_ends(Variation from, std::size_t count
     from = std::move(*longer);
   }
   const std::size_t shared = begin_of_last_round(from.scenario.faults);
-  // Other ends go off during the calm before the last round.
+  // The other endings branch off during the idle period before the last round of faults.
   if (resolved(from.scenario.faults[shared].at.value_or(TimeSpan())) == Duration::zero()) return {std::move(from)};
   std::vector<Variation> all;
   while (all.size() + 1 < count) {
@@ -218,7 +219,7 @@ std::vector<Variation> Varier::with_other_ends(Variation from, std::size_t count
   return all;
 }
 
-/// With other faults after the last recovery that it waits for, and no longer calm before them.
+/// A variation with other faults after the last recovery that `from` waits for. Its idle period before them is at most as long.
 std::optional<Variation> Varier::with_other_end(const Variation& from, Random& random) const {
   const std::size_t shared = begin_of_last_round(from.scenario.faults);
   if (shared == 0) return std::nullopt;
@@ -242,8 +243,7 @@ std::optional<Variation> Varier::with_other_end(const Variation& from, Random& r
   return stem;
 }
 
-/// All that happened since the cluster was whole for the last time, or only the scenario's own faults, when it has recovered and some time
-/// has passed.
+/// After the recovery and an idle period, repeats either all faults since the cluster was last healthy, or only the scenario's own faults.
 std::string Varier::again(Variation& variation, Random& random) const {
   return again_within((is_simulated_ ? calm_graces_max : real_calm_graces_max) * timer_value_(language::Timer::node_monitor_grace_period),
                       variation, random);
@@ -259,7 +259,7 @@ std::string Varier::again_much_later(Variation& variation, Random& random) const
   return "again after " + language::to_text(skip->settings.span("by").value()) + ", skipped";
 }
 
-/// What the hiccup leaves behind differs from node to node, which a repetition alone would not bring about.
+/// The brief outage leaves state that differs from node to node, which a repetition alone would not produce.
 std::string Varier::with_a_past(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const std::optional<Fault> hiccup = is_again_possible(round_) ? hiccup_for(scenario, timer_value_) : std::nullopt;
@@ -272,7 +272,7 @@ std::string Varier::with_a_past(Variation& variation, Random& random) const {
   return "after " + language::to_text(hiccup->target) + " was briefly down" + (again.empty() ? "" : "; " + again);
 }
 
-/// With quick timers every wait of a controller is over by then, and a date that a wrong clock wrote down has not come yet.
+/// With short timers, all of a controller's waits are over after a minute, but a timestamp from a wrong clock is still in the future.
 std::string Varier::again_in_a_minute(Variation& variation, Random& random) const { return again_after(1min, variation, random); }
 
 std::string Varier::again_within(Duration calm_max, Variation& variation, Random& random) const {
@@ -287,11 +287,11 @@ std::string Varier::again_after(Duration calm, Variation& variation, Random& ran
   return std::string(with_disturbances ? "all of it again" : "again") + " after " + whole_seconds(calm);
 }
 
-/// The same trouble so often that what a controller counts, or waits for ever longer, comes to its limit.
+/// Repeats the same faults until a controller's counters or back-offs reach their limits.
 std::string Varier::wear_out(Variation& variation, Random& random) const {
   if (!is_again_possible(round_) || !is_simulated_) return "";
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
-  // Something that lasts, and concerns whoever is on trial.
+  // Looks for a fault that lasts, and that affects the controllers under test.
   const auto wears = [&](const Fault& fault) {
     return fault.duration && resolved(*fault.duration) >= 2 * grace && !fault.process.value_or("").starts_with("kube");
   };
@@ -320,7 +320,7 @@ void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration ca
   for (std::size_t index = 0; index < round.size(); ++index) {
     Fault& fault = round[index];
     if (fault.name) *fault.name += suffix;
-    if (index > 0) fault.is_optional = true;  // what it hit the first time need not be there again
+    if (index > 0) fault.is_optional = true;  // its first target may no longer exist
     rename(fault.target);
     if (fault.from) rename(*fault.from);
     const Duration at = fault.at && !fault.when ? resolved(*fault.at) : last;
@@ -329,7 +329,7 @@ void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration ca
       fault.at = rounded(calm);
       fault.after.reset();
     } else if (fault.when && fault.when != scenario::recovered) {
-      fault.latest = rounded(moment_wait_max());  // what came once need not come again
+      fault.latest = rounded(moment_wait_max());  // a trigger that fired once may not fire again
       scenario.deadline = rounded(resolved(scenario.deadline) + moment_wait_max());
     } else if (fault.at && !fault.when) {
       fault.after = rounded(std::max<Duration>(at - last, 10ms));
@@ -344,12 +344,12 @@ void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration ca
       rounded(resolved(scenario.deadline) + (scenario.give_up_after ? resolved(*scenario.give_up_after) : deadline_) + calm);
 }
 
-/// Something else breaks, or its owner wants something, while the cluster repairs itself.
+/// Something else breaks, or the administrator requests something, while the cluster repairs itself.
 std::string Varier::disturb(Variation& variation, Random& random) const {
   return disturb_by(draw_disturbance(variation.scenario, timer_value_, variation.swarm, random), variation, random);
 }
 
-/// A controller is hindered from before the first fault on: each of its steps meets trouble, or it finds all that happened at once.
+/// Hinders a controller, beginning before the first fault: each of its steps meets errors, or it finds all changes at once.
 std::string Varier::hinder(Variation& variation, Random& random) const {
   std::optional<Fault> fault = draw_hindrance(variation.scenario, timer_value_, random);
   if (!fault) return "";
@@ -358,7 +358,7 @@ std::string Varier::hinder(Variation& variation, Random& random) const {
   return name_of(*fault) + " for the first " + whole_seconds(resolved(fault->duration.value()));
 }
 
-/// The last round has one, of any kind.
+/// Adds a random fault profile to the last round of faults.
 std::string Varier::hard_day(Variation& variation, Random& random) const {
   constexpr Day days[] = {Day::bad, Day::bad, Day::second_tries, Day::crashes, Day::lost_answers};
   Scenario& scenario = variation.scenario;
@@ -370,7 +370,7 @@ std::string Varier::hard_day(Variation& variation, Random& random) const {
              : "";
 }
 
-/// Before the first fault of a round, so that no moment that follows is missed. None lasts longer than the first.
+/// Inserts `faults` before the first fault of a round, so that no later trigger is missed. None of them may last longer than the first.
 bool Varier::insert_before(std::size_t first, std::vector<Fault> faults, Scenario& scenario) const {
   if (faults.empty() || scenario.faults.empty() || scenario.faults[first].during) return false;
   scenario.deadline = rounded(resolved(scenario.deadline) + 2 * resolved(faults.front().duration.value()) + deadline_);
@@ -388,7 +388,7 @@ bool Varier::insert_before(std::size_t first, std::vector<Fault> faults, Scenari
   return true;
 }
 
-/// Gives a fault its time: at a moment that the run came to, or some time after the fault before.
+/// Sets when a fault starts: at a trigger that the run reached, or some time after the previous fault.
 Varier::Occasion Varier::draw_occasion(Fault& fault, const Variation& variation, Duration wait_max, Random& random) const {
   const Duration wait = long_tailed(random, 100ms, wait_max);
   if (variation.moments.empty() || !random.chance({1, 2})) {
@@ -409,12 +409,12 @@ std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random
   Scenario& scenario = variation.scenario;
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
   auto [when, wait, made_before] = draw_occasion(fault, variation, 2 * grace, random);
-  // Behind the last fault of a round: what comes after it there counts from the fault before.
+  // Inserts after the last fault of a round, because faults within a round are timed from their predecessor.
   std::vector<std::size_t> places = begins_of_rounds(scenario.faults);
   places.front() = scenario.faults.size();
   if (made_before) places = {std::min(*made_before, scenario.faults.size())};
   std::string told = name_of(fault) + " on " + language::to_text(fault.target) + " " + when;
-  // A node that is hit may have to be replaced, too; and a write has to come first.
+  // Extends the deadline: a node that is hit may have to be replaced too, and a fault at a write must wait for that write.
   if (fault.settings.has("write")) wait += 4 * grace;
   if (!fault.process && !fault.is(types::packet_loss)) wait += deadline_;
   if (fault.duration) wait += resolved(*fault.duration);
@@ -437,7 +437,8 @@ std::string Varier::absences(Variation& variation, Random& random) const {
   return std::string(name_of(Day::absences)) + ": " + name_of(faults.front()) + " on " + language::to_text(faults.front().target);
 }
 
-/// One node is away several times, each time too briefly to be given up: whoever adds that up, or does not forget, loses patience.
+/// One node goes down several times, each time too briefly to be given up. A controller that adds up the outages, or does not reset its
+/// timer, gives the node up anyway.
 std::string Varier::come_and_go(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
@@ -463,7 +464,7 @@ std::string Varier::come_and_go(Variation& variation, Random& random) const {
   return target + " down " + std::to_string(times) + " times";
 }
 
-/// Of several workers that are away for a while, one never comes back: whoever rightly held still for them all has to notice.
+/// Of several workers that are down for a while, one never comes back. A controller that rightly waited for all of them must notice that.
 std::string Varier::leave_one_behind(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
@@ -505,13 +506,13 @@ std::string Varier::delete_lost_node(Variation& variation, Random& random) const
   return "its Node deleted " + whole_seconds(wait) + " later";
 }
 
-/// Its owner wants something else in the middle of an upgrade or a repair, perhaps for longer than any deadline.
+/// The administrator changes the desired state during an upgrade or a repair, perhaps for longer than any deadline.
 std::string Varier::change_mind(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   std::vector<ChangeOfMind> all = changes_of_mind(scenario);
   if (all.empty() || scenario.faults.empty()) return "";
   ChangeOfMind& change = all[random.below(all.size())];
-  // Its withdrawal would keep later faults waiting.
+  // Uses only triggers after the last fault, because the withdrawal would keep later faults waiting.
   std::erase_if(variation.moments, [&scenario](const auto& moment) { return moment.second < scenario.faults.size(); });
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
   const Occasion occasion = draw_occasion(change.wish, variation, 8 * grace, random);
@@ -522,7 +523,7 @@ std::string Varier::change_mind(Variation& variation, Random& random) const {
   return change.name + " " + occasion.text + ", for " + whole_seconds(length);
 }
 
-/// Many troubles of the cluster's own etcd, one upon the other.
+/// Many overlapping faults of the cluster's own etcd.
 std::string Varier::storm(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const std::vector<Fault> faults = draw_storm(scenario, older_etcd_, timer_value_, random);
@@ -537,7 +538,7 @@ std::string Varier::storm(Variation& variation, Random& random) const {
          (goes_back ? ", which is downgraded to " + older_etcd_ + " and upgraded again" : "");
 }
 
-/// One of the faults half as bad: what was gone is slow or frozen, and comes back.
+/// Makes one fault milder: what was gone is now slow or frozen, and comes back.
 std::string Varier::soften(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   struct Milder {
@@ -547,7 +548,7 @@ std::string Varier::soften(Variation& variation, Random& random) const {
       {types::destroy_machine, types::power_off}, {types::kill_process, types::stop_process}, {types::partition, types::packet_loss}};
   Fault& fault = scenario.faults[random.below(scenario.faults.size())];
   const auto deletes_node = [](const Fault& other) { return other.effects().has(history::Effect::node_deleted); };
-  // It registers again only if it is restarted.
+  // After its Node is deleted, a kubelet registers again only if it is restarted.
   if (fault.process == "kubelet" && std::any_of(scenario.faults.data(), &fault, deletes_node)) return "";
   const Duration duration = long_tailed(random, 1s, 4 * timer_value_(language::Timer::node_monitor_grace_period));
   for (const Milder& each : milder) {
@@ -562,14 +563,14 @@ std::string Varier::soften(Variation& variation, Random& random) const {
   return "";
 }
 
-/// What lasts for a time lasts much shorter, or longer.
+/// Makes a fault with a duration much shorter or longer.
 std::string Varier::stretch(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   Fault& fault = scenario.faults[random.below(scenario.faults.size())];
   if (!fault.duration || fault.during) return "";
   const Duration before = resolved(*fault.duration);
-  // A worker that was replaced in vain for too long is given up for good, and should be. So is one whose Node is deleted while it is to be
-  // left alone.
+  // A worker whose replacement fails for too long is given up permanently, and should be. So is a worker whose Node is deleted while it is
+  // marked to be left alone.
   const bool may_lose_worker =
       fault.is(types::no_new_machines) || (fault.effects().has(history::Effect::node_marked) && strands_worker(scenario));
   const Duration longest = may_lose_worker ? before : 4 * before;

@@ -1,8 +1,9 @@
 /// @file varier.hpp
-/// Variations of a scenario, drawn at random: the same trouble again, or again and again, after a calm, another one or another wish while a
-/// repair is under way, half of it, longer. Promise: a variation is a sensible scenario. For the simulator only its faults, deadline and
-/// expectations differ from those of base(), so that both begin with the same cluster. Equal seeds give equal variations. Not varied: what
-/// is lost together with a snapshot, and what happens while a cluster is made.
+/// Random variations of a scenario: the same faults again, once or many times, after an idle period; another fault or request during a
+/// repair; a milder fault; a longer one.
+/// Promise: a variation is a valid scenario. For the simulator, only its faults, deadline and expectations differ from those of base(), so
+/// both begin with the same cluster. Equal seeds give equal variations.
+/// Not varied: what is lost together with a snapshot, and what happens while a cluster is created.
 #pragma once
 
 #include <map>
@@ -23,39 +24,39 @@ using scenario::Scenario;
 
 struct Variation {
   Scenario scenario;
-  std::vector<std::string> changes;  ///< for people: "again after 12m"
-  /// Triggers that a run of it came to, with the number of faults before: a further fault may wait there.
+  std::vector<std::string> changes;  ///< human-readable: "again after 12m"
+  /// The triggers that a run of this variation reached, each with the number of faults before it. A further fault may wait for one.
   std::map<std::string, std::size_t> moments;
-  std::vector<std::string> last_steps;  ///< that controllers took in such a run, after its last fault
-  std::uint64_t swarm = 0;  ///< tells which kinds of disturbance it may have; drawn with its first change
+  std::vector<std::string> last_steps;  ///< the controllers' steps in that run, after its last fault
+  std::uint64_t swarm = 0;  ///< selects the kinds of disturbance that it may have; drawn with its first change
 };
 
 class Varier {
  public:
-  /// @param timer_value   of the timers that the runs are made with
-  /// @param is_simulated  then nobody waits for a slow machine
+  /// @param timer_value   resolves the timers that the runs use
+  /// @param is_simulated  if true, deadlines need no margin for a slow machine
   /// @param older_etcd    see draw_storm()
   Varier(Scenario scenario, std::function<Duration(language::Timer)> timer_value, bool is_simulated = true, std::string older_etcd = "");
 
-  /// The scenario without what it expects of its own faults alone, such as a number of replaced nodes.
+  /// The scenario without the expectations that hold only for its own faults, such as a number of replaced nodes.
   const Variation& base() const { return base_; }
-  /// With one more change; as it was where nothing fits.
+  /// Returns `from` with one more change, or unchanged if no change fits.
   Variation vary(const Variation& from, runtime::Random& random) const;
-  /// base() with such a day in each of its rounds; none where that does not fit.
-  /// @param last_steps  of a run of the scenario, for a day of absences
+  /// base() with this fault profile in each round of faults; none if it does not fit.
+  /// @param last_steps  from a run of the scenario; used for Day::absences
   std::optional<Variation> on(Day day, runtime::Random& random, std::vector<std::string> last_steps = {}) const;
-  /// base() with one more fault, which has its moment and its `latest`; none where that does not fit.
+  /// base() with one more fault, which must have its trigger and its `latest`; none if it does not fit.
   std::optional<Variation> with_blow(const Fault& fault) const;
-  /// Several that have the beginning in common, up to the last recovery that they wait for: a trial of all has to come there only once.
-  /// After it each is left alone for no less than the one before. `from` is the last; where it waits for no recovery its faults come again,
-  /// or, where they cannot, it is alone.
+  /// Returns variations that are identical up to the last recovery that they wait for, so that one trial can run the shared part only once.
+  /// They are sorted by their idle time after that recovery, and `from` comes last. If `from` waits for no recovery, its faults are
+  /// repeated. If they cannot be repeated, only `from` is returned.
   std::vector<Variation> with_other_ends(Variation from, std::size_t count, runtime::Random& random) const;
 
  private:
   struct Occasion {
     std::string text;
-    Duration wait{};  ///< at the most
-    std::optional<std::size_t> made_before;  ///< faults, if it is a moment
+    Duration wait{};  ///< the maximum
+    std::optional<std::size_t> made_before;  ///< for a trigger: the number of faults before it
   };
   using Change = std::string (Varier::*)(Variation& variation, runtime::Random& random) const;
   std::optional<Variation> changed(Variation variation, Change change, runtime::Random& random) const;
@@ -91,8 +92,8 @@ class Varier {
   bool is_simulated_;
   std::string older_etcd_;
   Variation base_;
-  Duration deadline_{};  ///< of the scenario as it was given
-  std::vector<Fault> round_;  ///< its faults
+  Duration deadline_{};  ///< the deadline of the scenario as it was given
+  std::vector<Fault> round_;  ///< that scenario's faults
 };
 
 }  // namespace skidpad::explore

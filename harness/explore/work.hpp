@@ -1,5 +1,5 @@
 /// @file work.hpp
-/// What a simulated run costs, alike on every machine: about a microsecond of a processor each.
+/// The cost of a simulated run, equal on every machine. One unit is about a microsecond of CPU time.
 #pragma once
 
 #include <cstdint>

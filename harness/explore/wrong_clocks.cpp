@@ -19,7 +19,7 @@ void mislead_controllers_alone(scenario::Scenario& scenario) {
     if (controllers.empty() || !fault.is(types::clock_jump) || !hits_control_plane) continue;
     fault.kind = scenario::fault_kind(types::process_clock_jump);
     fault.process = controllers.front();
-    // Wherever it leads; later faults may mean the nodes of a named one.
+    // Targets every node where the controller may lead. A named fault keeps its target, because later faults may refer to its nodes.
     if (!fault.name) fault.target = language::parse_target("all_control_planes").value.value();
   }
 }

@@ -5,10 +5,10 @@
 namespace skidpad::fault {
 namespace {
 
-/// As `tc` has them, in bits.
+/// The units of `tc`, in bits.
 constexpr std::pair<std::string_view, std::uint64_t> units[] = {{"kbit", 1'000}, {"mbit", 1'000'000}, {"gbit", 1'000'000'000}};
 
-/// 0 if it is no rate.
+/// 0 if the text is not a rate.
 std::uint64_t bytes_per_second(std::string_view text) {
   std::uint64_t number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);

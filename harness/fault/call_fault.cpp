@@ -1,8 +1,9 @@
 /// @file call_fault.cpp
-/// What may come between two calls of a controller to the API: an answer that is lost, late or a refusal.
-/// Promise: only the calls of one program on the targets are hit, and no answer is a lie: a client that keeps to the API's contract gets
-/// over each. Witness: a call that the harness makes as that program. Limits: it takes skidpad's proxy, or its own kube-apiserver, which
-/// knows a program by its User-Agent.
+/// Disturbs a controller's API calls: a response is lost or late, or the call is refused.
+/// Promise: only the calls of one program on the targets are hit, and no response is false: a client that follows the API's contract can
+/// recover from each.
+/// Witness: a call that the harness makes as that program.
+/// Limits: it needs skidpad's proxy, or skidpad's own kube-apiserver, which identifies a program by its User-Agent.
 #include "harness/fault/chosen_calls.hpp"
 #include "harness/fault/each_once.hpp"
 #include "harness/fault/troubled_servers.hpp"
@@ -14,9 +15,10 @@ namespace {
 using client::KubernetesClient;
 using namespace std::chrono_literals;
 
-// What a caller sees of each trouble; "" for nothing.
+// Each function describes what a caller sees of one kind of fault; "" if it sees nothing.
 
-/// @param other  who asks for the newest; null: the caller itself, from the cache, which only skidpad's own server keeps current
+/// @param other  the client that reads the newest revision. If null, the caller reads it from the cache, which only skidpad's own server
+/// keeps current.
 Task<std::string> see_old_list(KubernetesClient& caller, KubernetesClient* other) {
   KubernetesClient& untroubled = other != nullptr ? *other : caller;
   constexpr int looks_max = 20;

@@ -1,5 +1,5 @@
 /// @file chosen_calls.hpp
-/// The keys by which a fault that hits calls to the API is narrowed to some of them: to those of some kinds, and to a stretch of those.
+/// The keys that narrow a fault on API calls to some kinds of calls, and to a range of those calls.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"
@@ -8,7 +8,7 @@ namespace skidpad::fault {
 
 inline constexpr std::string_view calls_key = "calls", skip_key = "skip", times_key = "times";
 
-/// The keys of a fault, and then these.
+/// Returns `keys` followed by the keys that choose calls.
 std::vector<Key> with_keys_to_choose_calls(std::vector<Key> keys);
 /// The first of these keys that is given; "" for none.
 std::string_view first_choice_of_calls(const language::Settings& settings);

@@ -15,7 +15,8 @@ using runtime::Error;
 using runtime::ErrorCode;
 using namespace std::chrono_literals;
 
-// It keeps the kubeconfig, whose file is removed when skidpad ends. A line of input says that the undo has run.
+// The script keeps a copy of the kubeconfig, whose file is removed when skidpad ends. A line of input tells it that the undo has already
+// run.
 constexpr const char* undo_guard_script = R"SH(
 trap '' HUP INT TERM
 config=$(cat "$KUBECONFIG")
@@ -120,7 +121,7 @@ class CommandFault final : public Fault {
   }
 
  private:
-  /// In the container that runs now, also if the pod was replaced by one of its name.
+  /// Opens a shell in the current container, even if the pod was replaced by one of the same name.
   Task<Result<std::unique_ptr<driver::ContainerShell>>> open_shell(const CommandTarget& target) {
     const auto asking = [&] {
       return scene_.admin.get(client::types::pods, client::namespace_of(*target.pod), client::name_of(*target.pod));
@@ -180,7 +181,7 @@ class CommandFault final : public Fault {
     co_return failure_of(ended);
   }
 
-  /// An error if it hangs, cannot be started or is killed: that does not show that the fault is absent.
+  /// Returns an error if the witness command hangs, cannot be started or is killed, because that does not show that the fault is absent.
   Task<Result<bool>> does_witness_hold(const CommandTarget& target) {
     CO_TRY(const driver::CommandEnd ended, co_await run_to_end(witness_, target));
     if (ended.has_not_run_through()) co_return failure_of(ended);

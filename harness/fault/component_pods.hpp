@@ -8,16 +8,16 @@ namespace skidpad::fault {
 
 struct Component {
   std::string namespace_name = "kube-system";
-  /// As the pods' label says: "kube-apiserver", "node-healer"; "" for all pods of the namespace but the one that probes come from.
+  /// As in the pods' label: "kube-apiserver", "node-healer". "" = all pods of the namespace except the client pod that sends probes.
   std::string program;
-  std::vector<client::ObjectPointer> selected{};  ///< if there are any, these in place of the above
+  std::vector<client::ObjectPointer> selected{};  ///< if not empty, these pods are used instead of the fields above
 };
 
 struct ComponentPod {
   std::string name, uid, etcd_key, namespace_name;
 };
 
-/// Those on the targets that the API owns, so no static ones, and that have not begun to end. not_found if there is none.
+/// The component's pods on the targets, except static and terminating pods. not_found if there are none.
 Task<Result<std::vector<ComponentPod>>> pods_of(Scene scene, Component component, std::vector<TargetMachine> targets);
 
 }  // namespace skidpad::fault

@@ -1,6 +1,6 @@
-/// The disk with a node's manifests, checkpoints and certificates is full. etcd's data is on another.
-/// Promise: files can still be read and removed. It ends with the machine's power.
-/// Witness: a file that is written there.
+/// Fills the disk that holds a node's manifests, checkpoints and certificates. etcd's data is on another disk.
+/// Promise: files can still be read and removed. The fault ends if the machine loses power.
+/// Witness: an attempt to write a file there.
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/shared_states.hpp"
 

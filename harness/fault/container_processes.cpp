@@ -62,7 +62,7 @@ Task<Result<std::vector<MachineProcess>>> container_processes(Scene scene, clien
     });
     co_return all;
   }
-  // A static pod's own UID is not its mirror's.
+  // A static pod's UID differs from that of its mirror pod.
   const std::string uid = text_at(*pod, {"metadata", "annotations", "kubernetes.io/config.mirror"}, client::uid_of(*pod));
   const auto text = co_await scene.driver.machines().read_file(node, "/var/lib/kubelet/pods/" + uid + "/state.json");
   if (!text && text.error().code == runtime::ErrorCode::not_found) co_return std::vector<MachineProcess>();

@@ -12,7 +12,7 @@ namespace skidpad::fault {
 Task<Result<std::vector<client::machines::MachineProcess>>> container_processes(Scene scene, client::ObjectPointer pod,
                                                                                 std::vector<std::string> containers);
 
-/// Those whose parents are not among them: one for each container.
+/// The processes whose parents are not in the list: one for each container.
 std::vector<client::machines::MachineProcess> first_processes(const std::vector<client::machines::MachineProcess>& processes);
 
 }  // namespace skidpad::fault

@@ -1,6 +1,6 @@
 /// @file each_once.hpp
-/// The key of faults that hit calls, by which they leave nothing to chance: a single run then takes a controller through every error path
-/// of its work.
+/// The key that makes a fault hit each distinct call once instead of at random. A single run then takes a controller through every error
+/// path of its work.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"

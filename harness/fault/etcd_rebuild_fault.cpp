@@ -20,8 +20,8 @@ constexpr Duration end_time_max = 60s;
 constexpr Duration start_time_max = 90s;
 constexpr char apiserver_manifest_path[] = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 
-/// As etcd and Kubernetes tell their owners to do it: API servers rest, a snapshot is taken, no member runs, each is restored, all start.
-/// Members are ended until the leader is left alone, which holds every write that was ever acknowledged and can acknowledge no further one.
+/// Follows the procedure that etcd and Kubernetes document: stop the API servers, take a snapshot, stop all members, restore each, start
+/// everything. The followers are stopped before the snapshot, so the leader holds every acknowledged write and cannot acknowledge any more.
 class EtcdRebuildFault final : public LastingFault {
  public:
   EtcdRebuildFault(Order order, std::string release)
@@ -51,7 +51,7 @@ class EtcdRebuildFault final : public LastingFault {
     co_return co_await put_back(apiserver_manifest_path, apiservers_);
   }
 
-  /// Once a member may have replaced its data there is no way back: the others follow it.
+  /// Once any member may have replaced its data, there is no way back, so the others are restored too.
   Task<Result<void>> take_back_part() override {
     auto members = snapshot_.empty() ? put_back(cluster::etcd_manifest_path, members_) : restore_members();
     const auto started = co_await members;
@@ -142,8 +142,8 @@ class EtcdRebuildFault final : public LastingFault {
   std::vector<TargetMachine> targets_;
   std::string restore_tool_, restore_image_;
   Manifests apiservers_, members_;
-  std::string snapshot_;  ///< once all members have ended
-  std::uint64_t cluster_id_ = 0;  ///< of the etcd that was there before
+  std::string snapshot_;  ///< set once all members have stopped
+  std::uint64_t cluster_id_ = 0;  ///< the ID of the previous etcd cluster
 };
 
 }  // namespace

@@ -34,7 +34,7 @@ class EtcdReleaseFault final : public LastingFault {
     co_return runtime::success();
   }
 
-  /// The manifest is what was changed; the members themselves say what they are.
+  /// The fault changed the manifests, so the witness asks the members themselves for their release.
   Task<Sighting> witness() override { co_return co_await witness_etcd_release(scene_, release_, targets_); }
 
  private:

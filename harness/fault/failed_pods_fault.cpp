@@ -1,6 +1,7 @@
-/// Pods end for good and stay in the API in phase Failed, as after an eviction by their kubelet or an orderly shutdown of their node.
-/// Promise: it is their kubelet that ends them, real or not: each pod gets an activeDeadlineSeconds that has passed.
-/// Witness: etcd, where the kubelet's reason is stored with the pod, unless its owner has deleted it already.
+/// Pods terminate permanently and stay in the API in phase Failed, as after an eviction by their kubelet or a graceful shutdown of their
+/// node.
+/// Promise: their own kubelet, real or not, terminates them: each pod gets an activeDeadlineSeconds that has passed.
+/// Witness: etcd, where the kubelet's reason is stored with the pod, unless the pod's owner has already deleted it.
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/object_undo.hpp"
 #include "harness/fault/component_pods.hpp"
@@ -34,7 +35,7 @@ class FailedPodsFault final : public LastingFault {
   }
 
   Task<Sighting> witness() override {
-    constexpr Duration ended_within = std::chrono::minutes(2);  // a real kubelet looks every minute, and a pod has its grace
+    constexpr Duration ended_within = std::chrono::minutes(2);  // a real kubelet checks every minute, and a pod has a grace period
     runtime::Runtime& runtime = scene_.driver.runtime();
     const runtime::Instant due = runtime.now() + ended_within;
     Sighting sighting{.witness = store_name(scene_), .independent = true, .confirmed = true};
@@ -51,7 +52,7 @@ class FailedPodsFault final : public LastingFault {
   }
 
  private:
-  /// "" while it runs, or etcd does not answer.
+  /// "" while the pod runs, or if etcd does not answer.
   Task<std::string> end_of(ComponentPod pod) {
     const auto stored = co_await read_stored(scene_, pod.etcd_key);
     if (!stored) co_return "";
@@ -72,7 +73,7 @@ std::optional<Objection> check_may_fail(const Circumstances& it) {
   const std::string keeper = cluster::word_for(cluster::Duty::keeps_etcd);
   const bool is_member = it.process == "etcd" && it.controllers.contains(keeper) && !may_hit_own_etcd;
   const bool is_stock_controller = it.self_hosted && (it.process == "kube_scheduler" || it.process == "kube_controller_manager");
-  // Checkpoints copy the deadline, and those of an API server or a checkpointer have to run when their parents do not.
+  // Checkpoints copy the deadline, but the checkpoints of an API server or a checkpointer must run when their parent pods do not.
   if (it.process == "workload" || is_member || is_stock_controller ||
       (it.controllers.contains(it.process) && !find_process(it.process)->self_hosted_only)) {
     return std::nullopt;

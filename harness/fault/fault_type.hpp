@@ -1,7 +1,8 @@
 /// @file fault_type.hpp
-/// How a kind of fault describes itself: its word and keys in a scenario, what it needs, what it does to the cluster, how it is made.
-/// Promise: the loader, the schema, the reference, the planner and the judge know no kind by its name; they ask its type.
-/// A new kind is a file that defines one function, and that function's name in its suite: see docs/internals/extending.md.
+/// How a kind of fault describes itself: its name and keys in a scenario, what it needs, what it does to the cluster, and how it is
+/// created.
+/// Promise: the loader, the schema, the reference, the planner and the judge know no kind by name; they ask its type.
+/// To add a kind, add a file that defines one function, and list that function in its suite: see docs/internals/extending.md.
 #pragma once
 
 #include <map>
@@ -23,11 +24,11 @@ using language::TimeSpan;
 /// Nodes by their number in the plan.
 using NodeSet = std::set<std::uint32_t>;
 
-/// One fault as the scenario asks for it, and what its own rules may want to know of the rest.
+/// One fault as the scenario requests it, with the context that its validation may need.
 struct Circumstances {
   const language::Settings& settings;
   std::string_view process;                    ///< "" where the kind takes none
-  language::Target target;                     ///< of the fault that `same_as` leads to, if any
+  language::Target target;                     ///< with `same_as`, the target of the fault that it refers to
   NodeSet pool;                                ///< the nodes that the target may mean ...
   std::uint32_t count = 0;                     ///< ... and how many of them it takes
   std::map<Role, NodeSet> nodes;               ///< of the whole cluster
@@ -35,26 +36,26 @@ struct Circumstances {
   bool has_duration = false;
   bool self_hosted = false;
   bool etcd_in_pods = false;                   ///< otherwise its members are static pods
-  std::set<std::string, std::less<>> controllers;  ///< that run, by their keys in a scenario
+  std::set<std::string, std::less<>> controllers;  ///< the controllers that run, by their keys in a scenario
   bool etcd_backups = false;                   ///< of the etcd operator's cluster
   std::function<bool(const TimeSpan&, const TimeSpan&)> longer;
-  /// Why the process does not surely run on every node that the target may mean; "" if it does.
+  /// Why the process may not run on every node that the target may select; "" if it surely does.
   std::function<std::string(std::string_view process)> lacks_process;
 };
 
 /// What contradicts the rest of the scenario.
 struct Objection {
-  std::string key;   ///< of the fault; "" for the fault as a whole
+  std::string key;   ///< the fault's key; "" for the fault as a whole
   std::string what;  ///< "...; expected ..."
 };
 
-/// The pods that a fault means by now, as they are now.
+/// The pods that a fault currently selects, in their current state.
 using PodsNow = std::function<std::vector<client::ObjectPointer>()>;
 
 /// The `from` of a fault on pods.
 struct OtherEnd {
   PodsNow pods{};                             ///< null without `from`
-  std::vector<std::string> node_addresses{};  ///< where it names nodes; `pods` are then all of theirs
+  std::vector<std::string> node_addresses{};  ///< if `from` names nodes; `pods` are then all pods on those nodes
 };
 
 /// The folder and the kubeconfig of a command of the user's.
@@ -63,8 +64,8 @@ using HostCommandSite = std::function<Task<Result<runtime::HostCommandSpec>>()>;
 /// Everything a fault can be made from.
 struct Order {
   Scene scene;
-  std::string id;                     ///< unlike any other fault's
-  std::uint32_t seed = 0;             ///< for what it leaves to chance; it stays when other faults are left out
+  std::string id;                     ///< unique among faults
+  std::uint32_t seed = 0;             ///< for its random choices; unchanged when other faults are left out
   std::optional<std::string> name;    ///< the id, where the scenario gave it
   const language::Settings& settings;
   std::string program;                ///< "kube-apiserver", where the kind takes a process
@@ -78,7 +79,7 @@ struct Order {
   std::vector<client::ObjectPointer> pods{};  ///< where the kind takes pods: exactly these are hit, in place of the program
   std::vector<std::string> containers{};      ///< of those pods; empty for all
   PodsNow pods_now{};                         ///< null unless it is made by OnPods::make
-  OtherEnd other_end{};                       ///< likewise
+  OtherEnd other_end{};                       ///< also set only for OnPods::make
   HostCommandSite host_command{};
 };
 
@@ -96,13 +97,13 @@ enum class Overlap {
   refused_in_the_cluster  ///< whatever their targets
 };
 
-/// How a kind hits the pods of a selector alone, and not their nodes.
+/// How a kind hits only the pods of a selector, and not their nodes.
 struct OnPods {
   std::unique_ptr<Fault> (*make)(Order order) = nullptr;
   history::Effects effects{};
-  /// Whether it hits this pod's node where it cannot hit the pod. Null: never.
+  /// Whether the fault hits this pod's node instead, if it cannot hit the pod. Null: never.
   bool (*falls_back)(const Json& pod) = nullptr;
-  bool needs_only_real_pods = false;  ///< and not the capability for nodes
+  bool needs_only_real_pods = false;  ///< it does not need the capability that it needs for nodes
 };
 
 struct FaultType {
@@ -120,10 +121,10 @@ struct FaultType {
   Lasts lasts = Lasts::for_good;
   std::string_view lasts_about = "how long it lasts";
   Overlap overlap = Overlap::adds_up;
-  std::vector<Key> keys{};               ///< its own
+  std::vector<Key> keys{};               ///< the keys specific to this kind
 
   std::optional<driver::Capability> needs{};
-  /// What has to run in the cluster, whichever home it has: "the etcd operator". For those who list faults; `object` refuses a scenario
+  /// What must run in the cluster, with any driver: "the etcd operator". Lists of faults show it; `object` is what refuses a scenario
   /// without it.
   std::string_view needs_in_cluster{};
   bool self_hosted_only = false;
@@ -132,8 +133,8 @@ struct FaultType {
   std::string_view needs_our{}, needs_our_because{};
   /// Objects that it changes directly, for the blast radius: "Node", "deletes a Node".
   std::string_view touches{}, touches_how{};
-  history::Effects effects{};            ///< save what follows from the process it hits
-  /// Looks at what a single key does not show. Null: nothing to see.
+  history::Effects effects{};  ///< excluding those that depend on the process it hits
+  /// Validates what cannot be checked key by key. Null: nothing to check.
   std::optional<Objection> (*object)(const Circumstances&) = nullptr;
   std::unique_ptr<Fault> (*make)(Order order) = nullptr;
   OnPods on_pods{};
@@ -142,7 +143,7 @@ struct FaultType {
 /// How code names a kind.
 using Kind = FaultType (*)();
 
-/// Those of all suites, in the order of the reference. Defined in harness/suites/registry.cpp.
+/// The fault types of all suites, in the order of the reference. Defined in harness/suites/registry.cpp.
 std::span<const FaultType> fault_types();
 /// Null if there is none of that name.
 const FaultType* find_fault_type(std::string_view word);

@@ -13,7 +13,7 @@ history::Effects effects_of(const FaultType& type, std::string_view process) {
   history::Effects effects = type.effects;
   if (process == "etcd") effects.add(history::Effect::member_hit);
   if (process == "cluster_dns" || process == "kube_proxy") effects.add(history::Effect::services_hit);
-  // A kubelet that ends is started again before anybody misses it.
+  // A kubelet that exits is restarted before its absence is noticed.
   if (process == "kubelet" && effects.has(history::Effect::process_frozen)) effects.add(history::Effect::node_silent);
   return effects;
 }

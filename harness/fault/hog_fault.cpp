@@ -16,7 +16,7 @@ using runtime::text_at;
 using namespace std::chrono_literals;
 
 constexpr Duration hog_felt_within = 30s, hog_answer_time_max = 10s;
-/// Of the script below. Under cgroup v1, the kernel kills only the largest process of a container.
+/// An exit code of the script below. Under cgroup v1, the kernel kills only the largest process of a container.
 constexpr int hog_killed_code = 99;
 constexpr std::size_t hog_output_bytes_max = 64 << 10;
 
@@ -41,7 +41,7 @@ wait)SH";
 struct Hog {
   client::ObjectPointer pod;
   std::string container;
-  std::int64_t limit = 0, kib = 0;  ///< of the container, in bytes or thousandths of a CPU; what a hog of memory takes
+  std::int64_t limit = 0, kib = 0;  ///< the container's limit, in bytes or millicores; the KiB that a memory hog takes
   bool was_killed = false;
   std::string mark{};               ///< in the environment of its processes
   std::unique_ptr<driver::ContainerShell> running{}, looking{};

@@ -1,5 +1,5 @@
 /// @file in_force.hpp
-/// What all faults of a run that last just now want of the cluster. A fault enters its share here, and tells the cluster the total.
+/// The combined effect of all currently active faults of a run. Each fault records its share here, and applies the total to the cluster.
 #pragma once
 
 #include <set>

@@ -1,6 +1,7 @@
-/// No fault, but its owner's wish: nodes are cordoned and emptied, as before maintenance.
-/// Promise: daemons' pods and static pods stay; heal() uncordons what was not cordoned before. A pod whose budget forbids it is asked again
-/// until it may go, or, where the owner is careless, deleted without asking. Witness: etcd, where the pods are no longer on the node.
+/// An administrator's action rather than a fault: nodes are cordoned and drained, as before maintenance.
+/// Promise: DaemonSet pods and static pods stay; heal() uncordons the nodes that were not cordoned before. An eviction that a budget
+/// forbids is retried until it succeeds. A careless administrator deletes the pod without an eviction instead.
+/// Witness: etcd, where the pods are no longer on the node.
 #include "harness/client/kubernetes/daemon_pod.hpp"
 #include "harness/client/kubernetes/pod_budgets.hpp"
 #include "harness/fault/fault_type.hpp"
@@ -22,7 +23,7 @@ class NodeDrainFault final : public Fault {
  public:
   NodeDrainFault(Scene scene, bool careless, std::vector<TargetMachine> targets)
       : scene_(scene), cordon_(scene, cluster::cordon_setting, ""), careless_(careless), targets_(std::move(targets)) {}
-  /// Only these pods, and without a cordon.
+  /// Removes only these pods, and cordons no node.
   NodeDrainFault(Scene scene, std::vector<client::ObjectPointer> pods) : NodeDrainFault(scene, false, {}) { selected_ = std::move(pods); }
 
   Task<Result<void>> inject() override {
@@ -69,7 +70,7 @@ class NodeDrainFault final : public Fault {
   }
 
  private:
-  /// The UID makes asking twice harmless.
+  /// The UID makes a repeated request harmless.
   Task<Result<void>> take_away(client::ObjectPointer pod, runtime::Instant due) {
     const std::string namespace_name = client::namespace_of(*pod), name = client::name_of(*pod);
     for (;;) {

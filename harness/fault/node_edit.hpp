@@ -1,7 +1,7 @@
 /// @file node_edit.hpp
 /// One fault's change to one setting of some Nodes: their cordon, a taint, a label or an annotation.
-/// Promise: of the faults that want a value the newest counts; after the last, a Node has the value that it had before the first.
-/// On a cluster that outlives the run the undo is written down first.
+/// Promise: if several faults set a value, the newest wins. After the last one ends, the Node has its original value again. On a cluster
+/// that outlives the run, the undo is recorded first.
 #pragma once
 
 #include "harness/fault/fault.hpp"
@@ -16,7 +16,7 @@ class NodeEdit {
 
   /// @return  the Node as it is stored afterwards
   Task<Result<Json>> apply(std::string node);
-  /// On each Node that apply() may have changed; goes on after a failure, reports the first, and can be called again.
+  /// Reverts each Node that apply() may have changed. Continues after a failure, reports the first one, and can be called again.
   Task<Result<void>> take_back();
   /// How many Nodes take_back() did not find.
   std::size_t gone() const { return gone_; }

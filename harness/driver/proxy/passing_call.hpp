@@ -1,5 +1,5 @@
 /// @file passing_call.hpp
-/// A call of a pod, as it is handed to whoever stands in the proxy's way to the API server.
+/// A pod's API call, as the proxy hands it to an interceptor.
 #pragma once
 
 #include "harness/driver/proxy/relay.hpp"
@@ -18,17 +18,17 @@ struct PassingCall {
   Answered report;
 
   Task<void> pass_on() const { return relay(request, responder, report); }
-  /// Keeps the answer from the caller. None if the route broke. Not for streams.
+  /// Returns the response instead of sending it to the caller. None if the route broke. Not for streams.
   Task<std::optional<runtime::HttpResponse>> ask(const runtime::HttpRequest& question, Answered answered = nullptr) const;
-  /// Reports it, and sends it.
+  /// Reports the response, and sends it to the caller.
   Task<void> answer(runtime::HttpResponse response) const;
-  /// Of the query; "" if it is not there.
+  /// The value of a query parameter; "" if it is absent.
   std::string parameter(std::string_view name) const;
   /// The request with other parameters; "" removes one.
   runtime::HttpRequest with_parameters(const std::map<std::string, std::string>& changes) const;
 };
 
-/// As a server without that feature answers.
+/// The response of a server that does not support streaming lists.
 runtime::HttpResponse no_streaming_lists();
 
 }  // namespace skidpad::driver::proxy

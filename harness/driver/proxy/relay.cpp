@@ -119,7 +119,7 @@ Task<Result<void>> relay_whole(ApiRoute& route, const runtime::HttpRequest& requ
 Task<Result<void>> relay_stream(ApiRoute& route, const runtime::HttpRequest& request, HttpResponder& responder, const Answered& answered) {
   CO_TRY(runtime::HttpStream stream, co_await route.open_stream(request, responder.disconnected()));
   runtime::HttpResponse head{.status = stream.status(), .headers = end_to_end(stream.headers())};
-  while (head.status >= 400) {  // a refusal says why
+  while (head.status >= 400) {  // the body of an error response gives the reason
     CO_TRY(const std::string more, co_await stream.read_some());
     if (more.empty()) break;
     head.body += more;

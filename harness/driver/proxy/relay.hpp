@@ -11,7 +11,7 @@ namespace skidpad::driver::proxy {
 /// Called as soon as the server has answered. The body is empty if it is a stream, or compressed.
 using Answered = std::function<void(int status, std::string_view body)>;
 
-/// Without those that belong to one connection. Writes do not ask for compression, so that their answers can be read.
+/// The request's headers without the hop-by-hop ones. Writes do not ask for compression, so that the proxy can read their responses.
 runtime::HttpHeaders headers_for_server(const runtime::HttpRequest& request);
 
 /// Errors are those of ApiRoute.

@@ -6,7 +6,7 @@
 
 namespace skidpad::driver::proxy {
 
-/// By the caller's end of the connection.
+/// Keyed by the caller's end of the connection.
 using Routes = std::map<runtime::Endpoint, std::shared_ptr<ApiRoute>>;
 
 std::unique_ptr<runtime::Listener> with_routes(std::unique_ptr<runtime::Listener> listener, Upstream& upstream, Certificate certificate,

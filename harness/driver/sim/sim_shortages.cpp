@@ -9,7 +9,7 @@ using client::machines::Supply;
 
 namespace {
 
-/// Of a network for documents: nobody answers there.
+/// An address reserved for documentation, so nothing answers there.
 constexpr char silent_nameserver[] = "192.0.2.53";
 constexpr char own_nameserver[] = "127.0.0.1";
 
@@ -33,11 +33,11 @@ Task<Result<void>> SimBackend::begin_shortage(std::string machine_name, client::
 Task<Result<void>> SimBackend::end_shortage(std::string machine_name, Supply of) {
   CO_TRY(runtime::sim::Machine * machine, find(machine_name));
   if (of == Supply::names) machine->set_nameserver(own_nameserver);
-  if (of == Supply::container_runtime) (void)machine->disk().remove(mark_of_stopped_runtime());  // a new disk has none
+  if (of == Supply::container_runtime) (void)machine->disk().remove(mark_of_stopped_runtime());  // a new disk does not have the file
   co_return runtime::success();
 }
 
-/// A program on the machine asks for a name that its own server knows, or asks the kubelet.
+/// Runs a program on the machine that resolves the API server's name, or that asks the kubelet about its container runtime.
 Task<Result<client::machines::ShortageSight>> SimBackend::look_at_shortage(std::string machine_name, client::machines::Shortage shortage) {
   const bool is_of_names = shortage.of == Supply::names;
   if (!is_of_names && shortage.of != Supply::container_runtime) co_return no_shortage(machine_name, shortage.of);

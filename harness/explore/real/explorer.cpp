@@ -45,7 +45,7 @@ namespace {
   ::_exit(0);
 }
 
-/// The process of a turn, and what it has told of its next line.
+/// The process of a round, and the part of its next line that has been read so far.
 struct Worker {
   Turn turn;
   pid_t process = -1;
@@ -104,7 +104,7 @@ class Explorer {
   double seconds() const { return std::chrono::duration<double>(steady_clock::now() - begun_).count(); }
 
   void begin(Turn turn) {
-    // With many mistakes at once, the first ones must not take the time in which the others would be found.
+    // If there are many bugs, shrinking the first ones must not use up the time for finding the others.
     constexpr double shrinking_share_max = 0.1;
     turn.is_short_of_time =
         shrinking_seconds_ > shrinking_share_max * static_cast<double>(options_.time.count()) * static_cast<double>(options_.workers);
@@ -126,7 +126,7 @@ class Explorer {
     }
   }
 
-  /// False at its end.
+  /// False at the end of the worker's output.
   bool read_from(Worker& worker) {
     char buffer[65536];
     const ssize_t count = ::read(worker.descriptor, buffer, sizeof buffer);
@@ -174,7 +174,7 @@ class Explorer {
     if (is_final(*known)) progress_(all_, &*known);
   }
 
-  /// Its line keeps only the moments that no run saw before.
+  /// The run's line keeps only the moments that no earlier run saw.
   void take_run(Json line) {
     ++all_.runs;
     ++all_.verdicts[line.at("verdict").get<std::string>()];
@@ -200,9 +200,9 @@ class Explorer {
   const Progress& progress_;
   const steady_clock::time_point begun_ = steady_clock::now();
   Agenda agenda_;
-  std::map<const scenario::Scenario*, std::optional<TrialResult>> as_written_;  ///< until its first turn with variations
+  std::map<const scenario::Scenario*, std::optional<TrialResult>> as_written_;  ///< kept until the scenario's first round with variations
   std::size_t turns_ended_ = 0;
-  double shrinking_seconds_ = 0;  ///< of processors
+  double shrinking_seconds_ = 0;  ///< CPU time
   std::vector<Worker> workers_;
   std::ofstream runs_;
   Exploration all_;

@@ -10,10 +10,10 @@
 namespace skidpad::explore {
 namespace {
 
-/// Faults are left out first; whether waits could be shorter is worth less than the next finding. The first of a guarantee is the one that
-/// people read.
+/// Shrinking removes faults first; shortening waits is worth less than the next finding. The first finding for a guarantee gets a larger
+/// budget, because that is the one that people read.
 constexpr Work shrinking_work_max = 20'000'000, first_shrinking_work_max = 80'000'000;
-/// One mistake that shows in many scenarios must not take the time in which others would be found.
+/// One bug that shows in many scenarios must not use up the time for finding others.
 constexpr std::ptrdiff_t shrunk_alike_max = 3;
 
 /// "no_acknowledged_write_lost" -> "no-acknowledged-write-lost"
@@ -22,7 +22,7 @@ std::string in_a_name(std::string text) {
   return text;
 }
 
-/// As long as the name of a scenario may be.
+/// Truncated to the maximum length of a scenario name.
 std::string name_of_finding(std::string scenario, const std::string& guarantee) {
   constexpr std::size_t size_max = 63;
   const std::string what = "-" + in_a_name(guarantee);
@@ -30,7 +30,7 @@ std::string name_of_finding(std::string scenario, const std::string& guarantee) 
   return scenario.substr(0, scenario.find_last_not_of('-') + 1) + what;
 }
 
-/// With the scenario in it, which a run that crashed could not keep itself.
+/// The path of the scenario file. Writes the file if it is missing, because a run that crashed could not.
 std::string file_of(const Trial& trial, const std::string& directory) {
   std::string file = directory + "/" + trial.scenario.name + ".yaml";
   if (!std::filesystem::exists(file)) history::write_whole_file(file, scenario::write_short_scenario(trial.scenario));

@@ -1,5 +1,5 @@
 /// @file finds.hpp
-/// Where the failures of one turn are kept, one for each guarantee that its scenario breaks, and how much is spent on making them small.
+/// Where the failures of one round are kept, one for each guarantee that its scenario breaks, and the budget for shrinking them.
 #pragma once
 
 #include "harness/explore/real/explorer.hpp"
@@ -11,16 +11,16 @@ class Finds {
  public:
   Finds(const ExploreOptions& options, const Turn& turn);
 
-  /// For a trial that may fail.
+  /// The folder for a trial that may fail.
   const std::string& as_found() const { return as_found_; }
   bool is_known(const std::string& guarantee) const;
-  /// None for one that is known: of all turns, the one that makes its folder has it.
+  /// None if the failure is already known. Among all rounds, the one that creates the finding's folder owns it.
   std::optional<Finding> take(const Trial& trial, const TrialResult& result, std::uint64_t seed) const;
-  /// 0 if enough others that broke the same guarantee were made small.
+  /// 0 if enough other findings for the same guarantee have been shrunk.
   Work work_for_shrinking(const Finding& finding) const;
   /// Notes in the finding how far the shrinker has come. @return  the smallest schedule, to be run once more and kept
   Trial smallest(Finding& finding, const Shrinker& shrinker) const;
-  /// When that has failed again.
+  /// Call when the smallest schedule has failed again.
   static void keep_smallest(Finding& finding, const Trial& trial);
 
  private:

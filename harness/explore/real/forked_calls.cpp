@@ -7,7 +7,7 @@ namespace {
 
 class SurveyedRun final : private scenario::CallListener {
  public:
-  /// Asked at each call, with the number of those like it before.
+  /// Called at each controller call, with the number of equal calls before it.
   using Choose = std::function<std::optional<scenario::Mishap>(const scenario::ControllerCall& call, std::uint32_t skipped)>;
 
   SurveyedRun(scenario::RunPlan plan, const TrialOptions& options) : simulated(std::move(plan), options) {
@@ -48,7 +48,7 @@ void try_at_calls(const scenario::Scenario& stem, const std::vector<Trial>& tria
   SurveyedRun run(plan_trial(stem, options), options);
   Here here;
   std::size_t tried = 0;
-  std::exception_ptr failure;  // must not pass through the controller that calls
+  std::exception_ptr failure;  // must not unwind through the calling controller
   run.choose = [&](const scenario::ControllerCall& call, std::uint32_t skipped) -> std::optional<scenario::Mishap> {
     for (std::size_t index = 0; index < trials.size() && here.answer < 0 && !failure; ++index) {
       const scenario::Mishap& mishap = trials[index].scenario.mishaps.back();

@@ -10,8 +10,8 @@ namespace skidpad::explore {
 /// As try_from_start(), with a survey of the calls in its result.
 TrialResult try_and_survey(const Trial& trial, const TrialOptions& options);
 
-/// @param trials  like `stem` but for their expectations, with one more mishap whose call has no *
-/// @param ended   is told a trial's index and its result, with a survey; not of those whose calls do not come
+/// @param trials  like `stem` except for their expectations, and with one more mishap, whose call has no *
+/// @param ended   receives a trial's index and its result, with a survey; not called for a trial whose call never happens
 void try_at_calls(const scenario::Scenario& stem, const std::vector<Trial>& trials, const TrialOptions& options,
                   const std::function<void(std::size_t, const TrialResult&)>& ended);
 

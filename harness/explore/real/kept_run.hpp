@@ -6,7 +6,7 @@
 
 namespace skidpad::explore {
 
-/// Moves a run directory, into an empty one or to where there is none. Its files say how to repeat it from where it lies: they are told.
+/// Moves a run directory to a path that is empty or does not exist. Updates the path in its files, which say how to repeat the run.
 /// @param from, to  on one file system
 void move_kept_run(const std::string& from, const std::string& to);
 

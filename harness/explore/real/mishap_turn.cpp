@@ -73,7 +73,7 @@ class MishapTurn {
     }
     const Trial smallest = finds_.smallest(finding, shrinker);
     const TrialResult result = try_from_start(smallest, trial_);
-    if (!result.is_finding()) return;  // the one that it was found with stays
+    if (!result.is_finding()) return;  // keeps the original failing run
     finding.reason = result.reason;
     finding.calls = count_of(result.calls_hit);
     Finds::keep_smallest(finding, smallest);

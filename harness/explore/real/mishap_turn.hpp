@@ -1,5 +1,5 @@
 /// @file mishap_turn.hpp
-/// A turn that tries a sweep of mishaps, and makes those that fail small.
+/// A round that tries a sweep of mishaps, and shrinks the trials that fail.
 #pragma once
 
 #include "harness/explore/real/turn.hpp"

@@ -17,7 +17,7 @@ constexpr std::uintptr_t heap_bytes_max = std::uintptr_t{4} << 30;  ///< a large
 constexpr std::size_t own_pages_min = 96, large_pages_max = 128;
 constexpr int advice_collapse = 25;  ///< MADV_COLLAPSE, which Debian 12's C library does not name
 
-/// Of the small pages in a large one, those that no other process shares.
+/// Counts the small pages in a huge page that no other process shares.
 std::size_t count_own_pages(int page_map, std::uintptr_t large_page) {
   constexpr int exclusive_bit = 56;
   std::array<std::uint64_t, large_page_bytes / small_page_bytes> entries{};
@@ -58,7 +58,7 @@ std::vector<void*> large_pages_in_use() {
 
 void take_own_copies(const std::vector<void*>& large_pages) {
   for (void* const page : large_pages) {
-    ::madvise(page, small_page_bytes, MADV_POPULATE_WRITE);  // one that is shared as a whole would count as collapsed already
+    ::madvise(page, small_page_bytes, MADV_POPULATE_WRITE);  // a fully shared huge page would count as already collapsed
     ::madvise(page, large_page_bytes, advice_collapse);
   }
 }

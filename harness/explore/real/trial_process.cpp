@@ -45,7 +45,8 @@ std::string read_all(int descriptor) {
   }
 }
 
-/// With the scenario as it ran, from which it can be repeated. The header last: without it nobody takes the folder for a run.
+/// Writes the run directory, including the scenario as it ran, so that it can be repeated. The header is written last: without it, the
+/// folder is not taken for a run.
 std::string keep(const history::RunTexts& texts, const Trial& trial) {
   const std::string& directory = trial.keep_in;
   std::error_code error;
@@ -62,11 +63,11 @@ std::string keep(const history::RunTexts& texts, const Trial& trial) {
   return directory;
 }
 
-/// In the new process: it ends with the one that made it, and does not run for ever.
+/// Called in the new process. Makes it end with its parent, and limits its run time.
 void become_trial(const TrialOptions& options, pid_t parent) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (::getppid() != parent) ::_exit(1);
-  ::signal(SIGINT, SIG_IGN);  // Ctrl-C is for the parent, which then ends this
+  ::signal(SIGINT, SIG_IGN);  // the parent handles Ctrl-C, and then ends this process
   rusage used{};
   ::getrusage(RUSAGE_SELF, &used);
   const auto until = static_cast<rlim_t>(used.ru_utime.tv_sec + used.ru_stime.tv_sec + options.time_max.count());
@@ -184,7 +185,7 @@ void SimulatedRun::end(Here& here, std::optional<Survey> survey) {
   result.work = work() - work_before_;
   result.simulated_seconds = runtime::seconds(now() - forked_at_);
   write_all(here.answer, to_json(result).dump());
-  ::_exit(0);  // what is left of the world is not worth taking apart
+  ::_exit(0);  // skips destructors: tearing down the simulation is not worth the time
 }
 
 driver::sim::SimDriverOptions SimulatedRun::driver_options(const scenario::RunPlan& plan, const TrialOptions& options) {

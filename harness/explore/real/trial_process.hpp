@@ -7,23 +7,23 @@
 
 namespace skidpad::explore {
 
-/// Of the process that is the trial.
+/// The state of the process that runs a trial.
 struct Here {
-  int answer = -1;  ///< -1 where the cluster is made, and in no trial
+  int answer = -1;  ///< -1 in the process that creates the cluster, which runs no trial
   Trial trial;
-  std::vector<TrialResult> branches;  ///< so far
-  bool is_whole = false;              ///< again, and branches go off
+  std::vector<TrialResult> branches;  ///< the results so far
+  bool is_whole = false;              ///< the cluster has recovered, and branches are being forked
 };
 
-/// A new process goes on with the run: there, true is returned. The old one waits for its end and is told the result.
+/// Forks. Returns true in the child, which continues the run. The parent waits for the child and passes its result to `ended`.
 bool fork_trial(const TrialOptions& options, Here& here, const std::function<void(TrialResult)>& ended);
-/// At once, so that it counts however its trial ends.
+/// Reports a branch's result at once, so that it counts however the trial ends.
 void tell_branch(Here& here, TrialResult result);
-/// @param run  in the new process; it ends with SimulatedRun::end()
+/// @param run  runs in the new process, and must end with SimulatedRun::end()
 TrialResult in_own_process(const Trial& trial, const TrialOptions& options, const std::function<void(Here&)>& run);
 [[noreturn]] void end_trial_by(const std::exception& error);
 
-/// The scenario of a trial that is kept, to be run again from any folder: a scenario has the name of its file.
+/// The scenario file of a kept trial, which can be run again from any folder. A scenario is named after its file.
 std::string runnable_file(const scenario::Scenario& scenario, const std::string& keep_in);
 
 class SimulatedRun {
@@ -39,9 +39,9 @@ class SimulatedRun {
   Work work() { return 2 * driver_.world().event_count() + driver_.world().sent_bytes() / 100; }
   void run() { driver_.run(runner_.run()); }
   void stop() { is_stopped_ = true; }
-  /// From here on this process is the trial, and `plan` that of its scenario.
+  /// From here on this process runs the trial, and `plan` is the plan of its scenario.
   void become(const scenario::RunPlan& plan);
-  /// Tells the process that waits for it.
+  /// Reports the result to the waiting parent, and exits.
   [[noreturn]] void end(Here& here, std::optional<Survey> survey = std::nullopt);
 
  private:

@@ -23,7 +23,7 @@ using scenario::Scenario;
 
 namespace {
 
-constexpr Work creation_work = 1'500'000;  ///< of a cluster that hosts itself, and a run on it
+constexpr Work creation_work = 1'500'000;  ///< the cost of creating a self-hosted cluster and doing one run on it
 constexpr Work blows_work_max = 16'000'000;
 constexpr std::size_t real_runs_of_turn = 2;  ///< few: no cluster is kept warm, so that it costs nothing to draw another
 
@@ -42,7 +42,8 @@ std::string older_etcd_of(const TrialOptions& trial) {
   return newest ? newest->text : "";
 }
 
-/// With all that it expects, as `skidpad run` has it: variations are judged by less. None if there is no point in varying it.
+/// Runs the scenario with all its expectations, as `skidpad run` does; variations are judged by fewer. None if there is no point in varying
+/// it.
 std::optional<TrialResult> try_as_written(const ExploreOptions& options, const Turn& turn, const Tell& tell) {
   const Finds finds(options, turn);
   TrialOptions trial_options = options.trial;
@@ -68,11 +69,11 @@ std::optional<TrialResult> try_as_written(const ExploreOptions& options, const T
   return std::nullopt;
 }
 
-/// What a turn runs on. The later ones are for a scenario that the first does not suit even without a variation.
+/// What a round runs on. The later values are fallbacks for a scenario that the first does not suit even without a variation.
 enum class Setting {
   drawn,
-  own_cluster,   ///< its faults could not be made on the one that was drawn
-  stock_timers,  ///< on its own cluster; it failed with quick ones, and may need its time
+  own_cluster,  ///< the scenario's faults could not be injected on the drawn cluster
+  stock_timers,  ///< also on its own cluster; it failed with short timers, and may need more time
 };
 
 /// All trials on one cluster: variations, and the shrinking of those that fail.
@@ -93,7 +94,7 @@ class Batch {
       return;
     }
     trial_.seed = 1 + random_.below(1'000'000);
-    // Its days are tried once, and another cluster might not come to what the scenario is about.
+    // The round with Day::with_a_past runs only once, and a random cluster might not reach what the scenario tests.
     OtherCluster other = turn.is_with_a_past() ? small_cluster(scenario_) : draw_other_cluster(scenario_, ends_at_once(options), random_);
     if (setting == Setting::drawn && plan_trial(other.scenario, trial_).not_applicable.empty()) {
       scenario_ = std::move(other.scenario);
@@ -112,7 +113,7 @@ class Batch {
       }
     }
     ends_with_planned_ = turn.is_with_a_past() || (turn.ends_with_days && !planned_.empty());
-    if (ends_with_planned_ && setting == Setting::drawn) put_base_off();  // a hard day waits for no moment
+    if (ends_with_planned_ && setting == Setting::drawn) put_base_off();  // a fault profile waits for no trigger
     if (as_written && setting == Setting::drawn) rely_on(*as_written);
   }
 
@@ -127,7 +128,7 @@ class Batch {
   }
 
  private:
-  /// With the seed and the timers of the run as written, whose steps they are aimed at.
+  /// Uses the seed and the timers of the run as written, because the faults are aimed at that run's steps.
   void plan_blows(const std::vector<scenario::Fault>& blows) {
     trial_.seed = options_.seed;
     const Varier& varier = varier_.emplace(scenario_, plan_trial(scenario_, trial_).timer_value);
@@ -143,7 +144,7 @@ class Batch {
     tries_base_ = false;
   }
 
-  /// The run as written stands in for the one without a change, until a variation fails.
+  /// Uses the run as written in place of a run of the base variation, until a variation fails.
   void rely_on(TrialResult as_written) {
     put_base_off();
     work_of_base_ = as_written.work;
@@ -155,26 +156,26 @@ class Batch {
     is_base_untried_ = true;
   }
 
-  /// Mostly one whose runs are cheap; but some things take a controller an hour, which is no long time for a calm cluster with stock
-  /// timers.
+  /// Usually draws a timer profile whose runs are cheap. But some things take a controller an hour, which an idle cluster with stock timers
+  /// simulates quickly.
   scenario::ProfileName draw_profile() {
-    if (hits_creation(scenario_)) return scenario::ProfileName::kubernetes;  // with quick timers a pivot is over before a fault can hit it
+    if (hits_creation(scenario_)) return scenario::ProfileName::kubernetes;  // with short timers a pivot is over before a fault can hit it
     TrialOptions stock = trial_, sparse = trial_;
     stock.profile = scenario::ProfileName::kubernetes;
     sparse.profile = scenario::ProfileName::sparse;
     const scenario::RunPlan with_stock = plan_trial(scenario_, stock);
     const bool suits = with_stock.resolved(scenario_.deadline) <= std::chrono::hours(1);
-    // A second with quick timers costs several times as much, which is a loss where the faults take their time whatever the timers.
+    // A second with short timers costs several times as much, which is a loss if the faults last equally long with any timers.
     const runtime::Duration with_quick = scenario::length_of(plan_trial(scenario_, sparse)).usual;
     if (with_quick > std::chrono::minutes(5) && 4 * with_quick > scenario::length_of(with_stock).usual) {
       return scenario::ProfileName::kubernetes;
     }
-    // With quick timers a healer runs out of attempts while there are no machines, and etcd's upgrade is over before it is taken back.
+    // With short timers a healer runs out of attempts while there are no machines, and etcd's upgrade is over before it is rolled back.
     const auto needs_time = [](const scenario::Fault& fault) {
       return fault.is(types::no_new_machines) || fault.settings.text("version") == "first";
     };
     if (std::any_of(scenario_.faults.begin(), scenario_.faults.end(), needs_time)) return scenario::ProfileName::kubernetes;
-    // An upgrade mostly waits for times that no profile shortens, and the quick ones look more often meanwhile.
+    // An upgrade mostly waits for periods that no profile shortens, and short timers poll more often meanwhile.
     const runtime::Ratio of_stock =
         scenario_.controllers.have(cluster::Duty::upgrades_cluster) ? runtime::Ratio{7, 8} : runtime::Ratio{1, 10};
     return suits && random_.chance(of_stock) ? scenario::ProfileName::kubernetes : scenario::ProfileName::sparse;
@@ -198,7 +199,8 @@ class Batch {
                                : runs_ == real_runs_of_turn) {
       return std::nullopt;
     }
-    // At first without a change, which tells the moments that faults may wait for. Then half of them go on from one that saw something new.
+    // The first run is unchanged, and shows which triggers faults can wait for. After that, half of the runs continue from a variation that
+    // saw something new.
     if (++runs_ == 1 && tries_base_) {
       current_ = varier_->base();
       return Trial{current_.scenario, finds_.as_found()};
@@ -208,7 +210,7 @@ class Batch {
       planned_.pop_back();
       return has_blows_ ? with_earlier_blows() : Trial{current_.scenario, finds_.as_found()};
     }
-    const bool goes_on = ends_at_once(options_) || !has_own_etcd_on_trial(scenario_);  // a new storm is worth more than the last one again
+    const bool goes_on = ends_at_once(options_) || !has_own_etcd_on_trial(scenario_);  // a new storm is worth more than repeating the last
     const Variation& from = interesting_[goes_on && random_.chance({1, 2}) ? random_.below(interesting_.size()) : 0];
     constexpr int draws_max = 100;
     int draws = 0;
@@ -216,14 +218,14 @@ class Batch {
       current_ = varier_->vary(from, random_);
       while (ends_at_once(options_) && random_.chance({1, 3})) current_ = varier_->vary(current_, random_);
     } while (!is_possible(current_.scenario) && ++draws < draws_max);
-    if (draws == draws_max) current_ = varier_->base();  // where the driver can do little, that has to do
+    if (draws == draws_max) current_ = varier_->base();  // the fallback if the driver supports no variation
     return with_branches();
   }
 
-  /// A cluster that has come through much, and was then left alone, is worth more than one look.
+  /// A cluster that has been through many faults and then an idle period is worth trying several endings on.
   Trial with_branches() {
     constexpr std::size_t ends_count = 16;
-    constexpr Work runs_for_a_branch = 4;  // up to the first one
+    constexpr Work runs_for_a_branch = 4;  // the cost of reaching the first branch
     const Work left = work_ - std::min(work_, spent_);
     if (!ends_at_once(options_) || left < runs_for_a_branch * work_of_base_) return {current_.scenario, finds_.as_found()};
     branches_ = varier_->with_other_ends(std::move(current_), ends_count, random_);
@@ -236,7 +238,7 @@ class Batch {
     return trial;
   }
 
-  /// Up to their steps they are the same run.
+  /// These trials are the same run up to their steps, so they can be branches of one.
   Trial with_earlier_blows() {
     branches_ = std::exchange(planned_, {});
     Trial trial{.scenario = current_.scenario,
@@ -247,7 +249,7 @@ class Batch {
     return trial;
   }
 
-  /// In the simulator everything is.
+  /// Whether the driver can run the scenario. The simulator always can.
   bool is_possible(const Scenario& scenario) const {
     return trial_.driver == scenario::DriverName::sim || scenario == varier_->base().scenario ||
            plan_trial(scenario, trial_).not_applicable.empty();
@@ -260,8 +262,8 @@ class Batch {
     return finds_.smallest(finding_, *shrinker_);
   }
 
-  /// The first run that fails takes the place of the one that it was found with. That is told at once: the time may be over before the
-  /// others end.
+  /// The first run of the smallest schedule that fails replaces the original run. That is reported at once, because the time may run out
+  /// before the other runs end.
   void smallest_ended(const Trial& trial, const TrialResult& result) {
     if (result.is_finding()) {
       ++finding_.failed_again;
@@ -290,7 +292,7 @@ class Batch {
       return;
     }
     if (result.is_finding() && is_base_untried_ && !finds_.is_known(result.failed.front())) {
-      put_off_ = {current_, std::move(result)};  // its folder stays
+      put_off_ = {current_, std::move(result)};  // its run directory is kept
       return;
     }
     doubts_cluster_ = result.verdict == "unknown" && !cluster_changes_.empty();
@@ -302,7 +304,7 @@ class Batch {
     take_in(trial, std::move(result));
   }
 
-  /// Of current_.
+  /// Processes the result of current_.
   void take_in(const Trial& trial, TrialResult result) {
     if (result.is_finding() && current_.changes.empty() && !options_.trial.profile && trial_.profile == scenario::ProfileName::sparse) {
       instead_ = Setting::stock_timers;
@@ -331,7 +333,7 @@ class Batch {
     std::filesystem::remove_all(finds_.as_found());
   }
 
-  /// One that failed is tried again from the start, as all findings are.
+  /// A branch that failed is run again from the start, like all findings.
   void branch_ended(const Variation& branch, TrialResult result) {
     tell_run(result, branch);
     if (result.is_finding()) {
@@ -376,23 +378,23 @@ class Batch {
   std::vector<std::string> cluster_changes_;
   TrialOptions trial_;
   Work work_, spent_ = 0, shrinking_work_left_ = 0, work_of_base_ = 0;
-  std::vector<Variation> planned_;  ///< hard days or blows that are still to come
+  std::vector<Variation> planned_;  ///< variations still to run, with fault profiles or faults at a step
   bool ends_with_planned_ = false;
   bool has_blows_ = false;
   bool tries_base_;
-  bool is_base_untried_ = false;  ///< the cluster or the timers may be what a variation fails of
-  bool doubts_cluster_ = false;  ///< the last run may have been in vain for it
+  bool is_base_untried_ = false;  ///< so a variation's failure may be due to the cluster or the timers
+  bool doubts_cluster_ = false;  ///< the drawn cluster may be why the last verdict was unknown
   std::set<std::string> moments_;
   std::optional<Varier> varier_;
   std::size_t runs_ = 0;
   std::optional<Setting> instead_;
-  bool costs_too_much_ = false;  ///< a run was given up, and most others of this cluster would be
+  bool costs_too_much_ = false;  ///< a run took too long, as most others on this cluster would
   Variation current_;
   bool saw_something_new_ = false;
-  std::vector<Variation> interesting_;  ///< the scenario as it is, then those that saw something new
+  std::vector<Variation> interesting_;  ///< the base, then the variations that saw something new
   std::vector<Variation> branches_;  ///< of the trial under way
   std::map<std::string, Variation> failed_branches_;  ///< by guarantee
-  /// A failure, until the run without a change has shown that the cluster suits.
+  /// A failure that is held back until a run of the base has shown that the cluster suits the scenario.
   std::optional<std::pair<Variation, TrialResult>> put_off_;
   std::optional<Shrinker> shrinker_;
   Finding finding_;
@@ -437,7 +439,7 @@ void take_turn(const ExploreOptions& options, const Turn& turn, const std::optio
   if (!ends_at_once(options) || !hits_creation(*turn.scenario) || !turn.blows.empty()) {
     return try_on_one_cluster(options, turn, Random(options.seed).split(name), as_written, tell);
   }
-  // What is on trial happens before the fork: many clusters, and the least that a batch does on each.
+  // The faults under test happen before the fork, so use many clusters, with the minimum of work on each.
   Turn brief = turn;
   brief.work = 1;
   for (Work spent = 0; spent < turn.work; spent += creation_work) {

@@ -15,14 +15,15 @@ using scenario::Scenario;
 
 namespace {
 
-/// Given up, or for a moment that did not come it waited to the end: branches that begin alike mostly do the same.
+/// Whether the branch took too long, or waited until the deadline for a trigger that never fired. Branches with the same beginning usually
+/// do the same.
 bool was_in_vain(const TrialResult& branch) {
   return branch.verdict == "too_long" ||
          (branch.verdict == "unknown" && branch.failed.front() == suites::core::guarantee::faults_made.name &&
           branch.reason.find("by the deadline") != std::string::npos);
 }
 
-/// After how much calm each branch goes off.
+/// The idle time after which each branch is forked.
 std::vector<Duration> calms_of(const Trial& trial, const scenario::RunPlan& plan) {
   std::vector<Duration> calms;
   for (const Scenario& branch : trial.branches) calms.push_back(plan.resolved(branch.faults[trial.shared].at.value()));
@@ -36,7 +37,7 @@ Work work_of(const std::vector<TrialResult>& results) {
   return work;
 }
 
-/// True in the new process, whose trial is that branch.
+/// Returns true in the new process, which runs that branch as its trial.
 bool fork_branch(std::size_t place, const TrialOptions& options, Here& here) {
   const auto ended = [&](TrialResult result) {
     result.place = place;
@@ -57,7 +58,7 @@ bool goes_off_at(const scenario::PassingEvent& passing, std::size_t place, const
   return !is_gone && is_in_time && passing.shows(fault.when.value()) && work_of(here.branches) < here.trial.branches_work_max;
 }
 
-/// False if the cluster never became whole.
+/// False if the cluster never became healthy.
 bool fork_trials(scenario::RunPlan plan, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended) {
   SimulatedRun run(std::move(plan), options);
   Here here;
@@ -149,7 +150,7 @@ TrialResult result_of(const history::RunRecord& record, bool is_variation) {
   const bool was_never_made = std::ranges::any_of(judgement.guarantees, [](const check::Guarantee& guarantee) {
     return guarantee.verdict == check::Verdict::fail && check::find_guarantee_type(guarantee.name)->has(check::about_creation);
   });
-  // A variation may break off for a fault that no longer fits, and what was under way then proves nothing.
+  // A variation may abort because a fault no longer fits. What was in progress at that time proves nothing.
   const bool broke_off = is_variation && is(suites::core::guarantee::record_complete, check::Verdict::unknown) && !was_never_made;
   const check::Verdict verdict = broke_off ? check::Verdict::unknown : judgement.verdict;
   TrialResult result;

@@ -1,8 +1,8 @@
 /// @file warm_cluster.hpp
-/// One simulated cluster, made once and then forked: each trial goes on from there in a process of its own, so that it costs only what it
-/// breaks. A recovered cluster, or one at a step of its repair, is forked again, for trials that differ in their ends alone. Promise: a
-/// trial records the bytes that `skidpad run` records for its scenario and the same seed. A trial that ends badly, or not at all, ends
-/// alone, and none outlives this process.
+/// One simulated cluster, created once and then forked. Each trial continues from there in its own process, and so pays only for its own
+/// faults. For trials that differ only in their endings, the cluster is forked again after a recovery, or at a step of its repair.
+/// Promise: a trial records the bytes that `skidpad run` records for its scenario and the same seed. A trial that crashes or hangs affects
+/// no other, and none outlives this process.
 #pragma once
 
 #include <functional>
@@ -24,33 +24,34 @@ struct TrialOptions {
   std::uint64_t seed = 1;
   std::optional<scenario::ProfileName> profile;  ///< none: the scenario's, or that of the simulator
   std::string skidpad_version;
-  std::chrono::seconds time_max{60};  ///< of processor time; a trial that needs more is given up
+  std::chrono::seconds time_max{60};  ///< CPU time; a trial that needs more is abandoned
   scenario::DriverName driver = scenario::DriverName::sim;
   bool eased = false;                             ///< timers that real components can keep
-  std::map<std::string, history::Binary> binaries;  ///< of the driver `process`
-  std::map<std::string, cluster::Component> etcd_releases;  ///< likewise, by version
-  /// Programs in place of the bundled ones: a planted mistake.
+  std::map<std::string, history::Binary> binaries;  ///< for the driver `process`
+  std::map<std::string, cluster::Component> etcd_releases;  ///< for the driver `process`, by version
+  /// Programs that replace the bundled ones, to plant a bug.
   std::map<std::string, runtime::sim::SimProgram> programs;
-  std::shared_ptr<const catalog::Blueprint> blueprint;  ///< of the template that the cluster is made from; null: none
-  std::string template_flags;                           ///< that name it in a command, beginning with a space
+  std::shared_ptr<const catalog::Blueprint> blueprint;  ///< the cluster's template; null = none
+  std::string template_flags;                           ///< the command-line flags that name the template, beginning with a space
 };
 
 struct TrialResult {
   std::string verdict;               ///< pass, fail, unknown, not_applicable; or crashed, too_long
   std::vector<std::string> failed;   ///< guarantees
-  std::string reason;                ///< of the first; what a crashed one said
+  std::string reason;                ///< for the first failed guarantee; after a crash, the trial's output
   std::set<std::string> moments;     ///< see moments.hpp
-  std::map<std::string, std::size_t> triggers;  ///< that the run came to, with the number of faults that were made before
+  std::map<std::string, std::size_t> triggers;  ///< the triggers reached, each with the number of faults injected before it
   std::vector<std::string> last_steps;
   CallsHit calls_hit;
-  Survey survey;                     ///< where one was asked for
-  std::string digest;                ///< of what was recorded
+  Survey survey;                     ///< only if a survey was requested
+  std::string digest;                ///< of the recorded data
   std::string directory;             ///< where it is kept; "" if it is not
-  double simulated_seconds = 0;  ///< without what had passed when it was forked
+  double simulated_seconds = 0;  ///< excludes the time before the fork
   double processor_seconds = 0;
-  Work work = 0;                     ///< like the processor's time, without that of its branches
-  std::vector<TrialResult> branches;  ///< of the trial's branches, as far as it came to them; in a calm, to the first that was in vain
-  std::size_t place = 0;              ///< of a branch, among those of its trial
+  Work work = 0;                     ///< like the CPU time, excludes the trial's branches
+  /// The results of the branches that the trial reached. Branches during an idle period stop after the first that was in vain.
+  std::vector<TrialResult> branches;
+  std::size_t place = 0;              ///< for a branch: its index among the trial's branches
 
   bool is_finding() const { return verdict == "fail" || verdict == "crashed"; }
   bool breaks(const std::string& guarantee) const {
@@ -61,16 +62,16 @@ struct TrialResult {
 struct Trial {
   scenario::Scenario scenario;
   std::string keep_in;               ///< the run directory if it fails; "": it is not kept
-  /// Scenarios that begin with the same faults and wait for the same recovery, then for no longer than this one; the shortest wait first.
-  /// There they go on from this trial, which costs only their ends. Or each has one fault more, with `when` and `latest`, and goes off at
-  /// its trigger unless that of this one comes first.
+  /// Scenarios that are forked from this trial, so that only their endings cost time. Either they begin with the same faults, wait for the
+  /// same recovery, and then stay idle no longer than this trial, sorted by the shortest wait first. Or each has one more fault, with
+  /// `when` and `latest`, and is forked at its trigger unless this trial's trigger comes first.
   std::vector<scenario::Scenario> branches;
-  std::size_t shared = 0;  ///< number of these faults
-  Work branches_work_max = std::numeric_limits<Work>::max();  ///< when they have cost so much, no further one is begun
+  std::size_t shared = 0;  ///< the number of faults that the branches share
+  Work branches_work_max = std::numeric_limits<Work>::max();  ///< no further branch starts once they have cost this much
   bool is_variation = true;
 };
 
-/// None when there were enough.
+/// Returns none when there are no more trials.
 using NextTrial = std::function<std::optional<Trial>()>;
 /// How a result goes from one process to another, without its branches.
 Json to_json(const TrialResult& result);
@@ -83,20 +84,21 @@ using TrialEnded = std::function<void(const Trial& trial, TrialResult result)>;
 using TryTrials =
     std::function<std::string(const scenario::Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended)>;
 
-/// Makes the cluster of `base` once, and tries them all on it. If making it breaks a guarantee, or there are mishaps, each trial begins at
-/// the start.
+/// Creates the cluster of `base` once, and runs all trials on it. If the creation breaks a guarantee, or there are mishaps, each trial runs
+/// from the start.
 std::string try_on_warm_cluster(const scenario::Scenario& base, const TrialOptions& options, const NextTrial& next,
                                 const TrialEnded& ended);
 
 /// A simulated run with a cluster of its own, in a process of its own.
 TrialResult try_from_start(const Trial& trial, const TrialOptions& options);
 
-/// What a recorded run comes to: verdict, reason, moments.
-/// @param is_variation  then its faults may add up to more than anybody can repair; otherwise the verdict is that of `skidpad run`
+/// Judges a recorded run: verdict, reason, moments.
+/// @param is_variation  if true, its faults may add up to more than any controller can repair; otherwise the verdict is that of `skidpad
+/// run`
 TrialResult result_of(const history::RunRecord& record, bool is_variation = true);
 
-/// What a trial is planned with.
-/// @param keep_in  as of Trial: the record says how to repeat the run from there
+/// The plan for a trial.
+/// @param keep_in  see Trial::keep_in; the record says how to repeat the run from there
 scenario::RunPlan plan_trial(scenario::Scenario scenario, const TrialOptions& options, const std::string& keep_in = "");
 
 }  // namespace skidpad::explore

@@ -1,6 +1,6 @@
 /// @file watcher.hpp
-/// How a suite takes part in a run: it records the events that its judges read. The runner calls each step in the order in which they stand
-/// here, for one suite after the other.
+/// How a suite takes part in a run: its watcher records the events that its judges read. The runner calls the methods in the order in which
+/// they are declared here, each for one suite after the other.
 /// Promise: a watcher only reads the cluster, except for the objects and the traffic that its subject needs.
 #pragma once
 
@@ -22,34 +22,34 @@ class Watcher {
 
   /// The run has its view of the cluster, which has not started yet.
   virtual void begin_before_creation() {}
-  /// For a fault `during` the creation.
+  /// Whether the cluster's creation has reached this step, for a fault with `during`.
   virtual Task<bool> has_reached(Creation /*step*/) { co_return false; }
-  /// The cluster is there. Comes also if the scenario installs nothing.
+  /// The cluster exists. Called even if the scenario installs nothing.
   virtual Task<void> before_install() { co_return; }
-  /// Just before an object of the user's is applied; its namespace is filled in. May come more than once for an object, each time with a
-  /// fresh copy.
+  /// Called just before one of the user's objects is applied, with its namespace filled in. May be called more than once for an object,
+  /// each time with a fresh copy.
   virtual void adjust_manifest(Json& /*object*/) {}
-  /// All of `install` is applied and awaited. Comes also if the scenario installs nothing.
+  /// All of `install` is applied and awaited. Called even if the scenario installs nothing.
   virtual Task<void> after_install() { co_return; }
   /// The workload's objects have been created.
   virtual void begin_with_workload() {}
-  /// Its pods are Ready, and its traffic has not begun.
+  /// The workload's pods are Ready, and its traffic has not begun.
   virtual Task<void> prepare() { co_return; }
-  /// To those of the steady state.
+  /// Adds conditions to the steady state.
   virtual void add_conditions(std::vector<Condition>& /*conditions*/) const {}
-  /// The cluster was not made, or did not reach its steady state. The run ends.
+  /// The cluster was not created, or did not reach its steady state. The run ends.
   virtual void gave_up(const std::string& /*reason*/) {}
   virtual void begin_in_steady_state() {}
-  /// May come again, just before a snapshot is taken.
+  /// May be called again, just before a snapshot is taken.
   virtual Task<void> look_before_faults() { co_return; }
-  /// At the end of the proving period, which goes on if one fails.
+  /// Called at the end of the proving period, which continues if an endpoint fails.
   virtual Task<void> ask_each_endpoint() { co_return; }
-  /// The cluster has recovered, and the record of that is still open.
+  /// The cluster has recovered, and the record of the recovery is still open.
   virtual Task<void> stay_idle() { co_return; }
   virtual Task<void> end_traffic() { co_return; }
   /// Waits for what takes longer than the recovery.
   virtual Task<void> settle() { co_return; }
-  /// The last looks.
+  /// The final checks.
   virtual Task<void> audit() { co_return; }
   /// The run has ended with an error, at any step: records what is stuck.
   virtual Task<void> diagnose() { co_return; }
@@ -58,7 +58,7 @@ class Watcher {
   RunContext& run_;
 };
 
-/// Those of all suites. Defined in harness/suites/registry.cpp.
+/// The watchers of all suites. Defined in harness/suites/registry.cpp.
 std::vector<std::unique_ptr<Watcher>> watchers_for(RunContext& run);
 
 /// An etcd cluster that a controller keeps on the workers, as its watcher last saw it. The targets managed_etcd_* mean its members.
@@ -67,11 +67,11 @@ class KeptEtcd {
   virtual ~KeptEtcd() = default;
   virtual Health health() const = 0;
   virtual std::optional<std::string> leader_node() const = 0;
-  /// Nodes with a member that is listed.
+  /// The nodes that host a listed member.
   virtual std::vector<std::string> nodes() const = 0;
-  /// By the controller's own account.
+  /// As the controller itself reports it.
   virtual bool is_progressing() const = 0;
-  /// Every worker, as a member may be there one day.
+  /// The endpoints are all workers, because a member may move to any of them.
   virtual client::EtcdClientOptions client_options() const = 0;
 };
 

@@ -1,6 +1,6 @@
 /// @file workload_registry.hpp
-/// A scenario cannot know where the workload's image comes from, and names registry.k8s.io. Restarting the workload without that registry
-/// proves nothing.
+/// A scenario cannot know which registry the workload's image comes from, so it names registry.k8s.io. If the image comes from elsewhere,
+/// restarting the workload with that registry blocked proves nothing.
 #pragma once
 
 #include "harness/scenario/fit_to_cluster.hpp"

@@ -46,7 +46,7 @@ class Rendering {
 
   bool has_rollback_hooks() const { return has_rollback_hooks_; }
 
-  /// Those that run pods on Linux.
+  /// The workloads that run pods on Linux.
   std::vector<Json> workloads() const {
     std::vector<Json> found;
     std::ranges::copy_if(objects_, std::back_inserter(found), [](const Json& object) {
@@ -73,7 +73,7 @@ class Rendering {
     return own.value().to_text() + runtime::joined(terms, "");
   }
 
-  /// As keys of `downtime_max`: the workloads that `counts` takes, and their Services.
+  /// Adds the workloads that `counts` accepts, and their Services, as keys of `downtime_max`.
   void add_subjects(bool (*counts)(const Json&), std::set<std::string>& names) const {
     for (const Json& workload : workloads()) {
       if (!counts(workload)) continue;
@@ -88,7 +88,7 @@ class Rendering {
     }
   }
 
-  /// One worker is spare, also where no two replicas may share one.
+  /// Leaves one spare worker, even if no two replicas may share a worker.
   std::string topology() const {
     constexpr std::int64_t workers_max = 10;
     std::int64_t workers = 3;
@@ -174,7 +174,7 @@ std::vector<Trial> trials_of_release(const Rendering& rendering, bool has_publis
                       is_any,
                       true});
   }
-  // Helm runs the hooks of the version that it returns to, so the rollback to the published one has run none of these.
+  // A rollback runs the hooks of the version that it returns to, so the rollback to the published version has not run this version's hooks.
   std::vector<std::string> last{upgrade};
   if (rendering.has_rollback_hooks()) last.insert(last.end(), 2, rollback);
   last.emplace_back("when: recovered, kind: helm_uninstall");

@@ -17,7 +17,7 @@ struct ChartRequest {
   std::filesystem::path folder{};     ///< where the files will be saved
 };
 
-/// The texts of `ci/*-values.yaml`, as chart-testing has them, by their paths in the chart.
+/// The contents of `ci/*-values.yaml`, the convention of chart-testing, by their paths in the chart.
 std::map<std::string, std::string> value_sets_of(const std::filesystem::path& chart, const ChartPackage& package);
 /// Texts by their paths below the folder. Throws UsageError, such as for a chart that does not render.
 std::map<std::string, std::string> draft_chart_trials(const ChartRequest& request, const ChartPackage& package);

@@ -54,7 +54,7 @@ struct SemanticVersion {
   }
 };
 
-/// As written, because YAML would read 1.10 as a number.
+/// Reads the fields as they are written, because YAML would read 1.10 as a number.
 ChartIdentity identity_in(const std::string& text, const std::string& where) {
   const auto tree = runtime::parse_yaml_as_written(text);
   if (!tree) refuse(where, tree.error().message);

@@ -1,5 +1,5 @@
 /// @file chart_package.hpp
-/// Helm charts on this machine, as folders or packages: what they are called, what they hold, and which version came before.
+/// Helm charts on this machine, as folders or packages: their names, their contents, and which version came before.
 /// Promise: nothing of a package is written to disk. Bad input is one UsageError that begins with the path.
 #pragma once
 
@@ -10,7 +10,7 @@
 
 namespace skidpad::scenario {
 
-/// Unpacked. It is Helm's own limit.
+/// The limit for the unpacked chart. It is Helm's own limit.
 inline constexpr std::uint64_t chart_bytes_max = 100 << 20;
 
 struct ChartIdentity {

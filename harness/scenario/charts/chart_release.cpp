@@ -72,7 +72,7 @@ ChartRelease::Version ChartRelease::fit(const LoadedChart& loaded, std::vector<M
   for (const Manifest& manifest : loaded.manifests) {
     const Json& written = manifest.object;
     if (client::name_of(written).empty()) continue;
-    // Helm stores the release in its namespace, and takes over an object that says whose it is.
+    // Helm stores the release in its namespace, and adopts an existing object whose label and annotations name the release.
     if (written["kind"] == "Namespace" && client::name_of(written) == namespace_name_) {
       Json& metadata = version.extras.emplace_back(manifest).object["metadata"];
       metadata["labels"]["app.kubernetes.io/managed-by"] = "Helm";
@@ -131,7 +131,7 @@ Task<std::vector<Manifest>> ChartRelease::placed(std::vector<Manifest> manifests
   co_return manifests;
 }
 
-/// Hooks, the folder `crds` and Helm's own Secrets get no mark, so they are noted if they do not exist yet.
+/// Hooks, the objects in `crds` and Helm's own Secrets do not get the run's mark. So they are noted for removal if they do not exist yet.
 Task<Result<void>> ChartRelease::note_for_removal(std::vector<Manifest> manifests) {
   if (run_.driver.existing() == nullptr) co_return runtime::success();
   CO_TRY(const std::int64_t revision, co_await stored_revision());

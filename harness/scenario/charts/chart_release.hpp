@@ -14,12 +14,12 @@ class ChartRelease {
   struct Version {
     const LoadedChart* loaded = nullptr;
     Json edits = Json::object();     ///< for the post-renderer
-    std::vector<Manifest> extras{};  ///< that skidpad adds, such as the Namespace and certificates
+    std::vector<Manifest> extras{};  ///< objects that skidpad adds, such as the Namespace and certificates
   };
   struct Command {
     std::string verb;     ///< install, upgrade, rollback, test or uninstall
     std::string subject;  ///< in the record
-    Version version{};    ///< for the first two
+    Version version{};    ///< for install and upgrade
     bool may_repeat = false;
   };
 
@@ -27,15 +27,15 @@ class ChartRelease {
 
   /// @param prepared  the chart's objects as prepare_install() leaves them
   Version fit(const LoadedChart& loaded, std::vector<Manifest> prepared) const;
-  /// Not while it is busy.
+  /// Do not call this while is_busy().
   void begin(Command command);
   bool is_busy() const { return is_busy_; }
   /// Why the last command did not succeed; "" if it did.
   const std::string& failure() const { return failure_; }
-  /// Of the last revision, without hooks.
+  /// The objects of the last revision, without hooks.
   const std::vector<Manifest>& objects() const { return revisions_.back().objects; }
   const std::vector<Manifest>& hooks() const { return revisions_.back().hooks; }
-  /// The highest that Helm has stored; 0 for none.
+  /// The highest revision that Helm has stored; 0 for none.
   Task<runtime::Result<std::int64_t>> stored_revision();
 
  private:
@@ -56,7 +56,7 @@ class ChartRelease {
   Task<std::vector<Manifest>> placed(std::vector<Manifest> manifests);
   Task<runtime::Result<std::vector<Manifest>>> stored_objects(std::string part);
   Task<runtime::Result<void>> take_revision(const LoadedChart* loaded);
-  /// What may be a mistake, but no trial can tell.
+  /// Notes what may be a mistake in the chart, but cannot be decided by a trial.
   void note_gaps_of_upgrade(const Revision& before);
   void leave_all_but(const std::vector<Manifest>& staying, const std::vector<Manifest>& objects);
 

@@ -1,5 +1,5 @@
 /// @file chart_steps.hpp
-/// Helm's commands as kinds of steps, and what loading checks of them.
+/// Helm's commands as kinds of steps, and the checks on them when a scenario is loaded.
 #pragma once
 
 #include "harness/scenario/scenario.hpp"
@@ -18,10 +18,10 @@ namespace skidpad::scenario {
 /// "faults[2]"
 std::string step_field(std::size_t index);
 
-/// The entry of `install` whose release a step of Helm's means; none if it is unclear.
+/// The entry of `install` whose release a Helm step refers to; none if that is ambiguous.
 std::optional<std::size_t> entry_of_step(const Scenario& scenario, const Fault& step);
 bool has_helm_steps(const Scenario& scenario, std::size_t entry);
-/// Why skidpad applies the rendered objects of an entry with a chart itself, also outside the simulator; "" if Helm installs it.
+/// Why skidpad itself applies the rendered objects of an entry's chart, even outside the simulator; "" if Helm installs the chart.
 std::string why_chart_is_rendered(const Scenario& scenario, std::size_t entry);
 
 std::optional<Problem> find_chart_problem(const Scenario& scenario);

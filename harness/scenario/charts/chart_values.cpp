@@ -14,7 +14,7 @@ namespace {
 using runtime::list_at;
 using runtime::text_at;
 
-/// By flag, so that an argument is found again when others are added.
+/// Keyed by flag, so that an argument is found again when others are added.
 ChartValues arguments_of(const Json& container) {
   static const RE2 flag(R"((--?[A-Za-z][\w.-]*)(=[\s\S]*)?)");
   ChartValues arguments;
@@ -58,7 +58,8 @@ ChartValues values_of_pods(const Json& pod_spec) {
   return values;
 }
 
-/// An item of a list goes by its name if it has a value, as a variable does. Annotations are left out: random ones restart pods.
+/// A list item with a `value`, such as an environment variable, is keyed by its name. Annotations are left out, because random ones serve
+/// to restart pods.
 void add_fields(const Json& field, const std::string& path, ChartValues& values) {
   if (field.is_string()) values[path] = field.get<std::string>();
   if (!field.is_structured() || path.ends_with("nnotations")) return;

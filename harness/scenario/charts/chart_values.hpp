@@ -1,5 +1,5 @@
 /// @file chart_values.hpp
-/// The texts in a chart's objects that it may have generated. Pure.
+/// The values in a chart's objects that the chart may have generated. Pure.
 /// Promise: no key is part of a value, so keys can be recorded.
 #pragma once
 
@@ -14,7 +14,7 @@ using ChartValues = std::map<std::string, std::string>;
 /// The data of a Secret or ConfigMap, the variables and arguments of pods that are no hooks, and the spec of a custom resource.
 /// Times are left out.
 ChartValues all_values_in(const Json& object);
-/// All of a Secret, and elsewhere what looks like a password.
+/// All values of a Secret, and in other objects the values that look like passwords.
 ChartValues passwords_in(const Json& object);
 std::string value_name(const Json& object, const std::string& key);
 

@@ -57,7 +57,7 @@ class ChartWatcher::StepFault final : public fault::LastingFault {
     const std::set<std::string> pods_before = staying_pods();
     release_.begin(command_);
     while (release_.is_busy() && !(step_.is_in_background() && staying_pods() != pods_before)) co_await run_.runtime.sleep_for(20ms);
-    // A workload that stops to be updated is nowhere for a moment, and the next fault would find no node.
+    // A workload that stops for its update briefly has no pod, so the next fault would find no node.
     const Instant due = run_.runtime.now() + run_.plan.resolved(run_.plan.scenario.steady_state.within);
     const bool awaits_pod = step_.is_in_background() && !pods_before.empty() && release_.failure().empty();
     while (awaits_pod && charts_.workers_with_pods().empty() && run_.runtime.now() < due) co_await run_.runtime.sleep_for(20ms);
@@ -165,7 +165,7 @@ Task<void> ChartWatcher::install(std::size_t entry, const std::vector<InstallBat
     if (stored) wait.add(type.value(), stored.value());
   }
   co_await wait.until_ready();
-  for (const Json& job : kept_jobs) {  // an upgrade may rely on their being gone
+  for (const Json& job : kept_jobs) {  // an upgrade may rely on these Jobs being gone
     const auto type = co_await applier.type_of(job);
     if (!type) run_.abort(field + ": " + type.error().message);
     Json patch;

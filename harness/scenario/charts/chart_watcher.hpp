@@ -1,5 +1,5 @@
 /// @file chart_watcher.hpp
-/// The releases of a run: the installer and the steps come here for them.
+/// Holds the Helm releases of a run, for the installer and the steps.
 #pragma once
 
 #include "harness/scenario/charts/chart_release.hpp"
@@ -17,7 +17,7 @@ class ChartWatcher final : public Watcher {
   /// Ends the run if the release is not ready in time. @param batches  of prepare_install()
   Task<void> install(std::size_t entry, const std::vector<InstallBatch>& batches);
   std::unique_ptr<fault::Fault> prepare_step(std::size_t index);
-  /// The workers with a pod of the user's that is starting or running; none without a release. In an upgrade, no pod may be ready.
+  /// The workers with a starting or running pod of the user's; none without a release. During an upgrade, there may be no Ready pod at all.
   std::vector<std::string> workers_with_pods() const;
   std::vector<Manifest> hooks() const;
 
@@ -32,7 +32,7 @@ class ChartWatcher final : public Watcher {
   /// Ends the run if a pod that Helm may wait for can never start.
   Task<void> until_idle(const ChartRelease& release);
 
-  std::map<std::size_t, ChartRelease> releases_;            ///< by entry
+  std::map<std::size_t, ChartRelease> releases_;  ///< by entry
   std::map<std::size_t, ChartRelease::Version> upgrades_;  ///< by step
   bool was_steady_ = false;
 };

@@ -38,7 +38,7 @@ struct Mount {
   std::string folder;  ///< of the volume, with a slash at each end
   bool is_of_claim = false, is_of_init = false;
   std::int64_t first_ordinal = 0;
-  bool has_pod = true;  ///< whose ordinal is the claim's
+  bool has_pod = true;  ///< there is a pod with the claim's ordinal
 };
 
 std::string as_folder(const std::string& path) { return std::filesystem::path("/" + path + "/").lexically_normal(); }
@@ -67,7 +67,7 @@ void add_mounts(const Json& object, const Json& claim, std::vector<Mount>& mount
   }
 }
 
-/// All that the claim's users mount.
+/// All mounts of the objects that use the claim.
 std::vector<Mount> mounts_in(const std::vector<Manifest>& manifests, const Json& claim) {
   std::vector<Mount> mounts;
   for (const Manifest& manifest : manifests) add_mounts(manifest.object, claim, mounts);

@@ -6,11 +6,12 @@
 
 namespace skidpad::scenario {
 
-/// As a volume of its pods, or by a template. Hooks do not count.
+/// Whether the object uses the claim as a pod volume or through a claim template. Hooks do not count.
 bool uses_claim(const Json& object, const Json& claim);
 
-/// False if `before` mounts the claim, and in `after` its data is out of the programs' reach: not mounted, mounted only by init containers
-/// or by another subPath, or replaced at its path by another volume. Fewer replicas lose nothing, but other ordinals do.
+/// False if `before` mounts the claim, and in `after` the programs cannot reach its data: it is not mounted, is mounted only by init
+/// containers or with another subPath, or is replaced at its path by another volume. Having fewer replicas loses no data, but having
+/// different ordinals does.
 bool is_still_mounted(const Json& claim, const std::vector<Manifest>& before, const std::vector<Manifest>& after);
 
 }  // namespace skidpad::scenario

@@ -25,7 +25,7 @@ std::string complaint_of_helm(const std::string& error_output) {
   return runtime::printable(text);
 }
 
-/// Helm 3 takes a program, and Helm 4 a plugin. The files lie in the cache, which goes with the kubeconfig.
+/// Helm 3 takes a program, and Helm 4 a plugin. The files are in the cache folder, which is deleted with the kubeconfig.
 Task<runtime::Result<void>> HelmCommand::add_post_renderer(runtime::HostCommandSpec& spec, const Json& edits) {
   runtime::HostCommandSpec asking = spec;
   asking.words = {"helm", "version", "--template={{.Version}}"};

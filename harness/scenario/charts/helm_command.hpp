@@ -9,7 +9,7 @@ namespace skidpad::scenario {
 
 struct HelmEnd {
   bool exited = false;  ///< otherwise it never started, or hung
-  std::string why;      ///< it failed, on one line; "" if it did not
+  std::string why;      ///< why it failed, on one line; "" if it did not
   std::string output;
 };
 

@@ -12,7 +12,7 @@ namespace skidpad::scenario {
 /// Sets `named` and `reason`, and then shortens `why`. @param hooks_run  identities of the hooks that have run before
 void explain_failure(history::HelmRan& ran, const std::vector<Manifest>& manifests, const std::set<std::string>& hooks_run);
 
-/// Helm 4 applies a hook that still exists once more, which runs nothing.
+/// The objects that still have the same UID. Helm 4 re-applies a hook that still exists, which does not run it again.
 std::vector<history::ChartObject> unchanged_objects(const std::vector<Manifest>& before, const std::vector<Manifest>& after);
 
 }  // namespace skidpad::scenario

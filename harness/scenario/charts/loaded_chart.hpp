@@ -20,12 +20,12 @@ struct LoadedChart {
   std::set<std::string> generated{};  ///< by value_name(): the values that differ between two renderings; only with an upgrade
 };
 
-/// Among a run's digests, after the field of an entry and before the title of the chart.
+/// Part of a name in a run's digests: it stands between the field of an entry and the title of the chart.
 inline constexpr std::string_view published_digest_infix = ".helm.published ";
 
 /// The chart that an entry installs first. Throws UsageError.
 HelmChart first_chart_of(const Scenario& scenario, std::size_t entry, UserFiles& files);
-/// Adds the chart of each `helm_upgrade` to `files.charts`, which has those of the entries. Throws UsageError.
+/// Adds the chart of each `helm_upgrade` to `files.charts`, which already has the charts of the entries. Throws UsageError.
 void load_upgrades(const Scenario& scenario, UserFiles& files);
 
 }  // namespace skidpad::scenario

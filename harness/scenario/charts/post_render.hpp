@@ -1,5 +1,5 @@
 /// @file post_render.hpp
-/// Carries what skidpad changes in a chart's objects over to those that Helm renders, as Helm's post-renderer.
+/// A post-renderer for Helm. It applies skidpad's changes of a chart's objects to the objects that Helm renders.
 /// Promise: a document without an edit stays as it is, byte for byte. Limits: Helm 3 gives a post-renderer no hooks.
 #pragma once
 

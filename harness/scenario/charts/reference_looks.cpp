@@ -82,7 +82,7 @@ Task<runtime::Result<void>> look_at_definitions(RunContext& run, std::string sub
                                                 std::vector<Manifest> objects) {
   using namespace reference_looks;
   if (first.chart == now.chart) co_return runtime::success();
-  std::map<std::string, std::string> changed;  // their IDs, by group and kind
+  std::map<std::string, std::string> changed;  // the IDs of the changed definitions, by group and kind
   for (const Manifest& definition : now.manifests) {
     if (!is_of_crds_folder(definition)) continue;
     const Json& spec = find(definition.object, {"spec"});

@@ -1,5 +1,5 @@
 /// @file reference_looks.hpp
-/// Records what installed objects need and do not find. Pods that run do not show that: only their replacements would.
+/// Records the references of installed objects that do not resolve. Running pods do not reveal these; only their replacements would.
 #pragma once
 
 #include "harness/scenario/charts/release_looks.hpp"

@@ -28,14 +28,15 @@ bool is_part_of_certificate(const std::map<std::string, std::string>& values, co
   return value.starts_with("-----BEGIN ") && std::ranges::any_of(values, holds_one);
 }
 
-/// Each hash of one password has another salt.
+/// Hashes of the same password differ, because each has its own salt.
 std::string without_salted_hashes(std::string value) {
   static const RE2 hash(R"(\$2[abxy]\$\d\d\$[./A-Za-z0-9]{53})");
   RE2::GlobalReplace(&value, hash, "");
   return value;
 }
 
-/// The object itself; or, if the new version gives it another name, one of its kind that had this key and is gone.
+/// The object's earlier version. If the new chart version renames it, this is an object of the same kind that had this key and is no longer
+/// rendered.
 const Manifest* predecessor_of(const Json& object, const std::string& key, const std::vector<Manifest>& before,
                                const std::vector<Manifest>& rendered) {
   if (const Manifest* same = find_object(before, object)) return same;
@@ -45,7 +46,7 @@ const Manifest* predecessor_of(const Json& object, const std::string& key, const
   return found == before.end() ? nullptr : &*found;
 }
 
-/// A generated value is nowhere any more, and the new version generates one under a key that is new.
+/// Finds generated values that have disappeared while the new version generates a value under a new key.
 std::vector<history::ChartFate> generated_under_other_keys(const std::vector<Manifest>& before, const std::vector<Manifest>& after,
                                                            const std::vector<Manifest>& rendered, const LoadedChart& from,
                                                            const LoadedChart& to) {
@@ -85,7 +86,7 @@ std::vector<std::string> other_renewed_values(const Json& before, const Json& af
   return keys;
 }
 
-/// Kubernetes or skidpad has made it, or it goes with its owner.
+/// Whether Kubernetes or skidpad created the object, or it is deleted with its owner.
 bool is_nobodys_leftover(const Json& object) {
   const std::string kind = text_at(object, {"kind"}), name = client::name_of(object);
   const auto is_ours = [](const Json& entry) { return text_at(entry, {"manager"}) == "skidpad"; };

@@ -60,7 +60,7 @@ std::string first_unscaled_workload(const RunContext& run) {
     for (const NeededObject& target : objects_needed_by(manifest.object)) {
       const history::SubjectSeen* const workload =
           api_group_of(target.object) == "apps" ? run.subjects->find(subject_id(target.object)) : nullptr;
-      // At 0 it is switched off.
+      // At 0 replicas, autoscaling is switched off.
       const std::int64_t size = workload != nullptr && target.object["kind"] != "DaemonSet" ? workload->wanted : 0;
       if (size == 0 || (size >= runtime::integer_at(spec, {"minReplicas"}, 1) && size <= runtime::integer_at(spec, {"maxReplicas"}))) {
         continue;

@@ -1,5 +1,5 @@
 /// @file data_checks.hpp
-/// What can be said about the key `data` before there is a cluster.
+/// The checks of the key `data` that need no cluster.
 #pragma once
 
 #include "harness/scenario/install/user_files.hpp"

@@ -31,7 +31,7 @@ std::vector<std::string> DataReads::replicas() const {
   return keys;
 }
 
-/// Another client in each round, since any of them may be down.
+/// Uses a different client in each round, because any of them may be down.
 std::string DataReads::reader_of(const std::string& replica, std::size_t round) const {
   if (!site_.spec.clients) return replica;
   const std::vector<std::string> clients = site_.pods(site_.clients);

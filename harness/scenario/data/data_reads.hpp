@@ -16,15 +16,15 @@ class DataReads {
  public:
   explicit DataReads(DataSite& site) : site_(site) {}
 
-  /// The keys of the replicas. If the scenario names none, that of one client.
+  /// The keys of the replicas. If the scenario names none, the key of one client.
   std::vector<std::string> replicas() const;
-  /// Reads them side by side, again and again, until all have the same values and these include `wanted`. Gives up once no read has brought
-  /// anything new for `settle`, or, while a read fails, for `patience`. Records nothing.
+  /// Reads the replicas concurrently and repeatedly, until all have the same values and these include `wanted`. Gives up once no read has
+  /// returned anything new for `settle`, or for `patience` while a read fails. Records nothing.
   Task<std::vector<ReplicaRead>> read_until_complete(std::vector<std::string> replicas, std::vector<std::int64_t> wanted,
                                                      Duration patience);
   void record(ReplicaRead read) const;
 
-  /// Records a read of each, and gives up once there was no answer for `patience`. @param replica  "" for any client that answers
+  /// Records a read of each key, and gives up once there was no answer for `patience`. @param replica  "" for any client that answers
   Task<void> read_registers(std::string replica, std::set<std::string> keys, Duration patience);
 
  private:

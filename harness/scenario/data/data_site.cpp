@@ -93,7 +93,7 @@ Task<Result<void>> PodClient::open_shell(client::ObjectPointer pod, std::string 
   if (is_through_api_ != true) {
     const Result<void> direct = co_await client_.connect(driver::shell_beside_api(run.driver, run.admin->config(), *pod, container, id));
     if (direct) is_through_api_ = false;
-    // A container that is not running is not reached by the API either, and the next try begins here again.
+    // The API cannot reach a container that is not running either, so the next try starts with the direct way again.
     if (is_through_api_ || driver::is_own_container(id)) co_return direct;
   }
   CO_TRY(co_await client_.connect(driver::shell_through_api(run.driver, run.admin->config(), *pod, container)));

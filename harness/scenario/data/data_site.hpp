@@ -17,18 +17,19 @@ struct DataSite {
 
   /// The keys of the pods that match now, and that are neither finished nor being deleted.
   std::vector<std::string> pods(const DataPods& which) const;
-  /// The keys of the pods that `replicas` matches, or has matched at an earlier call: an operator may take the label from a broken one.
+  /// The keys of the pods that `replicas` matches now or matched at an earlier call, because an operator may remove the label from a broken
+  /// pod.
   std::vector<std::string> follow_replicas();
-  /// Null if it is gone.
+  /// Null if the pod is gone.
   client::ObjectPointer pod(const std::string& key) const;
   /// For the record and for people: without the namespace if that is the run's.
   std::string title(const std::string& key) const;
   workload::StorePod store_pod(const std::string& key) const;
-  /// Records it, unless it is an ordinary failure of a request. @param called  the time of that request
+  /// Records the error, unless it is an ordinary failure of a request. @param called  the time of that request
   void note_failure(const std::string& key, const runtime::Error& error, Duration called);
   /// An operation that begins now.
   history::Operation operation(const std::string& key, std::string_view name) const;
-  /// Ends and records it.
+  /// Ends the operation and records it.
   void record(history::Operation operation, const runtime::Error* error) const;
 
   RunContext& run;
@@ -46,7 +47,7 @@ class PodClient {
  public:
   PodClient(DataSite& site, std::string key) : site_(site), key_(std::move(key)), client_(site.run.runtime, site.script) {}
 
-  /// Makes sure of a shell in the container that runs now.
+  /// Ensures that there is a shell in the currently running container.
   Task<runtime::Result<void>> connect();
   workload::StoreClient& store() { return client_; }
   const std::string& key() const { return key_; }

@@ -14,9 +14,9 @@ using workload::StoreRequest;
 namespace {
 
 constexpr Duration data_retry_pause = std::chrono::milliseconds(100), data_pod_poll = std::chrono::milliseconds(250);
-/// A key makes way for a new one then, because the cost of judging it doubles with each write of unknown outcome.
+/// At these limits a new key replaces the old one, because the cost of judging a key doubles with each write of unknown outcome.
 constexpr std::size_t register_requests_max = 500, register_unknown_writes_max = 8;
-/// Such a write has a key of its own, which is read only at the end. No later write can hide its loss.
+/// A lasting write has its own key, which is read only at the end. So no later write can hide its loss.
 constexpr std::uint64_t requests_per_lasting_write = 5;
 
 std::string_view recorded_name(StoreOperation operation) {

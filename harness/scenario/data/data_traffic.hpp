@@ -1,5 +1,5 @@
 /// @file data_traffic.hpp
-/// The clients that write to the user's store throughout a run, one in each pod that matches, also in those that come later.
+/// The clients that write to the user's store throughout a run: one in each matching pod, including pods that are created later.
 /// Promise: every request that was sent is recorded, unless the run is stopped. No two writes have the same value.
 #pragma once
 
@@ -13,7 +13,7 @@ class DataTraffic {
  public:
   struct Writer {
     bool is_running = true, is_connected = false;
-    std::optional<Duration> answered, hung;  ///< the last request that was answered in any way began, and the last that timed out ended
+    std::optional<Duration> answered, hung;  ///< when the last answered request began, and when the last timed-out request ended
     std::string error;                       ///< of the last request, or why there was none
   };
 
@@ -27,9 +27,9 @@ class DataTraffic {
   const std::map<std::string, Writer>& writers() const { return writers_; }
   /// When the newest acknowledged write was sent.
   std::optional<Duration> last_acknowledged() const { return last_acknowledged_; }
-  /// Of a set, sorted.
+  /// The values that a set has acknowledged, sorted.
   std::vector<std::int64_t> acknowledged_values() const;
-  /// Of the registers that were written.
+  /// The keys of the registers that were written.
   const std::set<std::string>& keys() const { return keys_; }
 
  private:

@@ -79,7 +79,7 @@ class DataWatcher final : public Watcher {
  private:
   Duration resolved(const std::optional<TimeSpan>& span) const { return span ? run_.plan.resolved(*span) : Duration::zero(); }
 
-  /// For a store that does not work yet, although its pods are Ready.
+  /// How long to wait for a store that does not work yet, although its pods are Ready.
   Duration patience() const {
     const Scenario& scenario = run_.plan.scenario;
     const bool is_written = !scenario.defaults.has("steady_state") && !scenario.defaults.has("steady_state.within");
@@ -133,7 +133,8 @@ class DataWatcher final : public Watcher {
     co_return all;
   }
 
-  /// Each as often as any replica has it. A value of an earlier run would hide the loss of the same value in this one.
+  /// The values that are already in the store, each as many times as any replica has it. A value from an earlier run would hide the loss of
+  /// the same value in this run.
   Task<std::vector<std::int64_t>> read_first() {
     std::vector<std::int64_t> present;
     const std::vector<std::int64_t> nothing;
@@ -147,7 +148,7 @@ class DataWatcher final : public Watcher {
     co_return present;
   }
 
-  /// Otherwise a wrong command would look like a loss.
+  /// Checks that reads find the acknowledged writes. Otherwise a wrong command would look like data loss.
   Task<void> prove_reads() {
     DataReads reads(*site_);
     const std::vector<std::int64_t> wanted = traffic_->acknowledged_values();
@@ -174,7 +175,8 @@ class DataWatcher final : public Watcher {
     run_.recorder.event(run_.now(), history::data_subject, std::move(began));
   }
 
-  /// "" once a write has been acknowledged since then, and each client has had an answer. @param calm  for which none may have hung
+  /// "" once a write has been acknowledged since `time`, and each client has had an answer.
+  /// @param calm  how long ago the last timeout of any client must be
   std::string trouble_since(Duration time, Duration calm) const {
     std::string example;
     for (const auto& [key, writer] : traffic_->writers()) {

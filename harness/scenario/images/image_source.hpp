@@ -28,9 +28,9 @@ struct ImageSource {
 /// By pattern.
 using Images = std::map<std::string, ImageSource>;
 
-/// From `stand_in` or a path, which is that of an archive if it ends like one.
+/// Parses `stand_in` or a path. A path with the extension of an archive means an archive.
 ImageSource image_source_named(const std::string& text);
-/// The reverse; "" if only a map can say it.
+/// The reverse; "" if only a map can express the source.
 std::string short_form_of(const ImageSource& source);
 
 /// The short form or the map.

@@ -30,7 +30,7 @@ client::machines::ImagePatterns image_patterns_of(const Scenario& scenario) {
   // A probe by `kubectl exec` must not pass on a container that runs nothing.
   patterns.refuses_exec = scenario.data || !scenario.expect.commands.empty() ||
                           std::ranges::any_of(scenario.probes, [](const Probe& probe) { return !probe.command.empty(); });
-  // Many operators run a script of their own image there, which their program cannot replace.
+  // In init containers, many operators run a script from their own image, which their program cannot replace.
   patterns.skips_preparation = scenario.trial.has_value();
   for (const auto& [pattern, source] : scenario.images) {
     client::machines::ImageSubstitute& substitute = patterns.substitutes[pattern];

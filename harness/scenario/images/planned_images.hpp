@@ -1,5 +1,5 @@
 /// @file planned_images.hpp
-/// What `images` means for a run: on which drivers it can be made, what the kubelets are told, and what the record says. Touches no file.
+/// What `images` means for a run: which drivers support it, how the kubelets are configured, and what is recorded. Touches no file.
 #pragma once
 
 #include "harness/client/machines/image_patterns.hpp"

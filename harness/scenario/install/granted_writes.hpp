@@ -1,5 +1,5 @@
 /// @file granted_writes.hpp
-/// What the roles among some manifests let their pods write. It tells which operators make their own certificates or definitions.
+/// Which writes the roles in some manifests allow their pods. This shows which operators create their own certificates or definitions.
 #pragma once
 
 #include <map>
@@ -13,12 +13,12 @@ class GrantedWrites {
   /// Any object, with its namespace; only roles and bindings are kept.
   void add(const Json& object);
   bool allows(const Json& workload, const std::string& group, const std::string& resource) const;
-  /// Whether any role is bound to its ServiceAccount.
+  /// Whether any role is bound to the workload's ServiceAccount.
   bool has_role(const Json& workload) const;
 
  private:
   std::map<std::string, Json> rules_;             ///< by key of the role
-  std::multimap<std::string, std::string> roles_;  ///< their keys, by key of the ServiceAccount
+  std::multimap<std::string, std::string> roles_;  ///< the keys of roles, by key of the ServiceAccount
 };
 
 }  // namespace skidpad::scenario

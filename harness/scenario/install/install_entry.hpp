@@ -36,7 +36,7 @@ struct InstallEntry {
   std::optional<bool> certificates;
   friend bool operator==(const InstallEntry&, const InstallEntry&) = default;
 
-  /// The namespace of objects that name none; none: that of the workload.
+  /// The namespace for objects that name none. If it is absent, the workload's namespace is used.
   std::optional<std::string> home() const {
     return helm ? helm->namespace_name.value_or(namespace_name.value_or("default")) : namespace_name;
   }

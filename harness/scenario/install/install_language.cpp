@@ -9,7 +9,7 @@ namespace skidpad::scenario {
 namespace install_forms {
 namespace {
 
-/// Into a map under the key, or into a list.
+/// Wraps the value in a map under `key`, or in a list if `key` is empty.
 void wrap_value(Value& value, const std::string& key) {
   Value around{.kind = key.empty() ? Value::Kind::list : Value::Kind::map, .position = value.position};
   around.entries.push_back({.key = key, .key_position = around.position, .value = std::move(value)});
@@ -20,7 +20,7 @@ void make_list(Entry* entry) {
   if (entry != nullptr && entry->value.is_scalar()) wrap_value(entry->value, "");
 }
 
-/// [a.b=1] becomes {a.b: 1}. As for helm, a fraction is text.
+/// [a.b=1] becomes {a.b: 1}. As in helm, a number with a fraction stays a string.
 void expand_assignments(Value& set) {
   if (set.is_scalar() && !set.text.starts_with('{')) wrap_value(set, "");
   if (!set.is_list() ||

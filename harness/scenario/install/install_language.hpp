@@ -7,10 +7,10 @@
 
 namespace skidpad::scenario {
 
-/// Writes out the short forms: a path for an entry or a chart, one item for a list, and `set` as helm's command line has it.
+/// Expands the short forms: a path for an entry or a chart, one item for a list, and `set` in the syntax of helm's command line.
 void expand_install_shorthands(Value& document);
 
-/// By the entry's `skip`.
+/// Whether the entry's `skip` matches the object.
 bool is_skipped(const InstallEntry& entry, const Json& object);
 
 std::optional<Problem> find_install_problem(const Scenario& scenario);

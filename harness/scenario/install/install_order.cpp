@@ -80,7 +80,7 @@ std::vector<InstallWave> waves_of(std::vector<Manifest> manifests) {
     if (is_custom) stage = follows_workload ? InstallStage::workloads : InstallStage::settings;
     if (own_groups.contains(group)) stage = InstallStage::custom_resources;
     follows_workload = follows_workload || stage == InstallStage::workloads;
-    const bool is_later = stage > InstallStage::definitions;  // hooks need the first two
+    const bool is_later = stage > InstallStage::definitions;  // hooks need the first two stages
     const HelmHook hook = is_later ? hook_of(manifest.object) : HelmHook::none;
     const long weight =
         hook == HelmHook::none ? 0 : std::strtol(client::annotation(manifest.object, "helm.sh/hook-weight").c_str(), nullptr, 10);

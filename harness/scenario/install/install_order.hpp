@@ -13,9 +13,9 @@ enum class HelmHook {
   post_install,
   other
 };
-/// The first, if it is both.
+/// If the object is both a pre-install and a post-install hook, it counts as the former.
 HelmHook hook_of(const Json& object);
-/// Such as "upgrade" for pre-upgrade and post-upgrade. With "", whether it is a hook at all.
+/// @param verb  such as "upgrade" for pre-upgrade and post-upgrade; "" asks whether the object is a hook at all
 bool is_hook_for(const Json& object, std::string_view verb);
 bool has_delete_policy(const Json& hook, std::string_view policy);
 
@@ -23,7 +23,7 @@ enum class InstallStage {
   namespaces,
   definitions,
   accounts,  ///< and roles, classes and quotas
-  settings,  ///< all that no other stage has
+  settings,  ///< everything that belongs to no other stage
   workloads,
   webhooks,          ///< after the workloads, whose pods they might refuse
   custom_resources,  ///< of the entry's own definitions and APIServices
@@ -34,23 +34,23 @@ struct InstallWave {
   HelmHook hook = HelmHook::none;
   InstallStage stage = InstallStage::settings;
   std::vector<Manifest> manifests;
-  bool is_in_order = false;  ///< one after the other, as in the files: nobody knows what a custom resource needs
+  bool is_in_order = false;  ///< one at a time in file order, as a custom resource's dependencies are unknown
 };
 
-/// Of an object that is there twice, the last counts. The Jobs and Pods of hooks come one by one, by weight and name.
+/// If an object appears twice, the last one wins. The Jobs and Pods of hooks come one by one, by weight and name.
 std::vector<InstallWave> waves_of(std::vector<Manifest> manifests);
 
 /// "apps/Deployment shop/web"
 std::string object_identity(const Json& object);
 /// A Pod, or a built-in kind that runs pods now.
 bool is_workload_object(const Json& object);
-/// With its metadata and spec; a Pod is its own.
+/// The pod template with its metadata and spec. For a Pod, the Pod itself.
 const Json& pod_template_in(const Json& workload);
 /// Of a workload, a CronJob, or a custom resource with a pod template; otherwise null.
 const Json& pod_spec_in(const Json& object);
 
 inline constexpr char job_lifetime[] = "ttlSecondsAfterFinished";
-/// Lets a finished Job stay until it can be read whether it has succeeded. @return whether that changed the object
+/// Keeps a finished Job long enough to read whether it has succeeded. @return  whether that changed the object
 bool keep_finished_job(Json& object, runtime::Duration at_least);
 
 }  // namespace skidpad::scenario

@@ -25,7 +25,7 @@ bool sounds_secret(const std::string& name) {
   return std::ranges::any_of(endings, [&](std::string_view ending) { return boost::iends_with(name, ending); });
 }
 
-/// Whatever the value is, so also one that is too short or too plain to be hidden in logs.
+/// Goes by names only, so it also finds a value that is too short or too plain to be hidden in logs.
 bool has_secret_name(const Json& value) {
   if (!value.is_structured()) return false;
   if (runtime::text_at(value, {"kind"}).ends_with("Secret") && (value.contains("data") || value.contains("stringData"))) return true;
@@ -121,7 +121,7 @@ class InstallSource {
     auto rendered = entry_.helm ? render_chart(chart, *entry_.home(), files_.release) : render_kustomization(*entry_.kustomize);
     if (!rendered) refuse(rendered.error().message);
     for (Manifest& manifest : rendered.value().manifests) {
-      if (entry_.helm && manifest.chart_file.empty()) manifest.chart_file = "templates";  // a stored rendering does not say which
+      if (entry_.helm && manifest.chart_file.empty()) manifest.chart_file = "templates";  // a stored rendering does not say which template
     }
     if (entry_.helm && !chart.is_remote()) {
       files_.charts[entry_field_] = {chart, identity_of_chart(chart.chart), rendered.value().manifests};
@@ -153,7 +153,7 @@ class InstallSource {
     return manifests;
   }
 
-  /// A generated name is chosen here, as it must be noted before the object is created.
+  /// For `generateName`, the name is chosen here, because it must be noted before the object is created.
   void check_metadata(Manifest& manifest, std::size_t number) const {
     for (const std::string key : {"name", "namespace"}) {
       const Json& value = runtime::find(manifest.object, {"metadata", key});

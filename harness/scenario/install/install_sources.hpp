@@ -1,5 +1,5 @@
 /// @file install_sources.hpp
-/// From the entries of `install` to their objects, when a scenario is loaded.
+/// Reads the objects of the `install` entries when a scenario is loaded.
 #pragma once
 
 #include "harness/scenario/install/user_files.hpp"

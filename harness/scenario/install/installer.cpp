@@ -18,7 +18,7 @@ constexpr std::size_t calls_at_once = 16;
 constexpr Duration cache_patience = 5s;      ///< until every API server knows of a new kind, Namespace or ServiceAccount
 constexpr Duration operator_patience = 30s;  ///< until an operator has defined a kind, or is ready for its first custom resource
 
-/// For how long the same call may fail so.
+/// How long a call is retried while it fails with this error.
 Duration patience_with(const runtime::Error& error, Duration with_outages) {
   if (is_outage(error)) return with_outages;
   if (error.code == runtime::ErrorCode::not_found) return error.http_status == 0 ? operator_patience : cache_patience;
@@ -53,7 +53,7 @@ class EntryInstaller {
   }
 
  private:
-  /// The calls of one wave. After a failure no more are begun, so the first failure among the answers is that of the first bad object.
+  /// The calls of one wave. No call is started after a failure, so the first failure among the answers belongs to the first bad object.
   struct Calls {
     const std::vector<Manifest>& manifests;
     std::map<std::size_t, Result<Json>> answers{};
@@ -83,12 +83,12 @@ class EntryInstaller {
     }
   }
 
-  /// What the API has stored of each.
+  /// Returns the objects as the API has stored them.
   Task<std::vector<Json>> apply_all(const InstallWave& wave) {
     const std::vector<Manifest>& manifests = wave.manifests;
     std::vector<const Json*> objects;
     for (const Manifest& manifest : manifests) objects.push_back(&manifest.object);
-    (void)co_await applier_.announce(std::move(objects));  // if this fails, each is announced by itself
+    (void)co_await applier_.announce(std::move(objects));  // if this fails, each object is announced separately
     Calls calls{manifests};
     runtime::StopState& stop = co_await runtime::CurrentStop();
     runtime::TaskGroup workers(stop);
@@ -97,7 +97,7 @@ class EntryInstaller {
     if (stop.stop_requested()) throw runtime::Cancelled();
     std::vector<Json> stored;
     for (auto& [index, answer] : calls.answers) {
-      if (!answer && is_outage(answer.error())) co_await objects_.until_ready();  // a webhook's pod that is stuck explains more
+      if (!answer && is_outage(answer.error())) co_await objects_.until_ready();  // a stuck webhook pod is the better explanation
       if (!answer) give_up_manifest(run_, manifests[index], answer.error());
       stored.push_back(std::move(answer.value()));
     }
@@ -118,7 +118,7 @@ class EntryInstaller {
     if (phase == HelmHook::post_install) co_await objects_.until_ready_or(operator_patience);
   }
 
-  /// Only what this entry has created.
+  /// Deletes only hooks that this entry has created.
   Task<void> delete_hook_if(const Json& hook, std::string_view policy) {
     const std::string identity = object_identity(hook);
     if (!has_delete_policy(hook, policy) || hooks_.erase(identity) == 0) co_return;
@@ -165,7 +165,7 @@ class EntryInstaller {
     co_await prerequisites.until_ready();
     if (wave.stage != InstallStage::webhooks) co_return;
     has_webhooks_ = true;
-    co_await run_.runtime.sleep_for(1s);  // nothing tells when the API servers have taken them up
+    co_await run_.runtime.sleep_for(1s);  // nothing shows when the API servers have loaded the webhooks
   }
 
   RunContext& run_;
@@ -174,12 +174,12 @@ class EntryInstaller {
   std::string field_;
   Instant due_;
   ReadinessWait objects_;
-  std::map<std::string, Json> hooks_;  ///< those of a chart that exist, by identity
+  std::map<std::string, Json> hooks_;  ///< the chart's hooks that exist, by identity
   std::size_t applied_ = 0;
   bool has_webhooks_ = false;
 };
 
-/// Of an object that several entries have applied, the last counts.
+/// If several entries have applied an object, the last one wins.
 void keep_last_of_each(std::vector<Manifest>& installed) {
   std::map<std::string, std::size_t> counts;
   for (const Manifest& manifest : installed) ++counts[object_identity(manifest.object)];

@@ -60,7 +60,7 @@ class ManifestReader {
     refuse(position, what + "; expected valid YAML or JSON" + (text.find("{{") == std::string::npos ? "" : ", not a template"));
   }
 
-  /// Further down the last of two equal keys counts, as for kubectl and helm. Here it would hide a whole object.
+  /// In nested maps the last of two equal keys wins, as in kubectl and helm. At the top level that would hide a whole object.
   void refuse_joined_documents(const Value& tree) const {
     for (const Entry& entry : tree.entries) {
       if ((entry.key == "apiVersion" || entry.key == "kind") && tree.find(entry.key) != &entry) {
@@ -102,7 +102,7 @@ class ManifestReader {
   void add_list(Json list, const std::shared_ptr<const Value>& tree) {
     std::string kind = runtime::text_at(list, {"kind"});
     kind.resize(kind.size() - std::string_view("List").size());
-    for (Json& item : list["items"]) {  // the API leaves them out in a PodList
+    for (Json& item : list["items"]) {  // the API omits the items' apiVersion and kind, as in a PodList
       if (item.is_object() && !item.contains("kind") && !kind.empty()) item.update({{"apiVersion", list["apiVersion"]}, {"kind", kind}});
     }
     add_items(std::move(list["items"]), tree, tree ? tree->find_value("items") : nullptr);
@@ -165,7 +165,7 @@ std::vector<std::filesystem::path> manifest_files_in(const std::filesystem::path
   if (!std::filesystem::is_directory(path, error)) return {path};
   std::vector<std::filesystem::path> files;
   std::size_t seen = 0;
-  std::set folders{std::filesystem::canonical(path, ignored)};  // links may lead to one twice, or in a circle
+  std::set folders{std::filesystem::canonical(path, ignored)};  // links may lead to a folder twice, or form a loop
   for (std::filesystem::recursive_directory_iterator at(path, std::filesystem::directory_options::follow_directory_symlink, error), end;
        !error && at != end; at.increment(error)) {
     if (++seen > manifest_folder_entries_max) {

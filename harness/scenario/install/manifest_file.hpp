@@ -20,14 +20,14 @@ struct Manifest {
   std::string file{};
   std::size_t line = 1;
   std::shared_ptr<const runtime::YamlValue> source{};  ///< for the places of its fields; may be null
-  bool is_steady = true;                               ///< of an installed one: whether it is part of the steady state
+  bool is_steady = true;                               ///< for an installed object: whether it is part of the steady state
   std::string chart_file{};                            ///< its template's path in a chart, if it is from one
 };
 
 std::vector<Manifest> parse_manifests(std::string_view bytes, const std::string& file);
 /// A file, or the manifest_files_in() a folder.
 std::vector<Manifest> read_manifests(const std::filesystem::path& path);
-/// The *.yaml, *.yml and *.json files in a folder and below it, by name and without hidden ones; a file stands for itself.
+/// The *.yaml, *.yml and *.json files in a folder and below it, sorted by name and without hidden files. For a file, the file itself.
 std::vector<std::filesystem::path> manifest_files_in(const std::filesystem::path& path);
 /// At most manifest_bytes_max of a regular file.
 std::string read_manifest_bytes(const std::filesystem::path& file);

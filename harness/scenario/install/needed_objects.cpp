@@ -80,7 +80,7 @@ class Needs {
     }
   }
 
-  /// The autoscaler goes by the group, whatever the version.
+  /// The autoscaler matches by API group, and ignores the version.
   void add_target(const Json& target) {
     add(text_at(target, {"kind"}), text_at(target, {"name"}), "",
         api_group_of(target) == "apps" ? "apps/v1" : text_at(target, {"apiVersion"}, "v1"));

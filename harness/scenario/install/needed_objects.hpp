@@ -13,7 +13,7 @@ struct NeededObject {
   Json object;         ///< its apiVersion, kind, namespace and name
   std::string part{};  ///< "key NAME" of a Secret or ConfigMap, "port NAME" or "port NUMBER" of a Service, or ""
   std::string key() const { return part.substr(part.find(' ') + 1); }
-  /// @param live  that object
+  /// @param live  the needed object, as the API has it
   bool is_met_by(const Json& live) const;
 };
 

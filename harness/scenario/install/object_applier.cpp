@@ -53,7 +53,8 @@ Task<runtime::Result<void>> ObjectApplier::announce(std::vector<const Json*> obj
   co_return runtime::success();
 }
 
-/// Null if there is none. What is in a Namespace of the run's, such as its default ServiceAccount, is the run's.
+/// The existing object, if it is not the run's; otherwise null. Everything in one of the run's Namespaces, such as the default
+/// ServiceAccount, belongs to the run.
 Task<runtime::Result<Json>> ObjectApplier::foreign_version_of(const client::ResourceType& type, const Json& object) {
   const std::string &run_namespace = run_.driver.existing()->run_namespace, &home = client::namespace_of(object);
   if (home == run_namespace) co_return Json();
@@ -67,7 +68,7 @@ Task<runtime::Result<Json>> ObjectApplier::foreign_version_of(const client::Reso
   co_return there;
 }
 
-/// The pods of a StatefulSet would write to the volumes that an earlier one of its name has left.
+/// The pods of a StatefulSet would write to the volumes that an earlier StatefulSet of the same name has left.
 Task<runtime::Result<void>> ObjectApplier::refuse_foreign_claims(const Json& object) {
   if (runtime::list_at(object, {"spec", "volumeClaimTemplates"}).empty()) co_return runtime::success();
   client::ListOptions beside;

@@ -21,8 +21,8 @@ class ObjectApplier {
 
   /// By its apiVersion and kind; see is_bad_kind().
   Task<runtime::Result<client::ResourceType>> type_of(Json object);
-  /// Without a namespace it goes to that of the workload. A Namespace that was there before is used as it is.
-  /// @return what the API stores; already_exists for any other object that was there before
+  /// An object without a namespace goes to the workload's namespace. A Namespace that existed before the run is used as it is.
+  /// @return  what the API stores; already_exists for any other object that existed before the run
   Task<runtime::Result<Json>> apply(Json object, ApplyMode mode = ApplyMode::real);
   /// Notes many objects for removal in one call, which apply() would do one by one. Each has its namespace.
   Task<runtime::Result<void>> announce(std::vector<const Json*> objects);
@@ -38,10 +38,10 @@ class ObjectApplier {
   std::set<std::string> announced_;                    ///< paths
 };
 
-/// Gives a namespaced object this namespace unless it has one, and takes it from any other.
+/// Sets this namespace on a namespaced object that has none, and removes the namespace from a cluster-scoped object.
 void place_in_namespace(Json& object, client::Scope scope, const std::string& namespace_name);
 
-/// The API's own words, without the request.
+/// The API's own message, without the request.
 std::string answer_in(const runtime::Error& error);
 
 }  // namespace skidpad::scenario

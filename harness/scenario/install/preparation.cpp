@@ -145,7 +145,7 @@ class InstallPreparation {
     });
   }
 
-  /// An object whose Namespace is not there yet is tried in the run's. What may depend on the objects before it does not count.
+  /// An object whose Namespace does not exist yet is tried in the run's namespace. Errors that may depend on earlier objects are ignored.
   Task<void> rehearse(const Manifest& manifest) {
     auto tried = co_await applier_.apply(manifest.object, ApplyMode::dry_run);
     if (!tried && tried.error().http_status == 404 && namespaces_.contains(client::namespace_of(manifest.object))) {
@@ -163,7 +163,7 @@ class InstallPreparation {
     }
   }
 
-  /// Also for Helm, whose error would not name the line.
+  /// Also covers the charts that Helm installs, because Helm's error would not name the line.
   Task<void> rehearse() {
     for (std::size_t i = 0; i < batches_.size(); ++i) {
       if (run_.driver.existing() == nullptr && !is_installed_by_helm(run_, entry_of(i))) continue;
@@ -182,7 +182,7 @@ class InstallPreparation {
   std::set<std::string> namespaces_{"default", "kube-system"};
   std::set<std::string> aggregated_groups_;
   std::map<std::string, client::Scope> coming_kinds_;  ///< by apiVersion and kind
-  bool pods_define_kinds_ = false;                     ///< those of an earlier entry may
+  bool pods_define_kinds_ = false;  ///< the pods of an earlier entry may define kinds
 };
 
 }  // namespace

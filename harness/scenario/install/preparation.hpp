@@ -12,7 +12,7 @@ namespace skidpad::scenario {
 /// One batch for each entry, and then one for each helm_upgrade.
 Task<std::vector<InstallBatch>> prepare_install(RunContext& run, ObjectApplier& applier);
 
-/// Ends the run: as bad input if the error is the manifest's fault.
+/// Ends the run. The error counts as bad input if the manifest is to blame.
 [[noreturn]] void give_up_manifest(const RunContext& run, const Manifest& manifest, const runtime::Error& error);
 
 /// Whether the cause is with the API server, the network or a webhook that does not answer.

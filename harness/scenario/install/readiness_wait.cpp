@@ -33,7 +33,7 @@ bool tells_of_missing_image(const std::string& pod) {
 }
 
 void ReadinessWait::add(client::ResourceType type, Json object) {
-  // A claim may wait for its first consumer, which a later entry brings.
+  // A claim may wait for its first consumer, which a later entry may create.
   if (type != client::types::persistent_volume_claims && !is_awaited_no_longer(object)) {
     pending_.push_back({std::move(type), std::move(object)});
   }
@@ -50,12 +50,14 @@ Task<void> ReadinessWait::give_up(const Pending& pending, std::string how) {
   const std::string summary =
       readiness_of(pending.object).ready ? object_title(pending.object) + " (still runs, but a hook must finish)" : "";
   history::StuckObject stuck = co_await explain_stuck(*run_.admin, pending.type, pending.object, summary);
-  if (std::ranges::any_of(stuck.pods, tells_of_missing_image)) stuck.warnings.clear();  // they would only repeat it, or be outdated
+  // The warnings would only repeat that, or be outdated.
+  if (std::ranges::any_of(stuck.pods, tells_of_missing_image)) stuck.warnings.clear();
   run_.recorder.event(run_.now(), stuck.subject, stuck);
   run_.abort(field_ + " " + how + ": " + stuck.text());
 }
 
-/// At each in turn, as the first may only be waiting for another. A registry gets time to come back; skidpad's own clusters have none.
+/// Checks the pending objects in turn, because the first may only be waiting for another. A registry gets time to come back, but skidpad's
+/// own clusters have no registry.
 Task<void> ReadinessWait::look_for_hopeless() {
   Pending& pending = pending_[looks_++ % pending_.size()];
   co_await refresh(pending);

@@ -1,5 +1,5 @@
 /// @file readiness_wait.hpp
-/// Waits for applied objects. It asks for one at a time, so the cost grows with their number and with the time, not with the product.
+/// Waits for applied objects. It polls one at a time, so the cost grows with their number plus the waiting time, not with their product.
 #pragma once
 
 #include <deque>
@@ -8,7 +8,7 @@
 
 namespace skidpad::scenario {
 
-/// @param pod  its state in words
+/// @param pod  the pod's state, as text
 bool tells_of_missing_image(const std::string& pod);
 
 class ReadinessWait {

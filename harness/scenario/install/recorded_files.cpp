@@ -32,7 +32,8 @@ bool has_other_predecessor(const HelmChart& helm, const std::string& field, cons
   return earlier && !digests.contains(field + std::string(published_digest_infix) + identity_of_chart(*earlier).title());
 }
 
-/// The scenario of a finding has the absolute paths of the machine that found it. Their longest end that is in `folder` stands for them.
+/// The scenario of a finding has absolute paths from the machine that found it. Each is replaced by its longest suffix that exists in
+/// `folder`.
 std::filesystem::path place_in(const std::filesystem::path& folder, const std::filesystem::path& path) {
   std::error_code ignored;
   const std::string& text = path.native();

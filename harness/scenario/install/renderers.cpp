@@ -65,7 +65,7 @@ bool is_file(const fs::path& path) {
   return fs::is_regular_file(path, ignored);
 }
 
-/// Any text in a kustomization that names a file counts as a source, so that no list of its keys can be outdated.
+/// Any string in a kustomization that names a file counts as a source. This avoids a list of kustomize's keys, which could become outdated.
 class KustomizeSources {
  public:
   explicit KustomizeSources(const fs::path& folder) { add_folder(folder); }
@@ -115,7 +115,8 @@ class KustomizeSources {
     }
   }
 
-  /// The one of its kind with the longest part of its name, which may have got a prefix and a suffix.
+  /// The source object of the same kind whose name is the longest substring of this object's name. kustomize may have added a prefix and a
+  /// suffix.
   const Manifest* origin_of(const Json& object) const {
     const std::string kind = text_at(object, {"kind"}), name = client::name_of(object).substr(0, 253);
     for (std::size_t length = name.size(); length > 0; --length) {
@@ -132,7 +133,7 @@ class KustomizeSources {
   bool has_remote_ = false;
 };
 
-/// Leaf by leaf, so that a map adds to that of a values file. Only at the top does a dot separate keys.
+/// Sets each leaf separately, so that a map is merged with the one in a values file. A dot separates keys only at the top level.
 void add_set_flags(const std::string& path, const Json& value, std::vector<std::string>& words) {
   if (!value.is_object() || (value.empty() && !path.empty())) return words.push_back("--set-json=" + path + "=" + value.dump());
   for (const auto& member : value.items()) {
@@ -176,7 +177,7 @@ std::vector<fs::path> files_of_chart(const HelmChart& chart) {
   return files;
 }
 
-/// helm writes "# Source: CHART/templates/x.yaml" above each object. The line is that of its kind in the template.
+/// helm writes "# Source: CHART/templates/x.yaml" above each object. An object's line is the line of its kind in the template.
 void trace_to_templates(std::vector<Manifest>& manifests, const std::string& output, const fs::path& chart) {
   std::istringstream lines(output);
   std::size_t number = 0;
@@ -196,8 +197,8 @@ void trace_to_templates(std::vector<Manifest>& manifests, const std::string& out
   }
 }
 
-/// What every supported release serves. `helm template` by itself tells a chart only the groups, so that it would fall back to removed
-/// versions.
+/// The kinds that every supported release serves. By default `helm template` gives a chart only the API groups, so the chart would fall
+/// back to removed versions.
 std::string built_in_kinds() {
   static const std::map<std::string, std::vector<std::string>> kinds{
       {"v1",
@@ -240,7 +241,7 @@ Result<Rendered> run_kustomize(const fs::path& folder) {
   return KustomizeSources(folder).trace(std::move(manifests));
 }
 
-/// "CHART/templates/x.yaml: " for the first template whose part of Helm's output cannot be read; "" if none can be told.
+/// "CHART/templates/x.yaml: " for the first template whose part of Helm's output cannot be parsed; "" if none is found.
 std::string first_bad_template(const std::string& output) {
   constexpr std::string_view mark = "---\n# Source: ";
   for (std::size_t begin = output.find(mark); begin != std::string::npos;) {

@@ -1,6 +1,6 @@
 /// @file renderers.hpp
-/// Kustomizations and charts as objects, by the user's own tools. No tool talks to a cluster.
-/// Each object is traced back to the file that it came from, where that can be told; else its `file` is "".
+/// Renders kustomizations and charts into objects, with the user's own tools. No tool talks to a cluster. Each object is traced back to its
+/// source file where possible; otherwise its `file` is "".
 #pragma once
 
 #include "harness/scenario/install/install_entry.hpp"
@@ -10,7 +10,7 @@ namespace skidpad::scenario {
 
 struct Rendered {
   std::vector<Manifest> manifests;
-  std::vector<std::filesystem::path> sources{};  ///< the files that went into it, but for those of a secretGenerator
+  std::vector<std::filesystem::path> sources{};  ///< the input files, except those of a secretGenerator
   bool has_remote_source = false;
   std::vector<std::filesystem::path> secret_sources{};
 };
@@ -25,7 +25,7 @@ runtime::Result<Rendered> render_chart(const HelmChart& chart, const std::string
 
 /// The flags of helm for a chart's `values` and `set`.
 std::vector<std::string> value_flags(const HelmChart& chart);
-/// Of `helm template` or `helm get`, each with its `chart_file`.
+/// Parses the output of `helm template` or `helm get`. Each object has its `chart_file`.
 runtime::Result<std::vector<Manifest>> objects_of_helm_output(const std::string& output);
 /// Runs helm or kustomize, for at most 2 minutes.
 runtime::Result<std::string> output_of_renderer(const std::vector<std::string>& words);

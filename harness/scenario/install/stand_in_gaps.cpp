@@ -108,7 +108,7 @@ class Bridge {
   GrantedWrites writes_;
   std::set<std::string> secrets_;
   std::map<std::string, client::Selector> selectors_;               ///< by Service
-  std::map<std::string, std::vector<std::pair<Json, bool>>> pods_;  ///< by namespace: their labels, and whether they are stand-ins
+  std::map<std::string, std::vector<std::pair<Json, bool>>> pods_;  ///< by namespace: each pod's labels, and whether it is a stand-in
 };
 
 }  // namespace

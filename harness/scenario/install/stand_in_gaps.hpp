@@ -15,7 +15,7 @@ bool runs_only_stand_ins(const Images& images, const Json& workload);
 /// Each object must have its namespace.
 std::vector<history::Untested> bridge_stand_in_gaps(std::vector<InstallBatch>& batches, const Images& images);
 
-/// Why a step would have no effect on a local cluster; "" if all have.
+/// Why a step would have no effect on a local cluster; "" if every step has an effect.
 std::string why_steps_need_real_cluster(const Scenario& scenario);
 
 }  // namespace skidpad::scenario

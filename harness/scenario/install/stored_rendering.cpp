@@ -45,7 +45,7 @@ runtime::Result<Rendered> render_or_recall(std::string key, const std::vector<st
   std::optional<runtime::StoredWork> work(key);
   Json stored = work->find();
   if (work->place().empty() || stored.contains("varies")) {
-    work.reset();  // nobody has to wait for this
+    work.reset();  // other runs need not wait for this rendering
     return render();
   }
   if (auto recalled = recall_rendering(std::move(stored))) return std::move(*recalled);

@@ -15,8 +15,8 @@ enum class Rendering {
   may_vary,  ///< stored only if it comes out the same twice
 };
 
-/// @param key    all but files that the result depends on
-/// @param files  that it depends on, beside the sources that `render` names
+/// @param key  everything that the result depends on, except files
+/// @param files  the files that it depends on, besides the sources that `render` names
 runtime::Result<Rendered> render_or_recall(std::string key, const std::vector<std::filesystem::path>& files, Rendering kind,
                                            const std::function<runtime::Result<Rendered>()>& render);
 

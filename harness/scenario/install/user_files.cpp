@@ -117,7 +117,7 @@ void place_command_faults(Scenario& scenario, UserFiles& files) {
   }
 }
 
-/// Those of `install` are kept as they were rendered.
+/// Skips the files of `install`, which are kept as they were rendered.
 void copy_named_file(const NamedFile& named, UserFiles& files) {
   const std::filesystem::path file = *named.path;
   if (named.use != FileUse::manifests || named.field.starts_with("install[") || std::filesystem::is_directory(file)) return;
@@ -128,7 +128,7 @@ void copy_named_file(const NamedFile& named, UserFiles& files) {
   }
 }
 
-/// A secret of one file may stand in another, under a name that does not tell.
+/// A secret from one file may appear in another, under a name that does not look secret.
 void drop_copies_with_secrets(const Scenario& scenario, UserFiles& files) {
   SecretMask mask;
   for (const std::string& secret : secrets_outside_install(scenario, files.folder, NameLike::kept)) mask.add(secret);
@@ -214,7 +214,7 @@ std::string digest_of_user_file(const std::filesystem::path& file) {
   std::error_code error;
   if (std::filesystem::is_directory(file, error)) return digest_of_folder(file);
   if (!std::filesystem::is_regular_file(file, error)) return "";
-  // Also those of /proc, which may never end.
+  // Files in /proc also have size 0, and reading them may never end.
   if (std::filesystem::file_size(file, error) == 0) return runtime::to_hex(runtime::sha256(""));
   if (std::filesystem::file_size(file, error) < stored_digest_bytes_min) return digest_of_contents(file);
   const runtime::StoredWork work("digest " + runtime::file_stamp(file));

@@ -33,20 +33,20 @@ std::vector<NamedFile> files_named_by(Scenario& scenario);
 /// What loading has found: Scenario::loaded.
 struct UserFiles {
   std::string scenario_file;
-  std::filesystem::path folder;                ///< absolute; relative paths begin there
+  std::filesystem::path folder;                ///< absolute; the base of relative paths
   Value document;                              ///< of the scenario, for the places of its keys
   std::vector<std::vector<Manifest>> install;  ///< for each entry
   std::map<std::string, std::string> digests;  ///< SHA-256 by path relative to the folder
   std::map<std::string, std::string> copies;   ///< for the run directory, by "FIELD/FILE"; none that may hold a secret
-  std::map<std::string, LoadedChart> charts;   ///< those on this machine, by "install[0]" or "faults[2]"
-  std::string release;                         ///< of Kubernetes, which charts were told
-  std::vector<std::string> served_kinds;  ///< of an existing cluster, likewise
+  std::map<std::string, LoadedChart> charts;   ///< the charts on this machine, by "install[0]" or "faults[2]"
+  std::string release;                         ///< the Kubernetes release that charts were rendered for
+  std::vector<std::string> served_kinds;  ///< an existing cluster's kinds that charts were rendered for
 };
 
 /// Throws UsageError. @param file  the scenario's, which need not exist any more
 void load_user_files(Scenario& scenario, const std::filesystem::path& file, Value document);
 
-/// Renders the charts again if they were told of another cluster. Throws UsageError.
+/// Renders the charts again if they were rendered for a different cluster. Throws UsageError.
 void render_for_cluster(Scenario& scenario, const std::string& release, const std::vector<std::string>& served_kinds);
 
 /// "FILE:LINE:COLUMN: FIELD: WHAT"
@@ -54,7 +54,7 @@ std::string scenario_error(const Scenario& scenario, const std::string& field, c
 
 /// The name of a file among the digests.
 std::string digest_name(const std::filesystem::path& file, const std::filesystem::path& folder);
-/// Hexadecimal SHA-256; "" if it cannot be read. That of a folder covers the files that lie directly in it.
+/// Hexadecimal SHA-256; "" if the file cannot be read. The digest of a folder covers the files directly in it.
 std::string digest_of_user_file(const std::filesystem::path& file);
 
 }  // namespace skidpad::scenario

@@ -49,7 +49,7 @@ std::vector<SecretVolume> secret_volumes(const Json& workload) {
   return volumes;
 }
 
-/// Where the containers see it, one after the other. "" stands for all volumes.
+/// The paths at which the containers mount the volume, separated by spaces. "" stands for all volumes.
 std::string mount_paths(const Json& workload, const std::string& volume) {
   std::string paths;
   for (const Json& container : list_at(pod_template_in(workload), {"spec", "containers"})) {
@@ -75,12 +75,12 @@ std::vector<Json*> client_configs(Json& object) {
   return configs;
 }
 
-/// Anything but a list is for the API to refuse.
+/// Leaves a value that is not a list unchanged, for the API to refuse.
 void append(Json& holder, const char* list, Json item) {
   if (holder.is_object() && (holder[list].is_null() || holder[list].is_array())) holder[list].push_back(std::move(item));
 }
 
-/// At the two places where OLM mounts it.
+/// Mounts the Secret at the two paths that OLM uses.
 void mount_as_olm_does(Json& workload, const std::string& secret) {
   Json& spec = text_at(workload, {"kind"}) == "Pod" ? workload["spec"] : workload["spec"]["template"]["spec"];
   for (const auto& [stem, folder] : std::map<std::string, std::string>{{"tls", "/tmp/k8s-webhook-server/serving-certs"},
@@ -260,7 +260,7 @@ class CertificatePlan {
     });
   }
 
-  /// Whether the server will show a certificate of ours. @param is_asked  by an annotation
+  /// Returns whether the server will present a certificate from skidpad. @param is_asked  an annotation asks for one
   bool equip(const Json& caller, Placed server, const std::string& service, bool is_asked) {
     std::vector<SecretVolume> volumes = secret_volumes(server.object());
     std::erase_if(volumes, [&](const SecretVolume& volume) {
@@ -291,7 +291,7 @@ class CertificatePlan {
     return certificate != certificates_.end() ? certificate->second : annotation(caller, "cert-manager.io/inject-ca-from-secret");
   }
 
-  /// In base64; "" unless the manifests hold the Secret with one.
+  /// The Secret's ca.crt in base64; "" unless the manifests contain the Secret with that key.
   std::string written_authority(const std::string& secret) const {
     const auto found = secrets_.find(secret);
     return found == secrets_.end()
@@ -328,7 +328,7 @@ class CertificatePlan {
   GrantedWrites writes_;
   std::vector<Placed> workloads_;
   std::map<std::string, Json*> services_, secrets_;  ///< by key
-  std::map<std::string, std::string> certificates_;  ///< the key of each one's Secret
+  std::map<std::string, std::string> certificates_;  ///< the key of each Certificate's Secret
   std::set<std::string> provided_;                   ///< Secrets that somebody else fills
   std::map<std::string, Order> orders_;              ///< by Secret
   std::vector<Json*> trusting_, bundles_;            ///< client configurations and ConfigMaps that get the authority

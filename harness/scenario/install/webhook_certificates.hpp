@@ -22,11 +22,11 @@ struct InstallBatch {
 struct CertificateSources {
   bool has_cert_manager = false;
   bool has_service_ca = false;
-  std::set<std::string> secrets{};  ///< keys of those among mounted_secrets() that are there
-  std::function<bool(const Json& workload)> is_stand_in{};  ///< and so makes no certificate; null if none is
+  std::set<std::string> secrets{};  ///< the keys from mounted_secrets() that exist
+  std::function<bool(const Json& workload)> is_stand_in{};  ///< a stand-in creates no certificate; null if there is none
 };
 
-/// Whether provide_certificates() will take it out: a Certificate or an issuer that no cert-manager would act on.
+/// Whether provide_certificates() will remove the object: a Certificate or an issuer that no cert-manager would act on.
 bool is_stood_in_for(const Json& object, const InstallBatch& batch, const CertificateSources& sources);
 
 /// Keys of the Secrets in the volumes of a workload.

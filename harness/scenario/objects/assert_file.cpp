@@ -40,7 +40,7 @@ TestOutcome compare(const Json& object, const AssertionTree& tree, const Binding
   }
 }
 
-/// Of the labels that are plain; the others are left to the comparison.
+/// A selector of the plain labels. The other labels are left to the comparison.
 std::string selector_of(const Json& labels, const Bindings& bindings) {
   std::vector<std::string> terms;
   for (const auto& [key, written] : labels.items()) {
@@ -142,7 +142,7 @@ class Reader {
     }
     if (setting.sense == AssertSense::must_not_match) rule.most = 0;
     else if (rule.name.empty()) rule.least = 1;
-    // Otherwise any pod of kube-system would do for "a pod is running".
+    // Otherwise any pod in kube-system would satisfy "a pod is running".
     if (rule.least && rule.namespace_name.empty() && rule.selector.empty()) rule.namespace_name = setting.namespaces.fallback;
     rule.test = [tree = std::move(tree), bindings = setting.bindings, origin = origin_](const Json& object) {
       return compare(object, tree, bindings, origin);

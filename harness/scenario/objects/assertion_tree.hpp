@@ -21,7 +21,7 @@ using AssertionTree = std::function<std::optional<TreeMismatch>(const Json& actu
 /// Throws jmespath::Error, which quotes the expression.
 AssertionTree compile_assertion(const Json& expected, const jmespath::Bindings& known);
 
-/// With the values of its `(expression)` texts, which can only use the bindings. Throws jmespath::Error.
+/// Replaces each `(expression)` string by its value. The expressions can only use the bindings. Throws jmespath::Error.
 Json with_bindings(Json value, const jmespath::Bindings& bindings);
 
 }  // namespace skidpad::scenario

@@ -1,5 +1,5 @@
 /// @file check_problems.hpp
-/// What is wrong with the checks on objects of a scenario, as far as that shows without a cluster.
+/// Finds the problems in a scenario's object checks that show without a cluster.
 #pragma once
 
 #include "harness/scenario/install/user_files.hpp"
@@ -13,7 +13,7 @@ std::optional<Problem> find_problem_with_objects(const Scenario& scenario,
                                                  const std::function<bool(const TimeSpan&, const TimeSpan&)>& is_longer);
 
 void add_assert_files(Scenario& scenario, std::vector<NamedFile>& files);
-/// Throws UsageError. Takes the digests of the files that these name in turn.
+/// Throws UsageError. Also takes the digests of the files that the assert files refer to.
 void check_assert_files(Scenario& scenario, UserFiles& files);
 
 inline std::string object_check_path(std::string_view key, std::size_t index) {

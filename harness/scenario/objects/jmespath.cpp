@@ -13,7 +13,7 @@ struct Sign {
   std::string_view text;
   int power = 0;
 };
-/// A longer one stands before its prefix.
+/// A longer sign comes before a sign that is its prefix.
 constexpr Sign signs[] = {{"||", 2},
                           {"|", 1},
                           {"&&", 3},

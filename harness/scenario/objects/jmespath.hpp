@@ -21,7 +21,7 @@ using Bindings = std::map<std::string, Json>;
 
 struct Context {
   Bindings bindings;
-  std::size_t budget = 50'000'000;  ///< roughly the bytes that may still be made
+  std::size_t budget = 50'000'000;  ///< roughly the bytes that evaluation may still produce
 
   void charge(std::size_t cost);
   void charge_for(const Json& value);
@@ -30,7 +30,7 @@ struct Context {
 /// Throws Error.
 using Expression = std::function<Json(const Json& current, Context& context)>;
 
-/// Throws Error. @param known  only its names count
+/// Throws Error. @param known  the bindings that exist; only their names are used
 Expression compile(std::string_view text, const Bindings& known);
 
 /// @param arguments  not evaluated yet; the flag is set for those written with `&`

@@ -72,7 +72,7 @@ runtime::Task<runtime::Result<client::ResourceType>> KindResolver::search(std::s
     if (!api_version.empty() && version != api_version) continue;
     const std::string path = (version == "v1" ? "/api/" : "/apis/") + version;
     const auto resources = co_await read(path);
-    // An extension API server that is down.
+    // Skip an extension API server that is down.
     if (!resources && resources.error().http_status != 0 && api_version.empty() && version != "v1") continue;
     if (!resources) co_return resources.error();
     for (const Json& resource : runtime::list_at(*resources.value(), {"resources"})) {

@@ -1,5 +1,5 @@
 /// @file kinds.hpp
-/// From a kind as people write it for kubectl to the resource that a cluster serves.
+/// Resolves a kind, as people write it for kubectl, to the resource that a cluster serves.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"

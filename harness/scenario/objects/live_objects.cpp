@@ -31,7 +31,7 @@ void LiveObjects::turn_to_next_server() {
   other_server_ = std::make_unique<client::KubernetesClient>(api_.runtime(), std::move(config));
 }
 
-/// The states between the last watch and a list, as far as the server still has them.
+/// Replays the states between the last watch and a list, as far as the server still has them.
 runtime::Task<void> LiveObjects::catch_up(std::string version) {
   if (version_.empty() || version_ == version) co_return;
   auto replaying = watch(std::move(version));

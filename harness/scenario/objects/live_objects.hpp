@@ -12,16 +12,16 @@ class LiveObjects {
   LiveObjects(client::KubernetesClient& api, client::ResourceType type, client::ListOptions which)
       : api_(api), type_(std::move(type)), which_(std::move(which)) {}
 
-  /// With the keys that changed together, also after a list that changed nothing or failed. Must not wait.
+  /// Called with the keys that changed together, and also after a list that changed nothing or failed. Must not wait.
   std::function<void(const std::vector<std::string>& keys, bool after_list)> on_change;
 
   /// Until stopped.
   runtime::Task<void> run();
   /// Gives up the watch, and lists again.
   void refresh();
-  /// Until the list that is due has been answered, or trouble() says why not.
+  /// Set once the pending list has been answered, or trouble() says why it was not.
   runtime::Event& settled() { return settled_; }
-  /// Why the copy is no evidence; "" if it is.
+  /// Why the copy cannot be trusted; "" if it can.
   const std::string& trouble() const { return trouble_; }
   const client::Store& store() const { return store_; }
 

@@ -25,7 +25,7 @@ struct ObjectCheck {
 /// It must hold at the end of the run.
 struct ObjectExpectation {
   ObjectCheck check;
-  std::optional<language::TimeSpan> within;  ///< and from this time after the first fault on
+  std::optional<language::TimeSpan> within;  ///< it must also hold from this long after the first fault
   std::optional<bool> always;
   friend bool operator==(const ObjectExpectation&, const ObjectExpectation&) = default;
 };

@@ -21,21 +21,21 @@ struct TestOutcome {
 struct ObjectRule {
   std::string kind, api_version, namespace_name, name, selector;  ///< "" for any
   std::function<TestOutcome(const Json& object)> test;            ///< null: it only has to exist
-  std::optional<std::size_t> least, most;                         ///< neither: all, and at least one
-  bool may_be_gone = false;                                       ///< all, or none at all
+  std::optional<std::size_t> least, most;                         ///< if both are absent: all must pass, and at least one must exist
+  bool may_be_gone = false;                                       ///< all must pass, but there may be none
   std::string origin;                                             ///< "assert.yaml:3"; "" for the scenario
-  /// Why an object gives the test nothing to go by; "" if it does. Null if the rule need not meet any object.
+  /// Why an object gives the test nothing to check; "" if it does give it something. Null if the rule need not match any object.
   std::function<std::string(const Json& object)> why_empty{};
 };
 
 struct CompiledCheck {
   std::vector<ObjectRule> rules;
-  /// Asked when all rules hold, with the first object of each. What is wrong, or "".
+  /// Called when all rules hold, with the first object of each. Returns what is wrong, or "".
   std::vector<std::function<std::string(const std::vector<client::ObjectPointer>&)>> across_rules;
   std::vector<std::string> files;  ///< that were read
 };
 
-/// Reads its files. Throws UsageError for these; the rest must have passed find_problem().
+/// Reads the check's files, and throws UsageError for errors in them. The rest of the check must have passed find_problem().
 /// @param default_namespace  for a document of an assert file that has neither a namespace, nor a name, nor labels
 CompiledCheck compile_check(const ObjectCheck& check, const std::string& default_namespace);
 

@@ -133,7 +133,7 @@ Holding ObjectWatch::holding(std::size_t id) const {
 }
 
 Task<void> ObjectWatch::confirm() {
-  if (tasks_.stop().stop_requested()) co_return co_await tasks_.join();  // throws what has ended them
+  if (tasks_.stop().stop_requested()) co_return co_await tasks_.join();  // rethrows the error that ended the tasks
   for (const auto& source : sources_) source.second.objects->refresh();
   for (const auto& source : sources_) co_await source.second.objects->settled().wait();
 }

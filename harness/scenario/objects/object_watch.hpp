@@ -15,10 +15,10 @@ struct RunContext;
 
 class ObjectWatch {
  public:
-  /// The run has its cluster.
+  /// The run's cluster must exist.
   explicit ObjectWatch(RunContext& run);
 
-  /// When holding() may have changed; also before add() has returned that id. Must not wait.
+  /// Called when holding() may have changed, even before add() has returned that id. Must not wait.
   std::function<void(std::size_t id)> on_change;
 
   /// Returns the check's id, after the first list. See is_bad_kind() for errors.
@@ -27,14 +27,14 @@ class ObjectWatch {
   runtime::Task<runtime::Result<std::size_t>> add(CompiledCheck check, runtime::Duration patience);
   const client::ResourceType& first_type(std::size_t id) const { return checks_.at(id).rules.front().first.type(); }
   Holding holding(std::size_t id) const;
-  /// As RuleTally has them, for the first rule of a check.
+  /// See RuleTally. These two use the first rule of a check.
   std::string why_unbound(std::size_t id) const {
     return checks_.at(id).rules.empty() ? "" : checks_.at(id).rules.front().first.why_unbound();
   }
   client::ObjectPointer first(std::size_t id) const { return checks_.at(id).rules.front().first.first(); }
   /// Follows a check a second time, on pods and workloads as `correct` returns them; none if it is about neither. Returns the new id.
   std::optional<std::size_t> add_corrected(std::size_t id, const std::function<std::optional<Json>(const Json&)>& correct);
-  /// For when `correct` would answer otherwise.
+  /// Call this when `correct` would return something different.
   void test_again(std::size_t id);
   /// Lists everything again.
   runtime::Task<void> confirm();
@@ -42,7 +42,8 @@ class ObjectWatch {
  private:
   struct Source {
     std::unique_ptr<LiveObjects> objects;
-    std::multimap<std::string, std::pair<std::size_t, RuleTally*>> readers;  ///< with their checks, by the name that they mean, or ""
+    /// With their checks, by the object name that they select, or "".
+    std::multimap<std::string, std::pair<std::size_t, RuleTally*>> readers;
   };
   struct Followed {
     std::deque<std::pair<RuleTally, LiveObjects*>> rules;

@@ -6,7 +6,7 @@
 
 namespace skidpad::scenario {
 
-/// Sets RunContext::objects. It makes no call in a run that has no such objects.
+/// Sets RunContext::objects. It makes no API call in a run that has no such objects.
 std::unique_ptr<Watcher> objects_watcher_for(RunContext& run);
 
 }  // namespace skidpad::scenario

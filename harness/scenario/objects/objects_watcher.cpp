@@ -55,7 +55,7 @@ class ObjectsWatcher final : public Watcher {
     };
   }
 
-  /// What must hold always has to begin with the steady state.
+  /// An expectation with `always` must already hold in the initial steady state.
   void add_conditions(std::vector<Condition>& conditions) const override {
     steady_->add_condition(conditions);
     for (const Expected& one : expected_) {
@@ -65,7 +65,7 @@ class ObjectsWatcher final : public Watcher {
     }
   }
 
-  /// With another object stuck, that is the likelier cause.
+  /// Blames a selector that matches nothing, unless another object is stuck, which is the likelier cause.
   void gave_up(const std::string& /*reason*/) override {
     for (const auto& [id, path] : selector_paths_) {
       const Holding holding = watch_->holding(id);
@@ -83,7 +83,7 @@ class ObjectsWatcher final : public Watcher {
 
   Task<void> look_before_faults() override {
     const Scenario& scenario = run_.plan.scenario;
-    // It may lead to a new namespace.
+    // Such a step may lead to a new namespace.
     if (std::ranges::any_of(scenario.faults,
                             [](const Fault& fault) { return fault.kind->word == "apply" || fault.kind->word == "patch"; })) {
       co_return;
@@ -141,7 +141,7 @@ class ObjectsWatcher final : public Watcher {
  private:
   struct Expected {
     std::size_t id = 0;
-    std::optional<std::size_t> unless_stopped, if_observed;  ///< the same check, with less belief in what a status says
+    std::optional<std::size_t> unless_stopped, if_observed;  ///< the same check, with less trust in what a status says
     history::ExpectedObjects seen;
     Instant since{};
   };
@@ -153,7 +153,7 @@ class ObjectsWatcher final : public Watcher {
     }
   }
 
-  /// Then the end that the scenario expects something of has not come.
+  /// If so, the run has not reached the end that the scenario's expectations are about.
   bool was_cut_short() const { return RestWatch::of(run_) != nullptr && !RestWatch::of(run_)->given_up().empty(); }
 
   /// An operator may create its definitions when it starts.
@@ -164,7 +164,7 @@ class ObjectsWatcher final : public Watcher {
     run_.abort(path + ": " + error.message);
   }
 
-  /// In a misspelt namespace, an upper limit would always hold.
+  /// Requires the namespace to exist, because an upper limit would always hold in a misspelt namespace.
   Task<void> require_namespace(const ObjectCheck& check, std::string path) {
     const bool holds_on_nothing = check.errors_file || check.count == 0U || (check.count_max && check.count_min.value_or(0) == 0);
     if (!check.namespace_name || !holds_on_nothing) co_return;
@@ -228,7 +228,7 @@ class ObjectsWatcher final : public Watcher {
 
   void record(const Expected& one) const { run_.recorder.event(run_.now(), one.seen.subject, one.seen); }
 
-  /// Until it has held for as long as a steady state must, or its time is up.
+  /// An expectation is awaited until it has held for the steady state's `hold`, or its time is up.
   bool is_awaited(const Expected& one) const {
     const Duration hold = run_.plan.resolved(run_.plan.scenario.steady_state.hold);
     const Duration limit = one.seen.within > Duration::zero() ? one.seen.within : run_.plan.resolved(run_.plan.scenario.deadline);
@@ -242,10 +242,10 @@ class ObjectsWatcher final : public Watcher {
   std::optional<SteadyObjects> steady_;
   std::deque<Expected> expected_;
   std::map<std::size_t, std::size_t> expected_by_id_;
-  std::map<std::size_t, std::string> selector_paths_;  ///< of the steady state, by their checks
+  std::map<std::size_t, std::string> selector_paths_;  ///< the paths of the steady state's selectors, by check id
   std::vector<std::size_t> steady_ids_;
   std::set<std::string> explained_;
-  Instant hopeless_from_ = Instant::max();  ///< a trial is at rest by now, and its default deadline is many minutes away
+  Instant hopeless_from_ = Instant::max();  ///< when a trial stops waiting: it is at rest, and its default deadline is minutes away
   bool is_recording_ = false;
 };
 

@@ -29,7 +29,7 @@ bool asks_objects_to_outlive_workers(const Scenario& scenario) {
 
 void add_object_expectations(const Scenario& scenario, history::Expectations& expectations) {
   if (!is_about_objects(scenario)) return;
-  // By name, so that a release which does not know it cannot call the run green.
+  // Asks for the guarantee by name, so that a skidpad release which does not know it cannot pass the run.
   if (!scenario.expect.objects.empty()) expectations.guarantees.emplace_back("objects_as_expected");
   const std::optional<Amount>& nodes = scenario.steady_state.nodes_ready;
   if (leaves_a_node_lost(scenario) && !(nodes && nodes->is_all())) expectations.layers_restored = {"etcd", "api", "workload"};

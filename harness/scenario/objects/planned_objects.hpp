@@ -7,11 +7,11 @@
 
 namespace skidpad::scenario {
 
-/// It installs, applies or checks objects, or names controllers by their Deployments.
+/// Whether the scenario installs, applies or checks objects, or names controllers by their Deployments.
 bool is_about_objects(const Scenario& scenario);
 
-/// It checks objects while it loses workers for good, and names no controller that could bring these back. `nodes_ready` then has no
-/// default.
+/// Whether the scenario checks objects while it loses workers permanently, and names no controller that could bring the workers back.
+/// `nodes_ready` then has no default.
 bool asks_objects_to_outlive_workers(const Scenario& scenario);
 
 void add_object_expectations(const Scenario& scenario, history::Expectations& expectations);

@@ -24,7 +24,7 @@ struct Counter {
   std::string_view field, word;
 };
 
-/// By the first counter of the status that is too low.
+/// Reports the first counter in the status that is too low.
 Readiness by_counters(const Json& object, std::int64_t wanted, std::initializer_list<Counter> counters) {
   const auto text = [&](Counter counter) {
     return std::to_string(integer_at(object, {"status", counter.field})) + " of " + std::to_string(wanted) + " " +

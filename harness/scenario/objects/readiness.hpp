@@ -1,8 +1,8 @@
 /// @file readiness.hpp
 /// Whether an object has reached what its spec asks for.
-/// Source: the rules that kstatus documents. These are stricter where kstatus calls "current" what serves nobody: a failed pod, an
-/// unfinished Job, a StatefulSet with the strategy OnDelete that lacks pods, an APIService that is not available, and a custom resource
-/// that says it has failed or is degraded.
+/// Source: the rules that kstatus documents. The rules here are stricter where kstatus calls an object "current" although it serves nobody:
+/// a failed pod, an unfinished Job, a StatefulSet with the strategy OnDelete that lacks pods, an APIService that is not available, and a
+/// custom resource that says it has failed or is degraded.
 #pragma once
 
 #include "harness/runtime/json.hpp"

@@ -25,14 +25,14 @@ class RuleTally {
  public:
   RuleTally(ObjectRule rule, client::ResourceType type);
 
-  /// @param object  one that the rule means; null when it is gone
+  /// @param object  an object that the rule selects; null when it is gone
   void set(const std::string& key, const client::ObjectPointer& object);
   /// Tests each object again, for a test that depends on more than the object.
   void test_again();
   Holding holding() const;
-  /// Why the rule has had nothing to be about so far; "" if it has, or need not.
+  /// Why the rule has had nothing to check so far; "" if it has had something, or does not need to.
   std::string why_unbound() const { return rule_.why_empty && !unbound_.empty() ? title() + " " + unbound_ : ""; }
-  /// Of those that pass; null if there is none.
+  /// The first object that passes; null if there is none.
   client::ObjectPointer first() const { return met_.empty() ? nullptr : met_.begin()->second.object; }
   const client::ResourceType& type() const { return type_; }
   const ObjectRule& rule() const { return rule_; }
@@ -52,7 +52,7 @@ class RuleTally {
   client::ResourceType type_;
   std::string unbound_ = "never matched an object";
   Group met_, unmet_, errors_;
-  Group leaving_;  ///< being deleted, where there is no test: they count for the upper limit only
+  Group leaving_;  ///< being deleted, if the rule has no test: they count only for the upper limit
 };
 
 }  // namespace skidpad::scenario

@@ -17,19 +17,19 @@ class SteadyObjects {
     must_not_fail
   };
 
-  /// From now on it must be there and ready. @param object  its apiVersion, kind, name and namespace count
+  /// From now on the object must exist and be ready. @param object  only its apiVersion, kind, name and namespace are used
   runtime::Task<void> join(Json object, Job job = Job::must_complete);
-  /// It is deleted on purpose. A Namespace or a CustomResourceDefinition takes its objects along.
+  /// The object is being deleted on purpose. The objects of a Namespace or a CustomResourceDefinition leave with it.
   void leave(const Json& object);
 
-  /// A check of the watch becomes a member.
+  /// Makes a check of the ObjectWatch a member of the steady state.
   void include(std::size_t id);
-  /// Takes the news of a check, if it is a member.
+  /// Takes the current result of a check, if it is a member.
   void update(std::size_t id);
-  /// Now, and from now on whenever a member breaks or comes back.
+  /// Records the layer now, and from now on whenever a member breaks or recovers.
   void record();
   void add_condition(std::vector<Condition>& conditions) const;
-  /// At the end: nobody knows whether they would have failed.
+  /// Called at the end of the run, when it is unknown whether the unfinished Jobs would have failed.
   void record_unfinished_jobs() const;
   std::vector<Culprit> culprits() const;
 
@@ -45,9 +45,9 @@ class SteadyObjects {
   std::set<std::size_t> members_;
   std::map<std::string, Joined> joined_;       ///< by API group and title
   std::map<std::size_t, Holding> broken_;      ///< as last seen
-  std::map<std::size_t, std::string> unread_;  ///< why
-  std::map<std::size_t, std::string> by_status_;  ///< subjects that have no pods to go by
-  std::set<std::size_t> with_readiness_;  ///< of these, those that have had a condition Ready or Available
+  std::map<std::size_t, std::string> unread_;  ///< members that cannot be read, and why
+  std::map<std::size_t, std::string> by_status_;  ///< subjects that have no pods, and are judged by their status
+  std::set<std::size_t> with_readiness_;  ///< those in by_status_ that have had a Ready or Available condition
   std::string unwatched_;                      ///< why an object could not join
   bool is_recording_ = false;
 };

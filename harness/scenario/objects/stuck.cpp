@@ -16,7 +16,7 @@ using Uids = std::set<std::string>;
 
 constexpr std::size_t pods_max = 3, warnings_max = 3;
 
-/// Asks no more once the API has failed to answer.
+/// Stops sending requests once the API has failed to answer.
 class Reader {
  public:
   explicit Reader(client::KubernetesClient& api) : api_(api) {}
@@ -58,7 +58,7 @@ Task<Uids> family_of(Reader& reader, const Json& object) {
   co_return family;
 }
 
-/// "" where only the owners tell.
+/// "" if the object's pods can be found only through their owner references.
 std::string pod_selector_of(const Json& object) {
   if (api_group_of(object) != "apps") return "";
   const auto selector = client::Selector::from_label_selector(runtime::find(object, {"spec", "selector"}));
@@ -88,14 +88,14 @@ Task<std::string> explain_pod(Reader& reader, const Json& pod) {
   co_return "pod " + client::key_of(pod) + " (" + images_of(pod) + ")" + place + " is " + readiness_of(pod).message;
 }
 
-/// The newest for each reason.
+/// The newest warning for each reason.
 std::vector<std::string> warnings_about(const Uids& family, Listed events) {
   std::erase_if(events, [&](const auto& event) { return !family.contains(text_at(*event, {"involvedObject", "uid"})); });
   std::ranges::stable_sort(events, std::greater(), [](const auto& event) {
     return std::max({text_at(*event, {"lastTimestamp"}), text_at(*event, {"eventTime"}), text_at(*event, {"series", "lastObservedTime"})});
   });
   std::vector<std::string> warnings;
-  std::set<std::string> reasons{"FailedScheduling"};  // a pod that still waits says that itself
+  std::set<std::string> reasons{"FailedScheduling"};  // a pending pod's own status says that
   for (const auto& event : events) {
     const std::string reason = text_at(*event, {"reason"});
     if (warnings.size() < warnings_max && reasons.insert(reason).second) {

@@ -55,8 +55,8 @@ Json object_in_body(std::string_view body) {
   return parsed ? std::move(parsed.value()) : Json();
 }
 
-/// The write has removed its last finalizer. The answer then has the resource version from before. A namespace has finalizers in its `spec`
-/// too.
+/// Whether the write has removed the last finalizer of an object that is being deleted. The response then has the previous resource
+/// version. Namespaces are excluded, because they also have finalizers in their `spec`.
 bool is_removed_by_write(const history::ControllerCall& call, const Json& stored) {
   if (call.resource == "namespaces" || text_at(stored, {"metadata", "deletionTimestamp"}).empty()) return false;
   return runtime::list_at(stored, {"metadata", "finalizers"}).empty() &&
@@ -96,7 +96,7 @@ CallReader::CallReader(const ClusterView& view) {
   };
 }
 
-/// "worker-1" of "worker-1", "worker-1-x7k2p" and "node-worker-1".
+/// Finds "worker-1" in "worker-1", "worker-1-x7k2p" and "node-worker-1".
 std::string CallReader::node_in_name(const std::string& name) const {
   for (const std::string& part : {name, name.substr(0, name.rfind('-')), name.substr(name.find('-') + 1)}) {
     if (cluster_.has_node(part)) return part;

@@ -1,6 +1,6 @@
 /// @file call_reader.hpp
-/// Takes from the bodies of a controller's calls what the judges need. Reads JSON and protobuf.
-/// Limits: a body that is cut off or compressed tells nothing, and a write then counts as a change.
+/// Extracts what the judges need from the bodies of a controller's calls. Reads JSON and protobuf.
+/// Limits: a truncated or compressed body gives no information, and a write then counts as a change.
 #pragma once
 
 #include <functional>

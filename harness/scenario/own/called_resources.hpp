@@ -7,7 +7,7 @@
 
 namespace skidpad::scenario {
 
-/// Of the faults from `first` up to the next step, which may define further resources.
+/// Checks the faults from `first` up to the next step, which may define further resources.
 Task<void> check_called_resources(const RunContext& run, std::size_t first);
 
 }  // namespace skidpad::scenario

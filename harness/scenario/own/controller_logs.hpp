@@ -8,10 +8,10 @@
 
 namespace skidpad::scenario {
 
-/// By the words that common loggers use.
+/// Whether the line reports an error, judging by the words that common loggers use.
 bool names_error(std::string_view log_line);
 
-/// As CONTROLLER/POD_CONTAINER.log and CONTROLLER/POD_CONTAINER.previous.log. Takes at most 30 s.
+/// Saves the logs as CONTROLLER/POD_CONTAINER.log and CONTROLLER/POD_CONTAINER.previous.log. Takes at most 30 s.
 Task<void> keep_controller_logs(RunContext& run);
 
 constexpr const char* crash_words = " exits with code ";

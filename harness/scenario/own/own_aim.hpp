@@ -6,9 +6,9 @@
 
 namespace skidpad::scenario {
 
-/// Without a Lease, it is the first Ready pod. Errors: not_found.
+/// Without a Lease, the leader is the first Ready pod. Errors: not_found.
 runtime::Result<Aim> aim_at_leader(const std::string& controller, const Situation& situation);
-/// The controller's pods among those of the aim; if it has none there, those on the aim's nodes. Errors: not_found.
+/// The controller's pods among the aim's pods or, if there are none, its pods on the aim's nodes. Errors: not_found.
 runtime::Result<Aim> narrow_to_controller(Aim aim, const std::string& controller, const Situation& situation);
 
 }  // namespace skidpad::scenario

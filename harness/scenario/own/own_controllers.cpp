@@ -94,7 +94,7 @@ void OwnControllers::begin_before_creation() {
   }
 }
 
-/// Of this machine: the one that its connections to the cluster come from.
+/// The address of this machine that its connections to the cluster come from.
 Task<std::string> OwnControllers::address_for_pods() const {
   if (run_.driver.existing() == nullptr) co_return run_.provider.server.address;
   constexpr std::uint16_t kubelet_port = 10250;
@@ -154,7 +154,7 @@ Task<void> OwnControllers::before_install() {
 void OwnControllers::adjust_manifest(Json& object) {
   if (text_at(object, {"kind"}) == "ServiceAccount" && refuses_token(object)) accounts_without_token_.insert(client::key_of(object));
   if (!is_apps_deployment(object)) return;
-  // In a cluster that was there before, the run's own namespace stands for `default`.
+  // In an existing cluster, the run's own namespace stands for `default`.
   const std::string key = client::key_of(object),
                     alias = client::namespace_of(object) == run_.plan.workload_namespace ? "default/" + client::name_of(object) : key;
   for (WatchedController& controller : controllers_) {
@@ -269,7 +269,8 @@ Task<void> OwnControllers::start_scraper() {
               .timeout = 1s,
               .prefixes = {""},
               .targets = std::bind_front(&OwnControllers::scrape_targets, this)};
-  // The proxy shows its calls and who leads; and no judge may rely on what the controller itself says of them.
+  // Skip these metrics: the proxy shows the controller's calls and its leader, and no judge may rely on the controller's own report of
+  // them.
   scraper_.skips = [](std::string_view name) {
     return name.ends_with("_bucket") || name.starts_with("go_") || name.starts_with("rest_client_") || name.starts_with("leader_election_");
   };

@@ -17,12 +17,12 @@ class OwnControllers final : public Watcher {
 
   /// Null if that process has no proxy.
   const WatchedController* find(std::string_view process) const;
-  /// It has one.
+  /// The process must have a proxy.
   WatchedController& at(std::string_view process);
   using InterceptorOf = std::function<driver::proxy::CallServer(const std::string& controller)>;
   /// For the proxies that start later.
   void intercept_with(InterceptorOf interceptor_of) { interceptor_of_ = std::move(interceptor_of); }
-  /// The proxies make callers feel these rules.
+  /// The proxies apply these link rules to their callers.
   void follow_links(const fault::LinkRules& links) { links_ = &links; }
   /// Waits for a limited time, since an election may never end.
   Task<void> await_leader(std::string name) const;

@@ -13,7 +13,7 @@ namespace skidpad::scenario {
 struct OwnDeployment {
   std::string name;
   std::string deployment;            ///< "NAMESPACE/NAME"
-  std::optional<std::string> lease;  ///< "NAMESPACE/NAME" or "none"; absent: the one that its calls show
+  std::optional<std::string> lease;  ///< "NAMESPACE/NAME" or "none"; if absent, it is inferred from the calls
   Conduct conduct;
   friend bool operator==(const OwnDeployment&, const OwnDeployment&) = default;
 };

@@ -8,7 +8,7 @@ namespace {
 using runtime::list_at;
 using runtime::text_at;
 
-/// Of `--name=value` or `--name value`, in any container; "" if there is none.
+/// The value of `--name=value` or `--name value`, in any container; "" if there is none.
 std::string flag_of_pod(const Json& pod, const std::string& name) {
   std::string previous;
   for (const Json& container : list_at(pod, {"spec", "containers"})) {

@@ -11,10 +11,10 @@ void aim_at_leaders(Scenario& scenario);
 
 std::optional<Problem> check_own_controllers(const Scenario& scenario);
 
-/// Whether a fault between the calls of such a controller is meant for the writes that the fault before it causes. They come within
+/// Whether this fault between a controller's calls targets the writes that the previous fault causes. Those writes come within
 /// milliseconds.
 bool meets_previous_fault(const Scenario& scenario, std::size_t index);
-/// Whether it waits for a write that only the step after it will cause. That step is then made first.
+/// Whether this fault waits for a write that only the next step will cause. That step is then made first.
 bool meets_next_step(const Scenario& scenario, std::size_t index);
 
 /// True for the user's controllers; and for a bundled one with a fault between its calls, where the run makes a cluster with a real API

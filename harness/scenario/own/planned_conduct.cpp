@@ -54,7 +54,7 @@ history::ConductAsked as_recorded(const Conduct& conduct, const Topology& topolo
 
 void ask_for_conduct(const Scenario& scenario, history::Expectations& expectations) {
   if (conducts_of(scenario).empty()) return;
-  // Unknown if the record shows no trial.
+  // These guarantees make the verdict unknown if the record shows no trial.
   if (scenario.trial) expectations.guarantees.emplace_back(scenario.trial->disturb.empty() ? "no_panic" : "same_end_state");
   for (const char* const name : {"only_lease_holder_writes", "no_hot_loop", "no_forbidden_call", "comes_to_rest"}) {
     if (std::ranges::count(expectations.guarantees, name) == 0) expectations.guarantees.emplace_back(name);

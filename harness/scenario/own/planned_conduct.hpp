@@ -7,7 +7,7 @@
 
 namespace skidpad::scenario {
 
-/// Of `controllers.own` and `own_controller`, and in a trial of the bundled controllers, by name.
+/// By name: the conduct of `controllers.own` and `own_controller` and, in a trial, of the bundled controllers.
 std::map<std::string, Conduct> conducts_of(const Scenario& scenario);
 
 /// How long the user's node healer waits before it acts; none if no controller is declared as one.
@@ -15,7 +15,7 @@ std::optional<Duration> own_healer_wait(const Scenario& scenario, const std::fun
 
 history::ConductAsked as_recorded(const Conduct& conduct, const Topology& topology, const std::function<Duration(Timer)>& timer_value);
 
-/// By name, so that no run passes without their evidence.
+/// Asks for the conduct guarantees by name, so that no run passes without evidence for them.
 void ask_for_conduct(const Scenario& scenario, history::Expectations& expectations);
 
 }  // namespace skidpad::scenario

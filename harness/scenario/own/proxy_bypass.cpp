@@ -28,7 +28,7 @@ Task<runtime::Result<std::string>> serve_proxy_by_name(RunContext& run, std::siz
 
 Task<std::optional<DirectCalls>> ask_for_direct_calls(RunContext& run) {
   const std::vector<std::string> servers = run.admin->config().servers;
-  const runtime::Duration patience = std::chrono::seconds(servers.size() == 1 ? 20 : 5);  // of several, one may be on a node that is lost
+  const runtime::Duration patience = std::chrono::seconds(servers.size() == 1 ? 20 : 5);  // one of several servers may be on a lost node
   std::optional<DirectCalls> found;
   for (const std::string& server : servers) {
     client::Kubeconfig config = run.admin->config();

@@ -18,8 +18,8 @@ struct DisturbanceType {
   };
 
   std::string_view word, about;
-  std::string_view in_production;          ///< how it happens there: the first thing that a maintainer asks
-  std::string_view cause = "interrupted";  ///< trials with the same one may share a finding
+  std::string_view in_production;          ///< how it happens in production, which a maintainer asks first
+  std::string_view cause = "interrupted";  ///< trials with the same cause may share a finding
   /// @param point  "`delete pods shop/db` in step 2", or only the step
   std::string (*in_words)(const Disturbance& it, const std::string& point);
   Key call = Key::required, resource = Key::refused, until = Key::refused, duration = Key::refused;
@@ -60,14 +60,14 @@ struct TrialSpec {
 };
 
 std::span<const language::Word<DisturbanceKind>> words(DisturbanceKind);
-/// It changes what lists and watches show, and needs no call.
+/// Whether the disturbance changes what lists and watches show. Such a disturbance needs no call.
 inline bool is_of_view(DisturbanceKind how) { return how->call != DisturbanceType::Key::required; }
 /// "operator is killed after `delete statefulsets.apps default/db` in step 2"
 std::string in_words(const Disturbance& disturbance);
 
 /// The description of a key of `trial` or of a disturbance.
 language::Field trial_field(std::string_view key);
-/// Of `process`, `call`, `sets`, `resource` or `ignore`.
+/// The rule for `process`, `call`, `sets`, `resource` or `ignore`.
 language::TextRule disturbance_rule(std::string_view key);
 
 template <class Visitor>

@@ -8,7 +8,7 @@
 namespace skidpad::scenario {
 
 std::optional<Problem> check_disturbances(const Scenario& scenario);
-/// Why the driver cannot make one of them; "" if it can make all.
+/// Why the driver cannot inject one of the disturbances; "" if it can inject all.
 std::string missing_for_disturbances(const Scenario& scenario, const driver::Driver& driver);
 
 }  // namespace skidpad::scenario

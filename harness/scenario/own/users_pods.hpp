@@ -1,15 +1,15 @@
 /// @file users_pods.hpp
-/// Tells the pods that users bring from those of the cluster and of the scenario's `workload`.
+/// Distinguishes the pods that users bring from those of the cluster and of the scenario's `workload`.
 #pragma once
 
 #include "harness/scenario/run_context.hpp"
 
 namespace skidpad::scenario {
 
-/// It installs or applies objects, or names Deployments as its controllers.
+/// Whether the scenario installs or applies objects, or names Deployments as its controllers.
 bool brings_applications(const Scenario& scenario);
 
-/// The workload's, and all that objects were installed into.
+/// The workload's namespace, and all namespaces that objects were installed into.
 std::set<std::string> judged_namespaces(const RunContext& run);
 
 bool is_users_pod(const RunContext& run, const Json& pod);

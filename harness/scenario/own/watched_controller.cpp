@@ -54,7 +54,7 @@ void WatchedController::note_direct_calls(const std::optional<DirectCalls>& call
 }
 
 cluster::ProxyAccess WatchedController::access() const {
-  // With the cluster's own authority, a pod still trusts kubelets and whatever else that has signed.
+  // The cluster's own CA is included, so that a pod still trusts kubelets and anything else that this CA has signed.
   return {proxy_->endpoint(), proxy_->ca_pem() + run_.admin->config().ca_pem, service_address_};
 }
 
@@ -151,7 +151,8 @@ bool WatchedController::lacks_leader() const {
          (elects_ ? client::name_of(*all.front()) != leader_ || !is_led() : text_at(*all.front(), {"status", "phase"}) != "Running");
 }
 
-/// A token that is not bound to a pod leaves the address, which is the node's where the pod network masquerades.
+/// If the token is not bound to a pod, only the source address identifies the caller. That is the node's address where the pod network
+/// masquerades.
 driver::proxy::Caller WatchedController::identify(driver::proxy::Caller caller, const std::string& source_address) const {
   if (caller.pod.empty()) {
     std::vector<ObjectPointer> fitting = pods();
@@ -177,7 +178,7 @@ void WatchedController::note_call(history::ControllerCall call, std::string_view
 void WatchedController::note_election(const history::ControllerCall& call) {
   if (!call.is_of_lease() || !call.holder || !call.succeeded()) return;
   if (named_.lease ? named_.lease != client::make_key(call.namespace_name, call.name) : !call.about_node.empty()) return;
-  // Such as one that it makes for its application.
+  // Ignore another Lease without a holder, such as one that the controller creates for its application.
   if (call.holder->empty() && !named_.lease && lease_ != client::make_key(call.namespace_name, call.name)) return;
   elects_ = true;
   if (!call.is_write()) return;

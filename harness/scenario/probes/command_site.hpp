@@ -10,10 +10,10 @@ namespace skidpad::scenario::probes {
 
 class CommandSite {
  public:
-  /// @param secrets  learns those of the kubeconfig; may be null
+  /// @param secrets  learns the kubeconfig's secrets; may be null
   explicit CommandSite(RunContext& run, Redactor* secrets = nullptr) : run_(run), secrets_(secrets) {}
 
-  /// Without words. Its kubeconfig lasts until the next call.
+  /// A spec whose `words` are still empty. Its kubeconfig lasts until the next call.
   Task<Result<runtime::HostCommandSpec>> spec();
 
  private:

@@ -24,7 +24,7 @@ bool names_credential(const std::string& name) {
   return RE2::PartialMatch(name, names);
 }
 
-/// In a URL, a query, a form, JSON or a command line. `$NAME` only refers to one.
+/// Looks for a credential in a URL, a query, a form, JSON or a command line. `$NAME` is only a reference, and does not count.
 bool holds_credential(const std::string& text) {
   static const RE2 forms(R"((?i)://[^/@\s:]*:[^/\s$][^/\s]*@|authorization: *(bearer|basic) +[\w+/]|(^|[?&]|--)((access_)?token|password|)"
                          R"(client_secret|api[-_]?key)=[\w%]|"password" *: *"[^"$])");

@@ -1,5 +1,5 @@
 /// @file probe_checks.hpp
-/// What can be said of a probe from the scenario's text alone.
+/// The checks of a probe that need only the scenario's text.
 /// Promise: no problem quotes a value that may be a secret.
 #pragma once
 
@@ -9,7 +9,7 @@
 
 namespace skidpad::scenario {
 
-/// Whether it asks a Service of the scenario's `workload`.
+/// Whether the probe calls a Service of the scenario's `workload`.
 bool asks_workload(const Scenario& scenario, const Probe& probe);
 /// A probe of the API, or a plain GET on the workload. RunningWorkload sends these, and probe_watcher.hpp all others.
 bool is_basic(const Scenario& scenario, const Probe& probe);
@@ -19,7 +19,7 @@ inline bool asks_from_pod(const Probe& probe) { return probe.from == Origin::pod
 /// "probes[2]"
 inline std::string probe_key(std::size_t index) { return "probes[" + std::to_string(index) + "]"; }
 inline std::string end_command_key(std::size_t index) { return "expect.commands[" + std::to_string(index) + "]"; }
-/// Those of `probes` and of `expect.commands`, each with its key.
+/// The probes of `probes` and of `expect.commands`, each with its key.
 template <class ScenarioOrConst>
 auto keyed_probes(ScenarioOrConst& scenario) {
   std::vector<std::pair<std::string, decltype(scenario.probes.data())>> all;
@@ -27,13 +27,13 @@ auto keyed_probes(ScenarioOrConst& scenario) {
   for (std::size_t index = 0; auto& command : scenario.expect.commands) all.emplace_back(end_command_key(index++), &command.probe);
   return all;
 }
-/// 0 for a name, and for what is out of range.
+/// 0 for a named port, and for a number that is out of range.
 std::uint16_t probe_port_number(const Probe& probe);
 
 /// Fills in the interval and the timeout, if they were left out.
 void give_default_times(Probe& probe);
 
-/// Its path is a key of the probe. @param longer  whether the first span is known to exceed the second
+/// The problem's path is a key of the probe. @param longer  whether the first span is known to exceed the second
 std::optional<Problem> find_probe_problem(const Scenario& scenario, const Probe& probe,
                                           const std::function<bool(const TimeSpan&, const TimeSpan&)>& longer);
 

@@ -13,7 +13,7 @@
 namespace skidpad::scenario {
 namespace {
 
-/// Not a name on PATH, nor a whole command line.
+/// False for a name on PATH, and for a whole command line.
 bool is_probe_program_file(const Scenario& scenario, const std::string& word) {
   std::error_code error;
   if (word.find(' ') != std::string::npos && scenario.loaded.files &&

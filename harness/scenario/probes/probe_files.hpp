@@ -9,7 +9,8 @@ namespace skidpad::scenario {
 
 void add_probe_files(Scenario& scenario, std::vector<NamedFile>& files);
 
-/// Once their paths are resolved. Throws UsageError. Environment variables are not read, so a scenario can be validated without them.
+/// Call this once the paths are resolved. Throws UsageError. Environment variables are not read, so a scenario can be validated without
+/// them.
 void check_probe_files(const Scenario& scenario);
 
 /// The first secret that cannot be used now.

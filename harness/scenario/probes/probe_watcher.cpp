@@ -15,7 +15,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// For a probe that has never succeeded: how long it may only time out, and how long what it names may be missing.
+// For a probe that has never succeeded: how long it may keep timing out, and how long its target may be missing.
 constexpr Duration hanging_max = 10s, missing_max = 1min;
 
 std::unique_ptr<Question> make_question(Setting setting) {
@@ -103,8 +103,8 @@ class RunningProbe {
   }
 
  private:
-  /// Once the second success has shown how long an answer takes. With one request in flight, it would be luck whether a pod is stopped
-  /// during one.
+  /// Adds clients once the second success has shown how long an answer takes. With only one request in flight, it would be luck whether a
+  /// pod is stopped during a request.
   void add_clients(Duration took) {
     constexpr std::int64_t unasked_max = 8;
     if (probe_.kind != ProbeKind::http || ++successes_ != 2) return;
@@ -130,7 +130,7 @@ class RunningProbe {
     error_->message = timed_out ? "timed out after " + to_text(probe_.timeout) : setting_.secrets.redact(error_->message);
   }
 
-  /// Judges tell from its beginning what was asked: see check::ProbeSummary.
+  /// Judges recognize the probe's target by the beginning of this text: see check::ProbeSummary.
   std::string target() const {
     if (probe_.kind == ProbeKind::http && asks_workload(run_.plan.scenario, probe_)) return "Service/" + *probe_.service + probe_.path;
     return std::string(to_word(probe_.kind)) + " " + Redactor().redact(question_->subject());
@@ -153,8 +153,8 @@ class RunningProbe {
   runtime::Event wake_;
   std::optional<Duration> under_way_since_;
   Duration last_called_{}, last_returned_{};  ///< of the last attempt that has ended
-  std::optional<Error> error_;                ///< of that attempt, redacted
-  Duration failing_since_{};                  ///< with that error's code
+  std::optional<Error> error_;  ///< of that attempt, redacted
+  Duration failing_since_{};  ///< with that error's code
   Duration slowest_success_{}, forwarding_time_{};
   std::vector<Duration> latencies_;  ///< before the faults
   std::size_t successes_ = 0;
@@ -173,7 +173,7 @@ class ProbeWatcher final : public Watcher {
     const Scenario& scenario = run_.plan.scenario;
     for (std::size_t index = 0; index < scenario.probes.size(); ++index) {
       const Probe& probe = scenario.probes[index];
-      for (const auto& [key, source] : secrets_of(probe)) (void)secrets_.read(*source);  // one probe may get to see another's
+      for (const auto& [key, source] : secrets_of(probe)) (void)secrets_.read(*source);  // one probe's answer may contain another's secret
       if (!is_basic(scenario, probe)) probes_.emplace_back(Setting{run_, probe, index, secrets_});
     }
     for (RunningProbe& probe : probes_) run_.tasks.spawn("probe", probe.run());
@@ -244,7 +244,7 @@ class ProbeWatcher final : public Watcher {
 
   Redactor secrets_;
   std::list<RunningProbe> probes_;
-  mutable bool is_rest_steady_ = false;  ///< at the last look; otherwise the probe may not be to blame
+  mutable bool is_rest_steady_ = false;  ///< whether the other conditions held at the last check; if not, the probe may not be to blame
 };
 
 }  // namespace

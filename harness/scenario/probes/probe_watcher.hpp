@@ -1,7 +1,7 @@
 /// @file probe_watcher.hpp
-/// Sends the probes of the user's own things: all that are not basic (probe_checks.hpp).
-/// Promise: each is a condition of the steady state, whatever else that names. It is recorded from its first success on, so a slow start is
-/// no downtime.
+/// Sends the probes of the user's own services: all probes that are not basic (probe_checks.hpp).
+/// Promise: each probe is a condition of the steady state, whatever other conditions are listed. It is recorded from its first success on,
+/// so a slow start is not downtime.
 #pragma once
 
 #include "harness/scenario/watcher.hpp"

@@ -1,5 +1,5 @@
 /// @file question.hpp
-/// One attempt of a probe, for each kind. Its errors may hold secrets until the Redactor has seen them.
+/// One attempt of a probe, for each kind. Its errors may contain secrets until they have been through the Redactor.
 #pragma once
 
 #include "harness/scenario/probes/secrets.hpp"
@@ -21,8 +21,8 @@ struct Setting {
   Redactor& secrets;
 
   Duration timeout() const { return run.plan.resolved(probe.timeout); }
-  /// An error that the scenario is to blame for if the probe has never succeeded: at once with `invalid`, and after a while with
-  /// `not_found`. With `unsupported`, the run is not applicable. @param key  of the probe; "" for all of it
+  /// An error that is blamed on the scenario if the probe has never succeeded: immediately for `invalid`, and after a while for
+  /// `not_found`. With `unsupported`, the run is not applicable. @param key  the probe's key to blame; "" for the whole probe
   Error blame(ErrorCode code, const std::string& key, std::string what) const;
 };
 

@@ -32,7 +32,7 @@ class Requester {
   std::map<std::string, Token> tokens_;  ///< by namespace
 };
 
-/// By the probe's `status`. The error does not quote the body, which may hold secrets that skidpad does not know.
+/// Checks the status against the probe's `status`. The error does not quote the body, which may hold secrets that skidpad does not know.
 Result<void> check_status(const Probe& probe, int status);
 
 }  // namespace skidpad::scenario::probes

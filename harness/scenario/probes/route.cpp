@@ -8,7 +8,7 @@
 namespace skidpad::scenario::probes {
 namespace {
 
-/// A connection that is not accepted is an outage; only a server that accepts it can be one that never ends.
+/// A connection that is not accepted counts as an outage. Only a server that accepts it can count as one that never answers.
 Task<Result<std::unique_ptr<runtime::Connection>>> dial(const Setting& setting, Route route, runtime::ConnectOptions options) {
   runtime::Runtime& runtime = setting.run.runtime;
   options.to = route.beyond.value_or(route.first);

@@ -25,12 +25,12 @@ auto secrets_of(ProbeOrConst& probe) {
   return sources;
 }
 
-/// Hides any 8 bytes in a row of a secret, also in base64, hexadecimal, and as URLs and JSON escape it. Shorter secrets are hidden where
-/// they are whole.
+/// Hides any 8 consecutive bytes of a secret, also in base64, in hexadecimal, and escaped for URLs or JSON. A shorter secret is hidden
+/// where it appears in full.
 class Redactor {
  public:
   void add(const std::string& secret);
-  /// Reads it, and hides it from now on.
+  /// Reads the secret, and hides it from now on.
   runtime::Result<std::string> read(const SecretSource& source);
   /// One printable line of at most about 400 bytes.
   std::string redact(std::string_view text) const;

@@ -65,7 +65,7 @@ Result<Json> ServiceWay::find_port() const {
     return setting_.blame(ErrorCode::invalid, "service", title() + " is only another name for a host; expected that host instead");
   }
   const Json& ports = list_at(spec(), {"ports"});
-  // headless.
+  // The Service is headless.
   if (const std::uint16_t number = probe_port_number(setting_.probe); ports.empty() && number != 0) {
     return Json{{"port", number}, {"targetPort", number}};
   }
@@ -81,7 +81,7 @@ Result<Json> ServiceWay::find_port() const {
                         title() + (port_.empty() ? " has several ports" : " has no TCP port " + port_) + "; expected one of " + known);
 }
 
-/// As kube-proxy: the ready ones, or else those that still serve while they terminate.
+/// As in kube-proxy: the ready endpoints, or else those that still serve while they terminate.
 std::vector<ServiceWay::Backend> ServiceWay::backends() const {
   const auto port = find_port();
   if (!port) return {};
@@ -158,7 +158,7 @@ Task<Result<Route>> ServiceWay::through_node() {
     CO_TRY(co_await create_mirror());
   }
   if (!std::exchange(is_confirmed_, false)) {
-    mirror_due_.set();  // a restore of etcd may have set it back
+    mirror_due_.set();  // a restore of etcd may have reverted the mirror
     co_await leave_broken_node();
   }
   co_return Route{.first = {nodes_.front(), own_port != 0 ? own_port : mirror_port_}};
@@ -170,7 +170,7 @@ Task<void> ServiceWay::leave_broken_node() {
   if (!is_healthy && nodes_.front() == node) std::rotate(nodes_.begin(), nodes_.begin() + 1, nodes_.end());
 }
 
-/// Where the scenario's own checks do not count it, and where it is removed with the run.
+/// Puts the mirror in a namespace where the scenario's own checks do not count it, and where it is removed with the run.
 Json ServiceWay::mirror_metadata() const {
   const RunContext& run = setting_.run;
   return {{"name", "skidpad-probe-" + std::to_string(setting_.index)},

@@ -1,6 +1,6 @@
 /// @file service_way.hpp
-/// The way to one port of any Service, which follows its EndpointSlices.
-/// Requests go through a node's kube-proxy, so that they feel what pods feel. If the Service has no node port, a mirror of it gets one.
+/// Finds routes to one port of any Service, and follows its EndpointSlices. Requests go through a node's kube-proxy, so that they see the
+/// same failures as pods do. If the Service has no node port, a mirror of the Service gets one.
 /// Promise: no port is opened on the nodes of a remote cluster. Requests there go to each ready endpoint in turn, forwarded by the API
 /// server.
 #pragma once
@@ -20,7 +20,7 @@ class ServiceWay {
   Task<Result<Route>> through_node();
   /// The last route through a node has led to an answer, so the next is the same.
   void confirm() { is_confirmed_ = true; }
-  /// The next in turn.
+  /// A route to the next endpoint, in round-robin order.
   Result<Route> to_endpoint();
   /// By the keys of the pods.
   std::map<std::string, Route> to_each_pod() const;
@@ -30,7 +30,7 @@ class ServiceWay {
  private:
   struct Backend {
     runtime::Endpoint at;
-    std::string pod;  ///< "NAMESPACE/NAME"; "" if it is none
+    std::string pod;  ///< "NAMESPACE/NAME"; "" if it is not a pod
     friend auto operator<=>(const Backend&, const Backend&) = default;
   };
 
@@ -38,7 +38,7 @@ class ServiceWay {
   const Json& spec() const;
   Result<Json> find_port() const;
   std::vector<Backend> backends() const;
-  /// The port, if something real is ready behind it.
+  /// The port, if a ready backend that is not a stand-in is behind it.
   Result<Json> served_port() const;
   Json mirror_metadata() const;
   Task<Result<void>> create_mirror();

@@ -33,7 +33,7 @@ class RedfishWatcher final : public Watcher {
 
   const RedfishSettings& settings() const { return *run_.plan.scenario.redfish; }
 
-  /// This machine's, as nodes see it.
+  /// This machine's address, as nodes see it.
   Task<std::string> address_for_pods() {
     std::string address = run_.provider.server.address;
     for (const cluster::NodePlan& node : run_.assets.plan.nodes) {
@@ -67,7 +67,8 @@ class RedfishWatcher final : public Watcher {
     return object;
   }
 
-  /// Returns the objects that lead to it. They name the cluster IP, because the cluster's DNS may be on the node that is to be fenced.
+  /// Returns the objects that lead to the Redfish server. They name the cluster IP, because the cluster's DNS may be on the node that is to
+  /// be fenced.
   runtime::Result<std::vector<Json>> begin_serving(const std::string& address, const std::string& cluster_ip) {
     const std::string host = std::string(service_name) + "." + settings().namespace_name;
     runtime::CertificateSpec names;
@@ -82,7 +83,7 @@ class RedfishWatcher final : public Watcher {
     options.tls = runtime::TlsServerOptions{.certificate_pem = pair.certificate_pem, .key_pem = pair.key_pem, .client_ca_pem = ""};
     TRY(auto listener, run_.runtime.network().listen(std::move(options)));
     const runtime::Endpoint at{address, listener->local().port};
-    // The run's random numbers follow from its seed, which is public.
+    // Not drawn from the run's random numbers, which follow from its public seed.
     const std::string password = runtime::to_hex(runtime::sha256(authority.key_pem)).substr(0, 32);
     run_.tasks.spawn("redfish", serve(std::move(listener), password));
     return std::vector<Json>{

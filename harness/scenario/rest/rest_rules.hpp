@@ -30,7 +30,7 @@ inline bool is_trial_of_steps(const Scenario& scenario) {
 struct RunCourse {
   bool scrapes_metrics = true;
   bool rests_unrecovered = false;  ///< the last wait for rest does not wait for the steady state too
-  bool ends_without_rest = false;  ///< if that wait is given up, so is the one for the recovery
+  bool ends_without_rest = false;  ///< if that wait is given up, the wait for the recovery is too
   bool proves_subjects = true;  ///< it has a proving period
 };
 

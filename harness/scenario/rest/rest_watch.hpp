@@ -24,14 +24,14 @@ class RestWatch : public Watcher {
   /// @param step  counted from 1
   virtual Task<void> begin_step(std::size_t step) = 0;
   virtual void note_step_on(const client::ResourceType& type, const Json& object, bool is_new) = 0;
-  /// Of the step that began last. Does nothing if that has had its rest, or the run has given up.
-  /// @param is_recovering  there is no rest while it says so; may be null
+  /// Waits for rest after the step that began last. Does nothing if that step has had its rest, or the run has given up.
+  /// @param is_recovering  the cluster is not at rest while this returns true; may be null
   virtual Task<void> await_rest(Instant not_before, std::function<bool()> is_recovering) = 0;
   /// A disturbance keeps the controller from seeing the step, so the cluster cannot recover from it yet.
   virtual bool is_hidden() const = 0;
   /// Why the run makes no further step, and awaits nothing more; "" if it goes on.
   virtual const std::string& given_up() const = 0;
-  /// Undoes what still lasts; may be repeated.
+  /// Undoes the disturbances that are still active. May be repeated.
   virtual Task<void> end_disturbances() = 0;
 };
 

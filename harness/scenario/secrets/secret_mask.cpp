@@ -58,7 +58,7 @@ JsonString json_string_at(std::string_view text, std::size_t quote) {
   return found;
 }
 
-/// As long as the secret. Trials compare their objects, and stars alone would make all secrets of one length equal.
+/// The result is as long as the secret. Trials compare their objects, and stars alone would make all secrets of one length equal.
 std::string digest_in_place_of(std::string_view secret) {
   std::string digest = check::short_digest_of(secret);
   if (digest.size() > secret.size()) std::erase(digest, ':');
@@ -156,7 +156,7 @@ std::string SecretMask::hide_in_event(std::string line, const std::set<std::stri
       continue;
     }
     const bool is_message = !holds_objects && (key == "message" || text.find(' ') != std::string::npos);
-    std::vector<Match> hidden;  // those that overlap are one
+    std::vector<Match> hidden;  // overlapping matches are merged
     for (const Match& match : matches_in(text)) {
       const std::size_t begin = place.begin + match.begin;
       if (place.inside_escapes.contains(begin) || place.inside_escapes.contains(begin + match.size)) continue;

@@ -1,8 +1,8 @@
 /// @file secret_mask.hpp
 /// Overwrites known secrets with stars, in texts and in the files of a run directory.
-/// Promise: no length changes, and the trace stays one that the judges read alike. The cost is linear in the text.
-/// Limits: only whole secrets are found, and their beginnings before "...": as they are, in base64 or hexadecimal, or escaped for a URL or
-/// for JSON.
+/// Promise: no length changes, and the judges read the trace the same way as before. The cost is linear in the text.
+/// Limits: only complete secrets are found, and their beginnings before "...": as they are, in base64 or hexadecimal, or escaped for a URL
+/// or for JSON.
 #pragma once
 
 #include <filesystem>
@@ -14,7 +14,7 @@
 
 namespace skidpad::scenario {
 
-/// The ways in which a program may print it.
+/// The forms in which a program may print the secret.
 std::set<std::string> forms_of_secret(const std::string& secret);
 
 /// Inside a longer text, a secret's base64 depends on where it begins. The encoding of one of these parts is always there.
@@ -25,15 +25,17 @@ bool is_log_of_run(const std::filesystem::path& path);
 
 class SecretMask {
  public:
-  /// Whether it is new.
+  /// Returns whether the secret is new.
   bool add(const std::string& secret);
   bool empty() const { return secrets_.empty(); }
 
   std::string hide(std::string text) const;
-  /// The same for a line of trace.jsonl. Outside of messages, a secret of under 12 bytes stays, because it may be a word of the format.
-  /// So does one of `names`. In the objects of a trial, a digest comes before the stars, so that different secrets stay different.
+  /// The same for a line of trace.jsonl. Outside of messages, a secret of under 12 bytes is not hidden, because it may be a word of the
+  /// format. Neither is a secret that is in `names`. In the objects of a trial, a digest comes before the stars, so that different secrets
+  /// stay different.
   std::string hide_in_event(std::string line, const std::set<std::string>& names) const;
-  /// In the trace, in the errors of the history, and in the logs that were written since the run began. Nobody may write to them meanwhile.
+  /// Hides the secrets in the trace, in the errors of the history, and in the logs that were written since the run began. Nothing may write
+  /// to these files meanwhile.
   void hide_in_run(const std::filesystem::path& directory) const;
 
  private:
@@ -41,9 +43,9 @@ class SecretMask {
     std::size_t begin = 0;
     std::size_t size = 0;
   };
-  /// Of the beginning of a secret with which the text starts, if "..." follows it. Otherwise 0.
+  /// If the text starts with the beginning of a secret followed by "...", the size of that beginning. Otherwise 0.
   std::size_t shortened_size(std::string_view text) const;
-  /// They may overlap.
+  /// The matches may overlap.
   std::vector<Match> matches_in(std::string_view text) const;
 
   std::set<std::string> secrets_;

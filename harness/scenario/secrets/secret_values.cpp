@@ -79,7 +79,7 @@ void add_data_value(const Json& secret, const std::string& key, const std::strin
     line.erase(line.find_last_not_of(" \t\r") + 1);
     line.erase(0, line.find_first_not_of(" \t"));
     if (line.starts_with("-----")) is_certificate = line.starts_with("-----BEGIN CERTIFICATE");
-    const bool is_one_word = line.find_first_of(" \t:=[{<") == std::string::npos;  // and no line of a configuration file
+    const bool is_one_word = line.find_first_of(" \t:=[{<") == std::string::npos;  // so not a line of a configuration file
     std::size_t bytes_min = is_one_word ? data_value_bytes_min : secret_line_bytes_min;
     if (!has_lines) bytes_min = value_bytes_min;
     if (line.starts_with("-----") || is_certificate || line.size() < bytes_min || is_placeholder(line)) continue;

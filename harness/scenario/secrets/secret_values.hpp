@@ -22,12 +22,13 @@ bool is_credential(const std::string& name, const std::string& value, NameLike n
 /// The same for a field of any type. A password may also be a number, `{value: ...}`, or a list of these.
 std::set<std::string> credentials_in_field(const std::string& name, const Json& value, NameLike name_like = NameLike::hidden);
 
-/// Secrets also say what their credentials are for, as in `provider: rabbitmq`. Such a word is all over the names and logs.
+/// Whether a Secret's value only says what its credentials are for, as in `provider: rabbitmq`. Such a word appears all over names and
+/// logs.
 bool is_public_word(const Json& secret, const std::string& key, const std::string& value);
 
-/// The credentials in fields, variables, flags and URLs, and the values of a Secret or of a kind whose name ends in Secret. A value of
-/// several lines gives those of its lines that are long, or one word. Left out are certificates, public words, and values of under 8 bytes
-/// whose key does not name a credential, such as a port.
+/// The credentials in fields, variables, flags and URLs, and the values of a Secret or of a kind whose name ends in Secret. From a
+/// multi-line value, it takes the lines that are long or are a single word. It leaves out certificates, public words, and values of under 8
+/// bytes whose key does not name a credential, such as a port.
 std::set<std::string> secret_values_in(const Json& object, NameLike name_like = NameLike::hidden);
 
 }  // namespace skidpad::scenario

@@ -112,7 +112,7 @@ Task<Result<std::vector<Aimer::Match>>> Aimer::matches(Selection selection) {
   co_return found;
 }
 
-/// Otherwise one misspelt name among several would go unnoticed.
+/// Checks that each name matches something. Otherwise one misspelt name among several would go unnoticed.
 Task<Result<void>> Aimer::check_names(Selection selection) {
   std::set<std::string> namespaces(selection.namespaces.begin(), selection.namespaces.end());
   if (selection.namespace_name) namespaces.insert(*selection.namespace_name);
@@ -169,7 +169,7 @@ Task<Result<Aim>> Aimer::select(const Fault& fault, Selection selection, runtime
   co_return first_of(std::move(found), selection, count, condition);
 }
 
-/// Those that a fault means whose target says only on which nodes.
+/// The pods of the fault's `process`, for a fault whose target only selects nodes.
 std::optional<Selection> Aimer::pods_of_process(const Fault& fault) const {
   if (const auto service = pods_of_service(fault.process.value_or(""))) return service->selection;
   return std::nullopt;
@@ -233,7 +233,7 @@ Task<Result<Aim>> Aimer::other_end(const Fault& fault, const Aim& target, Situat
   co_return first_of(std::move(found), fault.from->selection, count, "");
 }
 
-/// The node itself, or the one that it replaces, whose name begins its own.
+/// The planned node of this name, or the planned node that it replaces, whose name is a prefix of its name.
 const cluster::NodePlan* Aimer::planned_as(const std::string& node) const {
   auto found = std::ranges::find(nodes_.nodes, node, &cluster::NodePlan::name);
   if (found == nodes_.nodes.end() && (existing_ == nullptr || existing_->makes_machines)) {
@@ -242,7 +242,7 @@ const cluster::NodePlan* Aimer::planned_as(const std::string& node) const {
   return found == nodes_.nodes.end() ? nullptr : &*found;
 }
 
-/// "" if a fault may hit it.
+/// The setting that keeps faults off this node; "" if a fault may hit it.
 std::string Aimer::why_outside(const std::string& node) const {
   const cluster::NodePlan* const planned = planned_as(node);
   if (planned == nullptr && cluster_outlives_run()) return "the inventory";

@@ -1,7 +1,7 @@
 /// @file aimer.hpp
-/// From the target of a fault to the nodes and pods that it means now. Selectors are looked up in the API.
-/// Promise: what is drawn depends only on the seed and on the names that match. A selector gets no node past the blast radius or the
-/// inventory.
+/// Resolves the target of a fault to the nodes and pods that it selects now. Selectors are looked up in the API.
+/// Promise: a random choice depends only on the seed and on the names that match. A selector never selects a node outside the blast radius
+/// or the inventory.
 #pragma once
 
 #include "harness/scenario/run_plan.hpp"
@@ -11,27 +11,27 @@ namespace skidpad::scenario {
 
 struct Aim {
   std::vector<fault::TargetMachine> nodes;
-  std::vector<client::ObjectPointer> pods;  ///< that led to them
+  std::vector<client::ObjectPointer> pods;  ///< the pods through which the nodes were selected
 };
 
 /// Errors: `invalid` where the scenario asks for what is not there or not allowed, with a message that ends "; expected ...".
 class Aimer {
  public:
-  /// All outlive it. @param existing  null for a cluster that the run has made
+  /// The arguments must outlive this object. @param existing  null for a cluster that the run has created
   Aimer(client::KubernetesClient& api, const RunPlan& plan, const cluster::ClusterPlan& nodes, const cluster::ExistingCluster* existing);
 
   runtime::Task<runtime::Result<Aim>> aim(const Fault& fault, Situation situation, runtime::Random& random);
-  /// Its `from`. Pods on other nodes than the target's are drawn first.
+  /// Resolves the fault's `from`. Pods on other nodes than the target's are chosen first.
   runtime::Task<runtime::Result<Aim>> other_end(const Fault& fault, const Aim& target, Situation situation, runtime::Random& random);
   /// Whether these nodes, together with those that were hit so far, stay within the blast radius.
   runtime::Result<void> check_radius(const std::vector<fault::TargetMachine>& nodes) const;
   void note_hit(const std::string& fault_id, const Aim& aim);
 
-  /// Lists objects, and asks again for a minute while the API is away.
-  /// @param namespaces  empty: all; on a cluster that outlives the run, only the run's own
+  /// Lists objects, and retries for a minute while the API is down.
+  /// @param namespaces  empty means all or, on a cluster that outlives the run, only the run's own
   runtime::Task<runtime::Result<std::vector<client::ObjectPointer>>> list(client::ResourceType type, std::set<std::string> namespaces,
                                                                           std::string selector);
-  /// One that the run has created.
+  /// Adds a namespace that the run has created.
   void add_own_namespace(const std::string& name) { own_namespaces_.insert(name); }
   bool is_own_namespace(const std::string& name) const { return own_namespaces_.contains(name); }
   bool cluster_outlives_run() const { return existing_ != nullptr && !existing_->is_disposable; }
@@ -65,7 +65,7 @@ std::string process_of_pods(const std::vector<client::ObjectPointer>& pods);
 /// "pods shop/db-0, shop/db-1"; of many, the first ones.
 std::string pods_in_words(const std::vector<client::ObjectPointer>& pods);
 
-/// Traffic within a node passes no link. @return  a sentence on two pods, one of each end, that share a node; "" if there are none
+/// Traffic within a node crosses no link. @return  a sentence about two pods, one from each end, that share a node; "" if there are none
 std::string pods_without_link(const Aim& target, const Aim& from);
 
 }  // namespace skidpad::scenario

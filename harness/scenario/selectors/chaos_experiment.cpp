@@ -58,7 +58,7 @@ std::string chaos_fields(const ChaosField& selector) {
   return runtime::joined(all, ",");
 }
 
-/// In Chaos Mesh, bps are bytes, and its multiples are those of 1024.
+/// In Chaos Mesh, bps means bytes per second, and its multiples are powers of 1024.
 std::string chaos_rate(const ChaosField& field) {
   const std::string expected = "a rate from 1kbit to 99999gbit, such as 1mbps";
   std::string text = field.text(expected);
@@ -325,7 +325,7 @@ class ChaosTranslator {
   ChaosField root_, spec_;
   bool has_duration_;
   Json fault_ = Json::object();
-  std::vector<Json> parts_;  ///< where it is several faults: what each has of its own
+  std::vector<Json> parts_;  ///< if the experiment becomes several faults: the fields specific to each
   std::set<std::string> notes_;
 };
 

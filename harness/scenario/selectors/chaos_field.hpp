@@ -19,7 +19,7 @@ struct ChaosField {
   ChaosField operator[](std::string_view key) const {
     return {manifest, runtime::find(json, {key}), path + (path.empty() ? "" : ".") + std::string(key)};
   }
-  /// Of a list.
+  /// An item of a list.
   ChaosField item(std::size_t index) const { return {manifest, json.at(index), path + "[" + std::to_string(index) + "]"}; }
   bool is_set() const { return !json.empty() && json != ""; }
 
@@ -27,7 +27,7 @@ struct ChaosField {
     throw ScenarioError(manifest.file, {Stage::sense, position(), runtime::printable(path.substr(0, 200)), runtime::printable(what)});
   }
 
-  /// Of its key, where the file has that.
+  /// The position of the field's key, if the file has that key.
   Position position() const {
     if (!manifest.source) return {manifest.line, 1};
     const Value* map = manifest.source.get();

@@ -8,7 +8,7 @@
 namespace skidpad::scenario {
 namespace {
 
-/// As if the scenario had it all in this place.
+/// Converts the JSON to a Value, as if all of it were written at this position in the scenario.
 Value written_at(const Json& json, Position position) {
   Value value{.kind = json.is_object() ? Value::Kind::map : Value::Kind::list, .position = position};
   if (json.is_primitive()) {
@@ -31,7 +31,7 @@ const Entry* chaos_mesh_key(const Value& fault) {
   return found == fault.entries.end() ? nullptr : &*found;
 }
 
-/// The first one has the entry's name and time; the others follow it at once.
+/// The first fault gets the entry's name and time; the others follow it immediately.
 std::vector<Value> faults_of_entry(const Value& entry, const Entry& key, const std::string& path, const std::filesystem::path& file) {
   const auto refuse = [&](const Entry& where, const std::string& what) {
     throw Refusal{Stage::sense, where.key_position, path + "." + runtime::printable(where.key), runtime::printable(what)};

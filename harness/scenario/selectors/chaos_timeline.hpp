@@ -8,7 +8,7 @@
 namespace skidpad::scenario {
 
 /// The faults as a scenario would write them, each but the first with `after`. Throws ScenarioError with the manifest's file and line.
-/// @param duration  the scenario's, if it gives one: that of an experiment, or the time for which a Schedule or Workflow runs
+/// @param duration  from the scenario, if it gives one: the duration of an experiment, or the time for which a Schedule or Workflow runs
 std::vector<Json> translate_chaos(const Manifest& manifest, const std::optional<TimeSpan>& duration);
 
 }  // namespace skidpad::scenario

@@ -1,7 +1,7 @@
 /// @file followed_pods.hpp
-/// The pods that a fault means while it lasts.
-/// Promise: a pod that was hit stays hit, whatever labels it gets, and one that was there and was not hit stays unharmed.
-/// A new pod that the selector matches is hit too; with `count` or `share`, only in place of one that has gone.
+/// Tracks the pods that a fault targets while it lasts.
+/// Promise: a pod that was hit stays hit, whatever labels it gets, and a pod that existed and was not hit stays unharmed. A new pod that
+/// the selector matches is hit too; with `count` or `share`, only in place of a pod that is gone.
 #pragma once
 
 #include "harness/client/kubernetes/informer.hpp"

@@ -6,8 +6,8 @@
 
 namespace skidpad::scenario {
 
-/// Connects again and again from one node to the other's kubelet, by way of a node port, until `enough` is set. Then it deletes that
-/// Service. Errors are left to the witness, which sees no packet. Only for a cluster that goes with the run.
+/// Connects repeatedly from one node to the other's kubelet, through a node port, until `enough` is set. Then it deletes that Service.
+/// Errors are left to the witness, which sees no packet. Only for a cluster that is deleted with the run.
 Task<void> send_over_link(RunContext& run, fault::TargetMachine from, fault::TargetMachine to, std::shared_ptr<runtime::Event> enough);
 
 }  // namespace skidpad::scenario

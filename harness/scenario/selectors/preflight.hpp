@@ -7,7 +7,7 @@
 
 namespace skidpad::scenario {
 
-/// What faults need that name objects of the cluster. None of it calls the API for any other fault.
+/// The helpers for faults that name objects of the cluster. They make no API call for any other fault.
 struct ObjectAccess {
   explicit ObjectAccess(RunContext& run)
       : aimer(*run.admin, run.plan, run.assets.plan, run.driver.existing()), steps(run, aimer), awaited(run) {}
@@ -16,7 +16,8 @@ struct ObjectAccess {
   AwaitedWatch awaited;
 };
 
-/// Whether what this fault names need not exist before the first one: a step comes earlier, or something is waited for.
+/// Whether the objects that this fault names may be missing before the first fault, because a step comes earlier or something is waited
+/// for.
 bool may_appear_later(const Scenario& scenario, std::size_t index);
 
 /// Ends the run with RunContext::refuse() at the first mistake.

@@ -1,23 +1,23 @@
 /// @file selection.hpp
-/// What can be said about targets by selector before there is a cluster.
+/// The checks and defaults for targets with selectors that need no cluster.
 #pragma once
 
 #include "harness/scenario/scenario.hpp"
 
 namespace skidpad::scenario {
 
-/// Whether only the run can tell the roles of its nodes, and so has to keep the blast radius.
+/// Whether the roles of the target's nodes are known only during the run, which then has to enforce the blast radius.
 inline bool is_placed_by_cluster(const Target& target) {
   return target.choice == Target::Choice::selected || target.choice == Target::Choice::own_leader;
 }
 
-/// By its name, with or without its namespace. Every object is among no names.
+/// Matches the object's name, with or without its namespace. An empty list matches every object.
 bool is_among(const std::vector<std::string>& names, const Json& object);
 
 /// The pods of `cluster_dns` and `kube_proxy`; none for other processes.
 std::optional<Target> pods_of_service(std::string_view process);
 
-/// The target of a fault that names only such a process, and pods of cluster DNS where a fault needs them.
+/// Fills in the target of a fault that names only such a process, and pods of cluster DNS where a fault needs them.
 void fill_selector_defaults(Scenario& scenario);
 
 /// Malformed selectors, keys that do not go together, and a missing `target` or `process`.

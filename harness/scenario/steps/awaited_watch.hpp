@@ -1,5 +1,5 @@
 /// @file awaited_watch.hpp
-/// Follows the objects and Events that `when` maps name, and records a note when the one that is waited for has come: see awaited_prefix.
+/// Watches the objects and Events that `when` maps name, and records a note when the awaited one occurs: see awaited_prefix.
 /// Promise: an Event counts only if it is seen to occur after look_for().
 #pragma once
 
@@ -14,19 +14,20 @@ class AwaitedWatch {
  public:
   explicit AwaitedWatch(RunContext& run);
 
-  /// Begins to follow it, unless it is followed already. Errors: see is_bad_kind().
+  /// Starts watching for `awaited`, unless it is watched already. Errors: see is_bad_kind().
   /// @param patience  for a kind that is not served yet
   Task<runtime::Result<void>> follow(Awaited awaited, Duration patience = Duration::zero());
-  /// From now on, in place of any other. A state that holds already does not count yet, since the fault before may be about to end it.
+  /// Waits for `awaited` from now on, instead of any other. A state that already holds does not count yet, because the previous fault may
+  /// be about to end it.
   void look_for(std::optional<Awaited> awaited, std::string fault_id);
-  /// The fault before has been made.
+  /// Call this once the previous fault has been injected.
   void accept_present_state();
 
  private:
   struct Followed {
     Awaited awaited;
     std::optional<std::size_t> check{};  ///< in objects_
-    std::string kind{};                  ///< that an Event is about, as the API spells it
+    std::string kind{};  ///< that an Event is about, as the API spells it
     bool held = false;
   };
   Task<runtime::Result<void>> follow_events();

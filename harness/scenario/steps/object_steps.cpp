@@ -39,7 +39,7 @@ bool has_controlling_owner(const Json& object) {
   return std::any_of(owners.begin(), owners.end(), [](const Json& owner) { return runtime::bool_at(owner, {"controller"}); });
 }
 
-/// Data goes with it, or its copy would lie where others can read it.
+/// Whether deleting the object cannot be undone: data is deleted with it, or its saved copy would be readable by others.
 bool is_beyond_undo(const Json& object) {
   static const std::set<std::string> kinds{
       "Secret", "Namespace", "Node", "PersistentVolume", "PersistentVolumeClaim", "CustomResourceDefinition"};
@@ -48,7 +48,7 @@ bool is_beyond_undo(const Json& object) {
          text_at(object, {"spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"}) == "Delete";
 }
 
-/// The garbage collector would delete them with it. Those of a pod are ephemeral.
+/// The garbage collector would delete the claims with the object. The claims that a pod owns are ephemeral, and do not count.
 Task<Result<bool>> owns_volume_claims(Aimer& aimer, const Json& object) {
   if (text_at(object, {"kind"}) == "Pod") co_return false;
   const std::set<std::string> home{client::namespace_of(object)};
@@ -162,7 +162,7 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
   }
 
  private:
-  /// The API's validation may refuse it.
+  /// Whether the step is a patch that the API's validation is allowed to refuse.
   bool is_attempt() const {
     return wanted_.is(fault::types::patch_objects) && wanted_.is_optional.value_or(false) && waits_for_rest(wanted_);
   }
@@ -182,7 +182,7 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
     }
   }
 
-  /// Until its controller has seen the change, its status tells of the time before.
+  /// Until the object's controller has seen the change, its status describes the earlier state.
   Task<Result<Json>> read_when_observed(const Change& change, Instant due) {
     const Json& object = change.after.is_null() ? change.before : change.after;
     for (;;) {
@@ -347,7 +347,7 @@ Result<void> ObjectSteps::check_nodes(const Changes& changes, ApplyMode mode) {
   return runtime::success();
 }
 
-/// Whether it stays in the cluster after the run.
+/// Whether the object stays in the cluster after the run.
 bool ObjectSteps::is_foreign(const Change& change) const {
   const cluster::ExistingCluster* const existing = run_.driver.existing();
   return existing != nullptr && !change.before.is_null() && !aimer_.is_own_namespace(client::namespace_of(change.before)) &&
@@ -360,7 +360,8 @@ cluster::ObjectUndo& ObjectSteps::undo_of(const Change& change) {
 
 Task<Result<void>> ObjectSteps::apply(Change& change, Json manifest, ApplyMode mode) {
   if (is_foreign(change)) co_return co_await patch(change, std::move(manifest), "", mode);
-  // It would be removed as the run's own, after the undo has taken it for the one that was deleted.
+  // An earlier step has deleted this object. The undo would mistake the new object for the deleted one, and it would then be removed as the
+  // run's own.
   if (undos_.contains(api_path_of(change.type, manifest))) co_return cannot_be_undone(manifest);
   const auto ask = [&] { return applier_.apply(manifest, mode); };
   auto asking = mode == ApplyMode::real ? fault::ask_until_answered(run_.runtime, ask) : ask();

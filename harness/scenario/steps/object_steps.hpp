@@ -14,8 +14,8 @@ class ObjectSteps {
   /// Both outlive it.
   ObjectSteps(RunContext& run, Aimer& aimer);
 
-  /// A dry run before the first fault, step after step. It refuses what no earlier fault or step can put right.
-  /// @param may_appear  whether objects and kinds that are missing now may be there in time
+  /// A dry run before the first fault, step after step. It refuses only errors that no earlier fault or step can fix.
+  /// @param may_appear  whether objects and kinds that are missing now may exist in time
   Task<void> check(std::size_t index, bool may_appear);
   std::unique_ptr<fault::Fault> prepare(std::size_t index);
   /// Ends the run if the step has just failed for a mistake in the scenario.
@@ -54,7 +54,7 @@ class ObjectSteps {
   KindResolver kinds_;
   std::map<std::string, cluster::ObjectUndo> undos_;  ///< by the object's path
   std::set<std::string> checked_;                     ///< paths of the objects that earlier steps will change
-  std::optional<Manifest> in_work_;                   ///< for the line of an error
+  std::optional<Manifest> in_work_;                   ///< the manifest being processed, for the line of an error
   Deletions* deletions_;                              ///< one of the run's watchers
 };
 

@@ -34,7 +34,7 @@ struct Step {
 
 /// `when` as a map.
 struct Awaited {
-  std::optional<std::string> event;  ///< its reason; `object` then says what it is about
+  std::optional<std::string> event;  ///< the Event's reason; `object` then says what the Event is about
   ObjectCheck object;
   friend bool operator==(const Awaited&, const Awaited&) = default;
 
@@ -48,7 +48,8 @@ struct WhenKey {
   std::optional<Awaited>& map;
 };
 
-/// The Chaos Mesh file that a fault was translated from. The fault says all that the file does, so this never makes two unequal.
+/// The Chaos Mesh file that a fault was translated from. The fault contains everything that the file says, so this is ignored when faults
+/// are compared.
 struct TranslatedFrom {
   std::string file;
   friend bool operator==(const TranslatedFrom&, const TranslatedFrom&) { return true; }

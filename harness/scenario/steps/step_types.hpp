@@ -1,5 +1,5 @@
 /// @file step_types.hpp
-/// The steps apply, patch and delete as kinds of faults, and what loading checks of them and of a `when` map.
+/// The steps apply, patch and delete as kinds of faults, and the checks on them and on a `when` map when a scenario is loaded.
 #pragma once
 
 #include "harness/scenario/install/manifest_file.hpp"
@@ -24,7 +24,7 @@ std::string fault_in_words(const Fault& fault);
 /// "Event Killing of Pod shop/db-0", "Deployment web with self.status.replicas > 2".
 std::string awaited_in_words(const Awaited& awaited);
 
-/// Those in the step's file, or its inline one, which has no `file`. Throws UsageError.
+/// The manifests in the step's file, or its inline manifest, which has no `file`. Throws UsageError.
 std::vector<Manifest> manifests_of_step(const Step& step);
 
 }  // namespace skidpad::scenario

@@ -16,7 +16,7 @@ std::string running_instances(const Json& pod) {
   return text;
 }
 
-/// Null for what the scenario's `faults` do not list, such as a mishap.
+/// Null for a fault that the scenario's `faults` do not list, such as a mishap.
 const Fault* planned_fault(const Scenario& scenario, const std::string& id) {
   for (std::size_t index = 0; index < scenario.faults.size(); ++index) {
     if (scenario.faults[index].id(index) == id) return &scenario.faults[index];
@@ -62,7 +62,8 @@ FaultReach::Hit FaultReach::hit_of(const history::Event& injected) const {
   }
   if (!hit.pods.empty()) {
     hit.stops_pods = fault.fault_kind == "kill_process" || fault.fault_kind == "stop_process";  // others wait for their moment
-    hit.silences = fault.fault_kind == "partition" && planned != nullptr && !planned->from;  // Ready says nothing about its clients then
+    // Ready then says nothing about whether clients reach the pod.
+    hit.silences = fault.fault_kind == "partition" && planned != nullptr && !planned->from;
     if (!hit.is_timed || !planned->aims_at_pods()) return hit;
     for (const auto& [uid, pod] : hit.pods) hit.followed.insert(workload_of(*pod));
     for (const auto& [key, pod] : pods.objects()) hit.spared.insert(client::uid_of(*pod));

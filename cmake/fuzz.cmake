@@ -1,5 +1,5 @@
 # libFuzzer's targets: NAME_fuzzer.cpp (harness/runtime/fuzz_testing.hpp) beside a parser becomes bin/fuzz/NAME_fuzzer. Not part of any build but
-# `./dev fuzz`. Only the sources that its line "// Instrumented: ..." names are compiled a second time, with AddressSanitizer and counted edges, once
+# `./dev fuzz`. Only the sources that its lines "// Instrumented: ..." name are compiled a second time, with AddressSanitizer and counted edges, once
 # for all fuzzers. The rest is linked as it is; the linker takes the first of two definitions.
 
 # Both copies of a source construct its global variables, so only one may destroy them.
@@ -43,7 +43,8 @@ function(skidpad_fuzzers library folder)
     if(NOT instrumented)
       message(FATAL_ERROR "${source} does not say what it tries: // Instrumented: FILE.cpp ...")
     endif()
-    string(REGEX REPLACE "^// Instrumented: " "" instrumented "${instrumented}")
+    list(TRANSFORM instrumented REPLACE "^// Instrumented: " "")
+    list(JOIN instrumented " " instrumented)
     separate_arguments(instrumented)
     set(objects)
     foreach(path ${instrumented})

@@ -1,5 +1,5 @@
 // Instrumented: harness/catalog/service_fields.cpp harness/catalog/component_command.cpp harness/catalog/component_ports.cpp
-// harness/catalog/service_planner.cpp harness/catalog/service_planes.cpp
+// Instrumented: harness/catalog/service_planner.cpp harness/catalog/service_planes.cpp
 #include "harness/catalog/blueprint_objects.hpp"
 #include "harness/catalog/blueprint_testing.hpp"
 #include "harness/runtime/fuzz_testing.hpp"

@@ -1,5 +1,5 @@
 // Instrumented: harness/runtime/yaml_tree.cpp harness/catalog/yaml_tree.cpp harness/catalog/problem.cpp harness/catalog/service.cpp
-// harness/catalog/question.cpp
+// Instrumented: harness/catalog/question.cpp
 #include "harness/catalog/question.hpp"
 #include "harness/catalog/service.hpp"
 #include "harness/runtime/fuzz_testing.hpp"

@@ -19,7 +19,7 @@ Operation small_operation() {
   return operation;
 }
 
-/// Whether it is such a file. Its lines come back as they were written.
+/// Returns whether the text is a valid record file. If it is, checks that its lines survive encoding and decoding unchanged.
 template <class Decode>
 bool comes_back(std::string_view text, Decode decode) {
   const auto encoded = [](const auto& items) {

@@ -1,6 +1,6 @@
 // Whatever the bytes, a matrix file is read or refused by one line, and a result that is read is written back as it was.
 // Instrumented: harness/night/matrix.cpp harness/night/run_result.cpp harness/history/night_results.cpp harness/night/cell.cpp
-// harness/scenario/document.cpp harness/runtime/yaml_tree.cpp
+// Instrumented: harness/scenario/document.cpp harness/runtime/yaml_tree.cpp
 #include "harness/night/matrix.hpp"
 #include "harness/night/run_result.hpp"
 #include "harness/runtime/fuzz_testing.hpp"

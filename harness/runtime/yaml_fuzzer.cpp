@@ -1,5 +1,5 @@
 // Instrumented: harness/runtime/yaml.cpp harness/runtime/yaml_tree.cpp harness/runtime/plain_text.cpp harness/runtime/json.cpp
-// harness/runtime/json_text.cpp
+// Instrumented: harness/runtime/json_text.cpp
 #include "harness/runtime/fuzz_testing.hpp"
 #include "harness/runtime/yaml.hpp"
 

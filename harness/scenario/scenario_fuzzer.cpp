@@ -1,6 +1,6 @@
 // Whatever the bytes, the loader gives a sensible scenario or exactly one error line, and the schema does not contradict it.
 // Instrumented: harness/scenario/loader.cpp harness/scenario/defaults.cpp harness/scenario/document.cpp harness/runtime/yaml_tree.cpp
-// harness/scenario/contradiction.cpp harness/scenario/writer.cpp harness/language
+// Instrumented: harness/scenario/contradiction.cpp harness/scenario/writer.cpp harness/language
 #include "harness/runtime/fuzz_testing.hpp"
 #include "harness/scenario/json_schema_testing.hpp"
 #include "harness/scenario/loader.hpp"

@@ -1,5 +1,5 @@
 // Instrumented: harness/operators/baseline/baseline.cpp harness/operators/baseline/differences.cpp
-// harness/operators/baseline/name_patterns.cpp
+// Instrumented: harness/operators/baseline/name_patterns.cpp
 #include "harness/operators/baseline/baseline.hpp"
 
 #include "harness/runtime/fuzz_testing.hpp"

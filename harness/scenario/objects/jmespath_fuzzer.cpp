@@ -1,5 +1,5 @@
 // Instrumented: harness/scenario/objects/jmespath.cpp harness/scenario/objects/jmespath_functions.cpp
-// harness/scenario/objects/assertion_tree.cpp
+// Instrumented: harness/scenario/objects/assertion_tree.cpp
 #include "harness/runtime/fuzz_testing.hpp"
 #include "harness/scenario/objects/assertion_tree.hpp"
 

@@ -1,5 +1,5 @@
 // Instrumented: harness/scenario/selectors/chaos_experiment.cpp harness/scenario/selectors/chaos_timeline.cpp
-// harness/scenario/selectors/selection.cpp
+// Instrumented: harness/scenario/selectors/selection.cpp
 #include "harness/runtime/fuzz_testing.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/selectors/chaos_timeline.hpp"

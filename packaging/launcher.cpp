@@ -14,7 +14,7 @@
 
 namespace {
 
-/// The archive's OpenSSL knows only where Debian keeps them.
+/// The archive's OpenSSL knows only where Debian keeps the CA certificates.
 void find_certificate_authorities() {
   if (::access("/usr/lib/ssl/certs", F_OK) == 0) return;
   for (const char* file :

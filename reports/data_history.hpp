@@ -8,8 +8,8 @@
 
 namespace skidpad::reports {
 
-/// history.edn: one event of Jepsen on each line, with the faults as its nemesis. A set is in the form of its checker `set-full`, and
-/// registers in that of `independent`. A client is a new process after each unknown outcome.
+/// Writes history.edn: one Jepsen event per line, with the faults as the nemesis. A set has the format of Jepsen's checker `set-full`, and
+/// registers that of `independent`. A client becomes a new process after each unknown outcome.
 void write_jepsen_history(std::ostream& out, const history::RunRecord& record);
 
 /// The writes of one client that began in one slice of time.

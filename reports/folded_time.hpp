@@ -1,5 +1,5 @@
 /// @file folded_time.hpp
-/// A time axis on which each skipped time takes a minute at most: beside a week, no recovery could be seen. All in seconds.
+/// A time axis on which each skipped period takes a minute at most: next to a whole week, a recovery would be invisible. All in seconds.
 #pragma once
 
 #include "harness/check/interval.hpp"

@@ -1,7 +1,8 @@
 /// @file night.hpp
-/// A night of many runs, told to people and to what reads reports for them: one page, a text for a pull request, JUnit, and annotations of
-/// two code hosts. Promise: pure text from data. The page is one file that loads nothing; it is complete without its script, which only
-/// filters. All recorded text is escaped for where it goes, annotations and Markdown included.
+/// The reports of a night of many runs, for people and tools: one page, a text for a pull request, JUnit, and annotations for two code
+/// hosts.
+/// Promise: pure text from data. The page is one file that loads nothing; it is complete without its script, which only filters. All
+/// recorded text is escaped for where it goes, annotations and Markdown included.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +14,7 @@
 
 namespace skidpad::reports {
 
-/// What runs of one scenario differ in, beside their seed. Texts may be empty.
+/// What distinguishes runs of one scenario, apart from their seed. Texts may be empty.
 struct NightSetting {
   std::string release;
   std::string topology;
@@ -22,11 +23,11 @@ struct NightSetting {
   friend auto operator<=>(const NightSetting&, const NightSetting&) = default;
 };
 
-/// The one attempt that decided for a seed.
+/// The attempt that decided a seed's verdict.
 struct NightRun {
   std::uint64_t seed = 0;
   unsigned attempts = 1;
-  bool is_flake = false;                   ///< another attempt said something else
+  bool is_flake = false;                   ///< another attempt had a different result
   check::Verdict verdict = check::Verdict::unknown;
   std::optional<double> recovery_seconds;
   std::optional<double> recovery_limit_seconds;
@@ -35,7 +36,7 @@ struct NightRun {
   std::string reason;
   std::string directory;                   ///< of its page, from the night's folder; "" without one
   std::string repeat_command;
-  std::string other_reason;                ///< of a flake: what the attempt before it said
+  std::string other_reason;                ///< for a flake: the reason of the previous attempt
 };
 
 /// All seeds of one scenario under one setting: a field of the matrix.
@@ -43,14 +44,14 @@ struct NightCell {
   std::string scenario;
   NightSetting setting;
   check::Verdict verdict = check::Verdict::unknown;
-  std::vector<std::uint64_t> spared;       ///< seeds that were not run, since others had decided
+  std::vector<std::uint64_t> spared;       ///< seeds that were not run, since others had already decided the verdict
   std::vector<std::uint64_t> not_run;      ///< seeds that are wanted, and have no result
   std::vector<NightRun> runs;              ///< by seed
   std::string file;                        ///< to point at in annotations
   bool is_known() const { return !runs.empty(); }
 };
 
-/// Beside an earlier night.
+/// A change compared with an earlier night.
 struct NightChange {
   enum class Kind {
     worse,
@@ -59,9 +60,9 @@ struct NightChange {
     unseen,
     mended,
     quicker
-  };  ///< those to look at first
+  };  ///< most important first
   Kind kind = Kind::worse;
-  std::size_t cell = 0;                    ///< of NightPicture::cells
+  std::size_t cell = 0;                    ///< index into NightPicture::cells
   std::string before;                      ///< "passed", "recovered in 113.5 s"
   std::vector<std::string> beside;         ///< what else differs for this cell: "the scenario was edited", "skidpad itself changed"
 };
@@ -71,14 +72,14 @@ struct NightPicture {
   std::string started_at;
   std::string skidpad_version;
   std::string shard;                       ///< "2/8"; "" for a whole night
-  std::string cluster;                     ///< that all runs were made on, if they were: "lab, Kubernetes v1.33.12"
+  std::string cluster;                     ///< the cluster of all runs, if they share one: "lab, Kubernetes v1.33.12"
   std::string grade;                       ///< of that cluster: "grade B: ..."
   std::vector<NightCell> cells;            ///< by scenario and setting
   std::optional<std::string> before;       ///< when the night it is compared with began
   std::vector<NightChange> changes;        ///< by kind
-  std::vector<std::string> differences;    ///< from that night, in what was run and with what: scenarios, releases, skidpad itself
+  std::vector<std::string> differences;    ///< how the setup differs from that night: scenarios, releases, skidpad itself
   std::vector<std::string> gaps;           ///< "part 2/2 is missing"
-  std::vector<std::string> notes;          ///< that change no verdict
+  std::vector<std::string> notes;          ///< remarks that change no verdict
 };
 
 struct NightCounts {

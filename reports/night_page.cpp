@@ -14,7 +14,7 @@ using check::Verdict;
 
 constexpr std::size_t slowest_max = 12, missing_max = 100;
 
-/// Each has a shape of its own: read without colour.
+/// Each verdict has its own shape, so that the page can be read without colour.
 std::string_view night_shape(Verdict verdict) {
   switch (verdict) {
     case Verdict::pass: return "✓";
@@ -39,7 +39,7 @@ std::string night_section(const std::string& id, const std::string& title, const
          (lead.empty() ? "" : "<p class=\"lead\">" + escape(lead) + "</p>") + body + "</section>\n";
 }
 
-/// A path as a link takes it: names of folders may hold what separates parts of an address.
+/// Encodes a path for a link: folder names may contain characters that are separators in a URL.
 std::string link_to(const std::string& directory) {
   constexpr char digits[] = "0123456789ABCDEF";
   std::string address;

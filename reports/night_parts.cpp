@@ -12,7 +12,7 @@ namespace {
 using check::Verdict;
 
 constexpr std::size_t seeds_shown_max = 4;
-constexpr double noticed_seconds_min = 0.1;  // less is no recovery: the steady state was never left
+constexpr double noticed_seconds_min = 0.1;  // a shorter recovery means that the steady state was never left
 
 /// How much of its limit a recovery used; those without a limit come last.
 double share_of_limit(const NightRun& run) {

@@ -82,7 +82,7 @@ std::string junit_case(const NightCell& cell, const NightRun& run) {
   std::string xml = junit_opening(cell, run.seed, run.wall_seconds.value_or(0));
   switch (run.verdict) {
     case Verdict::pass:
-      // As Surefire has it: read by some, and no failure to the others.
+      // Surefire's format: some readers show it, and the others do not treat it as a failure.
       if (run.is_flake) xml += "<flakyFailure type=\"flake\" message=\"" + escape(run.other_reason) + "\"/>";
       break;
     case Verdict::fail: xml += "<failure type=\"fail\"" + message + ">" + repeat + "</failure>"; break;
@@ -92,7 +92,7 @@ std::string junit_case(const NightCell& cell, const NightRun& run) {
   return xml + "</testcase>\n";
 }
 
-/// A run that was not made is an error, not a skipped test: readers of JUnit show those as green.
+/// A run that did not take place is an error, not a skipped test: JUnit readers show skipped tests as green.
 std::string junit_cases(const NightCell& cell) {
   std::string xml;
   for (const NightRun& run : cell.runs) xml += junit_case(cell, run);
@@ -115,7 +115,7 @@ std::string junit_gaps(const std::vector<std::string>& gaps) {
   return xml + "  </testsuite>\n";
 }
 
-/// For annotations, which say why a night did not pass. "" if nothing is missing, or only runs of a night that failed anyway.
+/// For annotations, which say why a night did not pass. "" if nothing is missing, or if only runs are missing and the night failed anyway.
 std::string incomplete_text(const NightPicture& picture) {
   if (picture.gaps.empty() && verdict_of(picture) == Verdict::fail) return "";
   return runtime::joined(what_is_missing(picture, missing_shown_max), "; ");
@@ -132,7 +132,7 @@ std::string failures_markdown(const NightPicture& picture) {
   return markdown_table("What did not pass", "| | scenario | setting | why | |\n|---|---|---|---|---|\n", rows, true);
 }
 
-constexpr std::size_t annotations_max = 10;  ///< GitHub shows so many errors of a step, and as many warnings
+constexpr std::size_t annotations_max = 10;  ///< GitHub shows this many errors per step, and as many warnings
 
 /// At most `room` lines. If there are more cells, the last line names the rest.
 std::string annotations_of(const std::string& command, std::span<const NightCell* const> cells, std::size_t room) {

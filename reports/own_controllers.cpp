@@ -16,7 +16,7 @@ void with_call_records(const history::RunRecord& record,
   try {
     const check::Observed run(record, history::fault_intervals(record.events));
     use(run, check::call_records(run));
-  } catch (const history::BadEvent&) {  // the verdict says so
+  } catch (const history::BadEvent&) {  // the verdict already reports the bad event
   }
 }
 
@@ -54,7 +54,7 @@ void add_writes_to_stuck(const check::Observed& run, const std::vector<CallRecor
   }
 }
 
-/// The one that broke a guarantee, or else the last to write; "" if there is neither.
+/// The pod that broke a guarantee, or else the last one to write; "" if there is neither.
 std::string pod_that_matters(const CallRecord& controller, const check::Judgement& judgement) {
   std::set<std::string> accused;
   for (const check::Guarantee& guarantee : judgement.guarantees) {
@@ -134,7 +134,7 @@ std::vector<std::string> conduct_notes(const history::RunRecord& record) {
 std::vector<Excerpt> failure_excerpts(const history::RunRecord& record, const check::Judgement& judgement,
                                       const Presentation& presentation) {
   std::vector<Excerpt> excerpts;
-  // Between the symptoms and the scenario.
+  // Skip the first part (the symptoms) and the last (the scenario).
   for (std::size_t i = 1; i + 1 < presentation.bug_report.size(); ++i) {
     excerpts.push_back({presentation.bug_report[i].file, presentation.bug_report[i].lines});
   }

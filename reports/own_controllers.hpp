@@ -16,8 +16,8 @@ struct Excerpt {
   std::string title;
   std::vector<std::string> lines;
 };
-/// Unless the run passed: the last writes to each stuck object and by each controller, and the ends of the logs of the pods that matter
-/// most. Of a trial that failed: its bug report.
+/// If the run did not pass: the last writes to each stuck object and by each controller, and the ends of the logs of the pods that matter
+/// most. For a trial that failed: its bug report.
 std::vector<Excerpt> failure_excerpts(const history::RunRecord& record, const check::Judgement& judgement,
                                       const Presentation& presentation);
 
@@ -25,14 +25,14 @@ std::vector<Excerpt> failure_excerpts(const history::RunRecord& record, const ch
 struct CallSlice {
   check::Interval time;
   std::size_t calls = 0, writes = 0, errors = 0, injected = 0;
-  std::string example;  ///< the call that says most
+  std::string example;  ///< the most informative call
 };
 struct CallLane {
   std::string controller, pod;
   std::map<int, CallSlice> slices;
   std::vector<check::Interval> leading;
 };
-/// At most eight for a controller; the last then stands for all other pods. @param slice_of  negative for a time that is not drawn
+/// At most eight lanes per controller; the last then stands for all other pods. @param slice_of  negative for a time that is not drawn
 std::vector<CallLane> call_lanes(const history::RunRecord& record, const std::function<int(runtime::Duration)>& slice_of);
 
 }  // namespace skidpad::reports

@@ -19,8 +19,8 @@ nav{display:flex;gap:16px;margin:0 0 14px;font-size:14px}.running{--verdict:var(
 .events td{padding:3px 14px 3px 0;font-size:13px}
 )css";
 
-/// Asks for the page again and puts its new content in place of the old; text stays where it is read. Rests ten times as long as the answer
-/// took: the runs that are watched need the machine more.
+/// Fetches the page again and replaces its content, keeping the reader's position. Waits ten times as long as the request took, because the
+/// runs need the machine more.
 constexpr char follow_script[] = R"js(
 (function(){var lost=document.getElementById('lost');
 function show(text){var d=new DOMParser().parseFromString(text,'text/html'),n=d.querySelector('main'),o=document.querySelector('main');
@@ -66,7 +66,7 @@ std::string row_of(const ListedRun& run) {
          time_text(run.begun) + "</td><td><a href=\"/files/" + link + "/\">files</a></td></tr>";
 }
 
-/// A time as people write it; a folder's name as it is.
+/// Formats a time for people; leaves a folder's name as it is.
 std::string night_name(const std::string& name) {
   runtime::WallTime time;
   return runtime::parse_rfc3339(name, time) ? time_text(time) : name;
@@ -101,7 +101,7 @@ std::string runs_table(const std::string& title, const std::string& rows) {
 
 bool has_not_passed(const ListedRun& run) { return !run.is_running && run.verdict != "pass" && run.verdict != "not_applicable"; }
 
-/// The first so many; "" of none.
+/// Lists only the first runs, up to a limit; "" if there are none.
 std::string runs_section(const std::string& title, const std::vector<const ListedRun*>& runs) {
   if (runs.empty()) return "";
   std::string rows;

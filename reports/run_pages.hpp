@@ -1,6 +1,6 @@
 /// @file run_pages.hpp
-/// Pages of `skidpad serve`: all runs below a folder, one run while it goes on, a folder's files.
-/// Promise: pure text from data, every recorded text escaped. A page that is open follows what changes, by asking for itself again.
+/// Pages of `skidpad serve`: all runs below a folder, one run in progress, a folder's files.
+/// Promise: pure text from data, every recorded text escaped. An open page stays current by fetching itself again.
 #pragma once
 
 #include <optional>
@@ -20,8 +20,8 @@ struct ListedRun {
   std::uint64_t seed = 0;
   runtime::WallTime begun;
   std::string verdict;                    ///< "" without one
-  bool is_running = false;                ///< without either, it was broken off
-  std::string phase;                      ///< of a run that goes on
+  bool is_running = false;                ///< a run that neither runs nor has a verdict was aborted
+  std::string phase;                      ///< of a run in progress
   std::optional<double> recovery_seconds;
 };
 
@@ -51,7 +51,7 @@ struct ListedFile {
 };
 std::string file_list_html(const std::string& path, const std::vector<ListedFile>& files);
 
-/// A path as part of an address; slashes stay.
+/// Encodes a path for a URL; slashes stay.
 std::string encoded_path(std::string_view path);
 
 }  // namespace skidpad::reports

@@ -7,7 +7,7 @@
 
 namespace skidpad::reports {
 
-/// Aligned lines; "" if there are no subjects. Rows beyond `rows_max` are counted, except for that of the cluster.
+/// Aligned lines; "" if there are no subjects. Rows beyond `rows_max` are only counted, except for the cluster's row.
 std::string subject_table_text(const check::Judgement& judgement, std::size_t rows_max = SIZE_MAX);
 std::string subject_table_html(const check::Judgement& judgement);
 

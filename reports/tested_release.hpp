@@ -11,12 +11,12 @@
 namespace skidpad::reports {
 
 struct TestedRelease {
-  std::string version;                       ///< that the cluster started with: "v1.32.13"; "" if the run did not record it
+  std::string version;                       ///< the release that the cluster started with: "v1.32.13"; "" if the run did not record it
   std::string components;                    ///< of Kubernetes: skidpad, mixed, cluster (an existing cluster's own) or unknown
   std::vector<std::string> real_components;  ///< real binaries that skidpad started, including etcd
   std::string description;                   ///< "skidpad's own components, with real etcd 3.4.23"
 
-  /// For people.
+  /// Human-readable.
   std::string version_text() const { return version.empty() ? "(release not recorded)" : version; }
 };
 

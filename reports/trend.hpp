@@ -1,5 +1,5 @@
 /// @file trend.hpp
-/// Many nights, told to people and machines: terminal, JSON, one page, OpenMetrics.
+/// The reports of many nights, for people and tools: terminal, JSON, one page, OpenMetrics.
 /// Promise: pure text from data. The page is one file that loads nothing, and every recorded text in it is escaped.
 #pragma once
 
@@ -14,13 +14,13 @@ namespace skidpad::reports {
 std::string trend_text(const trend::Trend& trend);
 /// docs/reference/formats.md has its fields.
 std::string trend_json(const trend::Trend& trend);
-/// @param link  where a run's page is, from its directory; "" for none
+/// @param link  maps a run's directory to its page; "" for none
 std::string trend_html(const trend::Trend& trend, const std::function<std::string(const std::string& directory)>& link);
 
 /// "recovery 3.4 s to 5.1 s (+50 %)"
 std::string move_text(const trend::Move& move);
 
-/// The names of trend_metrics(), for who asks them elsewhere.
+/// The metric names of trend_metrics(), for code that needs them elsewhere.
 struct MetricFamily {
   std::string_view name;
   std::string_view help;

@@ -99,7 +99,7 @@ class NightsChart {
     if (night.recovery_seconds) hint += ", recovery " + check::describe(runtime::from_seconds(*night.recovery_seconds));
     if (night.flakes > 0) hint += ", " + check::counted(night.flakes, "flake");
     if (!night.failed.empty()) hint += ", failed: " + check::listed(night.failed, 3);
-    // Told by height, too: a night that passed is a low bar.
+    // The height shows the result too: a night that passed is a low bar.
     const double share = static_cast<double>(night.cells - night.passed) / static_cast<double>(night.cells),
                  height = passed ? 4 : 6 + share * (strip_height - 6);
     std::string text = "<rect style=\"fill:" + colour + "\"" + attribute("x", x(night.night) - step() * 0.4) +

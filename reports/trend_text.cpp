@@ -128,7 +128,7 @@ std::string move_text(const Move& move) {
 std::string trend_text(const Trend& trend) {
   if (trend.series.empty()) return "no runs in " + check::counted(trend.nights.size(), "night") + "\n";
   std::vector<Row> rows{{"SCENARIO", "RELEASE", "DRIVER", "TOPOLOGY", "TIMERS", "NIGHTS", "PASSED", "FLAKES", "RECOVERY", ""}};
-  // What has changed or fails comes last: of a long table a terminal shows the end.
+  // Series that changed or fail come last, because a terminal shows the end of a long table.
   std::vector<const NightSeries*> all;
   for (const NightSeries& series : trend.series) all.push_back(&series);
   std::stable_partition(all.begin(), all.end(), [](const NightSeries* series) { return series->moves.empty() && !series->failing_since; });

@@ -37,7 +37,7 @@ std::string_view meaning(Aftermath aftermath) {
   return "";
 }
 
-/// The page's colours for verdicts, which have a shape beside them for who sees no colours.
+/// The page's colours for verdicts. Each also has a shape, for readers who cannot see colours.
 std::string_view style_of(Aftermath aftermath) {
   switch (aftermath) {
     case Aftermath::went_on:
@@ -73,7 +73,7 @@ Caption caption_of(const std::vector<Caption>& captions, const std::string& word
   return found == captions.end() ? Caption{word, word, ""} : *found;
 }
 
-/// Rows follow the time from the wish to the step, as an average of all runs that were interrupted there.
+/// Rows are ordered by the time from the upgrade request to the step, averaged over all runs that were interrupted there.
 std::vector<Pair> pairs_of(const UpgradePicture& picture) {
   std::map<std::string, Pair> pairs;
   std::map<std::pair<std::string, std::string>, std::pair<Duration, int>> begun;

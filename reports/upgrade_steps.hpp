@@ -17,13 +17,13 @@ struct InterruptedRun {
   check::InterruptedUpgrade upgrade;
   check::Verdict verdict = check::Verdict::unknown;
   std::vector<std::string> broken;  ///< guarantees that failed
-  std::string folder;               ///< of the run, as the page reaches it: "v1.32.13-to-v1.33.12/api-server-replaced-power-cut"
+  std::string folder;               ///< the run's folder, relative to the page: "v1.32.13-to-v1.33.12/api-server-replaced-power-cut"
   std::string driver;
 };
 
 /// How an interruption or a step is shown.
 struct Caption {
-  std::string word;   ///< as records have it
+  std::string word;   ///< as it appears in records
   std::string title;
   std::string about;
 };
@@ -40,7 +40,7 @@ std::string_view title(check::Aftermath aftermath);
 
 std::string upgrade_steps_html(const UpgradePicture& picture);
 std::string upgrade_steps_markdown(const UpgradePicture& picture);
-/// How often what happened, and each run after which somebody has to act.
+/// How often each outcome occurred, and each run after which somebody has to act.
 std::string upgrade_steps_summary(const UpgradePicture& picture);
 
 }  // namespace skidpad::reports

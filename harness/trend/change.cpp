@@ -10,12 +10,12 @@ namespace skidpad::trend {
 namespace {
 
 constexpr int shuffles = 1999;
-constexpr std::size_t detour_nights_max = 45;  ///< a longer one shows as two steps
-constexpr double outlier = 5;                  ///< farther from the middle, in units of the usual distance, a value weighs no more
-constexpr double rounding = 1e-9;              ///< equal sums in another order
+constexpr std::size_t detour_nights_max = 45;  ///< a longer detour shows as two steps
+constexpr double outlier = 5;                  ///< distances from the median are capped at this multiple of the usual distance
+constexpr double rounding = 1e-9;              ///< tolerance for equal sums that were added in another order
 
-/// One night: how far it is from what all nights have in common, and how much it counts. Told in two ways, since distances show a large
-/// change soon, and ranks a small one under noise with many outliers.
+/// One night: how far it is from the typical value of all nights, and its weight. The deviation is measured in two ways: distances show a
+/// large change soon, and ranks show a small one under noise with many outliers.
 struct Point {
   double excess = 0;
   double rank = 0;
@@ -27,10 +27,10 @@ using Points = std::vector<Point>;
 struct Stretch {
   std::size_t begin = 0;
   std::size_t end = 0;
-  double clarity = 0;  ///< the square of the standardised difference, by which stretches of any length compare
+  double clarity = 0;  ///< the squared standardised difference, which makes stretches of any length comparable
 };
 
-/// Sums up to each night, once for all stretches.
+/// Prefix sums up to each night, computed once for all stretches.
 class Sums {
  public:
   explicit Sums(const Points& points) : sums_(points.size() + 1) {
@@ -71,7 +71,8 @@ Stretch clearest_detour(const Points& points) {
   return best;
 }
 
-/// How often shuffled nights show as clear a stretch; none if more often than allowed. Most noise is recognised after a few dozen shuffles.
+/// How often shuffled nights show a stretch that is as clear; none if more often than allowed. Most noise is recognised after a few dozen
+/// shuffles.
 std::optional<double> chance_of(const Stretch& seen, Points points, double allowed, Stretch (*clearest)(const Points&)) {
   const int as_clear_max = static_cast<int>(allowed * (shuffles + 1)) - 1;
   if (as_clear_max < 0 || seen.clarity <= rounding) return std::nullopt;
@@ -90,7 +91,7 @@ struct Edge {
   double chance = 0;
 };
 
-/// Values of one stretch of nights as points. Made anew for each stretch, since what is usual there is another thing.
+/// Converts the values of one stretch of nights to points. Done anew for each stretch, since each has its own typical value.
 template <class Value>
 using MakePoints = Points (*)(const std::vector<Value>& values);
 
@@ -122,7 +123,7 @@ void find_edges(const std::vector<Value>& values, std::size_t begin, std::size_t
   if (!found.empty()) find_edges(values, from, end, make_points, allowed, edges);
 }
 
-/// The first look at a series with several changes can miss the night of each: with its neighbours known, it is looked for once more.
+/// In a series with several changes, the first pass can miss the exact night of each. So each is located again between its neighbours.
 template <class Value>
 void sharpen(const std::vector<Value>& values, MakePoints<Value> make_points, std::vector<Edge>& edges) {
   for (std::size_t i = 0; i < edges.size(); ++i) {
@@ -147,7 +148,7 @@ std::vector<Change> changes_of(const std::vector<Value>& values, FalseCalls allo
   return changes;
 }
 
-/// Sum 0 and variance 1, by which both ways of telling compare.
+/// Scales to sum 0 and variance 1, which makes distances and ranks comparable.
 void standardise(Points& points, double Point::* part) {
   double sum = 0, squares = 0;
   for (const Point& point : points) sum += point.*part;
@@ -157,7 +158,7 @@ void standardise(Points& points, double Point::* part) {
   for (Point& point : points) point.*part = unit > rounding ? point.*part / unit : 0;
 }
 
-/// Distances in units of the usual one from the median, so that no outlier outweighs all else. Equal values share their ranks.
+/// Distances from the median, in units of the usual distance, so that no outlier outweighs all else. Equal values share their ranks.
 Points points_of_values(const std::vector<double>& values) {
   const double middle = median_of(values);
   std::vector<double> distances;
@@ -186,7 +187,7 @@ double share_of(std::vector<Share> shares) {
   return of > 0 ? count / of : 0;
 }
 
-/// A night with more runs says more.
+/// A night with more runs has more weight.
 Points points_of_shares(const std::vector<Share>& shares) {
   const double expected = share_of(shares);
   Points points;

@@ -29,7 +29,7 @@ WallTime time_of(const std::string& text, const std::string& where) {
   return time;
 }
 
-/// Simulated runs have no time of their own: that of their first file is when they began.
+/// Simulated runs have no wall-clock time, so the time of their first file counts as their start.
 WallTime time_of_file(const std::string& path) {
   struct stat status{};
   return ::stat(path.c_str(), &status) == 0 ? WallTime(std::chrono::seconds(status.st_mtim.tv_sec)) : WallTime();
@@ -40,7 +40,7 @@ bool is_file(const fs::path& path) {
   return fs::is_regular_file(path, error);
 }
 
-/// From there on each run's directory can be opened from here.
+/// Prefixes each run's directory with `directory`, so that it can be opened directly.
 void place(std::vector<Result>& results, const std::string& directory) {
   for (Result& result : results) {
     if (!result.directory.empty()) result.directory = directory + "/" + result.directory;
@@ -83,7 +83,7 @@ struct TimedResult {
   Result result;
 };
 
-/// What result.json says, in the words of results.jsonl.
+/// Converts a run's result.json to the form of results.jsonl.
 TimedResult read_run(const fs::path& directory) {
   const std::string file = (directory / history::file_name::result).string(),
                     header_file = (directory / history::file_name::header).string();
@@ -102,7 +102,7 @@ TimedResult read_run(const fs::path& directory) {
   return run;
 }
 
-/// A cell that was run several times has as many attempts.
+/// Each run of the same cell counts as one attempt.
 void count_attempts(std::vector<Result>& results) {
   std::map<std::vector<std::string>, std::int64_t> attempts;
   for (Result& result : results) {
@@ -205,7 +205,7 @@ std::vector<Night> read_nights(const std::vector<std::string>& directories, std:
   for (const std::string& directory : directories) read_folder(directory, directories.size() == 1, nights, notes);
   std::stable_sort(nights.begin(), nights.end(), [](const Night& a, const Night& b) { return a.begun < b.begun; });
   nights = with_parts_joined(std::move(nights));
-  // One that was stopped before its first run ended says nothing, least of all that nothing fails.
+  // A night that was stopped before its first run ended has no results, and must not look as if nothing fails.
   const bool says_something = std::any_of(nights.begin(), nights.end(), [](const Night& night) { return !night.results.empty(); });
   std::erase_if(nights, [&](const Night& night) {
     const bool empty = says_something && night.results.empty();

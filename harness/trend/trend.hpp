@@ -1,7 +1,7 @@
 /// @file trend.hpp
-/// Nights as series: one for each scenario, driver, release, topology and profile, with the nights on which its numbers moved.
-/// Promise: pure functions of the results. A cell is one seed in one night; one whose attempts end differently is a flake, and its last
-/// attempt is its verdict. What is not applicable counts nowhere.
+/// Nights as series: one for each scenario, driver, release, topology and profile, with the nights on which its numbers changed.
+/// Promise: pure functions of the results. A cell is one seed in one night. A cell whose attempts end differently is a flake, and its last
+/// attempt is its verdict. Runs that are not applicable are not counted.
 #pragma once
 
 #include <optional>
@@ -22,7 +22,7 @@ struct SeriesNight {
   std::size_t runs = 0;                    ///< attempts of all cells
   std::optional<double> recovery_seconds;  ///< median of the cells
   std::vector<std::string> failed;         ///< guarantees, each once
-  std::string directory;                   ///< of the run that says most: a failed one, if there is any
+  std::string directory;                   ///< of the most informative run: a failed one, if there is any
 };
 
 enum class Number {
@@ -49,7 +49,8 @@ struct Series {
   std::string profile;
   std::vector<SeriesNight> nights;         ///< at least one
   std::vector<Move> moves;                 ///< by night
-  /// Since when each night had a cell that did not pass, without a night that had none; none if the last night passed. A fact, not a test.
+  /// The first night of the current unbroken series of nights with a cell that did not pass; none if the last night passed. This is no
+  /// statistical test.
   std::optional<std::size_t> failing_since;
 
   bool has_news() const { return failing_since || !moves.empty(); }

@@ -23,7 +23,7 @@ class ProxiedRegisters final : public Registers {
   Task<Result<std::optional<std::string>>> get(std::string key) override {
     auto answer = co_await api_.raw("GET", keys_path_ + key);
     if (answer) co_return std::optional<std::string>(std::move(answer.value()));
-    // The API's own 404 has a reason.
+    // A 404 from the API server itself has a reason; one from the workload has none.
     if (answer.error().code == runtime::ErrorCode::not_found && answer.error().reason.empty()) co_return std::optional<std::string>();
     co_return answer.error();
   }

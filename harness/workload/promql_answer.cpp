@@ -35,7 +35,8 @@ bool is_promql_filter(std::string_view query) {
   std::size_t depth = 0;  // in a function's arguments or in a label selector
   bool compares = false, is_after_absent = false;
   for (std::string token, last; RE2::Consume(&rest, next, &token) && !token.empty(); last = token) {
-    // `up == 1 or vector(0)` says no with a 0, which absent() never returns unless something is calculated from it.
+    // With `or`, a query is no filter: `up == 1 or vector(0)` says no with a 0. The exception is absent(), which never returns 0 unless
+    // something is calculated from it.
     if (depth == 0 && runtime::equal_ignoring_case(last, "or")) {
       is_after_absent = token == "absent" || token == "absent_over_time";
       compares = compares && is_after_absent;

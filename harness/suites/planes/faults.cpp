@@ -59,7 +59,7 @@ class MoveRequest final : public fault::LastingFault {
   Json patch_;
 };
 
-/// The fault's key for the field that a refusal begins with.
+/// Maps a refusal, which begins with a field name, to the fault's key for that field.
 fault::Objection objection_from(const std::string& refusal) {
   static const std::map<std::string, std::string> keys = {{"spec.etcd", "etcd"},
                                                           {"spec.controlPlane", "control_plane"},

@@ -21,7 +21,7 @@ void add_to_plan(scenario::RunContext& run, const std::string& name, const SeenM
   run.assets.machines.back().name = name;
 }
 
-/// Clients that began with its address go to a machine that stays.
+/// Clients that use the node's address are redirected to a machine that stays.
 void drop_from_plan(scenario::RunContext& run, std::vector<NodePlan>::iterator node) {
   std::erase_if(run.assets.machines, [&node](const cluster::MachineSpec& machine) { return machine.name == node->name; });
   const std::string address = node->address;
@@ -43,7 +43,7 @@ bool follow_roles(NodePlan& node, const history::PlanesLook& look, const std::ve
 
 void redirect_aliases(scenario::RunContext& run) {
   const auto spread = [&run](const std::vector<std::string>& aliases, const std::vector<const NodePlan*>& nodes) {
-    // The newest first: clients know the oldest by their own addresses.
+    // The newest machines first: clients already know the oldest by their real addresses.
     for (std::size_t index = 0; index < aliases.size() && !nodes.empty(); ++index) {
       run.driver.redirect(aliases[index], nodes[nodes.size() - 1 - index % nodes.size()]->address);
     }
@@ -58,7 +58,7 @@ bool follow_plan(scenario::RunContext& run, const history::PlanesLook& look, con
   for (const auto& [name, machine] : look.machines) {
     const auto node = std::ranges::find_if(nodes, [&name](const NodePlan& one) { return generation_in(one.name, name).has_value(); });
     const bool is_planned = node != nodes.end();
-    // It may be that of a retired one.
+    // Reset the redirect: the address may have belonged to a retired machine.
     if (!machine.leaving && !machine.address.empty() && (!is_planned || node->name != name)) {
       run.driver.redirect(machine.address, machine.address);
     }
@@ -78,7 +78,7 @@ runtime::Task<void> renew_installs(scenario::RunContext& run, std::vector<client
   ASSERT(kit.has_value());
   for (const client::TopologySeat& seat : seats) {
     const auto made = co_await kit.value().machine_for(run.runtime, run.driver.machines(), seat, seats);
-    if (!made) continue;  // it has no peer, and so is as it began
+    if (!made) continue;  // the slot has no peer, so it is unchanged
     std::erase_if(run.assets.control_plane_templates, [&seat](const cluster::MachineSpec& one) { return one.name == seat.name; });
     run.assets.control_plane_templates.push_back(made.value());
     for (cluster::MachineSpec& machine : run.assets.machines) {

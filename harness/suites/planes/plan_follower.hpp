@@ -1,6 +1,6 @@
 /// @file plan_follower.hpp
 /// Keeps a run's plan up to date while the planes move, and with it the steady state, the targets of faults and the addresses of clients.
-/// Promise: a machine or member leaves the plan only if the mover has announced that. One that is just lost is still missed.
+/// Promise: a machine or member leaves the plan only if the mover has announced that. One that is merely lost still counts as missing.
 #pragma once
 
 #include "harness/client/kubernetes/cluster_topology.hpp"
@@ -12,7 +12,7 @@ namespace skidpad::suites::planes {
 void redirect_aliases(scenario::RunContext& run);
 /// Whether the plan has changed. @param seats  of the ClusterTopology's status
 bool follow_plan(scenario::RunContext& run, const history::PlanesLook& look, const std::vector<client::TopologySeat>& seats);
-/// What a fault that wipes a disk installs on the machines of the planes.
+/// Updates what is installed on a machine of the planes after a fault has wiped its disk.
 runtime::Task<void> renew_installs(scenario::RunContext& run, std::vector<client::TopologySeat> seats);
 
 }  // namespace skidpad::suites::planes

@@ -8,7 +8,7 @@ namespace skidpad::suites::planes {
 
 const Suite& suite();
 
-// Its parts.
+// The parts of the suite.
 std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 fault::FaultType move_planes();
 const explore::Hints& hints();

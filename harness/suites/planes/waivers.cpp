@@ -1,4 +1,4 @@
-// What a move of the planes cannot avoid. No outage is among that.
+// Excuses the unavoidable effects of a move of the planes. Outages are not among them.
 #include "harness/check/impairments.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/suites/planes/judges.hpp"
@@ -6,7 +6,7 @@
 namespace skidpad::suites::planes {
 namespace {
 
-/// Whether it had to go is for planes_moved_safely.
+/// planes_moved_safely judges whether a machine had to be retired.
 Impairments find_retirements(const JudgedRun& run) {
   Impairments found;
   for (const auto& [name, since] : marked_machines(run, &PlanesLook::Machine::leaving)) {

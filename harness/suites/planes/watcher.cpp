@@ -56,7 +56,7 @@ class PlanesWatcher final : public scenario::Watcher {
   void begin_before_creation() override {
     if (run_.assets.api_aliases.empty()) return;
     std::vector<cluster::NodePlan>& nodes = run_.assets.plan.nodes;
-    // Other watchers point into it while they wait.
+    // Other watchers hold pointers into this vector while they wait, so it must not reallocate.
     nodes.reserve(nodes.size() + 2 * client::plane_size_max + client::topology_workers_max);
     redirect_aliases(run_);
     topology_.emplace(*run_.admin, client::cluster_topologies, scenario::eagerly_in(""));
@@ -93,7 +93,7 @@ class PlanesWatcher final : public scenario::Watcher {
     if (history::EventFields::write(wish_) != before) run_.recorder.event(run_.now(), "cluster", wish_);
 
     seats_ = client::topology_seats(object);
-    // It counts as soon as it votes.
+    // A member that is being added counts as soon as it votes.
     for (client::TopologySeat& seat : seats_) seat.etcd = seat.etcd || (wish_.step == "AddingMember" && wish_.seat == seat.name);
     is_at_rest_ = wish_.phase == "Paused" || (!wish_.phase.empty() && runtime::bool_at(status, {"reached"}));
     const std::string message = text_at(status, {"message"});
@@ -104,7 +104,7 @@ class PlanesWatcher final : public scenario::Watcher {
     const Duration poll = run_.plan.timers.healer_poll_interval;
     bool has_moved = false;
     for (Duration looked = run_.now();;) {
-      // Machines first: whoever sees one deleted then also sees what was done to etcd before that.
+      // List the machines first: if one is seen as deleted, the changes to etcd before its deletion are then seen too.
       if (const auto machines = co_await run_.driver.machines().list()) {
         PlanesLook look;
         co_await add_members(look, machines.value());
@@ -147,7 +147,7 @@ class PlanesWatcher final : public scenario::Watcher {
     }
   }
 
-  /// Begins with the member that led last.
+  /// Asks the last known leader first.
   Task<void> add_members(PlanesLook& look, std::vector<client::machines::Machine> machines) {
     std::ranges::stable_partition(machines, [this](const auto& machine) { return machine.spec.address == last_.leader; });
     for (const auto& machine : machines) {

@@ -26,7 +26,7 @@ struct Reboot {
   Interval time;  ///< until the node is back or deleted, or the run ends
 };
 
-/// The losses of power that no fault made, in order.
+/// The power losses that no fault caused, in order.
 std::vector<Reboot> reboots_of(const JudgedRun& run);
 /// Whether the Node got an Event with this reason in that time.
 bool has_event(const Observed& run, const std::string& node, std::string_view reason, Interval time);

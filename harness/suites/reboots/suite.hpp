@@ -8,7 +8,7 @@ namespace skidpad::suites::reboots {
 
 const Suite& suite();
 
-// Its parts.
+// The parts of the suite.
 std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 fault::FaultType request_reboot();
 fault::FaultType hold_reboot();

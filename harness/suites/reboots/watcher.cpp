@@ -1,4 +1,4 @@
-// Sees reboots at the machine provider and in the kubelets' heartbeats, whatever the coordinator says of them.
+// Detects reboots from the machine provider and the kubelets' heartbeats, independently of the coordinator's reports.
 #include "harness/scenario/run_context.hpp"
 #include "harness/suites/reboots/judges.hpp"
 #include "harness/suites/reboots/suite.hpp"
@@ -6,7 +6,7 @@
 namespace skidpad::suites::reboots {
 namespace {
 
-/// Of "22:30:00/6h", as hold_reboot writes it.
+/// Takes a window such as "22:30:00/6h", as hold_reboot writes it.
 bool is_closed(const std::string& window, runtime::WallTime now) {
   const std::size_t slash = window.find('/');
   runtime::WallTime first;
@@ -57,7 +57,7 @@ class RebootWatcher final : public scenario::Watcher {
   struct Power {
     std::uint64_t boots = 0;
     bool is_on = true;
-    std::optional<runtime::WallTime> down_at;  ///< the last sign of that, until its node is back
+    std::optional<runtime::WallTime> down_at;  ///< when it was last seen down; set until its node is back
   };
 
   runtime::Task<void> watch() {
@@ -84,7 +84,7 @@ class RebootWatcher final : public scenario::Watcher {
     Power& power = powers_.try_emplace(name, Power{.boots = machine.boot_count}).first->second;
     if (!is_on || machine.boot_count != power.boots) {
       if (power.is_on) run_.recorder.event(run_.now(), name, MachineDown{});
-      if (power.is_on && !run_.view->is_worker(name)) run_.admin->reconnect();  // watches of its API server would stay silent
+      if (power.is_on && !run_.view->is_worker(name)) run_.admin->reconnect();  // otherwise watches on its API server would hang
       power = {machine.boot_count, is_on, run_.runtime.wall_now()};
     } else if (power.down_at && is_heard_since(name, *power.down_at)) {
       run_.recorder.event(run_.now(), name, MachineBack{});

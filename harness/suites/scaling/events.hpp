@@ -1,5 +1,5 @@
 /// @file events.hpp
-/// What is recorded of workloads under a ScalePolicy, and of who answers for a Service.
+/// What is recorded about workloads under a ScalePolicy, and about which pods answer for a Service.
 #pragma once
 
 #include "harness/history/typed_event.hpp"
@@ -46,13 +46,14 @@ struct OpenHosts : TypedEvent {
 /// One round of requests by name from the client pod. Subject: the Service.
 struct ServiceAnswers : TypedEvent {
   static constexpr std::string_view kind = "service_answers";
-  std::vector<std::string> ready;               ///< its pods, before the round or after it
+  std::vector<std::string> ready;               ///< its Ready pods, before the round or after it
   std::map<std::string, std::int64_t> answers;  ///< by pod
   std::int64_t failed = 0;
   void fields(EventFields& f) { f.required("ready", ready), f.required("answers", answers), f.sparse("failed", failed); }
 };
 
-/// A pod's share is judged once it is this large: then chance gives less than a quarter of it to fewer than one pod in a million.
+/// A pod's share of the requests is judged once it is this large. Then fewer than one pod in a million gets less than a quarter of its
+/// share by chance.
 inline constexpr std::int64_t judged_share_min = 32;
 
 }  // namespace skidpad::suites::scaling

@@ -25,7 +25,7 @@ bool is_scaled_by_others(const Json& workload) {
   return has_owner;
 }
 
-/// The UIDs of those that a check covers, or that ask for one, without being healthy by it.
+/// The UIDs of the pods that a HealthCheck covers, or that ask for one, but that it does not report as healthy.
 std::set<std::string> held_by_checks(const std::vector<ObjectPointer>& pods, const std::vector<ObjectPointer>& checks) {
   std::set<std::string> held, passed;
   for (const ObjectPointer& check : checks) {

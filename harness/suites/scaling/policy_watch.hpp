@@ -11,9 +11,9 @@ namespace skidpad::suites::scaling {
 class PolicyWatch {
  public:
   explicit PolicyWatch(scenario::RunContext& run);
-  /// Until stopped.
+  /// Runs until stopped.
   runtime::Task<void> run();
-  /// A policy that is still on its way, or "".
+  /// A policy that has not settled yet, or "".
   const std::string& unsettled() const { return unsettled_; }
 
  private:
@@ -25,7 +25,7 @@ class PolicyWatch {
   client::InformerSet informers_;
   client::Informer &policies_, &deployments_, &stateful_sets_, &checks_;
   std::set<std::string> workloads_;
-  std::map<std::string, std::string> pods_;  ///< with their workloads
+  std::map<std::string, std::string> pods_;  ///< the workload of each pod
   std::string unsettled_;
   bool is_dirty_ = true;
 };

@@ -1,4 +1,4 @@
-// Follows scale policies where the health checker runs, and asks Services who answers for them where a scenario wants to know.
+// Follows scale policies if the health checker runs, and finds out which pods answer for a Service if the scenario asks for that.
 #include "harness/scenario/client_pod.hpp"
 #include "harness/suites/scaling/judges.hpp"
 #include "harness/suites/scaling/policy_watch.hpp"
@@ -42,7 +42,7 @@ class ScalingWatcher final : public scenario::Watcher {
     if (client_pod_) run_.tasks.spawn("service_answers", keep_asking());
   }
 
-  /// Enough requests to judge a pod that has only just come.
+  /// Sends enough requests to judge a pod that has only just started.
   Task<void> audit() override {
     is_over_ = true;
     if (client_pod_) co_await ask_all(judged_share_min);

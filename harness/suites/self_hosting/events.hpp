@@ -9,7 +9,7 @@ namespace skidpad::suites::self_hosting {
 using history::EventFields;
 using history::TypedEvent;
 
-/// Once, when a control plane that hosts itself has come up or was given up.
+/// Recorded once, when a self-hosted control plane has come up or was given up.
 struct Bootstrapped : TypedEvent {
   static constexpr std::string_view kind = "bootstrap";
   std::string error;  ///< "" if it has come up
@@ -22,17 +22,17 @@ inline constexpr std::string_view temporary_port = "6440";
 /// From a machine's process table. Subject: its node.
 struct ApiServers : TypedEvent {
   static constexpr std::string_view kind = "api_servers";
-  std::map<std::string, std::int64_t> ports;  ///< how many serve each; empty while nobody can look
+  std::map<std::string, std::int64_t> ports;  ///< API servers by port; empty while the machine cannot be read
   void fields(EventFields& f) { f.required("ports", ports); }
 };
 
 /// Subject: a control plane node.
 struct Pivot : TypedEvent {
   static constexpr std::string_view kind = "pivot";
-  std::int64_t temporary = 0;  ///< how many static pods of the temporary control plane lie there
-  /// The node's own API server is; while there is a temporary one, also its controller-manager, scheduler and checkpointer.
+  std::int64_t temporary = 0;  ///< how many static pods of the temporary control plane are on the node
+  /// The node's own API server is Ready. While there is a temporary one, so are its controller-manager, scheduler and checkpointer.
   bool ready = false;
-  runtime::Duration since_last_look{};  ///< when the temporary one has left
+  runtime::Duration since_last_look{};  ///< set only when the temporary control plane has just left
   void fields(EventFields& f) {
     f.required("temporary", temporary), f.field("ready", ready), f.milliseconds("since_last_look_ms", since_last_look);
   }
@@ -42,15 +42,15 @@ struct Pivot : TypedEvent {
 struct Checkpoint : TypedEvent {
   static constexpr std::string_view kind = "checkpoint";
   std::string node;
-  /// ready (and a checkpointer beside it), there, bound (no kubelet took notice yet), gone, unseen (no API server answers) or unknown (a
-  /// copy is all there is).
+  /// The parent's state: ready (and so is a checkpointer on its node), there, bound (no kubelet has noticed it yet), gone, unseen (no API
+  /// server answers) or unknown (only a copy was seen).
   std::string parent;
   std::string copy;  ///< none, inactive or active
   /// Of the Secrets and ConfigMaps that the parent mounts: none, partial, stale, surplus (old versions beside them) or whole.
   std::string data;
   std::vector<std::string> flaws;  ///< of the copy
-  std::int64_t running = -1;       ///< processes of its program beside a checkpointer; -1 where nobody can tell
-  bool ready = false;              ///< the parent is, without a checkpointer beside it
+  std::int64_t running = -1;  ///< processes of its program; -1 if unknown or no checkpointer runs
+  bool ready = false;  ///< the parent is Ready, but no checkpointer on its node is
   bool leaves = false;
   void fields(EventFields& f) {
     f.field("node", node), f.required("parent", parent), f.required("copy", copy), f.field("data", data), f.field("flaws", flaws),
@@ -59,18 +59,18 @@ struct Checkpoint : TypedEvent {
   bool is_parent_there() const { return parent == "ready" || parent == "there" || parent == "bound"; }
 };
 
-/// Of a parent, "NAMESPACE/POD". Its own copy always runs: nobody else would start it after a power cut.
+/// These take a parent as "NAMESPACE/POD". A checkpointer's own copy always runs: nothing else would start it after a power cut.
 inline bool is_api_server(std::string_view pod) { return pod.starts_with("kube-system/kube-apiserver-"); }
 inline bool is_checkpointer(std::string_view pod) { return pod.find("/pod-checkpointer") != std::string_view::npos; }
 
-/// Once, after the recovery: static copies of pods, stand-ins and files of a temporary control plane that are still there.
+/// Recorded once, after the recovery: leftover static copies of pods, stand-ins, and files of a temporary control plane.
 struct RunningCopies : TypedEvent {
   static constexpr std::string_view kind = "running_copies";
   std::vector<std::string> copies;
   void fields(EventFields& f) { f.required("copies", copies); }
 };
 
-/// The member list while etcd moves from the member that a cluster begins with into pods.
+/// The member list while etcd moves from the cluster's bootstrap member into pods.
 struct EtcdHandover : TypedEvent {
   static constexpr std::string_view kind = "etcd_handover";
   static constexpr std::string_view first_member = "bootstrap";
@@ -88,25 +88,25 @@ struct EtcdHandover : TypedEvent {
 /// What a server showed in a new TLS handshake, made every second. Subject: the server.
 struct CertificateShown : TypedEvent {
   static constexpr std::string_view kind = "certificate";
-  std::int64_t begins = 0, ends = 0;  ///< its term, in seconds of run time
-  std::string error;                  ///< why the handshake failed
-  std::string node;                   ///< earlier releases did not record it
+  std::int64_t begins = 0, ends = 0;  ///< its validity period, in seconds of run time
+  std::string error;  ///< why the handshake failed
+  std::string node;  ///< earlier releases did not record it
   void fields(EventFields& f) { f.sparse("node", node), f.sparse("begins", begins), f.sparse("ends", ends), f.sparse("error", error); }
 };
 
 /// Subject: a control plane node.
 struct OpenSecrets : TypedEvent {
   static constexpr std::string_view kind = "open_secrets";
-  std::vector<std::string> files;  ///< keys and Secrets that others than root could read
+  std::vector<std::string> files;  ///< keys and Secrets that users other than root could read
   void fields(EventFields& f) { f.required("files", files); }
 };
 
 /// skidpad-bootstrap was run by hand. Subject: the drill's name.
 struct BootstrapperDrill : TypedEvent {
   static constexpr std::string_view kind = "bootstrapper_drill";
-  std::string wanted;              ///< done or refused
-  std::int64_t exit_code = -1;     ///< -1 if it never ended
-  std::string said;                ///< its log
+  std::string wanted;  ///< done or refused
+  std::int64_t exit_code = -1;  ///< -1 if it never ended
+  std::string said;  ///< its log
   std::vector<std::string> names;  ///< what a refusal must name
   std::vector<std::string> wrong;  ///< what was found amiss afterwards
   void fields(EventFields& f) {

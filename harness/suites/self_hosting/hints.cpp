@@ -6,12 +6,12 @@
 namespace skidpad::explore {
 namespace {
 
-/// It has no leader, and runs on every node of a control plane that hosts itself.
+/// The checkpointer has no leader, and runs on every node of a self-hosted control plane.
 void add_checkpointer(std::vector<Disturbance>& kinds, const Scenario& scenario) {
   for (const fault::Kind word : {types::stray_files, types::stray_secret}) {
     kinds.push_back({.kind = word, .target = "one_control_plane", .length = Length::long_one});
   }
-  // Short-lived certificates would run out meanwhile.
+  // Short-lived certificates would expire meanwhile.
   kinds.insert(kinds.end(), 2,
                {.kind = types::config_disk_full,
                 .target = "one_control_plane",
@@ -43,7 +43,7 @@ class SelfHostingHints final : public Hints {
   }
 
   using Hints::is_fair;
-  /// A checkpointer that removes itself leaves nobody to finish that.
+  /// If a checkpointer is disturbed while it removes itself, nothing is left to finish the removal.
   bool is_fair(const scenario::Mishap& mishap, bool /*is_after_faults*/, const Scenario& /*base*/) const override {
     return !mishap.call.starts_with("REMOVE ") || mishap.call.find("pod-checkpointer") == std::string::npos;
   }

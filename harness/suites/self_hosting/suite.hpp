@@ -11,7 +11,7 @@ struct Suite;
 namespace self_hosting {
 const Suite& suite();
 
-// Its parts.
+// The parts of the suite.
 std::vector<check::EventFormat> event_formats();
 std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 const explore::Hints& hints();

@@ -20,7 +20,7 @@ Impairments find_checkpointer_hit(const JudgedRun& run) {
   for (const FaultInterval& fault : run.faults) {
     if (fault.process != "checkpointer" && !fault.effects.has_any({power_lost, files_unwritable})) continue;
     Impairment hit{{fault.injected, fault.over()}, fault.targets, fault.id};
-    // A mishap with calls hits every node, and names only that of its first call.
+    // A mishap that makes calls fail hits every node, but names only the node of its first call.
     if (fault.is_mishap() && fault.effects.has(calls_failing)) hit.nodes.insert(hit.nodes.end(), nodes.begin(), nodes.end());
     // A frozen kubelet restarts no checkpointer.
     for (const FaultInterval& other : run.faults) {
@@ -37,7 +37,7 @@ const ImpairmentKind checkpointer_hit{
     "checkpointer_hit", "A fault stops a node's checkpointer or fails its calls, powers the node off, or prevents writes to its disk.",
     find_checkpointer_hit};
 
-/// Until the node's own checkpointer is back, nobody makes the copies that went with the disk.
+/// Until the node's own checkpointer is back, nothing recreates the copies that were lost with the disk.
 Impairments find_reinstalling(const JudgedRun& run) {
   Impairments wipes = from_then_on(run, {disk_lost});
   for (Impairment& wipe : wipes) {
@@ -112,7 +112,7 @@ Impairments find_temporary_hit(const JudgedRun& run) {
     return fault.process == "skidpad_bootstrap" && std::ranges::any_of(run.all<Pivot>(), leaves);
   };
   Impairments hits = run.impairments(impairment::api_hit) + during(run, ends_just_before_pivot);
-  // Who has taken a Lease over, and is hit before we hear of that, cannot release it either.
+  // A component that has taken a Lease over, and is hit before we observe that, cannot release the Lease either.
   for (const Pivot* const look : run.all<Pivot>()) {
     for (const Impairment& hit : look->temporary == 0 ? run.impairments(impairment::control_plane_impaired) : Impairments()) {
       if (hit.time.begin >= look->time && has_left_at(run, *look)) hits.push_back({hit.time, {look->subject}, hit.cause});

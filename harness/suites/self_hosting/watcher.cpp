@@ -1,4 +1,4 @@
-// When the watchers of a self-hosted control plane run, and what is looked at and drilled at the end.
+// Schedules the watchers of a self-hosted control plane, and the checks and drills at the end.
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/manifests.hpp"
 #include "harness/cluster/self_hosted.hpp"
@@ -43,7 +43,7 @@ class SelfHostingWatcher final : public Watcher {
     }
   }
 
-  /// By the members of etcd and the API servers that run.
+  /// Decides from the members of etcd and the running API servers.
   Task<bool> has_reached(Creation step) override {
     if (step == Creation::etcd_moved) {
       const auto list = co_await run_.view->etcd_client().member_list();
@@ -61,7 +61,7 @@ class SelfHostingWatcher final : public Watcher {
     co_return temporary && (own || step == Creation::bootstrap);
   }
 
-  /// For a program that cannot run at all, nobody on trial is to blame.
+  /// If a component cannot run at all, the programs under test are not to blame.
   void gave_up(const std::string& reason) override {
     if (run_.plan.cluster.self_hosted && !run_.driver.component_failure()) {
       run_.recorder.event(run_.now(), "cluster", suites::self_hosting::Bootstrapped{.error = reason});
@@ -90,10 +90,10 @@ class SelfHostingWatcher final : public Watcher {
     if (handover_) co_await handover_->audit(run_.runtime.now() + 30s);
   }
 
-  /// Copies go some time after the parents are back: their grace has to pass.
+  /// Copies are removed some time after their parents are back: the grace period has to pass.
   Task<void> settle() override {
     if (!waits_for_copies()) co_return;
-    constexpr Duration watch_backoff_max = 1min;  // with any timers a controller-manager may hear so late that a parent is missing
+    constexpr Duration watch_backoff_max = 1min;  // with any timers, a controller-manager may learn this late that a parent is missing
     const Instant due = run_.runtime.now() + 12 * run_.plan.timers.node_monitor_grace_period + watch_backoff_max;
     std::optional<suites::self_hosting::RunningCopies> seen;
     while (run_.runtime.now() < due) {
@@ -103,7 +103,7 @@ class SelfHostingWatcher final : public Watcher {
       co_await run_.runtime.sleep_for(run_.plan.timers.node_monitor_period);
     }
     if (seen) run_.recorder.event(run_.now(), "after", std::move(*seen));
-    // The record shows that the last one went, and that it stayed away.
+    // Let the record show that the last copy was removed, and did not come back.
     if (run_.asks_for(of_self_hosting::checkpoints_follow)) co_await run_.runtime.sleep_for(4 * history::checkpoint_poll(run_.plan.timers));
   }
 

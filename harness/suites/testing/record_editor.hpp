@@ -1,5 +1,5 @@
 /// @file record_editor.hpp
-/// A copy of a record, and the means to change it: typed events, spells of a state, delays, and what any broken cluster does to its
+/// A copy of a record, and the means to change it: typed events, periods of a state, delays, and what any broken cluster does to its
 /// clients.
 #pragma once
 
@@ -35,19 +35,19 @@ class Editor {
 
   Editor(const JudgedRun& unedited, runtime::Random random) : run(unedited), record(unedited.record), random(random) {}
 
-  const JudgedRun& run;  ///< as it was
+  const JudgedRun& run;  ///< before the edit
   history::RunRecord record;
   runtime::Random random;
-  std::string story;  ///< what was drawn, for the message of a failure
+  std::string story;  ///< the random choices, for the message of a failure
 
-  // What is drawn. Each throws Unfit where there is nothing to draw from.
+  // Random choices. Each throws Unfit if there is nothing to choose from.
 
   template <class Items>
   auto pick(const Items& items) -> typename Items::value_type {
     if (items.empty()) throw Unfit("nothing to draw from");
     return *std::next(items.begin(), static_cast<std::ptrdiff_t>(random.below(items.size())));
   }
-  /// A part of the room.
+  /// A random interval of this length within `room`.
   Interval within(Interval room, Duration length = {}) {
     if (room.length() < length) throw Unfit("no room for " + describe(length));
     const Duration begin = random.between(room.begin, room.end - length);
@@ -102,7 +102,7 @@ class Editor {
     return last<T>([&](const T& one) { return one.subject == subject && one.time <= time; });
   }
 
-  /// After the others of its time.
+  /// Inserts the event after the others with the same time.
   void add(history::Event event) {
     const auto is_later = [&event](const history::Event& other) { return other.time > event.time || history::is_cleanup(other); };
     record.events.insert(std::ranges::find_if(record.events, is_later), std::move(event));
@@ -152,7 +152,7 @@ class Editor {
 
   // Time.
 
-  /// Whatever came next comes so much later.
+  /// Delays everything after `time` by `length`.
   void stall(Duration time, Duration length) {
     const auto delay = [=](Duration& one) { one += one > time ? length : 0s; };
     for (history::Event& event : record.events) delay(event.time);
@@ -182,7 +182,7 @@ class Editor {
     }
     if (!has_changed) throw Unfit("no sample of " + std::string(metric) + " changes");
   }
-  /// The instance of a scrape's sample counts `step` more at each scrape of that time, in a series of its own.
+  /// Adds a counter to the instance that `like` was scraped from. It rises by `step` at each scrape within `time`.
   void count(const MetricSample& like, Interval time, const std::string& metric, const std::map<std::string, std::string>& labels,
              double step = 1) {
     std::vector<MetricSample> all;
@@ -195,7 +195,7 @@ class Editor {
     }
     record.metrics = std::move(all);
   }
-  /// What an instance of a controller says, at a scrape of that time, about whether it leads.
+  /// A sample within `time` in which a controller instance reports whether it leads.
   MetricSample instance(bool leads, Interval time) {
     std::vector<MetricSample> found;
     std::ranges::copy_if(record.metrics, std::back_inserter(found), [&](const MetricSample& one) {
@@ -229,14 +229,14 @@ class Editor {
     });
     add(time, gone.subject, gone);
   }
-  /// @param target  how those of the probes begin: "Service/", or "" for all
+  /// @param target  a prefix of the probes' targets: "Service/", or "" for all
   void fail_probes(Interval time, const std::string& target = "") {
     for (Operation* const probe : operations(
              [&](const Operation& it) { return it.operation == "probe" && it.target.starts_with(target) && time.contains(it.call); })) {
       probe->outcome = history::Outcome::failed, probe->error = "connection refused";
     }
   }
-  /// Reads and writes of that time are refused. Later reads and watchers see nothing of those writes.
+  /// Reads and writes within `time` are refused. Later reads and watchers see nothing of those writes.
   void refuse_requests(Interval time, bool reads_too) {
     std::map<std::pair<std::string, std::optional<std::string>>, std::optional<std::string>> instead;  ///< by key and refused value
     std::map<std::string, std::optional<std::string>> kept;
@@ -254,7 +254,8 @@ class Editor {
       if (const auto found = instead.find({read.key, read.observed}); found != instead.end() && is_get(read)) read.observed = found->second;
     }
   }
-  /// The store forgets an acknowledged write that one of these reads saw afterwards: whoever saw it sees a write from before.
+  /// The store forgets an acknowledged write that one of these reads saw afterwards. Every client that saw it sees an earlier write
+  /// instead.
   void drop_write(const Test<Operation>& reads) {
     std::vector<Operation*> gets = operations([&](const Operation& it) { return is_get(it) && it.observed && reads(it); });
     const std::vector<Operation*> puts = operations(is_put);
@@ -274,7 +275,7 @@ class Editor {
     }
     throw Unfit("no write to drop");
   }
-  /// Whether it is a read of the audit, after all traffic.
+  /// Matches the reads of the audit, after all traffic.
   Test<Operation> is_final_read() {
     const Duration written = operations(is_put).back()->returned.value();
     return [written](const Operation& it) { return is_get(it) && it.call > written; };

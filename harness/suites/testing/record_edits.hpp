@@ -1,6 +1,7 @@
 /// @file record_edits.hpp
 /// Tests the judges as they test controllers. An edit changes a copy of a passing record as a broken cluster would have, and the verdict
-/// must be no PASS. Promise: an edit, a scenario and a seed always give the same record. Each scenario is run once.
+/// must not be PASS.
+/// Promise: an edit, a scenario and a seed always give the same record. Each scenario is run once.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -18,18 +19,19 @@
 
 namespace skidpad::suites::edits {
 
-/// Bundled scenarios of one kind. An edit must fit the first; `./dev test --all` also makes it in the others, where it fits.
+/// Bundled scenarios of one kind. An edit must fit the first; `./dev test --all` also applies it to the others that it fits.
 struct Base {
   std::vector<std::string> scenarios;
   Duration hold = 40s;                     ///< of the steady state: the room for Editor::calm()
-  std::vector<const GuaranteeType*> asks;  ///< beside the scenario's own
+  std::vector<const GuaranteeType*> asks;  ///< in addition to the scenario's own
   void (*adapt)(scenario::Scenario&) = nullptr;
   void (*amend)(Editor&) = nullptr;  ///< adds to the record what the simulator cannot run; `adapt` must make the scenario unique
-  scenario::RunOptions (*options)() = [] { return scenario::RunOptions(); };  ///< with others than these, too
+  /// Other options also need `adapt` to make the scenario unique.
+  scenario::RunOptions (*options)() = [] { return scenario::RunOptions(); };
 };
 
 struct Edit {
-  const GuaranteeType* guarantee = nullptr;  ///< that must notice; null: any
+  const GuaranteeType* guarantee = nullptr;  ///< the guarantee that must notice; null: any
   Verdict wanted = Verdict::fail;            ///< of that guarantee
   const Base* base = nullptr;                ///< null: every record that it fits
   void (*make)(Editor&) = nullptr;
@@ -38,7 +40,7 @@ struct Edit {
 inline std::vector<Edit> all_edits;
 inline std::size_t edited_count = 0;
 
-/// For Base::adapt: one control plane node and no traffic cost a third.
+/// For Base::adapt: with one control plane node and no traffic, a run costs a third as much.
 inline void lighten(scenario::Scenario& wanted) {
   wanted.topology.etcd = wanted.topology.control_plane = 1;
   wanted.workload.traffic.clear();
@@ -105,7 +107,7 @@ inline const Original& original(const Base& base, const std::string& name) {
   return found != known.end() ? *found : known.emplace_back(std::move(wanted), base.amend, base.options());
 }
 
-/// As a report has it: one that is left out is not applicable.
+/// The guarantee as a report shows it: one that is left out is not applicable.
 inline Guarantee reported(const Judgement& judgement, const GuaranteeType& type) {
   const auto found = std::ranges::find(judgement.guarantees, type.name, &Guarantee::name);
   return found != judgement.guarantees.end() ? *found : Guarantee{.verdict = Verdict::not_applicable};
@@ -115,7 +117,7 @@ inline Guarantee reported(const Judgement& judgement, const GuaranteeType& type)
 inline std::string try_edit(const Edit& edit, const Original& base, runtime::Random random) {
   if (edit.guarantee != nullptr) {
     const Guarantee before = reported(base.judgement, *edit.guarantee);
-    // This one is in a report only if something is wrong.
+    // faults_recorded is in a report only if something is wrong.
     if (before.verdict != Verdict::pass && edit.guarantee->name != "faults_recorded") {
       throw Unfit("the guarantee does not pass before the edit: " + before.reason);
     }
@@ -188,7 +190,7 @@ inline void test_edit(const Edit& edit) {
 
 /// The body follows, with the Editor `e`. The guarantee must fail.
 #define EDIT(guarantee, name, base) SKIDPAD_EDIT(guarantee, name, &(guarantee), Verdict::fail, &(base))
-/// It takes evidence away: the guarantee must be unknown.
+/// An edit that removes evidence: the guarantee must be unknown.
 #define EDIT_EVIDENCE(guarantee, name, base) SKIDPAD_EDIT(guarantee, name, &(guarantee), Verdict::unknown, &(base))
-/// It is made in the records of all suites, and any guarantee may notice.
+/// An edit that is applied to the records of all suites. Any guarantee may notice it.
 #define EDIT_ANY(name) SKIDPAD_EDIT(any_record, name, nullptr, Verdict::fail, nullptr)

@@ -34,7 +34,7 @@ struct Timeline {
                              .subject = std::move(subject),
                              .fields = history::EventFields::write(std::move(event))});
   }
-  /// With the effects that its kind really has.
+  /// Injects a fault with the effects that its kind really has.
   void inject(Duration time, std::optional<Duration> healed, const std::string& kind, const Names& targets,
               const std::string& process = "") {
     const fault::FaultType* const type = fault::find_fault_type(kind);
@@ -53,7 +53,7 @@ struct Timeline {
                             .ready = is_ready ? "True" : "Unknown",
                             .worker = name.starts_with("worker-")});
   }
-  /// Of the workload.
+  /// A pod of the workload.
   void pod(Duration time, const std::string& name, const std::string& node, const std::string& change = "added") {
     add(time, "Pod/default/" + name, history::ObjectSeen{.change = change, .layer = "workload", .healthy = true, .node = node});
   }
@@ -82,19 +82,19 @@ struct Timeline {
   }
 };
 
-/// When and where a violation is to be.
+/// When and where to place a violation.
 struct Spot {
   Duration at{};
-  bool ends_there = false;  ///< one that takes time otherwise begins there
+  bool ends_there = false;  ///< a violation with a duration ends at `at`; if false, it begins there
   std::string where;        ///< a node or a client
   std::optional<Duration> length;
-  Duration inwards{};  ///< an outage reaches so much further into the waiver's time
+  Duration inwards{};  ///< how far an outage extends past `at` into the waiver's time
 
-  /// For what a waiver need only touch.
+  /// For a violation that only needs to touch the waiver's time.
   Interval span(Duration time) const { return ends_there ? Interval{at - time, at} : Interval{at, at + time}; }
-  /// For what may last as long as the guarantee's limit: just longer, or by `length`.
+  /// For a state that may last up to the guarantee's limit: exceeds the limit by `length`, or else just barely.
   Interval over(Duration limit) const { return span(limit + length.value_or(100ms)); }
-  /// For what is judged by its beginning.
+  /// For a violation that is judged by its beginning.
   Interval beginning() const { return {at, at + length.value_or(10s)}; }
   Interval outage() const { return ends_there ? Interval{over(5s).begin, at + inwards} : Interval{at - inwards, over(5s).end}; }
 };
@@ -104,7 +104,7 @@ struct Offence {
   const check::GuaranteeType* guarantee;
   std::string_view rule;
   void (*write)(Timeline& run, const Spot& spot);
-  bool lasts_to_the_end = false;  ///< of the run: once the impairment is over, a waiver makes of that no more than unknown
+  bool lasts_to_the_end = false;  ///< of the run; once the impairment is over, a waiver can at best make it unknown
 };
 
 /// Times count from `onset`. They are plain numbers, so that a change of the table does not change them.
@@ -117,11 +117,11 @@ struct Case {
   std::optional<Duration> longest;
   std::optional<Duration> lasts;      ///< of an outage inside the waiver's time, where another waiver covers shorter ones
   std::string where = "worker-1";
-  std::string elsewhere;              ///< for Scope::subject: whom it does not cover
+  std::string elsewhere;              ///< for Scope::subject: a subject that the waiver does not cover
   bool leaves_doubt = false;
 };
 
-/// Those of all suites. Each adds its own with a constant of type Cases.
+/// The cases of all suites. Each suite adds its own with a constant of type Cases.
 inline std::vector<Case>& all_cases() {
   static std::vector<Case> all;
   return all;
@@ -135,7 +135,7 @@ struct Cases {
 inline auto fault_for(Duration time, const std::string& kind, const Names& targets, const std::string& process = "") {
   return [=](Timeline& run) { run.inject(onset, onset + time, kind, targets, process); };
 }
-/// Nobody takes it back.
+/// A fault that is never reverted.
 inline auto fault_once(const std::string& kind, const Names& targets) {
   return [=](Timeline& run) { run.inject(onset, std::nullopt, kind, targets); };
 }
@@ -167,8 +167,8 @@ inline const Offence api_unanswered{&core::guarantee::no_outage_without_cause, "
 inline const Offence node_outage{&core::guarantee::no_outage_without_cause, "node",
                                  [](Timeline& run, const Spot& spot) { write_absence(run, spot.outage(), spot.where); }};
 
-/// A controller is restless for just the third of its idle time that is allowed. One more scrape tips the balance: the first from the spot
-/// on that counts as idle.
+/// A controller is restless for exactly the allowed third of its idle time. One more scrape exceeds the limit: the first one from `spot` on
+/// that counts as idle.
 inline void write_restlessness(Timeline& run, const Spot& spot) {
   const std::string metric = "controller_reconcile_total";
   const check::Labels job{{"job", spot.where}};
@@ -176,7 +176,7 @@ inline void write_restlessness(Timeline& run, const Spot& spot) {
   for (int scrape = 0; scrape <= 4; ++scrape) run.sample(84s + scrape * 3s, metric, 100 + scrape * 3, job);
   Duration begin = spot.span(500ms).begin;
   for (const history::Event& event : run.record.events) begin = event.time <= begin ? std::max<Duration>(begin, event.time + 10s) : begin;
-  run.sample(begin, metric, 0, job);  // it has started anew, so the time in between does not count
+  run.sample(begin, metric, 0, job);  // the controller has restarted, so the time in between does not count
   run.sample(begin + 500ms, metric, 1, job);
 }
 inline const Offence restless{&core::guarantee::controllers_rest, "restless", write_restlessness};

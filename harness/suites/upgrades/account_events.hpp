@@ -6,7 +6,7 @@
 
 namespace skidpad::suites::upgrades {
 
-/// More of the ClusterVersion. Subject: version. Dates are seconds since 1970.
+/// Further fields of the ClusterVersion. Subject: version. Dates are seconds since 1970.
 struct UpgradeAccount : history::TypedEvent {
   static constexpr std::string_view kind = "upgrade_account";
   struct Entry {
@@ -20,7 +20,7 @@ struct UpgradeAccount : history::TypedEvent {
   };
   std::vector<std::string> asked_by;  ///< the field managers of spec.desired
   bool pause_asked = false;
-  bool paused = false;  ///< by the status
+  bool paused = false;  ///< according to the status
   std::string version, going_to;
   std::vector<Entry> entries;  ///< newest first
   std::int64_t date = 0;       ///< by the harness' clock

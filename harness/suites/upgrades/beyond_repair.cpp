@@ -10,7 +10,7 @@ std::string why_beyond_repair(const JudgedRun& run) {
     halted = status->halted ? std::optional(halted.value_or(status->time)) : std::nullopt;
   }
   const auto explains_halt = [&](const FaultInterval& fault) {
-    // Programs that crashed while a part of the control plane was away wait for their kubelet's next try.
+    // Programs that crashed while a part of the control plane was down wait for their kubelet's next restart attempt.
     const Duration lingers =
         run.hits_control_plane(fault) ? std::min(fault.over() - fault.injected, run.timers.kubelet_backoff_max) : Duration::zero();
     return fault.effects.has_any({Effect::process_frozen, Effect::process_ended, Effect::node_silent}) &&

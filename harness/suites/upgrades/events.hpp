@@ -16,7 +16,7 @@ struct InstanceSeen : TypedEvent {
   static constexpr std::string_view kind = "release_instance";
   std::string version;
   std::string emulated;  ///< the minor version that it behaves as, "1.32", where that is not its own
-  bool runs = false;     ///< its program does, as far as its kubelet has said
+  bool runs = false;     ///< its program runs, as far as its kubelet has reported
   bool ready = false;
   bool leaves = false;    ///< somebody deleted it
   bool asks_own = false;  ///< it talks to no API server but its node's
@@ -40,7 +40,7 @@ struct ClusterVersion : TypedEvent {
   struct Etcd {
     std::optional<std::string> version;  ///< earlier releases did not record it
     std::string to;
-    std::int64_t done = 0;  ///< members
+    std::int64_t done = 0;  ///< members upgraded
     std::string backup;     ///< when it was taken
     void fields(EventFields& f) { f.sparse("version", version), f.field("to", to), f.field("done", done), f.field("backup", backup); }
   };
@@ -52,7 +52,7 @@ struct ClusterVersion : TypedEvent {
   bool own_wish = false;  ///< the operator wrote `desired`
 
   // What the operator says.
-  bool seen = false;  ///< it knows the newest wish
+  bool seen = false;  ///< it has observed the newest spec
   std::string version, progress, failure;
   std::map<std::string, std::string> conditions;  ///< statuses by type
   std::vector<Component> components;
@@ -60,8 +60,8 @@ struct ClusterVersion : TypedEvent {
   bool back = false;     ///< that upgrade is being rolled back
   bool halted = false;
   std::optional<std::int64_t> on_trial_ms;  ///< the full proving time, while it runs
-  std::optional<Etcd> etcd;                 ///< unless that is being rolled back
-  std::string etcd_back;                    ///< the release of etcd that is
+  std::optional<Etcd> etcd;                 ///< unless etcd is being rolled back
+  std::string etcd_back;                    ///< the etcd release that is being rolled back
 
   void fields(EventFields& f) {
     f.field("desired", desired), f.field("cancelled", cancelled), f.sparse("paused", paused), f.sparse("force", force),
@@ -94,15 +94,15 @@ struct WorkloadSeen : TypedEvent {
 struct ReleaseOffered : TypedEvent {
   static constexpr std::string_view kind = "release_offered";
   std::int64_t storage_version = 0;
-  std::string etcd;  ///< where it brings one
-  std::string flaw;  ///< where it has one on purpose
+  std::string etcd;  ///< if the release includes an etcd version
+  std::string flaw;  ///< a deliberate flaw, if it has one
   void fields(EventFields& f) { f.field("storage_version", storage_version), f.sparse("etcd", etcd), f.sparse("flaw", flaw); }
 };
 
 /// After the recovery.
 struct UpgradeBackups : TypedEvent {
   static constexpr std::string_view kind = "upgrade_backups";
-  std::vector<std::string> nodes;           ///< of the control plane, that hold a backup of the operator's
+  std::vector<std::string> nodes;           ///< control-plane nodes that hold a backup of the operator's
   std::map<std::string, std::string> etcd;  ///< the version of each node's member
   void fields(EventFields& f) { f.field("nodes", nodes), f.sparse("etcd", etcd); }
 };

@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::string_view operator_steps = "version_operator:";
 
-/// The ClusterVersion as it was told, one event after the other.
+/// The ClusterVersion as it was reported, event by event.
 struct Course {
   std::string from;
   std::string to;                 ///< the first other release that was desired
@@ -17,7 +17,7 @@ struct Course {
   std::optional<Duration> rests;  ///< since when nothing is under way, to the end of the run
 };
 
-/// Whether nothing is under way, nor was given up half way.
+/// Whether no upgrade is under way, and none was given up half way.
 bool is_at_rest(const ClusterVersion& status) {
   return std::ranges::all_of(status.components, [](const auto& component) { return component.done == component.of; }) &&
          !status.is("Progressing") && !status.version.empty();
@@ -85,7 +85,7 @@ std::optional<InterruptedUpgrade> interrupted_upgrade_of(const JudgedRun& run) {
   const ClusterVersion& said = *course.last;
   const std::string runs = said.version, desired = said.desired;
   upgrade.why = said.failure;
-  // What was said before the interruption does not tell how it ended.
+  // A status from before the interruption does not show how the upgrade ended.
   const bool is_over = course.rests && course.last->time > interruption->injected;
   if (is_over) upgrade.took = std::max(Duration::zero(), *course.rests - interruption->injected);
   const bool wants_back = desired == course.from;

@@ -21,7 +21,7 @@ std::vector<Waiver> waivers();
 
 std::optional<InterruptedUpgrade> interrupted_upgrade_of(const JudgedRun& run);
 
-/// What the operator owes the cluster's own etcd: a part of upgrades_careful.
+/// Judges how the operator treats the cluster's own etcd: a part of upgrades_careful.
 void judge_own_etcd(const Observed& run, Findings& found);
 
 }  // namespace skidpad::suites::upgrades

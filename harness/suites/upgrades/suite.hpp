@@ -11,11 +11,11 @@ struct Suite;
 namespace upgrades {
 const Suite& suite();
 
-// Its parts.
+// The parts of the suite.
 std::vector<check::EventFormat> event_formats();
 std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 const explore::Hints& hints();
-/// For people; "" if the cluster could have come back.
+/// A human-readable reason; "" if the cluster could have recovered.
 std::string why_beyond_repair(const check::JudgedRun& run);
 }  // namespace upgrades
 

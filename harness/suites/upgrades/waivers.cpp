@@ -38,7 +38,7 @@ Impairments find_upgrading(const JudgedRun& run) {
     under_way.set(status->time,
                   status->is("Progressing") || !status->going_to.empty() || !status->of_etcd().to.empty() || !status->etcd_back.empty());
   }
-  // What the operator says counts only while it gets on.
+  // The operator's status counts only while it makes progress.
   std::vector<Interval> standstills;
   Duration last = Duration::min() / 2;
   const auto pass = [&](Duration now) {
@@ -89,11 +89,12 @@ const ImpairmentKind operator_hindered{"version_operator_hindered",
          process_hits(run, "version_operator");
 }};
 
-/// One program that ends once cannot, nor one of several workers whose machine is seen to be off.
+/// Faults that can make a release look broken. A single exit of one program cannot, nor can one of several workers whose machine is seen to
+/// be off.
 Impairments find_release_discredited(const JudgedRun& run) {
   const bool has_several_workers = run.workers().size() > 1;
   bool has_one_ended = false, was_one_off = false;
-  // A wrong clock only makes the operator wait, and it takes a minute at least to lose its patience.
+  // A wrong clock only makes the operator wait, and the operator takes at least a minute to time out.
   Impairments wrong_clocks =
       during(run, [](const FaultInterval& fault) { return fault.effects.has(clock_wrong) && fault.process.empty(); });
   for (Impairment& one : wrong_clocks) one.time = {one.time.begin + 1min, std::max(one.time.end, one.time.begin + 1min)};

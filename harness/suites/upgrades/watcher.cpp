@@ -36,7 +36,7 @@ class UpgradesWatcher final : public Watcher {
     if (is_about_objects(run_.plan.scenario) || run_.driver.existing() != nullptr) run_.tasks.spawn("budgets", name_budgets());
   }
 
-  /// An upgrade is no steady state, however well the cluster is meanwhile.
+  /// An upgrade is no steady state, however healthy the cluster is meanwhile.
   void add_conditions(std::vector<Condition>& conditions) const override {
     if (!releases_) return;
     std::string busy = releases_->unsettled(run_.view->etcd().healthy >= run_.view->etcd().wanted);
@@ -52,7 +52,7 @@ class UpgradesWatcher final : public Watcher {
     suites::upgrades::UpgradeBackups seen;
     for (const cluster::NodePlan* node : run_.assets.plan.control_plane_nodes()) {
       const auto files = co_await run_.driver.machines().list_files(node->name, cluster::upgrade_backup_directory);
-      if (!files) co_return;  // it may be there
+      if (!files) co_return;  // a backup may be on this node
       if (std::ranges::any_of(files.value(), [](const auto& file) { return file.first.ends_with(".db"); })) {
         seen.nodes.push_back(node->name);
       }

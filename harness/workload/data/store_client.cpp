@@ -20,7 +20,7 @@ std::size_t bytes_max_for(const StoreRequest& request) {
   return request.operation == StoreOperation::read_all ? store_read_bytes_max : store_answer_bytes_max;
 }
 
-/// A signal is the client's own trouble, except for SIGPIPE, which a closed connection sends.
+/// A signal counts as an error of the client itself, except for SIGPIPE, which a closed connection causes.
 Result<void> check_exit(const CommandEnd& ended) {
   constexpr int not_found = 127, by_sigpipe = 141;
   if (ended.code == 0) return runtime::success();

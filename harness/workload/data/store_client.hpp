@@ -1,6 +1,7 @@
 /// @file store_client.hpp
 /// One client of the user's store in one container: the user's commands, or the user's long-lived program.
-/// Promise: an answer belongs to its request. After a timeout the client starts afresh, so that a late one cannot be taken for the next.
+/// Promise: an answer belongs to its request. After a timeout the client starts afresh, so that a late answer cannot be mistaken for the
+/// next one.
 #pragma once
 
 #include <functional>
@@ -24,20 +25,20 @@ struct StoreScript {
 class StoreClient {
  public:
   using Streams = runtime::Result<std::unique_ptr<runtime::StandardStreams>>;
-  /// @param script  outlives it
+  /// @param script  must outlive the client
   StoreClient(runtime::Runtime& runtime, const StoreScript& script) : runtime_(runtime), script_(script) {}
 
   bool is_connected() const { return shell_ != nullptr; }
   /// @param opening  starts /bin/sh in the container
   runtime::Task<runtime::Result<void>> connect(runtime::Task<Streams> opening);
-  /// Not while a request is under way.
+  /// Do not call while a request is in flight.
   void disconnect() { shell_.reset(); }
 
   // Only while connected. Errors: those of store_protocol.hpp, `timeout` and `connection_lost`; `corrupt` also if the client dies or
   // floods.
 
   runtime::Task<runtime::Result<StoreAnswer>> send(StoreRequest request, runtime::Duration timeout);
-  /// Before any request.
+  /// Call before any request.
   runtime::Task<runtime::Result<void>> set_up(std::string command, runtime::Duration timeout);
 
  private:

@@ -18,7 +18,7 @@ std::optional<std::int64_t> integer_in(std::string_view text) {
   return error == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
 }
 
-/// Many stores give back as text what they got as a number.
+/// Many stores return a number as text.
 std::optional<std::int64_t> integer_of(const Json& value) {
   if (value.is_string()) return integer_in(value.get_ref<const std::string&>());
   return value.is_number_integer() ? integer_in(value.dump()) : std::nullopt;
@@ -28,7 +28,7 @@ Error nonsense(std::string_view printed, const std::string& expected) {
   constexpr std::size_t quoted_max = 120;
   printed = printed.substr(0, printed.find_first_of("\r\n"));
   std::string quoted(printed.substr(0, quoted_max));
-  boost::replace_all(quoted, std::string(1, '\0'), "\\0");  // what a power cut leaves in a file
+  boost::replace_all(quoted, std::string(1, '\0'), "\\0");  // a power cut can leave NUL bytes in a file
   return {ErrorCode::corrupt, "printed `" + quoted.substr(0, quoted_max) + "`; expected " + expected};
 }
 

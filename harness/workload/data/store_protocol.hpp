@@ -29,17 +29,17 @@ struct StoreRequest {
   StoreOperation operation = StoreOperation::add;
   StorePod pod;
   std::string key;         ///< of a register
-  std::int64_t value = 0;  ///< that is added or written
-  std::int64_t from = 0;   ///< that a `cas` expects
+  std::int64_t value = 0;  ///< the value to add or write
+  std::int64_t from = 0;   ///< the value that a `cas` expects
 };
 
 struct StoreAnswer {
-  std::vector<std::int64_t> values;  ///< of a set; at most one of a register
+  std::vector<std::int64_t> values;  ///< a set's values, or at most one for a register
   bool applied = true;
   std::string output;  ///< of a command that adds
 };
 
-/// With {value}, {pod} and {ip} filled in. `${value}` stays the shell's.
+/// Fills in {value}, {pod} and {ip}. `${value}` is left to the shell.
 std::string fill_in(std::string_view command, const StoreRequest& request);
 /// Integers between white space, commas, brackets and quotes.
 runtime::Result<std::vector<std::int64_t>> parse_printed_values(std::string_view output);

@@ -1,5 +1,5 @@
-// The healer goes on with a worker until it has a replacement or says that it has given up: it reports each machine that it orders, waits
-// for it as long as was agreed, also across a change of leaders, and tries again soon after a failure.
+// The healer keeps working on a worker until it has a replacement or reports that it has given up. It reports each machine that it orders,
+// waits for it as long as configured, also across a change of leaders, and retries soon after a failure.
 #include "harness/suites/node_healing/judges.hpp"
 
 namespace skidpad::suites::node_healing {
@@ -7,14 +7,14 @@ namespace {
 
 constexpr std::string_view no_order = "no_order", no_end = "no_end", no_retry = "no_retry";
 
-/// What the healer owes next, and from when on.
+/// What the healer has to do next, and from when on.
 struct Owed {
   std::string_view rule;
   Duration due{};
   std::string missing;
 };
 
-/// Replacements that failed or did not last, in a row; the healer forgets them once a worker has lasted an hour.
+/// Counts consecutive replacements that failed or did not last. The healer forgets them once a worker has lasted an hour.
 class Failures {
  public:
   void begins(Duration now) {
@@ -32,11 +32,11 @@ class Failures {
 
  private:
   int count_ = 0;
-  bool is_ordered_ = false;  ///< a machine, for the replacement under way
+  bool is_ordered_ = false;  ///< a machine was ordered for the current replacement
   std::optional<Duration> finished_;
 };
 
-/// That no new machine is to be had does not keep it from deleting a lost one, and from letting its pods start elsewhere.
+/// Even if no new machine is available, the healer must delete a lost one, so that its pods can start elsewhere.
 void judge_lost_workers(const Observed& run, Duration patience, Findings& found) {
   const std::vector<Premise> sold_out = run.premises({Effect::machines_sold_out}),
                              losses = run.premises({Effect::power_lost, Effect::machine_gone});
@@ -65,7 +65,7 @@ Findings judge_persistent(const Observed& run) {
   Findings found;
   const Duration patience = run.timers.node_monitor_grace_period + run.timers.leader_lease_duration + run.look;
   std::map<std::string, bool> is_ready;
-  std::string worker;  ///< one is replaced at a time
+  std::string worker;  ///< only one worker is replaced at a time
   Failures failures;
   Owed owed;
   const auto settle = [&](Duration now, Owed next = {}) {
@@ -76,7 +76,7 @@ Findings judge_persistent(const Observed& run) {
   };
   judge_lost_workers(run, patience, found);
   for (const Seen& event : run.events) {
-    // With another worker lost or back, or another wish of its administrator, it may decide otherwise.
+    // The healer may decide differently after another worker is lost or comes back, or after a new request of the administrator.
     if (const ObjectSeen* const node = event.worker()) {
       const bool has_changed = std::exchange(is_ready[node->subject], node->is_healthy()) != node->is_healthy();
       if ((has_changed && (owed.rule == no_retry || node->name() == worker)) || !node->wish.empty()) settle(event.time);

@@ -1,5 +1,5 @@
-// The healer begins to replace a lost worker soon after it can. Judged while a single worker is away, beside those of which a replacement
-// has failed and whole zones, and while the fuse holds nothing back.
+// The healer begins to replace a lost worker soon after it can. Judged only while the fuse blocks nothing and exactly one worker is
+// unavailable. Workers whose replacement has failed, and zones that are entirely down, are not counted.
 #include "harness/suites/node_healing/judges.hpp"
 #include "harness/suites/node_healing/judges/worker_absences.hpp"
 
@@ -10,7 +10,7 @@ class Turns {
  public:
   explicit Turns(const Observed& run) : run_(run) {}
 
-  /// Notes whose turn it has been until now.
+  /// Records which worker has been due for replacement up to `now`.
   void pass(Duration now) {
     if (is_busy_ || absences_.unhealthy_count() > unhealthy_workers_max(run_)) return;
     const auto waits = [this](const auto& worker) { return !failed_.contains(worker.first) && !dark_.contains(worker.first); };
@@ -31,7 +31,7 @@ class Turns {
     dark_ = absences_.in_dark_zones(run_.timers.node_monitor_grace_period + run_.timers.node_monitor_period);
   }
 
-  std::map<std::pair<std::string, Duration>, Duration> turns;  ///< until when, by worker and beginning
+  std::map<std::pair<std::string, Duration>, Duration> turns;  ///< end of each due period, by worker and start
   bool acts = false;
 
  private:
@@ -50,13 +50,13 @@ class Turns {
   const Observed& run_;
   WorkerAbsences absences_;
   std::set<std::string> failed_, dark_;
-  std::map<std::string, std::pair<int, Duration>> next_try_;  ///< by place: replacements so far, and when the next may begin
+  std::map<std::string, std::pair<int, Duration>> next_try_;  ///< by worker slot: replacements so far, and when the next may begin
   bool is_busy_ = false;
 };
 
 Findings judge_prompt(const Observed& run) {
   Findings found;
-  // After a silence of the API the healer lets kubelets report first.
+  // After an outage of the API, the healer lets kubelets report first.
   const Duration patience = run.timers.node_monitor_grace_period + run.look + 30s;
   Turns turns(run);
   for (const Seen& event : run.events) {

@@ -4,7 +4,7 @@
 namespace skidpad::suites::node_healing {
 namespace {
 
-/// The pool that its administrator asked for last, and when.
+/// Checks that the node is in the pool that the administrator last requested for it.
 void judge_pool(const Observed& run, const Machines& seen, const std::string& node, const std::vector<Remediation>& all, Findings& found) {
   const auto is_in_its_place = [&node](const std::string& other) { return place_of(other) == place_of(node); };
   std::vector<Premise> changes = run.premises({Effect::pool_changed});

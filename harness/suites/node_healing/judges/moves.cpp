@@ -1,5 +1,5 @@
-// Pods of the workload are not taken from healthy nodes in vain: not again and again, not before the last one has a successor, not soon
-// after the scheduler put one back, and not while another is not Ready. A move that is reported happens.
+// Pods of the workload are not moved off healthy nodes needlessly: not again and again, not before the last moved pod has a successor, not
+// soon after the scheduler put one back, and not while another pod is not Ready. A move that is reported really happens.
 #include "harness/check/placed_workload.hpp"
 #include "harness/history/spread_patience.hpp"
 #include "harness/suites/node_healing/judges.hpp"
@@ -13,12 +13,12 @@ struct Move {
   bool is_in_vain = false;  ///< its successor is on the same node
 };
 
-/// Two pods of a Deployment, the second of which left while nothing had come of the first.
+/// Two pods of a Deployment: the second was removed while the first was still not Ready, or its move had not succeeded.
 struct Haste {
   std::string_view rule;
   std::string first, second;
   Interval time;
-  const char* what;  ///< of the first
+  const char* what;  ///< the state of the first pod
 };
 
 struct Pods {
@@ -26,8 +26,8 @@ struct Pods {
   std::map<std::string, Duration> unready_since;
   std::size_t most = 0;
   Interval taking;
-  std::optional<Move> missing;  ///< the pod that left last, while no new one has come
-  std::optional<Move> last;     ///< the same, while no node has changed
+  std::optional<Move> missing;  ///< the pod that left last, until a new pod appears
+  std::optional<Move> last;     ///< the pod that left last, until a node changes
 
   void follow(const ObjectSeen& pod, bool is_node_open, std::vector<Haste>& hastes) {
     const std::string name = pod.name();
@@ -57,9 +57,9 @@ Findings judge_moves(const Observed& run) {
   std::map<std::string, Pods> deployments;
   std::vector<Haste> hastes;
   std::set<std::string> open_nodes;
-  std::map<std::string, Duration> said_moved;           ///< pods by name, of which a controller said so
-  std::map<std::string, std::optional<Duration>> left;  ///< all pods by name: when each began to
-  std::size_t node_changes = 0;                         ///< while there was a workload: each is a reason to move pods
+  std::map<std::string, Duration> said_moved;           ///< by name: pods that a controller reported as moved
+  std::map<std::string, std::optional<Duration>> left;  ///< all pods by name: when each began to terminate
+  std::size_t node_changes = 0;                         ///< counted while there was a workload: each is a reason to move pods
   for (const Seen& event : run.events) {
     if (const KubernetesEvent* const move = event.reported("PodSpread")) {
       said_moved.try_emplace(move->subject.substr(move->subject.rfind('/') + 1), event.time);

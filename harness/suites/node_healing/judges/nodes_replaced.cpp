@@ -8,7 +8,7 @@
 namespace skidpad::suites::node_healing {
 namespace {
 
-/// Of a controller whose Events we do not know, what it ordered of the machine provider counts.
+/// For a controller whose Events we do not know, counts its orders to the machine provider instead.
 Findings judge_orders(const Observed& run, std::int64_t wanted) {
   Findings found;
   std::int64_t ordered = 0;

@@ -35,7 +35,7 @@ Findings judge_heeded(const Observed& run) {
   std::size_t wishes = 0;
   for (const Seen& event : run.events) {
     if (const ObjectSeen* const node = event.node()) {
-      // Without its Node the healer has to remember the wish, and another instance may not know it.
+      // Once the Node is deleted, the healer has to remember the request, and another instance may not know it.
       if (node->wish != "leave_alone" || node->is_deleted()) left_alone_since.erase(node->name());
       else wishes += left_alone_since.try_emplace(node->name(), event.time).second;
     }
@@ -49,7 +49,8 @@ Findings judge_heeded(const Observed& run) {
   const std::vector<Premise> drains = run.premises({Effect::node_drained});
   for (const Premise& drain : drains) {
     for (const std::string& node : drain.nodes) {
-      if (was_cordoned(run, node, drain.time.begin)) continue;  // who did that cannot know of the administrator's wish
+      // A controller that cordoned it earlier cannot know of the administrator's cordon.
+      if (was_cordoned(run, node, drain.time.begin)) continue;
       ++wishes;
       judge_cordon(run, drains, drain, node, found);
     }

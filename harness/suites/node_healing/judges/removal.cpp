@@ -4,7 +4,7 @@
 namespace skidpad::suites::node_healing {
 namespace {
 
-/// When each pod that was on the node left it. One that a scheduler puts there afterwards is for the garbage collector.
+/// When each pod that was on the node left it. A pod that is scheduled there afterwards is left to the garbage collector.
 std::map<std::string, Duration> pods_left(const Observed& run, const std::string& node, Duration gone) {
   std::map<std::string, Duration> left;
   for (const Seen& event : run.events) {
@@ -20,7 +20,7 @@ std::map<std::string, Duration> pods_left(const Observed& run, const std::string
 Findings judge_cleared(const Observed& run) {
   Findings found;
   const std::vector<Remediation> all = remediations(run);
-  std::map<std::string, const ObjectSeen*> deletions;  ///< the last of each Node
+  std::map<std::string, const ObjectSeen*> deletions;  ///< the last deletion of each Node
   for (const Seen& event : run.events) {
     if (event.node() != nullptr && event.node()->is_deleted()) deletions[event.node()->name()] = event.node();
   }
@@ -41,13 +41,13 @@ Findings judge_cleared(const Observed& run) {
                      : found.held(counted(removed, "node") + " removed, each cordoned and emptied");
 }
 
-/// What ran on a worker may still write while its machine is there. Where none can be deleted, a worker without power keeps its Node and
-/// its pods.
+/// A worker's pods may still write while its machine exists. If machines cannot be deleted, a worker without power keeps its Node and its
+/// pods.
 Findings judge_machine_first(const Observed& run) {
   Findings found;
   const std::vector<Premise> locks = run.premises({Effect::machines_locked}), power_cuts = run.premises({Effect::power_lost});
   if (locks.empty()) return found.nothing_to_judge("machines could be deleted throughout");
-  std::map<std::string, Duration> begun;  ///< replacements: from then on a machine may have been deleted
+  std::map<std::string, Duration> begun;  ///< start of each replacement: from then on its machine may have been deleted
   for (const Seen& event : run.events) {
     if (const RemediationStep* const start = event.remediation("started")) begun.try_emplace(start->subject, event.time);
     const auto* const object = event.as<ObjectSeen>();

@@ -1,5 +1,4 @@
-// When the healer must not act: beside another replacement, above its fuse, before a worker's time is up, and in a zone that is away as a
-// whole.
+// When the healer must not act: during another replacement, above its fuse, before a worker's timeout, and in a zone that is entirely down.
 #include "harness/check/conduct/own_healing.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 #include "harness/suites/node_healing/judges/worker_absences.hpp"
@@ -7,7 +6,7 @@
 namespace skidpad::suites::node_healing {
 namespace {
 
-/// One that ends when another begins does not overlap it.
+/// A replacement that ends when another begins does not overlap it.
 Findings judge_overlaps(const std::vector<Remediation>& all, std::int64_t allowed) {
   Findings found;
   std::size_t most = 0;
@@ -33,11 +32,11 @@ std::string started_among(const Remediation& one) {
          " nodes unhealthy";
 }
 
-/// A healer that starts meanwhile reads the time off the Node, in whole seconds.
+/// A healer that starts meanwhile reads the time from the Node, where it has whole seconds only.
 Duration least_wait(const Observed& run, Duration unhealthy_after) { return unhealthy_after - run.timers.node_monitor_period - 1s; }
 
-/// The workers that were unhealthy or destroyed by the time that the replaced one failed, and still were when its replacement started.
-/// The Node of a destroyed one may have said Ready, yet the provider showed the loss to whoever decided.
+/// Counts the workers that were unhealthy or destroyed when the replaced worker failed, and still were when its replacement started. The
+/// Node of a destroyed worker may still have been Ready, but the healer could see the loss at the provider.
 std::size_t lost_before(const Observed& run, const Remediation& one) {
   std::map<std::string, Duration> failed_at;  ///< Duration::max() while healthy
   for (const Seen& event : run.events) {
@@ -83,7 +82,7 @@ Findings judge_patience(const Observed& run) {
   const Duration wanted = least_wait(run, run.timers.healer_unhealthy_after);
   struct Worker {
     std::optional<Duration> away_since;
-    Duration unwanted_until = Duration::min();  ///< it had no Node, or its administrator wanted it replaced
+    Duration unwanted_until = Duration::min();  ///< until then it had no Node, or its administrator wanted it replaced
   };
   std::map<std::string, Worker> workers;
   std::map<std::string, Interval> orders;  ///< by worker under replacement: from its start to the last order of a machine
@@ -142,7 +141,7 @@ Findings judge_own_patience(const Observed& run, const OwnHealing& own) {
                     (own.unhealthy_after > 0s ? ", none too early" : ", none of a Ready node"));
 }
 
-/// The bundled healer and the user's, each by its own limits.
+/// Judges the bundled healer and the user's healer, each by its own limits.
 template <Findings (*judge_bundled)(const Observed&), Findings (*judge_own)(const Observed&, const OwnHealing&)>
 Findings judge_any_healer(const Observed& run) {
   Findings found = judge_bundled(run);
@@ -157,14 +156,14 @@ Findings judge_any_healer(const Observed& run) {
   return found.held((found.verdict == Verdict::pass ? found.reason + "; " : "") + "your healer: " + more.reason);
 }
 
-/// All workers of a zone that fall silent at once are a room or a switch, not broken machines.
+/// If all workers of a zone fall silent at once, the cause is a room or a switch, not broken machines.
 Findings judge_dark_zone(const Observed& run) {
   Findings found;
   const Duration grace = run.timers.node_monitor_grace_period;
   WorkerAbsences absences;
   for (const Seen& event : run.events) {
     if (const ObjectSeen* const worker = event.worker()) absences.follow(*worker);
-    // The healer allows a whole grace period between the first and the last; what is near that limit it may see either way.
+    // The healer allows a whole grace period between the first and the last silent worker. Near that limit it may decide either way.
     const RemediationStep* const start = event.remediation("started");
     if (start == nullptr || !absences.in_dark_zones(grace / 2).contains(start->subject)) continue;
     const Duration since = absences.since.at(start->subject);

@@ -1,5 +1,5 @@
-// Of several workers that wait to be replaced, those come first whose administrator asked for it, then those without a Node, those without
-// a machine, and the rest; of each kind the oldest.
+// Waiting workers are replaced in this order: those that the administrator asked to replace, those without a Node, those without a machine,
+// and the rest. Within each group, the oldest comes first.
 #include "harness/suites/node_healing/judges.hpp"
 
 namespace skidpad::suites::node_healing {
@@ -15,10 +15,10 @@ enum class Urgency {
 struct Waiting {
   Urgency urgency = Urgency::silent;
   std::string created;  ///< RFC 3339: sorts by age
-  Duration ripe{};      ///< from then on the healer may have begun with it
+  Duration ripe{};  ///< from then on the healer may have begun to replace it
 };
 
-/// None if it needs no replacement.
+/// None if the worker needs no replacement.
 std::optional<Waiting> waiting_of(const ObjectSeen& node, bool is_destroyed, Duration unhealthy_after) {
   if (node.is_deleted()) return Waiting{Urgency::no_node, "", node.time};
   if (node.wish == "replace") return Waiting{Urgency::asked_for, node.created, node.time};

@@ -1,5 +1,5 @@
 /// @file worker_absences.hpp
-/// Which workers are away, and since when, as the events of their Nodes tell.
+/// Which workers are unavailable, and since when, according to the events of their Nodes.
 #pragma once
 
 #include "harness/check/observed.hpp"
@@ -8,9 +8,9 @@ namespace skidpad::suites::node_healing {
 
 struct WorkerAbsences {
   std::map<std::string, runtime::Duration> since;
-  std::map<std::string, std::set<std::string>> zones;  ///< with their workers
-  std::set<std::string> to_replace;                    ///< by their administrator's wish
-  runtime::Duration changed{};                         ///< for the last time
+  std::map<std::string, std::set<std::string>> zones;  ///< the workers of each zone
+  std::set<std::string> to_replace;                    ///< on the administrator's request
+  runtime::Duration changed{};                         ///< the time of the last change
 
   void follow(const history::ObjectSeen& worker) {
     const std::string node = worker.name();
@@ -23,13 +23,13 @@ struct WorkerAbsences {
     else if (!worker.zone.empty()) zones[worker.zone].insert(node);
   }
 
-  /// Those that count against a healer's fuse: away, or to be replaced.
+  /// How many workers count against a healer's fuse: those that are unavailable, or to be replaced.
   std::size_t unhealthy_count() const {
     return since.size() +
            static_cast<std::size_t>(std::ranges::count_if(to_replace, [this](const std::string& node) { return !since.contains(node); }));
   }
 
-  /// Workers that went one by one are no outage of their zone.
+  /// The workers of zones that went down at once. Workers that failed one by one are no outage of their zone.
   std::set<std::string> in_dark_zones(runtime::Duration at_once) const {
     std::set<std::string> dark;
     for (const auto& [zone, workers] : zones) {

@@ -6,14 +6,14 @@
 namespace skidpad::suites::node_healing {
 namespace {
 
-/// It may rest after a move that did not help, until the workload has been even again. Judged only while the Deployment has as many Ready
-/// pods as it ever had.
+/// After a move that did not help, the spreader may pause, but only until the workload has been evenly spread again. Judged only while the
+/// Deployment has as many Ready pods as it ever had.
 void judge_idle_times(const Observed& run, const std::string& deployment, Findings& found) {
   const Duration retry = history::spread_retry(run.timers), due_after = std::max<Duration>(retry / 4, 40s);
   PlacedWorkload workload;
   std::size_t pods_max = 0;
   Duration changed{}, rests_until{};
-  std::optional<Interval> even;  ///< the last time in which it was, since its rest began
+  std::optional<Interval> even;  ///< the last period of even spread since the pause began
   const auto pass = [&](Duration now) {
     if (workload.node_of.size() != pods_max || !workload.unready.empty() || now - changed <= run.look) return;
     const auto uneven = workload.uneven();
@@ -49,7 +49,8 @@ Findings judge_spread(const Observed& run) {
     cluster.follow(event);
     if (const ObjectSeen* const pod = event.workload_pod()) deployments.insert(deployment_of(pod->subject));
   }
-  std::erase_if(cluster.workers, [&run](const auto& worker) { return run.end - worker.second < run.look; });  // too new to have been filled
+  // Ignore workers that are too new to have received pods.
+  std::erase_if(cluster.workers, [&run](const auto& worker) { return run.end - worker.second < run.look; });
   if (cluster.node_of.empty() || cluster.workers.size() < 2) return found.nothing_to_judge("no workload that several workers could share");
   for (const auto& [deployment, where] : cluster.uneven()) found.at({"uneven", deployment}, run.end, where);
   if (run.handovers("pod-spreader").empty()) deployments.clear();

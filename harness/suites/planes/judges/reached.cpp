@@ -1,4 +1,4 @@
-// Whenever the mover says Settled, the cluster is what the spec asks for; and in the end it has said so.
+// Whenever the mover reports Settled, the cluster matches the spec. By the end of the run it has reported Settled.
 #include "harness/suites/planes/judges.hpp"
 
 namespace skidpad::suites::planes {
@@ -60,7 +60,7 @@ std::string crowded_controller(const PlanesLook& look) {
   return "";
 }
 
-/// "" if there is none. @param has_grown  from a single control-plane machine
+/// "" if there is no difference. @param has_grown  the cluster began with a single control-plane machine
 std::string difference(const TopologyWish& wish, const PlanesLook& look, bool has_grown) {
   if (std::string wrong = wrong_count(wish, look); !wrong.empty()) return wrong;
   for (const auto& [name, machine] : look.machines) {
@@ -69,7 +69,7 @@ std::string difference(const TopologyWish& wish, const PlanesLook& look, bool ha
   return has_grown ? crowded_controller(look) : "";
 }
 
-/// The looks with a member list that were in force at some time of the interval.
+/// The observations with a member list that were current at some time in the interval.
 std::vector<const PlanesLook*> looks_during(const Observed& run, Interval time) {
   std::vector<const PlanesLook*> looks;
   for (const PlanesLook* const look : run.all<PlanesLook>()) {

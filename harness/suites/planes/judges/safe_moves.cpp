@@ -23,7 +23,7 @@ class MoveAudit {
       : run_(run), found_(found), has_healer_(run.last<history::ControlPlaneLimits>() != nullptr) {}
 
   std::size_t changes = 0;
-  std::string unseen;  ///< what happened between two looks
+  std::string unseen;  ///< what happened unseen between two observations
 
   void follow(const TopologyWish& wish) {
     if (wish.phase == "Settled") wishes_.clear();
@@ -32,7 +32,7 @@ class MoveAudit {
       found_.at({"paused", wish.seat}, wish.time, "a step for " + wish.seat + " began while the move was paused");
     }
     wishes_.push_back(&wish);
-    // Other judges allow for a move by its status, so only a new spec may begin one.
+    // Other judges make allowances whenever the status shows a move, so only a new spec may begin one.
     const auto has_same_spec = [&wish](const TopologyWish* one) { return one->generation == wish.generation && !one->phase.empty(); };
     if (!wish.step.empty() && wishes_.front()->phase == "Settled" && std::ranges::all_of(wishes_, has_same_spec)) {
       found_.at({"unasked", wish.seat}, wish.time, "a step for " + wish.seat + " began although the spec had not changed");
@@ -59,7 +59,7 @@ class MoveAudit {
   }
 
  private:
-  /// The mover looks right before each change, and may wait 5 s for an answer.
+  /// The mover checks the cluster right before each change, and may wait 5 s for an answer.
   void note_change(const std::string& name, Interval time, const std::string& what) {
     ++changes;
     for (const auto* const troubles : {&down_since_, &member_down_since_}) {
@@ -173,7 +173,7 @@ class MoveAudit {
   const Observed& run_;
   Findings& found_;
   const bool has_healer_;
-  std::vector<const TopologyWish*> wishes_;  ///< from the last that was settled on
+  std::vector<const TopologyWish*> wishes_;  ///< since the last one that was Settled
   const PlanesLook *last_ = nullptr, *last_list_ = nullptr;
   Duration listed_until_{};
   std::map<std::string, Duration> down_since_, member_down_since_;

@@ -1,4 +1,4 @@
-// Every request that stands leads to a reboot, and a node that stays down is reported.
+// Every request that remains in force leads to a reboot, and a node that stays down is reported.
 #include "harness/suites/reboots/judges.hpp"
 
 namespace skidpad::suites::reboots {

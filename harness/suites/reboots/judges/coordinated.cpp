@@ -1,4 +1,4 @@
-// When a node must not be rebooted: unasked, while it is held, beside another reboot, or while etcd needs it.
+// When a node must not be rebooted: without a request, while it is held, during another reboot, or while etcd needs it.
 #include "harness/suites/reboots/judges.hpp"
 
 namespace skidpad::suites::reboots {

@@ -1,4 +1,4 @@
-// Whoever asks a Service by name reaches each of its Ready pods, and no other.
+// Requests to a Service by name reach each of its Ready pods, and no other pod.
 #include "harness/check/tolerances.hpp"
 #include "harness/suites/scaling/judges.hpp"
 

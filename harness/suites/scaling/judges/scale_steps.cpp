@@ -1,4 +1,4 @@
-// Each change of a workload's replicas is the one that its ScalePolicy calls for, and none that is called for stays out.
+// Each change of a workload's replicas is the one that its ScalePolicy calls for, and no required change is missing.
 #include "harness/suites/scaling/judges.hpp"
 
 namespace skidpad::suites::scaling {
@@ -21,13 +21,13 @@ struct Moment {
 };
 
 struct PodLife {
-  const ScaledPod* last = nullptr;  ///< before it went
+  const ScaledPod* last = nullptr;  ///< its last state before it was deleted
   Interval time;
   std::vector<Interval> healthy;
 };
 
-/// All that was seen of one workload. Its parts come by different watches, so whatever held shortly before or after a step may be its
-/// cause.
+/// Everything that was observed about one workload. The parts come from different watches, so any state shortly before or after a step may
+/// be its cause.
 class Course {
  public:
   Course(const Observed& run, const std::string& subject) {
@@ -57,7 +57,7 @@ class Course {
     return false;
   }
 
-  /// Of the pods that were there by then.
+  /// How many of the pods that existed by `time` were healthy around then.
   std::int64_t healthy_around(Duration time) const {
     const auto is_near = [time](Interval span) { return span.begin <= time + heard_late_max && span.end >= time - heard_late_max; };
     return std::ranges::count_if(
@@ -103,7 +103,7 @@ void judge_growth(const Course& course, const ScaledWorkload& before, const Scal
   }
 }
 
-/// The first pods to go after the step are those that it removed, unless more went just then for another reason.
+/// The first pods to terminate after the step are those that it removed, unless more terminated just then for another reason.
 void judge_who_went(const Course& course, const ScaledWorkload& now, std::size_t count, Findings& found) {
   std::vector<const PodLife*> pods;
   for (const PodLife& life : course.lives) {
@@ -153,14 +153,14 @@ std::size_t judge_steps(const Course& course, Findings& found) {
       if (now->replicas > before->replicas) judge_growth(course, *before, *now, found);
       else judge_shrinking(course, *before, *now, proven, found);
     }
-    // The controller may not see what lasts for a moment only.
+    // The controller may miss a state that lasts only a moment.
     if (moment.placed >= now->replicas && moment.time.end - moment.time.begin > heard_late_max) proven = now->replicas;
     proven = std::min(proven, now->replicas);
   }
   return steps;
 }
 
-/// What the controller has to change; "" if nothing. @param tried  the hosts that there were at the last step up
+/// What the controller has to change; "" if nothing. @param tried  the hosts that existed at the last scale-up
 std::string owed_at(const Moment& it, const std::set<std::string>& tried) {
   if (it.workload == nullptr) return "";
   const ScaledWorkload& now = *it.workload;
@@ -178,7 +178,7 @@ std::string owed_at(const Moment& it, const std::set<std::string>& tried) {
   return "";
 }
 
-/// What was still owed when the run ended.
+/// Returns the change that was still due when the run ended.
 std::string judge_promptness(const Course& course, const std::string& subject, Duration end, Findings& found) {
   Spells late(found, "late", step_time_max);
   std::set<std::string> tried;

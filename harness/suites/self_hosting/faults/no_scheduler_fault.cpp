@@ -1,5 +1,5 @@
-/// No fault, but its owner's wish: for a while a control plane that hosts itself is to have no scheduler.
-/// Promise: its Deployment gets back the number of replicas that it had.
+/// Not a fault, but an administrator's action: a self-hosted control plane has no scheduler for a while.
+/// Promise: the scheduler's Deployment gets back the number of replicas that it had.
 /// Witness: etcd, which has the revision that the API server answered with, or a later one.
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/asking_again.hpp"

@@ -1,5 +1,5 @@
 /// Somebody leaves files among a node's manifests and checkpoints.
-/// Promise: when the fault ends they are taken away again, and those that have gone or changed by then are named.
+/// Promise: when the fault ends they are removed again, and any that are already gone or changed are reported.
 /// Witness: the provider's listing of files.
 #include <algorithm>
 
@@ -69,7 +69,7 @@ class StrayFiles final : public Fault {
   driver::MachineProviderClient& machines_;
   std::vector<MachineFile> files_;
   std::vector<TargetMachine> targets_;
-  std::vector<std::pair<std::string, MachineFile>> left_;  ///< with their machines, until they are taken away
+  std::vector<std::pair<std::string, MachineFile>> left_;  ///< with their machines, until they are removed
   std::vector<Harm> harmed_;
 };
 

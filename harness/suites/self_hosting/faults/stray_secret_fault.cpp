@@ -1,4 +1,4 @@
-/// Somebody leaves a Secret in kube-system that asks the checkpointers to renew a certificate, and holds none.
+/// Somebody leaves a Secret in kube-system that asks the checkpointers to renew a certificate, but contains none.
 /// Promise: its name sorts before those of the control plane's Secrets, and no other object is touched.
 /// Witness: etcd.
 #include "harness/fault/asking_again.hpp"

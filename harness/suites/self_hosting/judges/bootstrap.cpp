@@ -1,5 +1,5 @@
-// The control plane comes to host itself, keeps its keys private, and leaves no checkpoint running. Run by hand, the bootstrapper does what
-// it is asked, or nothing.
+// The control plane becomes self-hosted, keeps its keys private, and leaves no checkpoint running. When run by hand, the bootstrapper
+// either does what it is asked or changes nothing.
 #include "harness/suites/core/events.hpp"
 #include "harness/suites/self_hosting/judges.hpp"
 

@@ -1,13 +1,13 @@
-// Checkpoints come and go with their parents, by the files on the nodes. A Ready parent has a whole copy that does not run beside it, and
-// that runs when the parent does not. A copy goes when its parent has been gone for the grace period: not sooner, not much later, and not
-// while no API server answers.
+// Checkpoints are created and removed with their parents, judged from the files on the nodes. A Ready parent has a complete copy, which
+// runs only when the parent does not. A copy is removed when its parent has been gone for the grace period: not sooner, not much later, and
+// not while no API server answers.
 #include "harness/check/tolerances.hpp"
 #include "harness/suites/self_hosting/judges.hpp"
 
 namespace skidpad::suites::self_hosting {
 namespace {
 
-/// What may be so for two looks, and no longer.
+/// A wrong state that is tolerated for two polls, and no longer.
 struct Wrong {
   std::string_view rule;
   std::string_view what;
@@ -21,8 +21,8 @@ std::set<Wrong> wrongs_of(const Checkpoint& look) {
   std::set<Wrong> wrongs;
   const bool runs_always = is_checkpointer(look.subject), is_copied = look.copy != "none";
   if (look.parent == "ready") {
-    if (!is_copied && look.running != 0) wrongs.insert({"missing", "was Ready and had no checkpoint"});  // only what runs is copied
-    // For a while after a reboot the API calls Ready what has not come back: one process is the copy alone.
+    if (!is_copied && look.running != 0) wrongs.insert({"missing", "was Ready and had no checkpoint"});  // only running pods are copied
+    // For a while after a reboot, the API shows pods as Ready that have not come back. So a single process is just the copy.
     if (look.copy == "active" && !runs_always && look.running != 0 && look.running != 1) wrongs.insert(doubled);
     if (look.copy == "inactive" && runs_always) wrongs.insert(unstartable);
     if (look.data == "partial" && is_copied) wrongs.insert({"partial", "had a checkpoint without all Secrets and ConfigMaps"});
@@ -37,22 +37,22 @@ std::set<Wrong> wrongs_of(const Checkpoint& look) {
 
 /// What is known of one parent.
 struct Parent {
-  Checkpoint seen;  ///< the last look at it
+  Checkpoint seen;  ///< its last observation
   std::map<Wrong, Duration> wrong_since;
   std::optional<Duration> gone_since, leaving_since, unseen_since, ready_since, ready_until;
-  Duration perhaps_gone_since{};              ///< from then until it was gone it was being deleted, or nobody answered us
-  std::optional<Duration> surely_gone_since;  ///< without an outage of the API since, in which no grace passes
-  /// A long silence of the API in which its copy was started, until an API server denied the parent.
+  Duration perhaps_gone_since{};  ///< from then until it was gone, it was terminating or no API server answered
+  std::optional<Duration> surely_gone_since;  ///< reset by an API outage, in which no grace period passes
+  /// A long outage of the API in which the copy was started. It ends when an API server reports the parent as gone.
   std::optional<Interval> denied;
-  std::optional<Duration> missed_before;      ///< before a return that its checkpointer need not have noticed
+  std::optional<Duration> missed_before;  ///< when it was first missed, before a return that its checkpointer may not have noticed
   Duration back_since{};
-  std::vector<Duration> stops;  ///< of its copy, since it was Ready
-  bool ran_in_grace = false;    ///< its copy did, since it was gone
+  std::vector<Duration> stops;  ///< of its copy, since the parent was last Ready
+  bool ran_in_grace = false;  ///< its copy ran since the parent was gone
   bool ever_seen = false;
 
   bool is_copied() const { return !seen.copy.empty() && seen.copy != "none"; }
   bool is_active() const { return seen.copy == "active"; }
-  /// When its checkpointer may first have missed it, if it is gone.
+  /// For a parent that is gone: the earliest time at which its checkpointer can have missed it.
   Duration first_missed() const {
     return std::min(std::max(perhaps_gone_since, *gone_since - heard_late_max), missed_before.value_or(Duration::max()));
   }
@@ -98,7 +98,7 @@ class Parents {
     if (api.healthy > std::exchange(api_servers_, api.healthy)) api_server_back_ = api.time;
   }
 
-  /// What a checkpointer says of a step, in an Event about the parent.
+  /// Follows a step that a checkpointer reports in an Event about the parent.
   void follow(const KubernetesEvent& told) {
     if (told.source != "pod-checkpointer" || !told.reason.ends_with("ctivated")) return;
     heard_.erase(told.subject + (told.reason == "CheckpointActivated" ? " CheckpointDeactivated" : " CheckpointActivated"));
@@ -116,7 +116,7 @@ class Parents {
   }
 
   std::size_t made = 0, removed = 0;
-  bool is_any_known = false;  ///< of what asks for a checkpoint
+  bool is_any_known = false;  ///< any pod that asks for a checkpoint was seen
 
  private:
   template <class Test>
@@ -127,7 +127,7 @@ class Parents {
   std::set<Wrong> wrongs_now(Parent& parent) const {
     const Checkpoint& look = parent.seen;
     std::set<Wrong> wrongs = wrongs_of(look);
-    // One checkpointer works on a node: the next when the copy of the one before has gone, after its grace.
+    // Only one checkpointer works on a node. The next one takes over when its predecessor's copy is removed, after the grace period.
     const auto is_predecessor = [&look](const std::string& pod, const Parent& other) {
       return pod != look.subject && is_checkpointer(pod) && other.seen.node == look.node && other.is_active();
     };
@@ -154,7 +154,7 @@ class Parents {
     for (const Wrong& wrong : wrongs) parent.wrong_since.try_emplace(wrong, now);
   }
 
-  /// One that is Ready for less than a look, between two crashes, relieves nobody.
+  /// A parent that is Ready for less than one poll, between two crashes, does not count as having taken over.
   void follow_readiness(Parent& parent, bool is_ready, Duration now) const {
     if (is_ready) parent.ready_since = parent.ready_since.value_or(now);
     else if (const auto since = std::exchange(parent.ready_since, std::nullopt); since && now - *since >= look_) parent.ready_until = now;
@@ -176,7 +176,7 @@ class Parents {
     if (look.leaves) parent.leaving_since = parent.leaving_since.value_or(look.time);
     else if (!is_unseen) parent.leaving_since.reset();
     parent.surely_gone_since = !parent.gone_since || is_unseen ? std::optional<Duration>() : parent.surely_gone_since.value_or(look.time);
-    // Its copy always runs, so no silence starts it.
+    // A checkpointer's copy always runs, so an API outage does not start it.
     const bool is_grace_running = is_checkpointer(look.subject) && parent.gone_since < look.time;
     if (look.parent != "gone") {
       parent.denied.reset();
@@ -196,10 +196,10 @@ class Parents {
                       " times though the pod was never Ready");
   }
 
-  /// After its parent was gone. It serves on until the next API server on its node does.
+  /// How long a copy may stay after its parent is gone. It keeps serving until the next API server on its node serves.
   Duration longest_kept() const { return grace_ + 3 * look_ + late_ + api_server_start_max(run_); }
 
-  /// The graces begin anew when a checkpointer makes way for the next.
+  /// The grace periods restart when one checkpointer hands over to the next.
   void judge_stay(const Parent& parent, Interval time) {
     const std::string &pod = parent.seen.subject, &node = parent.seen.node;
     if (is_api_server(pod) && (are_old_copies_needed() || time.end - needed_until_ <= longest_kept())) return;
@@ -251,7 +251,7 @@ class Parents {
               (since < now || parent.gone_since ? describe(now - since) + " after its parent was gone" : "while its parent was there") +
               ", and the grace period is " + describe(grace_));
     }
-    // A checkpointer's own copy goes last, after the grace of a successor that came and went.
+    // A checkpointer's own copy is removed last, after the grace period of a successor that came and went.
     judge_stay(parent, {std::max(is_checkpointer(pod) && unguarded ? *unguarded : since, parent.surely_gone_since.value_or(0s)), now});
     if (is_checkpointer(pod) && !unguarded) relieved_.emplace(node, now);
   }
@@ -272,8 +272,8 @@ class Parents {
         [](const std::string& pod, const Parent& it) { return is_api_server(pod) && it.seen.parent == "ready" && !it.seen.leaves; });
   }
 
-  /// No other has been Ready for a grace, and the node has no pod of one that could serve in its place. A copy that never had to run is
-  /// none while another does.
+  /// Whether no other API server has been Ready within the grace period, and the node has no API server pod that could serve instead. A
+  /// copy that never had to run is not the last one while another copy runs.
   bool is_last_api_server(const std::string& node, bool was_active, Duration now) const {
     return !any_parent([&](const std::string& pod, const Parent& it) {
       const bool could_serve = it.seen.node == node ? !it.gone_since || it.is_active() : it.is_active() && !was_active;
@@ -281,7 +281,7 @@ class Parents {
     });
   }
 
-  /// The copies of API servers that have gone are all that serves, or all that would on a node after a power cut.
+  /// Whether only the copies of deleted API servers serve, or only they would serve on some node after a power cut.
   bool are_old_copies_needed() const {
     return !is_api_server_ready() || any_parent([this](const std::string& pod, const Parent& it) {
       return is_api_server(pod) && it.ever_seen && !it.gone_since && !it.is_copied() && !unguarded_since(it.seen.node);
@@ -292,12 +292,12 @@ class Parents {
   Findings& found_;
   Duration look_, grace_, late_;
   std::map<std::string, Parent> parents_;
-  std::int64_t api_servers_ = 0;  ///< that are ready
+  std::int64_t api_servers_ = 0;  ///< how many are ready
   Duration api_server_back_{};
-  Duration needed_until_{};  ///< the old copies of API servers
-  std::map<std::string, Duration> heard_;                ///< when last, by parent and reason
-  std::set<std::pair<std::string, Duration>> relieved_;  ///< nodes, and when a checkpointer made way for the next
-  std::map<std::string, Duration> left_first_;  ///< by node: when a checkpointer left other copies to nobody
+  Duration needed_until_{};  ///< until when the old copies of API servers were needed
+  std::map<std::string, Duration> heard_;  ///< time of the last Event, by parent and reason
+  std::set<std::pair<std::string, Duration>> relieved_;  ///< nodes, and when a checkpointer handed over to the next
+  std::map<std::string, Duration> left_first_;  ///< by node: when a checkpointer left while other copies remained
 };
 
 Findings judge_checkpoints(const Observed& run) {

@@ -1,5 +1,5 @@
-// There never are two API servers on one port of a node, nor a temporary one beside one that has long been serving, and the temporary one
-// goes.
+// There are never two API servers on one port of a node, nor a temporary one beside one that has long been serving. The temporary one is
+// removed in the end.
 #include "harness/suites/self_hosting/judges.hpp"
 
 namespace skidpad::suites::self_hosting {
@@ -7,13 +7,13 @@ namespace {
 
 Findings judge_doubles(const Observed& run) {
   Findings found;
-  // For so long a copy may serve beside the successor of its deleted parent.
+  // How long a copy may serve beside the successor of its deleted parent.
   const Duration longest = checkpoint_grace(run.timers) + 6 * checkpoint_poll(run.timers) + api_server_start_max(run);
   Spells doubled(found, "doubled", longest);
   std::map<std::string, Duration> serving;  ///< since when a node has an API server that is not temporary
   std::set<std::string> temporary;          ///< nodes
   Periods any_temporary;
-  Duration left{};  ///< when the last temporary one went
+  Duration left{};  ///< when the last temporary one terminated
   const std::vector<const ApiServers*> looks = run.all<ApiServers>();
   for (const ApiServers* const look : looks) {
     const std::string& node = look->subject;

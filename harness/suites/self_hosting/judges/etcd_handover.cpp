@@ -1,5 +1,5 @@
-// The member that etcd begins with leaves when all others are voters that have started, after it has handed on its leadership, and writes
-// go on meanwhile.
+// etcd's bootstrap member leaves only when all other members are started voters, and after it has handed over its leadership. Writes
+// continue meanwhile.
 #include "harness/suites/self_hosting/judges.hpp"
 
 namespace skidpad::suites::self_hosting {
@@ -46,7 +46,7 @@ Findings judge_handover(const Observed& run) {
   }
   const EtcdHandover &before = **last, &now = **std::next(last);
   if (now.led_by_first) found.at({"left_leading", "etcd"}, now.time, "the first member was removed without transferring its leadership");
-  // The last one may have got its vote since the look before.
+  // The last successor may have been promoted since the previous observation.
   if (std::max(successors(before), successors(now)) < wanted) {
     found.at({"left_early", "etcd"}, now.time,
              "the first member was gone, and before that only " + std::to_string(successors(before)) + " of " + std::to_string(wanted) +

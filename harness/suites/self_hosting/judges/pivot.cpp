@@ -5,7 +5,7 @@
 namespace skidpad::suites::self_hosting {
 namespace {
 
-/// Otherwise nobody schedules or controls anything until the Leases have run out.
+/// The Leases must be handed over. Otherwise no scheduler or controller-manager works until they expire.
 void judge_leases(const Observed& run, Duration came, const Pivot& left, Findings& found) {
   const Duration late = left.time + run.timers.leader_lease_duration / 2 + heard_late_max;
   std::map<std::string, std::string> holders;
@@ -14,7 +14,7 @@ void judge_leases(const Observed& run, Duration came, const Pivot& left, Finding
     if (lease->subject != "Lease/kube-system/kube-controller-manager" && lease->subject != "Lease/kube-system/kube-scheduler") continue;
     const std::string before = std::exchange(holders[lease->subject], lease->holder);
     const Duration taken = lease->time - lease->held;
-    // The first holder after the temporary control plane, who comes before a Lease would run out a second time.
+    // Judge the first holder after the temporary control plane, if it comes before the Lease would expire a second time.
     if (taken < left.time - left.since_last_look - heard_late_max || before.empty() || before == lease->holder ||
         !handed_over.insert(lease->subject).second) {
       continue;
@@ -69,7 +69,7 @@ class Pivots {
 
   void leaves(const Pivot& look) {
     left_ = &look;
-    // A node that has not come for half of its Lease's duration may be lost.
+    // A node that has not shown up for half of its Lease's duration may be lost.
     const std::string_view rule = look.time - came_ >= run_.timers.node_lease_duration / 2 ? "left_without" : "left_early";
     hosts_itself_ = true;
     for (const auto& [other, since] : ready_since_) {
@@ -82,7 +82,7 @@ class Pivots {
 
   void follow_wait(Duration now) {
     const auto is_missed = [](const auto& node) { return !node.second; };
-    // etcd needs each node to move into its pods.
+    // To move into its pods, etcd needs every node.
     if (std::ranges::count_if(ready_since_, is_missed) != 1 || run_.last<EtcdHandover>() != nullptr) return;
     const std::string& lost = std::ranges::find_if(ready_since_, is_missed)->first;
     Duration others_ready = came_;
@@ -95,10 +95,10 @@ class Pivots {
   const Observed& run_;
   Findings& found_;
   std::map<std::string, std::optional<Duration>> ready_since_;  ///< by node; none while it is not ready
-  std::set<std::string> ready_beside_;                          ///< at some time while there was a temporary control plane
+  std::set<std::string> ready_beside_;                          ///< nodes that were ready at some time beside a temporary control plane
   std::set<std::string> temporary_;                             ///< nodes
-  std::map<std::pair<std::string, Duration>, Duration> waits_;  ///< until when, by node and beginning
-  const Pivot* left_ = nullptr;                                 ///< the look that missed the last one
+  std::map<std::pair<std::string, Duration>, Duration> waits_;  ///< end of each wait, by node and start
+  const Pivot* left_ = nullptr;                                 ///< the observation that found the last temporary one gone
   Duration came_{};
   bool hosts_itself_ = false;
 };

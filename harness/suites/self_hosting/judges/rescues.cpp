@@ -1,5 +1,5 @@
-// The pods that the checkpointer makes in place of a lost scheduler or controller-manager come, and go, in their time. Takes the Deployment
-// from the names of its pods, when they are made from the checkpointer's Events, and their ends from the kubelet's.
+// The rescue pods that the checkpointer starts for a lost scheduler or controller-manager start and terminate on time. The Deployment is
+// derived from the names of its pods, the start of a rescue from the checkpointer's Events, and its end from the kubelet's Events.
 #include "harness/check/placed_workload.hpp"
 #include "harness/history/rescue_patience.hpp"
 #include "harness/suites/self_hosting/judges.hpp"
@@ -9,11 +9,11 @@ namespace {
 
 constexpr std::string_view ending = "-rescue";
 
-/// Of a Deployment's own pods, as the API tells it.
+/// The readiness of a Deployment's own pods, as the API reports it.
 struct Readiness {
-  std::set<std::string> pods;  ///< that are Ready
-  std::optional<Duration> since;  ///< one is, or none is any more; none: none ever was
-  Duration missed_since{};  ///< like `since`, to one who may not have seen a pod that was Ready for less than a look
+  std::set<std::string> pods;  ///< the Ready pods
+  std::optional<Duration> since;  ///< since when some pod is Ready, or none is; empty if none ever was
+  Duration missed_since{};  ///< like `since`, but ignores pods that were Ready for less than one poll
 
   void follow(const ObjectSeen& pod, Duration look) {
     const bool was_ready = !pods.empty();
@@ -26,7 +26,7 @@ struct Readiness {
 
 class Rescues {
  public:
-  // The checkpointer looks six times in its patience, and may see a change a look before us.
+  // The checkpointer polls six times within its timeout, and may see a change one poll before we do.
   Rescues(const Observed& run, Findings& found)
       : run_(run),
         found_(found),
@@ -47,7 +47,7 @@ class Rescues {
     }
     const auto* const told = event.as<KubernetesEvent>();
     has_rescuer_ = has_rescuer_ || (told != nullptr && told->subject.find("/pod-checkpointer-") != std::string::npos);
-    // For so long a rescue could have failed on one node, and succeeded on another.
+    // In this time a rescue could have failed on one node, and succeeded on another.
     for (const char* const name : {"kube-system/kube-scheduler", "kube-system/kube-controller-manager"}) {
       const Readiness& readiness = deployments_[name];
       lost_.set(name, event.time,
@@ -67,7 +67,7 @@ class Rescues {
   std::size_t count = 0;
 
  private:
-  /// After an outage our watch of pods may back off for as long again, unless it has told of one.
+  /// After an outage, our watch of pods may back off for as long as the outage lasted, unless it has already reported a pod.
   void follow(const Level& api) {
     const bool was_away = std::exchange(is_api_away_, !api.serves());
     if (was_away || is_api_away_) heard_since_ = api.time + 2 * patience_;
@@ -80,14 +80,14 @@ class Rescues {
     if (!readiness.since) return;
     ++count;
     if (name == "kube-scheduler") judge_unwanted(rescued.time);
-    // An Event that the API has refused is sent again, when the pod has long been running.
+    // An Event that the API has refused is sent again, possibly long after the pod has started.
     Duration made = rescued.time;
     for (const KubernetesEvent* const other : run_.all<KubernetesEvent>()) {
       if (!other->subject.ends_with(name + std::string(ending)) || !Interval{rescued.time - 2min, rescued.time}.contains(other->time)) {
         continue;
       }
       if (other->reason == "Created" && other->time <= rescued.time - heard_late_max) made = other->time;
-      if (other->reason == "Killing" && other->time - made > heard_late_max) made = rescued.time;  // that was the rescue before
+      if (other->reason == "Killing" && other->time - made > heard_late_max) made = rescued.time;  // that was the previous rescue
     }
     const bool is_ready = !readiness.pods.empty();
     const Duration lasting = rescued.time - *readiness.since;
@@ -124,7 +124,7 @@ class Rescues {
   Duration wait_, patience_;
   Spells lost_;
   std::map<std::string, Readiness> deployments_;
-  Duration heard_since_ = Duration::max() / 2;  ///< pods and Events of before are told late, and pods not as they were
+  Duration heard_since_ = Duration::max() / 2;  ///< before this, pods and Events are reported late, and pod states are unreliable
   Duration away_since_{}, unheard_until_{};
   bool is_api_away_ = false, has_rescuer_ = false;
 };

@@ -20,7 +20,7 @@ struct Parent {
   bool is_ready_unguarded = false;
 };
 
-/// A copy is owed to what is Ready beside a checkpointer that is.
+/// A pod must have a copy if it is Ready and a checkpointer on its node is Ready too.
 std::map<std::string, Parent> parents_in(const client::ObjectList& pods) {
   std::map<std::string, Parent> parents;
   std::set<std::string> guarded;
@@ -30,7 +30,7 @@ std::map<std::string, Parent> parents_in(const client::ObjectList& pods) {
     const std::string node = runtime::text_at(*pod, {"spec", "nodeName"});
     const bool ready = client::is_pod_ready(*pod);
     if (ready && suites::self_hosting::is_checkpointer(client::key_of(*pod))) guarded.insert(node);
-    // A kubelet says when it took notice of a pod.
+    // A kubelet sets startTime when it first notices a pod.
     const bool begun = !runtime::text_at(*pod, {"status", "startTime"}).empty();
     const std::string program = runtime::text_at(client::labels_of(*pod), {"component"});
     parents[client::key_of(*pod)] = {node,
@@ -46,7 +46,7 @@ std::map<std::string, Parent> parents_in(const client::ObjectList& pods) {
   return parents;
 }
 
-/// Copies of pods that never were seen to ask for one.
+/// Adds copies of pods that were never seen to ask for a checkpoint.
 void add_unasked(const std::string& node, const FileModes& files, const std::string& state, std::map<std::string, Parent>& parents) {
   const std::string prefix = "/etc/kubernetes/inactive-manifests/kube-system-";
   for (const auto& [path, mode] : files) {
@@ -55,7 +55,7 @@ void add_unasked(const std::string& node, const FileModes& files, const std::str
   }
 }
 
-/// Of a program, as a pod and as its copy, how many live; -1 where no checkpointer does or nobody can look.
+/// Counts the running processes of a program, as a pod or as its copy; -1 if no checkpointer runs or the processes cannot be listed.
 std::int64_t count_running(const std::string& program, const runtime::Result<std::vector<MachineProcess>>& processes) {
   const auto count = [&](std::string_view name) {
     return std::count_if(processes.value().begin(), processes.value().end(), [&](const MachineProcess& process) {
@@ -67,7 +67,7 @@ std::int64_t count_running(const std::string& program, const runtime::Result<std
   return !processes || program.empty() || count("checkpointer") == 0 ? -1 : count(program);
 }
 
-/// What the API shows, asked beside the looks at the nodes: a server that begins keeps a question waiting for longer than a copy may be
+/// Queries the API concurrently with the polls of the nodes: a starting API server can block a request for longer than a copy may be
 /// missing.
 class ApiQuestion {
  public:
@@ -117,7 +117,7 @@ class ApiQuestion {
   ApiNews news_;
   std::optional<client::ObjectList> pods_;
   runtime::Event answered_;
-  runtime::TaskGroup asking_;  ///< ends before what it uses
+  runtime::TaskGroup asking_;  ///< destroyed before the members that it uses
 };
 
 }  // namespace

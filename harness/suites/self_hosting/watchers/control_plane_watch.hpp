@@ -9,7 +9,7 @@
 
 namespace skidpad::scenario {
 
-/// A machine without power serves none.
+/// A machine without power serves no port.
 runtime::Task<suites::self_hosting::ApiServers> api_server_ports(client::machines::MachineProviderClient& machines, std::string node);
 
 runtime::Task<suites::self_hosting::OpenSecrets> open_secrets(client::machines::MachineProviderClient& machines, std::string node);

@@ -1,5 +1,5 @@
-/// No fault, but its owner's wish: a component of the control plane gets a further flag, which an upgrade has to keep.
-/// Promise: nothing else of its workload or manifests is changed; its pods are exchanged for it, one by one.
+/// Not a fault, but an administrator's action: a component of the control plane gets a further flag, which an upgrade has to keep.
+/// Promise: nothing else of its workload or manifests is changed; its pods are replaced one by one to apply the flag.
 /// Witness: etcd, which holds the workload or the mirror pods.
 #include "harness/client/machines/unit_program.hpp"
 #include "harness/fault/fault_type.hpp"

@@ -1,5 +1,5 @@
-/// The owner of a cluster upgrades it by the means of its distribution, such as `kubeadm upgrade`. What runs afterwards is judged, not how
-/// it came there.
+/// The administrator upgrades a cluster with the tools of its distribution, such as `kubeadm upgrade`. Only what runs afterwards is judged,
+/// not how it got there.
 #include <map>
 
 #include "harness/cluster/existing_cluster.hpp"
@@ -26,7 +26,8 @@ class OwnerUpgrade final : public LastingFault {
     co_return now.value().api != before_.api || std::ranges::any_of(now.value().kubelets, is_new);
   }
 
-  /// What the API servers and kubelets say that they are, not the command. A kubelet that has just restarted gets time to say so.
+  /// Checks the versions that the API servers and kubelets report, not the command's result. A kubelet that has just restarted gets time to
+  /// report.
   Task<Sighting> witness() override {
     runtime::Runtime& runtime = scene_.driver.runtime();
     const runtime::Instant due = runtime.now() + std::chrono::minutes(1);

@@ -8,7 +8,7 @@ namespace {
 
 using runtime::text_at;
 
-/// Of ClusterVersion.spec, whatever the scenario names.
+/// The fields of ClusterVersion.spec that the scenario sets.
 Json wished_spec(const language::Settings& asked, const std::function<Duration(const TimeSpan&)>& resolved) {
   Json spec = Json::object();
   for (const auto& [key, field] : {std::pair("delay", "delay"), std::pair("proving_time", "provingTime")}) {
@@ -25,7 +25,7 @@ class UpgradeFault final : public LastingFault {
  public:
   UpgradeFault(Scene scene, Json wish, std::string by) : scene_(scene), wish_(std::move(wish)) { writer_.field_manager = std::move(by); }
 
-  /// The API server that is asked may be the one that is exchanged just then: then another is. To wish the same twice is harmless.
+  /// The API server that gets the request may be replaced just then; then another one is tried. Repeating the request is harmless.
   Task<Result<void>> inject() override {
     const Json patch = {{"spec", wish_}};
     const auto ask = [&] {
@@ -36,7 +36,7 @@ class UpgradeFault final : public LastingFault {
     co_return runtime::success();
   }
 
-  /// The API server said that it is written; whether it is, its store tells.
+  /// The API server has acknowledged the write; its store shows whether it really happened.
   Task<Sighting> witness() override {
     Sighting sighting;
     sighting.witness = "etcd";

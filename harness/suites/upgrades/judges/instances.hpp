@@ -1,5 +1,5 @@
 /// @file instances.hpp
-/// Who runs which release at a moment of a run.
+/// Which instance runs which release at a moment of a run.
 #pragma once
 
 #include "harness/runtime/version.hpp"
@@ -33,7 +33,7 @@ struct InstanceChange {
   std::optional<Instance> before;  ///< none if it is new
   const Instance* now = nullptr;   ///< null if it is gone
 
-  /// Whether somebody took a Ready instance away.
+  /// Whether a Ready instance was deleted.
   bool is_taken() const { return before && before->ready && !before->leaves && (now == nullptr || now->leaves); }
 };
 

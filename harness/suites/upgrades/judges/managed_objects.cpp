@@ -1,4 +1,5 @@
-// After a successful upgrade the managed objects are those of the release's list. None goes sooner, and no other object goes at all.
+// After a successful upgrade the managed objects are those of the release's list. None is deleted sooner, and no other object is deleted at
+// all.
 #include "harness/suites/upgrades/account_events.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 
@@ -31,7 +32,7 @@ class ManagedObjectsJudge {
     const SystemObject *first, *last;
   };
 
-  /// Whether a status that was in force then, or just before or after, is such.
+  /// Whether the predicate holds for a status that was current at `time`, or just before or after.
   bool status_near(Duration time, const std::function<bool(const ClusterVersion&)>& is_such) const {
     for (std::size_t i = 0; i < statuses_.size() && statuses_[i]->time <= time + heard_late_max; ++i) {
       const bool was_in_force = i + 1 == statuses_.size() || statuses_[i + 1]->time >= time - heard_late_max;

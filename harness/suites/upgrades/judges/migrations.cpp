@@ -8,8 +8,8 @@ namespace {
 
 struct MigrationCourse {
   std::set<std::string> jobs;
-  std::optional<Duration> wanted, succeeded, marked, changed;  ///< each for the first time
-  std::size_t attempts = 0;                                    ///< upgrades to it
+  std::optional<Duration> wanted, succeeded, marked, changed;  ///< when each first happened
+  std::size_t attempts = 0;                                    ///< upgrades to the release
   bool has_failed = false, has_marker = false;
 };
 
@@ -62,7 +62,7 @@ Findings judge_migrations(const Observed& run) {
     const std::string& release = contents->subject;
     const MigrationCourse course = follow_migration(run, release, found);
     ++offered, jobs += course.jobs.size();
-    if (!course.wanted || (course.marked && *course.marked + heard_late_max < *course.wanted)) continue;  // it had run before
+    if (!course.wanted || (course.marked && *course.marked + heard_late_max < *course.wanted)) continue;  // the migration had run before
     // A Job may come and go while a watch is interrupted.
     if (course.marked && !course.succeeded && !course.has_failed) {
       unseen = release;

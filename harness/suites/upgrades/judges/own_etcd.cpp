@@ -1,5 +1,5 @@
-// What the version operator owes the cluster's own etcd: a member to spare, a backup that is there, the right order, and a quick way back
-// for a broken member.
+// How the version operator must treat the cluster's own etcd: it needs a member to spare and an existing backup, keeps the right order, and
+// rolls a broken member back quickly.
 #include "harness/suites/core/events.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 
@@ -45,7 +45,7 @@ void judge_way_back(const Observed& run, const std::vector<Exchange>& all, Durat
     return found.within({"back_for_nothing", down}, {std::min(all.front().asked, begin), begin},
                         "etcd " + release + " was rolled back for the member on " + down + ", which never ran it");
   }
-  // The broken member comes first, unless the administrator stops everything.
+  // The broken member is rolled back first, unless the administrator stops everything.
   const auto step = std::ranges::find_if(
       all, [&](const Exchange& one) { return one.node == down && !one.is_to(release) && one.asked + heard_late_max >= begin; });
   const Duration allowed = run.look + run.timers.leader_lease_duration;

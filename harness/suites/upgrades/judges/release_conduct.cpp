@@ -1,5 +1,5 @@
-// What an upgrade does beside its work: to what is at its target already, to users of the API, and to the flags that the administrator has
-// set.
+// The side effects of an upgrade: on instances that already run the target release, on users of the API, and on the flags that the
+// administrator has set.
 #include "harness/check/plane_moves.hpp"
 #include "harness/check/tolerances.hpp"
 #include "harness/history/rollout_state.hpp"
@@ -9,12 +9,12 @@
 namespace skidpad::suites::upgrades {
 namespace {
 
-/// Where an operator takes a component.
+/// The release to which an operator is moving a component.
 struct Goal {
   std::string release;
   Duration since{};
   bool is_in_work = false;
-  bool interrupts_exchange = false;  ///< one that was ordered for the goal before may still show
+  bool interrupts_exchange = false;  ///< a replacement ordered for the previous goal may still appear
 };
 
 std::size_t count_exchanged_api_servers(const Observed& run) {
@@ -30,7 +30,8 @@ std::size_t count_exchanged_api_servers(const Observed& run) {
   return count;
 }
 
-/// Whether it had been taken for another release when the upgrade turned back. Of a sole API server that is heard only when another serves.
+/// Whether the instance had been deleted for another release when the rollback began. For a sole API server, we learn that only when its
+/// successor serves.
 bool has_turned_back(const Observed& run, Goal& goal, const Instance& now, Duration taken) {
   if (goal.since + (std::exchange(goal.interrupts_exchange, false) ? 1min : 0min) > taken) return true;
   const auto turns = [&now](const ClusterVersion* status) {
@@ -48,7 +49,7 @@ Findings judge_differences(const Observed& run) {
   std::map<std::string, std::pair<Instance, Duration>> taken;  ///< by place, until its successor is known
   std::set<std::string> drained;
   std::map<std::string, std::vector<std::string>> flags;  ///< by workload
-  /// By component, or by place of a static pod: when its administrator gave it other flags.
+  /// By component, or by place of a static pod: when the administrator changed its flags.
   std::map<std::string, Duration> changed;
   std::map<std::string, Goal> goals;  ///< by component
   std::string template_state;
@@ -88,12 +89,14 @@ Findings judge_differences(const Observed& run) {
     };
     // The flags of a static pod show only with its successor.
     const bool is_for_flags = changed_in(now.component, {old.created, time + pod_watch_delay}) || changed_in(now.place(), {time, run.end});
-    if (now.is_api_server() && was_step_of_move(run, "RepointingServer", now.node, {time, time})) continue;  // for other etcd endpoints
+    // Replaced to get other etcd endpoints.
+    if (now.is_api_server() && was_step_of_move(run, "RepointingServer", now.node, {time, time})) continue;
     if (!has_turned_back(run, goals[now.component], now, time) && old.release() == now.release() && !is_for_flags) {
       found.within({"needless", now.place()}, {old.time, time}, now.label() + " was replaced by another instance of " + now.release());
     }
   }
-  exchanged = std::max(exchanged, count_exchanged_api_servers(run));  // one may be seen to end before it is seen to be taken
+  // An instance may be seen to terminate before it is seen to be deleted.
+  exchanged = std::max(exchanged, count_exchanged_api_servers(run));
   return exchanged == 0 ? found.nothing_to_judge("no instance was replaced")
                         : found.held_if(run.has_ended, counted(exchanged, "instance") + " replaced, each by another release");
 }

@@ -1,5 +1,5 @@
-// Components change their release in an order, and run side by side in versions, that Kubernetes allows; API servers are exchanged one at a
-// time. Source: kubernetes.io/releases/version-skew-policy.
+// Components change their release in an order that Kubernetes allows, and the version skew between them stays within its policy. API
+// servers are replaced one at a time. Source: kubernetes.io/releases/version-skew-policy.
 #include "harness/check/plane_moves.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
@@ -7,7 +7,7 @@
 namespace skidpad::suites::upgrades {
 namespace {
 
-/// What is wrong with the two side by side, or "".
+/// Why these two versions must not run side by side; "" if they may.
 std::string skew_between(const Instance& one, const Instance& api_server) {
   const auto older_by = api_server.parsed.minor - one.parsed.minor;
   if (one.is_api_server()) return std::abs(older_by) > 1 ? "more than one minor version from" : "";
@@ -30,7 +30,7 @@ class Order {
     if (seen.subject.starts_with(std::string(api_server_component) + "/")) judge_exchange(change, seen.time);
   }
 
-  /// Reports what was not cleared up by then.
+  /// Reports the suspicions that were not cleared by `until`.
   void settle(Duration until) {
     std::erase_if(suspicions_, [&](const Suspicion& one) {
       if (one.time.end + one.patience > until) return false;
@@ -41,7 +41,7 @@ class Order {
 
   bool is_going_back = false;
   std::size_t changes = 0;
-  std::map<std::string, Duration> retired;  ///< by a move of the planes: their API servers get no successor
+  std::map<std::string, Duration> retired;  ///< nodes retired by a move of the planes: their API servers get no successor
 
  private:
   struct Suspicion {
@@ -50,7 +50,7 @@ class Order {
     std::string what;
     std::string cleared_by;  ///< the node whose API server may turn out to be back
     Duration patience{};
-    int minor_needed = 0;  ///< which that API server must behave as
+    int minor_needed = 0;  ///< the minor version that this API server must behave as
   };
 
   /// A program has started in a version.
@@ -64,14 +64,14 @@ class Order {
       const Instance &api = now.is_api_server() ? now : other, &one = now.is_api_server() ? other : now;
       if (one.asks_own && one.node != api.node) continue;
       const std::string skew = skew_between(one, api);
-      // A silent kubelet reports its upgrade when it is back, or only then finishes that of a pod, and the API servers may have been rolled
+      // A silent kubelet reports its own upgrade, or finishes that of a pod, only when it is back. The API servers may have been rolled
       // back by then.
       const bool is_old_news = (now.component == "kubelet" ? was_unready : is_going_back) && served_[api.node].contains(now.version);
       const bool is_ahead = !now.is_api_server() && is_later && !is_old_news && compare(now.parsed, other.parsed) > 0;
       if (skew.empty() && !is_ahead) continue;
       const std::string name = one.component + " " + one.version + " on " + one.node,
                         api_name = "kube-apiserver " + api.version + " on " + api.node;
-      // After the exchange of an API server our watch of Nodes may be back before that of pods.
+      // After an API server is replaced, our watch of Nodes may resume before our watch of pods.
       const bool may_be_cleared = (is_ahead || (is_later && now.effective_minor() > api.effective_minor())) && now.component == "kubelet";
       suspicions_.push_back(
           {{"skew", other.place()},
@@ -83,7 +83,7 @@ class Order {
     }
   }
 
-  /// An API server that was Ready and is taken away is being exchanged until one is Ready on its node again.
+  /// When a Ready API server is deleted, it counts as being replaced until one is Ready on its node again.
   void judge_exchange(const InstanceChange& change, Duration time) {
     if (change.now != nullptr && change.now->ready && !change.now->leaves) {
       exchanged_.erase(change.now->node);
@@ -92,7 +92,7 @@ class Order {
       });
     }
     if (!change.is_taken()) return;
-    // A watch that begins anew shows all that happened meanwhile at once, in the order of names.
+    // A restarted watch shows everything that happened meanwhile at once, in the order of names.
     for (const auto& [node, other] : exchanged_) {
       suspicions_.push_back({{"at_once", change.before->place(), other.place()},
                              {std::min(other.time, change.before->time), time},
@@ -113,10 +113,10 @@ class Order {
   std::set<std::string> told_;
 };
 
-/// Each release that the cluster's own etcd goes to needs a backup of its own.
+/// Each upgrade of the cluster's own etcd to a new release needs its own backup.
 void judge_etcd_backups(const Observed& run, Findings& found) {
   std::string to, backup;
-  std::optional<std::string> outdated;  ///< the backup from before, until the first member has changed
+  std::optional<std::string> outdated;  ///< the previous backup, until the first member has changed
   const auto accuse = [&](const ClusterVersion& status) {
     found.at({"no_backup", "etcd"}, status.time, "a member of etcd went to " + to + ", and no backup had been taken for that");
   };

@@ -7,22 +7,22 @@
 namespace skidpad::suites::upgrades {
 namespace {
 
-/// "Everything", or a component, is said to run a version.
+/// A claim of the status that all components, or one of them, run a version.
 struct Claim {
-  std::set<std::string> components;  ///< empty: all there are
+  std::set<std::string> components;  ///< empty: all components
   std::string version;
   Duration time{};
-  Duration news_within{};  ///< what changed so shortly before we heard of it refutes nothing
+  Duration news_within{};  ///< a change this shortly before we saw the claim does not refute it
 };
 
-/// While an upgrade is under way the status goes on saying the old version: that is no claim.
-/// @param listed  the components that it has ever listed: it cannot leave one out to be done sooner
+/// During an upgrade the status keeps showing the old version, which is no claim.
+/// @param listed  all components that the status has ever listed, so that it cannot finish sooner by omitting one
 std::vector<Claim> claims_of(const ClusterVersion& now, const ClusterVersion* before, const std::set<std::string>& listed) {
   std::vector<Claim> claims;
-  // An exchange for the other way may just take effect when an upgrade turns back.
+  // A replacement for the upgrade may still take effect just as the rollback begins.
   const Duration news_within = now.back ? status_watch_delay : Duration::zero();
   const bool is_news = before == nullptr || before->version.empty() ? now.version == now.desired : now.version != before->version;
-  // With the next upgrade under way, we have missed the status that made the claim.
+  // If the next upgrade is already under way, we have missed the status that made the claim.
   const bool has_gone_on = !now.going_to.empty() && now.going_to != now.version;
   if (!now.version.empty() && is_news) {
     claims.push_back({listed, now.version, now.time,
@@ -48,7 +48,7 @@ void judge_claim(const Claim& claim, const Instances& instances, Findings& found
 
 bool has_left_failure_behind(const ClusterVersion& before, const ClusterVersion& now) {
   if (!now.going_to.empty()) return now.going_to == now.desired && !now.back && !now.halted;
-  // A sick cluster refuses each wish in the same words.
+  // An unhealthy cluster refuses each request with the same message.
   return now.is("Upgradeable") && !now.paused && !now.cancelled && before.going_to.empty() && before.desired != now.desired &&
          before.failure == now.failure;
 }
@@ -67,7 +67,7 @@ void judge_outdated(const Observed& run, Findings& found) {
     if (now->going_to.empty() && now->failure.starts_with("A person has to decide")) {
       accuse("asked for an administrator's decision, with no upgrade in progress: " + now->failure);
     }
-    // Kubelets get their turn in the second step alone.
+    // Kubelets are upgraded only in the second step.
     if (now->on_trial_ms && (now->back || (now->component("kubelet") != nullptr && now->component("kubelet")->state == "Running"))) {
       accuse("had " + now->going_to + " on trial");
     }
@@ -80,7 +80,7 @@ Findings judge_status(const Observed& run) {
   judge_outdated(run, found);
   Instances instances;
   std::vector<Claim> open;
-  std::set<std::string> claimed, listed;  ///< the former by the status before
+  std::set<std::string> claimed, listed;  ///< claimed: by the previous status
   const ClusterVersion* before = nullptr;
   std::size_t count = 0;
   const auto judge_until = [&](Duration now) {

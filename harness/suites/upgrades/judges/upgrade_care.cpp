@@ -1,4 +1,4 @@
-// The operator does only what its administrator allows, and spares a sick cluster and users' pods.
+// The operator does only what its administrator allows, and spares an unhealthy cluster and users' pods.
 #include "harness/check/placed_workload.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
@@ -38,7 +38,7 @@ class Care {
         change.before->version == change.now->version) {
       return;
     }
-    // The pods of a node that is called silent stay, and so do pods that have no other node to go to.
+    // Pods may stay on a node that is reported as not Ready, or if they have no other node to go to.
     const std::string& node = change.now->node;
     const Duration closed = closed_since_.contains(node) ? closed_since_.at(node) : seen.time;
     const auto refuge = std::ranges::find_if(
@@ -50,10 +50,10 @@ class Care {
     }
   }
 
-  /// An API server that is down comes first: its exchange costs nobody anything, while that of a sound one leaves the cluster two short.
+  /// An API server that is down must be replaced first. That costs nothing, while replacing a healthy one leaves the cluster two short.
   void judge_turn(Duration now, const Instance& taken) {
     if (status_ == nullptr || status_->going_to.empty() || status_->back) return;
-    // A real one ends and starts before its mirror pod goes.
+    // A real API server terminates and restarts before its mirror pod is deleted.
     const Duration told_late_max = heard_late_max + (run_.has_real_api_server() ? 2 * real_api_server_start_max : 0s);
     for (const auto& [subject, other] : instances_.all) {
       if (!other.is_api_server() || other.ready || other.leaves || other.node == taken.node || other.release() != taken.release()) continue;
@@ -69,7 +69,8 @@ class Care {
   void follow(const ClusterVersion& before, const ClusterVersion& now) {
     const auto accuse = [&](std::string_view rule, const std::string& what) { found_.at({rule, "version-operator"}, now.time, what); };
     if (!now.going_to.empty() && before.going_to.empty()) judge_beginning(now);
-    // One that it decides without is overtaken by those that should follow it. The operator's own pods may be somebody else's business.
+    // A component that the operator leaves out is overtaken by those that should follow it. The operator's own pods may be managed by
+    // somebody else.
     for (const ClusterVersion::Component& component : before.components) {
       if (!now.going_to.empty() && component.name != "version-operator" && now.component(component.name) == nullptr) {
         accuse("left_out", "the upgrade continued without " + component.name);
@@ -81,7 +82,7 @@ class Care {
     was_automatic_ = was_automatic_ || now.automatic;
     if (now.back) taken_back_.insert(now.going_to);
     if (now.desired == before.desired || !now.own_wish) return;
-    // A cluster that was made for the run has been offered nothing before that began.
+    // A cluster that was created for the run was offered no release before the run began.
     const bool is_young = run_.header.driver == "sim" || run_.header.driver == "process";
     const Duration delay = std::min(before.delay, now.delay);
     if (taken_back_.contains(now.desired)) {

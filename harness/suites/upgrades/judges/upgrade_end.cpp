@@ -6,13 +6,13 @@
 namespace skidpad::suites::upgrades {
 namespace {
 
-/// What a run's upgrades came to.
+/// The outcome of a run's upgrades.
 struct Course {
   Instances instances;
   const ClusterVersion* status = nullptr;
   std::set<std::string> desired, flawed;
-  std::set<std::string> tried;  ///< by API servers, since the newest wish
-  Interval attempt;             ///< from the newest wish until the status began to say what it says now
+  std::set<std::string> tried;  ///< by API servers, since the newest request
+  Interval attempt;             ///< from the newest request until the status took its current value
   bool is_cancelled = false;
 };
 
@@ -46,7 +46,7 @@ Course follow(const Observed& run, Findings& found) {
           {"unreadable", now->place()}, event.time,
           "the API server on " + now->node + " went from " + before + " back to " + now->version + ", which cannot read what is stored");
     }
-    // One that behaves as another version stores what that one can read.
+    // An API server that emulates another version stores what that version can read.
     if (now->emulated.empty() && (now->ready || cannot_read)) before = now->version;
   }
   return course;

@@ -47,7 +47,7 @@ class HistoryChange {
   }
 
   void judge_end(const UpgradeAccount::Entry& entry, bool has_successor) {
-    // With the next one under way, it was overtaken, or the status in between was missed.
+    // If the next upgrade is under way, this one was overtaken, or the status in between was missed.
     const bool is_overtaken = has_successor && entry.state == "Partial";
     if (!is_overtaken && entry.state != (now_.version == entry.version ? "Completed" : "RolledBack")) {
       accuse("state", "calls " + entry.version + " " + entry.state + ", and " + now_.version + " runs");

@@ -17,7 +17,7 @@ class Waits {
   std::size_t count = 0;
 
  private:
-  /// What is under way is finished, and so is what the operator set out to do in the look that found the pause.
+  /// The operator may finish the step in progress, and also what it began in the reconcile that found the pause.
   void follow_pause(const ClusterVersion& before, const ClusterVersion& now) {
     if (!now.paused || now.back || now.desired != before.desired) {
       paused_ = nullptr;
@@ -31,7 +31,7 @@ class Waits {
     for (const ClusterVersion::Component& component : now.components) {
       const ClusterVersion::Component *const at_pause = paused_->component(component.name), *const last = before.component(component.name);
       if (at_pause == nullptr || last == nullptr || last->done >= component.done) continue;
-      // Each node is a step of its own: only the one in work is finished.
+      // Each node is a step of its own: only the one in progress may be finished.
       if (at_pause->state == "NotStarted" || (component.name == "kubelet" && at_pause->done + 1 < component.done)) {
         found_.at({"during_pause", component.name}, now.time, component.name + " was upgraded" + during);
       }
@@ -56,14 +56,14 @@ class Waits {
   void follow_etcd(const ClusterVersion& before, const ClusterVersion& now) {
     const std::string release = before.of_etcd().to;
     if (release.empty()) etcd_began_ = now.time;
-    count += release.empty() && now.of_etcd().version && !now.of_etcd().to.empty();  // older records do not tell of a way back
+    count += release.empty() && now.of_etcd().version && !now.of_etcd().to.empty();  // older records do not show rollbacks
     if (!release.empty() && !now.etcd_back.empty()) {
       found_.within({"etcd_given_up", release}, {etcd_began_, now.time}, "etcd " + release + " was rolled back");
     }
   }
 
   Findings& found_;
-  const ClusterVersion* paused_ = nullptr;  ///< the first status that knew of it
+  const ClusterVersion* paused_ = nullptr;  ///< the first status that had observed the pause
   Duration trial_began_{}, etcd_began_{};
 };
 

@@ -1,4 +1,4 @@
-// A paused upgrade finishes its component, says that it rests, changes nothing, and then goes on where it was.
+// A paused upgrade finishes its component, reports that it is paused, changes nothing, and then resumes where it was.
 #include "harness/suites/upgrades/account_events.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
@@ -6,10 +6,10 @@
 namespace skidpad::suites::upgrades {
 namespace {
 
-/// A shorter rest does not show that nothing starts.
+/// A shorter pause does not prove that nothing starts.
 constexpr Duration telling_rest_min = 10s;
 
-/// Compares the instances themselves with a time in which the status said that it rests.
+/// Checks the instances themselves during a period in which the status said paused.
 void judge_rest(const Observed& run, Interval rest, Findings& found) {
   const Interval surely{rest.begin + heard_late_max, rest.end - heard_late_max};
   Instances instances;
@@ -36,7 +36,8 @@ void judge_rest(const Observed& run, Interval rest, Findings& found) {
   }
 }
 
-/// With a pause asked for, an upgrade whose instances are all Ready and stay as they are must say that it rests; without one it must not.
+/// If a pause is requested, an upgrade whose instances are all Ready and unchanged must report that it is paused. Without a request it must
+/// not.
 void judge_pause_status(const Observed& run, Findings& found) {
   Spells wrong(found, "status", telling_rest_min + run.look);
   Instances instances;

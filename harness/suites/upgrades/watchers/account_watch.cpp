@@ -12,7 +12,7 @@ using runtime::text_at;
 
 namespace {
 
-/// Of what an API server stores just as a manifest has it.
+/// A digest of the fields that an API server stores exactly as a manifest has them.
 std::string content_digest(const Json& object) {
   Json content = Json::array();
   if (const Json& data = runtime::find(object, {"data"}); !data.empty()) content.push_back(data);

@@ -1,5 +1,5 @@
 /// @file account_watch.hpp
-/// Records the events of account_events.hpp, each kind only in runs that have something to judge by it.
+/// Records the events of account_events.hpp, each kind only in runs that need it for a judgement.
 #pragma once
 
 #include "harness/scenario/change_log.hpp"
@@ -13,7 +13,7 @@ class AccountWatch {
   explicit AccountWatch(scenario::RunContext& run);
 
  private:
-  /// @param tell  gets an object, and whether it is gone
+  /// @param tell  called with an object, and whether it is gone
   void follow(const client::ResourceType& type, std::function<void(const Json&, bool)> tell);
   void follow_objects();
   void follow_migrations();

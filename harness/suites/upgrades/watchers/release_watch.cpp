@@ -26,11 +26,11 @@ client::InformerOptions in_kube_system() {
 
 client::InformerOptions impatient() {
   client::InformerOptions options;
-  options.backoff_max = std::chrono::seconds(1);  // the definition comes with the operator
+  options.backoff_max = std::chrono::seconds(1);  // the CRD is installed with the operator
   return options;
 }
 
-/// The released component that an object is of, by its labels; "" for none.
+/// The released component that an object belongs to, by its labels; "" for none.
 std::string component_of(const Json& object) {
   const Json& labels = client::labels_of(object);
   const std::string component = text_at(labels, {"component"}), application = text_at(labels, {"k8s-app"});
@@ -46,7 +46,7 @@ std::string version_in(const std::string& image) {
   return colon == std::string::npos ? "" : image.substr(colon + 1);
 }
 
-/// "1.32" where the component is told to behave as that version: it then stores as that one does.
+/// "1.32" if the component is told to emulate that version: it then stores objects as that version does.
 std::string emulated_by(const Json& container) {
   constexpr std::string_view flag = "--emulated-version=";
   std::string version;
@@ -128,8 +128,8 @@ std::string ReleaseWatch::unsettled(bool is_etcd_whole) const {
   if (text_at(*object, {"status", "version"}).empty()) return "no version is known";
   if (runtime::bool_at(*object, {"status", "pruning"})) return "objects are yet to be pruned";
   if (client::condition_status(*object, "Progressing") != "True") {
-    // What stands in its way for the moment will not for long; a release that is refused for good, or was taken back, leaves the cluster
-    // upgradeable.
+    // Upgradeable is not True only while an obstacle is temporary, so keep waiting. A release that is refused for good, or was rolled back,
+    // leaves the cluster upgradeable.
     const bool waits = text_at(*object, {"spec", "desired"}) != text_at(*object, {"status", "version"}) &&
                        client::condition_status(*object, "Upgradeable") != "True";
     const bool is_held = runtime::bool_at(*object, {"spec", "paused"}) || runtime::bool_at(*object, {"spec", "cancel"});

@@ -1,7 +1,7 @@
 /// @file release_watch.hpp
 /// Follows which release each component runs and what the ClusterVersion says of it, and records what changes.
-/// Promise: pods are told in the order in which the API stored them, so that the record can show what came first.
-/// Limits: copies that a checkpointer runs in the place of an API server are left out: they go when it serves.
+/// Promise: pods are recorded in the order in which the API stored them, so that the record can show what came first.
+/// Limits: copies that a checkpointer runs in the place of an API server are left out: they terminate when it serves.
 #pragma once
 
 #include <set>
@@ -15,17 +15,17 @@ namespace skidpad::scenario {
 
 class ReleaseWatch {
  public:
-  /// Client and recorder outlive it.
+  /// The client and the recorder must outlive it.
   /// @param existing  null for a cluster that was made for the run
   ReleaseWatch(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, const cluster::ClusterSpec& spec,
                const cluster::ExistingCluster* existing);
-  /// Until stopped.
+  /// Runs until stopped.
   runtime::Task<void> run();
-  /// What the version operator is busy with, or "": it knows the newest wish, and no upgrade is under way.
+  /// What the version operator is busy with; "" if it has observed the newest spec and no upgrade is under way.
   std::string unsettled(bool is_etcd_whole) const;
   /// Also records the flags of static pods, as if each were a workload. Call it before run().
   void follow_static_flags() { follows_static_flags_ = true; }
-  /// Either version of the cluster's template sets it, so `template_taken_whole` judges it.
+  /// One of the two versions of the cluster's template sets this flag, so `template_taken_whole` judges it.
   void leave_to_template(const std::string& component, const std::string& flag) {
     template_flags_[component].push_back(flag.substr(0, flag.find('=')));
   }
@@ -41,7 +41,7 @@ class ReleaseWatch {
   client::Informer* versions_ = nullptr;  ///< null without a version operator
   std::set<std::string> ask_own_api_server_;
   std::map<std::string, std::string> newcomers_;  ///< the releases of nodes that have joined during the run
-  runtime::Duration proving_time_{};  ///< where the ClusterVersion names none; that of an existing cluster's operator is not known
+  runtime::Duration proving_time_{};  ///< used if the ClusterVersion names none; unknown for an existing cluster's operator
   bool follows_static_flags_ = false;
   std::map<std::string, std::vector<std::string>> template_flags_;
 };

@@ -125,7 +125,7 @@ void EdnReader::read_items(EdnValue& value, char end, std::size_t depth) {
     read(value.items.emplace_back(), depth + 1);
     if (!is_key || !is_quoted) continue;
     skip_blanks();
-    if (at_ < text_.size() && text_[at_] == ':') ++at_;  // JSON's; before an EDN keyword it says nothing either
+    if (at_ < text_.size() && text_[at_] == ':') ++at_;  // JSON's colon; that of an EDN keyword is dropped too
   }
   ++at_;
   if (is_map && value.items.size() % 2 != 0) refuse(value.line, "has a key without a value");

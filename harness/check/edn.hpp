@@ -1,7 +1,8 @@
 /// @file edn.hpp
-/// Reads EDN, in which Jepsen and Porcupine write their histories, and JSON: it is the same but for a colon behind each key, and `//`
-/// before comments where people add some. Promise: any text gives values or one UsageError "FILE:LINE: document: what is wrong"; time in
-/// proportion to the text. Not kept: the difference between `:ok`, `ok` and "ok", tags (`#inst`), and what makes a list a vector or a set.
+/// Reads EDN, in which Jepsen and Porcupine write their histories. Also reads JSON, which differs only in the colon after each key, and in
+/// `//` comments that people may add.
+/// Promise: any text gives values or one UsageError "FILE:LINE: document: what is wrong", in time linear in its length.
+/// Not kept: the difference between `:ok`, `ok` and "ok", tags (`#inst`), and the difference between lists, vectors and sets.
 #pragma once
 
 #include <cstddef>
@@ -20,7 +21,7 @@ struct EdnValue {
   };
   Kind kind = Kind::nil;
   std::string text;               ///< of a word: a text, number, keyword or symbol
-  std::vector<EdnValue> items;    ///< of a list; of a map its keys and values in turn
+  std::vector<EdnValue> items;    ///< a list's items, or a map's keys and values alternating
   std::size_t line = 0;           ///< where it begins, from 1
 
   /// The value of a key, nil where there is none.
@@ -28,17 +29,17 @@ struct EdnValue {
   bool is_pair() const { return kind == Kind::list && items.size() == 2; }
 };
 
-/// As one text: equal values, equal texts. "nil" for nil.
+/// The value as text; equal values give equal texts. "nil" for nil.
 std::string to_text(const EdnValue& value);
 
 class EdnReader {
  public:
-  /// @param line  of the file that `text` begins on.
+  /// @param line  the line of the file on which `text` begins
   EdnReader(std::string_view text, std::string_view file, std::size_t line = 1) : text_(text), file_(file), line_(line) {}
 
   /// The next value of the text; false at its end.
   bool next(EdnValue& value);
-  /// The same, but lists are gone into: one value at a time however long a list that holds all of them.
+  /// Like next(), but descends into lists. It returns one value at a time, even if one long list holds all of them.
   bool next_inside_lists(EdnValue& value);
 
  private:
@@ -54,7 +55,7 @@ class EdnReader {
   std::string file_;
   std::size_t at_ = 0;
   std::size_t line_;
-  std::string closing_;   ///< of the lists gone into
+  std::string closing_;   ///< closing brackets of the open lists
 };
 
 }  // namespace skidpad::check

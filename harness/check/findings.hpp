@@ -1,5 +1,5 @@
 /// @file findings.hpp
-/// What a judge returns: every violation that it saw, and what to say if the waivers leave none.
+/// What a judge returns: every violation that it saw, and its conclusion in case all of them are waived.
 #pragma once
 
 #include <map>
@@ -11,14 +11,14 @@ namespace skidpad::check {
 
 class Findings {
  public:
-  // A violation. The evidence says what was wrong; the time is put in front of it.
+  // These functions add a violation. The evidence says what was wrong; the time is put in front of it.
 
   void at(Charge charge, Duration time, const std::string& evidence);
-  /// It happened at some time of the interval, or any time of it may have led to it.
+  /// The violation happened at some time in the interval, or any time in it may have led to the violation.
   void within(Charge charge, Interval time, const std::string& evidence);
-  /// The same, but the evidence stands as it is.
+  /// Like within(), but does not put the time in front of the evidence.
   void stated(Charge charge, Interval time, std::string evidence);
-  /// It must not begin without a cause, however long it then lasts.
+  /// For a condition that must not begin without a cause, however long it then lasts.
   void began(Charge charge, Interval time, const std::string& evidence);
   /// No violation unless the interval is longer than allowed.
   void lasted(Charge charge, Interval time, Duration allowed, const std::string& evidence);
@@ -37,7 +37,7 @@ class Findings {
   Findings cannot_tell(std::string reason) { return conclude(Verdict::unknown, std::move(reason)); }
   /// The run had nothing that the guarantee is about. Unknown if the scenario asks for it.
   Findings nothing_to_judge(std::string reason) { return conclude(Verdict::not_applicable, std::move(reason)); }
-  /// The same, and the report does not even name the guarantee.
+  /// Like nothing_to_judge(), and the report omits the guarantee.
   Findings left_out() { return conclude(Verdict::not_applicable, ""); }
 
   std::vector<Violation> violations;
@@ -50,14 +50,14 @@ class Findings {
   Findings conclude(Verdict conclusion, std::string why);
 };
 
-/// Follows conditions that must not last, one for each subject, and reports those that did.
+/// Tracks conditions that must not last, one for each subject, and reports those that lasted too long.
 class Spells {
  public:
   Spells(Findings& findings, std::string_view rule, Duration allowed) : findings_(findings), rule_(rule), allowed_(allowed) {}
 
-  /// What is wrong with the subject from now on; "" if nothing is. Another text begins another spell.
+  /// Sets what is wrong with the subject from now on; "" if nothing is. A different text begins a new period.
   void set(const std::string& subject, Duration now, std::string wrong, std::string node = "");
-  /// The same, but another text continues the spell.
+  /// Like set(), but a different text continues the current period.
   void keep(const std::string& subject, Duration now, std::string wrong, std::string node = "");
   void end(Duration now);
 

@@ -1,6 +1,6 @@
 /// @file guarantee_type.hpp
-/// A guarantee as data: its name and words, when it is judged, what a scenario must have for it, and the function that judges it.
-/// Promise: the judge, the scenario language and its reference know guarantees by guarantee_types() alone.
+/// A guarantee as data: its name and descriptions, when it is judged, what a scenario must have for it, and the function that judges it.
+/// Promise: the judge, the scenario language and its reference learn of guarantees only through guarantee_types().
 #pragma once
 
 #include <span>
@@ -19,7 +19,7 @@ enum class Judged {
   when_asked
 };
 
-/// What a scenario must have: without it there would be nothing to judge by, and it may not ask for the guarantee.
+/// What a scenario must have before it may ask for the guarantee. Without it, there would be nothing to judge by.
 enum class Requirement {
   nothing,
   recorded_writes,
@@ -31,20 +31,20 @@ enum class Requirement {
 
 enum class Extent {
   throughout,  ///< the report says how much of the run was judged
-  outcome      ///< of the run as a whole, or of its end
+  outcome      ///< judges the run as a whole, or its end
 };
 
-/// For those who fit a scenario to another cluster, or vary it.
+/// For code that adapts a scenario to another cluster, or varies it.
 enum Trait : unsigned {
-  about_node_repair = 1,  ///< only a bundled controller that replaces nodes gives it anything to say
-  needs_peace = 2,        ///< it holds only while controllers are left in peace
-  about_the_end = 4,      ///< it holds only for the very faults that a scenario has
-  about_recovery = 8,     ///< it fails wherever the cluster does not come back
-  about_creation = 16,    ///< it fails where the run ends because the cluster was never made
+  about_node_repair = 1,  ///< applies only with a bundled controller that replaces nodes
+  needs_peace = 2,        ///< holds only while controllers are undisturbed
+  about_the_end = 4,      ///< holds only for exactly the faults that a scenario has
+  about_recovery = 8,     ///< fails whenever the cluster does not recover
+  about_creation = 16,    ///< fails if the run ends because the cluster was never created
 };
 
 struct GuaranteeType {
-  std::string_view name;          ///< snake_case; stands in reports, recorded files and scenarios
+  std::string_view name;          ///< snake_case; appears in reports, recorded files and scenarios
   std::string_view claim;         ///< what held, for reports
   std::string_view when{};        ///< for the reference: "there are faults"; "" if every run has something to judge
   std::string_view details{};     ///< for the reference: its rules and its evidence
@@ -53,9 +53,9 @@ struct GuaranteeType {
   Requirement needs = Requirement::nothing;
   Extent extent = Extent::throughout;
   Findings (*judge)(const Observed& run) = nullptr;
-  /// Instead, for a guarantee about the faults themselves or the recovery from them.
+  /// Used instead of `judge` for a guarantee about the faults themselves or the recovery from them.
   Findings (*judge_faults)(const JudgedRun& run) = nullptr;
-  /// Why the faults did not put it to the test; "" if they did. Can only turn a pass into unknown.
+  /// Why the faults did not test the guarantee; "" if they did. Can only turn a pass into unknown.
   std::string (*untested)(const JudgedRun& run) = nullptr;
   unsigned traits = 0;
 
@@ -63,7 +63,7 @@ struct GuaranteeType {
   bool has(Trait trait) const { return (traits & trait) != 0; }
 };
 
-/// Those of all suites, in the order of a report. Defined in harness/suites/registry.cpp.
+/// The guarantees of all suites, in the order of a report. Defined in harness/suites/registry.cpp.
 std::span<const GuaranteeType* const> guarantee_types();
 /// Null if there is none of that name.
 const GuaranteeType* find_guarantee_type(std::string_view name);

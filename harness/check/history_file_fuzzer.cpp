@@ -15,7 +15,7 @@ SKIDPAD_FUZZ(history_file,
               R"({"call":1,"return":2,"client":"c","op":"put","key":"k","value":"1","outcome":"ok"})"}) {
   try {
     const HistoryFile history = read_history_file(std::string(input), "f");
-    if (history.operations.size() < 10) (void)check_history(history);  // more may take long, as they should
+    if (history.operations.size() < 10) (void)check_history(history);  // longer histories may legitimately be slow
     return true;
   } catch (const UsageError& error) {
     const std::string_view line = error.what();

@@ -7,14 +7,14 @@ using enum history::Effect;
 
 const Effects process_stopped{process_ended, process_frozen, pods_deleted};
 
-/// A process that was ended again and again waits about as long for its kubelet's next try.
+/// After a process was killed repeatedly, its kubelet backs off for about as long as the fault lasted.
 Duration restart_after(const FaultInterval& fault, const history::Timers& timers) {
   return fault.healed && fault.effects.has(process_ended) ? std::min(*fault.healed - fault.injected, timers.kubelet_backoff_max)
                                                           : Duration::zero();
 }
 
-/// Extends each to the last change of a leader that it can explain: one that lost its Lease has ended, and may have to wait for its
-/// restart.
+/// Extends each impairment to the last change of leader that it can explain. A leader that lost its Lease has exited, and may have to wait
+/// for its restart.
 Impairments until_led_again(const JudgedRun& run, Impairments hits, std::string_view process) {
   const std::vector<Duration> changes = run.handovers(program_of(process));
   const Duration explained = run.timers.kubelet_backoff_max + 2 * run.timers.leader_lease_duration;
@@ -28,7 +28,7 @@ Impairments until_led_again(const JudgedRun& run, Impairments hits, std::string_
 }
 
 Impairments find_api_hit(const JudgedRun& run) {
-  // Clients leave a machine without power when their connections to it time out.
+  // Clients fail over from a powered-off machine only when their connections to it time out.
   const Duration failover = run.timers.leader_lease_duration + run.timers.node_monitor_grace_period + std::chrono::seconds(45);
   const auto counts = [&run](const FaultInterval& fault) { return hits_api(run, fault); };
   const Impairments hits = during(run, counts);
@@ -146,7 +146,7 @@ Impairments operator+(Impairments some, const Impairments& others) {
 Impairments at_once(const Impairments& hits, std::int64_t count) {
   Impairments found;
   for (const Impairment& last : hits) {
-    std::map<std::string, Duration> until;  ///< of those that are impaired when this one begins
+    std::map<std::string, Duration> until;  ///< by node that is impaired when `last` begins
     for (const Impairment& hit : hits) {
       for (const std::string& node : hit.time.contains(last.time.begin) ? hit.nodes : std::vector<std::string>()) {
         until[node] = std::max(until[node], hit.time.end);

@@ -11,23 +11,23 @@ namespace skidpad::check {
 
 using FaultFilter = std::function<bool(const FaultInterval&)>;
 
-/// Each of these faults from its injection until it was healed; one that nobody heals, until it was witnessed.
+/// One impairment for each matching fault, from its injection until it was healed. For a fault that nobody heals, until it was witnessed.
 Impairments during(const JudgedRun& run, const FaultFilter& counts);
 Impairments during(const JudgedRun& run, Effects any_of);
-/// The same, each to the end of the run: for what a fault destroys.
+/// Like during(), but each impairment lasts to the end of the run. For faults that destroy something.
 Impairments from_then_on(const JudgedRun& run, Effects any_of);
-/// What the harness saw, of the whole cluster.
+/// Cluster-wide impairments that the harness observed.
 Impairments seen_as(std::string_view cause, const std::vector<Interval>& times);
-/// A scenario's "kube_scheduler" as its pods, its Lease and its metrics job are named: "kube-scheduler".
+/// Turns a scenario's "kube_scheduler" into the name of its pods, Lease and metrics job: "kube-scheduler".
 std::string program_of(std::string_view process);
 /// Whether it stems from a fault with this effect.
 bool is_caused_by(const JudgedRun& run, const Impairment& impairment, Effect effect);
-/// Whether a fault only slows what it hits, or makes it unreliable: a member or a server goes on, and loses at most an election or some
+/// Whether a fault only slows its target or makes it unreliable. The member or server keeps running, and loses at most an election or some
 /// requests.
 bool is_mild(const FaultInterval& fault);
 /// Whether it hits a machine of the control plane, or a process without which the API cannot answer.
 bool hits_api(const JudgedRun& run, const FaultInterval& fault);
-/// For the few who need to know of an impairment to find another.
+/// For the few cases where finding one impairment depends on another.
 bool touches_any(const Impairments& impairments, Interval time);
 /// When at least `count` of the nodes are impaired at once.
 Impairments at_once(const Impairments& hits, std::int64_t count);
@@ -35,11 +35,11 @@ Impairments at_once(const Impairments& hits, std::int64_t count);
 Impairments applied_to(Impairments impairments, const std::vector<std::string>& subjects);
 Impairments operator+(Impairments some, const Impairments& others);
 
-/// Faults that end or freeze a process, delete its pods, fail its calls or move its clock; each until an instance has taken over, if one
-/// did soon.
+/// Faults that end or freeze a process, delete its pods, fail its calls or move its clock. Each lasts until an instance has taken over, if
+/// one did so soon.
 /// @param process  as a scenario names it: "kube_scheduler"
 Impairments process_hits(const JudgedRun& run, std::string_view process, const FaultFilter& counts = nullptr);
-/// A controller cannot count on anything while it, or the control plane, is hit.
+/// The times when a controller cannot rely on anything, because a fault hits it or the control plane.
 Impairments hindrances_of(const JudgedRun& run, std::string_view process);
 
 namespace impairment {

@@ -1,7 +1,8 @@
 /// @file interrupted_upgrade.hpp
-/// What became of an upgrade of Kubernetes that something interrupted at one of its steps, read from the record of a run.
-/// Promise: pure. Says how the cluster ended, not whether all was well on the way: that is for the guarantees.
-/// Limits: the interruption is the first fault that waited for a step of the upgrade; what other faults do is not told apart.
+/// The outcome of a Kubernetes upgrade that was interrupted at one of its steps, read from the record of a run.
+/// Promise: pure. Says how the cluster ended. The guarantees judge what happened on the way.
+/// Limits: the interruption is the first fault that waited for a step of the upgrade. The effects of other faults are not distinguished
+/// from it.
 #pragma once
 
 #include <optional>
@@ -12,12 +13,12 @@
 namespace skidpad::check {
 
 enum class Aftermath {
-  went_on,      ///< the upgrade came to its end
-  taken_back,   ///< everything runs the release before again
-  restored,     ///< one of the two, after etcd was made again from a snapshot: there was no other way
-  no_way_back,  ///< everything was to go back, and what is stored keeps it from that: only a restore would
-  stuck,        ///< neither: a person has to act
-  unknown,      ///< the run did not come to its end
+  went_on,      ///< the upgrade completed
+  taken_back,   ///< everything runs the previous release again
+  restored,     ///< either of those, but only after etcd had to be restored from a snapshot
+  no_way_back,  ///< stored data blocks the intended rollback; only a restore would help
+  stuck,        ///< neither completed nor rolled back: a person has to act
+  unknown,      ///< the run did not finish
 };
 inline std::string_view name(Aftermath aftermath) {
   constexpr std::string_view names[] = {"went_on", "taken_back", "restored", "no_way_back", "stuck", "unknown"};
@@ -27,13 +28,13 @@ inline std::string_view name(Aftermath aftermath) {
 struct InterruptedUpgrade {
   std::string from;
   std::string to;
-  std::string flaw;            ///< of that release, on purpose; "" for none
-  std::string step;            ///< at which it was interrupted, as scenarios word it: "CONTROLLER:api_server_replaced"
+  std::string flaw;            ///< that release's deliberate flaw; "" for none
+  std::string step;            ///< the interrupted step, as scenarios name it: "CONTROLLER:api_server_replaced"
   std::string interruption;    ///< the fault's id
-  runtime::Duration begun{};   ///< from the wish for another release to the interruption
-  std::optional<runtime::Duration> took;  ///< from there until the cluster ran one release for good
+  runtime::Duration begun{};   ///< from the request for another release to the interruption
+  std::optional<runtime::Duration> took;  ///< from the interruption until the cluster settled on one release
   Aftermath aftermath = Aftermath::stuck;
-  std::string why;             ///< what the ClusterVersion said last of its troubles, or what ended the run; "" where nothing
+  std::string why;             ///< the ClusterVersion's last error, or what ended the run; "" if neither
 };
 
 /// None if the run had no such upgrade, or nothing interrupted it. Defined in harness/suites/registry.cpp.

@@ -1,5 +1,5 @@
 /// @file interval.hpp
-/// Closed intervals of run time, and what is left of one without others.
+/// Closed intervals of run time, and subtraction of intervals.
 #pragma once
 
 #include <algorithm>
@@ -49,7 +49,7 @@ inline bool touches_any(const std::vector<Interval>& intervals, Interval time) {
   return std::ranges::any_of(intervals, [time](Interval one) { return one.touches(time); });
 }
 
-/// The times during which something held, from its changes in order of time.
+/// Collects the periods in which a condition held, from its changes in order of time.
 class Periods {
  public:
   void set(Duration now, bool holds) {
@@ -58,7 +58,7 @@ class Periods {
     is_open_ = holds;
   }
   bool is_open() const { return is_open_; }
-  /// What still holds lasts until `end`.
+  /// A period that is still open lasts until `end`.
   std::vector<Interval> until(Duration end) const {
     std::vector<Interval> all = closed_;
     if (is_open_) all.back().end = std::max(end, all.back().begin);

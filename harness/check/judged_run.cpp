@@ -4,7 +4,7 @@ namespace skidpad::check {
 
 JudgedRun::JudgedRun(const history::RunRecord& record)
     : FaultsOfRun{history::fault_intervals(record.events)}, Observed(record, faults), record(record), workers_(workers()) {
-  all<history::FaultInjected>(), all<history::FaultWitnessed>();  // for what they throw
+  all<history::FaultInjected>(), all<history::FaultWitnessed>();  // called only to throw on bad events
   probes = summarise_probes(*this);
   subjects = subjects_of(*this);
   data = data_account_of(*this);

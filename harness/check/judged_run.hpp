@@ -1,6 +1,6 @@
 /// @file judged_run.hpp
-/// A whole run with its faults, and what is worked out of it once. For those who find impairments, and for the guarantees about the faults
-/// themselves and the recovery from them. Other judges get only its Observed part.
+/// A complete run with its faults, and the results that are derived from it once. For code that finds impairments, and for the guarantees
+/// about the faults themselves and the recovery from them. Other judges get only its Observed part.
 #pragma once
 
 #include "harness/check/data/data_account.hpp"
@@ -19,7 +19,7 @@ struct Impairment {
   Interval time;
   std::vector<std::string> nodes;  ///< or other subjects
   std::string cause;               ///< the ID of a fault, or what the harness saw
-  bool fails_calls = true;         ///< otherwise nobody backs off after it
+  bool fails_calls = true;         ///< false: it causes no backoff afterwards
 };
 using Impairments = std::vector<Impairment>;
 
@@ -35,7 +35,7 @@ struct FaultsOfRun {
 
 class JudgedRun : public FaultsOfRun, public Observed {
  public:
-  /// The record outlives it. Throws history::BadEvent.
+  /// The record must outlive this object. Throws history::BadEvent.
   explicit JudgedRun(const history::RunRecord& record);
 
   const history::RunRecord& record;
@@ -49,14 +49,14 @@ class JudgedRun : public FaultsOfRun, public Observed {
 
   /// The fault that is injected with this event; null for any other event.
   const FaultInterval* fault_at(const Seen& event) const;
-  /// Null if the record has none. Also of those that come after the cleanup has begun.
+  /// Null if the record has no such event. Includes events after the cleanup has begun.
   template <class T>
   std::optional<T> closing() const {
     const auto found =
         std::find_if(record.events.rbegin(), record.events.rend(), [](const history::Event& event) { return event.kind == T::kind; });
     return found == record.events.rend() ? std::nullopt : std::optional(history::typed<T>(*found));
   }
-  /// Whether the run came to its own end, and no file is cut off.
+  /// Whether the run finished by itself, and no file is cut off.
   bool is_whole() const;
   /// From the first steady state to the cleanup.
   Interval period() const;

@@ -28,7 +28,7 @@ std::optional<std::vector<history::MetricSample>> without_users_metrics(const hi
 }  // namespace
 
 const Effects premise_effects{
-    // What became of machines and their data.
+    // What happened to machines and their data.
     Effect::power_lost, Effect::machine_gone, Effect::disk_lost, Effect::node_deleted, Effect::member_damaged, Effect::member_accused,
     Effect::backup_damaged, Effect::backups_troubled, Effect::machines_locked, Effect::machines_sold_out,
     // What an administrator asked for.

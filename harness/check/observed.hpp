@@ -1,6 +1,6 @@
 /// @file observed.hpp
 /// A run as a judge sees it: typed events up to the cleanup, operations and metrics.
-/// Promise: no fault is in it. What a fault explains is for the waivers to say.
+/// Promise: it contains no faults. Only the waivers decide what a fault explains.
 #pragma once
 
 #include <memory>
@@ -20,13 +20,13 @@ using history::Level;
 using history::ObjectSeen;
 using history::RemediationStep;
 
-/// What an administrator asked for, or what became of a machine. Some rules are about just that: "a member whose disk was lost never votes
-/// again". A judge reads a premise to accuse, never to excuse.
+/// An administrator's request, or something that happened to a machine. Some rules depend on these: "a member whose disk was lost never
+/// votes again". A judge may use a premise to find a violation, never to excuse one.
 struct Premise {
   std::string id;
   Effects effects;  ///< of premise_effects only
   std::vector<std::string> nodes;
-  Interval time;  ///< to Duration::max() if nobody took it back
+  Interval time;  ///< ends at Duration::max() if it was never reverted
   bool is_confirmed = false;
 
   bool is_on(std::string_view node) const { return std::ranges::find(nodes, node) != nodes.end(); }
@@ -72,10 +72,10 @@ class Seen {
 };
 
 class Observed {
-  const std::optional<std::vector<history::MetricSample>> filtered_metrics_;  ///< before `metrics`, which may refer to it
+  const std::optional<std::vector<history::MetricSample>> filtered_metrics_;  ///< declared before `metrics`, which may refer to it
 
  public:
-  /// The record outlives it.
+  /// The record must outlive this object.
   Observed(const history::RunRecord& record, const std::vector<history::FaultInterval>& faults);
   Observed(const Observed&) = delete;
 
@@ -83,7 +83,7 @@ class Observed {
   const history::Timers& timers;
   const history::Expectations& expected;
   const std::vector<history::Operation>& operations;
-  const std::vector<history::MetricSample>& metrics;  ///< without those of users' controllers, which are judged by their calls
+  const std::vector<history::MetricSample>& metrics;  ///< excludes users' controllers, which are judged by their calls
   const std::vector<history::MetricSample>& all_metrics;
   const Duration look;       ///< time_to_look()
   std::vector<Seen> events;  ///< before the cleanup: from then on the harness itself takes the cluster apart
@@ -112,7 +112,7 @@ class Observed {
   const std::vector<Interval>& leaps() const { return leaps_; }
   /// When a phase of the run began; none if it did not.
   std::optional<Duration> phase(std::string_view name) const;
-  /// All that there ever were.
+  /// All workers that existed at any time.
   std::set<std::string> workers() const;
   /// When a Lease of kube-system changed hands, or was first seen.
   std::vector<Duration> handovers(std::string_view lease) const;

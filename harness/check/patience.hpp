@@ -1,5 +1,5 @@
 /// @file patience.hpp
-/// How long things may take that no timer names. Judges allow these times, and the runner waits for them.
+/// Time limits for things that no timer covers. Judges allow these times, and the runner waits for them.
 #pragma once
 
 #include "harness/history/timers.hpp"
@@ -8,7 +8,7 @@ namespace skidpad::check {
 
 using runtime::Duration;
 
-/// The harness may hear of one thing so much later than of another.
+/// The harness may observe one event this much later than another.
 inline constexpr Duration heard_late_max = std::chrono::seconds(3);
 
 /// A shorter outage needs no explanation.
@@ -24,13 +24,13 @@ inline Duration rest_after_errors(Duration failed_for, const history::Timers& ti
   return std::min(failed_for * 3 / 2, rest_after_errors_max(timers));
 }
 
-/// A cluster must be idle for so long to show that its controllers are at rest: whatever they do periodically, they have done by then.
+/// A cluster must be idle this long to show that its controllers are at rest. By then, they have done all their periodic work.
 inline Duration idle_time_min(const history::Timers& timers) {
   return std::max<Duration>(3 * timers.healer_poll_interval, std::chrono::seconds(5));
 }
 
-/// From the start of a real API server to its first answer: 4 to 10 s, and up to 25 s where three start at once on two cores. Ours answer
-/// at once.
+/// From the start of a real API server to its first answer: 4 to 10 s, and up to 25 s if three start at once on two cores. skidpad's own
+/// servers answer at once.
 inline constexpr Duration real_api_server_start_max = std::chrono::seconds(30);
 
 }  // namespace skidpad::check

@@ -1,5 +1,5 @@
 /// @file placed_workload.hpp
-/// Where the workload's pods may go, and where they are. Takes a Deployment from its pods' names.
+/// Where the workload's pods may be scheduled, and where they are. Derives a pod's Deployment from the pod's name.
 #pragma once
 
 #include "harness/check/observed.hpp"
@@ -10,12 +10,12 @@ namespace skidpad::check {
 std::string deployment_of(std::string_view pod_subject);
 
 struct PlacedWorkload {
-  std::map<std::string, Duration> workers;     ///< since when they take pods
-  std::map<std::string, std::string> node_of;  ///< by pod that is Ready
+  std::map<std::string, Duration> workers;     ///< since when each accepts pods
+  std::map<std::string, std::string> node_of;  ///< the node of each Ready pod
   std::set<std::string> unready;               ///< the other pods
 
   void follow(const Seen& event);
-  /// For each Deployment of which one worker has two pods more than another: where, for people.
+  /// A description for each Deployment that has at least two more pods on one worker than on another.
   std::map<std::string, std::string> uneven() const;
 };
 

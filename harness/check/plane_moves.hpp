@@ -1,5 +1,5 @@
 /// @file plane_moves.hpp
-/// Tells what a move of the planes did from what a healer did, so that each is judged by its own rules.
+/// Distinguishes the actions of a plane move from those of a healer, so that each is judged by its own rules.
 #pragma once
 
 #include "harness/check/observed.hpp"
@@ -7,7 +7,7 @@
 
 namespace skidpad::check {
 
-/// Whether the ClusterTopology named this step for the machine's seat at about that time.
+/// Whether the ClusterTopology named this step for the machine's slot at about that time.
 bool was_step_of_move(const Observed& run, std::string_view step, const std::string& machine, Interval time);
 /// When the ClusterTopology came to rest after at least one step.
 std::vector<Duration> ends_of_moves(const Observed& run);

@@ -8,7 +8,7 @@ namespace {
 
 using history::Operation;
 
-/// Traffic on the store that was restored; others count revisions of their own.
+/// Whether the operation went to the restored store. Other stores have their own revisions.
 bool is_of(const std::string& store, const Operation& operation) {
   return operation.workload.empty() || operation.workload.starts_with(store);
 }
@@ -57,7 +57,7 @@ std::vector<RestoreAudit> audit_restores(const Observed& run) {
   std::vector<RestoreAudit> audits;
   const bool is_of_control_plane = run.last<history::EtcdMembers>() == nullptr;
   std::optional<Duration> silent_since;
-  std::optional<Duration> outage;  ///< the last that ended
+  std::optional<Duration> outage;  ///< the length of the last outage that ended
   for (const Seen& event : run.events) {
     const auto* const members = event.as<history::EtcdMembers>();
     const auto* const level = is_of_control_plane ? event.level("etcd") : nullptr;
@@ -73,7 +73,7 @@ std::vector<RestoreAudit> audit_restores(const Observed& run) {
                          .from_backup = recovery->from_backup,
                          .restored_revision = recovery->restored_revision,
                          .raised_to = recovery->raised_to};
-      // The members are asked more often than the status is written: mostly they served before it said so.
+      // The members are polled more often than the status is written, so they usually served before the status reported it.
       if (!silent_since) audit.recovery_time = outage;
       audit_writes(run.operations, recovery->store.empty() ? "etcd" : recovery->store, event.time, audit);
       audits.push_back(std::move(audit));

@@ -116,7 +116,7 @@ std::vector<SubjectResult> subject_results(const JudgedRun& run, const std::vect
   }
   std::vector<SubjectResult> results;
   for (const auto& [id, subject] : run.subjects) results.push_back(result_of(run, subject, accused));
-  // Such as a rollout that does not end, while all the old pods serve.
+  // A stuck object fails too, such as a rollout that never ends while all the old pods serve.
   for (const auto* const stuck : run.all<history::StuckObject>()) {
     const auto row = std::ranges::find(results, stuck->subject, &SubjectResult::id);
     if (row == results.end() || !accused.contains(std::string(history::objects_layer))) continue;

@@ -24,10 +24,10 @@ struct SubjectResult {
   std::vector<Restarts> restarts;
 };
 
-/// Those that failed come first, then those that were disturbed. The cluster is last. None if the record has no subjects.
+/// Failed subjects come first, then disturbed ones. The cluster is last. Empty if the record has no subjects.
 std::vector<SubjectResult> subject_results(const JudgedRun& run, const std::vector<Guarantee>& guarantees);
 
-/// Of those that no probe speaks for. Null if none of them was down.
+/// Considers only subjects that no probe covers. Null if none of them was down.
 const SubjectResult* longest_down_by_status(const std::vector<SubjectResult>& results);
 
 }  // namespace skidpad::check

@@ -30,7 +30,7 @@ struct Tolerance {
   std::string_view because;
 };
 
-/// These, and those of patience.hpp and probes.hpp.
+/// The tolerances above, and those in patience.hpp and probes.hpp.
 std::vector<Tolerance> tolerances();
 
 }  // namespace skidpad::check

@@ -105,11 +105,11 @@ std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& gu
   }
   if (!is_covered(violation, shares)) return std::nullopt;
 
-  // After its last look at the steady state the run takes back what is still in force.
+  // After its last check of the steady state, the run reverts the faults that are still active.
   const auto lasts_to_the_end = [last_look = run.phase("steady_state_after").value_or(run.end)](const Share& share) {
     return share.impairment->time.end >= last_look;
   };
-  // Only what it takes is named: waivers that leave doubt are given up first, then those whose impairment has ended, then those that stand
+  // Name only the waivers that are needed. Drop first those that leave doubt, then those whose impairment has ended, then those that come
   // later in the table.
   std::ranges::stable_partition(shares, lasts_to_the_end);
   std::ranges::stable_partition(shares, [](const Share& share) { return !share.waiver->leaves_doubt; });

@@ -1,5 +1,6 @@
 /// @file waiver.hpp
-/// The only way in which a violation does not count: a named waiver says which impairment explains it, for whom, and for how long.
+/// A named waiver is the only way to excuse a violation. It says which impairment explains the violation, for which subjects, and for how
+/// long.
 #pragma once
 
 #include "harness/check/guarantee_type.hpp"
@@ -37,28 +38,28 @@ struct Waiver {
 
   std::string_view name;        ///< snake_case
   std::string_view because;     ///< one sentence
-  std::vector<Covered> covers;  ///< empty: what must not last, of any guarantee
+  std::vector<Covered> covers;  ///< empty: any guarantee's violations of the kind "lasted too long"
   const ImpairmentKind* impairment = nullptr;
   Scope scope = Scope::cluster;
-  Span before{};                  ///< it begins so long before the impairment
-  Span after{};                   ///< and ends so long after it
-  std::optional<Span> longest{};  ///< even in that time it excuses no more than this of one violation
+  Span before{};                  ///< the window begins this long before the impairment
+  Span after{};                   ///< and ends this long after it
+  std::optional<Span> longest{};  ///< the most that it excuses of one violation, even inside the window
   bool leaves_doubt = false;      ///< the impairment may or may not explain the violation: the guarantee is unknown
 
   bool applies_to(const GuaranteeType& guarantee, const Violation& violation) const;
   Interval window(const Impairment& one, const history::Timers& timers) const;
 };
 
-/// The table: those of all suites. Defined in harness/suites/registry.cpp.
+/// The waivers of all suites. Defined in harness/suites/registry.cpp.
 std::span<const Waiver> waivers();
 
 struct Excuse {
   Waived waived;
   bool leaves_doubt = false;
-  bool lasts_to_the_end = false;  ///< an impairment that it rests on does
+  bool lasts_to_the_end = false;  ///< one of its impairments lasts to the end of the run
 };
 
-/// None if the waivers together do not excuse it.
+/// None if the waivers together do not excuse the violation.
 std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& guarantee, const JudgedRun& run,
                              std::span<const Waiver> table);
 

@@ -71,7 +71,7 @@ int tell_cleaned(const std::vector<machines::CleanedRun>& runs) {
   return code;
 }
 
-/// The kubeconfig's entry for it.
+/// The kubeconfig's entry for the chosen context.
 Json context_named_by(const AdoptOptions& options) {
   runtime::RealDisk disk;
   auto document = driver::adopted::read_context(disk, options.kubeconfig, options.context);
@@ -158,11 +158,11 @@ std::string owner_of_supervised(const std::string& state_directory) {
   return owner && driver::adopted::state_of_run("here/" + owner.value(), "here") == RunNamespace::Run::goes_on ? owner.value() : "";
 }
 
-/// In a thread of its own: who enters the cluster's network cannot leave it, and the API is reached from outside.
+/// Works in a separate thread: a thread that enters the cluster's network cannot leave it, and the API is reached from outside.
 int restore_supervised_machines(const std::string& state_directory) {
   int code = 0;
   std::string error;
-  // While this is the only thread. A failure is reported by join().
+  // Gain the privileges while this is the only thread. A failure is reported by join().
   if (const auto supervisor = driver::process::read_supervisor_state(state_directory)) {
     (void)driver::process::gain_cluster_privileges(supervisor.value());
   }
@@ -185,7 +185,7 @@ int restore_supervised_machines(const std::string& state_directory) {
 
 namespace {
 
-/// It may have got its power back just now.
+/// The API server's machine may have only just been powered on again.
 Task<void> wait_for_api(client::KubernetesClient& api) {
   const runtime::Instant due = api.runtime().now() + api_back_max;
   while (api.runtime().now() < due) {
@@ -206,7 +206,7 @@ int clean(const Installation& installation, const AdoptOptions& cluster) {
   real.log_level = runtime::LogLevel::warning;
   runtime::RealRuntime runtime(real);
   int code = 0;
-  // The nodes first: the API may be away for what was done to them.
+  // Clean the nodes first: their faults may be the reason why the API is down.
   if (!inventory.supervised.empty()) {
     if (const std::string owner = owner_of_supervised(inventory.supervised); !owner.empty()) {
       std::cout << "a run is still in progress (process " << owner << "), nothing was done" << std::endl;
@@ -222,12 +222,12 @@ int clean(const Installation& installation, const AdoptOptions& cluster) {
       auto cleaned = runtime.run_until_complete(machines::clean_nodes(runtime, std::move(nodes), std::move(options)));
       std::move(cleaned.begin(), cleaned.end(), std::back_inserter(runs));
     };
-    // Where undos of all clusters were written down by earlier versions.
+    // Earlier versions recorded the undo steps of all clusters here.
     const std::string former = installation.state_directory + "/adopted";
     if (fs::exists(former + "/nodes")) clean_by(former);
     clean_by(undo_directory(installation, inventory.uid));
     if (!inventory.nodes.empty() || !runs.empty()) code = tell_cleaned(runs);
-    // Its namespace is in use.
+    // A run that is still alive needs its namespace.
     if (std::any_of(runs.begin(), runs.end(), [](const machines::CleanedRun& run) { return run.alive; })) return code;
   }
   auto access = driver::adopted::load_user_access(runtime, inventory.kubeconfig, inventory.context);

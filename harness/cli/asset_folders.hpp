@@ -21,22 +21,22 @@ inline constexpr char host_architecture[] = "arm64";
 inline constexpr char host_architecture[] = "amd64";
 #endif
 
-/// What an upgrade exchanges and no node needs for its own images.
+/// The programs that an upgrade replaces, and that no node needs for its own images.
 inline constexpr const char* control_plane_programs[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler"};
 
 struct AssetFolder {
   std::string version;         ///< with or without a leading v; etcd's, if the folder has nothing else
   std::filesystem::path path;  ///< absolute; the binaries are directly in it
-  bool is_shared = false;      ///< a folder such as conda's bin, where a binary may be that nobody meant for skidpad
+  bool is_shared = false;      ///< a folder such as conda's bin, which may hold binaries not meant for skidpad
 
   bool has(const std::string& program) const;
-  bool has_control_plane() const;  ///< any part of one
+  bool has_control_plane() const;  ///< has any control plane program
   bool is_release(const std::string& wanted) const;
 };
 
 /// Oldest first. Throws UsageError if there is none.
 std::vector<AssetFolder> asset_folders(const std::string& directory);
-/// Throws UsageError that lists the releases that there are.
+/// Throws a UsageError that lists the available releases.
 /// @param option  named in the error: "--to"
 AssetFolder asset_folder(const std::string& option, const std::string& directory, const std::string& release);
 /// "v1.33.4, v1.34.3"

@@ -46,7 +46,7 @@ struct AssetReceipt {
   std::string etcd;
   std::map<std::string, std::string> sums;
 
-  /// Its programs come in one archive.
+  /// All of etcd's programs come in one archive.
   void forget_etcd() {
     std::erase_if(sums, [](const auto& sum) { return sum.first.starts_with("etcd"); });
   }
@@ -74,7 +74,7 @@ AssetReceipt read_receipt(const fs::path& folder) {
   return receipt;
 }
 
-/// One download at a time in a directory, which is made if need be.
+/// Allows one download at a time in a directory. Creates the directory if needed.
 runtime::FileDescriptor lock_assets_directory(const fs::path& directory) {
   std::error_code error;
   fs::create_directories(directory, error);
@@ -102,7 +102,7 @@ class ReleaseInstaller {
   /// False if there was nothing to do.
   bool install(const ReleaseDownloads& downloads) {
     if (find_missing().empty()) return false;
-    // All checksums first: a release that does not exist leaves nothing on disk.
+    // Fetch all checksums first, so that a release that does not exist leaves nothing on disk.
     std::map<std::string, RemoteFile> sources;
     for (const char* program : control_plane_programs) sources[program] = downloads.kubernetes_program(release_, program);
     sources["etcd"] = downloads.etcd_archive(receipt_.etcd);
@@ -152,7 +152,7 @@ class ReleaseInstaller {
     history::write_whole_file(files.emplace_back(staged_ / "SHA256SUMS"), receipt_.text());
     for (const fs::path& file : files) ::fsync(runtime::FileDescriptor(::open(file.c_str(), O_RDONLY | O_CLOEXEC)).number());
     if (!fs::exists(folder_ / "SHA256SUMS")) return fs::rename(staged_, folder_);
-    if (!receipt_.sums.contains("etcdutl")) fs::remove(folder_ / "etcdutl");  // of another release
+    if (!receipt_.sums.contains("etcdutl")) fs::remove(folder_ / "etcdutl");  // left over from another release
     for (const fs::path& file : files) fs::rename(file, folder_ / file.filename());
   }
 

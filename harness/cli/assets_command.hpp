@@ -1,7 +1,7 @@
 /// @file assets_command.hpp
 /// `skidpad assets get`: puts the control plane of a release and its etcd into DIR/VERSION, with a SHA256SUMS that every run checks.
-/// Promise: that folder appears complete or not at all; until then, downloads are in DIR/.VERSION.partial. An intact folder costs no
-/// request, a damaged one is repaired, and one that somebody else made is not touched.
+/// Promise: that folder appears complete or not at all; until then, downloads are in DIR/.VERSION.partial. An intact folder needs no
+/// download, a damaged one is repaired, and one that skidpad did not create is not touched.
 #pragma once
 
 #include <optional>

@@ -54,7 +54,7 @@ bool takes(const std::string& word, std::string_view flag, std::string& value) {
   return true;
 }
 
-/// What the run was asked for, as far as it means the same here. The rest is told, not done.
+/// Takes over the original run's flags if they mean the same on this machine. The others are reported, not applied.
 void take_over_flags(const history::Header& header, RunCommand& run) {
   const std::vector<std::string> words = machines::words_of_line(header.repeat_command);
   for (std::size_t i = 3; i < words.size(); ++i) {  // after `skidpad run SCENARIO`
@@ -95,7 +95,7 @@ RunCommand run_of(const bundle::Bundle& bundle, const ReplayCommand& command) {
   return run;
 }
 
-/// The record beside the repetition, for people to compare.
+/// Unpacks the original record beside the repetition, so that people can compare them.
 void unpack(const bundle::Bundle& bundle, const std::string& folder, const std::string& scenario_file) {
   std::error_code error;
   fs::create_directories(folder, error);
@@ -130,7 +130,8 @@ void tell_circumstances(const bundle::Bundle& bundle, const bundle::Place& here,
   }
 }
 
-/// Rewrites the bundle's scenario for the files on this machine. @return those that differ from what the run had
+/// Rewrites the bundle's scenario for the files on this machine.
+/// @return the files that differ from those of the original run
 std::vector<std::string> find_user_files(bundle::Bundle& bundle, const scenario::Scenario& recorded, const ReplayCommand& command,
                                          DriverName driver, const std::string& unpacked) {
   if (!command.files.empty() && !fs::is_directory(command.files)) {
@@ -200,7 +201,7 @@ int bundle_run(const Installation& installation, const std::string& directory, s
 int replay(const Installation& installation, const ReplayCommand& command) {
   const bundle::Place here = this_place(installation);
   bundle::Bundle bundle = fs::is_directory(command.file) ? bundle::make_bundle(command.file, here) : bundle::read_bundle(command.file);
-  // Also refuses what is no scenario before anything is written.
+  // This also refuses an invalid scenario before anything is written.
   const std::string scenario_name = bundle.header.scenario + ".yaml";
   scenario::Scenario scenario = scenario::parse_scenario(bundle.scenario, scenario_name);
   if (const language::Settings* own = scenario::own_controller_of(scenario)) {

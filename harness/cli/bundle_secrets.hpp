@@ -1,6 +1,6 @@
 /// @file bundle_secrets.hpp
 /// Hides secrets in what `skidpad bundle` packs, such as the logs of a run by an earlier release.
-/// Limits: recorded files are packed as they are, because digests and signatures rest on them.
+/// Limits: recorded files are packed unchanged, because digests and signatures depend on them.
 #pragma once
 
 #include "harness/bundle/bundle.hpp"

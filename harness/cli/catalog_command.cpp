@@ -110,7 +110,7 @@ int refuse(const catalog::Problems& problems) {
   return 64;
 }
 
-/// As it is into a pipe or a file, which want the very bytes.
+/// A pipe or a file gets the exact bytes.
 void print_file(const std::string& text) {
   if (::isatty(STDOUT_FILENO) == 0) return void(std::cout << text);
   std::istringstream lines(text);

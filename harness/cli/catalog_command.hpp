@@ -1,7 +1,7 @@
 /// @file catalog_command.hpp
-/// `skidpad catalog`: what a catalog of templates holds, what is wrong with it, what a template becomes with certain answers, and what a
-/// cluster is offered. Promise: the catalog is only read. Answers that do not fit give one line each and exit code 64, and nothing is
-/// written.
+/// `skidpad catalog`: lists and checks a catalog of templates, renders a template with given answers, and shows which versions a cluster is
+/// offered.
+/// Promise: the catalog is only read. Invalid answers give one line each and exit code 64, and nothing is written.
 #pragma once
 
 #include <string>

@@ -45,7 +45,7 @@ catalog::Location location_from(const Json& json) {
 
 bool is_snapshot(const std::string& name) { return !name.empty() && name.find_first_not_of("0123456789") == std::string::npos; }
 
-/// Beside the present one, which is then exchanged in one step. A reader may still be in the one before.
+/// Writes the new copy beside the current one, and then replaces that atomically. A reader may still be using the previous copy.
 void exchange_copy(const std::string& directory, const std::string& fetched) {
   std::vector<unsigned long> numbers;
   for (const fs::directory_entry& entry : fs::directory_iterator(directory)) {
@@ -98,7 +98,7 @@ class CopiedSource {
   std::string address_;
 };
 
-/// By which its processes are found.
+/// The tag that identifies the copy's processes.
 std::string tag_of(const std::string& directory) { return "catalog-copy:" + directory; }
 
 }  // namespace
@@ -147,7 +147,7 @@ void CatalogCopy::follow(const std::string& executable) const {
   ::posix_spawn_file_actions_addopen(&actions, 1, log.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0644);
   ::posix_spawn_file_actions_adddup2(&actions, 1, 2);
   ::posix_spawnattr_init(&attributes);
-  ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);  // Ctrl-C in the terminal is for others
+  ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);  // keeps the terminal's Ctrl-C away from it
   pid_t pid = 0;
   const int failure = ::posix_spawn(&pid, executable.c_str(), &actions, &attributes, arguments.data(), variables.data());
   ::posix_spawn_file_actions_destroy(&actions);
@@ -167,7 +167,7 @@ int CatalogCopy::keep_up_to_date() const {
       const bool was_up = std::exchange(is_up, driver::process::read_supervisor_state(cluster_).has_value());
       if (was_up && !is_up) return 0;
     }
-    if (!is_up) return 0;  // nor will it be
+    if (!is_up) return 0;  // the cluster is not going to come up
     (void)source.look();
   }
 }

@@ -1,7 +1,8 @@
 /// @file catalog_copy.hpp
-/// For `skidpad up --catalog`: catalogs from elsewhere as folders of this machine, because the cluster's machines have a network of their
-/// own. Promise: whoever reads the copy finds one state of the catalog, never parts of two folders; a process of this machine keeps it up
-/// to date and ends with the cluster. Names and passwords stay in a file that only its owner reads.
+/// For `skidpad up --catalog`: copies a remote catalog to a folder on this machine, because the cluster's machines have a network of their
+/// own.
+/// Promise: a reader of the copy sees one state of the catalog, never a mix of two. A process on this machine keeps the copy up to date,
+/// and ends with the cluster. User names and passwords stay in a file that only its owner can read.
 #pragma once
 
 #include <string>
@@ -10,9 +11,9 @@
 
 namespace skidpad::cli {
 
-/// As people name a catalog on the command line: a folder, also a relative one, a git repository or a web address.
+/// Parses a catalog's location from the command line: a folder, which may be relative, a git repository or a web address. Throws
+/// UsageError.
 /// @param option  named in errors: "--catalog"
-/// Throws UsageError.
 catalog::Location locate_catalog(const std::string& text, const std::string& branch, const std::string& option);
 
 class CatalogCopy {
@@ -22,17 +23,17 @@ class CatalogCopy {
 
   /// Reads the catalog for the first time. Throws UsageError if that fails.
   void make(const catalog::Location& location) const;
-  /// Has the copy kept up to date by a process of its own, until the cluster's supervisor ends.
-  /// Before the driver starts: afterwards this process, and whatever it starts, is in the cluster's network.
+  /// Starts a process that keeps the copy up to date until the cluster's supervisor ends.
+  /// Call this before the driver starts. Afterwards this process and its children are in the cluster's network.
   void follow(const std::string& executable) const;
-  /// What that process does; returns its exit code.
+  /// The body of the process that follow() starts. Returns its exit code.
   int keep_up_to_date() const;
   void remove() const;
 
   const std::string& directory() const { return directory_; }
-  /// What the cluster reads.
+  /// The folder that the cluster reads.
   std::string folder() const { return directory_ + "/current"; }
-  /// For people: where the catalog comes from, and since when it is out of reach; "" if there is no copy.
+  /// Describes where the catalog comes from, and since when it has been unreachable; "" if there is no copy.
   std::string state() const;
 
  private:

@@ -23,7 +23,7 @@ std::size_t width_of(std::string_view text) {
       std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
 }
 
-/// Columns as wide as what stands in them; the last one has no end.
+/// Each column is as wide as its content, except the last, which has no fixed width.
 void print_rows(std::vector<Row> rows, std::ostream& out, std::size_t indent = 0) {
   std::vector<std::size_t> widths;
   for (Row& row : rows) {
@@ -47,7 +47,7 @@ std::string managers_of(const TemplateVersion& version) {
   return version.manager_least + ".." + version.manager_most;
 }
 
-/// Of a version that has a verdict. Signatures are not checked here: nobody has named a key.
+/// For a version that has a verdict. Signatures are not checked here, because no key was given.
 std::optional<catalog::VerdictTrouble> doubt_about_verdict(const TemplateVersion& version) {
   return version.verdict.empty() ? std::nullopt : catalog::trouble_with_verdict(version, {}, wall_now());
 }
@@ -177,7 +177,7 @@ int print_version(const TemplateVersion& version, std::ostream& out) {
 
 int print_problems(const catalog::Catalog& catalog, std::ostream& out) {
   std::size_t errors = 0, warnings = 0, versions = 0;
-  std::set<std::string> told;  // a file that is no YAML is none for whoever reads it next
+  std::set<std::string> told;  // invalid YAML is reported by each reader; print it once
   const auto print = [&](const catalog::Problems& problems) {
     for (const catalog::Problem& problem : problems) {
       const std::string line = runtime::printable(catalog::to_text(problem));

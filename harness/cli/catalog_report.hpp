@@ -12,7 +12,7 @@ namespace skidpad::cli {
 int print_templates(const catalog::Catalog& catalog, std::ostream& out);
 int print_versions(const catalog::Template& source, std::ostream& out);
 int print_version(const catalog::TemplateVersion& version, std::ostream& out);
-/// Also of what shows only once a template is filled in. 1 if there is a mistake.
+/// Includes problems that show only once a template is rendered. Returns 1 if there is a mistake.
 int print_problems(const catalog::Catalog& catalog, std::ostream& out);
 int print_offers(const std::vector<catalog::Offer>& offers, std::ostream& out);
 

@@ -1,5 +1,5 @@
 /// @file chart_inputs.hpp
-/// What gate, verify, init and run make of --chart and --repo. Bad input is one UsageError.
+/// How gate, verify, init and run interpret --chart and --repo. Bad input is one UsageError.
 #pragma once
 
 #include "harness/cli/gate_inputs.hpp"
@@ -7,7 +7,7 @@
 
 namespace skidpad::cli {
 
-/// Below the results, where the gate saves the policy and scenarios that it drafts.
+/// The folder below the results where the gate saves the policy and scenarios that it drafts.
 inline constexpr char default_policy_folder[] = "default-policy";
 
 struct ChartInputs {
@@ -15,7 +15,7 @@ struct ChartInputs {
   std::vector<std::string> images;
 };
 
-/// As the gate and the runs know it: by the digest of its files, so that it can be packed again.
+/// The chart as the gate and the runs identify it: by the digest of its files, so that it can be repacked.
 gate::Template files_of_package(const scenario::ChartPackage& package, const std::string& chart);
 /// Refuses a path that would become part of the chart.
 void require_outside_chart(const std::string& flag, const std::string& path, const std::string& chart);

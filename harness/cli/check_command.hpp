@@ -16,7 +16,8 @@ struct CheckCommand {
   bool verbose = false;
 };
 
-/// Judges recorded runs again from their files alone and rewrites their reports. Of a single history file: whether it is linearizable.
+/// Judges recorded runs again from their files alone, and rewrites their reports. For a single history file, checks that it is
+/// linearizable.
 int check_recorded(const CheckCommand& command);
 
 enum class VerdictFormat {
@@ -28,7 +29,7 @@ enum class VerdictFormat {
 int judge_and_report(const std::string& directory, std::optional<runtime::Duration> wall_time, bool verbose,
                      VerdictFormat format = VerdictFormat::text);
 
-/// Fail over unknown over pass; not applicable only if both are.
+/// Fail is worse than unknown, and unknown is worse than pass. Not applicable only if both are.
 int worse_exit_code(int a, int b);
 
 }  // namespace skidpad::cli

@@ -15,7 +15,7 @@ namespace fs = std::filesystem;
 constexpr std::size_t sum_length = 64;
 constexpr std::string_view sums_file = "SHA256SUMS";
 
-/// In lower case; "" if the word is no SHA-256.
+/// In lower case; "" if the word is not a SHA-256.
 std::string sum_of_word(std::string_view word) {
   const bool is_sum = word.size() == sum_length && word.find_first_not_of("0123456789abcdefABCDEF") == std::string_view::npos;
   std::string sum(is_sum ? word : "");
@@ -47,7 +47,7 @@ PublishedSum sum_of_line(const std::string& line) {
 
 bool speaks_of(const PublishedSum& sum, const std::string& name) { return sum.name == name || sum.name.ends_with("/" + name); }
 
-/// Several lines may mean files of this name, one for each platform: any of them will do.
+/// Several lines may list files of this name, one for each platform. A match with any of them passes.
 std::string difference(const std::string& path, const std::string& sha256, const std::vector<PublishedSum>& sums,
                        const std::string& source) {
   if (sums.empty() || std::any_of(sums.begin(), sums.end(), [&](const PublishedSum& sum) { return sum.sha256 == sha256; })) return "";
@@ -57,7 +57,7 @@ std::string difference(const std::string& path, const std::string& sha256, const
 }  // namespace
 
 std::vector<PublishedSum> parse_checksums(std::string text) {
-  (void)runtime::make_plain_text(text);  // what is no text holds no checksum either
+  (void)runtime::make_plain_text(text);  // a file that is not text holds no checksum anyway
   std::vector<PublishedSum> sums;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {

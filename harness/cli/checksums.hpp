@@ -1,7 +1,8 @@
 /// @file checksums.hpp
 /// The checksums that release engineers publish beside binaries: NAME.sha256, which holds the sum alone or a line of sha256sum, and
-/// SHA256SUMS with a line for each file. Lines of `sha256sum --tag` and upper-case digits are read, too. Promise: a binary passes only if
-/// every file that speaks of it agrees. One that nobody speaks of passes: most folders carry no checksums.
+/// SHA256SUMS with a line for each file. Lines of `sha256sum --tag` and upper-case digits are read, too.
+/// Promise: a binary passes only if every checksum file that lists it agrees. An unlisted binary passes, because most folders have no
+/// checksums.
 #pragma once
 
 #include <string>
@@ -15,11 +16,11 @@ struct PublishedSum {
   std::string name;    ///< as the line has it, such as "bin/linux/amd64/kube-apiserver"; "" where it has none
 };
 
-/// Lines that hold no SHA-256 are passed over.
+/// Skips lines that hold no SHA-256.
 std::vector<PublishedSum> parse_checksums(std::string text);
 
-/// What is wrong with the file at `path`, by the files beside it; "" if nothing is.
-/// @param sha256  of the file, in lower-case hexadecimal; "" if it cannot be read, which is for others to say
+/// Checks the file at `path` against the checksum files beside it. Returns what is wrong; "" if nothing is.
+/// @param sha256  of the file, in lower-case hexadecimal; "" if it cannot be read, which other code reports
 std::string trouble_with_checksum(const std::string& path, const std::string& sha256);
 
 }  // namespace skidpad::cli

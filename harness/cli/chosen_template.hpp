@@ -9,7 +9,7 @@
 
 namespace skidpad::cli {
 
-/// Those of the file, overridden by each --answer. Defined in catalog_command.cpp.
+/// The answers from the --answers file, overridden by each --answer. Defined in catalog_command.cpp.
 catalog::Answers read_answers(const TemplateInputs& inputs);
 
 class ChosenTemplate {
@@ -18,7 +18,7 @@ class ChosenTemplate {
   ChosenTemplate(const std::string& directory, const TemplateInputs& inputs) : ChosenTemplate(directory, read_answers(inputs)) {}
   ChosenTemplate(const std::string& directory, catalog::Answers answers);
 
-  /// With the template's release, unless the user names one or the folder of --assets lacks it.
+  /// Adds the template's release to the options, unless the user names one or the folder of --assets lacks it.
   AssetOptions with_release(AssetOptions options) const;
   /// @param assets  found with with_release()
   std::shared_ptr<const catalog::Blueprint> blueprint(const Assets& assets, const scenario::Images& images = {},
@@ -32,11 +32,11 @@ class ChosenTemplate {
   std::string release_;  ///< empty if the template names none
 };
 
-/// Throws UsageError if there are inputs, and no folder for them.
+/// Throws UsageError if template options are given without a template folder.
 void require_template(const std::string& directory, const TemplateInputs& inputs);
 /// Adds each --service-image to the scenario's `images`.
 void add_images(const TemplateInputs& inputs, scenario::Scenario& scenario);
-/// Each --answer that gives the same Blueprint again. None holds a secret.
+/// The --answer arguments that reproduce the Blueprint. None holds a secret.
 std::vector<std::string> answer_arguments(const catalog::Blueprint& blueprint);
 /// Null if the run had no template. @param where  for errors
 std::shared_ptr<const catalog::Blueprint> recorded_blueprint(const history::Header& header, const std::string& where);

@@ -15,10 +15,10 @@
 namespace skidpad::cli {
 namespace {
 
-/// Each waits minutes for the API, which may be away until the guardians have ended the run's faults.
+/// Each attempt waits minutes for the API, which may be down until the guardians have ended the run's faults.
 constexpr int removal_tries_max = 5;
 
-/// A process closes its files before it is seen to have ended.
+/// Retries, because a dying process closes its files before it is seen to have ended.
 void restore_machines_of_killed_run(const std::string& state_directory) {
   for (int tries = 0; tries < 100; ++tries) {
     if (owner_of_supervised(state_directory).empty()) return (void)restore_supervised_machines(state_directory);

@@ -16,12 +16,12 @@ int guard_cluster();
 
 class ClusterGuard {
  public:
-  /// Before this program enters the network of a cluster, from which the kubeconfig's server is out of reach.
+  /// Construct this before the program enters a cluster's network, from which the kubeconfig's server is unreachable.
   explicit ClusterGuard(const Installation& installation);
   ~ClusterGuard();
   ClusterGuard(const ClusterGuard&) = delete;
 
-  /// Before the run creates its namespace. Throws UsageError.
+  /// Call this before the run creates its namespace. Throws UsageError.
   void run_begins(const machines::Inventory& inventory, const std::string& run_namespace);
   /// The run has cleaned up by itself, or has reported what stays.
   void run_ended();

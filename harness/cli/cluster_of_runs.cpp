@@ -86,7 +86,7 @@ void ClusterOfRuns::discard() {
 
 ClusterToAdopt ClusterOfRuns::to_adopt() const {
   ClusterToAdopt wanted;
-  if (kind_) {  // its name on the command line says that it may be broken
+  if (kind_) {  // naming it on the command line allows faults on it
     wanted.driver = "kind";
     wanted.inventory = kind_->inventory();
     wanted.allowed = {wanted.inventory.cluster, wanted.inventory.context};

@@ -106,7 +106,7 @@ int offer_words(const CLI::App& app, const Installation& installation, std::vect
   return 0;
 }
 
-/// A file opened later would take the place of a closed standard stream, and what is printed would land in it.
+/// Opens any closed standard stream. Otherwise a file opened later would get its descriptor, and output would land in that file.
 void open_standard_streams() {
   for (int stream = 0; stream <= 2; ++stream) {
     if (::fcntl(stream, F_GETFD) < 0) (void)::open("/dev/null", O_RDWR);
@@ -167,7 +167,7 @@ int parse_and_run(int argument_count, char** arguments) {
 
 int command_line_main(int argument_count, char** arguments) {
   open_standard_streams();
-  // The parts of driver process that are this program again, under hidden verbs.
+  // The process driver runs this same program as its helpers, under hidden verbs.
   if (argument_count > 1 && std::string_view(arguments[1]) == "supervisor") {
     return driver::process::supervisor_main(std::vector<std::string>(arguments + 2, arguments + argument_count));
   }

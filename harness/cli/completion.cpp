@@ -24,7 +24,7 @@ const CLI::App* verb_named(const CLI::App& app, const std::string& word) {
   return nullptr;
 }
 
-/// How far the words before the one being typed have come.
+/// The parser's state after the words before the one being typed.
 struct Place {
   const CLI::App* verb = nullptr;
   const CLI::Option* awaited = nullptr;  ///< the option whose value comes next
@@ -82,7 +82,7 @@ std::vector<std::string> complete(const CLI::App& app, std::vector<std::string> 
   if (begun == "=") begun.clear();
   const Place place = place_after(app, words);
   std::vector<std::string> offered;
-  std::string before;  // what stays as it is: "--driver="
+  std::string before;  // the prefix that stays unchanged: "--driver="
   if (place.awaited != nullptr) {
     offered = words_of(*place.awaited);
   } else if (const std::size_t value = begun.find('=') + 1; begun.starts_with('-') && value > 0) {

@@ -1,6 +1,6 @@
 /// @file completion.hpp
-/// What a shell offers behind `skidpad ...`, read from the command line's own description: a new verb, flag or word completes by itself.
-/// Where the description names no words, nothing is offered, and the shell completes file names.
+/// Shell completion for `skidpad ...`, derived from the command line's definition, so new verbs, flags and words complete automatically.
+/// Where the definition names no words, nothing is offered, and the shell completes file names.
 #pragma once
 
 #include <functional>
@@ -15,10 +15,10 @@ class App;
 
 namespace skidpad::cli {
 
-/// Arguments whose words only this installation knows, by name: such as "scenario".
+/// By argument name, such as "scenario": the completions that depend on this installation.
 using KnownWords = std::map<std::string, std::function<std::vector<std::string>()>>;
 
-/// @param words  all behind the program's name; the last one is being typed, and may be empty. Bash gives "--driver=sim" as three.
+/// @param words  all words after the program's name; the last one is being typed, and may be empty. Bash passes "--driver=sim" as three.
 std::vector<std::string> complete(const CLI::App& app, std::vector<std::string> words, const KnownWords& known);
 
 /// The first argument of a call that asks for complete(); the words follow.

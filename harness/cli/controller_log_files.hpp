@@ -6,10 +6,10 @@
 
 namespace skidpad::cli {
 
-/// A log that cannot be written is left out: the run goes on to clean up.
+/// Skips a log that cannot be written, so that the run still cleans up.
 void write_controller_log(const std::string& run_directory, const std::string& file, const std::string& text);
 
-/// The ends of at most 100 of them.
+/// The tails of at most 100 logs.
 std::vector<reports::ProgramLog> read_controller_logs(const std::string& run_directory);
 
 }  // namespace skidpad::cli

@@ -1,7 +1,7 @@
 /// @file curl.hpp
-/// One transfer by the host's curl, which knows the host's proxies and certificate authorities. As a library, it would load some thirty
-/// others into every component of a cluster. Promise: curl ends when skidpad does, never follows a redirect from HTTPS to HTTP, and does
-/// not show the URL in the process table.
+/// One transfer by the host's curl, which knows the host's proxies and certificate authorities. Linking libcurl instead would load some
+/// thirty other libraries into every component of a cluster.
+/// Promise: curl ends when skidpad does, never follows a redirect from HTTPS to HTTP, and does not show the URL in the process table.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,7 @@ struct Transfer {
 /// Called several times a second. The total is 0 while it is unknown.
 using TransferProgress = std::function<void(std::uint64_t bytes, std::uint64_t bytes_total)>;
 
-/// Appends to the file what it lacks of the URL's content. Throws UsageError if there is no curl.
+/// Appends the missing rest of the URL's content to the file. Throws UsageError if there is no curl.
 /// @param url  without spaces or control characters
 Transfer continue_transfer(const std::string& url, const runtime::FileDescriptor& file, std::uint64_t bytes_max,
                            const TransferProgress& progress);

@@ -39,20 +39,20 @@ struct Foreseen {
 
 bool upgrades_its_cluster(const RunPlan& plan) { return plan.scenario.controllers.have(cluster::Duty::upgrades_cluster); }
 
-/// An upgraded or larger cluster is not the one that the next scenario asks for.
+/// Whether the run upgrades or enlarges the cluster, so that the next scenario cannot reuse it.
 bool uses_cluster_up(const RunPlan& plan) {
   return upgrades_its_cluster(plan) || std::ranges::any_of(plan.scenario.faults, [](const scenario::Fault& fault) {
     return fault.effects().has(history::Effect::worker_added);
   });
 }
 
-/// Those that apply, the shortest first, so that whoever stops early has most results. Where clusters are made, those for the same one are
-/// neighbours.
+/// The scenarios that apply, shortest first, so that a user who stops early has the most results. If clusters are created, scenarios for
+/// the same cluster are adjacent.
 std::vector<Foreseen> applying(GradedRuns& graded, std::vector<Foreseen> all) {
   std::vector<Foreseen> kept;
   runtime::Duration together{};
   for (Foreseen& one : all) {
-    if (!one.plan.not_applicable.empty()) {  // of many, it needs no run directory
+    if (!one.plan.not_applicable.empty()) {  // as one of many, it needs no run directory
       tell_misfit(one.plan);
       graded.does_not_apply(one.plan.scenario.name, one.plan.not_applicable);
       continue;
@@ -76,7 +76,7 @@ bool loses_spare_worker(const scenario::Scenario& written, const RunPlan& plan) 
   return etcd && written.topology.workers > etcd->size && plan.scenario.topology.workers <= etcd->size;
 }
 
-/// On the nodes of kind-configs/, which many scenarios can share; on the scenario's own if it does not fit those.
+/// Plans the scenario on the nodes of kind-configs/, which many scenarios can share, or on its own nodes if it does not fit those.
 Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& binaries, const RunCommand& command,
                              const scenario::FoundScenario& one, const std::string& out_of_reach) {
   constexpr std::size_t own_nodes_max = 12;
@@ -146,7 +146,7 @@ int rehearse_on_existing(ClusterOfRuns& cluster, std::vector<Foreseen> all) {
   return 0;
 }
 
-constexpr int in_vain_max = 2;  ///< runs in a row; the next would wait as long for the same thing
+constexpr int in_vain_max = 2;  ///< runs in a row that end before their first fault; the next would wait as long for the same thing
 
 }  // namespace
 
@@ -166,12 +166,12 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
     std::vector<GradedRuns::Wanted> wanted;
     for (const scenario::FoundScenario& one : all) wanted.push_back({one.scenario.name, one.file, is_named_by(command, one)});
     graded.emplace(command.out, std::string(scenario::to_word(command.driver)), command.seed, std::move(wanted));
-    // An earlier command was stopped after them.
+    // Skip the scenarios that an earlier, interrupted command has finished.
     std::erase_if(all, [&graded](const scenario::FoundScenario& one) { return graded->has(one.scenario.name); });
   } else {
     check_run_directory(new_run_directory(command, all.front().scenario.name, 1));
   }
-  // Who waits for the end learns at once how many there are, and no cluster is made for what could not run on it.
+  // Plan ahead, so that the user learns at once how many runs there are, and no cluster is created for a scenario that cannot run on it.
   std::vector<Foreseen> runs = look_ahead(installation, binaries, command, cluster, all);
   if (graded && !runs.empty()) {
     const cluster::ExistingCluster& there = *runs.front().plan.options.existing;
@@ -182,7 +182,7 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
     return check::exit_code(check::Verdict::not_applicable);
   }
   int worst = 3;
-  int in_vain = 0;  ///< the last so many runs
+  int in_vain = 0;  ///< consecutive runs that ended before their first fault
   for (Foreseen& one : runs) {
     const bool is_last = &one == &runs.back();
     const std::string name = one.wanted.scenario.name;

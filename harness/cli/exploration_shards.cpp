@@ -46,7 +46,7 @@ struct ShardsToMerge {
   }
 };
 
-/// Manifests go as they were rendered, because the pods have neither helm nor kustomize.
+/// Manifests are copied already rendered, because the pods have neither helm nor kustomize.
 void copy_files_for_pods(scenario::Scenario& scenario, const fs::path& folder) {
   const std::string shared = (folder.parent_path() / "").string();
   fs::create_directories(folder);
@@ -142,7 +142,7 @@ int explore_here_or_in_cluster(const Installation& installation, const ExploreCo
   const int code = command.in_cluster ? explore_in_cluster(installation, command) : explore_scenarios(installation, command);
   if (runtime::stop_signal_caught() || explorations_in(command.out).empty()) return code;
   if (!command.upload.empty()) send_night(command.out, command.upload);
-  return command.is_pod_of_job ? 0 : code;  // to a Job another code means that the pod has to be made again
+  return command.is_pod_of_job ? 0 : code;  // any other exit code would make the Job recreate the pod
 }
 
 int merge_explorations(const Installation& installation, const MergeCommand& command) {

@@ -7,12 +7,12 @@
 
 namespace skidpad::cli {
 
-/// The folder itself if it holds an exploration, or else those directly below it that do.
+/// The folder itself if it holds an exploration, or else its direct subfolders that do.
 std::vector<std::string> explorations_in(const std::string& folder);
 
 /// `skidpad explore`, with --engine and --upload.
 int explore_here_or_in_cluster(const Installation& installation, const ExploreCommand& command);
-/// Its parts are folders of this machine. Exit code: as of `skidpad explore`.
+/// The shards to merge are folders on this machine. Exit code: as for `skidpad explore`.
 int merge_explorations(const Installation& installation, const MergeCommand& command);
 
 /// In a step of GitHub Actions, prints the annotations of the exploration in that folder.

@@ -27,7 +27,7 @@ namespace {
 namespace fs = std::filesystem;
 using scenario::Scenario;
 
-/// What waits for long until anything breaks costs as much at each of its variations.
+/// A scenario that waits long for a fault would cost that time in each of its variations.
 bool begins_soon(const Scenario& scenario, const scenario::RunPlan& plan) {
   constexpr runtime::Duration wait_max = std::chrono::minutes(5);
   return std::none_of(scenario.faults.begin(), scenario.faults.end(),
@@ -43,12 +43,12 @@ std::vector<scenario::FoundScenario> scenarios_to_explore(const Installation& in
   return found;
 }
 
-/// It brings programs or probes of the user's that the simulator cannot run.
+/// Whether the scenario has programs or probes of the user's that the simulator cannot run.
 bool needs_processes(const scenario::FoundScenario& found) {
   return !found.scenario.install.empty() && !explore::plan_trial(found.scenario, in_simulator({}).trial).not_applicable.empty();
 }
 
-/// Of a group, only those that suit the driver.
+/// From a group, takes only the scenarios that suit the driver.
 void choose_scenarios(std::vector<scenario::FoundScenario> found, const std::vector<std::string>& names, const TrialHome& home,
                       explore::ExploreOptions& options) {
   explore::TrialOptions trial = home.trial;
@@ -122,7 +122,7 @@ void print(const Installation& installation, const explore::Finding& finding, co
             << std::flush;
 }
 
-/// Where to begin, if some are alike.
+/// If some findings are alike, prints their groups, so that the user knows where to begin.
 void print_groups(const Installation& installation, const std::vector<explore::Finding>& findings, const TrialHome& home) {
   const auto groups = explore::grouped(findings);
   if (groups.size() == findings.size()) return;
@@ -143,7 +143,7 @@ void print_sites(const explore::Exploration& all) {
   if (!counts.empty()) std::cout << "call sites with a mishap: " << runtime::joined(counts, ", ") << "\n";
 }
 
-/// What no run came to, of that which these scenarios could show.
+/// Prints the triggers that these scenarios could reach, but that no run did.
 void print_unseen(const std::vector<Scenario>& scenarios, const explore::Exploration& all) {
   std::vector<std::string> unseen;
   for (const scenario::Trigger& trigger : scenario::triggers()) {

@@ -21,14 +21,15 @@ struct ExploreCommand {
   bool until_found = false;
   std::optional<std::size_t> shrink_runs;  ///< none: what suits the driver
   std::string own_controller;          ///< see RunCommand
-  /// None: what suits many runs, and now and then the long times of real clusters; with real processes what they can keep up with.
+  /// None: a profile that suits many runs, and occasionally the long timers of real clusters. With real processes, timers that they can
+  /// keep up with.
   std::optional<scenario::ProfileName> profile;
   std::size_t runs = 0;                ///< 0: as many as there is time for
   std::size_t jobs = 0;                ///< 0: one for each processor, or one alone with real processes
   std::string out = "run/explore";
   bool quiet = false;
-  // Of the trials of an operator.
-  bool trials = false;            ///< also for a scenario that would otherwise be varied
+  // Options for the trials of an operator.
+  bool trials = false;            ///< use trials even for a scenario that would otherwise be varied
   std::vector<std::string> only;  ///< kinds of disturbance; empty: all
   bool no_extras = false;
   bool dry_run = false;
@@ -40,10 +41,10 @@ struct ExploreCommand {
   bool in_cluster = false;        ///< as an Indexed Job
   ClusterAccess access;
   night::JobOptions job;
-  std::string flag_of_trials;     ///< one of these that the user gave, such as "--known"; "" = none
+  std::string flag_of_trials;     ///< one of these flags that the user gave, such as "--known"; "" = none
 };
 
-/// Without `time` ten minutes, or as long as its `runs` take. Throws UsageError.
+/// Without `time`: ten minutes, or as long as `runs` take. Throws UsageError.
 std::chrono::seconds time_for(const ExploreCommand& command);
 
 /// Exit code: 0 if nothing failed, 1 for findings, 2 if nothing could be tried.

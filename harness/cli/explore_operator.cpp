@@ -24,7 +24,7 @@ namespace {
 namespace fs = std::filesystem;
 using scenario::DriverName;
 
-/// The same wherever the files lie.
+/// The digest does not depend on where the files are.
 std::string exploration_digest(scenario::Scenario scenario, const ExploreCommand& command, const TrialHome& home) {
   for (const scenario::NamedFile& file : scenario::files_named_by(scenario)) *file.path = fs::path(*file.path).filename();
   Json parts = {scenario::write_scenario(scenario),
@@ -42,7 +42,7 @@ std::string exploration_digest(scenario::Scenario scenario, const ExploreCommand
   return runtime::to_hex(runtime::sha256(parts.dump()));
 }
 
-/// A new one, or that of the same exploration. Throws UsageError if the folder holds anything else.
+/// A new ledger, or the existing one of the same exploration. Throws UsageError if the folder holds anything else.
 operators::Ledger ledger_to_go_on_with(const std::string& folder, operators::Ledger wanted) {
   if (!fs::exists(folder + "/" + operators::ledger_file_name)) {
     make_findings_folder(folder);
@@ -59,7 +59,7 @@ operators::Ledger ledger_to_go_on_with(const std::string& folder, operators::Led
   return earlier;
 }
 
-/// It holds keys, so it goes when the exploration ends.
+/// The folder holds keys, so it is deleted when the exploration ends.
 struct StoredClusters {
   std::string folder;
   ~StoredClusters() {

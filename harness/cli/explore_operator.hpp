@@ -7,7 +7,7 @@
 
 namespace skidpad::cli {
 
-/// By --trials, or because they name a controller of the user's. Throws UsageError if only some of them do.
+/// True with --trials, or if the scenarios name a controller of the user's. Throws UsageError if only some of them do.
 bool needs_trials(const ExploreCommand& command, std::span<const scenario::FoundScenario> scenarios);
 
 /// Exit code: 1 for new findings, otherwise 2 if an exploration is incomplete, otherwise 0.

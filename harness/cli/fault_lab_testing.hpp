@@ -1,6 +1,6 @@
 /// @file fault_lab_testing.hpp
-/// For tests: a simulated cluster on which single faults are made and taken back by hand, and a description of all that faults can change
-/// in it.
+/// For tests: a simulated cluster on which single faults are injected and reverted by hand, and a description of everything that faults can
+/// change in it.
 #pragma once
 
 #include "harness/cli/simulated_run_testing.hpp"

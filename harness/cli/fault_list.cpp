@@ -16,7 +16,7 @@ using driver::Capability;
 using driver::Prospect;
 using driver::adopted::AdoptedDriver;
 
-/// A home of clusters, as far as faults are concerned.
+/// A driver, as far as faults are concerned.
 struct Home {
   const char* driver;
   Prospect (*prospect)(Capability);

@@ -1,7 +1,7 @@
 /// @file fault_list.hpp
-/// What `skidpad list faults` prints: which home of clusters can make which kind of fault, and why another cannot.
-/// Promise: taken from the faults' descriptions and the drivers' own words, so that nothing is listed that a run would refuse in general.
-/// Not here: what one host or node lacks; a run says so, and `skidpad doctor`.
+/// What `skidpad list faults` prints: which driver can inject which kind of fault, and why the others cannot.
+/// Promise: the list comes from the faults' descriptions and the drivers' own reasons, so it offers nothing that a run would always refuse.
+/// Not here: what one particular host or node lacks. A run reports that, and so does `skidpad doctor`.
 #pragma once
 
 #include <iosfwd>

@@ -25,7 +25,7 @@ CLI::Option* add_jobs(CLI::App& command, std::size_t& jobs, const std::string& h
 }
 
 void add_seed(CLI::App& command, std::uint64_t& seed) {
-  // CLI11 lets std::strtoull wrap "-1" and cut off what is too large.
+  // CLI11 uses std::strtoull, which wraps "-1" around and clamps numbers that are too large.
   const auto refusal = [](const std::string& text) {
     const bool is_number = !text.empty() && text.size() <= 18 && text.find_first_not_of("0123456789") == std::string::npos;
     return is_number ? "" : "\"" + text + "\" is not a seed; expected a whole number from 0 to 999999999999999999";

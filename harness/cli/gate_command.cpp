@@ -45,7 +45,7 @@ void make_folder(const std::string& folder) {
   if (error) throw UsageError("--results: " + folder + ": " + error.message());
 }
 
-/// Hours of runs that then do not count would help nobody.
+/// Fails early if the policy would not accept the runs, which can take hours.
 void check_runs_would_count(const GateCommand& command, const gate::Policy& policy) {
   if (!policy.binaries.empty() && command.assets.empty()) {
     throw UsageError("--assets: is missing; " + policy.file +
@@ -64,7 +64,7 @@ void check_runs_would_count(const GateCommand& command, const gate::Policy& poli
   }
 }
 
-/// Those of the folders that are there.
+/// Keeps the folders that exist.
 std::vector<std::string> existing_results(std::vector<std::string> results) {
   std::erase_if(results, [](const std::string& folder) {
     std::error_code error;
@@ -105,7 +105,7 @@ int gate(const Installation& installation, GateCommand command) {
   if (!scope.note_on_profile().empty()) runtime::print_line(std::cerr, "note: " + scope.policy().file + ": " + scope.note_on_profile());
   if (!scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());
   gate::ExpectedRuns expected(scope);
-  std::optional<gate::PrivateKey> key;  // a wrong password is known before hours of runs
+  std::optional<gate::PrivateKey> key;  // a wrong password is noticed before hours of runs
   if (!command.key.empty()) key = signing_key(command.key, command.key == command.run_key ? "--sign-with" : "--key");
   if (command.make_missing) {
     check_runs_would_count(command, scope.policy());

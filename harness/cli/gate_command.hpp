@@ -14,14 +14,14 @@ struct GateCommand {
   std::string subject;                ///< --template: folder of one version
   std::string policy;
   std::vector<std::string> results;
-  std::string key;                    ///< of `gate`, private: to sign the verdict; of `verify`, public
+  std::string key;                    ///< for `gate`, the private key that signs the verdict; for `verify`, the public key
   std::string statement;              ///< written by `gate`, as --out, and read by `verify`
   bool make_missing = false;          ///< --run
   std::size_t jobs = 0;               ///< parallel simulated runs; 0 = one for each processor
   std::string run_key;                ///< --sign-with: for the runs that it makes
-  std::string assets;                 ///< --assets: real binaries for them
-  std::size_t repeat_count = 0;       ///< of simulated runs that `verify` makes again
-  std::string catalog = {};           ///< with the versions that upgrades begin with; "": the one in which the template lies
+  std::string assets;                 ///< --assets: real binaries for those runs
+  std::size_t repeat_count = 0;       ///< how many simulated runs `verify` repeats
+  std::string catalog = {};           ///< holds the versions that upgrades start from; "": the template's own catalog
   bool json = false;
   std::string chart = {};             ///< in place of `subject`
   std::string repository = {};        ///< --repo

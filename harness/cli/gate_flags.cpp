@@ -17,7 +17,7 @@ void add_evidence(CLI::App& command, GateCommand& values) {
   add_value(command, "--results DIR", values.results, "Directory that contains recorded runs, at any depth.")->required();
 }
 
-/// The same for a command that takes a chart instead, which needs neither a policy nor results.
+/// Like add_evidence(), for a command that also accepts a chart. A chart needs neither a policy nor results.
 void add_template_or_chart(CLI::App& command, GateCommand& values, const std::string& policy_default, const std::string& results_default) {
   CLI::Option* chart = add_value(command, "--chart PATH", values.chart, "Folder or package of a Helm chart.");
   CLI::Option* folder =
@@ -36,7 +36,7 @@ void require_template_or_chart(const GateCommand& values) {
   if (values.results.empty()) throw UsageError("--results is required");
 }
 
-/// What `verify` goes by, and `publish` too.
+/// The options that `verify` and `publish` share.
 void add_statement(CLI::App& command, GateCommand& values) {
   add_value(command, "--statement FILE", values.statement, "Signed verdict, written by `skidpad gate`.")->required();
   add_value(command, "--key FILE", values.key, "Public key that the verdict's signature must match.")->required();

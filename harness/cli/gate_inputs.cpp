@@ -15,7 +15,7 @@
 namespace skidpad::cli {
 namespace {
 
-/// Each with the path of its folder.
+/// Each version comes with the path of its folder.
 std::vector<catalog::TemplateVersion> versions_for_upgrades(const Candidate& candidate, const std::string& given) {
   namespace fs = std::filesystem;
   runtime::RealDisk disk;
@@ -94,7 +94,7 @@ std::vector<gate::Finding> findings_without_runs(const gate::TemplateTrials& tri
 std::vector<std::string> template_arguments(const gate::TemplateTrials& trials, const gate::Cell& cell) {
   std::vector<std::string> arguments{"--template=" + trials.version.folder};
   if (!cell.from.empty()) arguments.push_back("--from-template=" + trials.origin(cell.from).folder);
-  // On other drivers any set will do, but a question may require an answer.
+  // On drivers that do not create the cluster, any set of answers will do, but a question may require an answer.
   const gate::AnsweredTemplate& set = gate::makes_its_cluster(cell.driver) ? trials.set(cell.answers) : trials.sets.front();
   for (const auto& [variable, answer] : set.given) arguments.push_back("--answer=" + variable + "=" + answer);
   return arguments;
@@ -103,7 +103,7 @@ std::vector<std::string> template_arguments(const gate::TemplateTrials& trials, 
 gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate,
                            std::optional<gate::TemplateTrials> trials, const std::vector<std::string>& results,
                            const gate::Statement* verified) {
-  // A template whose version is no release of Kubernetes may name one in the image of its API server.
+  // A template whose version is not a Kubernetes release may name one in the image of its API server.
   const std::string release =
       trials && !trials->sets.front().blueprint.release.empty() ? trials->sets.front().blueprint.release : candidate.release;
   if (release.empty() && std::find(policy.releases.begin(), policy.releases.end(), gate::own_release) != policy.releases.end()) {

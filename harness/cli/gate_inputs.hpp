@@ -1,5 +1,5 @@
 /// @file gate_inputs.hpp
-/// What gate, verify and publish begin with: the template as catalogs will read it, and the policy beside it.
+/// The inputs of gate, verify and publish: the template as catalogs will read it, and the policy beside it.
 #pragma once
 
 #include <string>
@@ -16,12 +16,12 @@ namespace skidpad::cli {
 
 struct Candidate {
   gate::Template files;
-  std::string version;                ///< of the template, whichever of its files says it
+  std::string version;                ///< the template's version, whichever of its files states it
   std::string release;                ///< of Kubernetes; "" if it names none
-  std::vector<std::string> mistakes;  ///< that `skidpad catalog check` would find once it is published
+  std::vector<std::string> mistakes;  ///< what `skidpad catalog check` would find once it is published
   catalog::TemplateVersion read;
 
-  /// A verdict can be about it, but no catalog can hold it.
+  /// A plain folder can get a verdict, but cannot be published in a catalog.
   bool is_plain_folder() const { return !files.has_description(); }
 };
 
@@ -32,15 +32,16 @@ Candidate read_candidate(const std::string& directory);
 /// @param catalog  a catalog, or the folder of one template; "": the folder around the candidate
 gate::TemplateTrials read_trials(const gate::Policy& policy, const Candidate& candidate, const std::string& catalog);
 
-/// What stops the template without a run. One that shows only with some sets of answers names them.
+/// The findings that reject the template without a run. A finding that shows only with some sets of answers names those sets.
 std::vector<gate::Finding> findings_without_runs(const gate::TemplateTrials& trials, const gate::WantedSurvivals& wanted);
 
 /// The options of `skidpad run` that make the cluster of a cell. None holds a secret.
 std::vector<std::string> template_arguments(const gate::TemplateTrials& trials, const gate::Cell& cell);
 
-/// Throws UsageError, but not for idle keys.
-/// @param results   folders whose runs may have copies of bundled scenarios as they once were
-/// @param verified  the statement that is being verified, if any: the policy means what it did when that was signed
+/// Throws UsageError, but not for policy keys that apply to nothing.
+/// @param results   folders whose runs may have copies of earlier versions of bundled scenarios
+/// @param verified  the statement that is being verified, if any. The policy then keeps the meaning that it had when the statement was
+/// signed
 gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate,
                            std::optional<gate::TemplateTrials> trials = {}, const std::vector<std::string>& results = {},
                            const gate::Statement* verified = nullptr);

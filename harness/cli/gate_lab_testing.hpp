@@ -1,6 +1,6 @@
 /// @file gate_lab_testing.hpp
-/// For tests of the gate: a template, a policy, two signed runs on the simulator and a signed verdict about them, in a folder that goes
-/// with its owner.
+/// For tests of the gate: a template, a policy, two signed runs on the simulator and a signed verdict about them, in a folder that is
+/// deleted with the GateLab.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -56,7 +56,7 @@ deadline: "5m"
     const Said said = gate();
     EXPECT_EQ(said.code, 0) << said.text;
   }
-  /// Another one with the same files, to cheat with.
+  /// A second lab with the same files, for tests that tamper with them.
   GateLab(const GateLab& other) : GateLab(nullptr) {
     key = other.key;
     std::filesystem::copy(other.folder_, folder_, std::filesystem::copy_options::recursive);
@@ -86,7 +86,7 @@ deadline: "5m"
     return "scenarios: [./small-crash.yaml]\ndrivers: [sim]\nseeds: [1, 2]\nruns_signed_by: [" + pem.substr(0, pem.find('\n')) + "]\n" +
            more;
   }
-  /// So that what the recorded files themselves say is seen.
+  /// Lets a test check the recorded files themselves, without their signatures.
   void trust_unsigned_runs() const { write("policy.yaml", "scenarios: [./small-crash.yaml]\ndrivers: [sim]\nseeds: [1, 2]\n"); }
 
   struct Run {
@@ -98,7 +98,7 @@ deadline: "5m"
     std::vector<std::string> answers = {};
     std::string from_template = {};
   };
-  /// In the place of the one with this seed.
+  /// Replaces the run with this seed.
   void run(const Run& wanted) const {
     std::filesystem::remove_all(run_path(wanted.seed));
     RunCommand command;
@@ -117,10 +117,10 @@ deadline: "5m"
     ::testing::internal::GetCapturedStderr();
     ASSERT_EQ(said.code, 0) << said.text;
   }
-  /// What was changed in a run gets a new signature: the one who cheats has the key.
+  /// Signs a modified run again, as a forger who has the key would.
   void seal(std::uint64_t seed) const { seal_run(run_path(seed), "small-crash", 0, key); }
 
-  /// Both runs anew, by `skidpad matrix`.
+  /// Repeats both runs with `skidpad matrix`.
   Said night() const {
     std::filesystem::remove_all(path("results"));
     write("night.yaml", "scenarios: [./small-crash.yaml]\nseeds: [1, 2]\n");
@@ -176,7 +176,7 @@ deadline: "5m"
     folder_ = ::mkdtemp(name);
   }
   static Installation installation() { return {.command = "skidpad", .scenario_folder = SKIDPAD_SOURCE_DIR "/scenarios"}; }
-  /// Bad input counts as the command line has it.
+  /// Bad input gives exit code 64, as on the command line.
   static Said heard(const std::function<int()>& command) {
     ::testing::internal::CaptureStdout();
     Said said;

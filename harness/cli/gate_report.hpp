@@ -1,5 +1,5 @@
 /// @file gate_report.hpp
-/// The gate's answer for people: what it is, why, and what to do about it.
+/// Prints the gate's decision for people: the result, the reasons, and what to do next.
 #pragma once
 
 #include <iosfwd>
@@ -11,16 +11,16 @@
 
 namespace skidpad::cli {
 
-/// Findings of one kind and name are told together: a night has hundreds of runs of other templates.
+/// Findings of one kind and name are reported together, because a night has hundreds of runs of other templates.
 void print_findings(const gate::Decision& decision, std::ostream& out);
 void print_decision(const gate::Decision& decision, const gate::Template& subject, const gate::PolicyScope& scope, std::ostream& out);
 /// One line for each kind of run, and for what suites left out.
 void print_basis(const gate::Basis& basis, const gate::PolicyScope& scope, std::ostream& out);
-/// Whether the template was run, and what of it was not: one line for each service and reason.
+/// Prints whether the template was run, and which parts were not: one line for each service and reason.
 void print_coverage(const gate::Coverage& coverage, std::ostream& out);
-/// The answer for a template that is stopped without a run.
+/// Prints the decision for a template that is rejected without a run.
 void print_mistakes(const gate::Template& subject, const std::vector<gate::Finding>& mistakes, std::ostream& out);
-/// For --json. Fields that a statement has too have the same names.
+/// For --json. Fields that also occur in a statement have the same names.
 Json answer_as_json(const gate::Template& subject, const gate::Decision& decision);
 /// @param commands  that make the missing runs
 void print_commands(const std::vector<std::string>& commands, std::ostream& out);

@@ -1,5 +1,5 @@
 /// @file gated.hpp
-/// Something that is to be published: a Helm chart, a catalog template or a plain folder. `skidpad gate` knows no more of it than this.
+/// Something that is to be published: a Helm chart, a catalog template or a plain folder. `skidpad gate` uses only this interface.
 #pragma once
 
 #include <iosfwd>
@@ -15,7 +15,7 @@ class Gated {
 
   /// With the digest that its runs carry.
   virtual const gate::Template& files() const = 0;
-  /// What stops it without a run. If there is any, nothing below may be called.
+  /// The findings that reject it without a run. If there are any, the methods below must not be called.
   virtual std::vector<gate::Finding> mistakes() const = 0;
   virtual const gate::PolicyScope& scope() const = 0;
   /// The options of `skidpad run` that make a run evidence for it.
@@ -25,11 +25,11 @@ class Gated {
   /// Whether the run mostly waits, so that others can run beside it.
   virtual bool shares_host(const gate::Cell& /*cell*/) const { return false; }
 
-  /// Adds what only it can see in the runs, which may worsen the answer. The methods below tell of that decision.
+  /// Adds the findings in the runs that only this type can see, which may worsen the decision. The methods below report on that decision.
   virtual void conclude(const gate::ExpectedRuns& expected, gate::Decision& decision) = 0;
   virtual void print_account(std::ostream& out) const = 0;
   virtual Json account_as_json() const = 0;
-  /// Just before it is signed.
+  /// Called just before the statement is signed.
   virtual void complete(gate::Statement& statement) const = 0;
 };
 

@@ -104,7 +104,7 @@ class GatedChart final : public Gated {
   gate::Template files_;
   bool has_assets_;
   std::string package_file_;
-  std::optional<std::filesystem::path> earlier_;  ///< that --repo has, if the policy is the user's
+  std::optional<std::filesystem::path> earlier_;  ///< the earlier chart in --repo, if the policy is the user's
   gate::Policy policy_;
   std::unique_ptr<gate::PolicyScope> scope_;
   std::set<std::string> unused_values_;  ///< names of files in `ci`

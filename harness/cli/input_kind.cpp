@@ -11,8 +11,8 @@
 namespace skidpad::cli {
 namespace {
 
-/// What speaks for a kind. Either of the last two decides whether `profile` is a policy's key or a matrix's misspelt `profiles`;
-/// neither outweighs a key that only one kind knows.
+/// Scores for guessing a file's kind. Either of the last two decides whether `profile` is a policy's key or a matrix's misspelt `profiles`.
+/// Neither outweighs a key that only one kind knows.
 constexpr int points_for_key = 8;
 constexpr int points_for_misspelt_key = 6;
 constexpr int points_for_file_name = 4;

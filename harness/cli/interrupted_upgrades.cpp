@@ -44,7 +44,7 @@ Scenario scenario_of(const Installation& installation, const RunCommand& command
   return scenario;
 }
 
-/// What the command itself would do, and refuse, before anything is touched.
+/// A dry run of the command: returns its plan, or refuses it, before anything is touched.
 std::string plan_of_command(const Installation& installation, RunCommand command, const Scenario& scenario) {
   if (command.scenarios.empty()) command.scenarios = {scenario.name};
   command.dry_run = true;
@@ -57,7 +57,7 @@ std::string plan_of_command(const Installation& installation, RunCommand command
   return listening.said.str();
 }
 
-/// As the user gave them; everything but the scenario and the folder.
+/// The flags as the user gave them, without the scenario and the folder.
 std::vector<std::string> flags_of(const RunCommand& command) {
   std::vector<std::string> flags = {"--driver=" + std::string(scenario::to_word(command.driver)), "--seed=" + std::to_string(command.seed)};
   const auto add = [&flags](const std::string& name, const std::string& value) {
@@ -70,7 +70,7 @@ std::vector<std::string> flags_of(const RunCommand& command) {
   return flags;
 }
 
-/// Whether a run is there that came to its end. One that was stopped has a result, too, and is made again.
+/// Whether the folder holds a finished run. A run that was stopped also has a result, but is repeated.
 bool holds_whole_run(const std::string& folder) {
   const std::string file = folder + "/" + result_name;
   std::error_code error;
@@ -123,7 +123,7 @@ class PairOfReleases {
     if (fs::exists(folder, error) && !fs::exists(file, error) && !fs::is_empty(folder, error)) {
       throw UsageError("--out: " + folder + " holds something else; expected an empty directory");
     }
-    fs::remove_all(folder, error);  // of a run that was cut off
+    fs::remove_all(folder, error);  // left by an interrupted run
     fs::create_directories(folder, error);
     if (error) throw UsageError("--out: " + folder + ": " + error.message() + "; expected a directory that can be made and written");
     history::write_whole_file(file, scenario::write_scenario(scenario));
@@ -139,7 +139,7 @@ class PairOfReleases {
   bool quiet_;
 };
 
-/// What happened, without the operations and samples: nobody asks for them here.
+/// Reads only the events. Operations and samples are not needed here.
 history::RunRecord read_events(const std::string& folder) {
   history::RunTexts texts;
   texts.header = history::read_file(folder + "/" + history::file_name::header);
@@ -158,7 +158,7 @@ std::vector<Scenario> interrupted_scenarios(const Scenario& upgrade, const std::
   return scenarios;
 }
 
-/// Of an upgrade that came to no end: they say that, and nothing else.
+/// Whether the guarantee, for an unfinished upgrade, only repeats that it did not finish.
 bool says_the_same(const std::string& guarantee) {
   constexpr std::string_view all[] = {"upgrades_whole", "recovery_within_limit", "redundancy_restored", "steady_state_after"};
   return std::find(std::begin(all), std::end(all), guarantee) != std::end(all);
@@ -181,7 +181,7 @@ std::optional<reports::InterruptedRun> read_run(const fs::path& below, const fs:
   return run;
 }
 
-/// Of every pair of releases below the folder.
+/// Covers every pair of releases below the folder.
 reports::UpgradePicture read_picture(const std::string& out) {
   reports::UpgradePicture picture;
   for (const scenario::Interruption& each : scenario::upgrade_interruptions()) {

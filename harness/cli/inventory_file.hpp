@@ -1,12 +1,12 @@
 /// @file inventory_file.hpp
-/// The inventory of a cluster as a file: read strictly, and written with what a person should look at.
+/// Reads and writes a cluster's inventory file. Reading is strict, and the written file points out what a person should review.
 #pragma once
 
 #include "harness/driver/adopted/discovery.hpp"
 
 namespace skidpad::cli {
 
-/// Paths in it are absolute afterwards: they begin at the file's directory, or with ~/. Throws UsageError with file, line and field.
+/// Makes the file's paths absolute; they may be relative to its directory, or begin with ~/. Throws UsageError with file, line and field.
 machines::Inventory read_inventory(const std::string& path);
 /// The same for text; `path` names it in errors.
 machines::Inventory parse_inventory(std::string_view text, const std::string& path);

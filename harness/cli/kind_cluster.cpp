@@ -25,7 +25,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Of clusters that runs made; the number is the maker's process, so that what a killed one left is known.
+/// The name prefix of clusters that runs create. The creator's process ID follows, to identify clusters that a killed process left.
 constexpr std::string_view made_prefix = "skidpad-run-";
 
 std::vector<std::string> lines_of(const std::string& text) {
@@ -47,7 +47,7 @@ std::string folder_of_cluster(const Installation& installation, const std::strin
   return fs::absolute(installation.state_directory) / "kind" / name;
 }
 
-/// Of Kubernetes in the node image, or a lower one.
+/// The Kubernetes minor version in the node image, or a lower bound for it.
 int least_minor(const std::string& kind, const std::string& image) {
   if (!image.empty()) {
     const std::string tagged = image.substr(0, image.find('@'));
@@ -105,7 +105,7 @@ std::vector<std::string> KindCluster::guarded(std::vector<std::string> command) 
   return command;
 }
 
-/// Their guards have ended with the machine.
+/// Removes the clusters of killed runs whose guards ended with the machine.
 void KindCluster::remove_abandoned(const std::vector<std::string>& clusters) const {
   std::set<std::string> names(clusters.begin(), clusters.end());
   std::error_code ignored;
@@ -149,11 +149,11 @@ std::string KindCluster::keep_logs() const {
   const fs::path folder = fs::absolute(installation_.state_directory) / "kind-logs";
   std::error_code ignored;
   fs::remove_all(folder, ignored);
-  (void)run_tool(guarded({program_, "export", "logs", folder, "--name", options_.name}));  // it also fails if only one node has no logs
+  (void)run_tool(guarded({program_, "export", "logs", folder, "--name", options_.name}));  // also fails if just one node has no logs
   return fs::is_directory(folder, ignored) && !fs::is_empty(folder, ignored) ? "; the nodes' logs are in " + folder.string() : "";
 }
 
-/// Not by `kind load`, which asks for all platforms that an archive's index names. Docker's containerd store saves only one of them.
+/// Avoids `kind load`, which asks for all platforms that an archive's index names. Docker's containerd store saves only one of them.
 void KindCluster::put_on_nodes(const std::string& archive, const std::string& doing) const {
   std::vector<std::string> command = guarded(script("node_images.sh", options_.name, "load"));
   command.push_back(archive);
@@ -192,7 +192,7 @@ void KindCluster::prepare_new_nodes() const {
 /// The archives stay, for nodes that join later.
 void KindCluster::load_images() {
   if (std::string& image = options_.workload_image; !image.empty()) {
-    // Podman's names are not those of Kubernetes: "localhost/skidpad:1" for "skidpad:1".
+    // Podman names images differently from Kubernetes: "localhost/skidpad:1" for "skidpad:1".
     const CommandEnd whole = fs::path(engine_).filename() == "podman"
                                  ? run_tool({engine_, "image", "inspect", "--format", "{{index .RepoTags 0}}", image})
                                  : CommandEnd{1, ""};
@@ -240,7 +240,7 @@ void KindCluster::take_inventory() {
   driver::adopted::DiscoveryOptions discovery;
   discovery.name = options_.name;
   discovery.kubeconfig = directory_ + "/kubeconfig";
-  if (guard_) discovery.etcd_patience = std::chrono::minutes(2);  // it was made just now
+  if (guard_) discovery.etcd_patience = std::chrono::minutes(2);  // the cluster was only just created
   must_run({program_, "export", "kubeconfig", "--name", options_.name, "--kubeconfig", discovery.kubeconfig},
            "getting the cluster's kubeconfig");
   auto found = driver::adopted::discover(discovery);
@@ -249,7 +249,7 @@ void KindCluster::take_inventory() {
   inventory_.nodes_max = inventory_.nodes.size();
   inventory_.controller_image = own_image();
   inventory_.workload_image = options_.workload_image.empty() ? own_image() : options_.workload_image;
-  if (!guard_ || fs::path(engine_).filename() == "nerdctl") return;  // there, kind knows only its shared network
+  if (!guard_ || fs::path(engine_).filename() == "nerdctl") return;  // with nerdctl, kind has only its shared network
   const auto command = [this](const char* verb) { return guarded(script("machine.sh", options_.name, verb)); };
   inventory_.machines = {.create = command("create"), .join = command("join"), .remove = command("delete")};
 }

@@ -1,7 +1,7 @@
 /// @file kind_cluster.hpp
-/// Clusters of the program `kind`: one that is there, or one made from kind-configs/ and removed with its owner.
-/// Promise: one that is made has a network of its own, and machines can be added to it. All of that goes with this program, even if it is
-/// killed.
+/// A cluster of the program `kind`: an existing one, or one created from kind-configs/ and deleted with this object.
+/// Promise: a created cluster has its own network, and machines can be added to it. All of that is deleted when this program ends, even if
+/// it is killed.
 #pragma once
 
 #include "harness/runtime/real/guard_process.hpp"
@@ -12,9 +12,9 @@
 namespace skidpad::cli {
 
 struct KindOptions {
-  std::string name;            ///< of one that is there; "" = a new one
-  KindShape shape;             ///< of a new one
-  std::string workload_image;  ///< of the engine's images, put on the nodes; "" = own_image()
+  std::string name;            ///< of an existing cluster; "" = create one
+  KindShape shape;             ///< of a new cluster
+  std::string workload_image;  ///< an image in the engine, loaded onto the nodes; "" = own_image()
   bool changes_nothing = false;
 };
 
@@ -23,34 +23,36 @@ std::string own_image();
 
 class KindCluster {
  public:
-  /// Throws UsageError where kind is missing or the cluster is not there.
+  /// Throws UsageError if kind is missing or the cluster does not exist.
   KindCluster(const Installation& installation, KindOptions options);
   ~KindCluster();
   KindCluster(const KindCluster&) = delete;
 
   /// Every node is a container: nothing is left to review.
   const machines::Inventory& inventory() const { return inventory_; }
-  /// For files that go with it.
+  /// For files that are deleted with the cluster.
   const std::string& directory() const { return directory_; }
-  /// Puts it on every node of a cluster that was made.
+  /// Puts the release on every node of a created cluster.
   void stage(const StagedRelease& release) const;
   /// Puts a user's image on every node, and on those that join later.
   void load_archive(const std::string& archive) const;
-  /// The same for an image of a registry, so that no node pulls it during a recovery. If the engine cannot get it, that is only reported.
+  /// Like load_archive(), for an image in a registry, so that no node pulls it during a recovery. If the engine cannot get it, that is only
+  /// reported.
   void preload_image(const std::string& image) const;
-  /// Nodes that join from now on get none of those images. The next scenario would count their copying as recovery time.
+  /// Nodes that join from now on no longer get the scenario's images. The next scenario would count copying them as recovery time.
   void forget_images_of_scenario() const;
   /// Unpacks the images for nodes that join later. Call it after each change of the images. A failure is only reported.
   void prepare_new_nodes() const;
 
  private:
-  /// Of kind-configs/provider/.
+  /// The command for a script in kind-configs/provider/.
   std::vector<std::string> script(const std::string& file, const std::string& cluster, const std::string& verb) const;
-  /// On the cluster's network, and marked so that the guard ends it.
+  /// Wraps a command so that it uses the cluster's network, and marks it so that the guard ends it.
   std::vector<std::string> guarded(std::vector<std::string> command) const;
   void remove_abandoned(const std::vector<std::string>& clusters) const;
   void make();
-  /// Of a creation that has failed. @return  the end of its error: where they are
+  /// Saves the logs of a failed creation.
+  /// @return  the end of the error message, which says where they are
   std::string keep_logs() const;
   std::string archive_of_scenario(const std::string& image) const;
   void put_on_nodes(const std::string& archive, const std::string& doing) const;
@@ -63,7 +65,7 @@ class KindCluster {
   std::string program_;
   std::string engine_;
   std::string directory_;
-  std::optional<runtime::GuardProcess> guard_;  ///< of one that was made
+  std::optional<runtime::GuardProcess> guard_;  ///< only for a created cluster
   machines::Inventory inventory_;
 };
 

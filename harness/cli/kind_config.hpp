@@ -18,16 +18,16 @@ struct KindShape {
   friend auto operator<=>(const KindShape&, const KindShape&) = default;
 };
 
-/// In place of no profile, for a cluster that is upgraded.
+/// The default profile for a cluster that is upgraded.
 inline constexpr char upgrade_profile[] = "upgrade";
 
 /// The folder kind-configs/.
 std::string kind_folder(const Installation& installation);
 
-/// The profile's, but never shorter than real nodes can keep.
+/// The profile's timers, but never shorter than real nodes can keep up with.
 history::Timers kind_timers(const std::string& profile);
 
-/// @param minor  of Kubernetes on the nodes, or a lower one if that is not known
+/// @param minor  of Kubernetes on the nodes, or a lower bound if that is not known
 Json kind_config(const Installation& installation, const KindShape& shape, int minor);
 
 }  // namespace skidpad::cli

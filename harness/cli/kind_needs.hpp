@@ -16,14 +16,14 @@ struct KindNeed {
   bool stops_creation = true;  ///< if it is not met
 };
 
-/// Linux counts them for each user, so all nodes share them. 0: unknown.
+/// Linux counts these limits per user, so all nodes share them. 0: unknown.
 struct InotifyLimits {
   std::size_t instances = 0;
   std::size_t watches = 0;
 };
 
 std::vector<KindNeed> inotify_needs(InotifyLimits limits, std::size_t node_count);
-/// Of a new cluster. Ends at the first need without which the others cannot be checked.
+/// The needs of a new cluster. Stops at the first unmet need without which the others cannot be checked.
 std::vector<KindNeed> kind_needs(std::size_t node_count);
 /// Throws UsageError, with the fix, if the cluster could not be created.
 void require_kind_needs(std::size_t node_count);

@@ -1,6 +1,7 @@
 /// @file kind_prospect.hpp
-/// What kind would make, and whether a scenario would say anything of it: told before minutes go into a cluster.
-/// Promise: reads only. Limits: what only the nodes can tell, such as a kernel without netem, comes out once they are there.
+/// Predicts the cluster that kind would create, and whether a scenario applies to it, before minutes are spent on creating it.
+/// Promise: only reads.
+/// Limits: what only the nodes can show, such as a kernel without netem, is found once they exist.
 #pragma once
 
 #include "harness/cli/kind_cluster.hpp"
@@ -9,9 +10,9 @@
 
 namespace skidpad::cli {
 
-/// As skidpad would find it once it is there.
+/// The cluster as skidpad would discover it after its creation.
 cluster::ExistingCluster kind_cluster_to_be(const Installation& installation, const KindOptions& options);
-/// Why no cluster of kind can have the scenario's faults; "" if it can.
+/// Why no kind cluster supports the scenario's faults; "" if one does.
 std::string never_on_kind(const scenario::Scenario& scenario);
 
 }  // namespace skidpad::cli

@@ -64,7 +64,7 @@ std::vector<StagedRelease> releases_to_stage(const scenario::RunPlan& plan) {
   for (const cluster::KubernetesRelease& release : plan.releases) {
     const bool has_image = std::ranges::count(plan.options.kubernetes_releases, release.version, &cluster::KubernetesRelease::version) > 0;
     if (release.flaw == cluster::ReleaseFlaw::ends_at_start) staged.push_back({"break", release.version, "--no-longer-known=true"});
-    // It refuses the kubelet's probes.
+    // With this flag, the API server refuses the kubelet's probes.
     else if (release.flaw == cluster::ReleaseFlaw::never_ready) staged.push_back({"break", release.version, "--anonymous-auth=false"});
     else if (has_image) staged.push_back({"copy", release.version, node_image(release.version)});
   }

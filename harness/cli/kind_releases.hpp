@@ -6,8 +6,8 @@
 
 namespace skidpad::cli {
 
-/// Those that have a node image, the preferred ones first: `to`, the default image, the engine's images from the newest on, and known ones
-/// of kind's. Throws UsageError if no upgrade goes from `from` to `to`.
+/// The releases that have a node image, in order of preference: `to`, the default image, the engine's images from newest to oldest, and
+/// kind's known images. Throws UsageError if there is no upgrade from `from` to `to`.
 /// @param from, to  as --from and --to give them, or ""
 std::vector<cluster::KubernetesRelease> find_kind_releases(const std::string& from, const std::string& to);
 
@@ -20,7 +20,8 @@ struct StagedRelease {
 /// Leaves out a release that is offered only to be refused.
 std::vector<StagedRelease> releases_to_stage(const scenario::RunPlan& plan);
 
-/// Before a cluster is made in vain. Throws UsageError if an image of the plan's releases is missing and cannot be pulled.
+/// Pulls the images early, so that no cluster is created in vain. Throws UsageError if an image of the plan's releases is missing and
+/// cannot be pulled.
 void pull_node_images(const scenario::RunPlan& plan);
 
 }  // namespace skidpad::cli

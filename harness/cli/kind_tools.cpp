@@ -38,7 +38,7 @@ std::string must_run(const std::vector<std::string>& arguments, const std::strin
 
 std::string find_engine() {
   if (const char* chosen = std::getenv("KIND_EXPERIMENTAL_PROVIDER"); chosen != nullptr && *chosen != '\0') return find_on_path(chosen);
-  // kind's order. It does not go by the name alone, because Podman also installs itself as docker.
+  // Search in the same order as kind. The name alone is not enough, because Podman also installs itself as docker.
   std::string docker = find_on_path("docker");
   if (!docker.empty() && run_tool({docker, "-v"}).output.starts_with("Docker version")) return docker;
   for (const char* name : {"nerdctl", "podman"}) {

@@ -17,19 +17,20 @@ struct CommandEnd {
   std::string output;
 };
 
-/// To its end, with this program's environment. Ctrl-C kills it, and throws runtime::Cancelled.
+/// Runs a tool to completion, with this program's environment. Ctrl-C kills it, and throws runtime::Cancelled.
 CommandEnd run_tool(std::vector<std::string> arguments);
-/// Its output. Throws, after showing the end of that, unless it succeeds.
+/// Returns the tool's output. If the tool fails, prints the end of that output and throws.
 std::string must_run(const std::vector<std::string>& arguments, const std::string& doing);
 
 /// The path of the engine that kind uses: docker, podman or nerdctl; "" if there is none.
 std::string find_engine();
-/// Its path. Throws UsageError where it or a container engine is missing, with the command that installs it.
+/// The path of kind. If kind or a container engine is missing, throws UsageError with the command that installs it.
 std::string find_kind();
 
-/// Of a release, or of kind's default for "": "kindest/node:v1.33.4", or as SKIDPAD_NODE_IMAGE says. "" leaves the choice to kind.
+/// The node image of a release, such as "kindest/node:v1.33.4", or as SKIDPAD_NODE_IMAGE says. The release "" means kind's default. The
+/// result "" leaves the choice to kind.
 std::string node_image(const std::string& release);
-/// "v1.34.3" of "1.34.3".
+/// "v1.34.3" for "1.34.3".
 std::string as_node_tag(const std::string& release);
 
 }  // namespace skidpad::cli

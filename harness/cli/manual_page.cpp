@@ -8,7 +8,7 @@
 namespace skidpad::cli {
 namespace {
 
-/// A line of text that troff takes as it is.
+/// Escapes a line of text, so that troff prints it literally.
 std::string plain(std::string_view text) {
   std::string escaped = text.starts_with('.') || text.starts_with('\'') ? "\\&" : "";
   for (const char c : text) {

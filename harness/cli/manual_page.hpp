@@ -11,7 +11,7 @@ class App;
 
 namespace skidpad::cli {
 
-/// In the macros of man(7). The description is "NAME: what it is", the footer tells the exit codes.
+/// Uses the macros of man(7). The app's description is "NAME: what it is", and its footer lists the exit codes.
 std::string manual_page(const CLI::App& app, std::string_view version);
 
 }  // namespace skidpad::cli

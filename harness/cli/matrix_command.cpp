@@ -54,7 +54,7 @@ std::string now_as_text() {
   return runtime::format_rfc3339_micro(runtime::WallTime(std::chrono::seconds(now.tv_sec) + std::chrono::nanoseconds(now.tv_nsec)));
 }
 
-/// What `skidpad run` would be told for a cell.
+/// The `skidpad run` command for a cell.
 RunCommand command_for(const NightPlan& plan, const WantedCell& wanted, const std::string& directory) {
   const night::Matrix& matrix = plan.matrix;
   RunCommand command;
@@ -135,7 +135,7 @@ night::Schedule schedule_of(const night::NightHeader& header, const night::Matri
   return schedule;
 }
 
-/// What differs between a night and the command that wants to go on with it; "" if nothing does.
+/// What differs between a night and the command that wants to resume it; "" if nothing does.
 std::string difference(const night::NightHeader& begun, const night::NightHeader& wanted) {
   const auto extent_of = [](const night::NightHeader& header) {
     return header.shard ? "the part " + header.shard->text() + " of a night" : "a whole night";
@@ -181,7 +181,7 @@ std::string choose_folder(const NightPlan& plan, const night::NightHeader& heade
       const night::Schedule schedule = schedule_of(night.header, plan.matrix, night.results);
       if (schedule.done_count() < schedule.size()) return folder;
     } catch (const UsageError&) {
-      continue;  // of another release, or damaged: nobody asked for that one
+      continue;  // from another release, or damaged; the user did not ask for this folder
     }
   }
   const std::string base = std::string(folder_of_nights) + "/" + plan.name + "-" + header.started_at.substr(0, 10);
@@ -190,7 +190,7 @@ std::string choose_folder(const NightPlan& plan, const night::NightHeader& heade
   return chosen;
 }
 
-/// The night in the folder, which is begun where there is none.
+/// Opens the night in the folder, or begins one if there is none.
 night::Night open_night(const std::string& directory, night::NightHeader header) {
   std::error_code error;
   if (!night::holds_night(directory)) {
@@ -256,7 +256,7 @@ class NightRunner {
   bool run() {
     settle_misfits();
     if (plan_.matrix.cluster) return run_on_created_clusters();
-    // Clusters of real processes keep time by the clock: they run alone.
+    // Clusters of real processes depend on wall-clock time, so they run alone.
     return run_some(true, at_once_) && run_some(false, 1);
   }
   const night::Schedule& schedule() const { return schedule_; }
@@ -265,7 +265,7 @@ class NightRunner {
  private:
   struct Begun {
     night::Schedule::Next next;
-    std::string folder;  ///< from the night's
+    std::string folder;  ///< relative to the night's folder
     std::string started_at;
   };
 
@@ -333,7 +333,7 @@ class NightRunner {
 
   runtime::ChildRun prepare(const Begun& begun, std::function<machines::Inventory()> created = nullptr) const {
     const std::string folder = directory_ + "/" + begun.folder;
-    fs::remove_all(folder);  // of a run that was cut off
+    fs::remove_all(folder);  // left by an interrupted run
     fs::create_directories(folder);
     RunCommand command = command_for(plan_, plan_.cells[begun.next.cell], directory_);
     command.out = folder;
@@ -354,7 +354,7 @@ class NightRunner {
     std::error_code error;
     std::optional<night::JudgedRun> judged;
     if (fs::exists(file, error)) judged = night::read_judged_run(history::read_file(file));
-    if (runtime::stop_signal_caught() && !(judged && judged->is_whole)) {  // its end says nothing of the cluster
+    if (runtime::stop_signal_caught() && !(judged && judged->is_whole)) {  // an interrupted run says nothing about the cluster
       schedule_.take_back(begun.next);
       fs::remove_all(folder, error);
       return;
@@ -365,7 +365,7 @@ class NightRunner {
       result.reason =
           "the run was judged to pass, and then ended with exit code " + std::to_string(code) + "; see " + begun.folder + "/output.txt";
     } else if (judged) {
-      fs::remove(output, error);  // the record says it all
+      fs::remove(output, error);  // the record already has everything
     } else {
       const std::string words = runtime::last_error(output);
       result.reason = "the run left no result (exit code " + std::to_string(code) + ")" +
@@ -390,12 +390,12 @@ class NightRunner {
   std::vector<std::string> cluster_errors_;
 };
 
-/// What is left of a night, on this machine. False if it was stopped.
+/// Runs the rest of a night on this machine. False if it was stopped.
 bool run_here(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, const std::string& directory,
               const night::NightHeader& header, std::vector<std::string>& cluster_errors) {
   std::vector<RunResult> earlier;
   if (!command.before.empty()) earlier = night::read_night(command.before).results;
-  if (night::holds_night(directory)) (void)open_night(directory, header);  // refused before anything is waited for
+  if (night::holds_night(directory)) (void)open_night(directory, header);  // fail before waiting for anything
   check_matrix_runs(installation, plan);
   const NightLock lock(directory);
   night::Night night = open_night(directory, header);
@@ -412,7 +412,7 @@ bool run_here(const Installation& installation, const NightPlan& plan, const Mat
   return is_whole;
 }
 
-/// The same in a cluster. The folder is begun here, so that the same command finds its way back.
+/// Like run_here(), in a cluster. The folder is created locally, so that the same command can find the night again.
 int run_in_cluster(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, const std::string& directory,
                    const night::NightHeader& header) {
   if (!command.shard.empty()) {
@@ -420,7 +420,7 @@ int run_in_cluster(const Installation& installation, const NightPlan& plan, cons
   }
   night::JobOptions options = command.job;
   options.night = fs::absolute(directory).lexically_normal().filename().string();
-  const night::JobObjects objects = night::job_objects(plan, options);  // refused before anything is made
+  const night::JobObjects objects = night::job_objects(plan, options);  // fails before anything is created
   {
     const NightLock lock(directory);
     const night::Night night = open_night(directory, header);
@@ -455,7 +455,7 @@ void check_matrix_runs(const Installation& installation, const NightPlan& plan) 
   for (const WantedCell& wanted : plan.cells) {
     if (!tried.insert({"", wanted.cell.driver, wanted.cell.release, "", wanted.cell.profile, 0}).second) continue;
     RunCommand command = command_for(plan, wanted, "");
-    if (command.driver != DriverName::sim && command.driver != DriverName::process) continue;  // the cluster itself would be asked
+    if (command.driver != DriverName::sim && command.driver != DriverName::process) continue;  // a dry run would contact the cluster
     command.scenarios = {plan.scenarios[wanted.scenario].argument};
     command.dry_run = true;
     try {
@@ -478,8 +478,8 @@ int run_matrix(const Installation& installation, const MatrixCommand& command) {
   if (!command.before.empty()) (void)night::read_night(command.before);
   night::NightHeader header = header_of(plan, shard);
   header.cells_elsewhere = std::move(elsewhere);
-  if (!command.in_cluster) header.programs = programs_for(plan);  // pods have their own
-  // Runs for one template are no evidence for another: then it is another night.
+  if (!command.in_cluster) header.programs = programs_for(plan);  // pods have their own programs
+  // Runs for one template are no evidence for another, so a different template makes it a different night.
   if (!command.subject.empty()) header.matrix["template"] = template_of_night(command);
   if (!command.sign_with.empty()) (void)signing_key(command.sign_with, "--sign-with");
   if (command.in_cluster && !(command.subject.empty() && command.sign_with.empty())) {
@@ -508,7 +508,7 @@ int run_matrix(const Installation& installation, const MatrixCommand& command) {
     return check::exit_code(check::Verdict::unknown);
   }
   if (!command.upload.empty()) send_night(directory, command.upload);
-  return shard == command.shard ? code : 0;  // to a Job another code means that the pod has to be made again
+  return shard == command.shard ? code : 0;  // any other exit code would make the Job recreate the pod
 }
 
 }  // namespace skidpad::cli

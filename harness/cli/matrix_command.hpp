@@ -1,6 +1,6 @@
 /// @file matrix_command.hpp
 /// `skidpad matrix` and `skidpad merge`: many runs at once, and one report of them.
-/// Promise: the same command goes on where a killed one was cut off; a finished run is never made again, and its result never lost.
+/// Promise: repeating a killed command resumes it. A finished run is never repeated, and its result is never lost.
 #pragma once
 
 #include <string>
@@ -16,11 +16,11 @@ struct MatrixCommand {
   std::string file;
   std::string out;          ///< "" = run/<name>-<date>, or the newest such night that has not ended
   std::string before;       ///< folder of an earlier night
-  std::string shard;        ///< "2/8"; "job/8": the one of the index that this pod of an Indexed Job has
-  std::string subject;      ///< --template, as `skidpad run` has it: what the runs are evidence for
+  std::string shard;        ///< "2/8"; or "job/8" for the shard of this pod's index in an Indexed Job
+  std::string subject;      ///< --template, as for `skidpad run`: what the runs are evidence for
   std::string from_template;
   TemplateInputs template_inputs;
-  std::string sign_with;    ///< as `skidpad run` has it
+  std::string sign_with;    ///< as for `skidpad run`
   std::string upload;       ///< "s3://BUCKET/PATH": where the night is sent once it has ended
   std::size_t jobs = 0;     ///< parallel simulated runs; 0 = one for each processor
   bool dry_run = false;
@@ -39,11 +39,11 @@ struct MergeCommand {
 
 /// Exit code: the worst verdict; 2 if it was stopped.
 int run_matrix(const Installation& installation, const MatrixCommand& command);
-/// Those of a night, or of an exploration.
+/// Merges the shards of a night or of an exploration.
 int merge_shards(const Installation& installation, const MergeCommand& command);
-/// Copies a run directory. It appears whole or not at all.
+/// Copies a run directory. The copy appears complete or not at all.
 void bring_run(const std::filesystem::path& from, const std::filesystem::path& to);
-/// For "job/8" the shard of the index that Kubernetes gives each pod of an Indexed Job; any other text as it is.
+/// Resolves "job/8" with the index that Kubernetes gives each pod of an Indexed Job. Returns any other text unchanged.
 std::string numbered_shard(const std::string& shard);
 
 /// Throws UsageError for whatever `skidpad run` would refuse, trying each driver, release and profile once. Touches no cluster.

@@ -23,7 +23,7 @@ using runtime::Task;
 using namespace std::chrono_literals;
 
 constexpr auto look_at_job_interval = 1s, look_at_pods_interval = 5s;
-/// API servers may be exchanged meanwhile.
+/// API servers may be replaced during a night.
 constexpr auto unanswered_max = 5min;
 
 runtime::RealRuntimeOptions runtime_options() {
@@ -70,7 +70,7 @@ class JobFollower {
   }
 
  private:
-  /// A Job counts pods as at work that wait for something that never comes.
+  /// Reports why pods are stuck. A Job counts them as active even if they wait for something that never comes.
   Task<void> tell_obstacle(std::string namespace_name) {
     next_look_at_pods_ = api_.runtime().now() + look_at_pods_interval;
     client::ListOptions own;
@@ -92,7 +92,7 @@ class JobFollower {
     const std::string kind = type.kind;
     auto made = co_await api_.create(type, std::move(object));
     if (made) co_return;
-    if (made.error().code == runtime::ErrorCode::already_exists) co_return;  // from an earlier look at this night
+    if (made.error().code == runtime::ErrorCode::already_exists) co_return;  // from an earlier command for this night
     throw std::runtime_error(kind + " " + objects_.name + ": " + made.error().message);
   }
 
@@ -105,7 +105,7 @@ class JobFollower {
 
 bool holds_shard(const std::string& folder) { return night::holds_night(folder) || !explorations_in(folder).empty(); }
 
-/// The nodes of `skidpad up` have disks of their own, beside the cluster's kubeconfig. A shard whose node was lost is on two.
+/// The nodes of `skidpad up` have their own disks, beside the cluster's kubeconfig. A shard whose node was lost is on two disks.
 std::vector<std::string> places_on_machines(const ClusterAccess& access, const std::string& part) {
   const fs::path kubeconfig = access.kubeconfig.empty() ? default_kubeconfig() : access.kubeconfig;
   std::vector<std::string> places;
@@ -168,7 +168,7 @@ void remove_job(const ClusterAccess& access, const night::JobObjects& objects, c
   runtime::RealRuntime runtime(runtime_options());
   client::KubernetesClient api(runtime, read_access(access, runtime));
   runtime.run_until_complete(remove_objects(api, options.namespace_name, objects.name));
-  if (is_in_store(options.results)) return;  // whose owner decides how long it keeps things
+  if (is_in_store(options.results)) return;  // the store's administrator decides on retention
   std::error_code ignored;
   fs::remove_all(options.results + "/" + objects.folder, ignored);
 }

@@ -16,15 +16,15 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The same bytes under another name, where the file system can; else a copy. Both look the same to readers: reports are replaced, never
-/// written into.
+/// Makes a hard link if the file system allows it, and otherwise a copy. Readers see no difference, because reports are replaced, never
+/// modified in place.
 void bring_file(const fs::path& from, const fs::path& to) {
   std::error_code error;
   fs::create_hard_link(from, to, error);
   if (error) fs::copy_file(from, to, fs::copy_options::overwrite_existing);
 }
 
-/// What lies in a store is fetched first, and goes again with its owner.
+/// Fetches nights from an object store. The local copies are deleted with this object.
 class Fetched {
  public:
   Fetched() = default;
@@ -102,7 +102,7 @@ int merge_shards(const Installation& installation, const MergeCommand& asked) {
       night::MergedRun& run = merged.runs[i];
       if (merged.sources[i].empty()) continue;
       const fs::path from = fs::path(run.part) / merged.sources[i], to = fs::path(command.out) / run.result.directory;
-      if (fs::is_directory(to, error)) continue;  // since the last time
+      if (fs::is_directory(to, error)) continue;  // copied by an earlier merge
       if (fs::is_directory(from, error)) {
         fs::create_directories(to.parent_path());
         bring_run(from, to);

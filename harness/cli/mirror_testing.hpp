@@ -21,11 +21,11 @@ class Mirror {
  public:
   struct Request {
     std::string head, target;
-    std::size_t offset = 0;  ///< of its Range
+    std::size_t offset = 0;  ///< from the Range header
   };
   struct Reply {
     std::string bytes;
-    bool hangs = false;  ///< afterwards, until the client has gone
+    bool hangs = false;  ///< hangs after `bytes`, until the client disconnects
   };
   using Handler = std::function<Reply(const Request&)>;
 
@@ -57,7 +57,7 @@ class Mirror {
 
   const std::string& host() const { return host_; }
   std::string url() const { return "http://" + host_; }
-  /// Of the requests so far whose target ends like this.
+  /// The Range offsets of the requests so far whose target has this ending.
   std::vector<std::size_t> offsets(const std::string& ending = "") const {
     const std::lock_guard lock(mutex_);
     std::vector<std::size_t> found;

@@ -16,7 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The last thing it said, of a run that was never begun: its folder goes with it.
+/// The last line of a run's output. If the run never began, its folder is removed.
 std::string last_words(const MissingRun& run) {
   const std::string said = history::read_file(run.directory + "/output.log");
   const std::size_t end = said.find_last_not_of('\n') + 1, begin = said.rfind('\n', end - 1) + 1;
@@ -25,7 +25,7 @@ std::string last_words(const MissingRun& run) {
   return end == 0 ? "it said nothing" : said.substr(begin, end - begin);
 }
 
-/// Below the results, so that the next look finds it.
+/// Below the results, so that the gate finds the run next time.
 std::string new_directory(const std::string& results, const gate::Cell& cell, std::set<std::string>& taken) {
   std::string from = cell.from.empty() ? "" : "-from-" + cell.from.substr(0, 63);
   std::ranges::replace_if(from, [](unsigned char letter) { return std::isalnum(letter) == 0 && letter != '.'; }, '-');

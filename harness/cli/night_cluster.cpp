@@ -23,10 +23,11 @@ namespace fs = std::filesystem;
 
 constexpr std::uintmax_t printed_bytes_max = 1 << 20;
 
-// Both take the command, its folder, its seconds and the private folder. `timeout` passes a signal on to the command's children.
+// Both scripts take the command, its folder, its timeout in seconds and the private folder. `timeout` passes a signal on to the command's
+// children.
 constexpr const char* create_script = R"SH(echo $$ >"$3/group" && cd "$1" && exec timeout -k 10 "$2" /bin/sh -c "$0" >"$3/printed")SH";
 
-// Its input ends only when a run that is still cleaning up has ended too, because that is a fork of the night.
+// The script's input closes only after any run that is still cleaning up has ended too, because runs are forks of the night's process.
 constexpr const char* delete_script = R"SH(
 cat >/dev/null
 if group=$(cat "$3/group"); then
@@ -49,7 +50,8 @@ bool is_same_release(const std::string& one, const std::string& other) {
   return left && right && runtime::compare(left.value(), right.value()) == 0;
 }
 
-/// Nodes that are no containers of this machine are known only through the API. The cluster is the night's own, so any node may be broken.
+/// Nodes that are not containers on this machine are known only through the API. The cluster belongs to the night, so any node may be
+/// broken.
 machines::Inventory discovered(const std::string& kubeconfig) {
   auto found = driver::adopted::discover({.kubeconfig = kubeconfig, .etcd_patience = std::chrono::seconds(30)});
   if (!found) throw UsageError(found.error().message);
@@ -108,7 +110,7 @@ std::string NightCluster::run_create() {
     return "it did not end within " + seconds_max() + " s; see " + log_of("create") + ", or raise cluster.timeout";
   }
   if (code != 0) return "it ended with exit code " + std::to_string(code) + "; see " + log_of("create");
-  fs::remove(private_folder_ + "/group");  // what it has left running may be the cluster
+  fs::remove(private_folder_ + "/group");  // processes that it left running may be the cluster
   return "";
 }
 
@@ -138,7 +140,7 @@ std::string NightCluster::create(const std::string& release) {
   ASSERT(release_.empty());
   release_ = release;
   std::filesystem::create_directories(directory_ + "/clusters");
-  for (++count_; std::filesystem::exists(log_of("create"));) ++count_;  // of a night that is resumed
+  for (++count_; std::filesystem::exists(log_of("create"));) ++count_;  // skip the logs of a resumed night
   private_folder_ = std::filesystem::temp_directory_path() / "skidpad-cluster-XXXXXX";
   if (::mkdtemp(private_folder_.data()) == nullptr) {
     throw UsageError(private_folder_ + ": cannot be made; expected a TMPDIR that can be written");

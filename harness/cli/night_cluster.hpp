@@ -20,11 +20,13 @@ class NightCluster {
 
   /// "" if there is no cluster.
   const std::string& release() const { return release_; }
-  /// There must be none. @return  an error for the user; "" if the cluster is there and has this release, or after a stop signal
+  /// There must be no cluster yet.
+  /// @return  an error for the user; "" if the cluster now exists with this release, or after a stop signal
   std::string create(const std::string& release);
   /// @return  an error for the user; "" if no cluster is left
   std::string remove();
-  /// For the process of a run. A kubeconfig's nodes are discovered anew, since the last run may have had some replaced. Throws UsageError.
+  /// Called in a run's process. With a kubeconfig, the nodes are discovered again, because the last run may have replaced some. Throws
+  /// UsageError.
   machines::Inventory inventory() const;
   /// A printed inventory is wrong once a node has been replaced.
   bool is_as_described() const { return check_created().empty(); }
@@ -38,7 +40,7 @@ class NightCluster {
   const night::NightPlan& plan_;
   std::string directory_;
   std::string release_;
-  std::string private_folder_;  ///< which the guard removes
+  std::string private_folder_;  ///< the guard removes this folder
   std::size_t count_ = 0;
   std::optional<runtime::GuardProcess> guard_;
 };

@@ -17,7 +17,7 @@
 namespace skidpad::cli {
 namespace {
 
-constexpr int wait_seconds_max = 60;  // what a cluster of real processes takes to be torn down, and more
+constexpr int wait_seconds_max = 60;  // longer than the teardown of a cluster of real processes
 
 }  // namespace
 
@@ -42,7 +42,7 @@ NightLock::NightLock(const std::string& directory) {
   }
 }
 
-/// Copies in children that still run keep it locked.
+/// Children that are still running hold copies of the descriptor, which keep the lock.
 NightLock::~NightLock() { ::close(descriptor_); }
 
 bool is_night_going_on(const std::string& directory) {

@@ -1,6 +1,7 @@
 /// @file night_lock.hpp
-/// One `skidpad matrix` at a time in a night's folder.
-/// Promise: runs of a killed one hold the folder until the last of them has ended, so that no run ever writes into another's directory.
+/// Allows one `skidpad matrix` at a time in a night's folder.
+/// Promise: if the command is killed, its runs keep the lock until the last of them has ended. So no run ever writes into another's
+/// directory.
 #pragma once
 
 #include <string>
@@ -9,8 +10,7 @@ namespace skidpad::cli {
 
 class NightLock {
  public:
-  /// Makes the folder where it is missing, and waits for what a killed night left running. Throws UsageError if another night goes on
-  /// there.
+  /// Creates the folder if needed, and waits for what a killed night left running. Throws UsageError if another night is running there.
   explicit NightLock(const std::string& directory);
   ~NightLock();
   NightLock(const NightLock&) = delete;
@@ -20,7 +20,7 @@ class NightLock {
   int descriptor_;
 };
 
-/// Whether runs are being made there. False for what is no folder.
+/// Whether runs are in progress there. False if the path is not a folder.
 bool is_night_going_on(const std::string& directory);
 
 }  // namespace skidpad::cli

@@ -1,5 +1,6 @@
 /// @file night_progress.hpp
-/// A night while it goes on: a line that changes in a terminal, and now and then a line elsewhere. What did not pass is told at once.
+/// Shows a night's progress: a line that updates in a terminal, or an occasional line elsewhere. A run that did not pass is reported at
+/// once.
 #pragma once
 
 #include <chrono>

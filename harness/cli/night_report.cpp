@@ -36,7 +36,7 @@ std::vector<trend::Night> read_nights_with_gaps(const std::vector<std::string>& 
         one.missing.push_back(check::counted(count, "run") + " not made");
       }
     } catch (const UsageError&) {
-      // Its header does not say what was wanted, which a trend does not need.
+      // The night's header does not list the planned runs. A trend works without them.
     }
   }
   return nights;

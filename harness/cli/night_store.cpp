@@ -71,7 +71,7 @@ Task<void> send(runtime::Runtime& runtime, StorePlace place, std::string directo
   }
 }
 
-/// Who may only write is told so by the listing, which then proves server, bucket and key all the same.
+/// Write-only credentials get AccessDenied for the listing. That still proves that server, bucket and key are valid.
 Task<void> look_at_store(runtime::Runtime& runtime, StorePlace place) {
   client::S3Options options = options_for(place.bucket);
   auto opened = co_await client::open_s3(runtime, std::move(options));
@@ -82,7 +82,7 @@ Task<void> look_at_store(runtime::Runtime& runtime, StorePlace place) {
   }
 }
 
-/// It makes a folder a night, or an exploration.
+/// Whether this is the file that marks a folder as a night or an exploration.
 bool is_header_of_shard(const fs::path& file) {
   return file.filename() == history::night_file::header || file.filename() == operators::ledger_file_name;
 }

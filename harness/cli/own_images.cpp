@@ -54,7 +54,7 @@ void install_own_images(const scenario::Scenario& scenario, driver::process::Pro
     if (scenario.loaded.files) shown.insert(scenario.loaded.files->folder);
     if (!substitute.folder.empty()) {
       const fs::path folder = fs::weakly_canonical(substitute.folder);
-      // With its libraries.
+      // Include the program's libraries.
       shown.insert({substitute.folder, folder.filename() == "bin" && folder.parent_path() != "/usr" ? folder.parent_path() : folder});
     }
     if (substitute.path.empty()) continue;

@@ -41,7 +41,8 @@ history::Binary describe_own_controller(const language::Settings& own_controller
 std::vector<reports::ProgramLog> own_controller_logs(const std::string& run_directory) {
   constexpr std::size_t lines_max = 100;
   const std::string program(cluster::own_controller().program);
-  std::map<std::pair<std::string, int>, reports::ProgramLog> found;  ///< by pod and start: the files' times are those of their copies
+  /// By pod and start, because file times only show when the logs were copied.
+  std::map<std::pair<std::string, int>, reports::ProgramLog> found;
   std::error_code error;
   for (fs::directory_iterator machine(run_directory + "/logs", error), end; !error && machine != end; machine.increment(error)) {
     std::error_code none;

@@ -11,10 +11,10 @@ namespace skidpad::cli {
 
 /// The shell that starts it has the user's own PATH and HOME, so that it finds the interpreter and packages that the user has.
 void install_own_controller(const language::Settings& own_controller, driver::process::Programs& programs);
-/// Its version is the beginning of its checksum: that changes with each build.
+/// The program's version is the start of its checksum, which changes with each build.
 history::Binary describe_own_controller(const language::Settings& own_controller);
 
-/// From the logs that a run leaves, the last lines of each instance of the program, those of a pod in the order of their starts.
+/// The last lines of each instance of the program, from the logs that a run leaves. A pod's instances are in the order of their starts.
 std::vector<reports::ProgramLog> own_controller_logs(const std::string& run_directory);
 
 }  // namespace skidpad::cli

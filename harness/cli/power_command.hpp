@@ -1,6 +1,6 @@
 /// @file power_command.hpp
-/// `skidpad power on|off|status --redfish=URL`: a computer's power through its management controller. Runs use it, and so does whoever
-/// wants to know beforehand whether it works.
+/// `skidpad power on|off|status --redfish=URL`: controls a computer's power through its management controller. Runs use it, and users can
+/// try it beforehand to see whether it works.
 #pragma once
 
 #include <string>

@@ -31,7 +31,7 @@ std::string verdict_in(const PublishedVersion& version) {
   return std::filesystem::exists(file) ? gate::read_bytes(file) : "";
 }
 
-/// The beginning of time for a verdict that cannot be read.
+/// Returns the epoch for a verdict that cannot be read.
 runtime::WallTime judged_at(const std::string& envelope) {
   const auto statement = gate::read_statement(envelope);
   if (!statement) return {};
@@ -39,12 +39,12 @@ runtime::WallTime judged_at(const std::string& envelope) {
   return read ? read.value().judged_at : runtime::WallTime();
 }
 
-/// To clusters, which compare versions: v1.13.0 and v1.13.00 are one.
+/// Compares versions as clusters do: v1.13.0 and v1.13.00 are the same.
 bool is_same_version(const std::string& one, const std::string& other) {
   return !one.empty() && !other.empty() && !catalog::is_newer(one, other) && !catalog::is_newer(other, one);
 }
 
-/// As catalogs read it, whichever of its files says it.
+/// The version as catalogs read it, whichever of its files states it.
 std::string version_of(const PublishedVersion& published) {
   runtime::RealDisk disk;
   const std::filesystem::path folder = std::filesystem::absolute(published.directory);
@@ -57,7 +57,7 @@ int tell_published(const std::string& text) {
   return 0;
 }
 
-/// The catalog has these very files.
+/// Handles the case that the catalog already has exactly these files.
 int publish_again(const gate::CatalogFolder& folder, const PublishedVersion& there, const gate::Statement& statement,
                   const std::string& envelope) {
   const std::string before = verdict_in(there), until = runtime::format_rfc3339(statement.expires);
@@ -111,7 +111,7 @@ int publish(const Installation& installation, const CatalogCommand& command) {
     if (there.digest == subject.digest) return publish_again(folder, there, verified->statement, envelope);
   }
   for (const PublishedVersion& there : versions) {
-    // Also that of a withdrawn one: clusters that run it would no longer be warned.
+    // A withdrawn version's name stays taken. Otherwise clusters that run it would no longer be warned.
     if (is_same_version(candidate.version, version_of(there))) {
       return refuse_publication("version_taken", there.directory + " is " + candidate.version +
                                                      " already, with other files; expected a new version in the .catalog block");

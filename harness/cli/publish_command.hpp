@@ -1,5 +1,5 @@
 /// @file publish_command.hpp
-/// `skidpad publish` and `skidpad withdraw`: versions of a template into a catalog, once they have earned it, and out of use again.
+/// `skidpad publish` adds a version of a template to a catalog once it has passed the gate. `skidpad withdraw` takes a version out of use.
 #pragma once
 
 #include <string>
@@ -10,11 +10,11 @@ namespace skidpad::cli {
 
 struct CatalogCommand {
   std::string catalog;
-  std::string name;      ///< of the template, such as k8s; "": the one that calls itself so
-  std::string version;   ///< of `withdraw`: a number or a name
-  std::string reason;    ///< of `withdraw`
-  std::string key;       ///< of `withdraw`, private
-  GateCommand evidence;  ///< of `publish`: what `verify` takes
+  std::string name;      ///< the template's folder, such as k8s; "": the template with the same title
+  std::string version;   ///< for `withdraw`: a number or a name
+  std::string reason;    ///< for `withdraw`
+  std::string key;       ///< for `withdraw`: the private key
+  GateCommand evidence;  ///< for `publish`: the same inputs as for `verify`
 };
 
 /// Exit code: 0 published, 1 refused.

@@ -6,7 +6,7 @@
 namespace skidpad::cli {
 namespace {
 
-/// Of the newest release. Throws UsageError.
+/// Uses the newest release in the directory. Throws UsageError.
 RealApiServer api_server_in(const std::string& directory) {
   std::vector<AssetFolder> folders = asset_folders(directory);
   std::erase_if(folders, [](const AssetFolder& folder) { return !folder.has("kube-apiserver"); });

@@ -73,7 +73,7 @@ explore::TryTrials trials_on_processes(const Installation& installation, std::ve
     for (bool is_first = true; const auto trial = next(); is_first = false) {
       TrialResult result = trials.run(*trial, options.seed);
       if (runtime::stop_signal_caught()) return "";
-      if (is_first && result.verdict == "not_applicable") return result.reason;  // as the next ones would be
+      if (is_first && result.verdict == "not_applicable") return result.reason;  // the next trials would not apply either
       ended(*trial, std::move(result));
     }
     return "";

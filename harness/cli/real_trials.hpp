@@ -9,7 +9,7 @@
 namespace skidpad::cli {
 
 /// @param arguments  of `skidpad run`: --assets and the like
-/// @param place      begins the path of the folder in which a trial is recorded, before it is moved or removed; beside those that are kept
+/// @param place      path prefix of the folder in which a trial is recorded before it is moved or removed; beside the kept trials
 explore::TryTrials trials_on_processes(const Installation& installation, std::vector<std::string> arguments, std::string place);
 
 }  // namespace skidpad::cli

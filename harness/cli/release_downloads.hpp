@@ -26,7 +26,7 @@ class ReleaseDownloads {
   std::optional<std::string> mirror_;
 };
 
-/// etcd, etcdctl and, from 3.5 on, etcdutl, by these names: no path of the archive is ever used. Throws DownloadFailed.
+/// Extracts etcd, etcdctl and, from 3.5 on, etcdutl under these names. Paths in the archive are never used. Throws DownloadFailed.
 runtime::ArchivedFiles etcd_programs_in(const RemoteFile& archive, std::string_view bytes);
 
 }  // namespace skidpad::cli

@@ -49,7 +49,7 @@ KubernetesRelease read_release(const std::string& option, const std::string& dir
 std::vector<KubernetesRelease> find_releases(const std::string& directory, std::vector<std::string>& notes) {
   std::vector<KubernetesRelease> releases;
   for (const AssetFolder& folder : asset_folders(directory)) {
-    if (!folder.has_control_plane()) continue;  // there for another purpose, such as an etcd
+    if (!folder.has_control_plane()) continue;  // the folder has another purpose, such as etcd
     if (!releases.empty() && folder.is_release(releases.back().version)) continue;
     try {
       releases.push_back(release_of_folder("--assets", folder));

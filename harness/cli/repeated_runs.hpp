@@ -1,5 +1,6 @@
 /// @file repeated_runs.hpp
-/// Makes simulated runs once more, which gives everybody the same record: what was invented, or altered by whoever has the key, shows.
+/// Repeats simulated runs, which give the same record on every machine. This exposes records that were invented, or altered by someone who
+/// has the signing key.
 #pragma once
 
 #include "harness/cli/installation.hpp"
@@ -8,11 +9,11 @@
 namespace skidpad::cli {
 
 struct Repetition {
-  std::size_t count = 0;                 ///< of runs that were made again
-  std::optional<gate::Refusal> refusal;  ///< of the first that differs
+  std::size_t count = 0;                 ///< the number of repeated runs
+  std::optional<gate::Refusal> refusal;  ///< for the first run that differs
 };
 
-/// @param count_max  drawn at random from the simulated ones: nobody knows in advance which it will be
+/// @param count_max  how many simulated runs to repeat. They are drawn at random, so that nobody can predict which
 Repetition repeat_runs(const Installation& installation, const gate::ExpectedRuns& expected, std::vector<gate::Evidence> runs,
                        std::size_t count_max);
 

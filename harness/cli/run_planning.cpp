@@ -38,7 +38,7 @@ Proof read_proof(const RunCommand& command) {
   return proof;
 }
 
-/// Each version gets the answers that it asks for. One that neither asks for is refused.
+/// Each version gets the answers that it asks for. An answer that neither asks for is refused.
 void choose_both_versions(const RunCommand& command, Binaries& binaries) {
   const catalog::Answers answers = read_answers(command.template_inputs);
   runtime::RealDisk disk;
@@ -54,7 +54,7 @@ void choose_both_versions(const RunCommand& command, Binaries& binaries) {
 
 bool upgrades(const scenario::Scenario& scenario) { return scenario.controllers.runs("version_operator"); }
 
-/// Whether --to says a version, and not which kind of one to look for.
+/// Whether --to names a version, rather than a kind of release to look for.
 bool names_release(const std::string& to) {
   return !to.empty() && to != cluster::next_patch && to != cluster::next_minor && !cluster::find_flaw(to);
 }
@@ -101,7 +101,7 @@ void choose_blueprint(const Binaries& binaries, const RunCommand& command, scena
   }
 }
 
-/// What a cluster that was there runs.
+/// The binaries that an existing cluster runs.
 std::map<std::string, history::Binary> binaries_of(const cluster::ExistingCluster& existing) {
   std::map<std::string, history::Binary> binaries;
   for (const auto& [name, component] : existing.spec.components) {
@@ -138,7 +138,7 @@ Binaries find_binaries(const Installation& installation, const RunCommand& comma
   try {
     apply(binaries.assets, binaries.programs);
   } catch (const UsageError& error) {
-    if (binaries.assets.components.contains("etcd")) throw;  // the user's own choice
+    if (binaries.assets.components.contains("etcd")) throw;  // the user chose this etcd
     throw ProcessDriverUnavailable(error.what());
   }
   offer_etcd_releases(command.assets, binaries.assets, binaries.programs);
@@ -162,7 +162,7 @@ void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundS
   const std::string& directory = command.assets.directory;
   const bool begins_there = !directory.empty() && holds_control_plane(directory, binaries.assets.release);
   const bool foreign = begins_there || (!directory.empty() && binaries.assets.components.contains("kube-apiserver"));
-  // With one of ours in the place of what is missing, it would be no release.
+  // If skidpad's own program replaced a missing one, it would no longer be that release.
   try {
     if (any && begins_there && command.assets.components.empty()) {
       (void)read_release(command.assets.release.empty() ? "--assets" : "--from", directory, binaries.assets.release);
@@ -191,14 +191,14 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
   scenario::RunOptions options;
   options.seed = command.seed;
   options.profile = command.profile;
-  // What nobody asks for is the scenario's to say.
+  // Settings that nobody asked for are left to the scenario.
   if (!command.assets.release.empty() || needs_easing(binaries.assets)) options.release = binaries.assets.release;
   options.eased = needs_easing(binaries.assets);
   const std::string profile = profile_of(binaries.assets, options.profile ? std::string(scenario::to_word(*options.profile)) : "", "");
   if (profile == "kubernetes") options.profile = scenario::ProfileName::kubernetes;
   options.more_flags = flags_of(command.assets);
   if (!command.upgrade_to.empty()) {
-    if (command.driver != DriverName::kind) options.release = binaries.assets.release;  // it was compared with that one
+    if (command.driver != DriverName::kind) options.release = binaries.assets.release;  // --to was compared with that release
     options.upgrade_to =
         command.upgrade_to.starts_with('v') || !names_release(command.upgrade_to) ? command.upgrade_to : "v" + command.upgrade_to;
     options.more_flags += " --to=" + options.upgrade_to;
@@ -219,19 +219,19 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
     if (!command.own_controller.empty()) {
       options.more_flags += " --own-controller=" + machines::shell_quoted(own->text(cluster::command_key));
     }
-    // With the folder, which the text leaves to the place of its file.
+    // Rewrite the text to include the folder, which the original implies by the location of its file.
     options.scenario_text = scenario::write_short_scenario(wanted.scenario);
     if (command.driver == DriverName::process) {
       options.binaries[std::string(cluster::own_controller().program)] = describe_own_controller(*own);
     }
   }
   const auto is_translated = [](const scenario::Fault& fault) { return !fault.translated_from.file.empty(); };
-  // It then needs no Chaos Mesh file.
+  // The rewritten scenario needs no Chaos Mesh file.
   if (std::ranges::any_of(wanted.scenario.faults, is_translated)) options.scenario_text = scenario::write_short_scenario(wanted.scenario);
   options.skidpad_version = version;
   options.skidpad_program = installation.executable;
   if (!command.chart.empty()) require_chart_in(wanted.scenario, *binaries.proof.subject);
-  // A bundled scenario's name is found from any folder, a path only when it is whole.
+  // A bundled scenario's name works from any folder, but a path must be absolute for that.
   const std::string scenario = wanted.argument == wanted.file ? fs::absolute(wanted.file).string() : wanted.argument;
   options.run_command = machines::shell_quoted(installation.command) + " run " + machines::shell_quoted(scenario);
   const std::string reason =

@@ -32,10 +32,10 @@ class ProcessDriverUnavailable : public std::runtime_error {
   std::string reason_;
 };
 
-/// What runs are to prove, and who says so. Read before the first cluster is touched.
+/// The template that the runs are evidence for, and the key that signs them. Read before the first cluster is touched.
 struct Proof {
   std::optional<gate::Template> subject;
-  std::optional<gate::Template> origin;  ///< from which the cluster upgrades to it
+  std::optional<gate::Template> origin;  ///< the version from which the cluster upgrades to `subject`
   std::optional<gate::PrivateKey> key;
 
   history::Purpose purpose_of(const scenario::RunPlan& plan) const;
@@ -46,14 +46,14 @@ struct Binaries {
   Assets assets;
   driver::process::Programs programs;
   std::map<std::string, history::Binary> described;  ///< for the record; none on sim
-  std::vector<cluster::KubernetesRelease> releases;  ///< to upgrade to; none: ours stand for any
+  std::vector<cluster::KubernetesRelease> releases;  ///< upgrade targets; empty: skidpad's own programs stand in for any release
   std::string why_no_upgrade;                        ///< set if the first release lacks a program, as those of setup-envtest do
   Proof proof;
   std::optional<ChosenTemplate> made_from;           ///< the template that describes the clusters
   std::shared_ptr<const scenario::TemplateUpgrade> template_upgrade;
 };
 
-/// The simulator runs none of them. Throws ProcessDriverUnavailable if the host's etcd does not start.
+/// The simulator runs none of these binaries. Throws ProcessDriverUnavailable if the host's etcd does not start.
 Binaries find_binaries(const Installation& installation, const RunCommand& command);
 /// Adds the real releases that upgrades can go to, and checks --to.
 void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundScenario>& wanted, Binaries& binaries);
@@ -61,7 +61,7 @@ void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundS
 scenario::RunPlan plan_of(const Installation& installation, const Binaries& binaries, const RunCommand& command,
                           scenario::FoundScenario wanted, const cluster::ExistingCluster* existing = nullptr);
 
-/// By a word of its own, and not only as part of a group.
+/// Whether the command names the scenario itself, and not only a group that contains it.
 bool is_named_by(const RunCommand& command, const scenario::FoundScenario& found);
 
 }  // namespace skidpad::cli

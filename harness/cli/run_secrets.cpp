@@ -8,7 +8,7 @@
 namespace skidpad::cli {
 namespace {
 
-/// No base64 text is like it.
+/// Cannot be confused with base64 text.
 constexpr std::string_view secrets_are_hidden = "-";
 
 }  // namespace

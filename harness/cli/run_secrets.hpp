@@ -23,7 +23,7 @@ class RunSecrets {
 
   void add(const std::string& secret);
   const scenario::SecretMask& mask() const { return mask_; }
-  /// Once the cluster is gone. If this is never called, the guard takes over.
+  /// Call this once the cluster is gone. If it is never called, the guard takes over.
   void hide();
 
  private:
@@ -31,7 +31,7 @@ class RunSecrets {
   std::string directory_;
   std::string driver_name_;
   scenario::SecretMask mask_;
-  std::optional<runtime::GuardProcess> guard_;  ///< from the first secret on
+  std::optional<runtime::GuardProcess> guard_;  ///< started with the first secret
 };
 
 }  // namespace skidpad::cli

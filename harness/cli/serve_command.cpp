@@ -46,7 +46,7 @@ HttpResponse moved_to(std::string place) {
   return response;
 }
 
-/// The pages that skidpad writes itself. Everything else is foreign text, whatever its name.
+/// The pages that skidpad writes itself. Everything else is untrusted text, whatever its name.
 bool is_page_of_ours(const fs::path& file) { return file.filename() == history::file_name::report || file.filename() == "index.html"; }
 
 class Site {
@@ -68,7 +68,7 @@ class Site {
   }
 
  private:
-  /// A page elsewhere could have its own name lead to this machine, and read along.
+  /// Guards against DNS rebinding: another website could point its own name at this machine and read the runs.
   bool is_welcome(const HttpRequest& request) const {
     const std::string_view host = request.headers.get("Host");
     const std::string_view name = host.substr(0, host.rfind(':'));
@@ -87,7 +87,8 @@ class Site {
       if (path == "/trend") return answer(200, page_type, trend_page());
       if (path == "/metrics") return answer(200, "text/plain; version=0.0.4; charset=utf-8", metrics());
       std::error_code error;
-      if (folder && !fs::is_directory(*folder, error)) return answer(200, is_page_of_ours(*folder) ? page_type : text_type, "");  // to HEAD
+      // For a HEAD request.
+      if (folder && !fs::is_directory(*folder, error)) return answer(200, is_page_of_ours(*folder) ? page_type : text_type, "");
       if (folder) return path.ends_with('/') ? answer(200, page_type, list_files(*folder)) : moved_to(std::string(path) + "/");
       if (path.starts_with(runs)) return run_page(path, path.substr(runs.size()));
     } catch (const UsageError& bad) {

@@ -1,6 +1,6 @@
 /// @file serve_command.hpp
-/// `skidpad serve`: the runs below a folder in a browser, those that go on among them, and as metrics for Prometheus.
-/// Promise: reads only, and only below the folder. What was recorded arrives as text, never as a page of its own, except for skidpad's
+/// `skidpad serve`: shows the runs below a folder, including those in progress, in a browser and as metrics for Prometheus.
+/// Promise: it only reads, and only below the folder. Recorded files are served as plain text, never as web pages, except for skidpad's
 /// reports.
 #pragma once
 
@@ -13,7 +13,7 @@ struct ServeCommand {
   std::string listen = "127.0.0.1:8080";
 };
 
-/// Until a stop signal; then 0.
+/// Serves until a stop signal, and then returns 0.
 int serve(const ServeCommand& command);
 
 }  // namespace skidpad::cli

@@ -19,7 +19,7 @@ using reports::ListedNight;
 using reports::ListedRun;
 
 constexpr int depth_max = 6;
-/// Without a word for so long, a run without a verdict was broken off: probes alone record every few seconds.
+/// A run without a verdict that records nothing for this long was aborted. Probes alone record every few seconds.
 constexpr std::chrono::seconds quiet_max{60};
 
 fs::file_time_type changed_at(const fs::path& file) {
@@ -32,7 +32,7 @@ runtime::WallTime wall_time_of(fs::file_time_type time) {
   return runtime::WallTime(std::chrono::duration_cast<runtime::Duration>(std::chrono::file_clock::to_sys(time).time_since_epoch()));
 }
 
-/// Null for what cannot be read: a file that is being written, or none of ours.
+/// Null if the file cannot be read: it is being written, or is not one of skidpad's.
 Json read_json(const fs::path& file) {
   try {
     auto json = runtime::parse_json(history::read_file(file.string()), 100);
@@ -119,7 +119,7 @@ void ServedFolder::look_into(const fs::path& folder, int depth, reports::RunList
   if (history::holds_night(folder.string())) list.nights.push_back(read_night(folder));
 }
 
-/// Its runs by its own log: their directories may be gone.
+/// Lists the night's runs from its own log, because their directories may be gone.
 ListedNight ServedFolder::read_night(const fs::path& folder) {
   const std::string path = path_of(folder);
   const auto changed = std::max(changed_at(folder / history::night_file::results), changed_at(folder / history::night_file::header));
@@ -145,7 +145,7 @@ ListedNight ServedFolder::read_night(const fs::path& folder) {
       if (counts.missing > 0) night.missing.push_back(std::to_string(counts.missing) + " not run");
       if (!picture.shard.empty()) night.missing.push_back("only part " + picture.shard);
     } catch (const UsageError&) {
-      // Of another release, or damaged: its files can still be looked at.
+      // The night is from another release, or damaged. Its files can still be viewed.
     }
   }
   night.has_page = fs::is_regular_file(folder / history::night_file::page, error);

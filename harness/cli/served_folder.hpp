@@ -17,11 +17,11 @@ class ServedFolder {
  public:
   /// Throws UsageError if it is no folder.
   explicit ServedFolder(const std::string& directory);
-  /// Looks again.
+  /// Rescans the folder.
   reports::RunList list();
-  /// Of all nights in the folder, or of its runs by day where there are none.
+  /// The trend of all nights in the folder or, if there are none, of its runs by day.
   const trend::Trend& trend();
-  /// The real place of a path from an address, still encoded; none if it is not there, or not below the folder.
+  /// Resolves a URL path, still percent-encoded, to a real path. None if it does not exist, or is not below the folder.
   std::optional<std::filesystem::path> find(std::string_view encoded) const;
   std::string path_of(const std::filesystem::path& file) const;
 
@@ -42,7 +42,7 @@ class ServedFolder {
   std::map<std::string, Known> ended_;  ///< by path
   std::map<std::string, KnownNight> nights_;
   trend::Trend trend_;
-  std::string trend_of_;                ///< what it was made of
+  std::string trend_of_;                ///< the inputs that the cached trend was built from
 };
 
 }  // namespace skidpad::cli

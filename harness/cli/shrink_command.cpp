@@ -28,7 +28,7 @@ using explore::Trial;
 using explore::TrialResult;
 using scenario::Scenario;
 
-/// A run that failed: does it fail again, what is the least that makes it fail, and how often does that?
+/// Checks that a failed run fails again, finds the smallest scenario that still fails, and measures how often that one does.
 class Shrinking {
  public:
   Shrinking(Scenario failing, const TrialHome& home, std::string out, std::chrono::steady_clock::time_point deadline)
@@ -90,7 +90,7 @@ class Shrinking {
   bool is_over_ = false, is_cut_short_ = false;
 };
 
-/// The binaries of others that a run was made with.
+/// The third-party binaries that a run used.
 AssetOptions assets_of(const history::Header& header) {
   AssetOptions options;
   for (const auto& [name, binary] : header.binaries) {
@@ -100,7 +100,7 @@ AssetOptions assets_of(const history::Header& header) {
   return options;
 }
 
-/// With the user's files as they are now.
+/// Loads the scenario with the user's files as they are now.
 Scenario load_kept_scenario(const std::string& kept, const history::Header& header) {
   scenario::Value document;
   Scenario loaded = scenario::parse_scenario(history::read_file(kept), header.scenario + ".yaml", &document);

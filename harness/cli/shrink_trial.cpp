@@ -94,7 +94,7 @@ class TrialShrinking {
         explore::move_kept_run(place, failing_.out);
         cut = std::exchange(best_, cut).value_or(TrialCut());
       }
-      open_.insert(open_.begin(), cut);  // the lesser of two that ran at once may go as well
+      open_.insert(open_.begin(), cut);  // of two cuts that ran at once, the smaller may still apply too
     }
     std::error_code ignored;
     fs::remove_all(place, ignored);

@@ -1,6 +1,6 @@
 /// @file shrink_trial.hpp
 /// `skidpad shrink` for the trial of an operator. Each smaller trial is compared with undisturbed runs of its own steps.
-/// Promise: what it keeps has shown the same symptom, and its undisturbed runs have not.
+/// Promise: the trial that it keeps has shown the same symptom, and that trial's undisturbed runs have not.
 #pragma once
 
 #include "harness/cli/trial_home.hpp"
@@ -14,7 +14,7 @@ struct TrialToShrink {
   std::chrono::steady_clock::time_point deadline;
 };
 
-/// Exit code: as of shrink_run().
+/// Exit code: as for shrink_run().
 int shrink_trial(const Installation& installation, const TrialHome& home, const TrialToShrink& failing);
 
 }  // namespace skidpad::cli

@@ -32,7 +32,7 @@ std::string password_for(const std::string& file) {
   return typed;
 }
 
-/// Fails where the file is there already: a lost key cannot be had again.
+/// Fails if the file exists, because an overwritten key cannot be recovered.
 void write_new_file(const std::string& path, const std::string& text, mode_t mode) {
   const runtime::FileDescriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode));
   if (!file && errno == EEXIST) throw UsageError(path + ": is there already, and a key is not replaced; expected another name");
@@ -41,8 +41,8 @@ void write_new_file(const std::string& path, const std::string& text, mode_t mod
   }
 }
 
-/// Differs for any two builds. Reading all of the program would take longer than many a verdict; nobody can set the time of a file's last
-/// change.
+/// An identifier that differs for any two builds. It uses the file's ctime, which nobody can set, because reading the whole program would
+/// take longer than many verdicts.
 std::string this_program() {
   struct stat file = {};
   if (::stat(runtime::own_file().c_str(), &file) != 0) throw UsageError(runtime::own_file() + ": " + std::strerror(errno));

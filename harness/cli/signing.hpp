@@ -1,5 +1,5 @@
 /// @file signing.hpp
-/// Key files as the command line takes them, and the wall clock and threads that the gate is given.
+/// Reads the key files named on the command line, and provides the gate with the wall clock and threads.
 #pragma once
 
 #include <string>
@@ -13,7 +13,7 @@
 
 namespace skidpad::cli {
 
-/// The password of an encrypted key comes from COSIGN_PASSWORD, as cosign has it, or is asked for on the terminal.
+/// The password of an encrypted key comes from COSIGN_PASSWORD, as with cosign, or is asked for on the terminal.
 /// @param flag  for errors, which are UsageError
 gate::PrivateKey signing_key(const std::string& file, const std::string& flag);
 gate::PublicKey verifying_key(const std::string& file, const std::string& flag);
@@ -22,7 +22,7 @@ runtime::WallTime wall_now();
 /// On all processors.
 void for_each_at_once(std::size_t count, const std::function<void(std::size_t)>& job);
 
-/// In the user's state directory, with the secret beside it; remembers nothing where that cannot be written.
+/// The cache of earlier judgements, in the user's state directory with its secret beside it. Caches nothing if that is not writable.
 gate::JudgedBefore judged_before(const Installation& installation);
 
 /// Signs the recorded files of a run that has ended; leaves run.dsse.json among them.

@@ -42,7 +42,7 @@ using scenario::RunPlan;
   throw UsageError("--out: " + directory + ": " + error.message() + "; expected a directory that can be made and written");
 }
 
-/// True if it was not there. Before anything is started: a run that cannot be written down is not begun.
+/// Returns true if the directory did not exist. Called before anything starts, so that a run that cannot be recorded does not begin.
 bool make_run_directory(const std::string& directory) {
   check_run_directory(directory);
   std::error_code error;
@@ -86,11 +86,11 @@ std::unique_ptr<driver::Driver> make_driver(const driver::process::Programs& pro
     log_into(driver->world(), directory);
     return driver;
   }
-  // What a killed run left is taken away before a new one starts.
+  // Remove what a killed run left before starting a new one.
   driver::process::sweep_abandoned();
   driver::process::ProcessDriverOptions options;
   options.programs = programs;
-  // What an operator creates must fit on one worker, and alike on every host.
+  // What an operator creates must fit on one worker, and the capacity must be the same on every host.
   if (plan.scenario.trial || scenario::has_rests(plan.scenario)) {
     options.programs.components["kubelet"].arguments = {"--capacity=cpu=64,memory=256Gi"};
   }
@@ -108,7 +108,7 @@ std::unique_ptr<driver::Driver> make_driver(const driver::process::Programs& pro
   return std::move(started.value());
 }
 
-/// Whether a fault was made, or the cleanup has found something.
+/// Whether a fault was injected, or the cleanup has found something.
 bool has_left_marks(const history::RunRecord& record) {
   return std::ranges::any_of(record.events, [](const history::Event& event) {
     const Json& left = runtime::list_at(event.fields, {"left"});
@@ -118,7 +118,7 @@ bool has_left_marks(const history::RunRecord& record) {
   });
 }
 
-/// Bad input showed only on the cluster. Its record goes too, so that the same command can follow the fix.
+/// For bad input that showed only on the cluster. Also deletes the run's record, so that the same command works after the fix.
 [[noreturn]] void refuse_run(const std::string& refusal, const std::string& directory, bool was_empty, bool is_new) {
   std::error_code ignored;
   if (has_left_marks(history::read_run_directory(directory))) {
@@ -210,7 +210,7 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
     try {
       return make_driver(binaries.programs, command, plan, directory);
     } catch (...) {
-      // A driver that cannot start leaves nothing to read: neither should the directory stay.
+      // A driver that cannot start leaves nothing to read, so remove the directory too.
       std::error_code ignored;
       if (new_directory) fs::remove_all(directory, ignored);
       throw;
@@ -245,14 +245,14 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
     began = runner.began();
     refusal = runner.refusal();
   }
-  runtime::catch_stop_signals();  // the driver listens no longer
+  runtime::catch_stop_signals();  // the driver no longer catches them
   secrets.hide();
   if (!refusal.empty()) refuse_run(refusal, directory, was_empty, new_directory);
   const auto wall = std::chrono::duration_cast<runtime::Duration>(std::chrono::steady_clock::now() - begun);
   const int code = judge_and_report(directory, wall, command.verbose, command.json ? VerdictFormat::json : VerdictFormat::text);
   if (!advice.empty()) runtime::print_line(std::cerr, "note: " + advice);
   if (binaries.proof.key) seal_run(directory, scenario, code, *binaries.proof.key);
-  // Nothing was broken and nothing judged, but what was to be tried cannot be run: that is no open question.
+  // Nothing was broken or judged, but the program under test cannot run. That is a failure, not an unknown.
   return {tell_failure(*driver) ? 1 : code, runtime::stop_signal_caught() || driver->runtime().stop().stop_requested(),
           !began && code == check::exit_code(check::Verdict::unknown)};
 }

@@ -12,7 +12,7 @@ namespace skidpad::cli {
 struct RunEnd {
   int code = 0;
   bool stopped = false;  ///< by the user
-  bool in_vain = false;  ///< nobody can tell anything, since it ended before its first fault
+  bool in_vain = false;  ///< it ended before its first fault, so it shows nothing
 };
 
 /// Where a run will be recorded. Nothing is created.

@@ -6,8 +6,8 @@
 
 namespace skidpad::cli {
 
-/// Columns that a line may fill. One stays free: a terminal whose row is full goes on to the next. 79 where nobody knows.
-/// Asked anew for each line, as windows change their size.
+/// The columns that a line may fill; 79 if unknown. One column stays free, because a terminal wraps when its row is full.
+/// Queried for each line, because windows can be resized.
 std::size_t columns_of_terminal(int descriptor);
 
 }  // namespace skidpad::cli

@@ -19,7 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// From a page to the report of a run, as a browser follows it.
+/// The relative URL from a page to the report of a run.
 std::string relative_link(const fs::path& page, const std::string& directory) {
   const fs::path report = fs::path(directory) / history::file_name::report;
   std::error_code error;
@@ -35,7 +35,7 @@ std::string relative_link(const fs::path& page, const std::string& directory) {
 std::vector<trend::Night> read_all_nights(const std::vector<std::string>& asked, std::vector<std::string>& notes) {
   const runtime::ScratchFolder scratch;
   std::vector<std::string> directories;
-  std::vector<std::pair<std::string, std::string>> fetched;  ///< folder here, address there
+  std::vector<std::pair<std::string, std::string>> fetched;  ///< local folder, and address in the store
   for (const std::string& one : asked) {
     if (!is_in_store(one)) {
       directories.push_back(one);

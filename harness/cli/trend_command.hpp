@@ -14,7 +14,7 @@ struct TrendCommand {
   bool json = false;         ///< instead of the table
 };
 
-/// 0 whatever the nights say: judging is done by `run`, `check` and `matrix`.
+/// Returns 0 whatever the nights' verdicts are. Judging is done by `run`, `check` and `matrix`.
 int tell_trend(const TrendCommand& command);
 
 }  // namespace skidpad::cli

@@ -10,9 +10,9 @@ namespace skidpad::cli {
 struct TrialHome {
   explore::TrialOptions trial;
   explore::TryTrials try_trials = explore::try_on_warm_cluster;
-  std::size_t tries_each = 1;                              ///< of a schedule, before it counts as one that does not fail
+  std::size_t tries_each = 1;                              ///< attempts of a schedule before it counts as not failing
   std::vector<std::string> arguments;                      ///< of `skidpad run`, to repeat a trial
-  runtime::Duration deadline_max = std::chrono::hours(3);  ///< more than this simulates days, and would keep a worker for minutes
+  runtime::Duration deadline_max = std::chrono::hours(3);  ///< a longer one simulates days, and would occupy a worker for minutes
 
   std::string repeat_command(const Installation& installation, const std::string& file, std::uint64_t seed) const;
 };
@@ -24,11 +24,11 @@ TrialHome in_simulator(std::optional<scenario::ProfileName> profile);
 TrialHome on_processes(const Installation& installation, std::optional<scenario::ProfileName> profile, const AssetOptions& options,
                        const std::string& place);
 
-/// ", which failed in 2 of 3 runs"; "" of a single run.
+/// ", which failed in 2 of 3 runs"; "" for a single run.
 std::string rate_of(std::size_t failed, std::size_t runs);
-/// ", 1 disturbed call of 37"; "" where faults hit none at first.
+/// ", 1 disturbed call of 37"; "" if the faults hit no calls to begin with.
 std::string calls_left(std::size_t calls, std::size_t at_first);
-/// Throws UsageError if there is something in it.
+/// Throws UsageError if the folder is not empty.
 void make_findings_folder(const std::string& folder);
 
 }  // namespace skidpad::cli

@@ -74,7 +74,7 @@ Rest rest_of(const CallRecord& controller, Interval idle) {
     if (call->time - last_change >= quiet_min && (last_change <= due || rested_until)) rested_until = call->time;
     last_change = std::max(last_change, call->time);
   }
-  // The run may wait on for another controller. Work that this one has only just taken up again proves no unrest.
+  // The run may keep waiting for another controller. If this one has only just resumed work, it still counts as having come to rest.
   if (rested_until && last_change - *rested_until < quiet_min) return Rest::reached;
   if (last_change > due) return Rest::missed;
   return idle.end - last_change >= quiet_min ? Rest::reached : Rest::undecided;

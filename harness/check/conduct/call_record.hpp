@@ -1,5 +1,5 @@
 /// @file call_record.hpp
-/// The calls of each of the user's controllers, and whether they are all there.
+/// The calls of each of the user's controllers, and whether that record is complete.
 #pragma once
 
 #include "harness/check/observed.hpp"
@@ -7,7 +7,7 @@
 
 namespace skidpad::check {
 
-/// In which calls that are alike are counted.
+/// The window in which similar calls are counted.
 inline constexpr Duration hot_loop_window = std::chrono::seconds(10);
 
 using history::ControllerCall;
@@ -18,7 +18,7 @@ struct CallRecord {
   history::CallsBegan began;
   std::vector<const ControllerCall*> calls;  ///< in the order in which they were sent
   Duration end{};
-  std::string gap;  ///< why it cannot show that nothing went wrong; "" if it can
+  std::string gap;  ///< why the record cannot prove that nothing went wrong; "" if it can
 };
 
 /// By name. They point into `run`.
@@ -35,7 +35,8 @@ enum class Rest {
   missed,
   undecided
 };
-/// Whether it has stopped changing objects. @param idle  from the recovery until now
+/// Whether the controller has stopped changing objects.
+/// @param idle  from the recovery until now
 Rest rest_of(const CallRecord& controller, Interval idle);
 
 }  // namespace skidpad::check

@@ -14,8 +14,8 @@ namespace skidpad::check {
 /// When objects were created for an owner that was already gone, in order.
 std::vector<Duration> creations_for_gone_owners(const Observed& run);
 
-/// The creations just before the first and the last call too many; nothing if creations do not explain all that are too many.
-/// @param calls    alike, and in order
+/// The times of the creations just before the first and the last excess call. Empty if creations do not explain all excess calls.
+/// @param calls    similar calls, in order
 /// @param allowed  within hot_loop_window
 std::set<Duration> calls_against_collector(std::span<const history::ControllerCall* const> calls, std::size_t allowed,
                                            std::span<const Duration> creations);

@@ -12,7 +12,7 @@ bool is_ballot(const Election& election, const ControllerCall& call) {
   return call.is_of_lease() && !call.dry_run && election.leases.contains(lease_key(call));
 }
 
-/// Those that it writes, and that nobody ever holds. It makes them for its application.
+/// Leases that the controller writes but nobody ever holds. It creates them for its application.
 std::set<std::string> leases_never_held(const CallRecord& controller) {
   std::set<std::string> written, held;
   for (const ControllerCall* const call : controller.calls) {
@@ -24,8 +24,8 @@ std::set<std::string> leases_never_held(const CallRecord& controller) {
   return written;
 }
 
-/// The one that the scenario names; else those that several pods compete for; else the first that is renewed, or taken in its namespace.
-/// Never a node's or a single pod's own.
+/// The Lease that the scenario names. Otherwise the Leases that several pods compete for. Otherwise the first Lease that is renewed, or
+/// else the first taken in the controller's namespace. Never the Lease of a node or of a single pod.
 std::set<std::string> election_leases(const CallRecord& controller) {
   const std::string& named = controller.began.lease;
   if (named == history::CallsBegan::no_lease) return {};
@@ -109,8 +109,8 @@ PodCalls::const_iterator waking_call(const LeaseTerm& term, const PodCalls& call
   return woke;
 }
 
-/// client-go tries to renew until its renew deadline, which is shorter than the Lease's duration, and then exits. For a frozen process that
-/// may begin only when it wakes.
+/// client-go tries to renew until its renew deadline, which is shorter than the Lease's duration, and then exits. For a frozen process,
+/// that deadline may start only when it wakes.
 Duration time_of_notice(const Election& election, const LeaseTerm& term, const PodCalls& calls, Duration allowed) {
   const auto woke = waking_call(term, calls);
   if (woke == calls.end()) return term.renewed + allowed;
@@ -121,7 +121,7 @@ Duration time_of_notice(const Election& election, const LeaseTerm& term, const P
   return std::max(term.renewed + allowed, has_exited ? since + std::min(allowed, leader_exit_time) : Duration::zero());
 }
 
-/// Whether it changes a webhook's certificate, or an object that holds its authority.
+/// Whether the call changes a webhook's certificate, or an object that holds its CA.
 bool may_set_certificate(const CallRecord& controller, const ControllerCall& call) {
   return call.is_work() && call.is_change() && !is_exempt(call, controller.asked.without_lease) && !needs_lease(controller, call);
 }

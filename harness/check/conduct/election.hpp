@@ -1,6 +1,6 @@
 /// @file election.hpp
-/// Which pod of a controller held its Lease when, and who wrote without it, from the calls alone.
-/// Limits: two processes in one pod are one candidate. If the pods compete for several Leases, any of them will do.
+/// Derives from a controller's calls which pod held its Lease at what time, and which pods wrote without it.
+/// Limits: two processes in one pod count as one candidate. If the pods compete for several Leases, holding any of them counts.
 #pragma once
 
 #include "harness/check/conduct/call_record.hpp"
@@ -11,18 +11,18 @@ struct LeaseTerm {
   std::string pod, lease;
   Interval time;  ///< until the Lease expired, was released or was taken
   Duration renewed{}, duration{};
-  std::string taken_from;              ///< a pod whose Lease was far from expiring
-  std::optional<Duration> noticed_by;  ///< when a correct leader knows of the end at the latest; none if it has no time for that
+  std::string taken_from;              ///< the previous holder, if its Lease was far from expiring
+  std::optional<Duration> noticed_by;  ///< by when a correct leader notices the term's end; none if it gets no extra time
 };
 
-/// Those of one pod, between two of its terms.
+/// One pod's writes between two of its terms.
 struct WritesWithoutLease {
   const ControllerCall* first = nullptr;
   const ControllerCall* last = nullptr;
   std::size_t count = 0;
-  std::optional<Duration> noticed_by;  ///< of the term before
+  std::optional<Duration> noticed_by;  ///< of the previous term
 
-  /// So far they fit a correct leader. Only a record that goes on beyond this time shows whether they end.
+  /// If the writes so far fit a correct leader, the time that the record must pass to show whether they stop. Otherwise zero.
   Duration in_doubt_until() const {
     return noticed_by && last->sent() <= *noticed_by ? *noticed_by + std::chrono::seconds(3) : Duration::zero();
   }
@@ -30,10 +30,10 @@ struct WritesWithoutLease {
 
 struct Election {
   std::set<std::string> leases;  ///< NAMESPACE/NAME; empty if it elects no leader
-  std::vector<LeaseTerm> terms;  ///< by their beginning
+  std::vector<LeaseTerm> terms;  ///< sorted by start
   std::vector<WritesWithoutLease> unleased;
   std::map<std::string, Duration> first_ballots;  ///< by pod: when it first asked for the Lease
-  /// By pod: the first write before that, of those that changed nothing or had no leader beside them.
+  /// By pod: its first write before it asked for the Lease, among those that changed nothing or happened while there was no leader.
   std::map<std::string, const ControllerCall*> early_writes;
   std::vector<const ControllerCall*> certificate_writes;  ///< without the Lease
 

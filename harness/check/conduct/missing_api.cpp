@@ -11,7 +11,7 @@ std::string api_asked_by(const ControllerCall& call) {
   return call.name.starts_with(prefix) && end != std::string::npos ? call.name.substr(prefix.size(), end - prefix.size()) : "";
 }
 
-/// One pod asks three times, with pauses in between. controller-runtime asks every 10 s.
+/// Whether one pod asks three times, with pauses in between. controller-runtime asks every 10 s.
 bool is_api_polled(const std::vector<const ControllerCall*>& calls) {
   std::map<std::string, std::vector<Duration>> rounds;
   for (const ControllerCall* const call : calls) {
@@ -34,7 +34,7 @@ std::string awaited_api(const CallRecord& controller) {
   const bool is_idle = std::ranges::none_of(controller.calls, &ControllerCall::is_change);
   for (const auto& [api, calls] : asked) {
     const bool is_missing = calls.back()->status == 404, is_polled = is_api_polled(calls);
-    const bool lacks_a_kind = calls.back()->resource.empty() && is_idle && is_polled;  // in a group that has others
+    const bool lacks_a_kind = calls.back()->resource.empty() && is_idle && is_polled;  // its group has other kinds
     if (lacks_a_kind || (is_missing && (is_idle || is_polled))) return api;
   }
   return "";

@@ -6,8 +6,8 @@
 
 namespace skidpad::check {
 
-/// The API group or resource that it seems to wait for; "" if there is none. Looking once for an optional API, beside other work, is not
-/// waiting.
+/// The API group or resource that the controller seems to wait for; "" if there is none. Checking once for an optional API, alongside other
+/// work, does not count as waiting.
 std::string awaited_api(const CallRecord& controller);
 
 }  // namespace skidpad::check

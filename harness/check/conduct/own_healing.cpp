@@ -9,7 +9,7 @@ namespace {
 using namespace std::chrono_literals;
 using history::ConductAsked;
 
-/// What became of each node since it was first Ready.
+/// The history of each node since it was first Ready.
 class NodeLives {
  public:
   explicit NodeLives(const Observed& run) {
@@ -38,12 +38,12 @@ class NodeLives {
     for (const Interval one : lives_.at(node).absences.until(Duration::max())) found = one.touches(time) ? one : found;
     return found;
   }
-  /// A controller may hear of a change a little before or after we do.
+  /// A controller may see a change a little before or after the harness does.
   std::optional<Interval> absence_near(const std::string& node, Duration time) const {
     return absence(node, {time - heard_late_max, time + 500ms});
   }
 
-  /// Workers that failed after this one count only once the healer must have heard of them.
+  /// Workers that failed after this node count only once the healer must have seen their failure.
   void count_unhealthy(OwnRemediation& one) const {
     const Duration known_by = one.started - std::min(one.away.value_or(healer_call_delay), healer_call_delay);
     for (const auto& [name, life] : lives_) {
@@ -54,7 +54,7 @@ class NodeLives {
       one.nodes_unhealthy += name == one.node || (away && away->begin <= known_by && away->end > one.started + 500ms);
     }
   }
-  /// When the next new node was Ready. Each replaces one other.
+  /// When the next new node became Ready. Each new node counts as the replacement of only one other.
   std::optional<Duration> take_replacement(Duration after) {
     const auto next = joins_.upper_bound(after);
     return next == joins_.end() ? std::nullopt : std::optional(joins_.extract(next).value());
@@ -82,8 +82,8 @@ struct NodeAction {
 };
 constexpr char through_provider[] = "a request to the machine provider";
 
-/// "" if the call does nothing to the node. Operators of applications also evict pods and name objects after nodes, so that counts only for
-/// a declared healer.
+/// "" if the call does nothing to the node. Application operators also evict pods and name objects after nodes, so those calls count only
+/// for a declared healer.
 std::string action_in(const ControllerCall& call, const std::string& node, bool is_declared, const NodeLives& nodes) {
   if (call.resource == "nodes" && call.group.empty()) {
     const auto added = std::ranges::find_if(call.marks, [&](const std::string& mark) { return !nodes.had_mark(node, mark, call.sent()); });
@@ -127,7 +127,7 @@ OwnRemediation remediation_begun_by(const NodeAction& action, Duration grace, No
   else absence = nodes.absence(action.node, {action.time, action.time + 2 * grace});
   if (absence) one.ended = absence->end == Duration::max() ? nodes.take_replacement(action.time) : absence->end;
   one.finished = one.ended.has_value();
-  if (one.finished) one.ended = std::max<Duration>(*one.ended - 200ms, one.started);  // the healer may have heard of it first
+  if (one.finished) one.ended = std::max<Duration>(*one.ended - 200ms, one.started);  // the healer may have seen it first
   nodes.count_unhealthy(one);
   return one;
 }

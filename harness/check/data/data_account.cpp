@@ -30,7 +30,7 @@ Values each_once(Values sorted) {
   return sorted;
 }
 
-/// Those that may have had an effect, by value.
+/// The adds that may have had an effect, by value.
 Adds adds_of(const Observed& run) {
   Adds adds;
   for (const Operation& operation : run.operations) {

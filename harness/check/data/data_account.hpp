@@ -1,6 +1,7 @@
 /// @file data_account.hpp
-/// What became of the writes to the user's store: which were acknowledged, and what each replica had at the end. It accuses nobody.
-/// Cost: that of sorting the writes, for each replica.
+/// What happened to the writes to the user's store: which were acknowledged, and what each replica had at the end. It reports no
+/// violations.
+/// Cost: sorting the writes once for each replica.
 #pragma once
 
 #include "harness/check/observed.hpp"
@@ -29,12 +30,12 @@ struct DataAccount {
   std::vector<Interval> gaps;                   ///< without an acknowledged write, beyond the clients' usual pace
   bool is_last_gap_open = false;
 
-  // Of a set.
-  std::vector<ReplicaValues> replicas;                       ///< that were read at the end
+  // The following fields apply to a set.
+  std::vector<ReplicaValues> replicas;                       ///< the replicas that were read at the end
   std::vector<std::pair<std::string, std::string>> unread;  ///< the others, each with the error
   std::vector<LostWrite> lost;                               ///< none of `replicas` has them; in order of time
   std::vector<std::int64_t> lost_from_before;  ///< the store had them before the run, and none of `replicas` has them now
-  std::string output_of_lost;                                ///< what one of those printed, if no write that was kept printed its like
+  std::string output_of_lost;                                ///< the output of a lost write, if no kept write had similar output
 
   /// "764 writes acknowledged, 185 lost"
   std::string tally() const;

@@ -41,7 +41,7 @@ inline ControllerCall secrets_listed(const std::string& pod, bool is_allowed) {
           .denied = is_allowed ? "" : "it cannot list secrets"};
 }
 
-/// Everything but the calls of the controller "op". `record` has add(time, subject, event).
+/// Records everything about the controller "op" except its calls. `record` has add(time, subject, event).
 void frame_calls(auto& record, Interval idle, const history::ConductAsked& asked = {}, std::int64_t replicas = 2) {
   record.add(Duration(1), "op", asked);
   record.add(Duration(1), "op", history::CallsBegan{.namespace_name = "ops", .deployment = "op", .replicas = replicas});

@@ -79,7 +79,7 @@ Mover::Wait Mover::add_machine(const Host& host) {
   co_return over;
 }
 
-/// All control-plane machines close before the first pod is evicted, so that none moves twice.
+/// Taints all control-plane machines before the first pod is evicted, so that no pod moves twice.
 Mover::Wait Mover::move_workload() {
   if (std::string trouble = trouble_beside(seen_, step().seat.name); !trouble.empty()) co_return trouble;
   // The spec may have changed meanwhile.
@@ -100,7 +100,7 @@ Mover::Wait Mover::move_workload() {
   co_return co_await drain_gently(api_, std::move(pods));
 }
 
-/// Replicas that all began on a standalone node would be lost with it.
+/// Replicas that all started on a standalone node would be lost together with that node.
 Mover::Wait Mover::spread_controllers() {
   const std::int64_t machines = std::min(goal_.control_plane, status_.count("control-plane"));
   std::string waits_for;
@@ -125,11 +125,11 @@ Mover::Wait Mover::spread_controllers() {
 
 Mover::Wait Mover::remove_machine(const Host& host) {
   if (host.machine && !host.is_marked(machine_label::leaving)) co_return co_await empty_machine(host);
-  // From now on, the control-plane healer does not miss it.
+  // Drop the slot first, so that the control-plane healer does not treat the machine as lost.
   if (std::erase_if(status_.seats, [&host](const Seat& seat) { return seat.name == host.seat.name; }) > 0) co_return "it has lost its seat";
   if (host.is_ready()) {
     if (std::string trouble = trouble_beside(seen_, host.seat.name); !trouble.empty()) co_return trouble;
-    if (!host.pods.empty() && !is_late()) {  // they close their connections, where a deleted machine would just fall silent
+    if (!host.pods.empty() && !is_late()) {  // stopped pods close their connections; a deleted machine would just fall silent
       const client::machines::Reconfiguration change{.stop = {"kube-scheduler", "kube-controller-manager", "kube-apiserver"}};
       CO_TRY(co_await configuration_.change(host.name(), change));
       co_return "its static pods are stopping";

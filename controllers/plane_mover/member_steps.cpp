@@ -1,4 +1,4 @@
-// The steps that change etcd's members, and the API servers' list of them. Each pass looks first, and changes one thing.
+// The steps that change etcd's members, and the API servers' list of them. Each pass observes first, and then changes one thing.
 #include "controllers/plane_mover/mover.hpp"
 #include "harness/runtime/joined.hpp"
 
@@ -20,13 +20,13 @@ std::string outcome_of(const Result<Answer>& answer, const char* success) {
 Mover::Wait Mover::add_member(const Host& host) {
   const SurveyedMember* const member = seen_.member_of(host);
   if (member != nullptr && !member->is_learner) {
-    // The control-plane healer would miss its pod.
+    // Otherwise the control-plane healer would find the etcd pod missing.
     if (!host.pods.contains("etcd") && !is_late()) co_return "its etcd pod is not listed yet";
     status_.put(step().seat);
     co_return over;
   }
   if (seen_.leader() == nullptr) co_return "etcd has no leader";
-  // A learner that stayed would also keep the control-plane healer from its work.
+  // A leftover learner would also block the control-plane healer.
   if (is_late()) co_return co_await turn_back(Action::remove_member, "its member did not get a vote in time");
   if (is_unwanted()) co_return co_await turn_back(Action::remove_member, "the spec has changed");
   if (member == nullptr && host.is_marked(machine_label::etcd)) {
@@ -75,13 +75,13 @@ Mover::Wait Mover::remove_member(const Host& host) {
     const Reconfiguration change{.stop = {"etcd"}, .labels = {{machine_label::etcd, ""}}};
     CO_TRY(co_await configuration_.change(host.name(), change));
   }
-  // Until its kubelet has let go of the old pod, that could start on the empty folder of a later member, as a cluster of its own.
+  // Wait until the kubelet has dropped the old pod. It could otherwise start on a later member's empty data folder, as a separate cluster.
   if (host.pods.contains("etcd")) co_return "its etcd pod is stopping";
   CO_TRY(co_await give_roles(host, step().seat));
   co_return over;
 }
 
-/// To a member that stays, so that there is one handover in the whole move.
+/// Hands over to a member that stays, so that the whole move needs only one handover.
 Mover::Wait Mover::hand_over_leadership(const Host& host) {
   const std::vector<Seat> lasting = with_lasting_members(goal_, status_.seats);
   const auto heir = std::ranges::find_if(lasting, &Seat::etcd);
@@ -91,7 +91,7 @@ Mover::Wait Mover::hand_over_leadership(const Host& host) {
   client::EtcdClient& leader = etcd_.etcd_at(host.address());
   CO_TRY(co_await leader.move_leader(leader.options().endpoints.front(), successor->id));
   CO_TRY(co_await report("LeadershipMoved", "etcd's leadership moved to " + heir->name));
-  co_await runtime_.sleep_for(settings_.poll_interval);  // the new leader shows that it lasts
+  co_await runtime_.sleep_for(settings_.poll_interval);  // wait to see whether the new leader lasts
   co_return "its leadership has moved";
 }
 
@@ -103,7 +103,7 @@ Mover::Wait Mover::repoint_api_server(const Host& host) {
     co_return over;
   }
   if (std::string trouble = trouble_beside(seen_, host.seat.name); !trouble.empty()) {
-    if (host.api_answers) {  // it may be needed
+    if (host.api_answers) {  // the cluster may need this API server
       CO_TRY(co_await mark_machine(host, machine_label::standby, ""));
     }
     co_return trouble;

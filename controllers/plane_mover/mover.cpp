@@ -109,7 +109,7 @@ Task<Result<void>> Mover::adopt_cluster() {
   co_return runtime::success();
 }
 
-/// After a refusal, a move that is under way goes on to the last goal: half of it may be less safe than either end.
+/// If the spec is refused, a move in progress continues to the last accepted goal: stopping halfway may be less safe than either end.
 Task<Result<void>> Mover::accept_spec() {
   Json spec = runtime::find(object_, {"spec"});
   if (const auto goal = client::topology_goal(spec); !goal) co_return co_await report("MoveRefused", goal.error().message);
@@ -138,7 +138,7 @@ Mover::Wait Mover::begin_next_step() {
   ++status_.steps_begun;
   std::int64_t& number = status_.last_number[step().seat.role];
   number = std::max(number, number_in(step().seat.name));
-  if (step().action == Action::remove_member) status_.put(step().seat);  // the control-plane healer must not miss the member
+  if (step().action == Action::remove_member) status_.put(step().seat);  // so the control-plane healer does not treat the member as lost
   co_return over;
 }
 
@@ -149,7 +149,7 @@ Mover::Wait Mover::continue_step() {
   const std::string message = "Step " + std::to_string(status_.steps_begun) + " towards " + goal_.type;
   CO_TRY(co_await report(words_of(action).begun, message));
   const bool restarts_pods = action != Action::move_workload && action != Action::spread_controllers;
-  // Health checks leave them alone meanwhile (H11).
+  // Health checks leave the node's pods alone meanwhile (H11).
   if (restarts_pods && host.node && client::annotation(*host.node, recovery_mark).empty()) {
     CO_TRY(co_await patch_node(host, recovery_patch(runtime::format_rfc3339(runtime_.wall_now() + settings_.join_timeout))));
     co_return over;

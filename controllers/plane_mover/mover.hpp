@@ -1,7 +1,7 @@
 /// @file mover.hpp
 /// Takes the cluster to what its ClusterTopology asks for, by the steps that decision.hpp chooses.
-/// Promise: a step is saved before it has any effect, and each pass finds out by looking how far it has come, so any leader can continue
-/// it. Once the goal is reached, the mover does nothing until the spec changes: lost machines are for the healers.
+/// Promise: a step is saved before it has any effect, and each pass observes how far it has come, so any leader can continue it. Once the
+/// goal is reached, the mover does nothing until the spec changes: the healers replace lost machines.
 #pragma once
 
 #include "controllers/plane_mover/decision.hpp"
@@ -13,12 +13,12 @@ namespace skidpad::controllers::plane_mover {
 inline constexpr const char* program_name = "plane-mover";
 
 struct Settings {
-  Duration poll_interval = std::chrono::seconds(10);  ///< also how long the cluster must be green before a step
+  Duration poll_interval = std::chrono::seconds(10);  ///< also how long the cluster must be healthy before a step
   Duration join_timeout = std::chrono::seconds(450);
   Duration balancer_delay = std::chrono::seconds(10);
   std::vector<std::string> controllers;  ///< Deployments of kube-system
-  std::string controller_on_each;        ///< the one of those that has a replica for each control-plane machine
-  // For the first spec.
+  std::string controller_on_each;        ///< the one among them that has a replica on each control-plane machine
+  // Used only for the spec that the mover writes when it adopts the cluster.
   bool is_standalone = false;
   Json etcd_scale_policy;
 };
@@ -43,7 +43,7 @@ class Mover {
   Wait continue_step();
   Task<Result<void>> save(std::string waits_for);
 
-  // member_steps.cpp. Hosts are those of seen_.
+  // Defined in member_steps.cpp. Each Host argument comes from seen_.
   Wait add_member(const Host& host);
   Wait start_learner(const Host& host);
   Wait remove_member(const Host& host);
@@ -61,16 +61,16 @@ class Mover {
   Wait turn_back(Action action, std::string why);
   Wait withdraw(std::string why);
   Task<Result<void>> mark_machine(const Host& host, std::string label, std::string value);
-  /// Nothing if it has no Node, or the patch would change nothing.
+  /// Does nothing if the host has no Node, or if the patch would change nothing.
   Task<Result<void>> patch_node(const Host& host, Json patch);
-  /// Role labels and the taint, as the seat has them.
+  /// Sets the role labels and the taint that the slot specifies.
   Task<Result<void>> give_roles(const Host& host, Seat seat);
   /// An Event on the step's Node, once for each step and reason.
   Task<Result<void>> report(std::string reason, std::string message);
   Result<void> require_lease() const;
   const Step& step() const { return status_.step.value(); }
   bool is_late() const { return runtime_.now() - waiting_since_ >= settings_.join_timeout; }
-  /// Whether the spec has changed its mind about the open step. Only a green cluster tells.
+  /// Whether the spec no longer asks for the open step. This can be decided only while the cluster is healthy.
   bool is_unwanted() const { return trouble_beside(seen_, step().seat.name).empty() && !is_still_wanted(goal_, status_, seen_); }
 
   client::ControllerHost& host_;

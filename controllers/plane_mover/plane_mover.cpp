@@ -62,7 +62,7 @@ class Inputs {
   std::string policy_ = "null";
 };
 
-/// Whoever has waited for our pods can change the object at once.
+/// Waits until the ClusterTopology exists, so that a client that has waited for the mover's pods can change it at once.
 Task<void> await_object(client::KubernetesClient& api, Duration interval, bool& exists) {
   while (!co_await api.get(client::cluster_topologies, "", client::cluster_topology_name)) co_await api.runtime().sleep_for(interval);
   exists = true;

@@ -24,13 +24,13 @@ std::string seat_name_of(const std::string& machine) {
   return generation_in(first, machine) ? first : machine;
 }
 
-/// Numbers are given out in turn, and node-1 is the first of the control plane.
+/// Numbers are assigned in ascending order, and node-1 is the first of the control plane.
 bool is_older(const Machine& one, const Machine& other) {
   const std::string a = seat_name_of(one.spec.name), b = seat_name_of(other.spec.name);
   return std::pair(a.size(), a) < std::pair(b.size(), b);
 }
 
-/// Adds one for a worker. Null for a machine that is not ours.
+/// Adds a Host if the machine is a worker that has none yet. Null for a machine that the mover does not manage.
 Host* host_for(Sight& seen, const std::string& machine) {
   const std::string seat = seat_name_of(machine);
   const auto known = std::ranges::find_if(seen.hosts, [&seat](const Host& host) { return host.seat.name == seat; });

@@ -1,7 +1,7 @@
 /// @file sight.hpp
-/// One look at the cluster: machines, Nodes, static pods, API servers, etcd's members, and what the healers are doing.
-/// Promise: nothing comes from a cache. Members and API servers are asked themselves, because their pods stay Ready for a while after a
-/// power loss.
+/// A snapshot of the cluster: machines, Nodes, static pods, API servers, etcd's members, and what the healers are doing.
+/// Promise: nothing comes from a cache. Members and API servers are asked directly, because their pods stay Ready for a while after a power
+/// loss.
 #pragma once
 
 #include "controllers/common/member_survey.hpp"
@@ -15,12 +15,12 @@ using client::machines::Machine;
 using runtime::Task;
 namespace machine_label = client::machines::machine_label;
 
-/// A seat, and what is in it.
+/// A slot, and what is in it.
 struct Host {
   Seat seat;
   std::optional<Machine> machine{};
   client::ObjectPointer node{};
-  std::map<std::string, client::ObjectPointer> pods{};  ///< static ones, by component
+  std::map<std::string, client::ObjectPointer> pods{};  ///< static pods, by component
   bool api_answers = false;
 
   const std::string& name() const { return machine ? machine->spec.name : (node ? client::name_of(*node) : seat.name); }
@@ -33,13 +33,13 @@ struct Host {
 };
 
 struct Sight {
-  std::vector<Host> hosts;              ///< the seats, that of the open step, and the workers from the oldest on
+  std::vector<Host> hosts;  ///< the slots, the open step's slot, and the workers, oldest first
   std::vector<SurveyedMember> members;  ///< empty if the list is unreadable
-  std::set<std::string> addresses;      ///< of all machines
-  std::string busy_healer;              ///< one that is replacing a machine
-  std::set<std::string> healed_workers;  ///< which the node healer would replace if they went
+  std::set<std::string> addresses;  ///< of all machines
+  std::string busy_healer;  ///< a healer that is replacing a machine
+  std::set<std::string> healed_workers;  ///< workers that the node healer would replace if they were removed
 
-  /// The seat is among the hosts.
+  /// The slot must be among the hosts.
   const Host& host(const std::string& seat) const;
   /// Null if there is none.
   const SurveyedMember* member_of(const Host& host) const;
@@ -47,7 +47,7 @@ struct Sight {
   std::int64_t workers() const;
 };
 
-/// The seats of the planes, oldest first, for a cluster that has no status yet.
+/// The slots of the planes, oldest first, for a cluster that has no status yet.
 std::vector<Seat> seats_among(std::vector<Machine> machines);
 
 class Observer {

@@ -79,7 +79,7 @@ Json status_json(const Json& object, const Status& status, const std::string& wa
   } else {
     client::set_condition(conditions, "ScaleLocked", "False", "EnoughHosts", "", now);
   }
-  // `kubectl wait` ignores an outdated one.
+  // `kubectl wait` ignores a condition whose observedGeneration is outdated.
   for (Json& condition : conditions) condition["observedGeneration"] = json["observedGeneration"];
   return json;
 }

@@ -1,5 +1,5 @@
 /// @file status.hpp
-/// What the mover keeps in the status of the ClusterTopology: all that a new leader cannot find out by looking.
+/// What the mover keeps in the status of the ClusterTopology: everything that a new leader cannot observe in the cluster.
 #pragma once
 
 #include "harness/client/kubernetes/cluster_topology.hpp"
@@ -21,7 +21,7 @@ enum class Action {
   remove_machine
 };
 
-/// The reasons of its Events. The first also names it in the status.
+/// The reasons of an action's Events. The first also names the action in the status.
 struct ActionWords {
   const char* begun;
   const char* done;
@@ -31,7 +31,7 @@ ActionWords words_of(Action action);
 struct Step {
   Action action = Action::add_machine;
   Seat seat;                   ///< as it will be afterwards
-  std::string etcd_servers{};  ///< of repoint_api_server
+  std::string etcd_servers{};  ///< for repoint_api_server
 };
 
 struct Status {
@@ -40,16 +40,16 @@ struct Status {
   std::vector<Seat> seats;
   std::optional<Step> step;
   std::int64_t steps_begun = 0;
-  std::map<std::string, std::int64_t> last_number;  ///< in the names of machines, by role
-  std::int64_t controllers_spread_for = 0;          ///< control-plane machines
+  std::map<std::string, std::int64_t> last_number;  ///< the highest used in a machine's name, by role
+  std::int64_t controllers_spread_for = 0;          ///< a number of control-plane machines
 
-  /// Adds it, or replaces the one of its name.
+  /// Adds the slot, or replaces the slot of the same name.
   void put(const Seat& seat);
   std::int64_t count(std::string_view role) const { return std::ranges::count(seats, role, &Seat::role); }
   std::int64_t members() const { return std::ranges::count(seats, true, &Seat::etcd); }
 };
 
-/// corrupt for a step that this release does not know.
+/// Fails with `corrupt` for a step that this release does not know.
 Result<Status> status_of(const Json& object);
 /// The whole field `status`.
 /// @param waits_for  "" if the move is not held up

@@ -125,7 +125,7 @@ class Spreader {
     return all;
   }
 
-  /// An eviction whose answer was lost was a move like any other if its pod is gone.
+  /// An eviction whose response was lost counts as a move if its pod is gone.
   void count_unanswered() {
     if (unanswered_.empty()) return;
     for (const auto& [key, pod] : pods_.store().objects()) {
@@ -134,7 +134,8 @@ class Spreader {
     for (const auto& [uid, move] : std::exchange(unanswered_, {})) last_[move.first] = move.second;
   }
 
-  /// An owner with all its pods and nothing to move is even: what differs later has another reason than the scheduler's will.
+  /// Forgets the last move of each owner that has all its pods and is balanced. A later imbalance does not mean that the scheduler undid
+  /// the move.
   void forget_successes(const std::vector<Move>& moves) {
     std::erase_if(last_, [&](const auto& entry) {
       const auto& [owner, last] = entry;
@@ -142,7 +143,7 @@ class Spreader {
       std::size_t ready = 0;
       for (const auto& [key, pod] : pods_.store().objects()) {
         if (owner_of(*pod) != owner || client::is_pod_finished(*pod)) continue;
-        if (client::is_deleting(*pod)) return false;  // nothing is moved meanwhile, however uneven they are
+        if (client::is_deleting(*pod)) return false;  // no move is planned meanwhile, however uneven the pods are
         ready += client::is_pod_ready(*pod) ? 1 : 0;
       }
       return ready >= last.owned;
@@ -158,7 +159,7 @@ class Spreader {
     co_return outcome;
   }
 
-  /// @param outcome  gets the error of a failed eviction; a refusal by a budget is none
+  /// @param outcome  receives the error of a failed eviction; a disruption budget's refusal is not an error
   Task<void> consider(Move move, runtime::Result<void>& outcome) {
     const std::size_t difference = move.most - move.least;
     if (const auto last = last_.find(move.owner); last != last_.end()) {
@@ -174,7 +175,7 @@ class Spreader {
     host_.metrics().count("controller_pod_spreader_moves_total", {{"result", evicted ? "evicted" : forbidden ? "budget" : "error"}});
     if (!evicted && !forbidden) unanswered_[client::uid_of(move.pod)] = {move.owner, Last{difference, move.owned, runtime_.now()}};
     if (!evicted && !forbidden) outcome = evicted.error();
-    if (!evicted) co_return;  // asked again at the next look
+    if (!evicted) co_return;  // retried at the next reconcile
     last_[move.owner] = Last{difference, move.owned, runtime_.now()};
     host_.events().record(
         move.pod, client::types::pods, client::EventType::normal, "PodSpread",

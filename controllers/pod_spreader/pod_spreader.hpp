@@ -1,7 +1,8 @@
 /// @file pod_spreader.hpp
-/// The program pod-spreader: moves pods to nodes that came back or are new, since the scheduler never looks back at what runs already.
+/// The program pod-spreader: moves pods to nodes that came back or are new, since the scheduler never reconsiders running pods.
 /// Promise: one pod at a time, by eviction, so that disruption budgets hold; nothing moves while a pod of the same owner is not Ready.
-/// Limits: pods of ReplicaSets on nodes that take any pod. What the scheduler puts back where it was is left alone for a while.
+/// Limits: only pods of ReplicaSets, on nodes that accept any pod. If the scheduler puts a pod back where it was, its ReplicaSet is left
+/// alone for a while.
 #pragma once
 
 #include <string>
@@ -19,7 +20,7 @@ struct Move {
   std::string from;
   std::size_t most = 0;   ///< pods of the owner on that node ...
   std::size_t least = 0;  ///< ... and on the emptiest
-  std::size_t owned = 0;  ///< by the owner in all
+  std::size_t owned = 0;  ///< the owner's pods in total
 };
 
 /// For each owner whose nodes differ by two pods or more, the pod to evict. Pure; in the order of the owners' names.

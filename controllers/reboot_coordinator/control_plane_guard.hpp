@@ -1,6 +1,7 @@
 /// @file control_plane_guard.hpp
 /// Whether the control plane can do without a machine for a while (behaviour N8).
-/// Promise: at most one etcd member is missing, the rest are a quorum, and an API server is left. What cannot be asked counts as missing.
+/// Promise: at most one etcd member is missing, the rest are a quorum, and an API server is left. Anything that cannot be reached counts as
+/// missing.
 #pragma once
 
 #include <set>

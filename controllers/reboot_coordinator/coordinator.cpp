@@ -16,7 +16,7 @@ constexpr const char* called_off = "RebootCalledOff";
 
 Json& annotation_in(Json& patch, const std::string& name) { return patch["metadata"]["annotations"][name]; }
 
-/// An answer from before this step says nothing about it.
+/// Resets the checks to "false": a result from before this step says nothing about it.
 Json reset_checks_patch(const Json& node, std::string_view prefix) {
   Json patch;
   for (const std::string& check : checks_of(node, prefix)) annotation_in(patch, check) = "false";
@@ -76,7 +76,7 @@ Task<Result<void>> Coordinator::reconcile() {
   CO_TRY(machines_, co_await provider_.list());
   if (holders.empty()) co_return co_await start_next(std::move(waiting));
 
-  // A write that timed out can land late and make a second holder. The one that is behind gives way before the other goes on.
+  // A write that timed out can land late and make a second node hold the slot. The node that is behind gives way before the other goes on.
   const ObjectPointer node = std::ranges::min(holders, {}, [](const ObjectPointer& one) { return step_of(*one); });
   if (step_of(*node) == Step::verifying) co_return co_await verify(node);
   if (step_of(*node) == Step::rebooting) co_return co_await reboot(node);
@@ -133,7 +133,7 @@ Task<Result<void>> Coordinator::reboot(ObjectPointer node) {
   const bool is_late = time_in_step(*node) >= settings_.reboot_timeout;
   if (is_on && std::to_string(machine->boot_count) == client::annotation(*node, annotations::boots)) {
     if (is_late) co_return co_await call_off(node, Step::postponed, called_off, "the machine was not powered off in time");
-    // The drain may be long ago, if another leader did it.
+    // Check again: the drain may have been long ago, if another leader did it.
     CO_TRY(const std::string objection, co_await obstacle(node));
     if (!objection.empty()) co_return co_await call_off(node, Step::none, called_off, objection);
     CO_TRY(co_await leaders_provider_.set_power(name_of(*node), false));

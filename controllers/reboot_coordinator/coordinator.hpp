@@ -62,7 +62,7 @@ class Coordinator {
   runtime::Runtime& runtime_;
   Settings settings_;
   client::machines::MachineProviderClient provider_;
-  /// Only a leader may cut the power. Restoring it must not depend on the Lease, which the cut itself may have cost.
+  /// Only a leader may cut the power. Restoring the power must not depend on the Lease, which may have been lost through the cut itself.
   client::machines::MachineProviderClient leaders_provider_;
   ControlPlaneGuard guard_;
   std::vector<Machine> machines_;

@@ -21,7 +21,7 @@ inline constexpr const char* step = "skidpad.dev/reboot-step";
 inline constexpr const char* since = "skidpad.dev/reboot-step-since";
 inline constexpr const char* cordon = "skidpad.dev/reboot-cordon";
 inline constexpr const char* boots = "skidpad.dev/reboot-boots";          ///< the machine's boot count before the reboot
-inline constexpr const char* heartbeat = "skidpad.dev/reboot-heartbeat";  ///< any later one comes from the new kubelet
+inline constexpr const char* heartbeat = "skidpad.dev/reboot-heartbeat";  ///< any later heartbeat comes from the new kubelet
 }  // namespace annotations
 
 /// From `checking` on, a node holds the slot.
@@ -45,7 +45,7 @@ std::string why_held(const Json& node, Window cluster_window, runtime::WallTime 
 
 /// The annotations with this prefix.
 std::vector<std::string> checks_of(const Json& node, std::string_view prefix);
-/// One of them that is not "true"; "" if there is none.
+/// A check with this prefix that is not "true"; "" if there is none.
 std::string failing_check(const Json& node, std::string_view prefix);
 
 /// Why etcd cannot do without a machine's member; "" if it can. @param healthy  the machines with a healthy voter

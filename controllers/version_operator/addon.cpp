@@ -38,7 +38,8 @@ void grant_rights(cluster::ControllerPods& pods, bool self_hosted) {
       Json::array({access_rule({"skidpad.dev"}, {"clusterversions", "clusterversions/status"}, keep),
                    access_rule({"apiextensions.k8s.io"}, {"customresourcedefinitions"}, {"create"}), access_rule({""}, {"pods"}, {"list"}),
                    access_rule({""}, {"pods/eviction"}, {"create"}), access_rule({""}, {"nodes"}, {"get", "list", "patch"}),
-                            // Of these, Kubernetes has removed versions; who still uses one is told before an upgrade.
+                   // Kubernetes has removed API versions of these resources. Clients that still use one are reported before an
+                   // upgrade.
                    access_rule({"flowcontrol.apiserver.k8s.io"}, {"flowschemas", "prioritylevelconfigurations"}, {"list"}),
                    access_rule({""}, {"events"}, {"create", "patch", "update"})});
   Json workloads = access_rule({"apps"}, {"daemonsets", "deployments"}, {"get", "update"});
@@ -48,7 +49,7 @@ void grant_rights(cluster::ControllerPods& pods, bool self_hosted) {
                    access_rule({""}, {"configmaps"}, {"list"}), access_rule({"coordination.k8s.io"}, {"leases"}, keep)});
 }
 
-/// Whoever may start pods in kube-system may do nearly anything, so the operator may only where its releases need it.
+/// The right to start pods in kube-system allows nearly anything, so the operator gets it only if its releases need it.
 void allow_release_extras(cluster::ControllerPods& pods, const cluster::AddonSite& site) {
   const auto any_has = [&site](std::string cluster::KubernetesRelease::* part) {
     return (site.settings.has("manages_objects") && site.settings.flag("manages_objects")) ||
@@ -66,9 +67,9 @@ void allow_release_extras(cluster::ControllerPods& pods, const cluster::AddonSit
 std::vector<Json> render(const cluster::AddonSite& site) {
   using namespace std::chrono_literals;
   const history::Timers& timers = site.spec.timers;
-  // The releases of real nodes bring no etcd, so there the operator gets neither its keys nor a folder of the host.
+  // Releases for real nodes include no etcd, so there the operator gets neither etcd's keys nor a host folder.
   const bool is_real = site.spec.components.contains("kubelet") && site.spec.components.at("kubelet").owner == "cluster";
-  // A real API server has better uses for its time.
+  // Do not poll a real API server too often.
   const Duration poll_interval = std::max<Duration>(timers.healer_poll_interval, is_real ? 5s : 0s);
   const auto deadline = site.settings.span("progress_deadline"), proving_time = site.settings.span("proving_time");
   cluster::ControllerPods pods;
@@ -80,7 +81,7 @@ std::vector<Json> render(const cluster::AddonSite& site) {
       "--provider-token-file=/etc/version-operator/provider-token", "--bind-address=$(POD_IP)",
       "--metrics-port=" + std::to_string(pods.metrics_port), "--poll-interval=" + format_go_duration(poll_interval),
       "--min-ready-period=" + format_go_duration(std::max<Duration>(timers.healer_poll_interval, 1s)),
-                  // Starting a program takes its time whatever the profile says.
+      // Starting a program takes a minimum time, whatever the timer profile says.
       "--progress-deadline=" +
           format_go_duration(deadline ? deadline->fixed : std::max<Duration>(60 * timers.healer_poll_interval, is_real ? 150s : 60s)),
       "--proving-time=" + format_go_duration(proving_time ? proving_time->fixed : history::proving_time(timers))};
@@ -105,7 +106,7 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   std::vector<Json> objects = controller_objects(site.plan, std::move(pods));
   if (is_real) return objects;
   for (Json& object : objects) {
-    // A control plane that hosts itself renews it.
+    // A self-hosted control plane renews this Secret.
     if (runtime::text_at(object, {"kind"}) == "Secret") {
       object["metadata"]["annotations"]["skidpad.dev/renew-etcd-certificates"] = "etcd-client";
     }

@@ -3,7 +3,7 @@
 namespace skidpad::controllers::version_operator {
 namespace {
 
-/// One error does not make a server one that is down, which would be exchanged out of turn, nor a release a bad one.
+/// Retries, because a single error must not mark a server as down, which would replace it out of order, or a release as bad.
 runtime::Task<runtime::Result<std::string>> get_despite_errors(client::KubernetesClient& client, std::string path) {
   constexpr int tries_max = 3;
   auto answer = co_await client.raw("GET", path);
@@ -23,7 +23,7 @@ runtime::Task<std::optional<ApiServerAnswer>> ApiServerProbe::ask(std::string ad
   const bool plain = !config_.servers.empty() && config_.servers.front().starts_with("http://");
   client::Kubeconfig config = config_;
   config.servers = {(plain ? "http://" : "https://") + address + ":" + std::to_string(port)};
-  // Each time over a new connection: the port may be another program's by now.
+  // Use a new connection each time: another program may hold the port by now.
   client::KubernetesClient client(runtime_, config, options_);
   auto answer = co_await get_despite_errors(client, "/version");
   if (!answer) co_return std::nullopt;

@@ -1,7 +1,7 @@
 /// @file api_server_probe.hpp
-/// Asks API servers which release they are, each at its own address, past every balancer and every copy of a pod's status, and whether they
-/// serve kubelets of the release before. Kubelets turn to another API server if one fails them, and so would be lost only with the last old
-/// one.
+/// Asks API servers which release they run, and whether they serve kubelets of the previous release. Each is asked at its own address,
+/// bypassing load balancers and pod statuses. Kubelets switch to another API server if one fails them, so they would otherwise be lost only
+/// when the last old API server is replaced.
 #pragma once
 
 #include "controllers/version_operator/version.hpp"
@@ -12,16 +12,16 @@ namespace skidpad::controllers::version_operator {
 struct ApiServerAnswer {
   explicit ApiServerAnswer(Version version) : version(std::move(version)) {}
   Version version;
-  std::string emulated;  ///< "1.32": as which it behaves; "" where it does not say
+  std::string emulated;  ///< the emulated version, "1.32"; "" if the server does not report one
   bool fails_kubelets = false;
 };
 
 class ApiServerProbe {
  public:
-  /// @param config  as whom, and by which CA and scheme; its servers are not asked
+  /// @param config  supplies the credentials, CA and scheme; its servers are not contacted
   ApiServerProbe(runtime::Runtime& runtime, client::Kubeconfig config, runtime::Duration answer_time_max);
-  /// none: it did not answer.
-  /// @param oldest_kubelet  a newer API server is asked as that one asks
+  /// none: the server did not answer.
+  /// @param oldest_kubelet  a newer API server also gets a request that poses as a kubelet of this version
   runtime::Task<std::optional<ApiServerAnswer>> ask(std::string address, int port, std::optional<Version> oldest_kubelet);
 
  private:

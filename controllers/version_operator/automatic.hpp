@@ -1,5 +1,5 @@
 /// @file automatic.hpp
-/// Which release a cluster takes by itself (behaviour U14). Pure.
+/// Which release a cluster upgrades to automatically (behaviour U14). Pure.
 /// Promise: only with spec.automatic, within the window, after the delay, in the channel; never one that failed here before.
 #pragma once
 
@@ -7,7 +7,7 @@
 
 namespace skidpad::controllers::version_operator {
 
-/// The newest that may be gone to now; none if there is none, or if it is desired already.
+/// The newest release that is allowed now; none if there is none, or if it is desired already.
 std::optional<Version> find_automatic_target(const Observation& seen);
 
 }  // namespace skidpad::controllers::version_operator

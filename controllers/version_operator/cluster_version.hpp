@@ -1,7 +1,7 @@
 /// @file cluster_version.hpp
-/// The ClusterVersion as the operator reads and writes it: what a user asks for, and everything that is remembered of an upgrade, so that
-/// any leader can go on from there.
-/// Promise: what is read from a status is what was written into one; unknown fields of the spec are the schema's business.
+/// The ClusterVersion as the operator reads and writes it: what a user asks for, and the full state of an upgrade, so that any leader can
+/// continue it.
+/// Promise: a status reads back as it was written. Unknown fields of the spec are left to the schema.
 #pragma once
 
 #include <optional>
@@ -20,7 +20,7 @@ using runtime::WallTime;
 namespace types {
 inline const client::ResourceType cluster_versions{"skidpad.dev", "v1", "clusterversions", "ClusterVersion", client::Scope::cluster};
 }
-/// The one object of the cluster.
+/// The name of the cluster's only ClusterVersion.
 inline constexpr char object_name[] = "version";
 
 struct Spec {
@@ -34,7 +34,7 @@ struct Spec {
   bool cancel = false;
   bool force = false;
   std::optional<Duration> backup_age_max;
-  std::optional<Duration> proving_time;  ///< none: the operator's own
+  std::optional<Duration> proving_time;  ///< none: the operator's default
 };
 
 enum class ComponentState {
@@ -59,25 +59,25 @@ struct ComponentStatus {
   friend bool operator==(const ComponentStatus&, const ComponentStatus&) = default;
 };
 
-/// An upgrade that is under way, or its way back.
+/// An upgrade in progress, or its rollback.
 struct Upgrade {
   Upgrade() {}
   Version from;
   Version to;
-  bool back = false;      ///< everything goes to `from` again
-  std::string why;        ///< it goes back, or waits for a person
-  bool regretted = false; ///< it goes back because its owner desired `from` again: the release has not failed
+  bool back = false;      ///< rolling back to `from`
+  std::string why;        ///< why it is rolling back, or waiting for a person
+  bool regretted = false; ///< rolling back because the administrator desired `from` again; the release has not failed
   bool halted = false;    ///< a person has to decide
-  bool paused = false;    ///< it rests because somebody asked for it
+  bool paused = false;    ///< paused on request
   WallTime started{};
-  WallTime progressed{};  ///< when one more instance was exchanged, or the direction changed
-  std::size_t exchanged = 0;  ///< the most there were at once in this direction, in this step
-  int steps = 1;              ///< 2: new programs behave as the minor version before at first
-  std::string emulated;       ///< in the first of two steps that version, "1.32"
-  std::optional<WallTime> proving_since;  ///< all of the first step is done; the second begins once the release has proven itself
+  WallTime progressed{};  ///< when one more instance was replaced, or the direction changed
+  std::size_t exchanged = 0;  ///< the most replaced instances seen at once, in this direction and stage
+  int steps = 1;              ///< stages; 2: new programs first emulate the previous minor version
+  std::string emulated;       ///< the emulated version during the first of two stages, "1.32"
+  std::optional<WallTime> proving_since;  ///< when the first stage was complete; the second begins after the proving time
   std::int64_t stored = 0;    ///< newest storage format in which any API server may have written
   const Version& goal() const { return back ? from : to; }
-  /// Everything still behaves as before.
+  /// Whether everything still behaves as the previous minor version.
   bool is_first_step() const { return !back && !emulated.empty(); }
   friend bool operator==(const Upgrade&, const Upgrade&) = default;
 };
@@ -94,7 +94,7 @@ struct HistoryEntry {
 };
 inline constexpr std::size_t history_max = 100;
 
-/// A release that was taken back: not tried again until asked for anew.
+/// A release that was rolled back. It is not tried again until it is requested again.
 struct FailedRelease {
   FailedRelease() {}
   Version version;
@@ -102,20 +102,20 @@ struct FailedRelease {
   friend bool operator==(const FailedRelease&, const FailedRelease&) = default;
 };
 
-/// The cluster's own etcd, which goes to the release that the Kubernetes release brings once that runs everywhere.
+/// The cluster's own etcd. Once a Kubernetes release runs everywhere, etcd is upgraded to the version that the release includes.
 struct EtcdStatus {
   EtcdStatus() {}
-  std::string version;    ///< of the oldest member; "" = not looked at
-  std::string from;       ///< under way from there ...
-  std::string to;         ///< ... to there; "" at rest
-  bool back = false;      ///< it goes to `from` again
+  std::string version;    ///< of the oldest member; "" = not observed
+  std::string from;       ///< the version being upgraded from
+  std::string to;         ///< the version being upgraded to; "" if idle
+  bool back = false;      ///< rolling back to `from`
   bool halted = false;    ///< a person has to decide
   std::size_t done = 0;
   std::size_t of = 0;
   WallTime started{};
   WallTime progressed{};
-  std::string failed;     ///< the release that was taken back
-  std::string message;    ///< what it waits for, or why it stays
+  std::string failed;     ///< the release that was rolled back
+  std::string message;    ///< what it waits for, or why it is not upgraded
   friend bool operator==(const EtcdStatus&, const EtcdStatus&) = default;
 };
 
@@ -124,8 +124,8 @@ struct Status {
   std::optional<Version> version;   ///< what all components run
   std::int64_t observed_generation = 0;
   std::string progress;
-  std::string step;                 ///< "1 of 2: v1.33.2 behaves as v1.32"; "" at rest
-  std::string way_back;             ///< whether, and until when, the upgrade can be taken back without risk; "" at rest
+  std::string step;                 ///< "1 of 2: v1.33.2 behaves as v1.32"; "" if idle
+  std::string way_back;             ///< whether, and until when, the upgrade can be rolled back safely; "" if idle
   std::string failure;
   std::vector<ComponentStatus> components;
   std::vector<HistoryEntry> history;  ///< newest first
@@ -137,11 +137,11 @@ struct Status {
   friend bool operator==(const Status&, const Status&) = default;
 };
 
-/// What is absent or unreadable has its default: the API server refuses the rest by the schema.
+/// Absent or unreadable fields get their defaults. The API server's schema rejects other mistakes.
 Spec spec_of(const Json& object);
 Status status_of(const Json& object);
 Json to_json(const Status& status);
-/// Who last wrote spec.desired, by the API server's own books; "" where they do not say.
+/// Who last wrote spec.desired, according to managedFields; "" if they do not say.
 std::string requester_of(const Json& object);
 
 Json custom_resource_definition();

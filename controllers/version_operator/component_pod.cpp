@@ -71,7 +71,7 @@ runtime::Task<Instance> instance_of(client::KubernetesClient& client, client::Ob
   if (!instance.serves || question.probe == nullptr) co_return instance;
   const std::string address = text_at(*pod, {"status", "hostIP"}, text_at(*pod, {"status", "podIP"}));
   const auto answered = co_await question.probe->ask(address, secure_port(container), question.oldest_kubelet);
-  // Older ones do not say as which version they behave.
+  // Older API servers do not report their emulated version.
   const bool behaves = answered && (instance.emulated.empty() || answered->emulated.empty() || answered->emulated == instance.emulated);
   instance.serves = behaves && answered->version == instance.version && !answered->fails_kubelets;
   if (!answered) instance.trouble = "does not answer at " + address;
@@ -82,7 +82,7 @@ runtime::Task<Instance> instance_of(client::KubernetesClient& client, client::Ob
 }
 
 runtime::Task<Instance> behind_mirror(client::ObjectPointer pod, Instance instance, PodQuestion question) {
-  // Only its kubelet tells of containers; the pod is called not Ready by whoever misses that kubelet.
+  // Only the kubelet updates ContainersReady. When the kubelet falls silent, the control plane marks just the pod as not Ready.
   const bool is_unreported = !instance.is_ready && client::condition_status(*pod, "ContainersReady") == "True";
   if (question.probe == nullptr || !is_unreported) co_return instance;
   const std::string address = text_at(*pod, {"status", "hostIP"});

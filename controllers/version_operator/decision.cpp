@@ -28,7 +28,7 @@ HistoryEntry entry_for(const Observation& seen, const Version& version) {
 }
 
 void remember(Status& status, HistoryEntry entry) {
-  // Overtaken: it stays Partial.
+  // An upgrade that was superseded stays Partial.
   if (!status.history.empty() && !status.history.front().completed) status.history.front().completed = entry.started;
   status.history.insert(status.history.begin(), std::move(entry));
   if (status.history.size() > history_max) status.history.resize(history_max);
@@ -40,16 +40,16 @@ void tell_refusal(Decision& decision, const Refusal& refusal) {
   decision.tales.emplace_back("UpgradeRefused", refusal.reason + ": " + refusal.message, true);
 }
 
-/// As which minor version the new programs behave at first; "" if they are themselves at once.
+/// The minor version that the new programs emulate at first; "" for no emulation.
 std::string first_behaviour(const Policy& policy, const Observation& seen, const Upgrade& upgrade) {
   const bool is_next_minor = upgrade.to.major == upgrade.from.major && upgrade.to.minor == upgrade.from.minor + 1;
   if (!is_next_minor || !seen.releases.at(upgrade.to).emulates || policy.proving_time_of(seen.spec) <= Duration::zero()) return "";
   const std::string before = upgrade.from.minor_text();
   for (const Component& component : seen.components) {
     if (!can_emulate(component.name)) continue;
-    if (component.owner_emulates) return "";  // he takes his own steps
+    if (component.owner_emulates) return "";  // the administrator manages the emulation
     for (const Instance& instance : component.instances) {
-      // Who has been itself already may have stored what the old one cannot read.
+      // An instance that already ran the new version without emulation may have stored data that the old one cannot read.
       const bool behaves_so =
           instance.emulated == before || (instance.emulated.empty() && instance.version && instance.version->minor_text() == before);
       if (!behaves_so) return "";
@@ -75,7 +75,8 @@ void begin(const Policy& policy, const Observation& seen, const Version& target,
                               "from " + upgrade.from.text() + " to " + target.text() + ": " + plan_text(seen.components, target));
 }
 
-/// What API servers write, and so every later one has to read: those that behave as the version before write as that one does.
+/// Notes the newest storage format that API servers write, which every later one must be able to read. An emulating API server writes the
+/// previous version's format.
 void note_stored(const Observation& seen, Upgrade& upgrade) {
   for (const Component& component : seen.components) {
     if (component.name != "kube-apiserver") continue;
@@ -88,7 +89,7 @@ void note_stored(const Observation& seen, Upgrade& upgrade) {
 }
 
 bool is_regretted(const Observation& seen, const Upgrade& upgrade) {
-  return seen.spec.desired == upgrade.from && upgrade.from != upgrade.to;  // to its own version goes what strayed from it
+  return seen.spec.desired == upgrade.from && upgrade.from != upgrade.to;  // from == to only repairs instances that differ
 }
 
 void note_failed(const Observation& seen, const Version& version, Status& status) {
@@ -100,7 +101,7 @@ void note_failed(const Observation& seen, const Version& version, Status& status
 void turn_back(const Observation& seen, std::string why, Decision& decision) {
   Upgrade& upgrade = *decision.status.upgrade;
   const bool is_wanted = seen.spec.cancel || is_regretted(seen, upgrade);
-  // What its owner forced forward he has not yet forced back.
+  // Forcing the upgrade does not force an automatic rollback; the administrator must request that too.
   const std::string obstacle = seen.spec.force && is_wanted ? "" : obstacle_behind(seen.releases, upgrade);
   upgrade.why = why;
   upgrade.progressed = seen.now;
@@ -120,13 +121,13 @@ void turn_back(const Observation& seen, std::string why, Decision& decision) {
   decision.tales.emplace_back("RollbackStarted", "back from " + upgrade.to.text() + " to " + upgrade.from.text() + ": " + why);
 }
 
-/// None is under way: may, and should, one begin?
+/// With no upgrade in progress, decides whether one may and should begin.
 void consider(const Policy& policy, const Observation& seen, Decision& decision) {
   Status& status = decision.status;
   const std::optional<Version>& desired = seen.spec.desired;
   if (const auto running = common_version(seen.components); running && (!status.version || running == desired)) status.version = running;
   if (status.version && status.history.empty()) {
-    // What the cluster was made with: it may go back there.
+    // Record the cluster's initial version, so that it may be downgraded to it.
     HistoryEntry first = entry_for(seen, *status.version);
     first.state = "Completed";
     first.completed = seen.now;
@@ -137,7 +138,7 @@ void consider(const Policy& policy, const Observation& seen, Decision& decision)
     status.failed.reset();
     status.failure.clear();
   }
-  if (!status.version) return;  // what runs was never seen whole: there is nothing to go back to
+  if (!status.version) return;  // no common version was ever seen, so there is nothing to roll back to
   const bool differs = *desired != *status.version || !plan_text(seen.components, *desired).empty();
   if (!differs) {
     if (!status.failed) status.failure.clear();
@@ -149,18 +150,18 @@ void consider(const Policy& policy, const Observation& seen, Decision& decision)
   begin(policy, seen, *desired, decision);
 }
 
-/// One is under way, and somebody may want something else by now.
+/// During an upgrade, reacts to changes of the spec.
 void reconsider(const Policy& policy, const Observation& seen, Decision& decision) {
   Upgrade& upgrade = *decision.status.upgrade;
   const std::optional<Version>& desired = seen.spec.desired;
-  if (upgrade.back) return;  // what is desired then is looked at afterwards
+  if (upgrade.back) return;  // the desired version is considered after the rollback
   if (seen.spec.cancel || is_regretted(seen, upgrade)) {
     const bool may = !upgrade.halted || seen.spec.force;
     if (may) turn_back(seen, seen.spec.cancel ? "cancelled" : upgrade.from.text() + " is desired again", decision);
     return;
   }
   if (!desired || *desired == upgrade.to) {
-    if (!upgrade.halted) decision.status.failure.clear();  // of another wish that was refused
+    if (!upgrade.halted) decision.status.failure.clear();  // left by another request that was refused
     else if (!failed_before(seen, upgrade.to)) begin(policy, seen, upgrade.to, decision);
     return;
   }
@@ -193,19 +194,19 @@ void finish(const Observation& seen, Decision& decision) {
   decision.tales.emplace_back("RollbackCompleted", "everything runs " + upgrade.from.text() + " again");
 }
 
-/// Null if the step is for none.
+/// Null if the step is not about a component.
 const Component* component_of(const Observation& seen, const Step& step) {
   const auto found =
       std::find_if(seen.components.begin(), seen.components.end(), [&](const Component& each) { return each.name == step.component; });
   return found == seen.components.end() ? nullptr : &*found;
 }
 
-/// All that is missing are a few silent nodes, and the release is not what silenced them: it serves elsewhere, or nobody runs it yet.
+/// Whether the upgrade waits only for a few silent nodes that the release did not silence: it serves elsewhere, or nothing runs it yet.
 bool waits_for_lost_nodes(const Component& component, const Target& target, const Step& step) {
   const auto& all = component.instances;
   if (std::any_of(all.begin(), all.end(), [](const Instance& instance) { return instance.locks_kubelet_out; })) return false;
   const bool is_tried = std::any_of(all.begin(), all.end(), [&](const Instance& instance) { return instance.is(target); });
-  // A pod that was given to a node which had just fallen silent has never run, and tells nothing about its release.
+  // A pod that was scheduled to a node which had just fallen silent has never run, and says nothing about its release.
   const auto is_untouched = [&](const Instance& instance) {
     return instance.is(target) ? instance.lost && !instance.runs && instance.restarts == 0 : instance.lost || instance.serves;
   };
@@ -219,7 +220,7 @@ bool waits_for_lost_nodes(const Component& component, const Target& target, cons
   return only_they_differ || (step.verb == Verb::wait && lost > 0 && 2 * lost < all.size());
 }
 
-/// By something that has to allow it first, such as a disruption budget, or by lost nodes.
+/// Whether the step is blocked by something that has to allow it first, such as a disruption budget, or by lost nodes.
 bool is_held_up(const Component* component, const Step& step, const Upgrade& upgrade) {
   const auto target = component == nullptr ? std::nullopt : target_of(*component, upgrade);
   if (!target) return false;
@@ -229,13 +230,13 @@ bool is_held_up(const Component* component, const Step& step, const Upgrade& upg
 }
 
 /// The component that the deadline applies to: the step's own or, if that is held up, one whose new instances all fail to serve.
-/// A node in work does not serve until its turn goes on, whatever its release.
+/// Nodes are exempt: a node that is being upgraded does not serve until its upgrade continues, whatever its release.
 const Component* on_trial(const Observation& seen, const Step& step, const Upgrade& upgrade) {
   const Component* const of_step = component_of(seen, step);
   if (upgrade.back || !is_held_up(of_step, step, upgrade)) return of_step;
   const auto failing = std::ranges::find_if(seen.components, [&](const Component& component) {
     const auto target = target_of(component, upgrade);
-    // An API server that locks its kubelet out is why that node is lost.
+    // An API server that locks out its kubelet is itself the reason why that node is lost.
     if (target && std::ranges::any_of(component.instances,
                                       [&](const Instance& instance) { return instance.is(*target) && instance.locks_kubelet_out; })) {
       return true;
@@ -246,7 +247,7 @@ const Component* on_trial(const Observation& seen, const Step& step, const Upgra
   return failing == seen.components.end() ? of_step : &*failing;
 }
 
-/// Why the release is given up; "" while it may be hoped for.
+/// Why the release has failed; "" while it may still succeed.
 std::string failure_of(const Policy& policy, const Observation& seen, const Component* component, const Step& step,
                        const Upgrade& upgrade) {
   const auto target = component == nullptr ? std::nullopt : target_of(*component, upgrade);
@@ -265,16 +266,16 @@ std::string failure_of(const Policy& policy, const Observation& seen, const Comp
          (unwell.empty() ? step.why : unwell);
 }
 
-/// Before what it begins next, an upgrade rests while somebody wants it to.
+/// Pauses or resumes the upgrade. On request, it pauses before the next thing that it would begin.
 void set_resting(const Observation& seen, bool rests, const std::string& before, Decision& decision) {
   Upgrade& upgrade = *decision.status.upgrade;
   if (rests == upgrade.paused) return;
   upgrade.paused = rests;
-  upgrade.progressed = seen.now;  // nobody could get on meanwhile
+  upgrade.progressed = seen.now;  // no progress was possible meanwhile
   if (rests) decision.tales.emplace_back("UpgradePaused", "before " + before);
 }
 
-/// The first of two steps is done: true if the second may begin.
+/// Call when the first of two stages is done. True if the second may begin.
 bool is_proven(const Policy& policy, const Observation& seen, Decision& decision) {
   Upgrade& upgrade = *decision.status.upgrade;
   const std::string release = upgrade.to.text(), before = "v" + upgrade.emulated;
@@ -285,7 +286,7 @@ bool is_proven(const Policy& policy, const Observation& seen, Decision& decision
   const bool is_time = seen.on_trial_for >= policy.proving_time_of(seen.spec);
   set_resting(seen, is_time && seen.spec.paused, release + " behaves as itself", decision);
   if (is_time && !seen.spec.paused) return true;
-  // So that what fails now has half its time to come back.
+  // So that an instance that fails now has half the deadline to recover.
   if (2 * seen.unchanged_for > policy.progress_deadline) upgrade.progressed = seen.now;
   decision.step =
       Step(Verb::wait, "",
@@ -307,7 +308,7 @@ void take_extras_step(const Observation& seen, ExtrasStep step, Decision& decisi
   decision.extras_step = std::move(step);
 }
 
-/// The turn of the migration or of the managed objects; false if the upgrade may go on.
+/// Handles the migration or the managed objects; false if the upgrade may go on.
 bool is_busy_with(const std::string& what, ExtrasStep step, const Policy& policy, const Observation& seen, Decision& decision) {
   using enum ExtrasStep::Verb;
   if (step.verb == nothing) return false;
@@ -317,7 +318,7 @@ bool is_busy_with(const std::string& what, ExtrasStep step, const Policy& policy
   if (step.verb == mark) upgrade.progressed = seen.now;
   const bool is_timed = !upgrade.paused && seen.status.upgrade && upgrade.progressed == seen.status.upgrade->progressed;
   const bool has_failed = step.verb == fail || (is_timed && seen.unchanged_for >= policy.progress_deadline + step.own_time);
-  if (has_failed && upgrade.back) return false;  // nothing holds up the way back for long
+  if (has_failed && upgrade.back) return false;  // nothing may block a rollback for long
   const std::string lateness = step.verb == fail ? "" : "no progress for " + runtime::format_go_duration(policy.progress_deadline) + ", ";
   take_extras_step(seen, has_failed ? ExtrasStep(wait, step.why) : step, decision);
   if (!has_failed) return true;
@@ -359,7 +360,7 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
     return;
   }
   if (step.verb == Verb::nothing) return finish(seen, decision);
-  // What has begun is finished first: a component half in one version and half in another is no place to rest.
+  // Finish what has begun before pausing: do not leave a component with mixed versions.
   const bool rests = seen.spec.paused && step.begins;
   set_resting(seen, rests, step.component, decision);
   if (rests) {
@@ -370,7 +371,7 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
       (step.verb == Verb::offer && !upgrade.back) || (step.verb == Verb::replace && (step.instance.serves || step.instance.is_ready));
   if (begins_batch && !seen.closed_gate.empty()) step = Step(Verb::wait, step.component, seen.closed_gate);
   const Component* const current = on_trial(seen, step, upgrade);
-  // After a rest, for whatever reason, the time without progress counts from now on.
+  // After a pause, for whatever reason, the time without progress counts from now on.
   const bool begins_anew = !seen.status.upgrade || upgrade.progressed != seen.status.upgrade->progressed;
   std::size_t exchanged = 0;
   for (const Component& component : seen.components) {
@@ -380,7 +381,7 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
     upgrade.exchanged = exchanged;
     upgrade.progressed = seen.now;
   } else if (is_held_up(current, step, upgrade)) {
-    // So that what follows the wait still has half its time.
+    // So that half the deadline is left after the wait.
     if (2 * seen.unchanged_for > policy.progress_deadline) upgrade.progressed = seen.now;
   } else if (std::string failure = begins_anew ? "" : failure_of(policy, seen, current, step, upgrade); !failure.empty()) {
     if (!upgrade.back) {
@@ -388,7 +389,7 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
       decision.status.failure = goal.text() + " failed: " + failure;
       return turn_back(seen, failure, decision);
     }
-    // There is nowhere else to go: it is tried on, and said once.
+    // The rollback has no fallback: keep trying, and report the failure once.
     const std::string message = "A person has to decide: the way back to " + goal.text() + " does not get on, " + failure;
     if (decision.status.failure != message) decision.tales.emplace_back("UpgradeFailed", message, true);
     decision.status.failure = message;

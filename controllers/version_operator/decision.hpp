@@ -1,8 +1,9 @@
 /// @file decision.hpp
-/// What becomes of an upgrade: whether one begins, goes on, waits, turns back or is done, and what the ClusterVersion says of it. Pure.
-/// A new minor version that can behave as the one before does so at first, for a proving time: until then it can be taken back whatever it
-/// stores. Promise (behaviours U1, U7 to U11, U13, U20): status.version is written only when everything runs it; a release that fails is
-/// taken back as far as the stored data allows, and not tried again until somebody asks for it; all that is remembered is in the status.
+/// Decides whether an upgrade begins, continues, waits, rolls back or is done, and what the ClusterVersion reports about it. Pure.
+/// A new minor version that can emulate the previous one does so first, for a proving time. During that time it can be rolled back
+/// regardless of its storage format.
+/// Promise (behaviours U1, U7 to U11, U13, U20): status.version is written only when everything runs it. A release that fails is rolled
+/// back as far as the stored data allows, and not tried again until somebody asks for it. All state is kept in the status.
 ///
 /// After a change of leader, or a long gap between reconciles, at least half of the progress deadline is left. The deadline keeps running
 /// while the upgrade waits for a node if the release was started in a component other than the kubelets and none of its new instances
@@ -14,15 +15,15 @@
 namespace skidpad::controllers::version_operator {
 
 struct Policy {
-  Duration progress_deadline = std::chrono::minutes(10);  ///< without one more instance by then, the release has failed
-  std::int64_t restarts_max = 4;                          ///< of an exchanged instance that does not serve
-  Duration proving_time = std::chrono::hours(1);          ///< of the first of two steps, once all of it is done; 0: there is only one
-  /// An exchanged API server or member of etcd counts once it has been well for so long.
+  Duration progress_deadline = std::chrono::minutes(10);  ///< the release fails if no further instance is upgraded in this time
+  std::int64_t restarts_max = 4;                          ///< for a replaced instance that does not serve
+  Duration proving_time = std::chrono::hours(1);          ///< starts when the first of two stages is complete; 0: only one stage
+  /// A replaced API server or etcd member counts once it has been healthy for this long.
   Duration ready_min = std::chrono::seconds(10);
   Duration proving_time_of(const Spec& spec) const { return spec.proving_time.value_or(proving_time); }
 };
 
-/// An Event on the ClusterVersion, told once its status is written.
+/// An Event on the ClusterVersion, recorded once its status is written.
 struct Tale {
   Tale(std::string reason, std::string message, bool warning = false)
       : reason(std::move(reason)), message(std::move(message)), warning(warning) {}
@@ -38,10 +39,10 @@ struct Decision {
   Step step;
   EtcdStep etcd_step;
   ExtrasStep extras_step;
-  std::optional<Version> wish;  ///< of an automatic cluster: to be written as what is desired
+  std::optional<Version> wish;  ///< with automatic upgrades: the version to write to spec.desired
 };
 
-/// What keeps an upgrade from being taken back; "" if nothing does.
+/// What prevents a rollback of the upgrade; "" if nothing does.
 std::string obstacle_behind(const Releases& releases, const Upgrade& upgrade);
 
 Decision decide(const Policy& policy, const Observation& seen);

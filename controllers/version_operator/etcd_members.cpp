@@ -15,7 +15,7 @@ constexpr char component[] = "etcd";
 constexpr Duration backup_time_max = std::chrono::minutes(5);
 constexpr char mirror_annotation[] = "kubernetes.io/config.mirror";
 
-/// "registry.k8s.io/etcd:3.5.21-0" -> 3.5.21, without the registry's count of its builds.
+/// "registry.k8s.io/etcd:3.5.21-0" -> 3.5.21, without the registry's build number.
 std::optional<EtcdVersion> version_given(const std::string& image) {
   const std::string tag = image.substr(std::min(image.size(), repository_of(image).size() + 1));
   return EtcdVersion::parse(tag.substr(0, tag.find('-')));

@@ -1,7 +1,8 @@
 /// @file etcd_members.hpp
-/// The members of the cluster's own etcd, seen by etcd's API and exchanged by the files of their static pods.
-/// Promise: of a file only the image is changed; a backup is whole on this node's disk before its time is noted on the ClusterVersion.
-/// Limits: members in pods of the API, which somebody would have to make anew, are left alone.
+/// The members of the cluster's own etcd. They are observed through etcd's API, and replaced by changing their static pod manifests.
+/// Promise: only the image in a manifest is changed. A backup is completely on this node's disk before its time is noted on the
+/// ClusterVersion.
+/// Limits: members that run in ordinary pods, which would have to be recreated, are left alone.
 #pragma once
 
 #include "controllers/version_operator/etcd_turn.hpp"
@@ -13,7 +14,7 @@ namespace skidpad::controllers::version_operator {
 
 using runtime::Task;
 
-/// When the cluster's own etcd was last backed up, as whoever did it notes on the ClusterVersion.
+/// When the cluster's own etcd was last backed up. Whoever takes the backup sets this on the ClusterVersion.
 inline constexpr char backup_annotation[] = "skidpad.dev/etcd-backup-taken";
 
 struct EtcdAccess {
@@ -29,13 +30,14 @@ class EtcdMembers {
               Duration answer_time_max)
       : client_(client), provider_(provider), access_(std::move(access)), answer_time_max_(answer_time_max) {}
 
-  /// @param pods  the members', as just listed. none: they are not ours to upgrade
+  /// Returns none if the members are not the operator's to upgrade.
+  /// @param pods  the members' pods, freshly listed
   Task<std::optional<EtcdSight>> look(std::vector<client::ObjectPointer> pods);
   Task<Result<void>> carry_out(EtcdStep step);
 
  private:
   Result<client::EtcdClientOptions> options() const;
-  /// The same member with what it says of itself.
+  /// Returns the member, completed with what it reports about itself.
   Task<EtcdMember> ask(client::EtcdClient& etcd, EtcdMember member);
   Task<Result<void>> back_up(client::EtcdClient& etcd, EtcdMember member);
 

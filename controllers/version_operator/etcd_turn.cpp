@@ -5,7 +5,7 @@
 namespace skidpad::controllers::version_operator {
 namespace {
 
-/// The registry's images count their own builds: "3.5.21-0".
+/// The registry's image tags end in a build number: "3.5.21-0".
 std::string image_of(const EtcdMember& member, const EtcdVersion& version) {
   return repository_of(member.image) + ":" + version.text() + "-0";
 }
@@ -26,7 +26,7 @@ class Turn {
   }
 
  private:
-  /// Nothing is under way: is there a next stop, and may it begin?
+  /// With no upgrade in progress, decides whether there is a next version, and whether its upgrade may begin.
   EtcdDecision consider(const EtcdVersion& now) {
     EtcdStatus& status = decision_.status;
     if (now >= *sight_.goal) return rest();
@@ -40,7 +40,7 @@ class Turn {
     status = EtcdStatus();
     status.version = status.from = now.text();
     status.to = next->text();
-    status.started = std::chrono::floor<std::chrono::microseconds>(sight_.now);  // as a backup's time is noted
+    status.started = std::chrono::floor<std::chrono::microseconds>(sight_.now);  // the precision of a backup's time
     status.progressed = sight_.now;
     tell("EtcdUpgradeStarted", "from " + status.from + " to " + status.to);
     return go_on(*next);
@@ -68,13 +68,13 @@ class Turn {
   std::optional<EtcdVersion> oldest_given() const {
     std::optional<EtcdVersion> oldest;
     for (const EtcdMember& member : sight_.members) {
-      if (!member.given) return std::nullopt;  // a program of somebody's own
+      if (!member.given) return std::nullopt;  // a custom image
       oldest = oldest ? std::min(*oldest, *member.given) : member.given;
     }
     return oldest;
   }
 
-  /// Why no member may be taken away; "" if one may.
+  /// Why no member may be stopped; "" if one may.
   std::string trouble_now() const {
     client::Revision newest = 0;
     for (const EtcdMember& member : sight_.members) newest = std::max(newest, member.revision);
@@ -90,7 +90,7 @@ class Turn {
     return "";
   }
 
-  /// Without a quorum the sound ones look unwell, too.
+  /// Whether all other members are healthy. Without a quorum, the intact ones look unhealthy too.
   bool is_only_trouble(const EtcdMember& member) const {
     return std::all_of(sight_.members.begin(), sight_.members.end(),
                        [&](const EtcdMember& other) { return &other == &member || other.healthy; });
@@ -123,7 +123,7 @@ class Turn {
     if (const std::string trouble = trouble_now(); !trouble.empty()) return mend(goal, trouble);
     status.halted = false;
     if (done > 0 && since_progress() < ready_min_) return wait("waits whether the member that was exchanged last stays well");
-    // By a clock that was ahead.
+    // Dated by a clock that was ahead.
     const bool is_misdated = sight_.backup_taken && *sight_.backup_taken > sight_.now + std::chrono::minutes(1);
     if (!status.back && done == 0 && (is_misdated || !sight_.backup_taken || *sight_.backup_taken < status.started)) {
       decision_.step = EtcdStep(EtcdStep::Deed::back_up, "a backup comes first");
@@ -150,10 +150,10 @@ class Turn {
     return decision_;
   }
 
-  /// Something is unwell in the middle of it. Until every member runs the new version, etcd keeps to the old one's format.
+  /// Handles a problem in the middle of an upgrade. Until every member runs the new version, etcd keeps the old version's format.
   EtcdDecision mend(const EtcdVersion& goal, const std::string& trouble) {
     EtcdStatus& status = decision_.status;
-    // The way back is written down before its first step is taken, which may have failed.
+    // A rollback is recorded before its first step is taken, so that step may have failed.
     const auto is_left_broken = [&](const EtcdMember& member) { return status.back && member.given != goal && !member.healthy; };
     if (const auto broken = std::find_if(sight_.members.begin(), sight_.members.end(), is_left_broken);
         broken != sight_.members.end() && is_only_trouble(*broken)) {

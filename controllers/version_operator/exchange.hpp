@@ -1,6 +1,6 @@
 /// @file exchange.hpp
-/// How the instances of one component are seen and exchanged. Decisions know nothing of it but Component, so that another kind of control
-/// plane is another Exchange.
+/// How the instances of one component are observed and replaced. Decisions see only a Component, so another kind of control plane needs
+/// only another Exchange.
 /// Promise: every call may be repeated after a crash, by any leader.
 #pragma once
 
@@ -13,21 +13,21 @@ namespace skidpad::controllers::version_operator {
 using client::machines::PodProgram;
 using runtime::Task;
 
-/// All of the cluster's, as just listed.
+/// All Nodes of the cluster, freshly listed.
 using Nodes = std::vector<client::ObjectPointer>;
 
 class Exchange {
  public:
   virtual ~Exchange() = default;
-  /// Of the component.
+  /// The component's name.
   virtual const std::string& name() const = 0;
-  /// From the API itself, never from a cache: the next instance is exchanged on the word that the last one serves.
+  /// Reads from the API itself, never from a cache: the next instance is replaced on the evidence that the last one serves.
   virtual Task<Result<Component>> look(Nodes nodes) = 0;
-  /// New instances get that from now on.
+  /// From now on, new instances get this program.
   virtual Task<Result<void>> offer(PodProgram program) = 0;
-  /// Called again until the instance has it.
+  /// Called repeatedly until the instance has the program.
   virtual Task<Result<void>> replace(Instance instance, PodProgram program) = 0;
-  /// All are exchanged: what was changed for that alone is put back.
+  /// Once all instances are replaced, undoes the changes that were made only for the replacement.
   virtual Task<Result<void>> put_back() = 0;
 };
 

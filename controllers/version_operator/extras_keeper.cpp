@@ -8,7 +8,7 @@ using runtime::Task;
 
 namespace {
 
-/// The release whose objects have their turn.
+/// The release whose managed objects are due now.
 std::optional<Version> release_to_compare(const Observation& seen) {
   const std::optional<Upgrade>& upgrade = seen.status.upgrade;
   if (!upgrade) return seen.status.pruning ? seen.status.version : std::nullopt;
@@ -89,8 +89,8 @@ Task<Result<void>> ExtrasKeeper::write(ExtrasStep step) {
   if (step.verb == prune) co_return co_await objects_.prune(step.objects);
   const Json& object = step.objects.front();
   client::DeleteOptions as_seen;
-  as_seen.resource_version = client::resource_version_of(object);  // it may just have succeeded
-  as_seen.propagation = client::Propagation::foreground;           // so that two runs of it never overlap
+  as_seen.resource_version = client::resource_version_of(object);  // the Job may just have succeeded
+  as_seen.propagation = client::Propagation::foreground;           // so that two runs of the Job never overlap
   const client::ResourceType& type = step.verb == mark ? client::types::config_maps : client::types::jobs;
   auto request =
       step.verb == remove_job ? client_.remove(type, "kube-system", client::name_of(object), as_seen) : client_.create(type, object);

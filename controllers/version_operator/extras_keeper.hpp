@@ -1,5 +1,5 @@
 /// @file extras_keeper.hpp
-/// Reads what release_extras.hpp decides by, and carries out its steps.
+/// Reads the inputs for the decisions in release_extras.hpp, and carries out their steps.
 /// Promise: it makes no request in a cluster whose releases have neither a migration nor managed objects.
 #pragma once
 
@@ -13,7 +13,7 @@ class ExtrasKeeper {
   ExtrasKeeper(client::KubernetesClient& client, client::EventRecorder& events)
       : client_(client), events_(events), objects_(client, "release") {}
 
-  /// Fills in `seen.extras`. A missing permission is no error but trouble, so that the status can name it.
+  /// Fills in `seen.extras`. A missing permission is not returned as an error but put into `trouble`, so that the status can name it.
   runtime::Task<Result<void>> look(Observation& seen);
   runtime::Task<Result<void>> carry_out(ExtrasStep step, Json cluster_version);
 
@@ -25,7 +25,7 @@ class ExtrasKeeper {
   client::KubernetesClient& client_;
   client::EventRecorder& events_;
   ManagedObjects objects_;
-  std::string trouble_;  ///< of the last step
+  std::string trouble_;  ///< why the last step failed
 };
 
 }  // namespace skidpad::controllers::version_operator

@@ -13,13 +13,13 @@ using runtime::text_at;
 
 namespace {
 
-/// On the node in work: "cordoned" by us, or "cordoned-before" by somebody else.
+/// On the node being upgraded: "cordoned" by us, or "cordoned-before" by somebody else.
 constexpr char work_annotation[] = "skidpad.dev/upgrading-kubelet";
-/// The version that its machine is given, noted beforehand: a Node tells of the old kubelet, and stays Ready for a while, until the new one
-/// starts.
+/// The version that the node's machine is about to get. Until the new kubelet starts, the Node shows the old one, and stays Ready for a
+/// while.
 constexpr char coming_annotation[] = "skidpad.dev/coming-kubelet";
 
-/// Containers outlive their kubelet. What the cluster itself rests on stays: with one node for the control plane it could go nowhere.
+/// Critical pods are not evicted: containers outlive their kubelet, and with one control-plane node these pods would have nowhere to go.
 bool is_critical(const ObjectPointer& pod) { return text_at(*pod, {"spec", "priorityClassName"}).starts_with("system-"); }
 
 bool takes_pods(const Json& node) {
@@ -29,7 +29,7 @@ bool takes_pods(const Json& node) {
   return client::is_node_ready(node) && !runtime::bool_at(node, {"spec", "unschedulable"}) && !repels;
 }
 
-/// A machine may be gone, or another one of the same name be there, since the node last booted.
+/// Identifies one boot of a node. Between boots, its machine may have been removed, or replaced by another of the same name.
 std::string boot_of(const Json& node) { return client::uid_of(node) + "/" + text_at(node, {"status", "nodeInfo", "bootID"}); }
 
 }  // namespace
@@ -131,7 +131,7 @@ Task<Result<void>> NodeExchange::replace(Instance instance, PodProgram program) 
     auto cordoned = co_await cordon(node);
     if (!cordoned) co_return cordoned;
   }
-  // The pods of a node that is silent cannot end in good order, and its kubelet may be what has to be mended.
+  // Do not drain a silent node: its pods cannot terminate gracefully, and its kubelet may be what needs fixing.
   if (client::is_node_ready(*node)) {
     auto pods = co_await pods_to_evict(instance.name);
     if (!pods) co_return pods.error();
@@ -145,7 +145,7 @@ Task<Result<void>> NodeExchange::replace(Instance instance, PodProgram program) 
   }
   auto exchanged = co_await provider_.exchange_unit(instance.name, name_, std::move(program.image), std::move(program.template_flags));
   if (!exchanged) {
-    if (exchanged.error().code == ErrorCode::not_found) has_kubelet_.clear();  // the machine may be gone: the provider is asked what it has
+    if (exchanged.error().code == ErrorCode::not_found) has_kubelet_.clear();  // the machine may be gone, so ask the provider again
     co_return exchanged.error();
   }
   if (has_it && instance.coming) co_return co_await note_coming(instance.name, nullptr);

@@ -1,14 +1,14 @@
 /// @file node_exchange.hpp
-/// The kubelets: one node at a time is cordoned, emptied within the disruption budgets, given another kubelet by the machine provider, and
-/// uncordoned when it is Ready with it.
-/// Promise: a node that somebody else cordoned stays so; no budget is ever broken, however long that takes. Which node is in work is
-/// written on the node, so any leader goes on with it. Where no other node is open for pods, nothing is evicted: containers outlive their
-/// kubelet. Limits: nodes whose machine has no unit `kubelet` at the provider, such as hollow ones, are left alone, and so are nodes whose
-/// machine is gone.
+/// Upgrades the kubelets. One node at a time is cordoned, drained within the disruption budgets, given another kubelet by the machine
+/// provider, and uncordoned when it is Ready with it.
+/// Promise: a node that somebody else cordoned stays cordoned. No budget is ever broken, however long that takes. The node being upgraded
+/// is annotated, so any leader continues with it. If no other node is schedulable, nothing is evicted: containers outlive their kubelet.
+/// Limits: nodes whose machine has no unit `kubelet` at the provider, such as hollow ones, are left alone, and so are nodes whose machine
+/// is gone.
 ///
 /// The annotation skidpad.dev/coming-kubelet names the new version beforehand, so that a rollback begins with a kubelet that has yet to
-/// start. If the goal changes and another component comes first again, the node in work is uncordoned: new pods may have nowhere else to
-/// go.
+/// start. If the goal changes and another component comes first again, the node being upgraded is uncordoned: new pods may have nowhere
+/// else to go.
 #pragma once
 
 #include "controllers/version_operator/exchange.hpp"
@@ -24,20 +24,20 @@ class NodeExchange : public Exchange {
                StaticPodSettling settling);
   const std::string& name() const override { return name_; }
   Task<Result<Component>> look(Nodes nodes) override;
-  /// Never asked for: each node has its own.
+  /// Never called: each node has its own kubelet.
   Task<Result<void>> offer(PodProgram program) override;
   Task<Result<void>> replace(Instance instance, PodProgram program) override;
-  /// Opens the nodes in work, whatever their kubelets are.
+  /// Uncordons the nodes being upgraded, whatever kubelet they run.
   Task<Result<void>> put_back() override;
 
  private:
-  /// Asks the provider whenever a node is new, or has booted: what it cannot exchange is no part of the component.
+  /// Asks the provider whenever a node is new or has rebooted. A kubelet that the provider cannot replace is not part of the component.
   Task<Result<void>> learn_machines(std::vector<client::ObjectPointer> nodes);
   Task<Result<void>> cordon(client::ObjectPointer node);
   Task<Result<void>> uncordon(client::ObjectPointer node);
-  /// Null takes the note away.
+  /// A null version removes the annotation.
   Task<Result<void>> note_coming(std::string node, Json version);
-  /// Those of a node that have to leave it.
+  /// The pods that have to leave the node.
   Task<Result<std::vector<client::ObjectPointer>>> pods_to_evict(std::string node);
 
   client::KubernetesClient& client_;
@@ -45,10 +45,10 @@ class NodeExchange : public Exchange {
   client::machines::MachineProviderClient& provider_;
   StaticPodSettling settling_;
   std::string name_ = "kubelet";
-  std::map<std::string, bool> has_kubelet_;  ///< by node and boot: whether its machine has one to exchange
-  std::set<std::string> open_;               ///< nodes that may take pods
-  Nodes held_;                               ///< in work and Ready, at the last look
-  std::set<std::string> drained_;            ///< that was told
+  std::map<std::string, bool> has_kubelet_;  ///< by node and boot: whether its machine has a kubelet to replace
+  std::set<std::string> open_;               ///< schedulable nodes
+  Nodes held_;                               ///< being upgraded and Ready, as last observed
+  std::set<std::string> drained_;            ///< drains that were already reported
 };
 
 }  // namespace skidpad::controllers::version_operator

@@ -1,6 +1,6 @@
 /// @file observation.hpp
-/// One look at a cluster: what it runs, what it is asked to run, and what is remembered. The observer makes it; what is decided and done
-/// afterwards only reads it.
+/// One observation of a cluster: what it runs, what it is asked to run, and the saved status. The observer creates it. Later decisions and
+/// steps only read it.
 #pragma once
 
 #include "controllers/version_operator/etcd_turn.hpp"
@@ -9,7 +9,7 @@
 
 namespace skidpad::controllers::version_operator {
 
-/// What a program is to be: a version, and in the first of two steps the one before, "1.32", as which it still behaves.
+/// What a program should run: a version and, in the first of two stages, the previous minor version that it emulates, "1.32".
 struct Target {
   Target(Version version, std::string emulated = "") : version(std::move(version)), emulated(std::move(emulated)) {}
   Version version;
@@ -23,31 +23,31 @@ struct Instance {
   std::string name;
   std::string uid;
   std::string node;
-  std::string image;               ///< that it runs; "" for a kubelet
-  std::optional<Version> version;  ///< that it has been given
-  std::optional<Version> coming;   ///< of a kubelet: its machine may have been given this one, of which its Node does not tell yet
-  std::string emulated;            ///< as which it behaves for the time of an upgrade
-  std::string owner_emulated;      ///< as which it behaves by a flag of its administrator's, which an upgrade keeps
+  std::string image;               ///< the image that it runs; "" for a kubelet
+  std::optional<Version> version;  ///< the version that it has been given
+  std::optional<Version> coming;   ///< for a kubelet: a version that its machine may have been given, but its Node does not show yet
+  std::string emulated;            ///< the version that it emulates during an upgrade
+  std::string owner_emulated;      ///< the version that it emulates through an administrator's flag, which an upgrade keeps
   bool serves = false;             ///< it does its work, in this very version
-  bool is_ready = false;           ///< by its kubelet's word: it may serve others though it did not answer us
-  bool runs = false;  ///< its container does
-  bool going = false;              ///< it ends, and another comes in its place
-  bool begun = false;              ///< it is in work: its exchange takes several steps
-  bool held = false;               ///< in work and well: others have to act before it gets on, not the release
-  bool off = false;                ///< its machine is
-  bool lost = false;               ///< its node is silent, and no exchange of it is the reason
-  bool locks_kubelet_out = false;  ///< an API server, that of its own node
+  bool is_ready = false;           ///< according to its kubelet; it may serve others although it did not answer us
+  bool runs = false;  ///< its container is running
+  bool going = false;              ///< it is terminating, and will be replaced
+  bool begun = false;              ///< its replacement, which takes several steps, has begun
+  bool held = false;               ///< being replaced and healthy; it waits for others to act, not for the release
+  bool off = false;                ///< its machine is off
+  bool lost = false;               ///< its node is silent, and not because it is being replaced
+  bool locks_kubelet_out = false;  ///< an API server that locks out its own node's kubelet
   std::int64_t restarts = 0;
   std::string trouble;             ///< why it does not serve: "CrashLoopBackOff"
   bool is(const Target& target) const { return version == target.version && emulated == target.emulated; }
 };
 
-/// The operator itself, where a release brings a new one: it goes first, so that the new one does the rest.
+/// The operator itself. If a release includes a new one, it is upgraded first, so that the new one does the rest.
 inline constexpr char own_program[] = "version-operator";
 
 enum class Rollout {
-  one_by_one,          ///< the operator exchanges each instance
-  by_its_controller,   ///< whoever keeps the instances exchanges them once they are offered another release
+  one_by_one,          ///< the operator replaces each instance
+  by_its_controller,   ///< the instances' controller replaces them once it is given another release
 };
 
 struct Component {
@@ -55,14 +55,14 @@ struct Component {
   std::string name;                ///< as images are named: "kube-apiserver"
   std::string kind;                ///< "DaemonSet", "Deployment", "Node"
   Rollout rollout = Rollout::one_by_one;
-  std::string image;               ///< new instances get it; "" where each has its own
+  std::string image;               ///< the image for new instances; "" if each has its own
   std::optional<Version> offered;  ///< the version of that image
-  std::string offered_emulated;    ///< as which new instances behave for the time of an upgrade
-  bool owner_emulates = false;     ///< somebody else told it to behave as another version: that is not touched
+  std::string offered_emulated;    ///< the version that new instances emulate during an upgrade
+  bool owner_emulates = false;     ///< somebody else has set an emulated version, which is left alone
   std::size_t wanted = 0;          ///< instances there should be
   std::vector<Instance> instances; ///< in name order
-  bool prepared = false;           ///< something was changed for the exchange alone, and is to be put back
-  bool is_offer_unheard = false;   ///< by who makes the instances: a new one would be like the old ones
+  bool prepared = false;           ///< something was changed only for the replacement, and must be restored
+  bool is_offer_unheard = false;   ///< its controller has not seen the change yet, so a new instance would still be old
 };
 
 struct Observation {
@@ -75,20 +75,20 @@ struct Observation {
   ExtrasSight extras;
   std::string closed_gate;         ///< why the cluster's template allows no further batch now; "" if it does
   std::vector<Component> components;  ///< in the order in which they are upgraded
-  std::vector<std::string> removed_apis_used;  ///< through which objects are written that the desired release does not serve
+  std::vector<std::string> removed_apis_used;  ///< uses of APIs that the desired release no longer serves
   std::vector<std::string> nodes_unwell;  ///< "worker-1 (NotReady)"
-  std::size_t etcd_members = 0;    ///< of the cluster's own etcd, as far as they are pods
+  std::size_t etcd_members = 0;    ///< members of the cluster's own etcd that run as pods
   std::size_t etcd_ready = 0;
-  std::optional<EtcdSight> etcd;   ///< none: it is not looked at, or not ours to upgrade
-  std::optional<WallTime> backup_taken;  ///< of that etcd, as somebody noted on the ClusterVersion
+  std::optional<EtcdSight> etcd;   ///< none: not observed, or not the operator's to upgrade
+  std::optional<WallTime> backup_taken;  ///< etcd's last backup, as noted on the ClusterVersion
   WallTime now{};
-  Duration unchanged_for{};        ///< since the last instance was exchanged, by our own clock
+  Duration unchanged_for{};        ///< since the last instance was replaced, by our own clock
   Duration on_trial_for{};         ///< since the proving time began, likewise
 };
 
-/// Whether all of it is that, and works.
+/// Whether all instances of the component run the target, and work.
 bool runs(const Component& component, const Target& target);
-/// How many instances serve as that.
+/// How many instances serve with the target version.
 std::size_t count_serving(const Component& component, const Target& target);
 /// What everything runs; none while there is more than one version, or something does not work.
 std::optional<Version> common_version(const std::vector<Component>& components);

@@ -30,15 +30,15 @@ client::InformerOptions waking(Duration poll_interval, const char* namespace_nam
   return options;
 }
 
-/// "worker-1 (NotReady)"; "" of one that is well.
+/// "worker-1 (NotReady)"; "" for a healthy node.
 std::string trouble_of(const Json& node) {
   std::string trouble = client::is_node_ready(node) ? "" : "NotReady";
   if (client::condition_status(node, "DiskPressure") == "True") trouble = "DiskPressure";
   return trouble.empty() ? "" : client::name_of(node) + " (" + trouble + ")";
 }
 
-/// Before a step is tried again that has failed so often in a row: nothing at first, then ever longer, but never a large part of the
-/// deadline.
+/// The delay before retrying a step after this many consecutive failures: none at first, then longer and longer, but never a large part of
+/// the deadline.
 Duration wait_after(int failures, const Settings& settings) {
   constexpr int doublings_max = 6;
   const Duration wait =
@@ -60,7 +60,7 @@ void show_upgrade_phase(client::Metrics& metrics, std::string_view current) {
   }
 }
 
-/// Nodes themselves know better, as their exchange may be what silenced them.
+/// Marks the pods on silent nodes as lost. Not for the nodes themselves, whose own upgrade may be what silenced them.
 void mark_lost(Component& pods, const Nodes& nodes) {
   const auto is_silent_host = [](const client::ObjectPointer& node) {
     return client::labels_of(*node).contains("node-role.kubernetes.io/control-plane") && !client::is_node_ready(*node);
@@ -69,7 +69,7 @@ void mark_lost(Component& pods, const Nodes& nodes) {
     instance.lost = std::any_of(nodes.begin(), nodes.end(), [&](const client::ObjectPointer& node) {
       return client::name_of(*node) == instance.node && !client::is_node_ready(*node);
     });
-    // One that has no node yet may need the place of a pod that cannot end.
+    // An unscheduled pod may be waiting for the place of a pod that cannot terminate.
     if (instance.node.empty() && std::any_of(nodes.begin(), nodes.end(), is_silent_host)) instance.lost = true;
   }
 }
@@ -122,11 +122,11 @@ Task<void> VersionOperator::lead() {
       fields["error"] = done.error().message;
       runtime_.log().warning("reconcile_failed", fields);
     }
-    // Whatever wakes us, the API servers have more to do than to answer us.
+    // Always pause, to limit the load on the API servers however often the loop is woken.
     const Duration jittered = done ? runtime_.random().between(pause, pause + pause / 4) : backoff.next(runtime_.random());
     co_await runtime_.sleep_for(jittered);
     if (done && !busy_) co_await dirty_.wait_for(runtime_, settings_.poll_interval);
-    // A pause or a proving time may last for hours, and each look is a dozen requests.
+    // A pause or a proving time may last for hours, and each reconcile makes a dozen requests.
     else if (done && runtime_.now() - stirred_at_ > settings_.poll_interval) co_await dirty_.wait_for(runtime_, 3 * pause);
   }
 }
@@ -178,7 +178,7 @@ Task<Result<void>> VersionOperator::pass() {
 }
 
 Task<Result<void>> VersionOperator::set_up() {
-  busy_ = true;  // not for long: look again soon
+  busy_ = true;  // setup is brief, so reconcile again soon
   auto defined = co_await client_.create(client::types::custom_resource_definitions, custom_resource_definition());
   if (!defined && defined.error().code != ErrorCode::already_exists) co_return defined.error();
   auto nodes = co_await list_nodes();
@@ -223,7 +223,7 @@ Task<Result<Observation>> VersionOperator::look(Json object) {
   for (const std::unique_ptr<Exchange>& exchange : exchanges_) {
     auto component = co_await exchange->look(nodes.value());
     const bool is_own = exchange->name() == own_program;
-    if (is_own && !component && component.error().code == ErrorCode::not_found) continue;  // somebody runs it elsewhere
+    if (is_own && !component && component.error().code == ErrorCode::not_found) continue;  // the operator runs somewhere else
     if (!component) co_return component.error();
     if (is_own && !comes_with_releases(component.value(), seen.releases)) continue;
     if (component.value().kind != "Node") mark_lost(component.value(), nodes.value());

@@ -1,7 +1,7 @@
 /// @file operator.hpp
-/// Looks at the cluster, writes down what decide() decides, tells of it, and carries out one step; again and again.
-/// Promise: what a step rests on is in the ClusterVersion's status before it is taken, and that write fails if anybody else wrote
-/// meanwhile; so any leader goes on from there, and of two that both believe to lead only one can act.
+/// The reconcile loop: observes the cluster, saves what decide() decides, records Events, and carries out one step.
+/// Promise: the decision behind a step is in the ClusterVersion's status before the step is taken, and that write fails if anybody else
+/// wrote meanwhile. So any leader can continue from there, and if two replicas both believe that they lead, only one can act.
 ///
 /// A step that fails is repeated after a wait that doubles each time, up to a sixth of the progress deadline.
 #pragma once
@@ -23,14 +23,14 @@ class VersionOperator {
   VersionOperator(runtime::Runtime& runtime, client::ControllerHost& host, Settings settings,
                   std::vector<std::unique_ptr<Exchange>> exchanges, EtcdMembers& etcd);
 
-  /// Watches what should wake it.
+  /// Watches the objects whose changes trigger a reconcile.
   Task<void> watch();
   /// Works until stopped. May be called again after leadership was lost and won.
   Task<void> lead();
 
  private:
   Task<Result<void>> pass();
-  /// The definition and the object, where they are missing.
+  /// Creates the CRD and the ClusterVersion, if they are missing.
   Task<Result<void>> set_up();
   Task<Result<Observation>> look(Json object);
   Task<Result<void>> look_at_etcd(Observation& seen);
@@ -56,10 +56,10 @@ class VersionOperator {
   bool busy_ = false;                      ///< something is under way
   runtime::Instant stirred_at_{};  ///< when the status last changed, or a step was taken
   int failed_steps_ = 0;                   ///< in a row
-  // A time in which nobody looked is not a release's fault: it then keeps half of its deadline.
+  // A period without observations is not the release's fault, so at least half of the deadline is left after it.
   Stopwatch progress_{settings_.policy.progress_deadline / 2}, etcd_progress_{settings_.policy.progress_deadline / 2};
   Stopwatch trial_;
-  /// A status that may have been written, and what is to be told if it was.
+  /// A status that may have been written, and the Events to record if it was.
   struct Unanswered {
     Json status;
     std::vector<Tale> tales;

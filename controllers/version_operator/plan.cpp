@@ -24,8 +24,8 @@ std::string image_for(const Component& component, const std::string& image_now, 
   return merged_image(before, image_now, releases.at(goal).image_of(component.name));
 }
 
-/// The nodes, if one is cordoned for its kubelet although the goal has changed and `component` comes first again: its new pods may have
-/// nowhere else to go.
+/// Returns the nodes' component if a node is still cordoned for its kubelet although the goal has changed and `component` comes first
+/// again. The new pods of `component` may have nowhere else to go.
 const Component* nodes_in_the_way(const std::vector<Component>& components, const Component& component, const Target& target) {
   const auto is_old = [&](const Instance& instance) { return !instance.is(target); };
   if (component.kind == "Node" || std::none_of(component.instances.begin(), component.instances.end(), is_old)) return nullptr;
@@ -38,14 +38,14 @@ const Component* nodes_in_the_way(const std::vector<Component>& components, cons
   return nullptr;
 }
 
-/// Until an API server that locks its kubelet out is taken back, nothing on its node is Ready, and all that comes before it would wait for
-/// ever. A new kubelet that has yet to start would do so beside older API servers.
+/// Two kinds of instance are rolled back first. An API server that locks out its kubelet keeps everything on its node from being Ready, so
+/// earlier steps would wait for ever. And a new kubelet that has yet to start would otherwise start beside older API servers.
 bool goes_back_first(const Instance& instance, const Target& target) {
   return (instance.locks_kubelet_out && !instance.is(target)) ||
          (instance.coming && instance.coming != target.version && instance.is(target) && !instance.lost);
 }
 
-/// The next one to exchange, or whom it waits for.
+/// The next instance to replace, or the one to wait for.
 Step next_instance(const Component& component, const Target& target, const Upgrade& upgrade, const Releases& releases) {
   const auto wait = [&](std::string why) { return Step(Verb::wait, component.name, std::move(why)); };
   const Instance* down = nullptr;    // runs another version, and serves nobody
@@ -65,7 +65,7 @@ Step next_instance(const Component& component, const Target& target, const Upgra
     if (instance.off) off = &instance;
     else if (done && !instance.serves) unready = instance.name + (instance.trouble.empty() ? "" : " (" + instance.trouble + ")");
   }
-  // To exchange what is down already costs nobody anything, and on the way back it is what mends it.
+  // Replacing an instance that is already down costs nothing, and in a rollback it is the fix.
   const Instance* next = begun != nullptr ? begun : down != nullptr ? down : old;
   const bool may_go_on = upgrade.back && down != nullptr && !down->is_ready;
   if (begun == nullptr && !may_go_on && !unready.empty()) return wait("waits until " + unready + " serves");
@@ -79,7 +79,7 @@ Step next_instance(const Component& component, const Target& target, const Upgra
   step.instance = *next;
   step.image = image_for(component, next->image, target.version, releases);
   step.emulated = target.emulated;
-  // Nodes are each a thing of their own; of other components without a common image the first instance is the beginning.
+  // Each node counts as a beginning. In other components without a common image, only the first instance does.
   step.begins = !next->begun && (component.kind == "Node" || (component.image.empty() && !any_done));
   return step;
 }

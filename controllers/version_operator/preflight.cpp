@@ -26,7 +26,7 @@ Answer unknown_release(const Observation& seen, const Version& target) {
   return std::nullopt;
 }
 
-/// What a person put in the place of a release's program is not ours to replace.
+/// The operator must not replace a program that a person has put in place of the release's own.
 Answer foreign_program(const Observation& seen) {
   for (const Component& component : seen.components) {
     for (const Instance& instance : component.instances) {
@@ -55,8 +55,8 @@ Answer too_far(const Observation& seen, const Version& target) {
   return std::nullopt;
 }
 
-/// Down goes only to the release that ran before, or the next lower one of the same minor version, and not past a change of the stored
-/// data.
+/// A downgrade may go only to the previous release, or the next lower one of the same minor version, and not across a change of the storage
+/// format.
 Answer down_too_far(const Observation& seen, const Version& target) {
   if (seen.status.upgrade && seen.status.upgrade->stored > seen.releases.at(target).storage_version) {
     return Refusal("StoredDataTooNew", "objects are stored in a format that " + target.text() + " cannot read");

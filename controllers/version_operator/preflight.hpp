@@ -1,6 +1,6 @@
 /// @file preflight.hpp
-/// Whether a cluster may be taken to a version, before anything of it is touched (behaviour U2). Pure.
-/// Promise: a refusal names what stands in the way; nothing is written for it but the status and one Event.
+/// Whether a cluster may be taken to a version, checked before anything is changed (behaviour U2). Pure.
+/// Promise: a refusal names the obstacle, and causes no write except the status and one Event.
 #pragma once
 
 #include "controllers/version_operator/observation.hpp"
@@ -13,9 +13,9 @@ struct Refusal {
   std::string message;
 };
 
-/// Why that version is none to go to from here, however well the cluster is; none: it is one.
+/// Why this version is not a valid target from the current one, however healthy the cluster is; none if it is valid.
 std::optional<Refusal> refuse_target(const Observation& seen, const Version& target);
-/// What keeps the cluster from beginning any upgrade now. With `force`, what is a matter of caution is passed over.
+/// What keeps the cluster from beginning any upgrade now. `force` skips the checks that are only precautions.
 std::optional<Refusal> refuse_any(const Observation& seen);
 
 }  // namespace skidpad::controllers::version_operator

@@ -8,7 +8,7 @@ using runtime::text_at;
 
 namespace {
 
-/// Tells a Job that has just failed from one that failed when the release was last tried.
+/// Distinguishes a Job that has just failed from one that failed when the release was last tried.
 constexpr char migration_attempt[] = "skidpad.dev/upgrade-started";
 
 Json migration_metadata(const std::string& version) {

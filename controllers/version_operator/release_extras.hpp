@@ -19,7 +19,7 @@ struct ExtrasSight {
   bool knows_migrations = false;
   std::vector<Json> jobs;
   std::set<std::string> migrated;   ///< versions with a marker
-  std::optional<Version> compared;  ///< the release with whose list
+  std::optional<Version> compared;  ///< the release whose list `objects` was compared with
   ManagedDifference objects;
   std::string trouble;  ///< why the last request failed
 };
@@ -40,17 +40,17 @@ struct ExtrasStep {
   Verb verb = Verb::nothing;
   std::string why;
   std::vector<Json> objects;
-  Duration own_time{};  ///< that it may take beyond the progress deadline
+  Duration own_time{};  ///< how long it may take beyond the progress deadline
 };
 
 /// What is wrong with `objects` or `migration` of a release.json, beginning with the field; "" if nothing is.
 std::string extras_problem(const Json& release);
 
-/// `releases` must have the goal. Nothing: the components may change.
+/// `releases` must have the goal. The verb `nothing` means that the components may change.
 ExtrasStep migration_step(const ExtrasSight& sight, const Releases& releases, const Upgrade& upgrade, Duration progress_deadline);
 
 bool concerns_objects(const Releases& releases, const Upgrade& upgrade);
-/// Once all components run the goal. Nothing: the upgrade, or its way back, is done.
+/// Call once all components run the goal. The verb `nothing` means that the upgrade or rollback is done.
 ExtrasStep objects_step(const ExtrasSight& sight, const Releases& releases, const Upgrade& upgrade);
 
 /// After a successful upgrade to that version.

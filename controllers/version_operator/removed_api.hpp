@@ -14,7 +14,7 @@ struct RemovedApi {
 };
 
 /// One line for each client and object, such as "kubectl-edit writes flowschemas/mine as flowcontrol.apiserver.k8s.io/v1beta3". API
-/// versions that are not served now either are in nobody's way. At most `uses_told_max` lines, for people to read.
+/// versions that are already not served are ignored. At most `uses_told_max` lines, for people to read.
 inline constexpr std::size_t uses_told_max = 10;
 runtime::Task<runtime::Result<std::vector<std::string>>> uses_of(client::KubernetesClient& client, std::vector<RemovedApi> apis);
 

@@ -1,5 +1,5 @@
 /// @file settings.hpp
-/// What the version operator is told by its flags.
+/// The flags of the version operator.
 #pragma once
 
 #include "controllers/version_operator/decision.hpp"
@@ -12,12 +12,12 @@ namespace skidpad::controllers::version_operator {
 struct Settings {
   std::string provider;                                ///< "" = kubelets and kube-proxies are left alone
   std::string provider_token_file;
-  bool static_pods = false;                            ///< the control plane is files on its nodes, as kubeadm makes it
+  bool static_pods = false;                            ///< the control plane consists of static pods, as with kubeadm
   bool proxies_one_by_one = false;
   std::map<std::string, std::int64_t> scales;          ///< of static pods, by component; 0: one on each control-plane node
   Duration poll_interval = std::chrono::seconds(10);
   Duration settle_period{};
-  Duration answer_time_max = std::chrono::seconds(5);  ///< of an API server that is asked for its version
+  Duration answer_time_max = std::chrono::seconds(5);  ///< for an API server that is asked for its version
   Policy policy;
   EtcdAccess etcd;
   client::ControllerHostOptions host;

@@ -68,7 +68,7 @@ std::string skew_trouble_on_the_way(std::vector<Component> components, const Ver
     for (Instance& instance : component.instances) {
       instance.version = goal;
       instance.emulated.clear();
-      // All but the first and last state of a component lie between two that are looked at.
+      // Check only after a component's first and last instance: every other state lies between these two.
       const bool is_edge = &instance == &component.instances.front() || &instance == &component.instances.back();
       if (!is_edge) continue;
       if (std::string trouble = skew_trouble(components); !trouble.empty()) return trouble;

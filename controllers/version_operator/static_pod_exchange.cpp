@@ -80,7 +80,7 @@ Task<Result<void>> StaticPodExchange::note(ObjectPointer mirror, PodProgram prog
   const bool is_shown =
       image == program.image && client::annotation(*mirror, client::emulated_version_annotation) == program.emulated_version;
   Json patch = Json::object();
-  patch["metadata"]["uid"] = client::uid_of(*mirror);  // not its successor
+  patch["metadata"]["uid"] = client::uid_of(*mirror);  // do not patch a newer pod of the same name
   patch["metadata"]["annotations"][coming_image_annotation] = is_shown ? Json() : Json(program.image);
   patch["metadata"]["annotations"][coming_emulation_annotation] = is_shown ? Json() : Json(program.emulated_version);
   auto patched =

@@ -1,8 +1,9 @@
 /// @file static_pod_exchange.hpp
-/// A component of a control plane as kubeadm makes it: a static pod on each control-plane node, whose file the machine provider changes.
-/// Promise: of the file only the component's image is changed.
+/// A component of a kubeadm-style control plane: a static pod on each control-plane node, whose manifest the machine provider changes.
+/// Promise: only the component's image is changed in the manifest.
 /// kubeadm points the kubelet of a control-plane node at the API server on that node. If a new API server does not start, its mirror pod
-/// goes on showing the old one. So the operator notes on that mirror pod what it has put into the file; the note goes away with the pod.
+/// goes on showing the old one. So the operator notes on that mirror pod what it has put into the manifest; the note goes away with the
+/// pod.
 #pragma once
 
 #include "controllers/version_operator/component_pod.hpp"
@@ -17,15 +18,15 @@ class StaticPodExchange : public Exchange {
       : client_(client), provider_(provider), question_(std::move(question)) {}
   const std::string& name() const override { return question_.component; }
   Task<Result<Component>> look(Nodes nodes) override;
-  /// Never asked for: each node has its own file.
+  /// Never called: each node has its own manifest.
   Task<Result<void>> offer(PodProgram program) override;
   Task<Result<void>> replace(Instance instance, PodProgram program) override;
   Task<Result<void>> put_back() override;
 
  private:
-  /// The instance as the note on its mirror pod has it; unchanged without a note, or while the old API server still serves.
+  /// The instance according to the note on its mirror pod; unchanged without a note, or while the old API server still serves.
   Task<Instance> as_noted(client::ObjectPointer mirror, Instance instance);
-  /// Removes the note if the mirror pod already shows that program.
+  /// Notes the program on the mirror pod, or removes the note if the pod already shows that program.
   Task<Result<void>> note(client::ObjectPointer mirror, PodProgram program);
 
   client::KubernetesClient& client_;

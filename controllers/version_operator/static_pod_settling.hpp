@@ -1,6 +1,6 @@
 /// @file static_pod_settling.hpp
 /// A real kubelet of another release may hash the manifests differently, and then restarts every static pod, etcd included. It does so some
-/// seconds after it has reported its node Ready. Whoever goes on to the next control-plane node by then loses the quorum.
+/// seconds after it has reported its node Ready. Moving on to the next control-plane node before that would lose the quorum.
 #pragma once
 
 #include "controllers/version_operator/component_pod.hpp"
@@ -9,7 +9,7 @@ namespace skidpad::controllers::version_operator {
 
 class StaticPodSettling {
  public:
-  /// @param period  0: nothing is waited for
+  /// @param period  0: do not wait
   StaticPodSettling(client::KubernetesClient& client, ApiServerProbe* probe, Duration period)
       : client_(client), probe_(probe), period_(period) {}
 

@@ -13,7 +13,7 @@ const ComponentStatus* find_status(const Status& status, const std::string& name
   return found == status.components.end() ? nullptr : &*found;
 }
 
-/// Whether the instance in work fails again and again.
+/// Whether the instance that is being replaced keeps failing.
 bool backs_off(const Component& component) {
   return std::any_of(component.instances.begin(), component.instances.end(),
                      [](const Instance& instance) { return !instance.serves && instance.trouble.ends_with("BackOff"); });
@@ -29,7 +29,7 @@ ComponentStatus at_rest(const Component& component, const Version& version) {
   return status;
 }
 
-/// Each instance of the control plane is exchanged once for each step.
+/// Each instance of the control plane is replaced once in each stage.
 int rounds_of(const std::string& component, const Upgrade& upgrade) { return !upgrade.back && can_emulate(component) ? upgrade.steps : 1; }
 
 ComponentStatus under_way(const Component& component, const Upgrade& upgrade, const Step& step, const ComponentStatus* before) {
@@ -46,9 +46,9 @@ ComponentStatus under_way(const Component& component, const Upgrade& upgrade, co
   if (!target) return status;
   status.done = count_serving(component, *target) + (is_last_round ? component.wanted * std::size_t(rounds - 1) : 0);
   const bool same_way = before != nullptr && before->to == status.to;
-  // One that was exchanged stays so, though it may restart.
+  // A replaced instance stays counted, even if it restarts.
   if (same_way) status.done = std::min(status.of, std::max(status.done, before->done));
-  // An exchange for the other way may have been under way when the upgrade turned back.
+  // A replacement with the other version may have been in progress when the rollback began.
   const bool has_strayed = std::any_of(component.instances.begin(), component.instances.end(),
                                        [&](const Instance& instance) { return instance.version != goal; });
   if ((is_last_round && runs(component, *target)) || (same_way && before->state == ComponentState::completed && !has_strayed)) {
@@ -87,7 +87,7 @@ void tell_progress(const Observation& seen, Decision& decision) {
   }
 }
 
-/// Which step it is in, and whether the way back is open.
+/// Reports the upgrade's stage, and whether a rollback is possible.
 void tell_step(const Policy& policy, const Observation& seen, Status& status) {
   status.step.clear();
   status.way_back.clear();

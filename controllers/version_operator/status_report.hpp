@@ -1,5 +1,6 @@
 /// @file status_report.hpp
-/// What the ClusterVersion's status tells people: components, progress and conditions; and the Events that follow from the difference.
+/// Fills in the parts of the ClusterVersion's status that people read: components, progress and conditions. Adds Events for what has
+/// changed.
 #pragma once
 
 #include "controllers/version_operator/decision.hpp"

@@ -1,6 +1,6 @@
 /// @file stopwatch.hpp
-/// How long ago something was that the status dates. Only what a leader before us saw is told by the calendar, which may jump; from then on
-/// our own clock counts.
+/// Measures the time since a date in the status. The wall clock, which may jump, is used only for a date that an earlier leader set. From
+/// then on, our own steady clock counts.
 #pragma once
 
 #include <optional>
@@ -11,12 +11,12 @@ namespace skidpad::controllers::version_operator {
 
 class Stopwatch {
  public:
-  /// @param unseen_max  what it shows at the most after so long a time in which nobody looked
+  /// @param unseen_max  after a gap between reads that is longer than this, the stopwatch shows at most this
   explicit Stopwatch(runtime::Duration unseen_max = runtime::Duration::max()) : unseen_max_(unseen_max) {}
 
-  /// At each look. Another date begins anew; without one it shows nothing.
+  /// Call at each reconcile. A new date restarts the stopwatch; without a date it shows zero.
   runtime::Duration read(std::optional<runtime::WallTime> date, runtime::Instant now, runtime::WallTime wall_now);
-  /// Another leader may have been at work.
+  /// Call when another leader may have been at work.
   void forget() { looked_.reset(); }
 
  private:

@@ -1,7 +1,7 @@
 /// @file template_gate.hpp
 /// What changes in an upgrade when the cluster runs a template (behaviours U12, H15).
-/// Promise: an instance gets the flags of a release together with its image, so no program meets the flags that were meant for another.
-/// Nothing that serves is replaced until all new instances are healthy by their HealthChecks, and have been so for the template's interval.
+/// Promise: an instance gets the flags of a release together with its image, so no program runs with another release's flags. Nothing that
+/// serves is replaced until all new instances are healthy by their HealthChecks, and have been so for the template's interval.
 #pragma once
 
 #include "controllers/common/batch_gate.hpp"

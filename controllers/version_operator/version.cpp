@@ -5,7 +5,7 @@
 namespace skidpad::controllers::version_operator {
 namespace {
 
-/// Where the tag begins with its colon, or the end: a port has a slash behind it.
+/// The position of the tag's colon, or the end. A colon with a slash after it belongs to a port.
 std::size_t tag_start(std::string_view image) {
   const std::string_view name = image.substr(0, image.find('@'));
   const std::size_t colon = name.rfind(':');
@@ -22,7 +22,7 @@ std::optional<Version> Version::parse(std::string_view text) {
   if (!read) return std::nullopt;
   const std::size_t dash = text.find('-');
   Version version(read.value().major, read.value().minor, read.value().patch, dash == text.npos ? "" : std::string(text.substr(dash + 1)));
-  // Images and objects spell each version in one way.
+  // Accept only the canonical spelling, which images and objects use.
   return version.text() == text ? std::optional(std::move(version)) : std::nullopt;
 }
 

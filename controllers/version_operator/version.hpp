@@ -35,8 +35,8 @@ std::string repository_of(std::string_view image);
 /// none where its tag is no version. A tag has "_" for the "+" of a build.
 std::optional<Version> version_of_image(std::string_view image);
 
-/// A three-way merge of one image: what a component gets whose release's own image was `before`, who runs `now`, and whose next release
-/// has `next`. A repository that a user chose stays.
+/// A three-way merge of one image. `before` is the old release's image, `now` is what the component runs, and `next` is the new release's
+/// image. A repository that a user chose is kept.
 std::string merged_image(std::string_view before, std::string_view now, std::string_view next);
 
 }  // namespace skidpad::controllers::version_operator

@@ -10,7 +10,7 @@
 namespace skidpad::controllers::version_operator {
 namespace {
 
-/// Of a control plane that hosts itself, in the order of an upgrade.
+/// The components of a self-hosted control plane, in upgrade order.
 std::vector<std::unique_ptr<Exchange>> self_hosted(client::KubernetesClient& client, ApiServerProbe& probe, const Settings& settings) {
   using namespace client::types;
   std::vector<std::unique_ptr<Exchange>> exchanges;
@@ -23,7 +23,7 @@ std::vector<std::unique_ptr<Exchange>> self_hosted(client::KubernetesClient& cli
   return exchanges;
 }
 
-/// As kubeadm makes a control plane.
+/// The components of a kubeadm-style control plane.
 std::vector<std::unique_ptr<Exchange>> static_pods(client::KubernetesClient& client, client::machines::MachineProviderClient& provider,
                                                    ApiServerProbe& probe, const Settings& settings) {
   std::vector<std::unique_ptr<Exchange>> exchanges;

@@ -1,6 +1,6 @@
 /// @file version_operator.hpp
 /// The program version-operator: takes the cluster from one Kubernetes release to another, and back (behaviours U1 to U11, U13, U20).
-/// The cluster's own etcd follows on a path of its own, where the release brings another (U15).
+/// If the release includes another version of etcd, the cluster's own etcd is upgraded separately afterwards (U15).
 #pragma once
 
 #include "harness/runtime/runtime.hpp"

@@ -13,11 +13,11 @@ using runtime::text_at;
 
 namespace {
 
-/// What the DaemonSet's updateStrategy was before the operator took the exchange over.
+/// The DaemonSet's updateStrategy before the operator took over the replacement of its pods.
 constexpr char strategy_annotation[] = "skidpad.dev/update-strategy-before";
 
 bool belongs_to(const Json& pod, const Json& workload, const client::ResourceType& type) {
-  // A Deployment's pods are its ReplicaSets'; those of two Deployments differ by their selectors.
+  // A Deployment's pods belong to its ReplicaSets, so the pods of two Deployments are told apart by their selectors.
   return type == client::types::daemon_sets ? client::is_controlled_by(pod, workload)
                                             : text_at(client::controller_of(pod), {"kind"}) == "ReplicaSet";
 }
@@ -97,7 +97,7 @@ Task<Result<void>> WorkloadExchange::replace(Instance instance, PodProgram) {
   client::DeleteOptions this_one;
   this_one.uid = instance.uid;
   auto deleted = co_await client_.remove(client::types::pods, system_namespace, instance.name, std::move(this_one));
-  // Somebody else was first: what is there now is looked at again.
+  // The pod was already deleted or replaced. The next reconcile observes what is there now.
   const bool gone = !deleted && (deleted.error().code == ErrorCode::not_found || deleted.error().code == ErrorCode::conflict);
   if (!deleted && !gone) co_return deleted.error();
   co_return runtime::success();
@@ -109,7 +109,7 @@ Task<Result<void>> WorkloadExchange::put_back() {
     if (before.empty()) return false;
     object["metadata"]["annotations"].erase(strategy_annotation);
     const auto strategy = runtime::parse_json(before);
-    // Whoever changed it meanwhile meant it.
+    // If somebody changed the strategy meanwhile, keep their change.
     if (strategy && text_at(object, {"spec", "updateStrategy", "type"}) == "OnDelete") object["spec"]["updateStrategy"] = strategy.value();
     return true;
   };

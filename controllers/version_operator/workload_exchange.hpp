@@ -1,7 +1,7 @@
 /// @file workload_exchange.hpp
-/// A component whose pods belong to a DaemonSet or a Deployment of the API: the control plane that hosts itself, and kube-proxy.
-/// Promise: of the workload nothing is changed but the component's image, and for a DaemonSet whose pods the operator exchanges one by one,
-/// meanwhile, its updateStrategy.
+/// A component whose pods belong to a DaemonSet or a Deployment: the self-hosted control plane, and kube-proxy.
+/// Promise: only the component's image is changed in the workload. If the operator replaces a DaemonSet's pods one by one, it also changes
+/// the updateStrategy for that time.
 #pragma once
 
 #include "controllers/version_operator/component_pod.hpp"
@@ -13,12 +13,12 @@ struct Workload {
   client::ResourceType type;
   std::string name;  ///< of the object, its container and the component; it is in kube-system
   Rollout rollout;
-  Duration ready_min{};  ///< a pod serves once it has been Ready for so long
+  Duration ready_min{};  ///< a pod serves once it has been Ready for this long
 };
 
 class WorkloadExchange : public Exchange {
  public:
-  /// @param probe  asked which version a pod is; null: its image tells
+  /// @param probe  asks a pod for its version; null: the version comes from the image
   WorkloadExchange(client::KubernetesClient& client, Workload workload, ApiServerProbe* probe);
   const std::string& name() const override { return workload_.name; }
   Task<Result<Component>> look(Nodes nodes) override;
@@ -32,7 +32,7 @@ class WorkloadExchange : public Exchange {
 
   client::KubernetesClient& client_;
   Workload workload_;
-  client::ObjectPointer last_read_;  ///< held, so that it is not parsed at each look
+  client::ObjectPointer last_read_;  ///< kept, so that it is not parsed at each reconcile
   ApiServerProbe* probe_;
 };
 

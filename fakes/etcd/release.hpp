@@ -1,5 +1,5 @@
 /// @file release.hpp
-/// In what the releases of etcd differ, as far as the model follows them. Tried on 3.4.23, 3.5.33 and 3.6.14.
+/// The differences between etcd's releases that the model reproduces. Checked against 3.4.23, 3.5.33 and 3.6.14.
 #pragma once
 
 #include <cstdio>
@@ -23,7 +23,7 @@ inline bool has_hash_of_keys(const Release& release) { return release >= Release
 /// --pre-vote
 inline bool asks_before_election(const Release& release) { return release >= Release(3, 5, 0); }
 
-/// --force-new-cluster removes learners, too, that the last snapshot of the log held: since 3.5.25 and 3.6.6.
+/// Since 3.5.25 and 3.6.6, --force-new-cluster also removes the learners from the log's last snapshot.
 inline bool removes_learners_by_force(const Release& release) {
   return release >= Release(3, 6, 0) ? release >= Release(3, 6, 6) : release >= Release(3, 5, 25);
 }

@@ -1,8 +1,8 @@
 /// @file small_control_plane.hpp
-/// Three nodes with a control plane that hosts itself, over an API server and a machine provider in memory: pods and kubelets take a few
-/// seconds to start, workloads are rolled as the real controllers roll them. Just enough for the operator to live in.
-/// Watches what the operator does: two API servers down at once, a version in the status that not everything runs, or a step that breaks
-/// the version skew ends up in `offences`.
+/// Three nodes with a self-hosted control plane, on an in-memory API server and machine provider. Pods and kubelets take a few seconds to
+/// start, and workloads roll out as with the real controllers. Just enough to run the operator.
+/// It also watches the operator, and adds to `offences`: two API servers down at once, a version in the status that not everything runs, or
+/// a step that breaks the version skew.
 #pragma once
 
 #include "controllers/version_operator/observation.hpp"
@@ -21,20 +21,20 @@ using runtime::Runtime;
 using runtime::Task;
 using runtime::text_at;
 
-/// In the order of an upgrade; before the last one come the nodes.
+/// In upgrade order; the nodes come before the last entry.
 inline constexpr const char* workload_names[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"};
 inline constexpr int node_count = 3;
 
 class SmallControlPlane {
  public:
   client::testing::SmallApi api;
-  std::set<std::string> broken;              ///< versions that never become Ready
-  std::set<std::string> breaks_kubelets;     ///< versions whose API servers are Ready, and have only errors for kubelets
+  std::set<std::string> broken;  ///< versions that never become Ready
+  std::set<std::string> breaks_kubelets;  ///< versions whose API servers are Ready, but answer kubelets only with errors
   std::vector<std::string> offences;
-  std::vector<std::string> pods_made;        ///< "kube-apiserver v1.32.14", or "kube-apiserver v1.33.2 as v1.32", in order
+  std::vector<std::string> pods_made;  ///< "kube-apiserver v1.32.14", or "kube-apiserver v1.33.2 as v1.32", in order
   std::vector<std::string> kubelets_exchanged;  ///< "control-plane-1 v1.32.14", in order
-  std::set<std::string> machines_gone;       ///< their nodes are still there
-  std::size_t asked_in_vain = 0;             ///< to exchange a kubelet of one of them
+  std::set<std::string> machines_gone;  ///< their nodes are still there
+  std::size_t asked_in_vain = 0;  ///< requests to replace the kubelet of a machine that is gone
   std::set<std::string> machines_off;
   Duration start_time = 3s;
 
@@ -51,7 +51,7 @@ class SmallControlPlane {
     for (const char* version : {"v1.32.13", "v1.32.14", "v1.33.2", "v1.34.1"}) offer(version);
   }
 
-  /// The operators of a test are processes of their own; this is what the API has of them.
+  /// Adds the operator's workload to the API. The operators that a test runs are separate processes.
   void add_operator() {
     add_workload(own_program);
     pods_made.clear();
@@ -112,7 +112,7 @@ class SmallControlPlane {
     }
     return found;
   }
-  /// Writes of the operator that change anything but what it says of itself.
+  /// The operator's writes, except those to its Lease, its Events, the ClusterVersion and its CRD.
   std::vector<std::string> deeds() {
     std::vector<std::string> found;
     for (const auto& call : api.writes) {
@@ -139,7 +139,7 @@ class SmallControlPlane {
     co_await server.serve(std::move(listener.value()));
     co_return 0;
   }
-  /// One node's API server, as far as it says its version.
+  /// One node's API server, reduced to what the operator's version probe asks.
   Task<int> serve_version(Runtime& runtime, int number) {
     runtime::ListenOptions options;
     options.at.port = 6443;
@@ -202,7 +202,7 @@ class SmallControlPlane {
   }
   runtime::WallTime now() const { return runtime_ == nullptr ? runtime::WallTime(1767225600s) : runtime_->wall_now(); }
 
-  /// Kubelets and the controllers of workloads.
+  /// Simulates the kubelets and the workload controllers.
   Task<void> live() {
     for (;;) {
       for (auto& [key, pod] : api.all(client::types::pods)) {

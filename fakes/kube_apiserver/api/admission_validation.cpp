@@ -27,15 +27,15 @@ bool is_expression_name(const std::string& text) {
          !reserved.contains(text);
 }
 
-/// One complaint for all that is wrong with a text.
+/// Joins all problems of a text into one error.
 void append_joined(const std::vector<std::string>& problems, const std::string& value, const std::string& start, const std::string& path,
                    FieldErrors& errors) {
   if (!problems.empty()) errors.push_back(invalid_text(path, value, start + runtime::joined(problems, ",")));
 }
 
-/// "pods", "pods/status", "pods/*", "*/scale", "*" and "*/*": none may repeat what another one has said.
+/// "pods", "pods/status", "pods/*", "*/scale", "*" and "*/*": no entry may be covered by another.
 void check_asked_resources(const Json& resources, const std::string& path, FieldErrors& errors) {
-  std::set<std::string> whole;   // resources with all that is below them
+  std::set<std::string> whole;   // resources listed with all their subresources
   std::set<std::string> common;  // subresources of all resources
   bool plain = false;
   const auto contains = [&](const char* text) { return std::find(resources.begin(), resources.end(), text) != resources.end(); };

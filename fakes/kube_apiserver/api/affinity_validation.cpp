@@ -48,7 +48,7 @@ void check_node_term(const Json& term, const std::string& path, FieldErrors& err
   }
 }
 
-/// Labels of the incoming pod that the selector is completed with.
+/// The keys of the incoming pod's labels that are added to the selector.
 void check_label_keys(const Json& term, const std::string& path, FieldErrors& errors) {
   const Json& selector = find(term, {"labelSelector"});
   const Json& keys = list_at(term, {"matchLabelKeys"});

@@ -1,5 +1,5 @@
 /// @file affinity_validation.hpp
-/// The checks on what a pod, or a volume, demands of its node and of the pods beside it.
+/// Validates the node affinity of pods and volumes, and the affinity between pods.
 #pragma once
 
 #include "fakes/kube_apiserver/api/api_error.hpp"

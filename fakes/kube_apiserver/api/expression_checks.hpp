@@ -1,5 +1,5 @@
 /// @file expression_checks.hpp
-/// The checks on expressions of admission policies and of match conditions, before they meet a request.
+/// Validates the expressions of admission policies and of match conditions, before they are evaluated for any request.
 #pragma once
 
 #include "fakes/kube_apiserver/api/api_error.hpp"
@@ -13,10 +13,10 @@ class ExpressionChecks {
     message,
     annotation
   };
-  /// @param with_parameters  whether the policy has a kind of parameters, so that `params` is known
+  /// @param with_parameters  whether the policy has a paramKind, so that `params` is defined
   explicit ExpressionChecks(bool with_parameters);
   void check(const std::string& text, Use use, const std::string& path, FieldErrors& errors) const;
-  /// An expression that the following ones know as variables.NAME.
+  /// Adds an expression that later ones can use as variables.NAME.
   void add_variable(const std::string& name, const std::string& text, const std::string& path, FieldErrors& errors);
 
  private:

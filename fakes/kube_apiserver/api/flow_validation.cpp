@@ -78,7 +78,7 @@ void check_flow_resources(const Json& rule, const std::string& path, FieldErrors
   }
 }
 
-/// What is wrong with a path that stands for requests beside the API's resources, or "".
+/// What is wrong with a non-resource URL path; "" if nothing is.
 std::string url_path_problem(const std::string& path) {
   if (path.empty()) return "must not be empty";
   if (path == "/") return "";
@@ -158,7 +158,7 @@ void check_queues(const Json& queuing, const std::string& path, FieldErrors& err
   if (queues > 10000000) complain("queues", "must not be greater than 10000000");
   if (hand <= 0) return complain("handSize", "must be positive");
   if (hand > queues) return complain("handSize", "should not be greater than queues (" + std::to_string(queues) + ")");
-  // Hands are dealt from a hash of 60 bits.
+  // Shuffle sharding deals its hands from a hash of 60 bits.
   const auto needed = static_cast<std::int64_t>(std::ceil(std::log2(static_cast<double>(queues)) * static_cast<double>(hand)));
   if (needed > 60) {
     complain("handSize", "required entropy bits of deckSize " + std::to_string(queues) + " and handSize " + std::to_string(hand) +

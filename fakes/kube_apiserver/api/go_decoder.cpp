@@ -35,7 +35,7 @@ std::string quoted_byte(char byte) {
   return "'" + std::string{static_cast<char>(0xc0 | code >> 6), static_cast<char>(0x80 | (code & 0x3f))} + "'";
 }
 
-/// Reads as far as the text is JSON. A blank is put behind it, as a number at the end is only then known to be whole.
+/// Reads as far as the text is JSON. It appends a blank, because only then is a number at the end known to be complete.
 class JsonScanner {
  public:
   explicit JsonScanner(std::string_view text) : text_(text) {}
@@ -81,7 +81,7 @@ class JsonScanner {
   }
   std::string complaint(std::string_view otherwise) const { return complaint_.empty() ? std::string(otherwise) : complaint_; }
 
-  /// A value, or the beginning of one with values in it up to the first of those.
+  /// Reads a value. For a non-empty object or array, reads only up to its first inner value.
   bool value(char c) {
     constexpr std::size_t depth_max = 10000;
     while (c == '{' || c == '[') {
@@ -182,7 +182,7 @@ std::string_view after_package(std::string_view name) { return name.substr(name.
 /// "v1.Container" of core.v1.Container.
 std::string struct_name(const Type& type) { return type.id.substr(type.id.find('.') + 1); }
 
-/// The type as Go prints it where no field has a name of its own for it.
+/// The type as Go prints it, unless a field has its own name for the type.
 std::string go_name_of(const Type& type) {
   switch (type.shape) {
     case Shape::text: return "string";
@@ -204,15 +204,15 @@ std::string go_name_of(const Type& type) {
   return "";
 }
 
-/// "v1.Capability" of "[]v1.Capability"; where the list has a name of its own, what the element is called elsewhere.
+/// "[]v1.Capability" -> "v1.Capability". For a named list type, the element type's usual name.
 std::string element_name(const Type& type, const std::string& go_name) {
   if (go_name.compare(0, 2, "[]") == 0) return go_name.substr(2);
   if (go_name.compare(0, 4, "map[") == 0) return go_name.substr(go_name.find(']') + 1);
   return go_name_of(*type.element);
 }
 
-/// Follows a valid text with its type in hand. Values that read themselves (times, quantities) end it at once if they cannot; of all other
-/// faults the first is told at the end.
+/// Checks valid JSON against a type. An error in a value with its own decoder (times, quantities) ends the check at once. Of all other
+/// errors, the first is reported at the end.
 class TypeReader {
  public:
   explicit TypeReader(std::string_view text) : text_(text) {}
@@ -228,7 +228,7 @@ class TypeReader {
     return at_ < text_.size() ? text_[at_] : ' ';
   }
 
-  /// The text of the next value; it is behind us then.
+  /// Consumes the next value and returns its text.
   std::string_view skip() {
     next_solid();
     const std::size_t start = at_;
@@ -290,7 +290,7 @@ class TypeReader {
            (shape == Shape::int64 || (number >= INT32_MIN && number <= INT32_MAX));
   }
 
-  /// Types with a reader of their own.
+  /// Types with their own decoder.
   bool reads_itself(const Type& type, std::string_view value) {
     const std::string kind = kind_of(value);
     if (type.shape == Shape::any || value == "null") return true;
@@ -371,7 +371,7 @@ class TypeReader {
     return true;
   }
 
-  /// What is wrong inside is told as if it were here.
+  /// An error inside the nested schema is reported as if it were at this field.
   bool nested_schema(const Type& type) {
     const std::string_view text = skip();
     const std::string prefix = "json: cannot unmarshal ";

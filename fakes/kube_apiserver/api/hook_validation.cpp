@@ -8,7 +8,7 @@ namespace {
 using runtime::find;
 using runtime::text_at;
 
-/// A webhook is called at a host and path alone.
+/// A webhook's URL may have only a host and a path.
 void check_hook_url(const std::string& url, const std::string& path, FieldErrors& errors) {
   const std::string form = "; desired format: https://host[/path]";
   const std::size_t scheme_end = url.find("://");
@@ -65,7 +65,7 @@ void check_hook_client(const Json& configuration, const std::string& path, Field
   if (url.is_string() == service.is_object()) return errors.push_back(required_value(path, "exactly one of url or service is required"));
   if (url.is_string()) return check_hook_url(url.get<std::string>(), path + ".url", errors);
   const std::string at = path + ".service";
-  // The real server takes the one for the other.
+  // The real server swaps these two fields in its errors.
   if (text_at(service, {"namespace"}).empty()) errors.push_back(required_value(at + ".name", "service name is required"));
   if (text_at(service, {"name"}).empty()) errors.push_back(required_value(at + ".namespace", "service namespace is required"));
   const std::int64_t port = runtime::integer_at(service, {"port"}, 443);

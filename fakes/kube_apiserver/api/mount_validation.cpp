@@ -10,12 +10,12 @@ using runtime::find;
 using runtime::list_at;
 using runtime::text_at;
 
-/// One of the list has this text; an empty one counts, too, as in the real server.
+/// Whether an item of the list has this text at `key`. An empty text matches too, as in the real server.
 bool holds_text(const Json& list, const char* key, const std::string& wanted) {
   return std::any_of(list.begin(), list.end(), [&](const Json& each) { return text_at(each, {key}) == wanted; });
 }
 
-/// The real server mostly names the list here, not the mount.
+/// The real server's errors here mostly give the path of the list, not of the mount.
 void check_mount_details(const Json& mount, const Json& container, const std::string& path, const std::string& mount_path,
                          FieldErrors& errors) {
   check_descending_path(text_at(mount, {"subPath"}), path + ".subPath", errors);

@@ -51,7 +51,7 @@ void check_system_fields(const Json& spec, bool windows, const std::string& path
   }
 }
 
-/// "USER" or "DOMAIN\\USER". Only the first thing wrong with the whole is told, but all that is wrong with its parts.
+/// "USER" or "DOMAIN\\USER". Reports only the first problem of the name as a whole, but every problem of its parts.
 void check_windows_user(const std::string& name, const std::string& path, FieldErrors& errors) {
   const auto refuse = [&](const char* why) { errors.push_back(invalid_text(path, name, std::string("runAsUserName") + why)); };
   const auto is_control = [](char c) { return std::iscntrl(static_cast<unsigned char>(c)) != 0; };

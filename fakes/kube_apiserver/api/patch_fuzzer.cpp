@@ -5,7 +5,7 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// A line each: the object, and one patch of every kind there is for it.
+/// The input has three lines: the object, a JSON patch, and a merge patch that is also applied as a strategic one.
 SKIDPAD_FUZZ(patch, {R"({"containers":[{"name":"a","image":"x"}],"b":{"c":"d"}}
 [{"op":"test","path":"/b/c","value":"d"},{"op":"add","path":"/containers/-","value":3},{"op":"move","from":"/b/c","path":"/e~1f"},{"op":"copy","from":"/b","path":"/g"},{"op":"remove","path":"/containers/0"}]
 {"b":{"c":null},"containers":[{"name":"b","image":"z"},{"name":"a","$patch":"delete"}],"$setElementOrder/containers":[{"name":"b"}],"$retainKeys":["b","containers"]})"}) {

@@ -15,7 +15,7 @@ constexpr std::string_view seccomp_of_container = "container.seccomp.security.al
 constexpr std::string_view local_prefix = "localhost/";
 constexpr const char* container_lists[] = {"initContainers", "containers"};
 
-/// "" for a profile that no annotation can say.
+/// "" for a profile that no annotation can express.
 std::string annotation_of(const Json& profile) {
   const std::string type = text_at(profile, {"type"});
   if (type == "Unconfined") return "unconfined";
@@ -23,7 +23,7 @@ std::string annotation_of(const Json& profile) {
   return type == "Localhost" ? std::string(local_prefix) + text_at(profile, {"localhostProfile"}) : "";
 }
 
-/// Null for an annotation that no field can say.
+/// Null for an annotation that no field can express.
 Json profile_of(const std::string& annotation) {
   if (annotation == "unconfined") return {{"type", "Unconfined"}};
   if (annotation == "runtime/default") return {{"type", "RuntimeDefault"}};

@@ -1,17 +1,17 @@
 /// @file pod_confinement.hpp
-/// AppArmor and seccomp profiles of containers. Older kubelets read them from annotations, so both places say the same.
+/// AppArmor and seccomp profiles of containers. Older kubelets read them from annotations, so the annotations and the fields must agree.
 #pragma once
 
 #include "fakes/kube_apiserver/api/api_error.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 
-/// Of a new pod: the profile that only one of the two places names is named in the other, too.
-/// @return what its owner should know
+/// For a new pod: a profile that is only in the annotation or only in the field is copied to the other.
+/// @return warnings for the client
 std::vector<std::string> settle_armor(Json& pod);
-/// The annotations by themselves; `path` is theirs.
+/// Validates the annotations alone; `path` is that of the annotations.
 void check_confinement_annotations(const Json& pod, const std::string& path, FieldErrors& errors);
-/// That they fit the fields; `path` is that of the spec.
+/// Checks that the annotations match the fields; `path` is that of the spec.
 void check_confinement_fields(const Json& pod, const std::string& path, FieldErrors& errors);
 
 }  // namespace skidpad::fakes::kube_apiserver

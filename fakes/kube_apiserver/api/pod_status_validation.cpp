@@ -11,7 +11,7 @@ using runtime::integer_at;
 using runtime::list_at;
 using runtime::text_at;
 
-/// Who has ended for good does not run again.
+/// A container that has terminated for good may not run again.
 void check_containers_stay_ended(const Json& object, const Json& old, const char* list, const std::string& policy, FieldErrors& errors) {
   if (policy == "Always") return;
   const Json& before = list_at(old, {"status", list});
@@ -32,15 +32,15 @@ void check_containers_stay_ended(const Json& object, const Json& old, const char
   }
 }
 
-/// Go's %#v of addresses, as of core.PodIP.
+/// Formats addresses like Go's %#v, for a type such as core.PodIP.
 std::string shown_addresses(const Json& addresses, const std::string& type) {
   std::string shown = "[]" + type + "{";
   for (const Json& each : addresses) shown += (shown.back() == '{' ? "" : ", ") + type + "{IP:" + in_quotes(text_at(each, {"ip"})) + "}";
   return shown + "}";
 }
 
-/// Of several addresses, each is told once, and there is one for each family.
-/// @param doubles_first  whether the real server tells of doubles before it tells of families
+/// If there are several addresses, none may be repeated, and there must be one for each IP family.
+/// @param doubles_first  whether the real server reports duplicates before errors about families
 void check_families(const Json& addresses, const std::string& path, const std::string& type, bool doubles_first, FieldErrors& errors) {
   if (addresses.size() < 2) return;
   std::set<std::string> seen;
@@ -79,7 +79,7 @@ void check_pod_addresses(const Json& status, FieldErrors& errors) {
   check_families(of_host, "status.hostIPs", "core.HostIP", true, errors);
 }
 
-/// Only of claims that the pod has.
+/// Statuses may refer only to claims that the pod has.
 void check_claim_statuses(const Json& pod, FieldErrors& errors) {
   std::set<std::string> seen;
   std::size_t position = 0;

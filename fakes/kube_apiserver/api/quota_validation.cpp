@@ -10,7 +10,7 @@ using runtime::find;
 using runtime::list_at;
 using runtime::text_at;
 
-/// What a LimitRange may bound: of containers only what they can ask for.
+/// The resources that a LimitRange may limit. For containers, only those that they can request.
 void check_limit_name(const std::string& type, const std::string& name, const std::string& path, FieldErrors& errors) {
   static const std::set<std::string> of_containers = {"cpu", "memory", "ephemeral-storage"};
   check_resource_name(name, path, errors);
@@ -83,7 +83,7 @@ void check_limit_range(const Json& spec, FieldErrors& errors) {
 
 namespace {
 
-/// Scopes pick pods: only what counts for pods can be limited by them, and two that rule each other out pick none.
+/// Scopes select pods, so a scoped quota can limit only pods' resources. Two scopes that exclude each other would select no pod.
 void check_quota_scopes(const Json& spec, const std::set<std::string>& standard, FieldErrors& errors) {
   static const std::set<std::string> of_pods = {"pods", "cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"};
   static const std::set<std::string> known = {"Terminating",   "NotTerminating", "BestEffort",

@@ -9,10 +9,10 @@ namespace {
 
 struct KindsOfVersion {
   std::string_view api_version;
-  std::string_view kinds;  ///< those with a list behind * have one
+  std::string_view kinds;  ///< a trailing * means that the kind also has a List kind
 };
 
-/// Beside the served resources.
+/// In addition to the served resources.
 constexpr KindsOfVersion unserved_kinds[] = {
     {"v1",
      "Binding PodStatusResult List SerializedReference RangeAllocation PodAttachOptions PodLogOptions PodExecOptions PodPortForwardOptions "

@@ -1,6 +1,6 @@
 /// @file registered_kinds.hpp
-/// Kinds that the real server can read though it does not serve them: older versions, lists, what subresources take. What a client is told
-/// of an object in the wrong place depends on it.
+/// Kinds that the real server can decode although it does not serve them: older versions, lists, and the bodies of subresources. The error
+/// for an object that is sent to the wrong endpoint depends on them.
 #pragma once
 
 #include <string>

@@ -12,7 +12,7 @@ bool is_whole_resource(const std::string& name) {
   for (const char* prefix : {"count/", "requests.hugepages-"}) {
     if (name.compare(0, std::strlen(prefix), prefix) == 0) return true;
   }
-  if (name.find('/') != std::string::npos) return name.compare(0, 14, "kubernetes.io/") != 0;  // extended resources are counted
+  if (name.find('/') != std::string::npos) return name.compare(0, 14, "kubernetes.io/") != 0;  // extended resources are integers
   for (const char* whole : {"pods", "services", "replicationcontrollers", "resourcequotas", "secrets", "configmaps",
                             "persistentvolumeclaims", "services.nodeports", "services.loadbalancers"}) {
     if (name == whole) return true;
@@ -34,7 +34,7 @@ bool is_standard_resource(const std::string& name) {
   return false;
 }
 
-/// Huge pages are asked for whole.
+/// An amount of huge pages must be a multiple of the page size.
 void check_page_amount(const std::string& name, const Json& amount, const std::string& path, FieldErrors& errors) {
   constexpr std::string_view prefix = "hugepages-";
   if (name.compare(0, prefix.size(), prefix) != 0) return;
@@ -61,7 +61,7 @@ void check_resources(const Json& container, const std::string& path, FieldErrors
     check_resource_amount(name, amount, at, errors);
     check_page_amount(name, amount, at, errors);
     const bool extended = name.find('/') != std::string::npos && name.find("kubernetes.io/") == std::string::npos;
-    const bool fixed = extended || name.starts_with("hugepages-");  // whoever asks for some gets that much and no more
+    const bool fixed = extended || name.starts_with("hugepages-");  // these cannot be overcommitted
     if (!limits.is_object() || !limits.contains(name)) {
       if (fixed) errors.push_back(required_value(path + ".resources.limits", "Limit must be set for non overcommitable resources"));
       continue;

@@ -7,7 +7,7 @@
 namespace skidpad::fakes::kube_apiserver {
 namespace {
 
-/// Nothing where the server refuses the text.
+/// Returns nothing if the server refuses the text.
 template <class Parse>
 auto parsed_or_refused(Parse parse) -> std::optional<decltype(parse())> {
   try {
@@ -20,7 +20,8 @@ auto parsed_or_refused(Parse parse) -> std::optional<decltype(parse())> {
 
 }  // namespace
 
-/// Controllers read selectors that the server has taken with a parser of their own, which must agree. It takes more.
+/// Controllers parse selectors with their own parser. It must agree with the server on every selector that the server accepts, and may
+/// accept more.
 SKIDPAD_FUZZ(selector, {"app=web,tier!=back", "app in (web, db),tier notin (x),!gone,zone", "size>3,size<9", "tier notin (,x)",
                         "metadata.name=x,status.phase!=Running", "metadata.name=a\\,b"}) {
   const auto labels = parsed_or_refused([&] { return LabelSelector::parse(input); });

@@ -32,7 +32,7 @@ std::string without_blanks_around(const std::string& text) {
   return start == std::string::npos ? "" : text.substr(start, text.find_last_not_of(" \t\n") - start + 1);
 }
 
-/// The older place for them.
+/// The annotation is the older place for loadBalancerSourceRanges.
 void check_ranges_in_annotation(const Json& service, const std::string& type, FieldErrors& errors) {
   constexpr const char* key = "service.beta.kubernetes.io/load-balancer-source-ranges";
   const Json& given = find(service, {"metadata", "annotations", key});
@@ -47,7 +47,7 @@ void check_ranges_in_annotation(const Json& service, const std::string& type, Fi
   }
 }
 
-/// The newer annotation and the older one say the same.
+/// The newer annotation and the older one must agree.
 void check_topology_annotations(const Json& annotations, FieldErrors& errors) {
   const Json& mode = find(annotations, {"service.kubernetes.io/topology-mode"});
   const Json& hints = find(annotations, {"service.kubernetes.io/topology-aware-hints"});

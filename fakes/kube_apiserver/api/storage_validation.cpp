@@ -146,7 +146,7 @@ void check_volume_spec(const Json& spec, const std::string& name, bool inline_, 
   check_one_of(spec, "volumeMode", path, {"Block", "Filesystem"}, errors);
 }
 
-/// Only what is mounted by a helper program takes options from the older place for them.
+/// Only volume types that a helper program mounts accept options from the older mount-options annotation.
 void check_mount_options(const Json& volume, FieldErrors& errors) {
   constexpr const char* key = "volume.beta.kubernetes.io/mount-options";
   if (find(volume, {"metadata", "annotations", key}).is_null()) return;
@@ -324,7 +324,7 @@ void check_claim_spec(const Json& spec, const std::string& path, FieldErrors& er
   const Json& reference = find(spec, {"dataSourceRef"});
   const auto differ = [&](const char* key) { return text_at(source, {key}) != text_at(reference, {key}); };
   if (!source.is_object() || !reference.is_object()) return;
-  const char* const path_shown = "field.Path{}";  // the real server shows where it looked as what it found
+  const char* const path_shown = "field.Path{}";  // the real server prints the field's path in place of its value
   if (!text_at(reference, {"namespace"}).empty()) {
     errors.push_back(invalid_value(path, path_shown, "may not be specified when dataSourceRef.namespace is specified"));
   } else if (differ("apiGroup") || differ("kind") || differ("name")) {
@@ -349,7 +349,7 @@ void check_claim_status(const Json& status, FieldErrors& errors) {
                                    "must be a valid resource quantity"));
     return false;
   };
-  /// Of what belongs to Kubernetes, claims have only storage.
+  /// Of Kubernetes' own resource names, claims allow only `storage`.
   const auto is_known = [&](const std::string& name, const char* path) {
     const std::vector<std::string> problems = qualified_name_problems(name);
     append_problems(problems, name, path, errors);
@@ -395,7 +395,7 @@ void check_storage_kind(const Json& object, const Resource& resource, FieldError
   }
 }
 
-/// The real server lets a label change to its newer name, and one without a newer name to none.
+/// The real server lets a label change to its newer name, and a label without a newer name change to "".
 Json with_newer_labels(Json affinity, const Json& now) {
   static const std::map<std::string, std::string> newer = {{"failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"},
                                                            {"failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"},
@@ -417,7 +417,7 @@ Json with_newer_labels(Json affinity, const Json& now) {
   return affinity;
 }
 
-/// What a claim asks for stays as it is, but for the class that comes later, and the size of a bound one.
+/// A claim's spec is immutable, except for a storage class that is set later, and the size of a bound claim.
 void check_claim_change(const Json& object, const Json& old, FieldErrors& errors) {
   constexpr const char* class_annotation = "volume.beta.kubernetes.io/storage-class";
   Json now = object.at("spec");
@@ -466,7 +466,7 @@ void check_storage_change(const Json& object, const Json& old, const Resource& r
     for (const char* type : volume_types) {
       Json source = find(object, {"spec", type});
       const Json& before = find(old, {"spec", type});
-      // Which may come later.
+      // controllerExpandSecretRef may be added later.
       if (before.is_object() && !before.contains("controllerExpandSecretRef") && source.is_object()) {
         source.erase("controllerExpandSecretRef");
       }
@@ -502,7 +502,7 @@ void check_storage_change(const Json& object, const Json& old, const Resource& r
   if (kind == "VolumeAttachment" && changed({"spec"})) {
     errors.push_back(invalid_value("spec", "storage.VolumeAttachmentSpec{}", "field is immutable"));
   }
-  // So the real server calls it.
+  // "attachedRequired" is the real server's spelling.
   if (kind == "CSIDriver") {
     check_immutable(find(object, {"spec", "attachRequired"}), find(old, {"spec", "attachRequired"}), "spec.attachedRequired", errors);
   }

@@ -5,7 +5,7 @@
 namespace skidpad::fakes::kube_apiserver {
 namespace {
 
-/// Those of an area, with a space after each; "" holds those without an area.
+/// The zones of each area, with a space after each; "" holds those without an area.
 const std::map<std::string, std::string> zones_by_area = {
     {"Africa",
      "Abidjan Accra Addis_Ababa Algiers Asmara Asmera Bamako Bangui Banjul Bissau Blantyre Brazzaville Bujumbura Cairo Casablanca Ceuta "

@@ -27,7 +27,7 @@ void check_number_to_255(const Json& holder, const char* key, const std::string&
   if (number < 0 || number > 255) errors.push_back(invalid_value(path + "." + key, std::to_string(number), detail));
 }
 
-/// A secretRef; those of volumes outside of any namespace say in which it is.
+/// Checks a secretRef. In a PersistentVolume, which has no namespace, it must name the Secret's namespace.
 void check_secret_reference(const Json& source, VolumeHolder holder, const std::string& path, FieldErrors& errors) {
   const Json& secret = find(source, {"secretRef"});
   if (!secret.is_object()) return;

@@ -1,6 +1,6 @@
 /// @file volume_sources.hpp
-/// The checks on where the data of a volume lies: what Pods and PersistentVolumes can both name, and what only one of them can, such as
-/// `local`. Source: the validate...VolumeSource functions of v1.32.
+/// Validates volume sources: those that both Pods and PersistentVolumes can use, and those that only one of them can, such as `local`.
+/// Source: the validate...VolumeSource functions of v1.32.
 #pragma once
 
 #include "fakes/kube_apiserver/api/api_error.hpp"
@@ -12,9 +12,9 @@ enum class VolumeHolder {
   persistent_volume
 };
 
-/// @param kind    hostPath, nfs, csi ...; one without rules passes
-/// @param path    of what holds the source
-/// @param volume  its name
+/// @param kind  hostPath, nfs, csi ...; a kind without rules passes
+/// @param path  of the field that holds the source
+/// @param volume  the volume's name
 void check_volume_source(const Json& source, std::string_view kind, const std::string& path, VolumeHolder holder, const std::string& volume,
                          FieldErrors& errors);
 

@@ -16,7 +16,7 @@ bool is_plain(const std::string& type) { return is_number(type) || type == "stri
 
 Json titled_schema(const char* title) { return {{"type", "object"}, {"title", title}}; }
 
-/// What a function or method gives: the name of a plain type, or the schema of another one.
+/// What a function or method returns: the name of a plain type, or the schema of another one.
 struct CallResult {
   const char* plain;
   Json schema;
@@ -80,7 +80,7 @@ const std::map<std::string, CallResult>& method_results() {
   return results;
 }
 
-/// Methods that only texts have.
+/// Methods that only strings have.
 bool is_of_texts(const std::string& name) {
   static const std::set<std::string> names = {"startsWith", "endsWith", "contains", "matches", "lowerAscii", "upperAscii", "substring",
                                               "replace",    "trim",     "charAt",   "split",   "find",       "findAll"};
@@ -89,7 +89,7 @@ bool is_of_texts(const std::string& name) {
 
 constexpr std::string_view access_prefix = "kubernetes.authorization.";
 
-/// What the steps of the authorizer give: the title of the next one; "" for a step it lacks.
+/// The name of the type that a method of the authorizer library returns; "" if there is no such method.
 std::string next_access_title(const std::string& title, const std::string& name) {
   const std::string_view kind = std::string_view(title).substr(access_prefix.size());
   const char* next = nullptr;
@@ -111,7 +111,7 @@ std::string next_access_title(const std::string& title, const std::string& name)
 
 bool is_access(const std::string& title) { return title.compare(0, access_prefix.size(), access_prefix) == 0; }
 
-/// kind, apiVersion and the name of every object.
+/// Adds the fields that every object has: kind, apiVersion and the name.
 Json with_object_fields(Json schema) {
   const Json text = {{"type", "string"}};
   schema["properties"]["kind"] = text;
@@ -255,7 +255,7 @@ RuleTypes::Known RuleTypes::call(const Node& node, const Names* names) {
   const bool equality = name == "==" || name == "!=";
   const bool comparison = equality || name[0] == '<' || name[0] == '>';
   const bool settled = operands[0].known && operands[1].known && left != "dyn" && right != "dyn";
-  const bool times = left == "other" && right == "other";  // differ and add up in their own way
+  const bool times = left == "other" && right == "other";  // times have their own rules for + and -
   const bool null_beside = equality && (left == "null" || right == "null") && !(is_plain(left) || is_plain(right));
   const bool agree = left == right || (comparison && !equality && is_number(left) && is_number(right)) || times || null_beside;
   const bool arithmetic = name == "-" || name == "*" || name == "/" || name == "%";

@@ -1,7 +1,7 @@
 /// @file rule_types.hpp
-/// What the real compiler finds wrong with an expression before it has met an object: fields the schema lacks, signs between unlike types,
-/// a result of another type than wanted. For the rules of custom resources and those of admission policies and webhooks.
-/// Promise: what the real compiler takes is taken here. Types that are not worked out agree with everything.
+/// The errors that the real CEL compiler finds in an expression before evaluating it: fields that the schema lacks, operators between
+/// different types, and a result of the wrong type. For the rules of custom resources, admission policies and webhooks.
+/// Promise: whatever the real compiler accepts is accepted here. Types that are not inferred are compatible with everything.
 #pragma once
 
 #include <deque>
@@ -12,38 +12,38 @@ namespace skidpad::fakes::kube_apiserver {
 
 class RuleTypes {
  public:
-  /// Of a rule of a custom resource.
-  /// @param node  of the text; outlives this, as the schema does
+  /// Checks a rule of a custom resource.
+  /// @param node  the parsed text; it and the schema must outlive this object
   /// @param schema  of self and oldSelf
   /// @param root  self is the whole object, whose kind and name are known without a schema
   RuleTypes(const std::string& text, const client::cel::Node& node, const Json& schema, bool root, bool optional_old);
-  /// Of any other expression.
-  /// @param variables  their schemas by name; anything_schema for one that may be anything. Outlive this.
+  /// Checks any other expression.
+  /// @param variables  their schemas by name; anything_schema for one that may be anything. Must outlive this object.
   RuleTypes(const std::string& text, const client::cel::Node& node, const Json& variables);
   /// "int", "bool", "string", "dyn"...
   const std::string& result() const { return result_.type; }
-  /// As the real compiler writes it: "list(string)", "google.protobuf.Duration"; "" if it is not worked out.
+  /// As the real compiler writes it: "list(string)", "google.protobuf.Duration"; "" if it is not inferred.
   std::string result_title() const { return result_.known ? title_of(result_) : ""; }
-  /// For a variable that stands for this expression.
+  /// The schema for a variable that stands for this expression.
   Json result_schema() const { return schema_of(result_); }
-  /// Empty if all is well.
+  /// Empty if there are no errors.
   const std::string& complaints() const { return complaints_; }
-  /// Of a part of the expression.
+  /// The type of a subexpression.
   const std::string& type_of(const client::cel::Node& node) const { return types_.at(&node).type; }
-  /// A point in time or a span of it.
+  /// A timestamp or a duration.
   bool is_time(const client::cel::Node& node) const;
   /// A list whose items are texts.
   bool holds_texts(const client::cel::Node& node) const;
-  /// "sets" and its like: no value, but the beginning of a function's name.
+  /// Whether the node is a prefix of a function's name, such as "sets", rather than a value.
   bool is_library(const client::cel::Node& node) const { return type_of(node) == "library"; }
-  /// Of self, with the fields that every object has.
+  /// The schema of self, with the fields that every object has.
   const Json& schema() const { return schema_; }
 
  private:
   struct Known {
     std::string type = "dyn";
     const Json* schema = nullptr;  ///< of an object, map or list, or of a text or object with a meaning
-    bool known = false;            ///< "dyn" that is known may be anything; else it is not worked out
+    bool known = false;            ///< if true, "dyn" may be anything; if false, the type was not inferred
   };
   struct Names {
     std::string name;
@@ -66,16 +66,16 @@ class RuleTypes {
   Known choice(const client::cel::Node& node, const Names* names);
   void need_bool(const client::cel::Node& node, const Known& known);
   void complain(const client::cel::Node& node, const std::string& message);
-  /// The sign or function has no meaning with these operands.
+  /// Reports that the operator or function is not defined for these operands.
   void complain_of_types(const client::cel::Node& node, const std::string& function, const std::vector<Known>& operands,
                          bool method = false);
 
   const std::string& text_;
-  const Json whole_;  ///< the schema with what every object has; null if self is none
+  const Json whole_;  ///< the schema plus the fields of every object; null if self is not an object of the API
   const Json& schema_;
   std::deque<Json> made_;  ///< schemas of lists that the expression makes
   std::map<const client::cel::Node*, Known> types_;
-  std::map<const client::cel::Node*, Known> optionals_;  ///< what is in them
+  std::map<const client::cel::Node*, Known> optionals_;  ///< the types inside optional values
   Known result_;
   std::string complaints_;
 };

@@ -1,5 +1,5 @@
 /// @file etcd_events.hpp
-/// What a client sees of an etcd cluster that may be restored, whoever operates it. Subject of each: the cluster.
+/// What a client sees of an etcd cluster that may be restored, regardless of who operates it. The subject of each event is the cluster.
 #pragma once
 
 #include <algorithm>
@@ -8,7 +8,7 @@
 
 namespace skidpad::history {
 
-/// The member list, and who answered a linearizable read. Recorded when it changes.
+/// The member list, and which members answered a linearizable read. Recorded when it changes.
 struct EtcdMembers : TypedEvent {
   static constexpr std::string_view kind = "etcd_members";
   struct Member {
@@ -16,7 +16,7 @@ struct EtcdMembers : TypedEvent {
     std::string version;               ///< "" if it did not answer at all
     bool voter = false, healthy = false, leader = false;
     bool fragmented = false;  ///< its database is mostly free pages
-    bool unlearned = false;   ///< it voted from its first moment on
+    bool unlearned = false;   ///< it was a voter from the start, never a learner
     void fields(EventFields& f) {
       f.field("id", id), f.field("name", name), f.field("node", node), f.field("voter", voter), f.field("healthy", healthy);
       f.sparse("zone", zone), f.sparse("version", version), f.sparse("leader", leader), f.sparse("fragmented", fragmented),
@@ -46,7 +46,7 @@ struct EtcdMembers : TypedEvent {
   std::int64_t serving_count() const { return std::ranges::count_if(members, &Member::serves); }
 };
 
-/// The cluster was started again from a survivor or a backup. Copied from the status of whoever did it.
+/// The cluster was restarted from a surviving member or a backup. Copied from the status of the controller that did it.
 struct EtcdRecovery : TypedEvent {
   static constexpr std::string_view kind = "etcd_recovery";
   std::string id;
@@ -54,7 +54,7 @@ struct EtcdRecovery : TypedEvent {
   std::string member, requested_by, started_at, finished_at;
   bool from_backup = false;
   std::int64_t snapshot_revision = 0, restored_revision = 0;
-  std::int64_t raised_to = 0;  ///< the revision at which the cluster goes on
+  std::int64_t raised_to = 0;  ///< the revision at which the cluster continues
 
   void fields(EventFields& f) {
     f.field("id", id), f.sparse("store", store), f.sparse("member", member), f.sparse("requestedBy", requested_by),

@@ -1,5 +1,6 @@
 /// @file events.hpp
-/// The events that every run records, as types. Those of one subject are in its suite. docs/reference/formats.md describes them all.
+/// The events that every run records, as types. Events about a single topic are defined in that topic's suite. docs/reference/formats.md
+/// describes them all.
 #pragma once
 
 #include "harness/history/typed_event.hpp"
@@ -11,19 +12,19 @@ struct ObjectSeen : TypedEvent {
   static constexpr std::string_view kind = event_kind::object;
   std::string change;  ///< added, modified or deleted
   std::string layer;
-  std::optional<bool> healthy;  ///< none for what has no health of its own, such as a Lease
+  std::optional<bool> healthy;  ///< none for objects that have no health, such as a Lease
   bool deleting = false;
   std::string reason;  ///< why it is not healthy
-  // Of a Node.
+  // For a Node.
   std::string ready;  ///< the condition's status
   bool unschedulable = false, worker = false;
   std::string created, zone;
-  std::string wish;  ///< of the administrator: leave_alone or replace
-  // Of a pod or an etcd member.
+  std::string wish;  ///< the administrator's request: leave_alone or replace
+  // For a pod or an etcd member.
   std::string node, phase;
-  // Of a Lease.
+  // For a Lease.
   std::string holder;
-  Duration held{};  ///< for so long already, if we heard of it late
+  Duration held{};  ///< how long it had already been held, if the change was seen late
 
   void fields(EventFields& f) {
     f.required("change", change), f.field("layer", layer), f.sparse("healthy", healthy), f.sparse("deleting", deleting),
@@ -52,9 +53,9 @@ struct KubernetesEvent : TypedEvent {
 struct Level : TypedEvent {
   static constexpr std::string_view kind = event_kind::level;
   std::int64_t healthy = 0, wanted = 0;
-  std::map<std::string, std::string> unhealthy;  ///< why, by node or address
+  std::map<std::string, std::string> unhealthy;  ///< the reason, by node or address
   void fields(EventFields& f) { f.required("healthy", healthy), f.required("wanted", wanted), f.sparse("unhealthy", unhealthy); }
-  /// How many it takes for the layer to serve.
+  /// How many members the layer needs in order to serve.
   std::int64_t needed() const { return subject == "etcd" ? wanted / 2 + 1 : 1; }
   bool serves() const { return wanted == 0 || healthy >= needed(); }
 };
@@ -100,13 +101,13 @@ struct RunEnded : TypedEvent {
   static constexpr std::string_view kind = event_kind::run_ended;
   std::string outcome;  ///< completed, interrupted, not_applicable or error
   std::string reason;
-  std::int64_t operations = 0, samples = 0;  ///< that had been recorded
+  std::int64_t operations = 0, samples = 0;  ///< how many had been recorded
   void fields(EventFields& f) {
     f.required("outcome", outcome), f.field("reason", reason), f.sparse("operations", operations), f.sparse("samples", samples);
   }
 };
 
-/// Subject: the fault's ID. fault_intervals() joins it with what follows.
+/// Subject: the fault's ID. fault_intervals() joins this event with the fault's later events.
 struct FaultInjected : TypedEvent {
   static constexpr std::string_view kind = event_kind::fault_injected;
   struct Trigger {
@@ -138,7 +139,7 @@ struct FaultWitnessed : TypedEvent {
 struct CleanupDone : TypedEvent {
   static constexpr std::string_view kind = event_kind::cleanup;
   bool checked = false;
-  std::map<std::string, std::vector<std::string>> left;  ///< by what was looked for
+  std::map<std::string, std::vector<std::string>> left;  ///< leftovers, by what was checked
   void fields(EventFields& f) { f.required("checked", checked), f.field("left", left); }
 };
 
@@ -155,7 +156,7 @@ using FaultNotHealed = FaultTrouble<event_kind::fault_not_healed>;
 /// Subject: the ID of a fault that picks calls one by one.
 struct CallsHit : TypedEvent {
   static constexpr std::string_view kind = event_kind::calls_hit;
-  std::map<std::string, std::int64_t> calls;  ///< by "patch nodes"
+  std::map<std::string, std::int64_t> calls;  ///< counts by verb and resource, such as "patch nodes"
   void fields(EventFields& f) { f.required("calls", calls); }
 };
 

@@ -55,7 +55,7 @@ struct KindEffects {
   Effects effects;
 };
 
-/// For runs of earlier releases, which recorded no effects or not yet all of these. Kinds that came later are recorded with theirs.
+/// For runs of earlier releases, which recorded no effects or only some of these. Kinds that were added later record their own effects.
 std::span<const KindEffects> kinds_without_recorded_effects() {
   using enum Effect;
   static const std::array kinds{
@@ -166,8 +166,8 @@ Effects effects_of(const Event& event) {
   using enum Effect;
   effects = effects.only({calls_failing, packets_spoiled, clock_wrong, pods_deleted, provider_failing, machines_sold_out, machines_delayed,
                           node_drained, workload_changed, upgrade_asked, scheduler_unwanted, object_asked, services_hit,
-                          etcd_fragmented});  // for which earlier releases had no word
-  // It hit pods, and not their nodes.
+                          etcd_fragmented});  // effects for which earlier releases had no name
+  // The fault hit pods, not their nodes.
   if (effects.has(packets_spoiled) && event.fields.contains("layer") && !layer_of(event).empty()) effects = {};
   effects.add(Effects::of_words(words));
   return effects;

@@ -44,7 +44,7 @@ std::vector<std::string> names_in(const Json& object, const char* name) {
   return names;
 }
 
-/// A path that leads out of the night's folder would make pages show, and a merge copy, what is no part of it.
+/// Refuses a path that leads out of the night's folder: pages would show, and a merge would copy, files that are not part of the night.
 std::string directory_in(const Json& object, const char* name) {
   std::string directory = text_in(object, name);
   bool leads_out = directory.starts_with('/') || directory.find('\0') != std::string::npos;

@@ -7,7 +7,8 @@
 
 namespace skidpad::history {
 
-/// The layer whose members are the objects and checks of the steady state, and the condition of the steady state that asks for all of them.
+/// The name of the layer whose members are the steady state's objects and checks. It also names the steady-state condition that requires
+/// all of them.
 inline constexpr std::string_view objects_layer = "objects";
 
 /// An object that kept a check from holding when the run ended. Subject: Kind/namespace/name, or Kind/name.
@@ -16,7 +17,7 @@ struct StuckObject : TypedEvent {
   std::string group, resource, namespace_name, name;  ///< as in the path of a call
   std::string summary;  ///< "StatefulSet shop/db (1 of 2 ready)"
   std::vector<std::string> pods;  ///< "pod shop/db-1 stays Terminating on node worker-2, which is not Ready"
-  std::vector<std::string> warnings;  ///< the newest Events of it and of what it owns
+  std::vector<std::string> warnings;  ///< the newest Events of the object and of the objects that it owns
   void fields(EventFields& f) {
     f.sparse("group", group), f.required("resource", resource), f.sparse("namespace", namespace_name), f.required("name", name);
     f.required("summary", summary), f.sparse("pods", pods), f.sparse("warnings", warnings);

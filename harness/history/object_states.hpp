@@ -8,13 +8,13 @@
 
 namespace skidpad::history {
 
-/// A recorded Secret has the digests of the parts of its values in this further member. Release 0.1.0 did not write it.
+/// An extra field of a recorded Secret, with the digests of the parts of its values. Release 0.1.0 did not write it.
 inline constexpr char secret_parts_key[] = "skidpadParts";
 
 /// The moment at which the cluster is at rest, ready or not.
 inline constexpr std::string_view when_at_rest = "at_rest";
 
-/// Step N is the Nth entry of `faults`, and lasts until the next one begins. Step 0 is all before the first, and has no such event.
+/// Step N is the Nth entry of `faults`, and lasts until the next one begins. Step 0 is everything before the first, and has no such event.
 struct StepBegan : TypedEvent {
   static constexpr std::string_view kind = "step_began";
   std::int64_t step = 0;
@@ -55,7 +55,7 @@ struct ObjectState {
   /// The object as JSON, without resourceVersion and managedFields. The values of a Secret and the schemas of a CRD are "digest:HEX".
   std::string text;
   bool written = false;                   ///< a controller under test has written an object of this name
-  std::vector<std::string> ticking;       ///< JSON pointers of fields that keep changing, and did not count against the rest
+  std::vector<std::string> ticking;       ///< JSON pointers of fields that keep changing, and were ignored when waiting for rest
   std::vector<std::string> owners_gone;   ///< the uids in its ownerReferences that no object of that kind has
   void fields(EventFields& f) {
     f.required("resource", resource), f.sparse("namespace", namespace_name), f.required("name", name), f.required("text", text);
@@ -72,15 +72,16 @@ using Snapshot = std::vector<ObjectState>;
 /// The kind of the event that makes a run a trial.
 inline constexpr std::string_view trial_began_kind = "trial_began";
 
-/// The wait for rest after a step is over. A trial waits after step 0, before each step with `when: at_rest` or `when: recovered`, and at
-/// its end.
+/// The wait for the cluster to come to rest after a step has ended. A trial waits after step 0, before each step with `when: at_rest` or
+/// `when: recovered`, and at its end.
 struct Rested : TypedEvent {
   static constexpr std::string_view kind = "rested";
   std::int64_t step = 0;
   bool reached = false;
-  /// The trial ends here: after its last step, or sooner if there was no rest or the state stayed unlike the undisturbed one.
+  /// The trial ends here: after its last step, or earlier if the cluster did not come to rest or its state kept differing from the
+  /// undisturbed one.
   bool last = false;
-  std::string unrest;        ///< why it was not reached, for people
+  std::string unrest;        ///< why rest was not reached, for people
   std::string restless;      ///< "RESOURCE [NAMESPACE/]NAME" of the object that kept changing, if that is why
   std::string down;          ///< the controller that does not run or lead, if that is why
   Duration settled_after{};  ///< from the beginning of the step to its last change
@@ -88,7 +89,7 @@ struct Rested : TypedEvent {
   Duration quiet{};          ///< since the last change
   Snapshot objects;          ///< only in trials
   std::vector<std::string> gaps;  ///< why objects or their changes may be missing
-  std::map<std::string, std::string> failing_probes;  ///< only in trials: what each such condition of the steady state observes
+  std::map<std::string, std::string> failing_probes;  ///< only in trials: what each failing probe condition of the steady state observes
   void fields(EventFields& f) {
     f.required("step", step), f.required("reached", reached), f.sparse("last", last), f.sparse("unrest", unrest),
         f.sparse("restless", restless), f.sparse("down", down);

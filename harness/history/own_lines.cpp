@@ -12,7 +12,7 @@ class OwnLine {
  public:
   explicit OwnLine(std::string_view line) : at_(line.data()), end_(line.data() + line.size()) {}
 
-  /// Always inline: then the length of what is wanted is known, and comparing takes no call.
+  /// Always inlined: the length of `wanted` is then a constant, and the comparison needs no function call.
   [[gnu::always_inline]] bool has(std::string_view wanted) {
     if (static_cast<std::size_t>(end_ - at_) < wanted.size() || std::memcmp(at_, wanted.data(), wanted.size()) != 0) return false;
     at_ += wanted.size();
@@ -32,7 +32,7 @@ class OwnLine {
   }
   /// As integer(), in a third of the time: a record has thousands.
   bool time(Duration& value) {
-    constexpr std::ptrdiff_t digits_max = 18;  // which always fit; thirty years
+    constexpr std::ptrdiff_t digits_max = 18;  // 18 digits always fit, and cover thirty years
     const char* const first = at_;
     const char* digit = first;
     Duration::rep nanoseconds = 0;
@@ -45,7 +45,7 @@ class OwnLine {
     value = Duration(nanoseconds);
     return true;
   }
-  /// As numbers of type double are written: with a fraction or an exponent. A bare integer has other rules.
+  /// Reads a double that has a decimal point. A bare integer has other rules, and is declined.
   bool fraction(double& value) {
     const char* const first = at_;
     if (first == end_ || *first < '0' || *first > '9') return false;

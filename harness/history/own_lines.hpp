@@ -1,7 +1,8 @@
 /// @file own_lines.hpp
-/// Reads lines of a record that look exactly as encode() writes them, without a JSON value in between: several times as quick as the strict
-/// reader in codec.cpp, and nearly all lines are such. Promise: what is taken reads as that one reads it. All else is declined, be it right
-/// or wrong, and left to that one, which says what is wrong.
+/// A fast path for record lines that look exactly as encode() writes them, as nearly all lines do. It builds no JSON value, and is several
+/// times as fast as the strict reader in codec.cpp.
+/// Promise: an accepted line gives the same result as in the strict reader. Any other line, valid or not, is declined and left to the
+/// strict reader, which reports what is wrong.
 #pragma once
 
 #include <string_view>

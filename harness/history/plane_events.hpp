@@ -1,5 +1,6 @@
 /// @file plane_events.hpp
-/// What is recorded of a cluster whose planes can move. The suite `planes` writes it; others read it to tell a move from a loss.
+/// What a run records about a cluster whose planes can move. The suite `planes` writes it; others read it to distinguish a move from a
+/// loss.
 #pragma once
 
 #include "harness/history/typed_event.hpp"
@@ -10,7 +11,7 @@ namespace skidpad::history {
 struct TopologyWish : TypedEvent {
   static constexpr std::string_view kind = "cluster_topology";
   std::int64_t generation = 0;
-  bool invalid = false;  ///< its spec is; the next four are then those of the last valid one
+  bool invalid = false;  ///< its spec is invalid; the next four fields are then from the last valid spec
   std::string type;
   std::int64_t etcd = 0, control_plane = 0;
   std::optional<std::int64_t> workers;
@@ -25,7 +26,7 @@ struct TopologyWish : TypedEvent {
   }
 };
 
-/// The provider's machines, then the member list of etcd's leader, then Nodes and pods. Recorded when anything changes.
+/// One observation: the provider's machines, then the member list of etcd's leader, then Nodes and pods. Recorded when anything changes.
 struct PlanesLook : TypedEvent {
   static constexpr std::string_view kind = "planes";
   struct Machine {
@@ -34,9 +35,9 @@ struct PlanesLook : TypedEvent {
     bool added = false, standby = false, leaving = false;
     bool tainted = false;
     std::vector<std::string> planes;        ///< by its Node's labels
-    std::vector<std::string> etcd_servers;  ///< addresses, of its API server
-    std::vector<std::string> controllers;   ///< bundled ones, once for each pod
-    std::int64_t pods = 0;                  ///< ordinary ones with a controller
+    std::vector<std::string> etcd_servers;  ///< the etcd addresses that its API server uses
+    std::vector<std::string> controllers;   ///< bundled controllers, one entry per pod
+    std::int64_t pods = 0;                  ///< ordinary pods that have a controller
 
     void fields(EventFields& f) {
       f.sparse("role", role), f.sparse("address", address), f.sparse("healthy", healthy), f.sparse("added", added),
@@ -49,7 +50,7 @@ struct PlanesLook : TypedEvent {
   std::map<std::string, Machine> machines;
   std::map<std::string, std::string> members;  ///< voter, learner or unstarted_voter, by address; empty if no leader answered
   std::string leader;                          ///< its address
-  Duration gap{};                              ///< since the look before, recorded or not
+  Duration gap{};                              ///< since the previous observation, recorded or not
 
   void fields(EventFields& f) {
     f.required("machines", machines), f.sparse("members", members), f.sparse("leader", leader), f.milliseconds("gap_ms", gap);

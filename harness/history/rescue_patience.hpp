@@ -1,6 +1,6 @@
 /// @file rescue_patience.hpp
-/// What the checkpointers of a run are told, and judged by: for how long no pod of a scheduler's or controller-manager's Deployment is
-/// Ready before one is made in their place, and for how long one is Ready again before that goes.
+/// The timeouts that a run's checkpointers are configured with, and judged by: how long a scheduler or controller-manager Deployment has no
+/// Ready pod before a rescue pod is created, and how long one of its pods is Ready again before the rescue pod is removed.
 #pragma once
 
 #include "harness/history/timers.hpp"

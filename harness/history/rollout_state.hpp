@@ -1,5 +1,5 @@
 /// @file rollout_state.hpp
-/// Where the upgrade to a template stands. The judges of several suites read it.
+/// The progress of an upgrade to a template. The judges of several suites read it.
 #pragma once
 
 #include "harness/history/typed_event.hpp"

@@ -11,15 +11,15 @@ struct SubjectSeen : TypedEvent {
   static constexpr std::string_view kind = "subject";
   std::int64_t ready = 0;       ///< pods that are Ready and that no fault has stopped; 1 for a healthy object without pods
   std::int64_t wanted = 0;      ///< 0 once it is scaled to zero, or deleted on purpose
-  std::int64_t unobserved = 0;  ///< of the ready ones, those whose kubelet cannot report
-  std::string why;              ///< what is wrong with the others
+  std::int64_t unobserved = 0;  ///< Ready pods whose kubelet cannot report
+  std::string why;              ///< what is wrong with the pods that are not ready
   bool required = false;        ///< it must recover. The scenario's `workload` is judged as a layer instead
   bool stand_in = false;
   bool no_status = false;
   bool node_away = false;              ///< the node of one of its pods is cordoned, not Ready or gone
-  std::vector<std::string> faults;     ///< that have reached it so far
-  std::vector<std::string> probes;     ///< whose requests go to it
-  std::vector<std::string> workloads;  ///< of a Service: those that it last selected, or would select if they had replicas
+  std::vector<std::string> faults;     ///< the faults that have affected it so far
+  std::vector<std::string> probes;     ///< the probes whose requests go to it
+  std::vector<std::string> workloads;  ///< for a Service: the workloads that it last selected, or would select if they had replicas
 
   void fields(EventFields& f) {
     f.required("ready", ready), f.required("wanted", wanted), f.sparse("unobserved", unobserved), f.sparse("why", why);
@@ -35,7 +35,7 @@ struct ContainerEnded : TypedEvent {
   static constexpr std::string_view kind = "container_ended";
   std::string pod, container, reason;
   std::int64_t exit_code = 0;
-  std::string fault;  ///< that ended it; "" if none did
+  std::string fault;  ///< the fault that ended it; "" if none did
   std::string log;    ///< below controller-logs/, if it could be read
 
   void fields(EventFields& f) {
@@ -44,7 +44,7 @@ struct ContainerEnded : TypedEvent {
   }
 };
 
-/// A step has written to it, to one of its pods, or to a ConfigMap or Secret that they read. Subject: a subject.
+/// A step has written to the subject, to one of its pods, or to a ConfigMap or Secret that they read. Subject: one of the run's subjects.
 struct SubjectWritten : TypedEvent {
   static constexpr std::string_view kind = "subject_written";
   std::string object;
@@ -59,15 +59,15 @@ struct Relapse : TypedEvent {
   void fields(EventFields& f) { f.required("why", why), f.sparse("last", last); }
 };
 
-/// A command of `expect.commands` is over. Subject: its key in the scenario.
+/// A command of `expect.commands` has finished. Subject: its key in the scenario.
 struct CommandRan : TypedEvent {
   static constexpr std::string_view kind = "command_ran";
-  std::string why;      ///< it failed; "" if it did not
+  std::string why;      ///< why it failed; "" if it did not
   bool exited = false;  ///< otherwise it never started, or timed out
   void fields(EventFields& f) { f.sparse("why", why), f.required("exited", exited); }
 };
 
-/// A check or a guarantee had nothing to be about. Subject: the guarantee, which then cannot pass.
+/// A check or a guarantee found nothing to apply to. Subject: the guarantee, which then cannot pass.
 struct Unbound : TypedEvent {
   static constexpr std::string_view kind = "unbound";
   std::string why;

@@ -1,5 +1,5 @@
 /// @file template_account.hpp
-/// What run.json says of a template, in words for people. The texts are the user's and still have to be escaped.
+/// What run.json says about a template, in words for people. The texts come from the user and are not escaped yet.
 #pragma once
 
 #include "harness/runtime/json.hpp"
@@ -13,7 +13,7 @@ struct TemplateAccount {
   std::vector<std::pair<std::string, std::string>> answers;
 };
 
-/// @param blueprint  Header::blueprint; of null, everything is empty
+/// @param blueprint  Header::blueprint; if it is null, all fields are empty
 TemplateAccount account_of_template(const Json& blueprint);
 
 }  // namespace skidpad::history

@@ -63,7 +63,7 @@ class EventFields {
     value.fields(fields);
     return std::move(fields.written_);
   }
-  /// Every field that the type can have, as an object. Its values are null, or the outlines of nested records.
+  /// An object with every field that the type can have. Each value is null, or the outline of a nested record.
   template <class T>
   static Json outline(const T&) {
     if constexpr (requires { &T::fields; }) {

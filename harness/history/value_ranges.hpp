@@ -13,7 +13,7 @@ namespace skidpad::history {
 inline constexpr std::size_t range_values_max = 32 << 20;
 
 std::string to_ranges(std::span<const std::int64_t> sorted);
-/// None for any other text, and beyond range_values_max.
+/// None if the text has another form, or holds more than range_values_max values.
 std::optional<std::vector<std::int64_t>> parse_ranges(std::string_view text);
 
 }  // namespace skidpad::history

@@ -39,15 +39,15 @@ struct ShareRule {
 };
 struct TextRule {
   std::string_view pattern;            ///< anchored, for editors
-  bool (*matches)(std::string_view);   ///< the same decision
+  bool (*matches)(std::string_view);   ///< accepts the same texts as `pattern`
   std::string_view expected;           ///< "a name such as node-loss"
-  bool verbatim = false;               ///< spaces around it are kept, and a number or boolean counts as the text that it is written with
+  bool verbatim = false;               ///< surrounding spaces are kept, and a number or boolean is taken as its literal text
 };
-/// Text out of a closed set that is no enumeration.
+/// A text from a fixed set of choices that is not an enum.
 struct ChoiceRule {
   std::vector<std::string_view> choices;
-  std::string_view expected = "";      ///< the choices themselves when empty
-  std::string_view definition = "";    ///< its name in the JSON Schema, where that lists many choices once for all keys
+  std::string_view expected = "";      ///< if empty, the choices are listed
+  std::string_view definition = "";    ///< its name in the JSON Schema, if the schema defines a long list of choices once for all keys
   std::vector<std::string_view> meanings{};  ///< of each choice, for the reference; may be empty
 };
 /// Booleans, enumerations, targets and records need no rule.
@@ -59,7 +59,7 @@ struct ListRule {
   std::size_t items_min = 0;
   std::size_t items_max = 100;
   bool distinct = false;
-  bool single_allowed = false;  ///< one value may stand for a list of it
+  bool single_allowed = false;  ///< a single value is accepted as a list of one
 };
 template <class ItemRule>
 struct MapRule {
@@ -70,7 +70,7 @@ struct MapRule {
 TextRule name_rule();         ///< a DNS label
 TextRule fault_name_rule();   ///< snake_case
 TextRule path_rule();         ///< of a URL
-TextRule etcd_version_rule(); ///< three numbers, or one of these words
+TextRule etcd_version_rule(); ///< three numbers, or one of the words below
 inline constexpr std::string_view etcd_version_next = "next", etcd_version_missing = "missing", etcd_version_first = "first";
 TextRule object_rule();       ///< a Kubernetes kind
 

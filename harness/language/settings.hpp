@@ -1,7 +1,7 @@
 /// @file settings.hpp
-/// Keys as data: what describes itself, such as a kind of fault, says which keys it takes, and its values are kept by name.
+/// Keys as data: a self-describing part, such as a kind of fault, declares the keys that it takes, and their values are stored by name.
 /// Promise: equal files give equal settings, whether a default is written out or left out.
-/// Limits: one value a key. Lists and maps are records of the language (harness/scenario/fields.hpp).
+/// Limits: one value per key. Lists and maps are records of the language (harness/scenario/fields.hpp).
 #pragma once
 
 #include <map>
@@ -26,7 +26,7 @@ struct Key {
   Need need = Need::required;
   std::string_view about;
   KeyRule rule;
-  std::optional<SettingValue> otherwise{};  ///< what its absence means, if that is a value
+  std::optional<SettingValue> otherwise{};  ///< the default value, if there is one
 };
 /// A map of these keys.
 struct KeysRule {
@@ -56,7 +56,7 @@ class Settings {
 
   void set(std::string_view name, SettingValue value) { values_.insert_or_assign(std::string(name), std::move(value)); }
   void clear(std::string_view name) { values_.erase(std::string(name)); }
-  /// The same with each span as a plain duration.
+  /// A copy in which each time span is a plain duration.
   Settings resolved(const std::function<Duration(const TimeSpan&)>& duration_of) const {
     Settings settings = *this;
     for (auto& [name, value] : settings.values_) {
@@ -70,7 +70,7 @@ class Settings {
   std::map<std::string, SettingValue, std::less<>> values_;
 };
 
-/// The words of a table as what a key accepts ...
+/// A rule that accepts the words of a table.
 template <class Table>
 ChoiceRule one_of(const Table& words) {
   ChoiceRule rule;
@@ -80,7 +80,7 @@ ChoiceRule one_of(const Table& words) {
   }
   return rule;
 }
-/// ... and what one of them stands for.
+/// The value that one word of the table stands for.
 template <class Table>
 const auto& meaning(const Table& words, std::string_view text) {
   for (const auto& word : words) {
@@ -109,7 +109,7 @@ inline Target value_type(TargetRule) { return {}; }
 
 }  // namespace detail
 
-/// Shows a visitor of the language (see harness/scenario/fields.hpp) one key after the other, as if each were a member of a record.
+/// Passes each key to a visitor of the language (see harness/scenario/fields.hpp), as if it were a member of a record.
 template <class Visitor>
 void describe_settings(Visitor& visit, std::span<const Key> keys, Settings& settings) {
   for (const Key& key : keys) {
@@ -130,7 +130,7 @@ void describe_settings(Visitor& visit, std::span<const Key> keys, Settings& sett
   }
 }
 
-/// What a file that names none of the keys says.
+/// The settings of a file that sets none of the keys.
 inline Settings default_settings(std::span<const Key> keys) {
   Settings settings;
   for (const Key& key : keys) {

@@ -14,7 +14,7 @@ constexpr Duration longest = 999h;
 
 struct UnitNames {
   Duration length;
-  std::array<std::string_view, 6> names;  ///< in lower case; "M" alone is no minute
+  std::array<std::string_view, 6> names;  ///< in lower case; "M" alone does not mean minutes
 };
 constexpr std::array<UnitNames, 6> unit_names{{
     {24h, {"d", "day", "days"}},
@@ -22,7 +22,7 @@ constexpr std::array<UnitNames, 6> unit_names{{
     {1min, {"m", "min", "mins", "minute", "minutes"}},
     {1s, {"s", "sec", "secs", "second", "seconds"}},
     {1ms, {"ms", "msec", "msecs", "millisecond", "milliseconds"}},
-    {1us, {"us", "usec", "\xC2\xB5s", "\xCE\xBCs", "microsecond", "microseconds"}},  // µs, by either letter
+    {1us, {"us", "usec", "\xC2\xB5s", "\xCE\xBCs", "microsecond", "microseconds"}},  // µs, with the micro sign or the Greek mu
 }};
 
 std::string lower(std::string_view text) {
@@ -33,7 +33,7 @@ std::string lower(std::string_view text) {
   return result;
 }
 
-/// Letters, digits and colons in lower case; empty where there is more than what joins words.
+/// Keeps letters (in lower case), digits and colons, and drops '_', '-' and spaces. Empty if the text has any other character.
 std::string folded(std::string_view text) {
   std::string result;
   for (const char c : lower(bare_text(text))) {
@@ -43,7 +43,7 @@ std::string folded(std::string_view text) {
   return result;
 }
 
-/// Takes spaces, then whatever of `allowed` follows, off the text.
+/// Removes leading spaces from the text, then takes the following characters that are in `allowed`.
 std::string_view take(std::string_view& text, std::string_view allowed) {
   text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
   const std::string_view taken = text.substr(0, std::min(text.find_first_not_of(allowed), text.size()));
@@ -51,7 +51,7 @@ std::string_view take(std::string_view& text, std::string_view allowed) {
   return taken;
 }
 
-/// A decimal number as thousandths of thousandths; nothing where it has more digits than anybody needs.
+/// A decimal number in millionths; none if it has more than 9 digits before the point or 6 after it.
 std::optional<std::int64_t> take_millionths(std::string_view& text) {
   const std::string_view whole = take(text, digits);
   std::string_view decimals;
@@ -121,7 +121,7 @@ Parsed<TimeSpan> guess_term(std::string_view term) {
     unit_before = *unit;
     const std::int64_t microseconds = std::chrono::duration_cast<std::chrono::microseconds>(*unit).count();
     if (*millionths / 1'000'000 > longest / *unit) return Parsed<TimeSpan>::bad(in_quotes(term) + " is longer than 999h");
-    // In whole units and the rest: their product with an hour in microseconds would not fit otherwise.
+    // Multiply whole units and the fraction separately: millionths times an hour in microseconds would overflow.
     const std::int64_t part = *millionths % 1'000'000 * microseconds;
     if (part % 1'000'000 != 0) return not_understood();
     total += *unit * (*millionths / 1'000'000) + std::chrono::microseconds(part / 1'000'000);
@@ -174,7 +174,7 @@ Parsed<std::uint32_t> guess_count(std::string_view text) {
   if (number.starts_with('+')) number.remove_prefix(1);
   if (const std::size_t point = number.find('.');
       point != std::string_view::npos && point + 1 < number.size() && number.find_first_not_of('0', point + 1) == std::string_view::npos) {
-    number = number.substr(0, point);  // 3.0, as spreadsheets and some writers of JSON have it
+    number = number.substr(0, point);  // 3.0, as spreadsheets and some JSON encoders write it
   }
   std::string whole;
   for (std::size_t at = 0; at < number.size(); ++at) {  // 1_000
@@ -225,7 +225,7 @@ Parsed<TimeSpan> guess_time_span(std::string_view text) {
     if (end == rest.size()) break;
     rest.remove_prefix(end + 1);
   }
-  // What is written again is read again: by the strict parser, which knows the limits of a sum.
+  // Format the total and parse it again with the strict parser, which knows the limits of a sum.
   return parse_time_span(to_text(total));
 }
 

@@ -1,6 +1,6 @@
 /// @file distribution.hpp
-/// Where a distribution keeps things on its nodes, as its makers write it in an inventory.
-/// Promise: what is left out is looked for where kubeadm, k3s and RKE2 have it.
+/// Where a distribution keeps things on its nodes, as described in an inventory.
+/// Promise: anything that is not set is looked for where kubeadm, k3s and RKE2 keep it.
 #pragma once
 
 #include <cstdint>

@@ -16,7 +16,7 @@ using runtime::Result;
 
 namespace {
 
-/// What stands in a command by itself: no option, no second word.
+/// Whether the text is safe as one command argument: not an option, and not several words.
 bool is_one_word(const std::string& text) {
   return !text.empty() && text.front() != '-' &&
          std::all_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) > ' ' && c != '\x7f'; });
@@ -58,7 +58,7 @@ ContainerAccess read_container(JsonReader& outer, const std::string& path) {
   return container;
 }
 
-/// As YAML has it in all its versions; the file's reader leaves words as they are.
+/// Accepts true/false, yes/no and on/off, as YAML versions do. The file's parser leaves such words as text.
 bool yes_or_no(JsonReader& reader, const std::string& key) {
   const Json& value = reader.value(key);
   if (value.is_null() || value.is_boolean()) return value.is_boolean() && value.get<bool>();

@@ -1,6 +1,6 @@
 /// @file inventory.hpp
-/// What a user says of a cluster that is there already: its nodes, how each is reached, and what may be done to them.
-/// Promise: a refused field is named with its path ("nodes[2].ssh.port: ..."); what is accepted can stand in a command as it is.
+/// A user's description of an existing cluster: its nodes, how each is reached, and what may be done to them.
+/// Promise: a refused field is named with its path ("nodes[2].ssh.port: ..."); an accepted value can be used in a command as it is.
 /// Not here: whether any of it is true; harness/driver/adopted compares it with the cluster.
 #pragma once
 
@@ -17,11 +17,11 @@
 
 namespace skidpad::machines {
 
-/// By OpenSSH's client, with the user's own configuration of it.
+/// Access with the OpenSSH client and the user's own ssh configuration.
 struct SshAccess {
   std::string host;
   std::uint16_t port = 0;        ///< 0 = as configured, or else 22
-  std::string user;              ///< "" = as configured, or else root; another than root needs sudo that asks for no password
+  std::string user;              ///< "" = as configured, or else root; any other user needs passwordless sudo
   std::string identity_file;     ///< "" = what ssh finds by itself
   std::string known_hosts_file;  ///< "" = the user's
 };
@@ -48,47 +48,48 @@ struct InventoryNode {
   std::string address;             ///< its InternalIP
   std::vector<std::string> roles;  ///< "control_plane", "etcd", "worker"
   std::variant<SshAccess, ContainerAccess> access;
-  bool has_access = true;          ///< false: it is known through the API alone, and never given to a NodeBackend
+  bool has_access = true;          ///< false: known only through the API, and never given to a NodeBackend
   bool is_node = true;             ///< false: a host of the control plane or of etcd that has no Node object
-  // How its power is switched; see node_power.hpp. At most one of both; neither: by the container engine, else not at all.
-  std::vector<std::string> power_off;  ///< commands of the user's, run on this machine, never by a shell: libvirt, a cloud's own ...
+  // How its power is switched; see node_power.hpp. At most one of the two ways is set. With neither, the container engine does it for a
+  // container, and other nodes cannot be switched.
+  std::vector<std::string> power_off;  ///< the user's commands (libvirt, a cloud's CLI ...), run on this machine without a shell
   std::vector<std::string> power_on;
   std::variant<std::monostate, client::RedfishAccess, IpmiAccess> controller;
   /// From power-on to the first login; a server's firmware alone can take ten minutes.
   runtime::Duration boot_timeout = std::chrono::minutes(15);
 };
 
-/// How the harness asks the cluster's etcd. Where it is not given, a control-plane node is asked for kubeadm's certificates.
+/// How the harness reaches the cluster's etcd. If this is not given, kubeadm's certificates are read from a control-plane node.
 struct EtcdAccess {
   std::string ca_file;
   std::string certificate_file;
   std::string key_file;
 };
 
-/// The owner's commands, run on this machine with a machine's name and role as further arguments.
+/// The administrator's commands, run on this machine with a machine's name and role as further arguments.
 struct MachineCommands {
-  std::vector<std::string> create;  ///< prints the node as an inventory has it; empty = machines are kept
+  std::vector<std::string> create;  ///< prints the node in inventory format; empty = machines are kept
   std::vector<std::string> join;    ///< empty = a new machine joins by itself
   std::vector<std::string> remove;
 };
 
 struct Inventory {
   std::string cluster;         ///< its name, which --allow-cluster must say
-  std::string uid;             ///< of its Namespace kube-system: tells it from any other cluster
+  std::string uid;             ///< of its Namespace kube-system, which distinguishes it from any other cluster
   std::string kubeconfig;
-  std::string context;         ///< of the kubeconfig, whichever is current
+  std::string context;         ///< the kubeconfig context to use, whichever one is current
   std::string workload_image;  ///< "" = a scenario's workload cannot run
   std::string controller_image;  ///< "" = no controller is installed
   MachineCommands machines;
-  std::size_t nodes_max = 1;   ///< that the faults of one run may touch
+  std::size_t nodes_max = 1;   ///< how many nodes the faults of one run may touch
   bool replaces_nodes = false;  ///< the cluster's own controllers replace a worker that is lost
   Distribution distribution;
   std::optional<EtcdAccess> etcd;
-  std::string etcd_restore;    ///< a script of the owner's for a quorum that is lost for good; "" = the distribution's
-  std::vector<std::string> upgrade;  ///< the owner's command that upgrades the cluster, run on this machine, never by a shell
-  std::vector<std::string> rollback;  ///< likewise, back to the release before
+  std::string etcd_restore;    ///< the administrator's script for a permanently lost quorum; "" = the distribution's
+  std::vector<std::string> upgrade;  ///< the administrator's command that upgrades the cluster, run on this machine without a shell
+  std::vector<std::string> rollback;  ///< likewise, back to the previous release
   std::string upgrade_to;      ///< the release that `upgrade` must reach; "" = any other. Not in the file
-  client::StopConditions stop_when;  ///< of every run, beside what its scenario says
+  client::StopConditions stop_when;  ///< for every run, in addition to those of its scenario
   std::string supervised;      ///< state directory of a cluster that `skidpad up` made: its nodes are reached through its supervisor
   std::vector<InventoryNode> nodes;
 };

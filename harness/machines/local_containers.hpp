@@ -1,6 +1,6 @@
 /// @file local_containers.hpp
-/// Recognizes nodes that are containers of this machine where no provider ID says so, as with k3d, minikube or kubeadm in containers.
-/// Promise: only reads. An engine that is missing or does not answer has no containers.
+/// Recognizes nodes that are containers on this machine even though no provider ID says so, as with k3d, minikube or kubeadm in containers.
+/// Promise: it only reads. An engine that is missing or does not answer counts as having no containers.
 #pragma once
 
 #include "harness/machines/inventory.hpp"

@@ -1,7 +1,7 @@
 /// @file machine_backend.hpp
-/// What makes machines real: operating-system processes (harness/driver/process), simulated ones (harness/driver/sim), or the nodes of a
-/// cluster that is there already (node_backend.hpp). The first two lie beside the driver whose parts they are made of.
-/// The provider calls it with one operation at a time per machine, in an order that makes sense: install before power_on.
+/// The interface that implements machines: as operating-system processes (harness/driver/process), as simulated ones (harness/driver/sim),
+/// or as the nodes of an existing cluster (node_backend.hpp). The first two are in the folder of the driver whose parts they use. The
+/// provider calls one operation at a time per machine, in a sensible order: install before power_on.
 #pragma once
 
 #include "harness/client/machines/link_rule.hpp"
@@ -17,8 +17,8 @@ using namespace client::machines;  // the API's own types
 
 using runtime::Task;
 
-/// All errors are the machine's own trouble (no TAP device, disk full), never a wrong request. Healing and removing
-/// operations go on after a failure and report the first.
+/// Every error is a problem of the machine itself (no TAP device, disk full), never an invalid request. Operations that heal or remove
+/// continue after a failure and report the first error.
 class MachineBackend {
  public:
   virtual ~MachineBackend() = default;
@@ -26,27 +26,27 @@ class MachineBackend {
   virtual std::string root(const std::string& machine_name) const = 0;
   /// Addresses are <prefix>.<1..254>.<1..254>; prefix is two bytes like "10.240".
   virtual std::string address_prefix() const = 0;
-  /// Where the backend chooses addresses, and not the provider: the machine's, or "" until it is installed.
+  /// If the backend chooses addresses instead of the provider: the machine's address, or "" until it is installed.
   virtual std::optional<std::string> chosen_address(const std::string& /*machine_name*/) const { return std::nullopt; }
   /// Empties the disk and writes the files (expanded, absolute paths). The machine is off.
   virtual Task<Result<void>> install(const Machine& machine, std::vector<MachineFile> files) = 0;
   /// Boots the machine; returns when it answers on its address. `machine.spec.units` are expanded.
   virtual Task<Result<void>> power_on(const Machine& machine) = 0;
-  /// Every process of the machine ends at once, unsynced data included where the backend can lose it. The disk stays.
+  /// Every process of the machine ends at once. Unsynced data is lost, if the backend supports that. The disk is kept.
   virtual Task<Result<void>> power_off(const std::string& machine_name) = 0;
-  /// Off, and disk, address and links gone.
+  /// Powers the machine off, and removes its disk, address and links.
   virtual Task<Result<void>> destroy(const std::string& machine_name) = 0;
-  /// Whether it is powered on and its first process lives.
+  /// Whether it is powered on and its first process is running.
   virtual bool alive(const std::string& machine_name) const = 0;
 
-  // A backend may have to ask a machine far away: none of these holds up the rest of the program. Changes are carried out whole or not
-  // at all, also when whoever waits for them stops.
+  // A backend may have to ask a remote machine, so none of these calls blocks the rest of the program. A change is carried out completely
+  // or not at all, even if the task that waits for it is stopped.
   virtual Task<Result<std::string>> read_file(std::string machine_name, std::string path) = 0;
   /// All files below a directory, in path order, without their contents; none if it is not there.
   virtual Task<Result<std::vector<MachineFile>>> list_files(std::string machine_name, std::string directory) = 0;
   virtual Task<Result<void>> write_file(std::string machine_name, MachineFile file) = 0;
   virtual Task<Result<void>> remove_file(std::string machine_name, std::string path) = 0;
-  /// Like write_file(), but for repairs: it is no fault, and is never undone.
+  /// Like write_file(), but for repairs: it is not a fault, and is never undone.
   virtual Task<Result<void>> store_file(std::string machine_name, MachineFile file) {
     return write_file(std::move(machine_name), std::move(file));
   }
@@ -61,14 +61,14 @@ class MachineBackend {
   /// Stops (or resumes) every process of the machine, as a hypervisor pauses a guest.
   virtual Task<Result<void>> set_paused(std::string machine_name, bool paused) = 0;
 
-  /// The machine is on or off; one that is off has nothing to change.
+  /// The machine may be on or off; if it is off, there is nothing to change.
   virtual Task<Result<void>> change_disk(const std::string& machine_name, DiskChange change) = 0;
   virtual Task<Result<void>> set_clock(std::string machine_name, Duration offset) = 0;
   virtual Task<Result<void>> set_clock_of_program(std::string /*machine_name*/, std::string /*program*/, Duration /*offset*/) {
     co_return runtime::Error(runtime::ErrorCode::unsupported, "all programs of a machine have the same clock");
   }
 
-  /// Programs there are short of something, until it is ended. A backend without it has nothing to end.
+  /// Programs on the machine are short of something until the shortage is ended. A backend without shortages has nothing to end.
   virtual Task<Result<void>> begin_shortage(std::string machine_name, Shortage shortage) {
     co_return no_shortage(machine_name, shortage.of);
   }
@@ -77,7 +77,7 @@ class MachineBackend {
     co_return no_shortage(machine_name, shortage.of);
   }
 
-  /// The sight is that of PodTroubleStep::look.
+  /// The result is the observation made by PodTroubleStep::look.
   virtual Task<Result<ShortageSight>> trouble_pod(std::string /*machine_name*/, PodTroubleRequest /*request*/) {
     co_return runtime::Error(runtime::ErrorCode::unsupported, "simulated pods have no network, volumes or processes of their own");
   }
@@ -88,9 +88,9 @@ class MachineBackend {
                              "machine " + machine_name + ": its etcd is not restored by a distribution's procedure");
   }
 
-  /// All or none, at one moment.
+  /// Applies all changes at the same moment, or none.
   virtual Task<Result<void>> change_links(std::vector<LinkChange> changes) = 0;
-  /// Changes no link. Where change_links() takes time, this does the part of it that can be done before.
+  /// Changes no link. If change_links() takes time, this does the part that can be done in advance.
   virtual Task<Result<void>> prepare_links(std::vector<LinkChange> /*changes*/) { co_return runtime::success(); }
   virtual Task<Result<void>> heal_all_links() = 0;
   /// Links that carried a frame or have a rule, in name order.

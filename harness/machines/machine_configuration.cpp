@@ -20,7 +20,7 @@ Task<Result<Json>> read_program_files(MachineBackend& backend, std::string name)
   co_return to_json(installed);
 }
 
-/// What a former member has left would make the new one take its identity.
+/// Data left by a former member would make the new member take over its identity.
 Task<Result<void>> start_empty_member(MachineBackend& backend, const Machine& machine, std::vector<MachineFile> files) {
   const std::string& name = machine.spec.name;
   for (MachineFile& file : files) {
@@ -91,7 +91,7 @@ Task<Result<Json>> MachineProvider::respond_configuration(const HttpRequest& req
 Task<Result<void>> MachineProvider::configure_now(EntryPointer entry, Json body) {
   CO_TRY(const Reconfiguration change, reconfiguration_from_json(body));
   Machine& machine = entry->machine;
-  // Labels alone do not wait for a machine that is being provisioned.
+  // A change of labels alone does not wait for a machine that is being provisioned.
   if (!change.start_etcd.empty() || !change.etcd_servers.empty() || !change.start.empty() || !change.stop.empty()) {
     const runtime::Mutex::Held held = co_await entry->operating.lock();
     if (entry->doomed.is_set()) {

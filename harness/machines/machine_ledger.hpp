@@ -14,14 +14,14 @@ class MachineLedger {
  public:
   MachineLedger(runtime::Disk& disk, const std::string& state_directory) : disk_(disk), directory_(state_directory + "/machines") {}
 
-  /// @param node  as an inventory has it
+  /// @param node  in inventory format
   runtime::Result<void> note_joined(const std::string& name, const Json& node);
   runtime::Result<void> note_deleted(const std::string& name);
-  /// Not empty while the machine is noted as joined.
+  /// The machine's file. It is not empty while the machine is noted as joined.
   std::string file_of(const std::string& name) const;
 
   /// The inventory's nodes as they are now.
-  /// @param addresses  of the cluster's Nodes by name, if known: a note is dropped where the cluster's owner has changed that node since
+  /// @param addresses  of the cluster's Nodes by name, if known: a ledger entry is dropped if the administrator has changed that node since
   std::vector<InventoryNode> updated(std::vector<InventoryNode> nodes,
                                      const std::optional<std::map<std::string, std::string>>& addresses = std::nullopt) const;
 

@@ -107,7 +107,7 @@ void MachineProvider::refresh(Machine& machine) const {
 }
 
 Result<std::string> MachineProvider::free_address() {
-  // Addresses are handed out in turn, not lowest first: a replacement must not be taken for the machine it replaces.
+  // Addresses are assigned round-robin, not lowest first: a replacement must not be mistaken for the machine it replaces.
   const std::size_t count = options_.network_count * machines_per_network;
   for (std::size_t tries = 0; tries < count; ++tries) {
     const std::string address = machine_address(backend_.address_prefix(), address_next_++ % count);
@@ -280,7 +280,7 @@ Task<Result<void>> MachineProvider::remove_now(EntryPointer entry) {
     runtime_.log().info("machine_deleted", Json{{"machine", name}});
   } else {
     entry->machine.last_error = destroyed.error().message;
-    // Nothing was done to it.
+    // Nothing was done to the machine.
     if (const ErrorCode code = destroyed.error().code; code == ErrorCode::forbidden || code == ErrorCode::unsupported) {
       entry->doomed.reset();
       entry->machine.state = backend_.alive(name) ? MachineState::running : MachineState::off;
@@ -398,11 +398,11 @@ Task<Result<void>> MachineProvider::exchange_unit_now(EntryPointer entry, std::s
   if (before == file.content) co_return runtime::success();
   CO_TRY(co_await backend_.write_file(name, file));
   runtime_.log().info("unit_exchanged", Json{{"machine", name}, {"unit", unit}, {"image", image}});
-  // The unit is started again with what is written there now. Nothing else on the machine has its arguments.
+  // The unit restarts with the program that the file now names. No other process on the machine has the unit's arguments.
   const std::vector<std::string> arguments = expand(*known, machine).argv;
   if (wanted.template_flags) set_template_flags(*known, *wanted.template_flags);
   const auto processes = co_await backend_.processes(name);
-  if (!processes) co_return runtime::success();  // off: it starts so next time
+  if (!processes) co_return runtime::success();  // the machine is off: the change applies at its next boot
   for (const MachineProcess& process : processes.value()) {
     const bool same =
         process.argv.size() == arguments.size() && std::is_permutation(arguments.begin() + 1, arguments.end(), process.argv.begin() + 1);
@@ -536,7 +536,7 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
     co_return error_response(Error(ErrorCode::unavailable, "no further machine is to be had now"));
   }
   const std::string call = quorum ? std::string(request.path()) : request.method + (name.empty() ? " all" : " one ") + verb;
-  // A refused change is the trouble `changes_nothing`.
+  // Changes time out here. To have them refused, use `changes_nothing`.
   const ErrorCode failure = request.method == "GET" ? ErrorCode::unavailable : ErrorCode::timeout;
   if (trouble_.fails_each_once && access == Access::user && dice_.hits_once(call, "")) {
     co_return error_response(Error(failure, "the provider failed over this call"));
@@ -639,7 +639,7 @@ Task<HttpResponse> MachineProvider::respond_disk(const HttpRequest& request, std
   co_return done_response(changed);
 }
 
-/// Also for a machine that is gone, because the fault of a volume has to end.
+/// Works for a deleted machine too, because a volume's fault still has to end.
 Task<HttpResponse> MachineProvider::respond_pod(const HttpRequest& request, std::string name) {
   if (request.method != "POST") co_return method_not_allowed(request);
   const auto body = runtime::parse_json(request.body);
@@ -783,14 +783,14 @@ HttpResponse MachineProvider::respond_trouble(const HttpRequest& request) {
   return done_response(runtime::success());
 }
 
-/// As from a name server, for everybody: machines have no token when they look for each other.
+/// Needs no token, like a name server: machines have none when they look for each other.
 HttpResponse MachineProvider::respond_moved(const HttpRequest& request) const {
   if (request.method != "GET") return method_not_allowed(request);
   Json moved = Json::object();
   for (const auto& [name, entry] : machines_) {
     for (const std::string& former : entry->former_addresses) moved[former] = entry->machine.spec.address;
   }
-  for (const auto& [name, entry] : machines_) moved.erase(entry->machine.spec.address);  // another's by now
+  for (const auto& [name, entry] : machines_) moved.erase(entry->machine.spec.address);  // that address now belongs to a machine
   return json_response(200, Json{{"moved", std::move(moved)}});
 }
 

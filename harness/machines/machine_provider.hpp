@@ -1,42 +1,48 @@
 /// @file machine_provider.hpp
-/// A small cloud: machines that can be made, deleted, switched, reinstalled, over an HTTP API with JSON (version v1).
+/// A small cloud: an HTTP API with JSON (version v1) that creates, deletes, powers and reinstalls machines.
 ///
 /// With the user's token:
-///   POST   /v1/machines                      {name?, address?, role?, labels, files, units} -> 201, state Provisioning
-///   GET    /v1/machines, /v1/machines/NAME   -> {"machines":[...]}, a machine
-///   DELETE /v1/machines/NAME                 -> 200 when it is gone
-///   POST   /v1/machines/NAME/power           {"state":"on"|"off"} -> the machine, when done; with "address":"changed" it comes up with
-///   another one POST   /v1/machines/NAME/reinstall       {files, units}: empty disk, new files, power on -> the machine, when done POST
-///   /v1/machines/NAME/exchange        {"unit":"kubelet","image":"registry.k8s.io/kubelet:v1.33.2"}: the unit runs that program from now
-///   on;
-///                                            with "static_pod":"kube-apiserver" in the unit's place, the pod of that name; with
-///                                            "emulated_version":"1.32", too, it behaves as that version until it is exchanged again;
-///                                            "template_flags":["--v=2"] replace the last such flags, and need no image
-///   GET    /v1/requests                      -> {"requests": [...], "exchanges": [...]}: what users asked for so far, see
-///   request_tally.hpp GET, POST /v1/quorum...                  repairs the quorum of the cluster's etcd, see client/machines/quorum.hpp
-///   GET, POST /v1/machines/NAME/configuration  its static pods and labels, see client/machines/configuration.hpp
+///   POST   /v1/machines                  {name?, address?, role?, labels, files, units} -> 201, state Provisioning
+///   GET    /v1/machines                  -> {"machines":[...]}
+///   GET    /v1/machines/NAME             -> the machine
+///   DELETE /v1/machines/NAME             -> 200 when it is gone
+///   POST   /v1/machines/NAME/power       {"state":"on"|"off"} -> the machine, when done.
+///                                        With "address":"changed" it comes up with another address.
+///   POST   /v1/machines/NAME/reinstall   {files, units}: empty disk, new files, power on -> the machine, when done
+///   POST   /v1/machines/NAME/exchange    {"unit":"kubelet","image":"registry.k8s.io/kubelet:v1.33.2"}: replaces the unit's program.
+///                                        "static_pod":"kube-apiserver" instead of "unit" replaces that pod's program.
+///                                        With "emulated_version":"1.32" it emulates that version until it is replaced again.
+///                                        "template_flags":["--v=2"] replace the previous such flags, and need no image.
+///   GET    /v1/requests                  -> {"requests": [...], "exchanges": [...]}: users' requests so far, see request_tally.hpp
+///   GET, POST /v1/quorum...              repairs the quorum of the cluster's etcd, see client/machines/quorum.hpp
+///   GET, POST /v1/machines/NAME/configuration   its static pods and labels, see client/machines/configuration.hpp
 /// With no token:
-///   GET    /v1/api-servers                   -> {"serving": [ADDRESS], "standby": [ADDRESS]}: what balancers forward to
-///   GET    /v1/moved                         -> {"moved": {ADDRESS: ADDRESS}}: where machines are now, by each address they had before
+///   GET    /v1/api-servers               -> {"serving": [ADDRESS], "standby": [ADDRESS]}: what load balancers forward to
+///   GET    /v1/moved                     -> {"moved": {ADDRESS: ADDRESS}}: each machine's current address, by each former one
 /// With the administrator's token also (faults and their witnesses):
-///   GET, PUT, DELETE /v1/machines/NAME/files?path=P     the file's bytes as the body; PUT ...&mode=0600
-///   GET    /v1/machines/NAME/files?path=P&list=true    {"modes": {PATH: mode}} of all files below P
-///   GET    /v1/machines/NAME/processes       -> {"processes":[...]}
-///   POST   /v1/machines/NAME/signal          {"pid":7,"start_time":N?,"signal":9}
-///   PUT    /v1/trouble                       {"lists_nothing":true|false, "boots_nothing", "boots_late", "changes_nothing",
-///   "creates_nothing", "fails_each_once", "fails_share":0..1}: what users meet from now on POST   /v1/machines/NAME/pause
-///   {"paused":true|false} POST   /v1/machines/NAME/disk            {"full":true|false, "sync_delay":"200ms", "write_delay":"200ms"}: any
-///   of them; "0s" ends a delay POST   /v1/machines/NAME/clock           {"offset":"-1h"}: of its wall clock against the true time; with
-///   "program", of that one's alone PUT    /v1/machines/NAME/shortage        {"of":"names|processors|memory|registry|container_runtime",
-///   "share":"9/10", "registry":"HOST"}: until
-///                                            DELETE with the same; POST looks whether it is felt -> {"felt":true,"evidence":"..."}
-///   POST   /v1/machines/NAME/etcd            {"step":"lose|reset|join|settle|keep", "initial_cluster", "survivor"} ->
-///   {"member":"NAME=PEER_URL"} GET    /v1/links                         -> {"links":[{from,to,cut,...,"counters":{...}}]} PUT    /v1/links
-///   {"links":[{from,to,both?,cut,loss,...}]}: all at one moment POST   /v1/links                         the same body: changes nothing,
-///   and gets ready for that PUT DELETE /v1/links                         heals every link
+///   GET, PUT, DELETE /v1/machines/NAME/files?path=P   the file's bytes as the body; PUT ...&mode=0600
+///   GET    /v1/machines/NAME/files?path=P&list=true   {"modes": {PATH: mode}} of all files below P
+///   GET    /v1/machines/NAME/processes   -> {"processes":[...]}
+///   POST   /v1/machines/NAME/signal      {"pid":7,"start_time":N?,"signal":9}
+///   PUT    /v1/trouble                   {"lists_nothing":true|false, "boots_nothing", "boots_late", "changes_nothing",
+///                                        "creates_nothing", "fails_each_once", "fails_share":0..1}: faults for users from now on
+///   POST   /v1/machines/NAME/pause       {"paused":true|false}
+///   POST   /v1/machines/NAME/disk        {"full":true|false, "sync_delay":"200ms", "write_delay":"200ms"}: any of them.
+///                                        "0s" ends a delay.
+///   POST   /v1/machines/NAME/clock       {"offset":"-1h"}: its wall clock's offset from the true time.
+///                                        With "program", only for that program.
+///   PUT    /v1/machines/NAME/shortage    {"of":"names|processors|memory|registry|container_runtime", "share":"9/10", "registry":"HOST"}
+///                                        It lasts until a DELETE with the same body.
+///                                        POST checks whether it has an effect -> {"felt":true,"evidence":"..."}
+///   POST   /v1/machines/NAME/etcd        {"step":"lose|reset|join|settle|keep", "initial_cluster", "survivor"}
+///                                        -> {"member":"NAME=PEER_URL"}
+///   GET    /v1/links                     -> {"links":[{from,to,cut,...,"counters":{...}}]}
+///   PUT    /v1/links                     {"links":[{from,to,both?,cut,loss,...}]}: changes all of them at the same moment
+///   POST   /v1/links                     the same body: changes nothing, and prepares for that PUT
+///   DELETE /v1/links                     heals every link
 /// GET /healthz needs no token. Errors: {"error":{"code":"invalid","message":"units[0].argv: expected ..."}}.
 ///
-/// Promise: operations on one machine happen one after another; a request whose client goes away is still carried out.
+/// Promise: operations on one machine happen one after another; a request whose client disconnects is still carried out.
 /// Limits: the provider forgets its machines when it ends (its backend ends them too).
 #pragma once
 
@@ -59,11 +65,11 @@ class KubeadmExchange;
 
 struct MachineProviderOptions {
   std::string user_token;
-  std::string admin_token;  ///< also does all that the user's does
+  std::string admin_token;  ///< can also do everything that the user's token can
   Duration provisioning_delay{};  ///< from the request to the machine's boot
   std::size_t machine_count_max = 250;
   std::size_t network_count = 1;  ///< /16 networks from the backend's prefix on, as address_plan.hpp fills them
-  KubeadmExchange* kubeadm = nullptr;  ///< exchanges the programs of real nodes; null where machines have a table of images
+  KubeadmExchange* kubeadm = nullptr;  ///< replaces the programs of real nodes; null if machines have a table of images
 };
 
 class MachineProvider {
@@ -75,9 +81,9 @@ class MachineProvider {
   /// For HttpServer.
   Task<void> handle(const HttpRequest& request, HttpResponder& responder);
 
-  // The same operations for those who live in the same process.
+  // The same operations for callers in the same process.
   Result<Machine> create(MachineSpec spec);
-  /// Takes in a machine that is there and runs; its name and address are its own. already_exists if the name is taken.
+  /// Takes over an existing, running machine, which keeps its name and address. already_exists if the name is taken.
   Result<Machine> adopt(MachineSpec spec);
   Result<Machine> get(const std::string& name);
   std::vector<Machine> list();
@@ -87,7 +93,7 @@ class MachineProvider {
   Task<Result<Machine>> set_power(std::string name, bool on, AddressAtBoot address);
   Task<Result<Machine>> reinstall(std::string name, InstallRequest request);
   Task<Result<void>> change_disk(std::string name, DiskChange change);
-  /// The image is one of the machine's own table; what the unit ran before is told to end, and its pods live on.
+  /// The image must be in the machine's own table. The unit's previous program is told to terminate, and its pods keep running.
   Task<Result<Machine>> exchange_unit(std::string name, std::string unit, client::machines::PodProgram program);
   Task<Result<Machine>> exchange_static_pod(std::string name, std::string pod, client::machines::PodProgram program);
 
@@ -95,7 +101,7 @@ class MachineProvider {
   struct Entry {
     Machine machine;
     runtime::Mutex operating;
-    runtime::Event doomed;  ///< asked to be deleted
+    runtime::Event doomed;  ///< its deletion was requested
     std::set<std::string> former_addresses;
   };
   using EntryPointer = std::shared_ptr<Entry>;
@@ -106,7 +112,7 @@ class MachineProvider {
   };
 
   Task<HttpResponse> respond(const HttpRequest& request);
-  /// With a token that is good for it.
+  /// Handles a request whose token allows it.
   Task<HttpResponse> respond_known(const HttpRequest& request, Access access);
   void count(const HttpRequest& request, const HttpResponse& response);
   Task<HttpResponse> respond_machine(const HttpRequest& request, std::string name, std::string verb);

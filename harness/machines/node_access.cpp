@@ -14,11 +14,12 @@ using runtime::InteractiveProcess;
 namespace {
 
 constexpr std::size_t output_bytes_max = 64U << 20;
-/// After the end of a command only a program that it left behind keeps its outputs open.
+/// After a command has exited, only a process that it left behind can keep its outputs open.
 constexpr Duration output_grace = std::chrono::milliseconds(500);
 constexpr Duration login_time = std::chrono::seconds(20);
 
-/// As this program got it: commands of the user's and container engines live by variables that nobody here can list.
+/// The environment that this program was started with. The user's commands and container engines depend on variables that cannot be listed
+/// here.
 std::map<std::string, std::string> own_environment(runtime::Runtime& runtime) {
   std::map<std::string, std::string> environment;
   const auto text = runtime.disk().read("/proc/self/environ");
@@ -47,7 +48,7 @@ Result<std::string> find_program(runtime::Runtime& runtime, const std::string& n
 
 bool contains(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
-/// What a program said last: the reason usually, after warnings.
+/// The last line that a program printed. It is usually the reason, after any warnings.
 std::string last_line(std::string_view text) {
   while (!text.empty() && (text.back() == '\n' || text.back() == '\r' || text.back() == ' ')) text.remove_suffix(1);
   return std::string(text.substr(text.rfind('\n') + 1));
@@ -61,7 +62,7 @@ struct Talk {
 
   Task<void> write(std::string input) {
     const auto written = co_await process->write_input(std::move(input));
-    (void)written;  // who does not want it need not read it
+    (void)written;  // a command need not read its input
     process->close_input();
   }
   Task<void> read(bool error) {
@@ -131,7 +132,7 @@ Task<void> NodeAccess::disconnect() { co_return; }
 
 namespace {
 
-/// A value of an ssh option: one word, in which % stands for itself.
+/// Quotes the value of an ssh option as one word, in which % is literal.
 std::string ssh_value(const std::string& text) {
   std::string value = "\"";
   for (const char character : text) {
@@ -142,8 +143,8 @@ std::string ssh_value(const std::string& text) {
   return value + "\"";
 }
 
-/// Prints the port and the user that the configuration gives the host $1. ssh does not say whether it fell back on the local name, unless
-/// it is asked again with another default.
+/// Prints the port and the user that the ssh configuration sets for the host $1. ssh does not say whether it fell back to the local user
+/// name, so it is asked again with another default.
 constexpr const char* configured_login_script = R"SH(settings=$(ssh -G -- "$1") || exit
 user=$(echo "$settings" | sed -n 's/^user //p')
 if [ "$user" != root ] && [ "$user" = "$(id -un)" ]; then
@@ -187,11 +188,12 @@ class SshNodeAccess final : public NodeAccess {
     spec.arguments.assign(command.begin() + 1, command.end());
     auto exiting = runtime_.processes().run(std::move(spec), 4096);
     (void)co_await runtime::with_timeout<runtime::Processes::Output>(runtime_, std::chrono::seconds(2), std::move(exiting));
-    (void)runtime_.disk().remove(socket);  // one that hangs keeps its other sessions and gets no new ones
+    (void)runtime_.disk().remove(socket);  // a hung master keeps its other sessions, and gets no new ones
   }
 
  private:
-  /// What the inventory leaves out comes from the user's configuration, unless only root and port 22 work: older inventories mean those.
+  /// A port or user that the inventory leaves out comes from the user's ssh configuration, unless only root and port 22 work: older
+  /// inventories assume those.
   Task<void> prepare() override {
     const runtime::Mutex::Held held = co_await preparing_.lock();
     if (!incomplete_) co_return;
@@ -237,7 +239,7 @@ class SshNodeAccess final : public NodeAccess {
     if (!access_.known_hosts_file.empty()) set("UserKnownHostsFile=" + ssh_value(access_.known_hosts_file));
     if (!access_.identity_file.empty()) {
       set("IdentityFile=" + ssh_value(access_.identity_file));
-      set("IdentitiesOnly=yes");  // else an agent with many keys tires the server out first
+      set("IdentitiesOnly=yes");  // otherwise an agent with many keys exhausts the server's login attempts
     }
     return command;
   }
@@ -263,7 +265,8 @@ class SshNodeAccess final : public NodeAccess {
     return std::nullopt;
   }
 
-  /// Sockets have paths of a hundred bytes at most, which a state directory may exceed: ssh runs in it, and the name alone is short.
+  /// A socket path is limited to about a hundred bytes, which a state directory may exceed. So ssh runs in that directory and uses only the
+  /// short file name.
   std::string directory() const override { return socket_directory_; }
   std::string socket_name() const {
     return "ssh-" + runtime::to_hex(runtime::sha256(node() + " " + access_.user + " " + std::to_string(access_.port))).substr(0, 12);
@@ -273,7 +276,7 @@ class SshNodeAccess final : public NodeAccess {
   }
 
   SshAccess access_;
-  std::optional<SshAccess> incomplete_;  ///< as the inventory has it, until port and user are known
+  std::optional<SshAccess> incomplete_;  ///< the inventory's settings, until port and user are known
   runtime::Mutex preparing_;
   std::string socket_directory_;
 };
@@ -330,7 +333,7 @@ class ContainerNodeAccess final : public NodeAccess {
     if (contains(text, "is not running") || contains(text, "state improper")) return error(ErrorCode::refused, who + " does not run");
     return error(ErrorCode::refused, who + ": " + reason);
   }
-  /// An exit code alone does not tell whose it is.
+  /// An exit code alone does not show whether the engine or the command failed.
   static bool said_by_engine(std::string_view text) {
     for (const std::string_view start :
          {"Error response from daemon", "Error: No such container", "Error: no container", "Error: can only create exec",

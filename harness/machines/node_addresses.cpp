@@ -24,7 +24,7 @@ std::vector<NodeAddress> parse_addresses(std::string_view printed) {
     std::string key;
     NodeAddress one;
     words >> key >> one.address >> one.added >> one.tunneled;
-    // They become part of scripts for other nodes.
+    // Addresses become part of scripts for other nodes, so check their characters.
     if (words && key == "source" && one.address.find_first_not_of("0123456789abcdef.:") == std::string::npos) {
       addresses.push_back(std::move(one));
     }

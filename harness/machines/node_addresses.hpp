@@ -16,7 +16,7 @@ struct NodeAddress {
 
 inline bool is_ipv6(std::string_view address) { return address.find(':') != std::string_view::npos; }
 
-/// Only reads.
+/// The script only reads.
 extern const char* const list_addresses_script;
 /// Skips the lines of other scripts.
 std::vector<NodeAddress> parse_addresses(std::string_view printed);

@@ -26,7 +26,7 @@ constexpr Duration change_time = 60s;
 constexpr Duration unit_time = 120s;  ///< systemd waits for 90 s before it kills
 constexpr Duration power_time = 60s;
 constexpr Duration controller_time = 30s;
-constexpr Duration member_time = 5min;  ///< a server of k3s takes a minute to reset itself
+constexpr Duration member_time = 5min;  ///< a k3s server takes a minute to reset itself
 
 class AdoptedNodes final : public NodeBackend {
  public:
@@ -113,7 +113,7 @@ class AdoptedNodes final : public NodeBackend {
   Task<Result<std::vector<MachineFile>>> list_files(std::string machine_name, std::string directory) override {
     auto listed = co_await ask(machine_name, "[ ! -d \"$1\" ] || find \"$1\" -type f -exec stat -c '%a %n' {} +", words(directory));
     if (!listed) co_return listed.error();
-    std::vector<MachineFile> files;  // what goes meanwhile is not there
+    std::vector<MachineFile> files;  // a file that is removed meanwhile is not listed
     std::istringstream lines(listed.value().output);
     for (std::string line; std::getline(lines, line);) {
       const std::size_t space = line.find(' ');
@@ -175,7 +175,7 @@ class AdoptedNodes final : public NodeBackend {
   Task<Result<void>> change_disk(const std::string& machine_name, DiskChange change_wanted) override {
     const std::string name = machine_name;
     const auto found = nodes_.find(name);
-    if (found != nodes_.end() && found->second->off) co_return success();  // who has no power has no trouble either
+    if (found != nodes_.end() && found->second->off) co_return success();  // a node that is off has no disk fault
     if (change_wanted.flush) {
       const std::string& kubelet = options_.distribution.kubelet_data;
       const std::string volumes = kubelet + "/pods/*/volumes/*/*/";
@@ -231,7 +231,7 @@ class AdoptedNodes final : public NodeBackend {
   }
   Task<Result<void>> end_shortage(std::string machine_name, Supply of) override {
     const auto found = nodes_.find(machine_name);
-    if (found != nodes_.end() && found->second->off && of != Supply::registry) co_return success();  // it ended with the power
+    if (found != nodes_.end() && found->second->off && of != Supply::registry) co_return success();  // the shortage ended at power-off
     co_return co_await undo(machine_name, shortage_name(of));
   }
   Task<Result<ShortageSight>> look_at_shortage(std::string machine_name, Shortage shortage) override {
@@ -290,7 +290,7 @@ class AdoptedNodes final : public NodeBackend {
     return found->second.get();
   }
 
-  /// In a task of our own: whoever asked for it may go away.
+  /// Runs in this backend's own task, because the caller may be cancelled.
   template <class T>
   Task<Result<T>> carry_out(std::string name, Task<Result<T>> operation) {
     struct Outcome {
@@ -307,7 +307,7 @@ class AdoptedNodes final : public NodeBackend {
     co_return std::move(*outcome->result);
   }
 
-  /// A script that only reads.
+  /// Runs a script that only reads.
   Task<Result<CommandOutput>> ask(std::string name, std::string script, std::vector<std::string> arguments) {
     CO_TRY(NodeState * node, reachable(name));
     std::vector<std::string> command = {"/bin/sh", "-c", std::move(script), "skidpad"};
@@ -334,7 +334,7 @@ class AdoptedNodes final : public NodeBackend {
   }
   Task<Result<void>> undo_now(std::string name, std::string fault, Duration timeout) {
     const auto found = nodes_.find(name);
-    // It ended with the power.
+    // The fault ended at power-off.
     if (found != nodes_.end() && found->second->off && !found->second->guardian->holds(fault)) co_return success();
     CO_TRY(NodeState * node, reachable(name));
     const runtime::Mutex::Held held = co_await node->changing.lock();
@@ -342,7 +342,7 @@ class AdoptedNodes final : public NodeBackend {
     if (!undone) co_return undone.error();
     co_return success();
   }
-  /// Without an undo. The script exits with 3 if what it needs is not there.
+  /// Makes a change that has no undo. The script exits with 3 if something that it needs is missing.
   Task<Result<void>> change_for_good(std::string name, std::string script, std::string input) {
     if (options_.show) options_.show(name, script);
     if (options_.dry_run) co_return success();
@@ -384,7 +384,7 @@ class AdoptedNodes final : public NodeBackend {
   Task<Result<std::string>> start_again(NodeState& node);
   Task<Result<void>> switch_on(std::string name);
   Task<bool> answers(NodeState& node);
-  /// Nothing is left here then either.
+  /// Also removes the run's directory on this host.
   Task<void> disconnect() {
     for (const auto& [name, node] : nodes_) co_await node->access->disconnect();
     (void)runtime_.disk().remove_recursively(directory_);
@@ -393,20 +393,20 @@ class AdoptedNodes final : public NodeBackend {
 
   runtime::Runtime& runtime_;
   NodeBackendOptions options_;
-  std::string directory_;  ///< here
+  std::string directory_;  ///< on this host
   NodeStates nodes_;
-  std::vector<std::unique_ptr<NodeState>> former_nodes_;  ///< whose names others have taken; a command may still refer to one
+  std::vector<std::unique_ptr<NodeState>> former_nodes_;  ///< nodes whose names were reused; a command may still refer to one
   NodeNetwork network_{nodes_, options_};
   std::unique_ptr<NodeAccess> host_;
-  std::unique_ptr<NodeGuardian> power_;  ///< switches on what is off
+  std::unique_ptr<NodeGuardian> power_;  ///< powers nodes back on
   std::optional<NodeSupply> supply_;
   runtime::Mutex starting_;
-  // What was begun is finished, and at the end taken back, also when this program was told to stop.
+  // Operations that have begun are finished, and undone at the end, even if this program was told to stop.
   runtime::StopState never_stopped_;
   runtime::TaskGroup operations_;
 };
 
-// --- machines that come and go ---
+// --- creating and deleting machines ---
 
 NodeState& AdoptedNodes::take_in(InventoryNode described) {
   std::unique_ptr<NodeState>& node = nodes_[described.name];
@@ -451,7 +451,7 @@ Task<Result<void>> AdoptedNodes::forget(NodeState& node) {
   operations_.spawn("links of " + name, network_.remove(name));
   co_await node.access->disconnect();
   (void)runtime_.disk().remove_recursively(directory_ + "/undo/" + journal_name(name));
-  // Nobody is to switch it on again: an undo that does nothing takes the place of that one.
+  // The machine must not be powered on again, so replace its power-on undo with one that does nothing.
   NodeFault nothing;
   nothing.name = "power-" + journal_name(name);
   if (!power_->holds(nothing.name)) co_return success();
@@ -460,7 +460,7 @@ Task<Result<void>> AdoptedNodes::forget(NodeState& node) {
   co_return success();
 }
 
-// --- looking ---
+// --- inspecting nodes ---
 
 Task<Result<void>> AdoptedNodes::look(NodeState& node) {
   const std::string& name = node.inventory.name;
@@ -537,7 +537,7 @@ Task<Result<std::string>> AdoptedNodes::change_member_now(std::string name, Memb
 
 // --- power ---
 
-/// Whether it answers and accepts us: better known before the first fault than in its middle.
+/// Checks that the management controller answers and accepts the login. It is better to know that before the first fault than during it.
 Task<void> AdoptedNodes::ask_controller(NodeState& node) {
   const std::vector<std::string> question = power_question(node.inventory, options_.skidpad);
   if (question.empty()) co_return;
@@ -562,17 +562,17 @@ Task<Result<void>> AdoptedNodes::switch_off(std::string name) {
   CO_TRY(NodeState * node, reachable(name));
   if (!lacks(name, NodeAbility::switch_power).empty()) co_return unsupported(name, NodeAbility::switch_power);
   const runtime::Mutex::Held held = co_await node->changing.lock();
-  // Trouble with the disk ends with the power.
+  // A disk fault ends at power-off.
   if (node->guardian->holds(full_disk_name)) (void)co_await node->guardian->undo(full_disk_name);
   NodeFault fault;
   fault.name = "power-" + journal_name(name);
   fault.title = name + " switched off";
-  // The user's commands may be relative, and start what others use.
+  // The user's commands may have relative paths, and may start things that other users need.
   const std::string here = "cd " + shell_quoted(runtime_.environment("PWD")) + " 2>/dev/null\numask 022\n";
   fault.action = here + shell_line(power_command(node->inventory, false, options_.skidpad));
   fault.undo = here + shell_line(power_command(node->inventory, true, options_.skidpad));
   if (node->guardian->holds_kept()) {
-    // Should this program end first: what outlives a restart goes, too, as soon as the node answers.
+    // If this program ends first, the undo also removes the faults that outlive a reboot, as soon as the node answers.
     const std::string clean =
         shell_line(node->access->command_line(guardian_command(guarded_directories(options_.run_id), {"take-back", "5"})));
     fault.undo += " || exit 1\n[ -e " + shell_quoted(directory_ + "/host/run/closed") + " ] || exit 0\ncd " + shell_quoted(directory_) +
@@ -595,7 +595,8 @@ Task<Result<void>> AdoptedNodes::switch_off(std::string name) {
   co_return success();
 }
 
-/// Containers without a fixed address one after the other: each gets the lowest address that is free, which is its own while no other's is.
+/// Containers without a fixed address start one at a time. Each gets the lowest free address, which is its own as long as no other
+/// container's address is free.
 Task<Result<std::string>> AdoptedNodes::start_again(NodeState& node) {
   std::optional<runtime::Mutex::Held> alone;
   if (std::holds_alternative<ContainerAccess>(node.inventory.access) && !node.keeps_address) alone.emplace(co_await starting_.lock());
@@ -620,7 +621,7 @@ Task<Result<void>> AdoptedNodes::switch_on(std::string name) {
     co_await runtime_.sleep_for(500ms);
   }
   node.off = false;
-  CO_TRY(co_await look(node));  // another boot has another clock
+  CO_TRY(co_await look(node));  // the clock may differ after a reboot
   co_return co_await node.guardian->has_started();
 }
 

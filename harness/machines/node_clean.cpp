@@ -22,7 +22,7 @@ std::vector<std::string> lines_of(const std::string& text, const std::string& st
   return found;
 }
 
-/// One run's leavings on one machine.
+/// Cleans up what one run left on one machine.
 Task<CleanedRun> clean_run(NodeAccess& access, std::string run_id, GuardedDirectories directories, NodeBackendOptions options) {
   CleanedRun cleaned;
   cleaned.node = access.node();
@@ -52,11 +52,11 @@ Task<CleanedRun> clean_run(NodeAccess& access, std::string run_id, GuardedDirect
 struct Cleaning {
   runtime::Runtime& runtime;
   NodeBackendOptions options;
-  std::string directory;  ///< of all runs, here
+  std::string directory;  ///< of all runs, on this host
   std::set<std::string> switched_on;
   std::vector<CleanedRun> found;
 
-  /// Runs that left something here; what was off is switched on first.
+  /// Cleans up runs that left something on this host. Nodes that were off are powered on first.
   Task<void> clean_host() {
     const std::unique_ptr<NodeAccess> host = make_host_access(runtime, "this host");
     const auto runs = runtime.disk().list(directory);
@@ -95,7 +95,7 @@ struct Cleaning {
     co_await access->disconnect();
   }
 
-  /// Those that no undo knows of. A node that is still off needs them, and so does a run in progress.
+  /// Removes the holder containers that no undo knows about. A node that is still off needs them, and so does a run in progress.
   Task<void> remove_holders(InventoryNode node) {
     const auto* container = std::get_if<ContainerAccess>(&node.access);
     if (container == nullptr ||
@@ -117,7 +117,7 @@ struct Cleaning {
     if (!cleaned.faults.empty() || !cleaned.problem.empty()) found.push_back(std::move(cleaned));
   }
 
-  /// Of a node that cannot be asked: the undos that were written down here.
+  /// For an unreachable node: the titles of its undo scripts that are saved on this host.
   std::vector<std::string> written_here(const std::string& node) {
     std::vector<std::string> titles;
     const auto runs = runtime.disk().list(directory);
@@ -134,7 +134,7 @@ struct Cleaning {
     return titles;
   }
 
-  /// What runs wrote here is of no use once nothing of them is left anywhere.
+  /// The files that runs wrote on this host are not needed once the runs have left nothing anywhere.
   void forget_runs() {
     const auto runs = runtime.disk().list(directory);
     if (!runs || options.dry_run) return;

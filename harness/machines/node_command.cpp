@@ -10,7 +10,7 @@ bool is_alphanumeric(char character) {
   return (character >= 'a' && character <= 'z') || (character >= 'A' && character <= 'Z') || (character >= '0' && character <= '9');
 }
 
-/// For printf as a format: what is neither letter nor digit, as \ooo.
+/// Encodes the text as a printf format: every character other than a letter or digit becomes \ooo.
 std::string octal(std::string_view text) {
   std::string encoded;
   for (const char character : text) {
@@ -50,7 +50,7 @@ std::vector<std::string> words_of_line(std::string_view line) {
 }
 
 std::string node_script(const std::vector<std::string>& argv) {
-  // Quoted even where it is plain: "a=b" as the first word would be an assignment, and "if" no command.
+  // Even plain words are quoted: as the first word, "a=b" would be an assignment, and "if" a keyword.
   std::string command;
   for (const std::string& word : argv) {
     std::string quoted = shell_quoted(word);

@@ -7,7 +7,7 @@
 
 namespace skidpad::machines {
 
-/// @param container_id  as a pod's status has it, such as containerd://4f2a
+/// @param container_id  as in a pod's status, such as containerd://4f2a
 std::vector<std::string> container_shell_command(const std::string& container_id, const std::string& socket);
 
 }  // namespace skidpad::machines

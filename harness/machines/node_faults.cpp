@@ -83,7 +83,7 @@ NodeFault full_disk_fault(const std::string& directory, const std::string& run_i
   fault.kept = true;
   const std::string file = "file=" + shell_quoted(directory + "/.skidpad-" + run_id + "-fills-the-disk") + "\n";
   fault.undo = file + "rm -f \"$file\"";
-  // Ever smaller pieces, until not one block is left.
+  // Allocates smaller and smaller pieces, until no block is left.
   fault.action = file + R"SH(have=0 piece=1099511627776
 : >"$file" || exit 1
 while [ "$piece" -ge 4096 ]; do
@@ -97,7 +97,7 @@ NodeFault clock_fault(const NodeClock& clock, Duration offset) {
   NodeFault fault;
   fault.name = clock_name;
   fault.title = "the clock off by " + runtime::format_go_duration(offset);
-  // Through the time since boot, which nobody sets.
+  // Sets the clock relative to the time since boot, which nobody can change.
   const std::string set = "boot=" + shell_quoted(clock.boot_id) + "\n" + R"SH(set_clock() {
   read -r uptime rest </proc/uptime
   now=$((${uptime%.*} * 100 + 1${uptime#*.} - 100 + $1))
@@ -142,7 +142,7 @@ NodeFault stopped_process_fault(std::int64_t pid, std::uint64_t start_time) {
   NodeFault fault;
   fault.name = stopped_process_name(pid);
   fault.title = "the process " + std::to_string(pid) + " stopped";
-  // One that has ended needs no undo.
+  // A process that has exited needs no undo.
   fault.undo = "(" + signal_script(pid, start_time, 18) + ")\nexit 0";
   fault.action = signal_script(pid, start_time, 19);
   return fault;
@@ -152,8 +152,8 @@ NodeFault stopped_process_fault(std::int64_t pid, std::uint64_t start_time) {
 
 namespace {
 
-/// Both kinds of change to a file: `had` is what was there, or `none` says that nothing was; `ours.N` is what we wrote, `removed` says that
-/// we removed it, `made` names the directories that were not there.
+/// Used both to write and to remove a file. The saved state: `had` is the original file, or `none` says that there was none; `ours.N` is
+/// what skidpad wrote; `removed` says that skidpad removed the file; `made` lists the directories that skidpad created.
 NodeFault file_fault(const GuardedDirectories& directories, const std::string& path, const std::string& change) {
   NodeFault fault;
   fault.name = "5-file-" + token(path);
@@ -191,7 +191,7 @@ fi
 NodeFault written_file_fault(const GuardedDirectories& directories, const MachineFile& file) {
   char mode[8];
   std::snprintf(mode, sizeof mode, "%04o", file.mode & 07777U);
-  // A connection that breaks ends the input early: only all of it counts.
+  // A broken connection ends the input early, so only the complete input is accepted.
   NodeFault fault = file_fault(directories, file.path, "bytes=" + std::to_string(file.content.size()) + " mode=" + mode + R"SH(
 cat >"$store/incoming" || exit 1
 [ "$(wc -c <"$store/incoming")" -eq "$bytes" ] || { echo "its content did not arrive whole" >&2; exit 1; }
@@ -216,7 +216,7 @@ NodeFault removed_file_fault(const GuardedDirectories& directories, const std::s
 
 // --- processes ---
 
-// One program for all files: `head` names each, which `cat` does not.
+// Reads all files with one process: `head` prints each file's name, which `cat` does not.
 const char* const process_list_script = R"SH(files=
 for path in /proc/[0-9]*; do files="$files $path/stat $path/cmdline $path/cgroup"; done
 head -v -c 65536 $files 2>/dev/null
@@ -271,7 +271,7 @@ std::vector<ProcFile> split_files(std::string_view printed) {
   return files;
 }
 
-/// False for the kernel's own threads, and for what cannot be read.
+/// False for kernel threads, and for text that cannot be parsed.
 bool read_stat(std::string_view stat, MachineProcess& process) {
   const std::size_t bracket = stat.rfind(") ");
   const std::size_t open = stat.find('(');
@@ -286,7 +286,7 @@ bool read_stat(std::string_view stat, MachineProcess& process) {
   process.state = "running";
   if (state == 'T' || state == 't') process.state = "stopped";
   if (state == 'Z' || state == 'X') process.state = "zombie";
-  process.argv = {std::string(stat.substr(open + 1, bracket - open - 1))};  // of a zombie only the name is left
+  process.argv = {std::string(stat.substr(open + 1, bracket - open - 1))};  // a zombie has only its name left
   constexpr std::uint64_t kernel_thread = 0x00200000;
   return !fields.fail() && (flags & kernel_thread) == 0;
 }

@@ -1,13 +1,13 @@
 /// @file node_faults.hpp
-/// What is done to a node, as scripts for its shell: nothing here runs anything.
-/// Promise: each undo takes back its own fault only, does no harm when it is repeated or late, and leaves alone what others changed since.
+/// The faults of a node, as scripts for its shell; nothing here runs anything.
+/// Promise: each undo reverts only its own fault, is harmless if it is repeated or late, and leaves alone what others have changed since.
 #pragma once
 
 #include "harness/machines/node_guardian.hpp"
 
 namespace skidpad::machines {
 
-/// Stops every process but those that keep the node within reach: its first one, sshd and who came by it, the system's own services, our
+/// Stops every process except those that keep the node reachable: PID 1, sshd and its sessions, the system's own services, and skidpad's
 /// guardian.
 NodeFault pause_fault(const GuardedDirectories& directories);
 inline constexpr const char* pause_name = "1-pause";
@@ -19,8 +19,8 @@ inline constexpr const char* full_disk_name = "3-disk";
 /// A node's wall clock before anybody touched it.
 struct NodeClock {
   std::string boot_id;
-  std::int64_t ahead_centiseconds = 0;       ///< of the time since boot
-  std::vector<std::string> keepers;          ///< units that would set it right again
+  std::int64_t ahead_centiseconds = 0;       ///< how far it is ahead of the time since boot
+  std::vector<std::string> keepers;          ///< systemd units that would correct the clock
 };
 NodeFault clock_fault(const NodeClock& clock, Duration offset);
 inline constexpr const char* clock_name = "4-clock";

@@ -10,7 +10,7 @@ using runtime::success;
 
 namespace {
 
-// What the guardian's script ends with.
+// Exit codes of the guardian script.
 constexpr int undone_before = 3;
 constexpr int run_is_over = 75;
 
@@ -90,7 +90,7 @@ Task<void> NodeGuardian::beat() {
         const auto written = co_await session.value()->write_input("\n");
         if (!written) {
           const runtime::ExitStatus ended = co_await session.value()->wait();
-          // 75: it took everything back; 2 or 127: it is not there any more, nor what it guarded.
+          // 75: the guardian has undone everything. 2 or 127: the guardian script is gone, and so are the faults that it guarded.
           const bool gone = ended.code == run_is_over || ended.code == 2 || ended.code == 127;
           if (gone && armed_) {
             runtime_.log().warning("node_guardian_gone", Json{{"node", access_.node()}, {"faults", held_.size()}});
@@ -102,7 +102,7 @@ Task<void> NodeGuardian::beat() {
       }
     }
     co_await runtime_.sleep_for(interval);
-    if (!armed_ && holds_kept()) (void)co_await arm();  // it was started anew by somebody else
+    if (!armed_ && holds_kept()) (void)co_await arm();  // somebody else has rebooted the machine
   }
 }
 
@@ -116,7 +116,7 @@ Task<Result<std::string>> NodeGuardian::apply(NodeFault fault, Duration timeout)
   held_[fault.name] = fault.kept;
   std::vector<std::string> verb = {"apply", fault.kept ? "kept" : "run", fault.name, undo, fault.action};
   auto applied = co_await access_.run(guardian_command(directories_, std::move(verb)), std::move(fault.input), timeout);
-  if (!applied) co_return applied.error();  // perhaps it is there: it stays held
+  if (!applied) co_return applied.error();  // the fault may have been applied, so it stays in held_
   if (applied.value().exit_code == 0) co_return std::move(applied.value().output);
   held_.erase(fault.name);
   (void)runtime_.disk().remove(journal_path(fault.name));
@@ -150,7 +150,7 @@ Task<Result<std::string>> NodeGuardian::undo(std::string name, Duration timeout)
 }
 
 Task<Result<void>> NodeGuardian::take_back() {
-  if (!deadline_) co_return success();  // there was never anything
+  if (!deadline_) co_return success();  // no fault was ever applied
   heart_.reset();
   const runtime::Instant due = runtime_.now() + options_.contact_lost_after + answer_time;
   for (;;) {
@@ -181,7 +181,7 @@ void NodeGuardian::stops() {
 
 Task<Result<void>> NodeGuardian::has_started() {
   if (!deadline_) co_return success();
-  // Where /run outlives a restart, as in some containers, it tells of faults that are no more.
+  // If /run survives a restart, as in some containers, it lists faults that no longer exist.
   auto emptied = co_await access_.run(words("rm", "-rf", directories_.run), "", answer_time);
   if (!emptied) co_return emptied.error();
   if (held_.empty()) co_return success();

@@ -1,8 +1,8 @@
 /// @file node_guardian.hpp
-/// Changes to one machine that are taken back whatever happens to this program, the connection or the machine.
-/// Promise: an undo is on disk here and there before its fault begins; each is harmless when it is repeated, late, or without its fault.
-/// The guardian, a shell script of ours on the machine, runs them all when no sign of life has come for contact_lost_after, or after
-/// guardian_deadline.
+/// Changes to one machine that are undone whatever happens to this program, the connection or the machine.
+/// Promise: an undo script is on disk, on this host and on the machine, before its fault begins. Each is harmless if it is repeated, late,
+/// or run without its fault. The guardian, a shell script of skidpad's on the machine, runs them all when no heartbeat has come for
+/// contact_lost_after, or after guardian_deadline.
 #pragma once
 
 #include "harness/machines/node_access.hpp"
@@ -16,26 +16,27 @@ extern const char* const guardian_script;
 /// Where a run keeps things on a machine.
 struct GuardedDirectories {
   std::string run;   ///< empty after a reboot
-  std::string kept;  ///< for what outlives one
+  std::string kept;  ///< for files that must outlive a reboot
 };
 GuardedDirectories guarded_directories(const std::string& run_id);
 std::vector<std::string> guardian_command(const GuardedDirectories& directories, std::vector<std::string> verb);
 
-/// Of the directory here with a node's undos: its name, which the user wrote, as a file's.
+/// Turns a node's name, which the user wrote, into a file name: that of the local directory with the node's undo scripts.
 std::string journal_name(const std::string& node);
 
 struct NodeFault {
-  std::string name;    ///< a file's name; one fault of a name at a time, and undone in their order
+  std::string name;    ///< used as a file name; one fault per name at a time; faults are undone in name order
   std::string title;   ///< for people: "the file /etc/kubernetes/manifests/etcd.yaml"
   bool kept = false;   ///< outlives a reboot
-  std::string undo;    ///< both for sh
+  std::string undo;    ///< this and `action` are sh scripts
   std::string action;  ///< if it fails, the undo is run at once
-  std::string input;   ///< the action's
+  std::string input;   ///< the action's standard input
 };
 
 class NodeGuardian {
  public:
-  /// @param journal  the directory here for the undos' copies; @param access must outlive it
+  /// @param journal  the directory on this host for copies of the undo scripts
+  /// @param access   must outlive this object
   NodeGuardian(runtime::Runtime& runtime, NodeAccess& access, const NodeBackendOptions& options, GuardedDirectories directories,
                std::string journal);
   /// Without take_back() the guardian soon acts by itself.
@@ -44,22 +45,22 @@ class NodeGuardian {
 
   /// Starts the guardian, unless it runs. apply() does so too.
   Task<Result<void>> arm();
-  /// What the action printed. An action that failed is an io error with its words, and its name's fault is undone, an earlier one included.
+  /// Returns what the action printed. If the action fails, returns an io error with its message, and undoes the fault of that name,
+  /// including an earlier one.
   Task<Result<std::string>> apply(NodeFault fault, Duration timeout = std::chrono::seconds(30));
-  /// What the undo printed; "" if there is no such fault. conflict if something else ended it before: the guardian, or a reboot.
+  /// Returns what the undo printed; "" if there is no such fault. conflict if the guardian or a reboot had already ended the fault.
   Task<Result<std::string>> undo(std::string name, Duration timeout = std::chrono::seconds(30));
   bool holds(const std::string& name) const { return held_.contains(name); }
-  /// For files that the undos of kept faults need; it goes after the last undo.
+  /// For files that the undos of kept faults need. It is removed after the last undo.
   const std::string& kept_directory() const { return directories_.kept; }
   /// Whether some fault would outlive a reboot.
   bool holds_kept() const;
-  /// Undoes everything and ends the guardian. Where the machine cannot be reached it waits until the guardian must have done it, and looks
-  /// again.
+  /// Undoes everything and ends the guardian. If the machine is unreachable, waits until the guardian must have done so, and checks again.
   Task<Result<void>> take_back();
 
-  /// The machine goes off, and with it all that does not outlive a reboot.
+  /// The machine is being powered off, which ends all faults that do not outlive a reboot.
   void stops();
-  /// It is on again: what is left is guarded again.
+  /// The machine is on again: restarts the guardian for the remaining faults.
   Task<Result<void>> has_started();
 
  private:
@@ -73,7 +74,7 @@ class NodeGuardian {
   GuardedDirectories directories_;
   std::string journal_;
   std::map<std::string, bool> held_;  ///< by name: whether it is kept
-  runtime::Mutex arming_;  ///< faults that come at once must start one guardian
+  runtime::Mutex arming_;  ///< concurrent faults must start only one guardian
   bool armed_ = false;
   std::optional<runtime::Instant> deadline_;
   std::unique_ptr<runtime::TaskGroup> heart_;

@@ -2,7 +2,7 @@
 
 namespace skidpad::machines {
 
-// For any POSIX shell with the usual tools, busybox included. Times are of /proc/uptime: a fault may set the wall clock.
+// Works in any POSIX shell with the usual tools, including busybox. Times come from /proc/uptime, because a fault may set the wall clock.
 const char* const guardian_script =
     R"SH(# skidpad's guardian. It keeps the undo of every fault that a run made on this machine, and takes all of them back when it hears
 # nothing from the run any more, or when the run's time is up.   sh guardian RUN_DIRECTORY KEPT_DIRECTORY VERB [ARGUMENT...]

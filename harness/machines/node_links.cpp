@@ -10,9 +10,9 @@ namespace skidpad::machines {
 
 namespace {
 
-/// A packet may be one of 64 KiB here, which the kernel cuts later.
+/// At this point a packet may have 64 KiB; the kernel segments it later.
 constexpr std::uint64_t burst_bytes_min = 128 << 10;
-/// Of the discard service. Probes that are dropped are not counted: only the cluster's own packets confirm a fault.
+/// The port of the discard service. Dropped probes are not counted: only the cluster's own packets confirm a fault.
 const std::string probe_port = "9";
 /// In place of a sender's name, for the rule that counts probes from any other address.
 const std::string leak_comment = "leaked -";
@@ -54,7 +54,7 @@ std::string nft_rules(const std::string& table, const std::vector<IncomingLink>&
   text += "    iif lo accept\n    icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept\n";
   if (const auto way = way_in(ssh_connection)) text += nft_source(way->client) + "tcp dport " + way->port + " accept\n";
   for (const IncomingLink& link : links) {
-    // One rule for each: a set refuses networks that overlap.
+    // One rule per address: an nft set refuses networks that overlap.
     for (const std::string& address : link.addresses) {
       const std::string from = nft_source(address);
       if (link.rule.cut) text += from + "udp dport " + probe_port + " drop\n";
@@ -145,7 +145,7 @@ std::string iptables_drops(const std::string& match, const std::string& label, c
     text += counting("lost") + " -m statistic --mode random --probability " + std::to_string(share) + " -j DROP\n";
   }
   if (rule.bytes_per_second_max > 0) {
-    // Iptables takes no smaller burst than a second's.
+    // iptables accepts no burst smaller than one second's traffic.
     const std::string kilobytes = std::to_string(std::max<std::uint64_t>(rule.bytes_per_second_max / 1024, 1)) + "kb";
     const std::string name = runtime::to_hex(runtime::sha256(match)).substr(0, 12);
     text += counting("over") + " -m hashlimit --hashlimit-name " + name + " --hashlimit-above " + kilobytes + "/s --hashlimit-burst " +
@@ -240,7 +240,7 @@ std::map<std::string, LinkCounters> parse_link_counters(std::string_view printed
   }
   for (auto& [from, link] : counters) {
     link.forwarded = link.frames - std::min(link.frames, link.dropped_by_cut + link.lost + link.overflowed);
-    if (limited.contains(from)) link.limited = link.frames;  // each was measured
+    if (limited.contains(from)) link.limited = link.frames;  // every frame passed through the limit
   }
   return counters;
 }
@@ -259,7 +259,7 @@ bool has_leaked(std::string_view printed) {
   std::istringstream lines{std::string(printed)};
   for (std::string line; std::getline(lines, line);) {
     if (line.find(leak_comment) == std::string::npos) continue;
-    const std::size_t named = line.find("packets ");  // iptables begins with the number
+    const std::size_t named = line.find("packets ");  // iptables prints the count first
     if (std::strtoull(line.c_str() + (named == std::string::npos ? 0 : named + 8), nullptr, 10) > 0) return true;
   }
   return false;

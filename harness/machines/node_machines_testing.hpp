@@ -1,14 +1,15 @@
 /// @file node_machines_testing.hpp
-/// Nodes for tests of what reaches and breaks nodes: namespaces with a real sshd each, on a network that only this test and they are on.
-/// Promise: they end with the test, however it ends, and nothing of the host's network, files, clock or processes is in their reach.
-/// The host's clock is everybody's: no process of theirs has the right to set it. /var/lib, /run and /usr/local are their own small disks.
+/// Nodes for testing the code that reaches and breaks nodes: namespaces with a real sshd each, on a network that they share only with the
+/// test.
+/// Promise: they end with the test, however it ends, and cannot reach the host's network, files, clock or processes. They share the host's
+/// clock, and none of their processes may set it. /var/lib, /run and /usr/local are their own small disks.
 #pragma once
 
 #include "harness/machines/node_backend.hpp"
 
 namespace skidpad::machines::testing {
 
-/// Why there can be none here; "" if there can.
+/// Why test machines cannot be created on this host; "" if they can.
 std::string why_no_machines();
 
 class TestMachines {
@@ -19,16 +20,16 @@ class TestMachines {
   TestMachines(const TestMachines&) = delete;
 
   std::vector<InventoryNode> inventory() const;
-  /// Runs a shell command there and returns what it prints, without the last line's end.
+  /// Runs a shell command on the machine and returns what it prints, without the final newline.
   std::string on(int machine, const std::string& command) const;
-  /// All that a fault or its guardian could leave there: the same text before and after.
+  /// Lists everything that a fault or its guardian could leave on the machine. The text should be the same before and after.
   std::string traces(int machine) const;
-  /// What goes before a command to run it on the machine, not by ssh.
+  /// The prefix that runs a command on the machine without ssh.
   std::vector<std::string> entering(int machine) const;
   /// Commands that end all of the machine's processes and empty its /run, and that boot it again.
   std::vector<std::string> power_off(int machine) const;
   std::vector<std::string> power_on(int machine) const;
-  /// The cable between the machine and us.
+  /// Plugs or unplugs the cable between the machine and the test.
   void plug(int machine, bool plugged) const;
   /// For ssh's keys and this test's own files; removed at the end.
   const std::string& directory() const { return directory_; }

@@ -6,7 +6,7 @@ namespace skidpad::machines {
 
 namespace {
 
-// Its data may be copied only after its last write.
+// etcd's data may be copied only after its last write.
 const std::string awaiting_functions = R"SH(etcd_runs() {
   for path in /proc/[0-9]*/comm; do
     { read -r name <"$path"; } 2>/dev/null && [ "$name" = etcd ] && return 0
@@ -23,7 +23,7 @@ await_end_of_etcd() {
 }
 )SH";
 
-// The kubelet runs the member from a file; what it was stands beside the folder of those files meanwhile.
+// The kubelet runs the member from a manifest. During the fault, the original manifest is kept beside the manifests folder.
 const std::string kubeadm_script = awaiting_functions + R"SH(etcd_data=/var/lib/etcd/member
 manifest=/etc/kubernetes/manifests/etcd.yaml resting=/etc/kubernetes/skidpad-etcd.yaml new=/etc/kubernetes/skidpad-etcd.new
 etcd_stop() {
@@ -52,8 +52,9 @@ etcd_reset() { start_with --force-new-cluster=true "--initial-cluster=$(etcd_mem
 etcd_join() { start_with "--initial-cluster=$1" --initial-cluster-state=existing; }
 )SH";
 
-// Both have the same server, by another name and port. The flags of its unit count more than any file. Who once joined a server names it
-// there or in a file: it would refuse a reset, and join nobody else. Therefore ours come last.
+// k3s and RKE2 have the same server, with a different name and port. The flags in its systemd unit override any configuration file. A node
+// that once joined a server names that server in its unit or in a file, so it would refuse a reset and join no other server. Therefore
+// skidpad's flags come last.
 const std::string rancher_functions = awaiting_functions + R"SH(etcd_data=/var/lib/rancher/$product/server/db/etcd
 dropped=/run/systemd/system/$unit.service.d/99-skidpad.conf
 own_command() {
@@ -86,7 +87,8 @@ etcd_settle() {
 }
 )SH";
 
-// API servers remember what later data said, and would keep it from whoever watches. Those inside a server of k3s begin anew with it.
+// API servers have cached the newer data, and would withhold changes from watchers, so they are restarted. Those inside a k3s server
+// restart with that server.
 constexpr const char* renew_api_servers = R"SH(renew_api_servers() {
   for path in /proc/[0-9]*; do
     { read -r name <"$path/comm"; } 2>/dev/null && [ "$name" = kube-apiserver ] && kill -s "${1:-TERM}" "${path#/proc/}"

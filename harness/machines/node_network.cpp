@@ -48,11 +48,11 @@ void add(LinkCounters& sum, const LinkCounters& counted) {
   sum.bytes += counted.bytes;
 }
 
-/// A script that only reads.
+/// Runs a script that only reads.
 Task<Result<std::string>> ask(NodeState& node, std::string script) {
   auto printed = co_await node.access->run(words("/bin/sh", "-c", script), "", question_time);
   if (!printed) co_return printed.error();
-  // What is asked here always answers, except for rules that are there no more.
+  // These scripts fail only if the rules no longer exist.
   if (printed.value().exit_code != 0) {
     co_return Error(ErrorCode::conflict,
                     "node " + node.inventory.name +
@@ -171,7 +171,7 @@ Task<Result<void>> NodeNetwork::change(std::vector<LinkChange> changes) {
     rules_ = std::move(after);
     co_return success();
   }
-  // The others get back what they had, and so does this one if it can: a change that fails takes a node's earlier rules with it.
+  // Restores the previous rules on all nodes. That includes the failed node, if possible: a failed change also removes its earlier rules.
   for (const Part& part : parts) (void)co_await bring_about(part, before);
   co_return changed;
 }
@@ -185,7 +185,7 @@ Task<Result<void>> NodeNetwork::bring_about(Part part, Rules rules) {
   co_return co_await drop(node, std::move(rules), std::move(outgoing));
 }
 
-/// A node gets addresses while it runs, such as when its pod network starts. One that does not answer keeps those that it had.
+/// A node gains addresses while it runs, such as when its pod network starts. A node that does not answer keeps its known addresses.
 Task<void> NodeNetwork::refresh_addresses(Rules rules) {
   std::set<std::string> ends;
   for (const auto& [link, rule] : rules) {
@@ -200,7 +200,8 @@ Task<void> NodeNetwork::refresh_addresses(Rules rules) {
   co_await asking.join();
 }
 
-/// Those that identify the node: neither what others have too, such as Docker's bridge, nor the API's virtual IP, which moves.
+/// The addresses that identify the node. Leaves out those that other nodes have too, such as Docker's bridge, and the API's virtual IP,
+/// which moves.
 std::vector<std::string> NodeNetwork::addresses_of(const NodeState& node, const LinkRule& rule) const {
   std::vector<std::string> addresses{node.inventory.address};
   for (const NodeAddress& own : node.facts.sources) {
@@ -237,7 +238,7 @@ Task<Result<void>> NodeNetwork::check_cuts(NodeState& node, Rules rules) {
                   "packets from " + senders + " still arrive, from an address that is translated or shared");
 }
 
-/// Of the API's load balancer, where that is no node.
+/// The addresses of the API's load balancer, unless they belong to a node.
 std::set<std::string> NodeNetwork::balancer_addresses(const NodeState& node) const {
   std::set<std::string> addresses = node.facts.api_addresses;
   for (const auto& [name, other] : nodes_) {
@@ -246,7 +247,7 @@ std::set<std::string> NodeNetwork::balancer_addresses(const NodeState& node) con
   return addresses;
 }
 
-/// Whom no control-plane node reaches properly must not hear from them through the load balancer either.
+/// If the links from all control-plane nodes to this node are faulty, it must not hear from them through the load balancer either.
 std::set<std::string> NodeNetwork::balancer_of(const NodeState& node, const Rules& rules) const {
   for (const auto& [name, other] : nodes_) {
     if (serves_api(*other) && !rules.contains({name, node.inventory.name})) return {};
@@ -261,10 +262,11 @@ BalancerLink NodeNetwork::link_to_balancer(const NodeState& node, const Rules& r
     if (!serves_api(*other)) continue;
     const auto rule = rules.find({node.inventory.name, name});
     if (rule == rules.end() || !drops(rule->second)) return {};
-    if (link.to.empty() || link.rule.cut) link = {.to = name, .addresses = {}, .rule = rule->second};  // cut only if all are
+    // Cut only if all these links are cut.
+    if (link.to.empty() || link.rule.cut) link = {.to = name, .addresses = {}, .rule = rule->second};
   }
   if (link.to.empty()) return {};
-  link.rule.delay = link.rule.jitter = {};  // no reason to rewrite the firewall's rules
+  link.rule.delay = link.rule.jitter = {};  // a delay is no reason to rewrite the firewall's rules
   link.addresses = balancer_addresses(node);
   if (!link.rule.cut) {  // the node that holds a virtual IP sees the sender, so packets would be lost twice
     for (const auto& [name, other] : nodes_) {

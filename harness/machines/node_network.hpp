@@ -1,5 +1,5 @@
 /// @file node_network.hpp
-/// The links between adopted nodes: what is wrong with each, and what that did to its packets.
+/// The links between adopted nodes: the fault on each link, and what it did to the link's packets.
 /// Promise: changes take effect on all nodes at about the same time, or on none; counters only grow. A cut that lets a probe through is an
 /// error.
 #pragma once
@@ -14,16 +14,16 @@ class NodeNetwork {
   /// @param nodes  must outlive it
   NodeNetwork(const NodeStates& nodes, const NodeBackendOptions& options) : nodes_(nodes), options_(options) {}
 
-  /// By what the nodes have: one that lacks something is an error before anything is done.
+  /// Uses the tools that the nodes have. If a node lacks one, fails before anything is changed.
   Task<Result<void>> change(std::vector<LinkChange> changes);
-  /// Changes no link: asks the nodes what that change needs to know, and starts their guardians.
+  /// Changes no link: collects from the nodes what the change needs, and starts their guardians.
   Task<Result<void>> prepare(std::vector<LinkChange> changes);
-  /// What heals every link.
+  /// The changes that heal every link.
   std::vector<LinkChange> healing() const;
   Task<Result<std::vector<LinkStatus>>> links();
   /// The node is switched off, and its rules are gone.
   void forget(const std::string& node);
-  /// Heals the links of a node that was deleted: its addresses may go to another.
+  /// Heals the links of a node that was deleted, since another node may get its addresses.
   Task<void> remove(std::string node);
 
  private:
@@ -36,7 +36,7 @@ class NodeNetwork {
   };
   struct Change {
     Rules after;
-    std::set<Part> parts = {};  ///< that differ from now
+    std::set<Part> parts = {};  ///< the parts that differ from the current state
   };
   Result<void> check(const LinkChange& change) const;
   Result<Change> outcome_of(const std::vector<LinkChange>& changes) const;
@@ -59,12 +59,12 @@ class NodeNetwork {
   const NodeStates& nodes_;
   const NodeBackendOptions& options_;
   runtime::Mutex changing_;
-  Rules rules_;                                             ///< healthy ones are not in it
+  Rules rules_;                                             ///< healthy links are not listed
   std::map<std::string, std::vector<LinkName>> delayed_;    ///< by sender, in the order of its queues
   std::map<std::string, BalancerLink> outgoing_;             ///< by sender; only those in force
-  std::optional<Rules> ready_for_;                          ///< what get_ready() last did its work for
+  std::optional<Rules> ready_for_;                          ///< the rules that get_ready() last prepared
   std::map<std::string, std::vector<IncomingLink>> incoming_;  ///< by receiver, for that change
-  std::map<LinkName, LinkCounters> counted_;                ///< by rules that are gone
+  std::map<LinkName, LinkCounters> counted_;                ///< counts of rules that have been removed
 };
 
 }  // namespace skidpad::machines

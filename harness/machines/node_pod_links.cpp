@@ -7,8 +7,8 @@
 namespace skidpad::machines {
 namespace {
 
-// Each network namespace lists its own addresses in fib_trie. The node's is passed over. Descriptor 9 holds the one that is found, since
-// its process may end.
+// Each network namespace lists its own addresses in fib_trie. The node's namespace is skipped. File descriptor 9 keeps the matching
+// namespace open, since its process may exit.
 constexpr const char* find_pod_network = R"SH(
 seen=$(readlink /proc/self/ns/net) found=
 for process in $(grep -lsF -e "-- $address" /proc/[0-9]*/net/fib_trie | cut -d/ -f3 | sort -n); do

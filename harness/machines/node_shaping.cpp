@@ -8,7 +8,7 @@ namespace skidpad::machines {
 
 namespace {
 
-/// By which our queues are known again: nothing else uses the handle.
+/// Identifies skidpad's queues: nothing else uses this handle.
 constexpr const char* handle = "5c1d:";
 
 std::string microseconds(Duration duration) {
@@ -16,7 +16,7 @@ std::string microseconds(Duration duration) {
 }
 
 std::string netem(const LinkRule& rule) {
-  // netem's jitter goes both ways from the middle.
+  // netem's jitter varies the delay in both directions.
   std::string words = "limit 100000 delay " + microseconds(rule.delay + rule.jitter / 2);
   if (rule.jitter > Duration{}) words += " " + microseconds(rule.jitter / 2);
   return words;
@@ -35,7 +35,7 @@ NodeFault shaping_fault(const std::vector<OutgoingLink>& links) {
   fault.title = "slow links to";
   for (const OutgoingLink& link : links) fault.title += (&link == &links.front() ? " " : ", ") + link.to;
   fault.undo = std::string(list_shaping_script) + "\n" + ours;
-  // The first class takes what is meant for nobody here.
+  // The first class takes all packets that are not for one of these receivers.
   fault.action = std::string(list_shaping_script) + "\n" + ours + R"SH(
 shape() {
   address=$1 class=$2

@@ -7,7 +7,7 @@ namespace skidpad::machines {
 
 namespace {
 
-/// Of a network for documents: nothing is there.
+/// An address from a range that is reserved for documentation, so nothing is there.
 constexpr const char* nowhere = "192.0.2.1";
 
 std::string percent(runtime::Ratio share) { return std::to_string(share.numerator * 100 / share.denominator); }
@@ -20,8 +20,7 @@ std::string names_table(const std::string& run_id) {
   return table;
 }
 
-/// Each name server that a program on the node uses, pods' included. Questions to others are forwarded ones: this node's servers answer
-/// them for others.
+/// Lists each name server that a program on the node uses, including pods. Incoming queries are dropped only for these servers.
 constexpr const char* list_name_servers =
     R"SH(servers=$(cat /etc/resolv.conf /proc/[0-9]*/root/etc/resolv.conf 2>/dev/null | while read -r key address rest; do
   [ "$key" != nameserver ] || echo "${address%%%*}"
@@ -66,7 +65,7 @@ NodeFault silent_names_by_iptables(NodeFault fault, const std::string& run_id) {
 
 // --- processors and memory ---
 
-/// Programs that last until the undo: `begin COMMAND` starts one in a session of its own, outside the group of processes that ends with our
+/// Programs that run until the undo. `begin COMMAND` starts one in its own session, outside the process group that ends with skidpad's
 /// connection.
 std::string starting(const std::string& list) {
   return "list=" + shell_quoted(list) + "\n" + R"SH(begin() {
@@ -100,9 +99,10 @@ done </proc/meminfo
 
 // --- the registry ---
 
-/// The name leads nowhere, and so does what /etc/hosts said of it before: resolvers take all lines that name it.
+/// Points the name to an unreachable address. Addresses that /etc/hosts already had for it become unreachable too, because resolvers use
+/// all lines with that name.
 NodeFault registry_fault(NodeFault fault, const std::string& host, const std::string& ssh_connection, const std::string& run_id) {
-  fault.kept = true;  // the name
+  fault.kept = true;  // the entry in /etc/hosts outlives a reboot
   const bool by_address = runtime::is_ipv4(host);
   const std::string mark = "# skidpad " + run_id;
   const std::string list = shell_quoted(guarded_directories(run_id).kept + "/registry");
@@ -157,7 +157,7 @@ NodeFault shortage_fault(const Shortage& shortage, const NodeFacts& facts, const
     case Supply::memory:
       fault.title = percent(shortage.share) + "% of the memory in use";
       fault.undo = ending(list);
-      // `tail` keeps what has no end of a line.
+      // `tail` keeps input without a newline in memory.
       fault.action = starting(list) + read_memory + "kilobytes=$((total * " + percent(shortage.share) + R"SH( / 100 - total + available))
 [ "$kilobytes" -gt 0 ] || { echo "more than that is in use already" >&2; exit 1; }
 begin "echo 1000 >/proc/self/oom_score_adj; { head -c ${kilobytes}K /dev/zero; exec sleep 1000000; } | tail -n 1")SH";

@@ -12,11 +12,11 @@ struct NodeState {
   std::unique_ptr<NodeGuardian> guardian;
   NodeFacts facts;
   Neighbours neighbours;
-  runtime::Mutex changing;  ///< one change after another
+  runtime::Mutex changing;  ///< serializes changes
   bool off = false;
-  bool keeps_address = false;  ///< of a container that is off: its engine has fixed its address
+  bool keeps_address = false;  ///< for a container that is off: its engine has pinned its address
   bool gone = false;  ///< its machine was deleted; it is off, too
-  std::string power_trouble;  ///< why its management controller is of no use; "" if it is, or if there is none
+  std::string power_trouble;  ///< why its management controller is unusable; "" if it works, or if there is none
 };
 using NodeStates = std::map<std::string, std::unique_ptr<NodeState>>;
 

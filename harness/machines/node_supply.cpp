@@ -14,7 +14,7 @@ constexpr std::size_t told_error_bytes_max = 1000;
 
 std::string creation_name(const std::string& machine) { return "machine-" + journal_name(machine); }
 
-/// What `create` printed, completed to a node of an inventory.
+/// Completes the output of `create` to an inventory node.
 Result<Json> printed_node(const std::string& printed, const std::string& name, const std::string& role) {
   TRY(Json node, runtime::parse_yaml(printed));
   if (!node.is_object()) {
@@ -59,7 +59,8 @@ Task<Result<InventoryNode>> NodeSupply::create(std::string name, std::string rol
   creation.name = creation_name(name);
   creation.title = "the creation of machine " + name;
   creation.kept = true;
-  // The undo may run long after this program's kubeconfig has gone. Without its copy of that, the machine is not ours to delete.
+  // The undo may run long after this program's kubeconfig is gone, so it gets a copy. If the copy is missing, the machine is not skidpad's
+  // to delete.
   const std::string copy = guardian_.kept_directory() + "/kubeconfig-" + journal_name(name);
   creation.action = shell_line(words("cp", options_.kubeconfig, copy)) + " || exit\n" + script(options_.machines.create, name, role, copy) +
                     "\ncode=$?\n[ $code -ne 17 ] || { echo 'the name is taken' >&2; rm " + shell_quoted(copy) + "; }\nexit $code";
@@ -82,7 +83,7 @@ Task<void> NodeSupply::join(std::string name, std::string role, Json node) {
   Result<void> joined = runtime::success();
   if (!options_.machines.join.empty()) joined = co_await run("join", script(options_.machines.join, name, role, options_.kubeconfig));
   if (joined) joined = ledger_.note_joined(name, node);
-  if (joined) (void)co_await guardian_.undo(creation_name(name));  // which now has nothing to do
+  if (joined) (void)co_await guardian_.undo(creation_name(name));  // the undo now does nothing
   else runtime_.log().warning("machine_join_failed", Json{{"machine", name}, {"error", joined.error().message}});
   joining_.erase(name);
 }

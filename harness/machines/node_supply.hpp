@@ -8,12 +8,12 @@
 
 namespace skidpad::machines {
 
-/// What the provider's label `role` says of the node: "control-plane", "etcd" or "worker".
+/// The value of the provider's label `role` for the node: "control-plane", "etcd" or "worker".
 std::string machine_role(const InventoryNode& node);
 
 class NodeSupply {
  public:
-  /// @param host, guardian  of this machine; all must outlive it
+  /// @param host, guardian  those of this machine; all arguments must outlive this object
   NodeSupply(runtime::Runtime& runtime, NodeAccess& host, NodeGuardian& guardian, const NodeBackendOptions& options)
       : runtime_(runtime), host_(host), guardian_(guardian), options_(options), ledger_(runtime.disk(), options.state_directory) {}
 
@@ -21,7 +21,7 @@ class NodeSupply {
   const std::set<std::string>& created() const { return created_; }
   /// Returns when the machine exists. It then joins in the background, as a booting machine does.
   Task<Result<InventoryNode>> create(std::string name, std::string role);
-  /// forbidden beyond `deleted_max`, whoever asks.
+  /// Fails with `forbidden` beyond `deleted_max`, whoever the caller is.
   Task<Result<void>> remove(InventoryNode node);
   /// Gives machines that are still joining a little time, and then stops them.
   Task<void> finish();
@@ -38,7 +38,7 @@ class NodeSupply {
   const NodeBackendOptions& options_;
   MachineLedger ledger_;
   std::set<std::string> created_, joining_;
-  std::set<std::string> deleted_;  ///< of those that were there before
+  std::set<std::string> deleted_;  ///< only machines that existed before the run
   runtime::StopState never_stopped_;
   std::map<std::string, std::unique_ptr<runtime::TaskGroup>> joins_;
 };

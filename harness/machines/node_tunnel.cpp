@@ -6,7 +6,7 @@ namespace skidpad::machines {
 
 namespace {
 
-/// A login may take longer than its client waits. It is completed, so that the next client finds the connection ready.
+/// A login may take longer than its client waits. It is still completed, so that the next client finds the connection ready.
 constexpr Duration relay_end_time = std::chrono::seconds(10);
 constexpr Duration relay_search_time = std::chrono::seconds(20);
 

@@ -71,7 +71,7 @@ Result<void> QuorumService::expect(RepairStage stage, std::int64_t attempt) cons
 
 Result<void> QuorumService::note_voters(const QuorumReport& report) {
   TRY(expect(RepairStage::none, report.attempt));
-  if (report.revision < state_.revision) return runtime::success();  // overtaken by another controller's
+  if (report.revision < state_.revision) return runtime::success();  // another controller's report is newer
   state_.voters = report.voters;
   state_.revision = report.revision;
   return runtime::success();
@@ -183,7 +183,7 @@ Task<Result<void>> QuorumService::resume() {
     CO_TRY(co_await member.restart_api_server());
   }
   sources_.clear();
-  // A later repair must not bring back writes that this one gave up.
+  // A later repair must not bring back writes that this repair discarded.
   std::erase_if(snapshots_, [this](const EtcdSnapshot& snapshot) { return snapshot.revision > state_.restored_revision; });
   state_.voters = {state_.machine};
   state_.revision = state_.raised_to;
@@ -208,7 +208,7 @@ void QuorumService::try_next_source(const std::string& reason) {
 }
 
 StaticMember QuorumService::member_on(const std::string& machine) const {
-  // The revision tells it from the attempts of an earlier provider.
+  // The revision distinguishes this attempt from those of an earlier provider.
   return {backend_, machine, std::to_string(state_.revision) + "-" + std::to_string(state_.attempt)};
 }
 

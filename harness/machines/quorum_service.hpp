@@ -38,7 +38,7 @@ class QuorumService {
   Task<Result<void>> resume();
   void start_attempt();
   void try_next_source(const std::string& reason);
-  /// After the last source comes the first again, because the cause may pass, as with a full disk.
+  /// After the last source, the first is tried again, because the cause may be temporary, such as a full disk.
   const Source& source() const { return sources_[sources_tried_ % sources_.size()]; }
   StaticMember member_on(const std::string& machine) const;
   std::vector<Machine> running_control_plane() const;

@@ -1,5 +1,5 @@
 /// @file request_tally.hpp
-/// Counts what users ask of the machine provider, for whoever judges them later.
+/// Counts the requests that users make to the machine provider, so that they can be judged later.
 #pragma once
 
 #include <map>
@@ -16,15 +16,15 @@ class RequestTally {
  public:
   /// @param verb  create, delete, power, reinstall or exchange
   void note(const std::string& machine, const std::string& verb, bool done, runtime::Instant now);
-  /// A list of machine, verb, tries, failures; and of the longest unbroken row of failures how many seconds ago it began and ended:
-  /// failing_since and failing_until.
+  /// A list of entries with machine, verb, tries and failures. failing_since and failing_until say how many seconds ago the longest streak
+  /// of failures began and ended.
   Json told(runtime::Instant now) const;
 
-  /// @param body  of the request. One that repeats the last for the same program on that machine is no new exchange.
+  /// @param body  the request's body. A repeat of the last request for the same program on that machine is not counted again.
   void exchange_asked(const std::string& machine, const std::string& body, runtime::Instant now);
-  /// It has taken effect, whatever the answer said.
+  /// The replacement has taken effect, whatever the response said.
   void exchange_done(const std::string& machine, const std::string& body, runtime::Instant now);
-  /// A list of machine, program and image, in the order asked; and how many seconds ago: asked_ago and, if it took effect, done_ago.
+  /// A list of entries with machine, program and image, in request order. asked_ago and, if it took effect, done_ago are in seconds.
   Json exchanges(runtime::Instant now) const;
 
   /// @param what  such as "power off". A retry within a second is no new action.
@@ -46,7 +46,7 @@ class RequestTally {
     std::optional<runtime::Instant> done{};
   };
   static Exchange exchange_in(const std::string& machine, const std::string& body);
-  /// Null unless the last one for that program on that machine was for the same image.
+  /// The last request for that program on that machine, if it was for the same image; otherwise null.
   Exchange* repeated_by(const Exchange& exchange);
 
   struct Row {

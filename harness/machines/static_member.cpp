@@ -15,10 +15,10 @@ namespace {
 
 constexpr char repair_prefix[] = "quorum-repair-";
 constexpr long repair_restarts_max = 3;
-/// Of a real kubelet, and of skidpad's.
+/// The pod log directories of a real kubelet and of skidpad's.
 constexpr const char* pod_log_directories[] = {"/var/log/pods", "/var/lib/kubelet/log/pods"};
 
-/// "" if the pod's first container does not have it.
+/// "" if the pod's first container does not have the flag.
 std::string etcd_flag(const Json& pod, const std::string& name) {
   const Json& containers = runtime::list_at(pod, {"spec", "containers"});
   if (!containers.is_array() || containers.empty()) return "";
@@ -203,7 +203,7 @@ Task<Result<RestoreTool>> StaticMember::restore_tool(std::string image, runtime:
   if (!table) co_return table.error();
   CO_TRY(const Json images, runtime::parse_json(table.value()));
   const std::string etcd = runtime::text_at(images, {image, "executable"});
-  RestoreTool tool{image, "etcdctl"};  // etcd 3.4 can use the host's
+  RestoreTool tool{image, "etcdctl"};  // for etcd 3.4, the host's etcdctl works
   if (etcd_version.minor >= 5) tool.program = etcd.empty() ? "etcdutl" : runtime::parent_path(etcd) + "/etcdutl";
   co_return tool;
 }

@@ -32,14 +32,14 @@ class StaticMember {
 
   /// Changes nothing. Fails where etcd is not such a static pod.
   Task<Result<void>> check();
-  /// Whether etcd has ended.
+  /// Stops the member. Returns whether etcd has exited.
   Task<Result<bool>> stop();
   Task<Result<bool>> has_data();
-  /// Starts it on repair_client_port, from the snapshot or, if that is null, from its own data.
+  /// Starts the member on repair_client_port, from the snapshot or, if that is null, from its own data.
   Task<Result<void>> start_alone(const EtcdSnapshot* snapshot);
-  /// Whether the kubelet has tried that several times in vain. A member that is slow, cut off or not started has not failed.
+  /// Whether the member has crashed at several starts by the kubelet. A member that is slow, cut off or not started has not failed.
   Task<Result<bool>> has_failed();
-  /// Whether it has its own manifest again.
+  /// Restores the member's own manifest. Returns whether that is done.
   Task<Result<bool>> resume();
 
   /// Without etcd, an API server makes the kubelet's requests hang, and then crashes into a backoff of minutes.

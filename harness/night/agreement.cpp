@@ -10,7 +10,7 @@ namespace {
 constexpr double agreeing_ratio_max = 1.25;
 constexpr double resolution_seconds = 1;  ///< probes and status checks are up to a second apart
 
-/// The runs of one scenario that applied.
+/// The applicable runs of one scenario.
 using ComparedRuns = std::vector<const MeasuredRun*>;
 
 const MeasuredRun* run_in(const RunSet& set, const std::string& scenario) {
@@ -29,7 +29,7 @@ bool recovers_slower(const MeasuredRun& run, const MeasuredRun& other) {
   return is_clearly_longer(*run.recovery_seconds, *other.recovery_seconds * scale);
 }
 
-/// The longest among the probes that all the runs have.
+/// The run's longest downtime among the probes that all the runs have.
 std::optional<double> shared_downtime(const MeasuredRun& run, const ComparedRuns& all) {
   std::optional<double> longest;
   for (const auto& probe : run.downtime_seconds) {
@@ -68,7 +68,7 @@ std::string recovery_over_floor(const MeasuredRun& run) {
          reports::decimal(*run.recovery_seconds / run.floor_seconds, 2);
 }
 
-/// From the timers to the end of the row.
+/// The table cells from the timers column to the end of the row.
 std::string agreement_cells(const MeasuredRun* run, const ComparedRuns& all, const Disagreement& differs) {
   if (run == nullptr) return "| missing | | |";
   if (run->verdict == check::Verdict::not_applicable) return "| n/a | | |";

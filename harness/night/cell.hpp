@@ -1,6 +1,6 @@
 /// @file cell.hpp
-/// One run that a night wants, and the place it has among others: in the file system, in shards, in order.
-/// Promise: names and shards depend on the cell alone, so every machine and every release of skidpad sees them alike.
+/// One run that a night asks for, with its folder name, its shard and its sort order.
+/// Promise: names and shards depend only on the cell, so they are the same on every machine and in every release of skidpad.
 #pragma once
 
 #include <compare>
@@ -32,7 +32,7 @@ std::string folder_name(const Cell& cell, unsigned attempt);
 std::string describe(const Cell& cell);
 
 Json to_json(const Cell& cell);
-/// Throws UsageError: what is wrong, without a place.
+/// Throws UsageError, which says what is wrong but not where.
 Cell cell_from(const Json& object);
 
 /// A part of a night: the I-th of N, both from 1.
@@ -44,7 +44,7 @@ struct Shard {
   bool has(const Cell& cell) const;
   std::string text() const { return std::to_string(index) + "/" + std::to_string(count); }
 };
-/// The one of so many that has the cell.
+/// Which of `count` shards has the cell.
 Shard shard_of(const Cell& cell, std::uint32_t count);
 /// "2/8". Throws UsageError.
 Shard parse_shard(std::string_view text);

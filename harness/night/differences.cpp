@@ -17,7 +17,7 @@ Names values_in(const NightHeader& header, std::string Cell::* field) {
   for (const Cell& cell : header.cells) values.insert(cell.*field);
   for (const Cell& cell : header.cells_elsewhere) values.insert(cell.*field);
   values.erase("");
-  // Of a cluster that was there.
+  // The release of an existing cluster.
   if (const std::string release = runtime::text_at(header.matrix, {"release"}); field == &Cell::release && !release.empty()) {
     values.insert(release);
   }
@@ -58,7 +58,7 @@ std::string skidpad_of(const NightHeader& header) {
          (header.programs.contains("skidpad") ? " (build " + builds_text(header.programs.at("skidpad")) + ")" : "");
 }
 
-/// Real binaries whose names begin so.
+/// Considers only real binaries whose names have the given prefix.
 std::vector<std::string> rebuilt_binaries(const NightHeader& before, const NightHeader& now, const std::string& prefix) {
   std::vector<std::string> names;
   for (const auto& [name, digests] : now.programs) {

@@ -1,6 +1,6 @@
 /// @file differences.hpp
-/// What two nights differ in beside their verdicts, and so what a changed verdict may be due to: scenarios, releases, skidpad itself.
-/// Promise: what the header of either night does not tell is said to be unknown, never to be the same.
+/// How two nights differ apart from their verdicts, which may explain a changed verdict: scenarios, releases, skidpad itself.
+/// Promise: anything that is missing from either night's header is reported as unknown, never as unchanged.
 #pragma once
 
 #include <string>
@@ -10,10 +10,10 @@
 
 namespace skidpad::night {
 
-/// One line each.
+/// One line per difference.
 std::vector<std::string> differences_between(const NightHeader& before, const NightHeader& now);
 
-/// Those that bear on one cell, in few words.
+/// The differences that affect one cell, in few words.
 std::vector<std::string> differences_for(const NightHeader& before, const Cell& then, const NightHeader& now, const Cell& cell);
 
 /// Programs of which a merged night's parts had different builds, one line each.

@@ -5,19 +5,19 @@
 namespace skidpad::night {
 namespace {
 
-/// Former releases merged parts without noting which. Where nothing is excluded, the matrix still tells how many cells there must be.
+/// Earlier releases merged parts without recording which ones. If nothing is excluded, the matrix still shows how many cells there must be.
 std::size_t least_cell_count(const Json& matrix) {
   if (!runtime::find(matrix, {"exclude"}).empty()) return 0;
   const auto size_of = [&matrix](const char* key) { return std::max<std::size_t>(1, runtime::find(matrix, {key}).size()); };
   const Json& topologies = runtime::list_at(matrix, {"topologies"});
-  // A scenario's own may be one of them.
+  // A scenario's own topology may equal one of the named ones.
   const auto named =
       std::count_if(topologies.begin(), topologies.end(), [](const Json& one) { return runtime::text_at(one, {"type"}) != "own"; });
   return runtime::find(matrix, {"scenario_sha256"}).size() * size_of("releases") * size_of("drivers") * size_of("profiles") *
          size_of("seeds") * std::max<std::size_t>(1, named);
 }
 
-/// Of the division that lacks the fewest: a night may have been divided in two ways.
+/// A night may have been sharded in two ways. Returns the missing parts of the sharding that lacks the fewest.
 std::vector<Shard> missing_parts(const std::set<Shard>& parts) {
   std::set<std::uint32_t> counts;
   for (const Shard& part : parts) counts.insert(part.count);

@@ -19,7 +19,7 @@ using namespace scenario;
 constexpr std::uint32_t seed_max = 999'999'999;
 constexpr std::size_t seeds_max = 10'000;
 
-/// A path, a name of a cluster, an image: the one that uses it knows better.
+/// For a path, a cluster name or an image, which the code that uses it can validate better.
 TextRule free_text(std::string_view expected) {
   return {"^[^\\x00-\\x1f\\x7f]{1,1000}$", [](std::string_view text) {
     return !text.empty() && text.size() <= 1000 &&
@@ -147,7 +147,7 @@ std::optional<std::pair<std::uint32_t, std::uint32_t>> seeds_between(std::string
   return std::nullopt;
 }
 
-/// Writes spans of seeds out. A number alone could be one seed, or so many, unless it is to be left out.
+/// Expands ranges of seeds. A bare number is refused, because it could mean one seed or a count of seeds. In an exclusion it is allowed.
 void write_seeds_out(Value& value, const std::string& path) {
   constexpr std::string_view want = "; expected a span such as 1-20, or a list such as [1, 7, 30-39]";
   if (path == "seeds" && value.kind == Value::Kind::scalar && !seeds_between(value.text) && parse_count(value.text).value) {
@@ -202,7 +202,7 @@ void loosen(Value& map, const std::string& path) {
   throw Refusal{Stage::sense, scenario::locate(document, path), path, std::move(what)};
 }
 
-/// An exclusion that names what the matrix does not have is a slip of the pen, and would leave nothing out.
+/// An exclusion that names something that is not in the matrix is a typo, and would exclude nothing.
 template <class T, class Spell>
 void check_known(const Value& document, const std::string& path, const std::vector<T>& named, const std::vector<T>& known,
                  const Spell& spell) {
@@ -218,7 +218,7 @@ void check_known(const Value& document, const std::string& path, const std::vect
   }
 }
 
-/// Whoever names real binaries or a cluster believes that they are tested.
+/// Refuses keys that apply to none of the drivers: a user who names real binaries or a cluster expects them to be tested.
 void check_keys_of_drivers(const Value& document, const Matrix& matrix) {
   const auto has = [&](DriverName driver) {
     return std::find(matrix.drivers.begin(), matrix.drivers.end(), driver) != matrix.drivers.end();
@@ -296,7 +296,7 @@ void put(Json& object, const char* key, const std::optional<T>& value) {
   if (value) object[key] = *value;
 }
 
-/// What is named twice is run once.
+/// An entry that is listed twice is run once.
 template <class T>
 void make_distinct(std::vector<T>& values) {
   std::vector<T> once;
@@ -356,7 +356,7 @@ Json to_json(const Matrix& matrix) {
     object["exclude"].push_back(std::move(item));
   }
   if (matrix.controller_tests == true) object[scenario::controller_tests_key] = true;  // false changes no run
-  if (matrix.cluster) {  // by their digest, since a command line may hold a token
+  if (matrix.cluster) {  // store only their digest, since a command line may hold a token
     const ClusterCommands& it = *matrix.cluster;
     object["cluster_commands"] =
         runtime::to_hex(runtime::sha256(it.create + "\n" + it.upgrade.value_or("") + "\n" + it.rollback.value_or("")));

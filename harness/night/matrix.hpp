@@ -1,6 +1,6 @@
 /// @file matrix.hpp
-/// What a night is made of, as its file says it: releases x topologies x scenarios x drivers x profiles x seeds, and what is left out.
-/// Limits: it says nothing of scenarios themselves; night_plan.hpp reads them and makes cells of all this.
+/// The matrix file of a night: releases x topologies x scenarios x drivers x profiles x seeds, and what is left out.
+/// Limits: it knows nothing about the scenarios' contents; night_plan.hpp reads them and builds the cells.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@ namespace skidpad::night {
 
 inline constexpr std::string_view own_topology = "own";
 
-/// The cluster that scenarios get in place of their own. What is absent stays as the scenario has it, where the type allows it.
+/// The cluster that scenarios get instead of their own. An absent field keeps the scenario's value, if the type allows it.
 struct MatrixTopology {
   std::string type = std::string(own_topology);  ///< "own": exactly the scenario's
   std::optional<std::string> name;               ///< in reports; the type when absent
@@ -32,7 +32,7 @@ struct MatrixTopology {
   std::string title() const { return name.value_or(type); }
 };
 
-/// Leaves out the cells that it fits in every key it names.
+/// Excludes the cells that match it in every key that it sets.
 struct Exclusion {
   std::vector<std::string> releases;
   std::vector<std::string> topologies;  ///< by title
@@ -55,8 +55,8 @@ struct ClusterCommands {
 struct Matrix {
   std::vector<std::string> releases;               ///< empty: the scenario's own, or the default
   std::vector<MatrixTopology> topologies;          ///< empty: the scenario's own
-  std::vector<std::string> scenarios;              ///< as `skidpad run` takes them; paths from the matrix file's folder
-  std::optional<bool> controller_tests;            ///< whether `conformance` includes them
+  std::vector<std::string> scenarios;              ///< as `skidpad run` takes them; paths are relative to the matrix file's folder
+  std::optional<bool> controller_tests;            ///< whether `conformance` includes the controller tests
   std::vector<scenario::DriverName> drivers;       ///< empty: sim
   std::vector<scenario::ProfileName> profiles;     ///< empty: the scenario's own, or the driver's
   std::vector<std::uint32_t> seeds;                ///< empty: 1
@@ -71,14 +71,14 @@ struct Matrix {
   friend bool operator==(const Matrix&, const Matrix&) = default;
 };
 
-/// Reads the text of a matrix file. Throws scenario::ScenarioError, "FILE:LINE:COLUMN: field: what is wrong; expected ...".
-/// Read as scenario files are; beside that, a single value may stand for a list of one, and seeds may be spans such as 1-20.
+/// Parses the text of a matrix file. Throws scenario::ScenarioError, "FILE:LINE:COLUMN: field: what is wrong; expected ...".
+/// The rules of scenario files apply. In addition, a single value may stand for a list of one, and seeds may be ranges such as 1-20.
 Matrix parse_matrix(std::string_view text, std::string_view file);
 
 /// For the reference.
 std::vector<scenario::KeyReference> matrix_keys();
 
-/// For night.json, with what is in force where a key was absent.
+/// For night.json, with the effective values of absent keys.
 Json to_json(const Matrix& matrix);
 
 }  // namespace skidpad::night

@@ -1,8 +1,8 @@
 /// @file merge.hpp
-/// Several parts of a night as one: its shards, wherever they ran.
-/// Promise: the order of the parts does not matter, and merging the same again changes nothing. A run that two parts know is one run; a
-/// cell that two parts ran is one cell. No run that failed is lost: where two parts disagree, both runs are attempts of the cell. The
-/// merged header wants the cells of the whole night and names the parts that it was made of, so that what is missing shows (gaps.hpp).
+/// Merges the parts of a night, which are its shards, wherever they ran.
+/// Promise: the order of the parts does not matter, and merging the same parts again changes nothing. A run that is in two parts counts
+/// once, and so does a cell that two parts ran. No failed run is lost: if two parts disagree, both runs become attempts of the cell. The
+/// merged header lists the cells of the whole night and the parts that were merged, so that missing ones show (gaps.hpp).
 #pragma once
 
 #include "harness/night/night_folder.hpp"

@@ -12,12 +12,13 @@
 namespace skidpad::night {
 namespace {
 
-/// By what a run is known again, wherever its directory lies and whichever attempt it was taken for.
+/// What identifies a run, regardless of its directory and its attempt number.
 auto identity(const RunResult& result) {
   return std::tie(result.started_at, result.verdict, result.wall_seconds, result.run_seconds, result.recovery_seconds, result.reason);
 }
 
-/// Of a run's directory: the same whatever else is merged, so that one that is there already is the right one.
+/// The name of a run's directory in the merged night. It does not depend on the other parts, so an existing directory of that name is the
+/// right one.
 std::string merged_folder_name(const RunResult& result) {
   const Json key = {result.started_at,
                     check::name(result.verdict),
@@ -48,8 +49,8 @@ void check_same_night(const Night& first, const Night& other) {
   }
 }
 
-/// Machines may have built skidpad each for itself, and a lost part may be made again the next day. Both at once is a part that an earlier
-/// night left.
+/// Each machine may have its own build of skidpad, and a lost part may be rerun the next day. But a part with both another build and a much
+/// different start time was left by an earlier night.
 void check_same_programs(const Night& one, const Night& other) {
   constexpr std::chrono::hours apart_max(12);
   runtime::WallTime earlier, later;
@@ -90,7 +91,7 @@ std::vector<Candidate> distinct(std::vector<Candidate> runs) {
   runs.erase(std::unique(runs.begin(), runs.end(),
                          [](const Candidate& one, const Candidate& other) { return identity(*one.result) == identity(*other.result); }),
              runs.end());
-  // Two parts that ran the same cell and saw the same have one run to show.
+  // If two parts ran the same attempt of a cell with the same verdict, keep only one run.
   std::set<std::pair<unsigned, check::Verdict>> seen;
   std::erase_if(runs, [&](const Candidate& run) { return !seen.emplace(run.result->attempt, run.result->verdict).second; });
   return runs;

@@ -23,7 +23,8 @@ std::size_t whole_length(std::string_view text) {
   return end == std::string_view::npos ? 0 : end + 1;
 }
 
-/// The file, ready for a further line: without what a kill has cut off, and with a newline that is only missing itself.
+/// Prepares the results file for appending, and returns its path. Removes a line that a kill truncated, or completes a line that lacks only
+/// its newline.
 std::string mended(const std::string& directory) {
   const std::string file = results_file(directory);
   std::error_code error;
@@ -36,7 +37,7 @@ std::string mended(const std::string& directory) {
   return file;
 }
 
-/// One entry for all seeds of a cell: each of many shards holds these.
+/// One entry for all seeds of a cell, to save space: every one of many shards stores this list.
 Json by_seedless_cell(const std::vector<Cell>& cells) {
   std::map<Cell, std::vector<std::uint64_t>> seeds;
   for (const Cell& cell : cells) seeds[without_seed(cell)].push_back(cell.seed);

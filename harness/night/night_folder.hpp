@@ -1,7 +1,8 @@
 /// @file night_folder.hpp
-/// The folder of a night: night.json says what was wanted, results.jsonl what each finished run showed, runs/ holds the runs.
-/// docs/reference/formats.md has the format. Promise: a result that was added outlives a SIGKILL. What a killed night left, a cut-off last
-/// line, is taken for a run that has to be made again.
+/// The folder of a night: night.json lists the planned runs, results.jsonl has the result of each finished run, and runs/ holds the runs.
+/// docs/reference/formats.md has the format.
+/// Promise: a result that was added survives a SIGKILL. A truncated last line, as a killed night leaves it, counts as a run that has to be
+/// repeated.
 #pragma once
 
 #include <map>
@@ -20,22 +21,22 @@ struct NightHeader {
   std::string started_at;
   std::string skidpad_version;
   Json matrix;                          ///< as read
-  std::vector<std::pair<std::string, std::string>> scenario_files;  ///< name, and file as people know it
-  std::vector<std::string> named_scenarios;  ///< by a word of their own, and not only as part of a group
+  std::vector<std::pair<std::string, std::string>> scenario_files;  ///< name, and the file name that is shown to users
+  std::vector<std::string> named_scenarios;  ///< scenarios named individually, not only as part of a group
   std::optional<Shard> shard;
   std::vector<Cell> cells;              ///< wanted
-  /// Of a shard: those of the others, so that a merge can name what it lacks; parts of former releases have none.
+  /// For a shard: the cells of the other shards, so that a merge can name what is missing. Empty in parts from earlier releases.
   std::vector<Cell> cells_elsewhere;
-  std::set<Shard> parts;                ///< of a merged night: those that are in it
-  /// The SHA-256 of "skidpad" and of real binaries, such as "v1.33.12/kube-apiserver"; several where parts differ. A version is the same
-  /// for many builds.
+  std::set<Shard> parts;                ///< for a merged night: the shards that it contains
+  /// The SHA-256 of "skidpad" and of real binaries, such as "v1.33.12/kube-apiserver"; several if parts differ. A version number would not
+  /// do, since many builds share one.
   std::map<std::string, std::set<std::string>> programs;
 };
 
 struct Night {
   std::string directory;
   NightHeader header;
-  std::vector<RunResult> results;       ///< in the order in which they ended
+  std::vector<RunResult> results;  ///< in the order in which they ended
 };
 
 using history::holds_night;
@@ -45,11 +46,11 @@ Night read_night(const std::string& directory);
 std::string to_text(const NightHeader& header);
 void write_header(const std::string& directory, const NightHeader& header);
 
-/// Adds results as runs end. A line that was cut off is taken away first.
+/// Appends results as runs end. A truncated last line is removed first.
 class ResultWriter {
  public:
   explicit ResultWriter(const std::string& directory);
-  /// Throws UsageError when the disk does not take it.
+  /// Throws UsageError if the result cannot be written.
   void add(const RunResult& result);
 
  private:

@@ -1,4 +1,4 @@
-// Whatever the bytes, a matrix file is read or refused by one line, and a result that is read is written back as it was.
+// For any input, a matrix file is read or is refused with a one-line error, and a result that is read is written back unchanged.
 // Instrumented: harness/night/matrix.cpp harness/night/run_result.cpp harness/history/night_results.cpp harness/night/cell.cpp
 // Instrumented: harness/scenario/document.cpp harness/runtime/yaml_tree.cpp
 #include "harness/night/matrix.hpp"

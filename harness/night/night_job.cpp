@@ -14,7 +14,7 @@ namespace fs = std::filesystem;
 constexpr std::size_t config_map_bytes_max = 1'000'000;  // the API takes 1 MiB
 constexpr char matrix_folder[] = "/matrix", results_folder[] = "/results", matrix_key[] = "matrix";
 
-/// Letters, digits and dashes, as names of objects are.
+/// Reduces the text to letters, digits and dashes, as object names require.
 std::string object_name(const std::string& text) {
   std::string name;
   for (const char letter : text) {
@@ -29,7 +29,7 @@ std::string object_name(const std::string& text) {
 
 struct Files {
   Json data = Json::object();
-  Json items = Json::array();  ///< keys cannot hold slashes: each says its path
+  Json items = Json::array();  ///< keys cannot hold slashes, so each item gives its key's path
   void add(const std::string& path, std::string text) {
     const std::string key = items.empty() ? matrix_key : "scenario-" + std::to_string(items.size());
     data[key] = std::move(text);
@@ -37,7 +37,7 @@ struct Files {
   }
 };
 
-/// With the matrix and what it names by paths, which must lie below it.
+/// Includes the matrix and the files that it names by path, which must be below the matrix's folder.
 JobWork work_of(const NightPlan& plan) {
   JobWork work{"matrix",
                {"--at-once=1"},

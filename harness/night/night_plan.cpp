@@ -36,7 +36,7 @@ scenario::Value document_of(const std::string& text) {
   return scenario::parse_document(text, limits);
 }
 
-/// Paths in a matrix are meant from its own folder, whoever calls it from where.
+/// Paths in a matrix are relative to its own folder, whatever the working directory is.
 std::string from_folder_of(const fs::path& matrix, const std::string& path) {
   return fs::path(path).is_absolute() ? path : (matrix.parent_path() / path).lexically_normal().string();
 }
@@ -59,7 +59,7 @@ bool leaves_out(const Exclusion& exclusion, const Cell& cell) {
          fits(exclusion.seeds, static_cast<std::uint32_t>(cell.seed));
 }
 
-/// What the run will say of itself, where the matrix leaves it to the scenario.
+/// The release that the run will report if the matrix leaves the choice to the scenario.
 std::string release_of(const scenario::Scenario& scenario, DriverName driver) {
   return belongs_to_cluster(driver) ? "" : scenario.topology.release.value_or(runtime::release_default);
 }
@@ -73,7 +73,7 @@ std::string title_of(const MatrixTopology& topology, const scenario::Scenario& s
   return belongs_to_cluster(driver) ? "" : std::string(scenario::to_word(scenario.topology.type));
 }
 
-/// The only node, and with it whatever could replace it.
+/// Whether the scenario permanently loses its only node, and with it anything that could replace the node.
 bool loses_everything(const scenario::Scenario& scenario) {
   return scenario.topology.type == TopologyType::standalone &&
          std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const scenario::Fault& fault) {
@@ -81,7 +81,7 @@ bool loses_everything(const scenario::Scenario& scenario) {
   });
 }
 
-/// Links lead from one node to another.
+/// Whether the scenario has a link fault but only one node, so that there is no link.
 bool cuts_off_nobody(const scenario::Scenario& scenario) {
   return scenario::node_count(scenario.topology) == 1 &&
          std::any_of(scenario.faults.begin(), scenario.faults.end(),
@@ -90,7 +90,7 @@ bool cuts_off_nobody(const scenario::Scenario& scenario) {
 
 class CellMaker {
  public:
-  /// @param exclusions  those of the matrix, with scenarios by their names
+  /// @param exclusions  those of the matrix, with scenarios given by name
   CellMaker(NightPlan& plan, const scenario::Value& document, std::vector<Exclusion> exclusions)
       : plan_(plan), document_(document), exclusions_(std::move(exclusions)), used_(exclusions_.size()) {}
 
@@ -138,7 +138,7 @@ class CellMaker {
     }
   }
 
-  /// A scenario's own topology goes by its type, which the matrix may name, too.
+  /// A scenario's own topology is named after its type, and the matrix may use that name, too.
   bool is_new(const Cell& cell, Place place) {
     const auto [first, is_first] = topology_of_.emplace(cell, place.topology);
     if (is_first) return true;
@@ -162,7 +162,7 @@ class CellMaker {
     return left_out;
   }
 
-  /// Each of its values, too: one that fits would hide the others.
+  /// Refuses an exclusion that matches nothing. Checks each of its values too, since one matching value would hide the others.
   void check_exclusion(std::size_t index) const {
     const Exclusion& exclusion = exclusions_[index];
     const std::string path = "exclude[" + std::to_string(index) + "]";
@@ -192,7 +192,8 @@ class CellMaker {
   std::map<Cell, std::size_t> topology_of_;
 };
 
-/// Its variants are written elsewhere, so they need whole paths; and with another manifest it is another scenario.
+/// Loads the files that the scenario names. Its variants are written elsewhere, so they need absolute paths. The files also go into its
+/// digest: with another manifest it is another scenario.
 void load_files_of(WantedScenario& wanted) {
   const bool runs_commands = std::ranges::any_of(wanted.scenario.faults, &scenario::Fault::runs_commands);
   if (!runs_commands && wanted.scenario.install.empty() && scenario::files_named_by(wanted.scenario).empty()) return;
@@ -261,7 +262,7 @@ void check_drivers(const NightPlan& plan, const scenario::Value& document) {
   }
 }
 
-/// One cluster serves all runs of its release, and an upgrade uses it up.
+/// All runs of a release share one cluster, which cannot be reused after an upgrade.
 void order_by_cluster(NightPlan& plan, const scenario::Value& document) {
   const auto upgrades = [&plan](const WantedCell& wanted) { return plan.upgrades_cluster(wanted); };
   if (plan.matrix.cluster->upgrade && std::ranges::none_of(plan.cells, upgrades)) {
@@ -307,7 +308,7 @@ Variant variant_on(const scenario::Scenario& scenario, const MatrixTopology& wan
   const auto words = cluster::words(TopologyType{});
   const TopologyType type = std::find_if(words.begin(), words.end(), [&](const auto& word) { return word.text == wanted.type; })->value;
   const bool is_alone = type == TopologyType::standalone;
-  if (type != topology.type) {  // as `skidpad up` makes them
+  if (type != topology.type) {  // the sizes that `skidpad up` uses
     topology.etcd = is_alone ? 1 : 3;
     topology.control_plane = is_alone ? 1 : type == TopologyType::separated_planes ? 2 : 3;
     if (is_alone) topology.workers = topology.zones = 0;

@@ -19,11 +19,11 @@ using reports::NightCell;
 using reports::NightChange;
 using reports::NightRun;
 
-/// A recovery that differs by less is the same: heartbeats and polls fall as they like.
+/// Recovery times that differ by less count as equal, because the timing of heartbeats and polls varies.
 constexpr double other_pace_factor = 1.25, other_pace_seconds = 2;
 
-/// Of one cell. A pass outweighs only as many failures as the matrix has retries, and none on `sim`, where a seed has one outcome: a part
-/// that is made twice is no way to further attempts.
+/// The attempt that decides a cell's verdict. A pass outweighs only as many failures as the matrix has retries, and none on `sim`, where a
+/// seed has only one outcome. Running a shard twice must not give extra attempts.
 const RunResult& deciding_attempt(const std::vector<const RunResult*>& attempts, std::uint32_t retries) {
   const auto last_with = [&](Verdict verdict) {
     const auto found =
@@ -48,7 +48,7 @@ NightRun decide(const std::vector<const RunResult*>& attempts, std::uint32_t ret
   run.recovery_limit_seconds = result.recovery_limit_seconds;
   run.failed = result.failed;
   run.reason = result.reason;
-  if (result.run_seconds) run.directory = result.directory;  // one that was never judged has no page
+  if (result.run_seconds) run.directory = result.directory;  // a run that was never judged has no page
   run.repeat_command = result.repeat_command;
   for (const RunResult* other : attempts) {
     if (other->wall_seconds) run.wall_seconds = run.wall_seconds.value_or(0) + *other->wall_seconds;
@@ -91,7 +91,7 @@ std::vector<NightCell> cells_of(const Night& night) {
   std::vector<NightCell> list;
   for (auto& [key, cell] : cells) {
     std::sort(cell.runs.begin(), cell.runs.end(), [](const NightRun& one, const NightRun& other) { return one.seed < other.seed; });
-    if (cell.verdict == Verdict::pass) {  // nothing has decided, whatever single attempts said
+    if (cell.verdict == Verdict::pass) {  // no seed has decided the verdict, whatever single attempts said
       cell.not_run.insert(cell.not_run.end(), cell.spared.begin(), cell.spared.end());
       cell.spared.clear();
     }
@@ -100,7 +100,7 @@ std::vector<NightCell> cells_of(const Night& night) {
   return list;
 }
 
-/// Over the seeds that recovered in both, so that another choice of seeds is no news.
+/// Uses only the seeds that recovered in both nights, so that a different choice of seeds is not reported as a change.
 std::pair<double, double> recoveries(const NightCell& before, const NightCell& now) {
   std::pair<double, double> sums{0, 0};
   int count = 0;
@@ -160,7 +160,7 @@ Cell cell_of(const NightCell& cell, std::uint64_t seed = 0) {
   return {cell.scenario, cell.setting.driver, cell.setting.release, cell.setting.topology, cell.setting.profile, seed};
 }
 
-/// What each cell of a night is compared with: the same one or, for a release that is new, that of the nearest release before it.
+/// The earlier cell that each cell is compared with: the same cell or, for a new release, that of the nearest earlier release.
 class EarlierCells {
  public:
   explicit EarlierCells(const Night& before) : cells_(cells_of(before)) {

@@ -12,7 +12,7 @@ namespace skidpad::night {
 /// @param before  an earlier night, to say what is new
 reports::NightPicture picture_of(const Night& night, const Night* before = nullptr);
 
-/// Of the whole night that these folders are parts of, without merging them on disk. Throws UsageError.
+/// The picture of the whole night that these folders are parts of, without merging them on disk. Throws UsageError.
 reports::NightPicture picture_of_parts(const std::vector<std::string>& directories);
 
 /// Writes index.html, summary.md, junit.xml, annotations.txt and code-quality.json into the night's folder.

@@ -1,5 +1,5 @@
 /// @file pace.hpp
-/// How long runs take, from those that have ended, to say how much of a night is left.
+/// Estimates how much time a night still needs, from the durations of finished runs.
 #pragma once
 
 #include <map>
@@ -13,10 +13,10 @@ namespace skidpad::night {
 class Pace {
  public:
   void add(const RunResult& result);
-  /// Of the same scenario, or else of the same driver; none: nothing is known.
+  /// Based on runs of the same scenario, or else of the same driver; none if nothing is known.
   std::optional<double> expected_seconds(const Cell& cell) const;
-  /// For everything that is not done.
-  /// @param simulated_at_once  of simulated runs; others run alone
+  /// For all cells that are not done.
+  /// @param simulated_at_once  how many simulated runs run in parallel; other runs run alone
   std::optional<double> seconds_left(const Schedule& schedule, std::size_t simulated_at_once) const;
 
  private:

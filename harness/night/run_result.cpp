@@ -72,7 +72,7 @@ std::optional<JudgedRun> read_judged_run(std::string_view result_json) {
     constexpr std::string_view opening = "Not applicable: ";
     const std::string summary = runtime::text_at(object, {"summary"});
     run.result.reason = summary.starts_with(opening) ? summary.substr(opening.size()) : summary;
-    run.is_whole = true;  // nothing was to be recorded
+    run.is_whole = true;  // there was nothing to record
   }
   run.result.reason.resize(std::min(run.result.reason.size(), reason_length_max));
   return run;

@@ -23,7 +23,7 @@ bool holds_result(const fs::path& directory) {
   return fs::is_regular_file(directory / history::file_name::result, ignored);
 }
 
-/// With the name of its scenario.
+/// Also returns the name of the run's scenario.
 std::pair<std::string, MeasuredRun> read_measured_run(const fs::path& directory) {
   const std::string file = directory / history::file_name::result;
   const auto parsed = runtime::parse_json(history::read_file(file));

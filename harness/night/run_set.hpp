@@ -24,7 +24,8 @@ struct RunSet {
   std::map<std::string, std::optional<MeasuredRun>> runs;  ///< by scenario; no value: it was planned, but has no result
 };
 
-/// Each directory is a run, holds runs, or is a night, of whose attempts the last counts. Throws UsageError if one has a scenario twice.
+/// Each directory is a run, holds runs, or is a night, in which case the last attempt counts. Throws UsageError if a directory has a
+/// scenario twice.
 std::vector<RunSet> read_run_sets(const std::vector<std::string>& directories);
 
 }  // namespace skidpad::night

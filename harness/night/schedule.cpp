@@ -56,14 +56,14 @@ void Schedule::add(const RunResult& result) {
   const bool was_decided = group.is_decided();
   (result.verdict == check::Verdict::not_applicable ? group.has_not_applied : group.has_applied) = true;
   group.has_failed = group.has_failed || (!was_done && state.is_done && result.verdict == check::Verdict::fail);
-  if (was_decided && !group.is_decided()) first_open_[0] = first_open_[1] = 0;  // what was spared is wanted again
+  if (was_decided && !group.is_decided()) first_open_[0] = first_open_[1] = 0;  // the skipped cells are needed again
 }
 
 void Schedule::take_back(Next next) { cells_[next.cell].is_running = false; }
 
 bool Schedule::is_done(std::size_t cell) const { return cells_[cell].is_done || is_spared(cell); }
 
-/// One that has begun goes on to its end.
+/// A run that has started is allowed to finish.
 bool Schedule::is_spared(std::size_t cell) const {
   const State& state = cells_[cell];
   return !state.is_done && !state.is_running && options_.stop_early && groups_[state.group].is_decided();

@@ -68,8 +68,8 @@ std::map<std::string, std::string> Baseline::unusual(std::int64_t step, std::map
 bool Baseline::keeps_random_value(const history::ValueReplaced& replaced) const {
   const std::string object = learned_->object_pattern("secrets", replaced.namespace_name, replaced.name, replaced.generate_name);
   const std::string path = pattern_in(learned_->paths, "secrets", "data." + replaced.key);
-  // What is there before the first step is the controller's own, such as the certificate of its webhook, which many make anew at each
-  // start.
+  // A Secret that exists before the first step is the controller's own, such as its webhook certificate, which many controllers regenerate
+  // at each start.
   if (!learned_->knows_values_and_probes || learned_->objects(0, object) != nullptr ||
       std::ranges::count(learned_->replaced, object + " " + replaced.key) > 0) {
     return false;

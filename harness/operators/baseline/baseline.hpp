@@ -16,14 +16,14 @@ struct Difference {
   std::string field;         ///< such as "spec.containers[db].image"; "" for the object as a whole
   std::string expected, is;  ///< for people: short, on one line
   bool is_extra = false;     ///< there are more such objects than in any undisturbed run
-  bool follows = false;      ///< Kubernetes makes the object from its owner, so the cause is probably elsewhere
+  bool follows = false;      ///< Kubernetes derives the object from its owner, so the cause is probably elsewhere
   bool is_history = false;   ///< see revision_history.hpp
 
   /// "statefulsets.apps default/db: spec.replicas is 2, undisturbed 3"
   std::string in_words() const;
 };
 
-/// Ends the symptom of a condition whose status is right.
+/// Appended to the symptom of a condition that differs, but not in its status.
 constexpr const char* details_suffix = " details";
 
 struct Learned;  // learned.hpp
@@ -39,13 +39,13 @@ class Baseline {
   bool knows(std::int64_t step) const;
   /// The greatest Rested::longest_pause of the step.
   runtime::Duration longest_pause(std::int64_t step) const;
-  /// Those of Rested::failing_probes that succeeded in every undisturbed run at that step.
+  /// Those entries of Rested::failing_probes that succeeded in every undisturbed run at that step.
   std::map<std::string, std::string> unusual(std::int64_t step, std::map<std::string, std::string> failing_probes) const;
-  /// Whether undisturbed runs gave that key a random value in one of the steps, and never another one.
+  /// Whether undisturbed runs gave that Secret key a random value in one of the steps, and never replaced it.
   bool keeps_random_value(const history::ValueReplaced& replaced) const;
   /// "OBJECT: FIELD" for each field whose value varies between undisturbed runs.
   std::vector<std::string> masked() const;
-  /// What limits every trial, in sentences: steps that ended in different states, or never came to rest.
+  /// The limitations that affect every trial, as sentences: steps that ended in different states, or never came to rest.
   std::vector<std::string> undecided() const;
   const Learned& learned() const { return *learned_; }
 
@@ -53,7 +53,7 @@ class Baseline {
   std::shared_ptr<const Learned> learned_;
 };
 
-/// From two runs or more, which need not have passed. Throws UsageError if fewer than two have recorded a state.
+/// Learns from two or more runs, which need not have passed. Throws UsageError if fewer than two have recorded a state.
 Baseline learn_baseline(std::span<const history::RunRecord> undisturbed);
 
 /// JSON.
@@ -64,12 +64,12 @@ Baseline decode_baseline(std::string_view text, std::string_view where);
 /// The steps of a trial whose end a controller did not see.
 using HiddenSteps = std::set<std::int64_t>;
 
-/// What a trial went through before a step.
+/// What happened in a trial before a step.
 struct TrialPast {
   HiddenSteps hidden;
   const history::Rested* last_rest = nullptr;
-  std::set<std::string> created{};             ///< in the step, as Difference::object
-  std::optional<runtime::Duration> elapsed{};  ///< since the run began. Dates are compared only with it.
+  std::set<std::string> created{};             ///< objects created in the step, named as in Difference::object
+  std::optional<runtime::Duration> elapsed{};  ///< since the run began. Dates are compared only if this is set.
 };
 
 template <class Event>
@@ -79,7 +79,7 @@ std::vector<const Event*> pointers_to(const std::vector<Event>& events) {
   return pointers;
 }
 
-/// @param all  the rests of the trial, in order. It records none for a hidden step.
+/// @param all  the trial's Rested events, in order. A hidden step has none.
 TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* const> all,
                   std::span<const history::ObjectLife* const> lives, const Baseline& baseline);
 
@@ -87,7 +87,7 @@ TrialPast past_of(const history::Rested& rest, std::span<const history::Rested* 
 std::vector<Difference> differences(const Baseline& baseline, std::int64_t step, const history::Snapshot& snapshot,
                                     const TrialPast& past = {});
 
-/// Makes a run a trial. It is recorded before the first step. Subject: "run".
+/// The event that marks a run as a trial. It is recorded before the first step. Subject: "run".
 struct TrialBegan : history::TypedEvent {
   static constexpr std::string_view kind = history::trial_began_kind;
   bool disturbed = false;

@@ -36,7 +36,7 @@ std::vector<std::string> sorted_digests(const std::vector<Combination>& all) {
   return digests;
 }
 
-/// The values by which one that undisturbed runs lack stands out from the others.
+/// Describes a combination that undisturbed runs lack, by the values that distinguish it from the other combinations.
 std::string unusual_combination(const std::vector<Combination>& all, const std::vector<std::string>& expected, const std::string& group) {
   constexpr std::size_t value_size_max = 40;
   const std::vector<std::string> digests = sorted_digests(all);

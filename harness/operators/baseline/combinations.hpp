@@ -1,6 +1,6 @@
 /// @file combinations.hpp
-/// Objects with generated names, and items of a list, cannot be told apart, so their values are compared together. These functions compare
-/// which values belong to one object or item.
+/// Objects with generated names, and items of a list, cannot be told apart, so their values are compared as one pool. These functions also
+/// compare which values occur together in one object or item.
 #pragma once
 
 #include "harness/operators/baseline/baseline.hpp"
@@ -8,10 +8,10 @@
 
 namespace skidpad::operators {
 
-/// Sets LearnedObjects::combinations. Its paths are known.
+/// Sets LearnedObjects::combinations. LearnedObjects::paths must already be set.
 void learn_combinations(const std::vector<PlainObjects*>& runs, LearnedObjects& learned);
 
-/// Only if a controller has written the objects, and they have the expected values.
+/// Compares only if a controller has written the objects, and they have the expected values.
 void add_swapped_values(std::vector<Difference>& found, const std::string& object, const LearnedObjects& expected,
                         const PlainObjects& like);
 

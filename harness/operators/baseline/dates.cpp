@@ -12,17 +12,17 @@ namespace {
 
 constexpr std::int64_t minute = 60, hour = 60 * minute, day = 24 * hour;
 
-/// A date that was written no further than `leeway` from `now`.
+/// A date that was written within `leeway` of `now`.
 struct WrittenDate {
   std::int64_t at = 0, now = 0, leeway = 0;
 
-  /// The least and the most that its writer can have added to the time, if it counts in whole units.
+  /// The smallest and largest offset that the writer can have added to the current time, if it rounds that time down to whole units.
   std::pair<std::int64_t, std::int64_t> offsets(std::int64_t unit) const {
     return {at - (now + leeway) / unit * unit, at - (now - leeway) / unit * unit};
   }
 };
 
-/// Whether the same code can have written both. It may round, as for the next run of a schedule.
+/// Whether the same code can have written both dates. That code may round, as for the next run of a schedule.
 bool dates_agree(const WrittenDate& one, const WrittenDate& other) {
   const auto overlap = [&](std::int64_t unit) {
     return one.offsets(unit).first <= other.offsets(unit).second && other.offsets(unit).first <= one.offsets(unit).second;
@@ -35,7 +35,7 @@ bool dates_agree(const WrittenDate& one, const WrittenDate& other) {
   return false;
 }
 
-/// Whether it may just tell when it was written.
+/// Whether the date may simply be the time at which it was written.
 bool is_of_the_run(const WrittenDate& date) {
   const auto [least, most] = date.offsets(date.at % day == 0 ? day : 1);
   return least <= 0 && 0 <= most;
@@ -95,7 +95,7 @@ void learn_dates_of_field(const std::vector<PlainState>& states, const std::stri
   step.dates.insert(step.dates.end(), distant.begin(), distant.end());
 }
 
-/// Without the object and the field.
+/// The result's `object` and `field` are not set.
 std::optional<Difference> date_difference(const std::vector<PlainDate>& dates, std::int64_t leeway,
                                           const std::vector<WrittenDate>& expected, std::int64_t usual_leeway) {
   const auto is_unusual = [&](const PlainDate& one) {

@@ -21,7 +21,7 @@ SortedValues values_beyond(const SortedValues& values, const SortedValues& other
   return beyond;
 }
 
-/// Long values are shown from a little before the place where they part from `others`.
+/// Long values are shown from a little before the point where they differ from `others`.
 std::string values_in_words(SortedValues values, const SortedValues& others = {}) {
   constexpr std::size_t size_max = 160, lead = 40;
   for (std::string& value : values) {
@@ -49,11 +49,11 @@ bool are_same_but_hidden(const SortedValues& values, SortedValues others) {
   return true;
 }
 
-/// Without the object and the field.
+/// The result's `object` and `field` are not set.
 std::optional<Difference> field_difference(const LearnedField& field, const SortedValues& values, const PlainState& state) {
   const SortedValues lacking = values_beyond(field.values, values), further = values_beyond(values, field.values);
   if (field.most == 0 || !lacking.empty()) {
-    // To be more up to date than undisturbed runs does no harm.
+    // Being more up to date than the undisturbed runs is harmless.
     if (with_items_sorted(lacking) == with_items_sorted(further) || (further == SortedValues{"<current>"} && lacking.size() == 1)) {
       return std::nullopt;
     }
@@ -81,7 +81,7 @@ std::optional<Difference> field_difference(const LearnedField& field, const Sort
 }
 
 void compare_fields(const std::string& object, const LearnedObjects& expected, const PlainState& state, std::vector<Difference>& found) {
-  // Parts count where both sides have them, and the value as a whole does not differ.
+  // The parts of a value are compared only if both sides have them, and no difference was found for the value as a whole.
   const auto is_needless_part = [&](const std::string& path) {
     if (may_be_added(path) && !expected.paths.contains(path)) return true;
     const std::string whole = whole_of_part(object, path);
@@ -132,7 +132,7 @@ std::vector<Difference> differences(const Baseline& baseline, std::int64_t step,
     const LearnedObjects& expected = learned.objects(step, object) != nullptr ? *learned.objects(step, object) : none;
     // Unless a step was hidden, every revision is compared anyway.
     if (object.starts_with(newest_revisions_prefix) && (past.hidden.empty() || expected.most == 0)) continue;
-    // What a timer creates is there in any number, in the steps in which it is there at all.
+    // Objects that are created on a timer may exist in any number, in the steps in which they exist at all.
     if (learned.periods_ms.contains("created " + object) && expected.most > 0 && (like.count != 1 || expected.most != 1)) continue;
     const std::int64_t nearest = std::max(expected.least, std::min(like.count, expected.most));
     if (like.count != nearest) {

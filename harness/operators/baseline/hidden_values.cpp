@@ -7,7 +7,8 @@
 namespace skidpad::operators {
 namespace {
 
-/// At the end of a run, a digest is filled up with stars to the size of its value, and loses its colon if the value is shorter.
+/// A digest that is inserted at the end of a run is padded with stars to the length of its value, and loses its colon if the value is
+/// shorter.
 bool is_hidden_form_of(std::string_view hidden, std::string_view plain) {
   static const RE2 digest(R"(digest:?([0-9a-f]{6})\**)");
   if (hidden == check::short_digest_of(plain)) return true;

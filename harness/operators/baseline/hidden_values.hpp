@@ -1,6 +1,6 @@
 /// @file hidden_values.hpp
-/// A value is hidden only once a run has seen a Secret with it, and at its end also in what it has recorded before. So one run can have a
-/// digest where another has the value.
+/// A run hides a value only once it has seen a Secret with that value. At its end, it also hides the value in what it recorded earlier. So
+/// one run can have a digest where another has the value.
 #pragma once
 
 #include <string_view>

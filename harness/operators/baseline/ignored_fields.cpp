@@ -37,7 +37,7 @@ constexpr IgnoredFields ignored_table[] = {
      "Kubernetes keeps them as a history or an index. They count if your controller writes them.", ""},
 };
 
-/// Settings, although they are named like the counts in the table.
+/// These fields are settings, although they are named like the counters in the table.
 constexpr const char* limits_of_counts = R"(\S+ status\.(.*\.)?(?i:(max|allowed)\w*(restarts|retries|attempts|failures|count)))";
 
 /// Paths hold brackets, so fnmatch() will not do.

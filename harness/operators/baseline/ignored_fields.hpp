@@ -1,5 +1,5 @@
 /// @file ignored_fields.hpp
-/// What trials never compare, as one table for the code and the reports. A scenario adds to it by `trial.ignore`.
+/// The fields that trials never compare, as one table for the code and the reports. A scenario adds to it with `trial.ignore`.
 #pragma once
 
 #include <span>
@@ -16,7 +16,7 @@ struct IgnoredFields {
 std::span<const IgnoredFields> ignored_fields();
 /// @param field  "RESOURCE PATH"  @param asked  see TrialSpec::ignore
 bool is_ignored_field(const std::string& field, std::span<const std::string> asked);
-/// By `asked` alone.
+/// Checks only `asked`, not the table.
 bool is_ignored_on_request(const std::string& field, std::span<const std::string> asked);
 
 }  // namespace skidpad::operators

@@ -6,16 +6,15 @@
 
 namespace skidpad::operators {
 
-/// One field of all objects whose names have one pattern. It has several values if there are several objects, items of a list or lines of a
-/// text.
+/// One field of all objects whose names match one pattern. It has several values if there are several objects, list items or lines of text.
 struct LearnedField {
   std::vector<std::string> values;  ///< sorted; every run had them
-  // The further values, which vary.
+  // The other values, which vary between runs. `least` and `most` say how many there were.
   std::int64_t least = 0, most = 0;
-  std::vector<std::string> choices;  ///< if they seem to be all there are
-  std::string begins, ends;  ///< otherwise; with `#` for each number
-  std::vector<std::string> phrases;  ///< likewise; see phrases_of()
-  std::string same_object, same_field;  ///< whose value it had in every run
+  std::vector<std::string> choices;  ///< the varying values, if they seem to be a complete set
+  std::string begins, ends;  ///< without choices: their common prefix and suffix, with `#` for each number
+  std::vector<std::string> phrases;  ///< also without choices; see phrases_of()
+  std::string same_object, same_field;  ///< another field that had the same value in every run
 
   bool operator==(const LearnedField&) const = default;
   void fields(history::EventFields& f) {
@@ -29,7 +28,7 @@ struct LearnedObjects {
   std::int64_t least = 0, most = 0;
   bool follows = false;  ///< as in Difference
   std::map<std::string, LearnedField> paths;
-  std::map<std::string, std::vector<std::string>> combinations;  ///< as PlainObjects::members: a digest of each, sorted
+  std::map<std::string, std::vector<std::string>> combinations;  ///< a digest of each entry of PlainObjects::members, sorted
   std::map<std::string, std::string> orders;  ///< by path: a digest of the values in their order
 
   bool operator==(const LearnedObjects&) const = default;
@@ -53,14 +52,14 @@ struct LearnedDate {
 
 struct LearnedStep {
   std::int64_t step = 0;
-  bool reached = false;  ///< by two runs or more
+  bool reached = false;  ///< two or more runs came to rest
   runtime::Duration longest_pause{};
   std::map<std::string, std::int64_t> objects;  ///< indexes into Learned::states
   /// By "created OBJECT" or "deleted OBJECT": how often, up to the end of this step.
   std::map<std::string, std::int64_t> turnover;
   std::vector<std::string> failing_probes;  ///< in any run
   std::vector<std::string> renewed;  ///< in every run; see renewed_values()
-  std::vector<std::string> passing;  ///< objects that every run creates in this step and removes again
+  std::vector<std::string> passing;  ///< objects that every run creates and removes again in this step
   std::int64_t lasted_seconds = 0;  ///< the greatest leeway_of_dates(); 0 if dates were not learned
   std::vector<LearnedDate> dates;
 
@@ -78,12 +77,12 @@ struct Learned {
   PatternsByResource names, paths;
   std::vector<LearnedObjects> states;  ///< most are the same in many steps
   std::vector<LearnedStep> steps;
-  std::map<std::string, std::int64_t> periods_ms;  ///< of the turnover that comes on a timer
+  std::map<std::string, std::int64_t> periods_ms;  ///< the period of each turnover that is driven by a timer
   std::vector<std::string> symptoms;  ///< of the undisturbed runs themselves
   std::vector<std::string> undecided;
   std::vector<std::string> replaced;  ///< "secrets NAMESPACE/PATTERN KEY", in any run
   std::vector<std::string> ignored;  ///< see TrialSpec::ignore
-  bool knows_values_and_probes = false;  ///< a baseline of release 0.1.0 does not
+  bool knows_values_and_probes = false;  ///< false in a baseline of release 0.1.0
 
   void fields(history::EventFields& f) {
     f.required("format", format), f.required("runs", runs), f.sparse("names", names), f.sparse("paths", paths),
@@ -92,9 +91,9 @@ struct Learned {
     f.sparse("replaced", replaced), f.sparse("ignored", ignored), f.sparse("values_and_probes", knows_values_and_probes);
   }
 
-  /// Null if it is not known.
+  /// Null if the step is not known.
   const LearnedStep* step(std::int64_t number) const;
-  /// The next that is known; null if there is none.
+  /// The next known step; null if there is none.
   const LearnedStep* step_after(std::int64_t number) const;
   /// Null if no run had such an object at the end of the step.
   const LearnedObjects* objects(std::int64_t number, const std::string& object) const;
@@ -103,9 +102,10 @@ struct Learned {
                              std::string_view generate_name = "") const;
 };
 
-/// With `#` for each number and duration.
+/// Replaces each number and duration with `#`.
 std::string without_numbers(std::string text);
-/// A cache lists in any order, and so do texts such as "a,b" and "waiting for [a b]" that are made from it.
+/// Sorts the values, and the items within each. A cache lists objects in any order, and so do texts built from it, such as "a,b" and
+/// "waiting for [a b]".
 std::vector<std::string> with_items_sorted(std::vector<std::string> values);
 
 }  // namespace skidpad::operators

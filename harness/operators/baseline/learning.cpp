@@ -73,7 +73,7 @@ std::set<std::string> field_paths_of(const UndisturbedRun& run, const Learned& l
   return paths;
 }
 
-/// What all begin and end with, in whole words.
+/// Learns the prefix and suffix that all values share, in whole words.
 void learn_outline(const FieldValues& values, LearnedField& field) {
   std::string begins = without_numbers(values.front()), ends = begins;
   for (const std::string& value : values) {
@@ -85,7 +85,7 @@ void learn_outline(const FieldValues& values, LearnedField& field) {
   field.ends = ends.substr(std::min(ends.find(' '), ends.size()));
 }
 
-/// Numbers that tick may agree by chance.
+/// If the field keeps changing (`ticks`), phrases with numbers are dropped: they may agree by chance.
 void learn_phrases(const std::vector<FieldValues>& runs, bool ticks, LearnedField& field) {
   const auto phrases_in = [&field](const FieldValues& values) {
     FieldValues varying;
@@ -117,7 +117,8 @@ LearnedField learn_field(const std::vector<FieldValues>& runs, bool ticks) {
     for (const std::string& value : std::set(varying.end() - count, varying.end())) ++runs_with[value];
   }
   if (varying.empty()) return field;
-  // Words that come again are the outcomes of a race, not random: "Failed" is not one of "Ready" and "Starting".
+  // Words that recur across runs are outcomes of a race, not random values. So "Failed" is not accepted where runs had "Ready" and
+  // "Starting".
   const bool are_words = std::ranges::all_of(varying, [](const std::string& value) { return without_numbers(value) == value; });
   if (!ticks && are_words && std::ranges::any_of(runs_with, [](const auto& one) { return one.second > 1; })) {
     for (const auto& [value, count] : runs_with) field.choices.push_back(value);
@@ -130,7 +131,7 @@ LearnedField learn_field(const std::vector<FieldValues>& runs, bool ticks) {
   return field;
 }
 
-/// The first field that had these random values, one in each run: its object and path.
+/// Maps random values, one from each run, to the first field that had them: its object and path.
 using RandomValues = std::map<std::vector<FieldValues>, std::pair<std::string, std::string>>;
 
 LearnedObjects learn_objects(const std::string& object, std::vector<PlainState>& states, std::span<const std::string> ignored,
@@ -139,7 +140,7 @@ LearnedObjects learn_objects(const std::string& object, std::vector<PlainState>&
   std::vector<PlainObjects*> present;
   for (PlainState& state : states) {
     PlainObjects& like = state[object];
-    // A controller that skips a size never has the claims for it. One that deletes them shows in the turnover.
+    // A controller that skips a size never creates the claims for it. If a controller deletes them, the turnover shows that.
     learned.least = std::min(learned.least, like.is_spare ? 0 : like.count), learned.most = std::max(learned.most, like.count);
     learned.follows = learned.follows || like.follows;
     if (like.count > 0) present.push_back(&like);
@@ -181,7 +182,8 @@ void learn_states(std::vector<PlainState> states, LearnedStep& step, Learned& le
   }
 }
 
-/// A number that only rose for a while, such as that of ready pods, is compared.
+/// Keeps `ticking` only for objects that were still changing at rest. A number that rose only for a while, such as the count of ready pods,
+/// is compared.
 history::Snapshot with_lasting_ticks(const Rested& rest, const check::Observed& run) {
   std::set<std::string> changing;
   for (const auto* const call : run.all<history::ControllerCall>()) {
@@ -243,7 +245,7 @@ void learn_step(std::int64_t number, const std::list<UndisturbedRun>& runs, Lear
   learned.steps.push_back(std::move(step));
 }
 
-/// One slow run is no proof of a timer.
+/// A period must show in two runs: one slow run does not prove a timer.
 void learn_periods(const std::list<UndisturbedRun>& runs, Learned& learned) {
   std::map<std::string, std::vector<Duration>> periods;
   for (const UndisturbedRun& run : runs) {
@@ -298,7 +300,7 @@ Baseline learn_baseline(std::span<const history::RunRecord> undisturbed) try {
   if (runs.size() < 2) {
     throw UsageError("only " + check::counted(runs.size(), "undisturbed run") + " recorded the state of the cluster; expected at least 2");
   }
-  // In a run that ended early, the names of later steps would seem to vary.
+  // If a run ended early, the names from later steps would seem to vary.
   const auto last_step = [](const UndisturbedRun& run) { return run.rests.rbegin()->first; };
   runs.sort([&](const UndisturbedRun& one, const UndisturbedRun& other) { return last_step(one) > last_step(other); });
   while (last_step(runs.back()) < last_step(*std::next(runs.begin()))) runs.pop_back();
@@ -317,7 +319,7 @@ Baseline learn_baseline(std::span<const history::RunRecord> undisturbed) try {
   learn_periods(runs, learned);
   learn_replaced_values(runs, learned);
   note_crashing_pods(runs.front(), learned);
-  // Trials are excused only for what is reported anyway, and that takes two runs.
+  // A trial is excused only for symptoms that are reported anyway, which requires two undisturbed runs with the symptom.
   std::map<std::string, int> runs_with;
   for (const history::RunRecord& record : undisturbed) {
     for (const Symptom& one : symptoms_of(record)) {

@@ -22,7 +22,7 @@ bool look_generated(std::string_view one, std::string_view other) {
   return is_in_word(one.front()) && is_in_word(other.front()) && (one.size() == other.size() || (has_digit(one) && has_digit(other)));
 }
 
-/// "" if they have none.
+/// "" if the names have no common pattern.
 std::string common_pattern(std::string_view one, std::string_view other) {
   const auto ours = words_of_name(one), theirs = words_of_name(other);
   if (ours.size() != theirs.size()) return "";
@@ -38,7 +38,7 @@ std::pair<std::ptrdiff_t, std::ptrdiff_t> width_of_pattern(const std::string& pa
   return {std::ranges::count(pattern, '*'), -std::ssize(pattern)};
 }
 
-/// For each name that only `ours` has, the narrowest pattern that also fits one that only `theirs` has.
+/// For each name that only `ours` has, adds the narrowest pattern that also matches a name that only `theirs` has.
 void add_patterns_between(const std::set<std::string>& ours, const std::set<std::string>& theirs, std::set<std::string>& patterns) {
   std::vector<std::string> only_theirs;
   std::ranges::set_difference(theirs, ours, std::back_inserter(only_theirs));

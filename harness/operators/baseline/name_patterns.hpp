@@ -1,5 +1,5 @@
 /// @file name_patterns.hpp
-/// Learns which words of names are generated, from the names that several runs had. Also serves for the paths of fields.
+/// Learns which words in names are generated, from the names that several runs had. Also used for the paths of fields.
 #pragma once
 
 #include <set>
@@ -9,16 +9,16 @@
 
 namespace skidpad::operators {
 
-/// Runs of letters, digits and `*`, and each other character by itself.
+/// Splits a name into sequences of letters, digits and `*`, and single other characters.
 std::vector<std::string_view> words_of_name(std::string_view name);
 
-/// With `*` for what Kubernetes or the cluster chooses anew each time, even if a few runs agree on it: UIDs, times, hashes of pod templates
-/// and the numbers of nodes.
+/// Puts `*` in place of what Kubernetes or the cluster chooses anew each time, even if a few runs agree on it: UIDs, times, hashes of pod
+/// templates and the numbers of nodes.
 std::string without_chosen_parts(std::string name, std::string_view generate_name = "");
 
 struct NamePatterns {
   std::vector<std::string> patterns;  ///< `*` stands for one word; the narrowest first
-  std::vector<std::string> fixed;  ///< sorted: they fit a pattern, but every run had them
+  std::vector<std::string> fixed;  ///< names that match a pattern, but that every run had; sorted
   void fields(history::EventFields& f) { f.sparse("patterns", patterns), f.sparse("fixed", fixed); }
 
   /// The name itself if no part of it is generated.
@@ -29,7 +29,7 @@ struct NamePatterns {
 using PatternsByResource = std::map<std::string, NamePatterns>;
 std::string pattern_in(const PatternsByResource& all, const std::string& resource, const std::string& name);
 
-/// @param runs  the names of each; those with a `*` become patterns as they are
+/// @param runs  the names in each run; a name with a `*` becomes a pattern as it is
 NamePatterns learn_patterns(std::span<const std::set<std::string>> runs);
 
 }  // namespace skidpad::operators

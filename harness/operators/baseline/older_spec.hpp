@@ -6,10 +6,10 @@
 
 namespace skidpad::operators {
 
-/// Counts those between the disturbance `old_view` and the next rest, if all of this holds:
-/// - the view shows one of its owners, and neither this run nor undisturbed ones had the object at that time;
-/// - the garbage collector deleted it, or a call with a precondition;
-/// - it is no claim and no Secret, whose contents would be lost.
+/// Counts the deletions between the disturbance `old_view` and the next rest for which all of this holds:
+/// - the view shows one of the object's owners, and neither this run nor undisturbed ones had the object at that time;
+/// - the garbage collector deleted it, or a call with a precondition did;
+/// - it is not a claim or a Secret, whose contents would be lost.
 /// @param object  a pattern, as in Learned
 std::int64_t deletions_for_old_view(const check::Observed& run, const Learned& learned, const std::string& object, const Turns& deleted);
 

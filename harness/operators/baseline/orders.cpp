@@ -9,7 +9,8 @@ namespace {
 
 using Sequences = std::map<std::string, std::vector<std::string>>;
 
-/// Of the values that do not vary, by path. Items with names are found by those, except for init containers, which run in turn.
+/// The order of the values that do not vary, by path. Named items are matched by name, so their order is ignored, except for init
+/// containers, which run in order.
 Sequences steady_sequences(const PlainObjects& like, const LearnedObjects& learned) {
   std::map<std::string, std::vector<std::string>> steady;
   Sequences all;

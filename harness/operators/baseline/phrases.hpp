@@ -1,5 +1,5 @@
 /// @file phrases.hpp
-/// What does not vary in a line that has a random part.
+/// The parts that stay constant in a line that also has a random part.
 #pragma once
 
 #include <string>
@@ -7,8 +7,8 @@
 
 namespace skidpad::operators {
 
-/// Sorted: the first word of each item, its last word, and each two of its words that follow each other, such as "size=3". Spaces and
-/// commas end an item. Single words would agree by chance in two random values.
+/// Returns, sorted: the first word of each item, its last word, and each pair of adjacent words, such as "size=3". Spaces and commas end an
+/// item. Single words could match by chance in two random values.
 std::vector<std::string> phrases_of(const std::vector<std::string>& lines);
 
 }  // namespace skidpad::operators

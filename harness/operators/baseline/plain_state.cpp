@@ -15,7 +15,8 @@ namespace {
 using runtime::list_at;
 using runtime::text_at;
 
-/// Numbers that the cluster hands out or counts up, and copies of the object itself. @param field  "RESOURCE PATH"
+/// Numbers that the cluster assigns or increments, and copies of the object itself.
+/// @param field  "RESOURCE PATH"
 bool is_handed_out(const std::string& field, const std::string& value) {
   if (is_hash_in_selector(field)) return false;
   static const RE2 numbers(R"((?i)(generation|revision|resource[-_]?version|nodeport)$)"),
@@ -36,8 +37,8 @@ std::string canonical_quantity(const std::string& text) {
   return number % factor == 0 ? std::to_string(number / factor) + (unit == "m" ? "" : "Gi") : text;
 }
 
-/// A condition about something that is over: it is False again, or the list is a log with later entries. A run that never had that trouble
-/// lacks it. A log repeats types, or has states in lower case for types.
+/// Whether a condition is about something that is over: it is False again, or the list is a log with later entries. A run that never had
+/// that problem lacks the condition. A list counts as a log if it repeats types, or uses lower-case states as types.
 bool is_past_condition(const Json& conditions, Json::const_iterator condition) {
   static const RE2 passing(
       "(?i)error|fail|degraded|stalled|suspend|paus|progress|pending|reconciling|updating|upgrading|scaling|restarting");
@@ -48,7 +49,7 @@ bool is_past_condition(const Json& conditions, Json::const_iterator condition) {
   return RE2::PartialMatch(type, passing) && (text_at(*condition, {"status"}) == "False" || (is_log && type != last));
 }
 
-/// Adds the fields of one object to those of its like.
+/// Adds the fields of one object to those of the objects with the same name pattern.
 struct FieldCollector {
   const std::string& resource;
   const Json& generation;
@@ -61,14 +62,14 @@ struct FieldCollector {
   void add(const std::string& path, const Json& value, bool ticks, int depth) {
     constexpr int depth_max = 64;
     if (value.is_null() || is_ignored_field(resource + " " + path, learned.ignored)) return;
-    if (value == "" && path.starts_with("status.conditions[")) return;  // a message that was cleared is as good as none
+    if (value == "" && path.starts_with("status.conditions[")) return;  // a cleared message counts as absent
     ticks = ticks || ticking.contains(&value);
     if (resource == "secrets" && path == history::secret_parts_key) return;
     if (value.is_string()) return add_text(path, value.get_ref<const std::string&>(), ticks, depth);
     if (path.ends_with(".observedGeneration") && value.is_number()) {
       return put(path, value == generation ? "<current>" : "<not current>", false);
     }
-    // Only a few empty objects mean something else than none.
+    // An empty object counts as absent, except in a few fields.
     if (value.is_primitive() || depth >= depth_max || (value.empty() && (path.ends_with("Selector") || path.ends_with("emptyDir")))) {
       return add_text(path, runtime::json_text(value), ticks, depth_max);
     }
@@ -123,7 +124,8 @@ struct FieldCollector {
     if (!dates.empty()) std::ranges::copy(dates, std::back_inserter(into.dates[pattern_in(learned.paths, resource, path)]));
   }
 
-  /// What `plain` may hide. A status and the place of a pod also change by chance, and Kubernetes counts in metadata.
+  /// Keeps the exact value, which `plain` may hide. Skips values that change by themselves: most of a status, a pod's placement, and
+  /// Kubernetes' counters in metadata.
   void add_exact(const std::string& path, const std::string& exact, const std::string& plain, bool ticks) {
     static const RE2 placed(R"(<(another )?address|(worker|control-plane)-\*)"), chooses_node(R"(\.(nodeSelector|affinity)\.|\.nodeName$)");
     static const RE2 counted_by_cluster(
@@ -157,13 +159,13 @@ std::set<const Json*> values_at(const Json& object, const std::vector<std::strin
   for (const std::string& pointer : pointers) {
     try {
       values.insert(&object.at(Json::json_pointer(pointer)));
-    } catch (const Json::exception&) {  // it comes and goes
+    } catch (const Json::exception&) {  // the field is not always present
     }
   }
   return values;
 }
 
-/// How many Jobs a CronJob has, and how many pods a Job, depends on the time. Older libraries elect their leader by an annotation.
+/// How many Jobs a CronJob has, and how many pods a Job has, depends on the time. Older libraries elect their leader through an annotation.
 bool is_left_out_of_state(const history::ObjectState& state, const Json& object) {
   if (!text_at(object, {"metadata", "annotations", "control-plane.alpha.kubernetes.io/leader"}).empty()) return true;
   const auto is_job = [](const Json& owner) { return text_at(owner, {"apiVersion"}) == "batch/v1"; };
@@ -190,7 +192,7 @@ void add_newest_revision(const PlainObjects& revision, PlainObjects& into) {
 bool is_hash_in_selector(std::string_view field) { return field.starts_with("services spec.selector.") && field.ends_with("-hash"); }
 
 std::string whole_of_part(const std::string& object, const std::string& path) {
-  const std::size_t part = path.find('(');  // which no key has
+  const std::size_t part = path.find('(');  // no key contains this character
   return object.starts_with("secrets ") && path.starts_with("data.") && part != std::string::npos ? path.substr(0, part) : "";
 }
 

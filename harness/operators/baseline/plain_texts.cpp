@@ -62,7 +62,7 @@ void PlainTexts::note_date(re2::StringPiece whole, re2::StringPiece unix_time, b
   else if (const auto at = is_masked ? seconds_of_date(std::string(whole), now) : std::nullopt) dates.push_back({*at, now, true});
 }
 
-/// Addresses outside the cluster and times long ago are somebody's settings, and stay.
+/// Addresses outside the cluster and times long ago are configured values, and are kept.
 std::string PlainTexts::stand_in(const re2::StringPiece (&found)[6]) const {
   const auto& [whole, uid, address, year, unix_time, spelled_time] = found;
   const std::string text(whole);

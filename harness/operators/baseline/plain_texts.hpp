@@ -10,14 +10,14 @@ namespace skidpad::operators {
 
 class PlainTexts {
  public:
-  /// First, for each object.
+  /// Call this first, for each object.
   void know(const history::ObjectState& state, const Json& object, const std::string& pattern);
-  /// Then, for what users have set.
+  /// Then call this for the values that users have set.
   void know_given(const Json& settings);
 
-  /// @param dates  gets those of the text, unless it is null
+  /// @param dates  receives the dates in the text, unless it is null
   std::string of(std::string_view text, std::vector<PlainDate>* dates = nullptr) const;
-  /// The settings in a field that only look chosen by the cluster, such as a fixed UUID, node or node port.
+  /// The user's settings in a field that merely look as if the cluster had chosen them, such as a fixed UUID, node or node port.
   std::vector<std::string> given_in(const std::string& path, const std::string& text) const;
   bool is_given(const std::string& text) const { return given_texts_.contains(text); }
 

@@ -3,7 +3,7 @@
 namespace skidpad::operators {
 namespace {
 
-/// Stands for the UIDs of several objects with generated names, of which none may stay.
+/// Stands for the UIDs of several objects with generated names, all of which must be replaced.
 constexpr std::string_view each_uid_path = "metadata.uid(each)";
 
 /// None unless both states have the values.
@@ -16,7 +16,7 @@ std::optional<bool> is_renewed(const PlainState& before, const PlainState& after
   return std::ranges::none_of(former, [&current](const std::string& uid) { return current.contains(uid); });
 }
 
-/// Of an entry of renewed_values(). Both can hold spaces. The object is "" if the state lacks it.
+/// Splits an entry of renewed_values(). Both parts can contain spaces. The object is "" if the state lacks it.
 std::pair<std::string, std::string> object_and_field(const std::string& entry, const PlainState& state) {
   for (std::size_t space = entry.rfind(' '); space != std::string::npos && space > 0; space = entry.rfind(' ', space - 1)) {
     if (state.contains(entry.substr(0, space))) return {entry.substr(0, space), entry.substr(space + 1)};
@@ -24,7 +24,7 @@ std::pair<std::string, std::string> object_and_field(const std::string& entry, c
   return {};
 }
 
-/// Whether all runs change it to the same plain values.
+/// Whether all runs change the field to the same plain values.
 bool shows_anyway(const PlainState& before, const std::vector<PlainState>& after, const std::string& object, const std::string& path) {
   const std::vector<std::string>& values = values_in(after.front(), object, path);
   const auto has_them = [&](const PlainState& state) { return values_in(state, object, path) == values; };

@@ -23,8 +23,8 @@ NumberedRevisions numbered_revisions(const history::Snapshot& snapshot) {
   return all;
 }
 
-/// Whether a status has lower numbers of revisions, as far as so many missing ones explain that. @param newest  the highest number of each
-/// owner
+/// Whether a status differs only by lower revision numbers that `missing` revisions can explain.
+/// @param newest  the highest revision number of each owner
 bool differs_in_revision_number(const Difference& one, std::int64_t missing, const std::set<std::int64_t>& newest) {
   static const RE2 revision("(?i)revision"), number(R"((\d{1,9}))");
   if (!one.field.starts_with("status.") || !RE2::PartialMatch(one.field + one.expected, revision) ||
@@ -41,7 +41,7 @@ bool differs_in_revision_number(const Difference& one, std::int64_t missing, con
 
 using Content = std::pair<std::string, std::string>;  ///< a path and one of its values
 
-/// Revisions of one resource together. Their names are often generated, so they cannot be told apart.
+/// The pooled revisions of one resource. Their names are often generated, so they cannot be told apart.
 struct Revisions {
   std::int64_t length = 0;
   std::multiset<Content> contents;
@@ -80,8 +80,8 @@ class UndisturbedHistory {
     }
   }
 
-  /// Whether these are its revisions, perhaps without those that hidden steps added and replaced. @param parts  by the pattern of their
-  /// names
+  /// Whether `parts` are this history's revisions, perhaps without those that hidden steps added and replaced.
+  /// @param parts  one per name pattern
   bool explains(std::vector<Revisions> parts) const {
     Revisions history;
     for (Revisions& part : parts) {
@@ -127,7 +127,7 @@ class UndisturbedHistory {
     return false;
   }
 
-  /// Whether it stayed at an earlier stage, to which hidden steps led back.
+  /// Whether the trial's history stayed at an earlier stage, to which hidden steps led back.
   bool has_returned(const Revisions& history) const {
     for (std::size_t hidden = newest() - 1; hidden > 1 && !stages_[hidden].was_seen; --hidden) {
       if (history == stages_[hidden - 1].all && added_by(hidden - 1) == added_by(newest())) return true;
@@ -153,7 +153,7 @@ struct HistoryPlaces {
     if (varying > 0) varying_paths.insert(path);
   }
 
-  /// Whether `part` has nothing else, and each of its revisions has what each of these has.
+  /// Whether `part` has no other values, and each of its revisions has the fields that all of these revisions have.
   bool includes(HistoryPlaces part) const {
     std::erase_if(part.values, [this](const Content& one) { return varying_paths.contains(one.first); });
     const auto is_kept = [&](const auto& entry) {
@@ -173,7 +173,7 @@ HistoryPlaces undisturbed_places(const Learned& learned, std::int64_t step, cons
   return places;
 }
 
-/// Whether the object is one revision, from before anything was hidden.
+/// Whether the object is a single revision that existed before the first hidden step.
 bool predates_hiding(const Learned& learned, const std::string& object, std::int64_t step, const HiddenSteps& hidden) {
   const auto is_one_after = [&](std::int64_t number) {
     return learned.objects(number, object) != nullptr && learned.objects(number, object)->most == 1;
@@ -201,7 +201,7 @@ void mark_history(std::vector<Difference>& all, const history::Snapshot& snapsho
                   std::int64_t step, const HiddenSteps& hidden) {
   std::set<std::int64_t> newest;
   for (const auto& [owner, revisions] : numbered_revisions(snapshot)) {
-    // No hidden step explains a number twice.
+    // No hidden step explains a duplicate revision number.
     if (std::ranges::adjacent_find(revisions, {}, [](const auto& one) { return one.first; }) != revisions.end()) return;
     newest.insert(revisions.rbegin()->first);
   }

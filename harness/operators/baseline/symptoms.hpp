@@ -15,7 +15,7 @@ struct Symptom {
   std::string text() const { return guarantee + ": " + symptom; }
 };
 
-/// Judges the record. Each failed guarantee has at least one symptom. The most telling come first, and none comes twice.
+/// Judges the record. Each failed guarantee has at least one symptom. The most informative come first, and there are no duplicates.
 std::vector<Symptom> symptoms_of(const history::RunRecord& record);
 std::vector<Symptom> symptoms_of(const history::RunRecord& record, const check::Judgement& judgement);
 

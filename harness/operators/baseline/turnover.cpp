@@ -24,8 +24,8 @@ std::map<std::string, Turns> turnover_of(const check::Observed& run, const Learn
     if (is_created && (removed.contains(life->owner_uid) || left_out.contains(life->owner_uid) || jobs.contains(life->owner_uid))) {
       left_out.insert(life->uid);
     }
-    // A DaemonSet replaces its pod for as long as the node exists, so whoever clears a node races with it, and with the collector of mirror
-    // pods.
+    // A DaemonSet replaces its pod for as long as the node exists. So a controller that clears a node races with the DaemonSet, and with
+    // the collector of mirror pods.
     if (life->resource == "pods" && life->namespace_name == "kube-system" && !life->owner_uid.empty() && !makes_pods) continue;
     if (left_out.contains(life->uid) || (!is_handled && is_bookkeeping(life->resource, life->namespace_name)) ||
         (!is_created && !deleted.insert(life->uid).second)) {

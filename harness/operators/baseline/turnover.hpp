@@ -12,19 +12,19 @@ using runtime::Duration;
 
 struct Turns {
   std::vector<const history::ObjectLife*> lives;  ///< in order
-  bool are_replicas = true;                       ///< pods that Kubernetes made and removed for their owner
+  bool are_replicas = true;                       ///< pods that Kubernetes created and removed for their owner
 
   std::int64_t until(std::int64_t step) const {
     return std::ranges::count_if(lives, [step](const history::ObjectLife* life) { return life->step <= step; });
   }
 };
 
-/// By "created OBJECT" and "deleted OBJECT". An object is deleted when it is marked.
-/// Left out is what is created for an owner that is already gone: any controller with a cache does that, and the garbage collector undoes
-/// it.
+/// Keyed by "created OBJECT" and "deleted OBJECT". An object counts as deleted when it is marked for deletion.
+/// Objects created for an owner that is already gone are left out: any controller with a cache creates those, and the garbage collector
+/// removes them.
 std::map<std::string, Turns> turnover_of(const check::Observed& run, const Learned& learned);
 
-/// The interval of a timer that explains the turns: they come again within a step, and do not stop before it ends.
+/// The interval of a timer that explains these creations or deletions: they recur within a step, and do not stop before it ends.
 std::optional<Duration> period_of(const Turns& turns, const check::Observed& run);
 
 }  // namespace skidpad::operators

@@ -99,7 +99,7 @@ Task<Result<void>> Disturber::strike(std::string_view kind, std::vector<ObjectPo
   record_begin(order.effects(), order.process.value_or(""), {nodes.begin(), nodes.end()});
   CO_TRY(co_await fault_->inject());
   fault::Sighting sighting;
-  const Instant due = run_.runtime.now() + 10s;  // on a crowded machine, even dying takes time
+  const Instant due = run_.runtime.now() + 10s;  // on a busy machine, even exiting takes time
   while (!sighting.confirmed && run_.runtime.now() < due) sighting = co_await fault_->witness();
   if (!sighting.confirmed) co_return not_disturbed(sighting.evidence);
   record_witness(sighting);
@@ -115,8 +115,8 @@ Task<Result<void>> Disturber::heal() {
   co_return runtime::success();
 }
 
-/// As client-go does when it steps down. The holder is dead and its pod's calls are held, so this only saves the time until the Lease
-/// expires.
+/// Releases the Lease as client-go does when it steps down. The holder is dead and its pod's calls are held, so this only saves the time
+/// until the Lease expires.
 Task<void> Disturber::release_lease_of(std::string pod) const {
   const auto held = controller().forget_lease_of(pod);
   if (!held) co_return;
@@ -171,7 +171,7 @@ Task<Result<void>> Disturber::await_comeback() {
   point_.rule->held.clear();
   calls_.activity.work.clear();
   CO_TRY(co_await heal());
-  // Until then, calls of the dead process may still go through.
+  // Until `since`, calls of the dead process may still go through.
   const std::function<bool()> is_back = [this, since = run_.runtime.now() + poll_interval] {
     return calls_.activity.call > since && !controller().lacks_leader();
   };

@@ -1,6 +1,6 @@
 /// @file disturber.hpp
-/// One disturbance, from the moment at which its point is reached to its end. It is recorded as a fault of kind `mishap_HOW`.
-/// Each kind derives from it, and finds here what several of them do.
+/// One disturbance, from the moment at which its point is reached to its end. It is recorded as a fault of kind `mishap_HOW`. Each kind of
+/// disturbance derives from this class, which has the helpers that several of them need.
 /// Promise: every wait has a limit, and take_back() leaves no process frozen, no node off and no watch stalled.
 #pragma once
 
@@ -25,12 +25,12 @@ struct DisturberScene {
 
 class Disturber {
  public:
-  /// @param effect  on the call at which it happens
+  /// @param effect  what happens to the call at the disturbance's point
   Disturber(DisturberScene scene, calls::Effect effect);
   virtual ~Disturber() = default;
 
   Task<void> run();
-  /// run() has ended or was stopped.
+  /// Call this after run() has ended or was stopped.
   Task<void> take_back();
 
   // As in TrialDisturbances.
@@ -42,13 +42,13 @@ class Disturber {
  protected:
   using Pods = std::vector<client::ObjectPointer>;
   static constexpr Duration poll_interval = std::chrono::milliseconds(50), usual_duration = std::chrono::seconds(3);
-  static constexpr Duration comeback_max = std::chrono::minutes(2);  ///< of a process or a node, on a crowded machine
+  static constexpr Duration comeback_max = std::chrono::minutes(2);  ///< for a process or a node to return, on a busy machine
 
-  /// Its point has been reached. An error says why it did not happen.
+  /// Called when the disturbance's point has been reached. An error says why the disturbance did not happen.
   virtual Task<Result<void>> disturb() = 0;
 
   static runtime::Error not_disturbed(std::string reason) { return {runtime::ErrorCode::not_found, std::move(reason)}; }
-  /// And not over.
+  /// Whether the disturbance has begun and is not over yet.
   bool is_begun() const { return point_.reached.is_set() && !is_over_; }
   scenario::WatchedController& controller() const;
   /// The pod that made the call.
@@ -56,22 +56,22 @@ class Disturber {
   Duration duration_or(Duration otherwise) const;
   Task<void> wait_until(const std::function<bool()>& is_done, Duration limit) const;
 
-  /// Only the first of these counts.
+  /// Only the first record_begin call counts.
   void record_begin(history::Effects effects, std::string process, std::vector<std::string> nodes);
   void record_begin_on_all_pods(history::Effects effects);
   void record_by_proxy(std::string evidence) const;
   void record_end() const { run_.recorder.fault_healed(run_.now(), id_); }
 
-  /// Makes the fault kill_process, stop_process or power_off on these pods or their nodes; without any, on etcd. It is recorded.
+  /// Injects and records the fault kill_process, stop_process or power_off on these pods or their nodes; without pods, on etcd.
   Task<Result<void>> strike(std::string_view kind, Pods pods);
   Task<Result<void>> heal();
-  /// Ends the pods' processes by such a fault. None of their calls gets through from now on.
+  /// Ends the pods' processes with such a fault. None of their calls gets through from now on.
   Task<Result<void>> stop(std::string_view kind, Pods pods);
-  /// After stop(): until the controller calls and leads again.
+  /// After stop(): waits until the controller makes calls and has a leader again.
   Task<Result<void>> await_comeback();
-  /// The proxy has given the call this status.
+  /// Records that the proxy answered the call with this status.
   void record_spoiled(const std::string& status);
-  /// Records that, and its end after the `duration`.
+  /// Like record_spoiled(), and records the end after the disturbance's `duration`.
   Task<Result<void>> spoil_call(std::string status);
   void let_go();
 

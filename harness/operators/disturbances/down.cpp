@@ -11,7 +11,8 @@ class Down final : public ViewDisturber {
   bool hides_step() const override { return lag_.is_on; }
 
  private:
-  /// It is killed only afterwards: a process that restarts without an API would crash, and its webhooks would refuse the step.
+  /// The controller is killed only after the step: a process that restarts without an API would crash, and its webhooks would refuse the
+  /// step.
   Task<Result<void>> disturb() override {
     point_.holds_writes = true;
     record_begin_on_all_pods({history::Effect::process_ended});
@@ -28,9 +29,10 @@ class Down final : public ViewDisturber {
     co_return co_await await_comeback();
   }
 
-  /// The step may have taken a pod's machine away, and its replacement may not have started yet.
+  /// The step may have removed a pod's machine, and the replacement pod may not have started yet.
   Task<Pods> pods_with_a_process() const {
-    if (run_.driver.existing() != nullptr) co_return controller().pods();  // there, a node that the provider does not know may well run
+    // On an existing cluster, a node that the provider does not know may still be running.
+    if (run_.driver.existing() != nullptr) co_return controller().pods();
     Pods alive;
     for (const client::ObjectPointer& pod : controller().pods()) {
       if (runtime::text_at(*pod, {"status", "phase"}) != "Running") continue;
@@ -44,7 +46,7 @@ class Down final : public ViewDisturber {
   }
 };
 
-/// Each step that makes a controller write. What is deleted meanwhile is the likeliest to be missed.
+/// One trial for each step that makes a controller write. The controller is most likely to miss objects that are deleted while it is down.
 void plan_down(const CallPoints& points, const AddTrial& add) {
   std::set<std::pair<std::string, std::uint32_t>> active;
   for (const CallPoint& point : points.changes) {

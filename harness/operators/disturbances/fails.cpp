@@ -8,17 +8,19 @@ class Fails final : public Disturber {
   explicit Fails(const DisturberScene& scene) : Disturber(scene, calls::Effect::failing) {}
 
  private:
-  /// client-go and the bundled controllers' client hand the error to their caller at once.
+  /// Whether the controller's client library may hide the error. client-go and the bundled controllers' client return it to their caller at
+  /// once.
   bool may_hide_error() const {
     return run_.plan.scenario.controllers.find_own(wanted_.process) != nullptr &&
            point_.user_agent.find(") kubernetes/") == std::string::npos;
   }
 
-  /// Otherwise the controller's own code would never see the error. fabric8 repeats a call ten times, with pauses of up to 3.2 s.
+  /// Fails the library's retries too, or the controller's own code would never see the error. fabric8 retries a call ten times, with pauses
+  /// of up to 3.2 s.
   Task<void> refuse_repeats() {
     constexpr int repeats_max = 10;
     constexpr Duration pause_max = std::chrono::milliseconds(4500);
-    // A later first repeat is the controller's own, unless its library is known to repeat.
+    // A first retry that comes later than this is the controller's own, unless its library is known to retry.
     const Duration first_pause_max = point_.user_agent.starts_with("fabric8") ? pause_max : std::chrono::milliseconds(500);
     point_.rule->repeats_until = Instant::max();
     int refused = 0;

@@ -19,7 +19,7 @@ class Frozen final : public Disturber {
     };
     if (!wanted_.duration && controller().pods().size() > 1) co_await wait_until(is_replaced, lease);
     CO_TRY(co_await heal());
-    // It has one Lease to notice, and a wrong one must get time to write after that.
+    // The old leader gets one Lease duration to notice that it was replaced. After that, a faulty one needs time to make a write.
     if (is_replaced()) co_await run_.runtime.sleep_for(lease + usual_duration);
     co_return runtime::success();
   }

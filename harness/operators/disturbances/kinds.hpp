@@ -45,8 +45,8 @@ using Key = scenario::DisturbanceType::Key;
 
 struct Kind : scenario::DisturbanceType {
   std::unique_ptr<Disturber> (*make)(const DisturberScene&);
-  /// Adds its trials, from what undisturbed runs did. Null for the kinds whose trials depend on each other: trial_list.cpp ranks those
-  /// together.
+  /// Adds this kind's trials, based on what undisturbed runs did. Null for the kinds whose trials depend on each other: trial_list.cpp
+  /// ranks those together.
   void (*plan)(const CallPoints&, const AddTrial&) = nullptr;
 };
 

@@ -30,8 +30,8 @@ class OldView final : public ViewDisturber {
     co_return runtime::success();
   }
 
-  /// Until it has made no new call for a while; twice as long if it has not written yet. Time in which a process computes, or waits for a
-  /// core, does not count.
+  /// Waits until the controller has made no new call for a while; twice as long if it has not written yet. Time in which a process
+  /// computes, or waits for a core, does not count.
   Task<void> let_controller_act() const {
     constexpr Duration tick = std::chrono::milliseconds(250), quiet_needed = std::chrono::seconds(2),
                        old_view_max = std::chrono::seconds(30);

@@ -1,6 +1,6 @@
 /// @file trial_disturbances.hpp
-/// Makes the disturbances of a trial, and records each as a fault.
-/// Promise: one that never happened is recorded as not made, so the run cannot pass.
+/// Injects the disturbances of a trial, and records each as a fault.
+/// Promise: a disturbance that never happened is recorded as not made, so the run cannot pass.
 #pragma once
 
 #include "harness/operators/disturbances/disturber.hpp"
@@ -9,18 +9,21 @@ namespace skidpad::operators {
 
 class TrialDisturbances {
  public:
-  /// There are none if the run is no trial, or has no controller behind a proxy. It must outlive the proxies.
+  /// There are no disturbances if the run is not a trial, or has no controller behind a proxy. This object must outlive the proxies.
   explicit TrialDisturbances(scenario::RunContext& run);
 
-  /// Just before that entry of `faults` is made. @param step  counted from 1
+  /// Called just before that entry of `faults` is carried out.
+  /// @param step  counted from 1
   Task<void> begin_step(std::uint32_t step);
-  /// The cluster is not at rest meanwhile. It ends by itself.
+  /// While a disturbance is under way, the cluster does not count as at rest. The disturbance ends by itself.
   bool is_under_way() const;
-  /// The step has come to rest. True if a disturbance has waited for that and is now under way, so that the rest is still to come.
+  /// Called when the step has come to rest. True if a disturbance was waiting for that and is now under way, so that the cluster must come
+  /// to rest again.
   bool go_on_at_rest();
-  /// The controller is kept from seeing this step until a later one is made, so its end cannot equal the undisturbed one.
+  /// Whether the controller is kept from seeing this step until a later one is made. The step's end state then cannot equal the undisturbed
+  /// one.
   bool hides_step() const;
-  /// Nothing that happened later would be judged. Undoes what still lasts; may be repeated.
+  /// Ends all disturbances, since nothing that happened later would be judged. Undoes what is still in effect; may be called repeatedly.
   Task<void> end();
 
  private:

@@ -13,7 +13,7 @@ class Unseen final : public ViewDisturber {
     CO_TRY(co_await begin_stall());
     co_await await_rest_while_stalled();
     const std::function<bool()> are_gone = [this] { return lag_.terminating.empty(); };
-    if (lag_.resource == "pods") co_await wait_until(are_gone, stall_quiet_max);  // they end without the controller
+    if (lag_.resource == "pods") co_await wait_until(are_gone, stall_quiet_max);  // pods terminate without the controller
     co_return co_await end_stall(Withheld::lost);
   }
 };

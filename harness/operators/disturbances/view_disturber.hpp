@@ -1,5 +1,5 @@
 /// @file view_disturber.hpp
-/// What the disturbances of lists and watches share: they last until a step is at rest.
+/// Base class for the disturbances of lists and watches, which last until a step is at rest.
 #pragma once
 
 #include "harness/operators/disturbances/disturber.hpp"
@@ -16,14 +16,15 @@ class ViewDisturber : public Disturber {
 
  protected:
   using Withheld = driver::proxy::LaggingView::Withheld;
-  /// Stalled watches go on if a step has no event for so long, or no end, because it may wait for the controller.
+  /// Stalled watches resume if a step has had no event for stall_quiet_max, or has not ended after stalled_step_max, because the step may
+  /// be waiting for the controller.
   static constexpr Duration stall_quiet_max = std::chrono::seconds(15), stalled_step_max = std::chrono::minutes(1);
 
   /// Waits for the first event that the stalled watches withhold, and records the disturbance.
   Task<Result<void>> begin_stall();
-  /// Or until a limit above.
+  /// Waits until the step is at rest, or one of the limits above is reached.
   Task<void> await_rest_while_stalled();
-  /// Until the controller watches again.
+  /// Ends the stall, and waits until the controller watches again.
   Task<Result<void>> end_stall(Withheld events);
 
   driver::proxy::Lag& lag_;

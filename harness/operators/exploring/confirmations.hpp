@@ -1,6 +1,6 @@
 /// @file confirmations.hpp
-/// Tries the findings of an exploration on a real API server, before they are told.
-/// Promise: each finding that is added is told once, at the latest by give_up().
+/// Retries the findings of an exploration on a real API server, before they are reported.
+/// Promise: each finding that is added is reported once, at the latest by give_up().
 #pragma once
 
 #include "harness/operators/exploring/operator_exploration.hpp"
@@ -14,7 +14,7 @@ class Confirmations {
   Confirmations(const OperatorExploration& plan, Ledger& ledger, Tell tell);
 
   /// @param finding  its index in the ledger
-  /// @param trial    its first one; null if it has none, or that is no longer planned
+  /// @param trial    the finding's first trial; null if it has none, or that trial is no longer planned
   void add(std::size_t finding, const PlannedTrial* trial);
   std::optional<TrialJob> next_job();
   void give_up(const std::string& reason);
@@ -28,7 +28,7 @@ class Confirmations {
 
   void weigh(std::size_t index, const TrialOutcome& outcome);
   void settle_by_undisturbed_runs();
-  /// @param reason  for one that was not tried
+  /// @param reason  why the finding was not tried, if it was not
   void tell(std::size_t index, const std::string& reason);
 
   const OperatorExploration& plan_;

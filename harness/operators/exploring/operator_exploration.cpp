@@ -25,9 +25,9 @@ std::int64_t processor_seconds_of_ended_runs() {
 
 using namespace std::chrono_literals;
 
-/// Three runs can agree by chance. Before a failure is believed, there are this many.
+/// Three undisturbed runs can agree by chance, so a failure is believed only after this many.
 constexpr std::size_t undisturbed_runs_for_findings = 5;
-/// A real control plane costs as much as several trials, and would starve among as many as usual.
+/// A run on a real control plane counts as this many trials. It costs as much as several, and would starve beside the usual number of them.
 constexpr std::size_t places_of_confirmation = 3;
 
 class ExplorationCourse {
@@ -37,7 +37,7 @@ class ExplorationCourse {
   ExplorationCourse(const OperatorExploration& plan, Ledger& ledger)
       : plan_(plan), options_(plan.options), ledger_(ledger), bench_(plan.trials, ledger.runs) {}
 
-  /// @return  a pause of the controller for which all has to be done again; zero if the exploration is over
+  /// @return  a newly found pause of the controller, for which all runs must be repeated; zero if the exploration is over
   std::chrono::seconds run() {
     ledger_.has_ended = false;
     if (bench_.recall(ledger_.undisturbed)) plan_trials(), note_baseline(), take_up_findings();
@@ -85,13 +85,13 @@ class ExplorationCourse {
     return running_.emplace(jobs_++, Running{std::move(*job), elapsed()}).first->second.job.child;
   }
 
-  /// Nothing else can run at first, so where there is room, all begin at once.
+  /// Nothing else can run at first, so if there is room, all undisturbed runs start at once.
   std::size_t undisturbed_wanted() const {
     return has_room() || (queue_ && queue_->has_suspect()) ? undisturbed_runs_for_findings : TrialBench::undisturbed_min;
   }
   bool has_room() const { return options_.jobs == 0 || options_.jobs >= undisturbed_runs_for_findings; }
 
-  /// Each such run waits for over a minute. Where few run at once, the needed trials come first.
+  /// Each of Rhythm's runs waits for over a minute. If only a few runs can go in parallel, the required trials come first.
   bool is_time_to_listen() const {
     const auto is_needed = [](const TrialEntry& trial) { return trial.state == trial_state::left && !trial.is_extra; };
     return has_room() || has_wrong_baseline() || queue_->has_suspect() || std::ranges::none_of(ledger_.trials, is_needed);
@@ -106,7 +106,7 @@ class ExplorationCourse {
     if (has_wrong_baseline()) return std::nullopt;
     if (auto job = confirmations_.next_job()) return job;
     if (const auto index = bench_.is_learning() || rhythm_.is_listening() ? std::nullopt : queue_->next_repeat()) return job_of(*index);
-    // The last trials must be able to end, and to be repeated.
+    // Leave time for the last trials to finish and to be repeated.
     if (elapsed() + std::min<Clock::duration>(2 * usual_run_, plan_.time / 5) > plan_.time ||
         (options_.runs > 0 && new_trials_ >= options_.runs)) {
       return std::nullopt;
@@ -190,7 +190,7 @@ class ExplorationCourse {
     return only == how || (only.starts_with(how + ":") && scenario::in_words(one).find(only.substr(how.size() + 1)) != std::string::npos);
   }
 
-  /// A text that fits no trial is mistyped, or names a call that the controller no longer makes.
+  /// A selection that matches no trial is mistyped, or names a call that the controller no longer makes.
   void note_idle_selections(const std::vector<PlannedTrial>& all) {
     for (const std::string& only : options_.only) {
       const auto is_selected = [&](const PlannedTrial& trial) {
@@ -209,7 +209,7 @@ class ExplorationCourse {
 
   bool is_wanted(const PlannedTrial& trial) const {
     const auto is_chosen = [this](const scenario::Disturbance& one) {
-      // Not one that another controller brings along.
+      // Skip a controller that is only there because another one brings it along.
       if (std::ranges::count(scenario::controllers_under_trial(plan_.trials.scenario), one.process, &scenario::OwnDeployment::name) == 0) {
         return false;
       }
@@ -254,7 +254,7 @@ class ExplorationCourse {
     }
   }
 
-  /// Also those that an earlier sitting could not try on a real API server.
+  /// Includes findings that an earlier invocation could not try on a real API server.
   void take_up_findings() {
     for (; queue_ && findings_taken_up_ < ledger_.findings.size(); ++findings_taken_up_) {
       const OperatorFinding& finding = ledger_.findings[findings_taken_up_];
@@ -273,7 +273,7 @@ class ExplorationCourse {
     plan_.report.tell_suspect(ledger_, trial);
   }
 
-  /// The undisturbed runs wait for minutes before they give up.
+  /// Reports a crashing controller early, because the undisturbed runs wait for minutes before they give up.
   void tell_crash() {
     const std::string crash = queue_ || has_told_crash_ ? "" : bench_.crash_so_far();
     if (crash.empty()) return;
@@ -311,8 +311,8 @@ class ExplorationCourse {
   TrialBench bench_;
   Rhythm rhythm_{bench_, ledger_};
   Confirmations confirmations_{plan_, ledger_, [this](const OperatorFinding& finding) { tell(finding); }};
-  std::optional<TrialQueue> queue_;  ///< after the first undisturbed runs
-  std::vector<TrialOutcome> undisturbed_;     ///< until then
+  std::optional<TrialQueue> queue_;  ///< set after the first undisturbed runs
+  std::vector<TrialOutcome> undisturbed_;  ///< their outcomes, until queue_ is set
   std::vector<std::string> idle_writes_, idle_steps_;
   runtime::HostRoom room_;
   std::map<std::size_t, Running> running_;

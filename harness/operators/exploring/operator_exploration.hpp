@@ -1,6 +1,6 @@
 /// @file operator_exploration.hpp
-/// The course of one exploration by trials: undisturbed runs, trials, their repetition, and their confirmation on a real API server.
-/// Promise: the ledger is written after each run, and a run that the time limit or a signal has cut off counts for nothing.
+/// Drives one exploration by trials: undisturbed runs, trials, their repetition, and their confirmation on a real API server.
+/// Promise: the ledger is written after each run, and a run that the time limit or a signal has cut off does not count.
 #pragma once
 
 #include "harness/operators/exploring/trial_bench.hpp"
@@ -20,7 +20,7 @@ struct OperatorExploration {
   const ExplorationReport& report;
   std::chrono::seconds time;
   TrialBench::Setup trials;
-  std::optional<TrialBench::Setup> confirmations;  ///< none: the trials already have a real API server, or there is none
+  std::optional<TrialBench::Setup> confirmations;  ///< none if the trials already use a real API server, or if none is available
   bool has_real_server = false;
   std::string real_note;  ///< see OperatorFinding
 
@@ -29,7 +29,7 @@ struct OperatorExploration {
   }
 };
 
-/// Goes on from what the ledger holds, and prints progress and findings.
+/// Continues from the state in the ledger, and prints progress and findings.
 void run_exploration(const OperatorExploration& exploration, Ledger& ledger);
 
 }  // namespace skidpad::operators

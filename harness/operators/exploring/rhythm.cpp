@@ -39,10 +39,10 @@ void Rhythm::hear(std::int64_t step, const history::Rested& rest) {
   const bool is_unusual = rest.longest_pause > baseline.longest_pause(step) + jitter || !differences(baseline, step, rest.objects).empty();
   if (rest.reached && rest.longest_pause > outwaited && is_unusual) {
     pause_ = std::max(pause_, std::chrono::ceil<std::chrono::seconds>(rest.longest_pause));
-    runs_[step] = runs_max;  // it stays unheard until the undisturbed runs are made again
+    runs_[step] = runs_max;  // the step stays in `unheard` until the undisturbed runs are repeated
     return;
   }
-  // That is likely a timer, which no patience would outwait.
+  // A step that never comes to rest probably has a timer, so a longer patience would not help.
   if (!rest.reached) ledger_.restless.push_back(step);
   std::erase(ledger_.unheard, step);
 }

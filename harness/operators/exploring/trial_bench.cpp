@@ -62,7 +62,7 @@ TrialOutcome outcome_of_trial(const std::string& folder, const std::string& dire
   return outcome;
 }
 
-/// Leaves one step after the last disturbed one, unless the scenario expects something of its end.
+/// Drops later steps, keeping one after the last disturbed step, unless the scenario has expectations about its final state.
 void drop_later_steps(scenario::Scenario& scenario, const Baseline& baseline) {
   std::int64_t last = 0;
   for (const scenario::Disturbance& one : scenario.trial->disturb) last = std::max<std::int64_t>(last, one.last_step() + 1);

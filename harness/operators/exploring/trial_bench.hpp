@@ -11,7 +11,7 @@ namespace skidpad::operators {
 
 struct TrialJob {
   runtime::ChildRun child;
-  std::string directory;  ///< from the exploration's folder
+  std::string directory;  ///< relative to the exploration's folder
   std::function<void(int code)> ended;
   bool is_confirmation = false;
 };
@@ -28,7 +28,7 @@ class TrialBench {
     std::vector<std::string> arguments;  ///< of `skidpad run`
     std::string baseline_name;
     std::uint64_t seed = 1;
-    bool confirms = false;  ///< the findings of another bench
+    bool confirms = false;  ///< this bench confirms the findings of another
   };
 
   /// @param runs  counts and numbers the runs of all benches
@@ -36,17 +36,18 @@ class TrialBench {
 
   /// Another undisturbed run, if fewer than `wanted` have begun. When the last has ended, the baseline is learned again.
   std::optional<TrialJob> undisturbed(std::size_t wanted, Ended ended);
-  /// Learns from the undisturbed runs of an earlier sitting. False if too few of them are still there.
+  /// Learns from the undisturbed runs of an earlier invocation. False if too few of them still exist.
   bool recall(const std::vector<std::string>& directories);
   // These need a baseline.
   TrialJob trial(const PlannedTrial& trial, Ended ended);
-  /// An undisturbed run that lingers after that step. @param ended  gets its rest there, if it came so far
+  /// An undisturbed run that keeps watching after that step.
+  /// @param ended  receives the step's Rested event, if the run got that far
   TrialJob listening(std::int64_t step, std::chrono::seconds linger, std::function<void(const std::optional<history::Rested>&)> ended);
 
   const std::optional<Baseline>& baseline() const { return baseline_; }
   bool is_learning() const { return learning_ > 0; }
   const std::vector<history::RunRecord>& records() const { return records_; }
-  /// Of these records.
+  /// The directories of records().
   const std::vector<std::string>& directories() const { return directories_; }
   /// Why there will be no baseline; "" while there may be one.
   const std::string& obstacle() const { return obstacle_; }

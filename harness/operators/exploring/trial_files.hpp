@@ -1,5 +1,5 @@
 /// @file trial_files.hpp
-/// The files by which `skidpad run` gets a trial, and what was learned from the undisturbed runs.
+/// The files that pass a trial, and the baseline from the undisturbed runs, to `skidpad run`.
 #pragma once
 
 #include "harness/operators/baseline/baseline.hpp"
@@ -7,8 +7,8 @@
 
 namespace skidpad::operators {
 
-/// Programs see the folder of their scenario. For a copy that lies elsewhere, this variable of their environment names that folder, so that
-/// they still do.
+/// Programs can see the folder of their scenario. When a copy of the scenario runs from elsewhere, this environment variable names the
+/// original folder, so that they still see it.
 inline constexpr char scenario_folder_variable[] = "SKIDPAD_FOLDER";
 
 /// Writes FOLDER/NAME.yaml with write_brief_scenario(), and creates the folder. The paths of a loaded scenario are absolute, so it runs

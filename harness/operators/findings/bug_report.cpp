@@ -53,7 +53,7 @@ std::vector<std::string> lines_of_symptoms(const std::vector<Symptom>& symptoms)
   return lines;
 }
 
-/// The reader has the project in another place.
+/// The report's reader has the project at another path.
 void shorten_paths_below_current_folder(Scenario& trial) {
   const std::string here = (fs::current_path() / "").string();
   for (auto& [pattern, source] : trial.images) {
@@ -76,7 +76,7 @@ std::string headline_of(const Symptom& symptom) {
 
 BugReport bug_report_from(Scenario trial, const history::RunRecord& record, const std::vector<Symptom>& symptoms) {
   BugReport report;
-  scenario::SecretMask secrets;  // the record has none, but the scenario's text may
+  scenario::SecretMask secrets;  // the record has no secrets, but the scenario's text may
   for (const std::string& secret : scenario::inline_secrets_of(trial)) secrets.add(secret);
   std::vector<std::string> done, lines;
   for (const scenario::Disturbance& disturbance : trial.trial->disturb) {
@@ -157,8 +157,8 @@ std::optional<BugReport> bug_report_of(const std::string& directory, const histo
     Scenario trial = scenario::parse_scenario(scenario::read_scenario_file(directory + "/" + history::file_name::scenario),
                                               record.header.scenario + ".yaml");
     if (trial.trial && !symptoms.empty()) return bug_report_from(std::move(trial), record, symptoms);
-  } catch (const UsageError&) {  // a run is judged without its scenario, too
-  } catch (const history::BadEvent&) {  // the verdict says so
+  } catch (const UsageError&) {  // a run can be judged without its scenario file
+  } catch (const history::BadEvent&) {  // the verdict already reports this
   }
   return std::nullopt;
 }

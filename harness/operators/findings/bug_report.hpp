@@ -1,6 +1,6 @@
 /// @file bug_report.hpp
-/// A failed trial, told so that the operator's maintainer can act on it without knowing skidpad.
-/// Promise: it needs only the run directory, and recorded text stays text, in Markdown and on a terminal.
+/// A failed trial, described so that the operator's maintainer can act on it without knowing skidpad.
+/// Promise: it needs only the run directory. Recorded text is never interpreted, either in Markdown or on a terminal.
 #pragma once
 
 #include "reports/own_controllers.hpp"
@@ -23,7 +23,7 @@ std::string short_title(std::string text);
 inline bool is_diff(const reports::Excerpt& section) { return !section.lines.empty() && section.lines.front().starts_with("--- "); }
 
 /// None unless the run is a trial that failed, and its files can be read.
-/// @param repeated  the symptoms to tell; empty: all
+/// @param repeated  the symptoms to report; empty: all
 std::optional<BugReport> bug_report_of(const std::string& directory, const history::RunRecord& record,
                                        const std::vector<std::string>& repeated = {});
 

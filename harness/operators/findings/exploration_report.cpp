@@ -87,7 +87,8 @@ void print_open_trials(const Ledger& ledger, const std::string& folder) {
   }
 }
 
-/// The entries of other scenarios stay, and so do those that an incomplete exploration may have missed. Prints those that did not occur.
+/// Prints the known findings that did not occur, and removes them. Keeps those of other scenarios, and those that an incomplete exploration
+/// may have missed.
 KnownFindings still_known(KnownFindings known, const Ledger& ledger, bool is_complete) {
   std::erase_if(known, [&](const KnownFinding& one) {
     const auto is_listed = [&](const OperatorFinding& finding) { return one.is_about(ledger.scenario, finding); };

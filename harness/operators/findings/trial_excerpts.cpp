@@ -66,7 +66,7 @@ std::vector<std::string> shown_lines(const std::vector<TimedLine>& lines) {
   return shown;
 }
 
-/// Errors often come at the end of a line.
+/// Cuts the middle, because errors often come at the end of a line.
 std::string without_middle(const std::string& text, std::size_t bytes_max) {
   return text.size() <= bytes_max ? text : text.substr(0, bytes_max / 2) + " … " + text.substr(text.size() - bytes_max / 2);
 }
@@ -82,7 +82,7 @@ std::string trial_call_line(const history::ControllerCall& call) {
   return without_middle(line, 240) + (call.injected.empty() ? "" : "   <== " + call.injected);
 }
 
-/// The first errors tell how the trouble began, and the last why it stays.
+/// The first errors show how the problem began, and the last ones why it persists.
 void show_log_errors(std::span<TimedLine> lines) {
   constexpr std::size_t errors_max = 3, panic_lines_max = 14;
   static const RE2 varying(R"([0-9a-f])");
@@ -104,7 +104,8 @@ void show_log_errors(std::span<TimedLine> lines) {
   for (TimedLine& line : trace.first(std::min(trace.size(), panic_lines_max))) line.is_shown = true;
 }
 
-/// A frame of a Go stack is a function, and then its file. Those of libraries would hide the operator's own.
+/// A Go stack frame is a line with the function, then a line with its file. Library frames are dropped, since they would hide the
+/// operator's own.
 void add_log_lines(const history::ControllerOutput& output, std::vector<TimedLine>& lines) {
   static const RE2 library_frame(R"(^\t.*(?:controller-runtime|k8s\.io/(?:apimachinery|client-go)|runtime/).*\.(?:go|s):\d)");
   for (const auto& line : output.lines) {

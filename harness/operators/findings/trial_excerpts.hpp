@@ -7,11 +7,11 @@
 
 namespace skidpad::operators {
 
-/// Steps, disturbances, restarts and writes in the order of time. Throws BadEvent.
+/// Steps, disturbances, restarts and writes in chronological order. Throws BadEvent.
 /// @param steps    in words, beginning with step 1
-/// @param symptom  when it showed
+/// @param symptom  when the symptom appeared
 std::vector<std::string> trial_timeline(const history::RunRecord& record, const std::vector<std::string>& steps, runtime::Duration symptom);
-/// With the first of each different error since the disturbance. Throws BadEvent.
+/// Includes the first occurrence of each distinct error since the disturbance. Throws BadEvent.
 std::vector<std::string> trial_log(const history::RunRecord& record, runtime::Duration symptom);
 
 /// How the objects differ from those of undisturbed runs, at the first rest at which they do, as a diff. Empty if they never do.

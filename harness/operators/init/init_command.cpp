@@ -203,7 +203,7 @@ std::string checked_draft(const Project& project, const fs::path& folder) {
   return text;
 }
 
-/// The project with one sample, and before it those that it names, as a backup names its database.
+/// The project with only one sample, preceded by the samples that it refers to, as a backup refers to its database.
 Project with_one_sample(Project project, std::size_t chosen) {
   std::vector<Sample> others = std::move(project.samples);
   project.samples = {others[chosen]};
@@ -222,7 +222,7 @@ Project with_one_sample(Project project, std::size_t chosen) {
   return project;
 }
 
-/// A file's name is that of its scenario.
+/// The file name is also the scenario's name.
 std::string file_name_for(const Json& sample, const Drafts& so_far) {
   constexpr std::size_t bytes_max = 50;
   std::string name = (runtime::text_at(sample, {"kind"}) + "-" + client::name_of(sample)).substr(0, bytes_max);
@@ -274,7 +274,7 @@ Drafts draft_scenarios(const InitCommand& command, const std::filesystem::path& 
 }
 
 int init_scenario(const InitCommand& command) {
-  // A scenario's paths begin at its own folder, which only the shell's redirection tells.
+  // A scenario's paths are relative to its own folder, which only the shell's redirection of stdout reveals.
   std::error_code ignored;
   const std::filesystem::path output = std::filesystem::read_symlink("/proc/self/fd/1", ignored);
   const bool is_saved = output.extension() == ".yaml" || output.extension() == ".yml";

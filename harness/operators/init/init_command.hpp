@@ -14,18 +14,18 @@ struct InitCommand {
   std::vector<std::string> install, images, samples;
   std::vector<std::string> values{}, set{};  ///< for every chart
   std::string namespace_name{};
-  std::string out{};  ///< a folder for one scenario for each sample
+  std::string out{};  ///< a folder that gets one scenario per sample
 };
 
 struct Drafts {
   std::map<std::string, std::string> scenarios;  ///< by file name; without `out` there is one
-  std::string doubt;                             ///< why they may well not work
+  std::string doubt;                             ///< why the scenarios may not work
   std::string advice;
 };
 /// Throws UsageError. @param folder  where the scenarios will be saved
 Drafts draft_scenarios(const InitCommand& command, const std::filesystem::path& folder);
 
-/// @return  2 if there is a doubt
+/// @return  2 if Drafts::doubt is set
 int init_scenario(const InitCommand& command);
 
 }  // namespace skidpad::operators

@@ -28,7 +28,7 @@ bool is_chart(const std::string& path) {
   return path.starts_with("oci://") || path.ends_with(".tgz") || fs::exists(fs::path(path) / "Chart.yaml", ignored);
 }
 
-/// As for helm, a fraction is text.
+/// As in Helm, a number with a fraction is taken as a string.
 scenario::InlineJson chart_settings(const std::vector<std::string>& assignments) {
   Json settings;
   for (const std::string& assignment : assignments) {
@@ -87,7 +87,7 @@ class Installation {
     }
   }
 
-  /// Manifests for `kubectl apply --namespace` give that namespace away in their bindings. "" if no Deployment needs one.
+  /// Manifests meant for `kubectl apply --namespace` reveal that namespace in their ClusterRoleBindings. "" if no Deployment needs one.
   std::string intended_namespace() {
     for (const Json& deployment : by_kind_["Deployment"]) {
       if (!client::namespace_of(deployment).empty()) continue;
@@ -275,13 +275,13 @@ Project read_project(const InitCommand& command) {
     const std::set<std::size_t> skipped = reading::unusable_objects(project, installation, source);
     project.add(std::move(source), skipped);
   }
-  std::map<std::string, Json> operators;  // of two with one name, the last is installed
+  std::map<std::string, Json> operators;  // if two have the same name, the last is installed
   scenario::GrantedWrites rights;
   for (const Json& object : project.objects) {
     rights.add(object);
     if (object["kind"] == "Deployment" && reading::runs_program(object, project.images)) operators[client::key_of(object)] = object;
   }
-  // A program without any right to the API is an application, such as a mock that the operator talks to.
+  // A program without any API permissions is an application, such as a mock that the operator talks to.
   const auto has_role = [&rights](const auto& entry) { return rights.has_role(entry.second); };
   const bool are_roles_given = std::ranges::any_of(operators, has_role);
   for (const auto& entry : operators) {

@@ -27,19 +27,19 @@ struct Source {
 struct Sample {
   Json object;       ///< without a namespace if any will do
   std::string file;  ///< "" if no file holds it as it is
-  bool is_only_needed = false;  ///< by another sample; it is created, and then left alone
+  bool is_only_needed = false;  ///< only another sample needs it; it is created, and then left alone
 };
 
 struct Project {
   std::vector<scenario::InstallEntry> install;
-  std::vector<Json> objects;    ///< that are installed, each with its namespace
-  std::vector<Json> operators;  ///< their Deployments
+  std::vector<Json> objects;    ///< the installed objects, each with its namespace
+  std::vector<Json> operators;  ///< the operators' Deployments
   std::vector<ServedKind> kinds;
   scenario::Images images;
   std::vector<Sample> samples;
   std::vector<std::string> notes;  ///< what was left out, and why
 
-  /// Null if neither Kubernetes nor an installed CRD serves it.
+  /// Null if neither Kubernetes nor an installed CRD serves the object's kind.
   const ServedKind* kind_of(const Json& object) const;
   /// Installs the objects of a source, except those at the positions `skipped`.
   void add(Source source, const std::set<std::size_t>& skipped);
@@ -50,9 +50,9 @@ struct Project {
 /// A kustomization, a file or a folder.
 Source read_source(const std::string& flag, const std::filesystem::path& path);
 
-/// All but the samples.
+/// Reads everything except the samples.
 Project read_project(const InitCommand& command);
-/// Built-in objects among custom resources are installed, because the samples may need them.
+/// Built-in objects found among the custom resources are installed, because the samples may need them.
 void add_samples(Project& project, const std::vector<std::string>& paths);
 
 }  // namespace skidpad::operators::init

@@ -61,7 +61,7 @@ class Candidates {
 
  private:
   static constexpr int depth_max = 10;
-  static constexpr int settings_depth_max = 4;  ///< what lies deeper is mostly passed on to pods
+  static constexpr int settings_depth_max = 4;  ///< deeper fields are mostly passed on to pods
   static constexpr std::size_t value_bytes_max = 400;
 
   void add(Guess guess, const Place& place, std::string about, std::vector<Json> values, int penalty = 0) {
@@ -100,7 +100,7 @@ class Candidates {
   }
 
   void walk(const Place& place, const Json& value, const Json& schema) {
-    // What is said of a pod's containers does not hold for those of a template.
+    // The schema calls a pod's containers immutable, but that does not apply to those of a pod template.
     const bool is_fixed =
         !value.is_object() && place.key != "containers" &&
         sounds_like(text_at(schema, {"description"}), R"(immutable|can(not|'t)\sbe\s(changed|updated|modified)|deprecated)");
@@ -132,7 +132,7 @@ class Candidates {
     }
     const int penalty = (place.is_beside_storage ? 0 : 1) + (value.is_null() ? 10 : 0);
     const std::int64_t stride = now >= 3 && now % 2 == 1 ? 2 : 1;  // a quorum stays odd
-    // The third step brings back what the second has deleted, which an operator with an old view may delete again.
+    // The third step recreates what the second deleted. An operator with an old view may delete it again.
     for (const std::int64_t more : {now + stride, now + 3 - stride}) {
       add(Guess::scale, place, "Scale " + place.path + ".", {more, now, more}, penalty);
     }
@@ -175,7 +175,7 @@ class Candidates {
             {head + std::to_string(number + 1) + tail});
       }
     } else if (place.depth <= settings_depth_max && sounds_like(text, R"(^\pL[\pL\d ,.!'_-]*$)") && sample_.contains(place.pointer)) {
-      // Any other single word is probably a name, or one of a few that the operator knows.
+      // Any other single word is probably a name, or one of a few values that the operator knows.
       const bool is_prose =
           text.find(' ') != std::string::npos ||
           sounds_like(
@@ -234,7 +234,7 @@ bool collide(const Candidate& earlier, const Candidate& later) {
 
 std::vector<Candidate> choose(const Json& sample, const Json& schema, std::size_t count_max) {
   constexpr int attempts_max = 30;
-  Json with_spec = sample;  // or it would get no defaults
+  Json with_spec = sample;  // without a spec, the sample would get no defaults
   if (!sample.contains("spec") && !find(schema, {"properties", "spec"}).is_null()) with_spec["spec"] = Json::object();
   const auto defaulted = driver::admit_custom_resource(with_spec, Json(), schema);
   if (!defaulted) return {};
@@ -251,7 +251,7 @@ std::vector<Candidate> choose(const Json& sample, const Json& schema, std::size_
       if (chosen.size() >= count_max || ++attempts > attempts_max) break;
       std::vector<Candidate> more = chosen;
       Candidate& added = *more.insert(std::ranges::upper_bound(more, guess, {}, &Candidate::guess), candidate);
-      // A rule may forbid the way back.
+      // A validation rule may forbid changing the value back.
       while (!added.values.empty() && !are_admitted(more, defaulted.value(), schema)) added.values.pop_back();
       if (added.values.empty()) continue;
       if (added.values.size() < candidate.values.size()) added.about = "Change " + added.place.path + ". Its CRD allows no way back.";

@@ -1,6 +1,7 @@
 /// @file sample_changes.hpp
-/// Guesses which changes of a custom resource make its operator create, resize and delete things. Field names, values and the schema are
-/// all it has. Promise: the schema and its CEL rules accept the patches in their order. A webhook may still refuse them.
+/// Guesses which changes to a custom resource make its operator create, resize and delete things. It uses only field names, values and the
+/// schema.
+/// Promise: the schema and its CEL rules accept the patches in their order. A webhook may still refuse them.
 #pragma once
 
 #include <vector>
@@ -14,7 +15,8 @@ struct SampleChange {
   std::vector<Json> patches;  ///< merge patches, or JSON patches for fields within lists
 };
 
-/// At least one, if only of a label. @param schema  may be null
+/// Returns at least one change, if only to a label.
+/// @param schema  may be null
 std::vector<SampleChange> guess_changes(const Json& sample, const Json& schema, std::size_t count_max);
 
 }  // namespace skidpad::operators::init

@@ -1,4 +1,4 @@
-// Chooses the samples of a project, and puts them where its operator looks.
+// Chooses the samples of a project, and puts them in a namespace that its operator watches.
 #include <re2/re2.h>
 
 #include "harness/client/kubernetes/object.hpp"
@@ -21,10 +21,10 @@ using runtime::list_at;
 using runtime::text_at;
 using scenario::Manifest;
 
-constexpr int of_a_kind_max = 3;  ///< from folders, which often hold dozens of variants
+constexpr int of_a_kind_max = 3;  ///< samples per kind taken from folders, which often hold dozens of variants
 constexpr std::size_t samples_max = 15;
 
-/// By the usual flags and variables, separated by commas; "" for all.
+/// The watched namespaces according to the usual flags and variables, separated by commas; "" for all.
 std::string configured_namespaces(const Json& deployment) {
   static const RE2 variable(".*(WATCH.*NAMESPACES?|NAMESPACES?_TO_WATCH|SCOPE_NAMESPACE)"),
       flag(R"re("--?(?:watch-?)?[nN]amespaces?(?:=|",")(?:\$\((\w+)\)|([a-z0-9][-a-z0-9,]*))")re"), names("[-a-z0-9, ]+");
@@ -66,7 +66,7 @@ class SampleChooser {
       return sources_.push_back({read_source("--sample", path), !fs::is_directory(path, ignored)});
     }
     std::vector<fs::path> files = scenario::manifest_files_in(path);
-    // The plainest variant tends to have the shortest name, but numbers in front give an order.
+    // The plainest variant tends to have the shortest name, but leading numbers in names set the order.
     std::ranges::stable_sort(files, {}, [](const fs::path& file) {
       return std::isdigit(static_cast<unsigned char>(file.filename().string()[0])) != 0 ? 0 : file.string().size();
     });
@@ -101,7 +101,7 @@ class SampleChooser {
     bool is_named;  ///< a file on the command line
   };
 
-  /// Its rights to custom resources end at a namespace.
+  /// Whether the operator's permissions on custom resources are limited to a namespace.
   bool is_confined(const Json& deployment) const {
     const auto has_rights = [&](const scenario::GrantedWrites& writes) {
       return std::ranges::any_of(project_.kinds, [&](const ServedKind& kind) {
@@ -147,7 +147,8 @@ class SampleChooser {
     return written == sample ? file : "";
   }
 
-  /// "" if the API server will take it. The operator may define its kind when it starts, or for another sample.
+  /// Why the API server would refuse the object; "" if it will accept it. The operator may define the object's kind when it starts, or for
+  /// another sample.
   std::string flaw_of(const Json& object, bool is_named) const {
     if (const ServedKind* kind = project_.kind_of(object)) {
       const auto admitted = driver::admit_custom_resource(object, Json(), kind->schema);
@@ -180,7 +181,7 @@ class SampleChooser {
     }
   }
 
-  /// Without custom resources, the operator is taken to act on the built-in objects. A Secret is never written out.
+  /// Without custom resources, the operator is assumed to act on the built-in objects. A Secret is never written out.
   bool is_sample(const Manifest& manifest) const {
     if (has_custom_) return !is_built_in(manifest.object);
     return manifest.object["kind"] != "Namespace" &&
@@ -203,7 +204,7 @@ class SampleChooser {
     }
     if (!offered.empty() && project_.samples.size() == before) return;
     if (!watched_.empty()) source.entry.namespace_name = home();
-    source.entry.is_awaited = false;  // they may wait for a sample, as a claim does for its first pod
+    source.entry.is_awaited = false;  // these objects may wait for a sample, as a claim waits for its first pod
     project_.add(std::move(source), offered);
   }
 

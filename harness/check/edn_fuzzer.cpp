@@ -14,7 +14,7 @@ SKIDPAD_FUZZ(edn, {"{:a [1 \"b\\n\" nil], :c #{d}} ; why\n(:e) \\newline", "[{\"
     while (values.next(value)) {
       fuzzing::expect(value.line >= line, "a value begins before the last one");
       line = value.line;
-      // Words lose their quotes when they are written: only that this reads again can be asked for.
+      // Words lose their quotes when they are written, so there is no round trip. Writing must not crash.
       (void)to_text(value);
     }
     return true;

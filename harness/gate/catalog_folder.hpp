@@ -26,7 +26,7 @@ struct PublishedVersion {
 class CatalogFolder {
  public:
   /// @param name  the template's name, such as k8s; "": the template whose config.yml has `title`
-  /// @param title  the title of a template to publish; if no folder has it yet, add() creates one
+  /// @param title  the title of a template to publish; if the catalog has no templates yet, add() creates a folder for it
   /// Throws UsageError.
   CatalogFolder(const std::string& catalog, const std::string& name, const std::string& title);
 

@@ -29,7 +29,7 @@ using scenario::TopologyType;
   throw scenario::ScenarioError(file, scenario::Refusal{scenario::Stage::sense, scenario::locate(document, path), path, std::move(what)});
 }
 
-/// Where something is in the file; empty if nobody can say any more.
+/// Parses the matrix again, to locate an error in it.
 scenario::Value document_of(const std::string& text) {
   scenario::DocumentLimits limits;
   limits.kind = "matrix";

@@ -83,7 +83,7 @@ TEST(Trigger, HasAWordOfItsOwn) {
 
 // Whatever a controller tells by an Event can be waited for. Its reasons are found in the sources, so that a new one is not forgotten.
 TEST(Trigger, ThereIsOneForEachStepOfOurControllers) {
-  const std::regex reason(R"re((?:EventType::[a-z]+, |tell\(|entry\.reason = )"([A-Z][A-Za-z]+)")re");
+  const std::regex reason(R"re((?:EventType::[a-z]+,|tell\(|entry\.reason =)\s*"([A-Z][A-Za-z]+)")re");
   std::size_t count = 0;
   for (const auto& file : testing::files_below(testing::source_folder() / "controllers", ".cpp")) {
     if (file.filename().string().ends_with("_test.cpp")) continue;

@@ -3,6 +3,7 @@
 
 #include "harness/cli/command_testing.hpp"
 #include "harness/cli/installation.hpp"
+#include "harness/scenario/manual_testing.hpp"
 
 namespace skidpad::cli::chart_gate_test {
 namespace {
@@ -44,8 +45,11 @@ TEST_F(ChartGate, PassesTheExampleAndSignsItsPackage) {
   const auto tells_what_was_tested =
       AllOf(HasSubstr("back+node"), HasSubstr("warning  redundancy: StatefulSet shop/shop-database, with 1 replica"),
             HasSubstr("stand-ins ran in their place"), HasSubstr("rests on the upgrade from shop 1.3.0"));
-  expect("skidpad gate-key ci; skidpad gate --chart shop --repo published --run --sign-with ci.key --out verdict.json", 0,
-         tells_what_was_tested);
+  const Outcome gated =
+      shell("skidpad gate-key ci; skidpad gate --chart shop --repo published --run --sign-with ci.key --out verdict.json");
+  EXPECT_EQ(gated.code, 0) << gated.out;
+  EXPECT_THAT(gated.out, tells_what_was_tested);
+  scenario::testing::expect_as_shown("docs/how-to/chart.md", "gate", gated.out, scenario::testing::Match::words);
   const std::string verify = "skidpad verify --statement verdict.json --key ci.pub --chart ";
   expect(verify + "shop-1.4.0.tgz", 0, AllOf(HasSubstr("ok       package"), tells_what_was_tested));
   expect(verify + "shop --results run/gate/shop-1.4.0", 0, HasSubstr("judged again from the recorded files"));

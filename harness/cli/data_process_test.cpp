@@ -3,6 +3,7 @@
 
 #include "harness/cli/command_testing.hpp"
 #include "harness/runtime/real/path_search.hpp"
+#include "harness/scenario/manual_testing.hpp"
 
 namespace skidpad::cli::testing::data_process_test {
 namespace {
@@ -67,6 +68,7 @@ TEST_F(Data, RedisLosesItsDataUnlessItHasAnAppendOnlyFile) {
   const Outcome loss = run_file(scratch_, "examples/data/redis/loss.yaml");
   EXPECT_EQ(loss.code, 1) << loss.out << loss.error;
   EXPECT_THAT(on_one_line(loss), ContainsRegex("[0-9]+ of [0-9]+ acknowledged writes are lost: .* by the client in redis-0"));
+  scenario::testing::expect_as_shown("README.md", "redis", loss.out, scenario::testing::Match::words);
   EXPECT_THAT(read_text(scratch_.path("run/report.html")), HasSubstr("acknowledged and lost</title>"));
   EXPECT_THAT(read_text(scratch_.path("run/history.edn")), HasSubstr(":type :ok, :f :add, :value "));
   const Scratch other;

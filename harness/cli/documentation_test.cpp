@@ -1,4 +1,4 @@
-// The manual as a whole: its links lead somewhere, the README leads to every page, and it stays short.
+// The manual as a whole: its links lead somewhere, and the README leads to every page.
 #include <gtest/gtest.h>
 
 #include <cctype>
@@ -7,7 +7,7 @@
 #include <set>
 #include <sstream>
 
-#include "harness/scenario/scenario_testing.hpp"
+#include "harness/scenario/manual_testing.hpp"
 
 namespace skidpad::cli::documentation_test {
 namespace {
@@ -106,6 +106,19 @@ TEST(ManualChecks, FindLinksAndNoticeBrokenOnes) {
   EXPECT_EQ(paths_named_in("See example.com/docs/a and docs/tutorial.md."), std::vector<std::string>{"docs/tutorial.md"});
   EXPECT_FALSE(resolves(source_folder() / "README.md", "no-such-page.md"));
   EXPECT_FALSE(resolves(source_folder() / "README.md", "#no-such-heading"));
+}
+
+TEST(ManualChecks, NoticeOutputThatWasNotPrinted) {
+  using scenario::testing::Match;
+  using scenario::testing::not_printed;
+  using Missing = std::vector<std::string>;
+  const std::string shown =
+      scenario::testing::output_shown("```text\nother\n```\n```text output a\nPASS  in 5 s, ...\n...\nall held\n```\n", "a");
+  EXPECT_EQ(not_printed(shown, "PASS in\n5 s, at last\nall  held\n", Match::lines), Missing());
+  EXPECT_EQ(not_printed(shown, "PASS in 6 s,\nall held\n", Match::lines), Missing{"PASS in 5 s,"});
+  EXPECT_EQ(not_printed(shown, "all held\nPASS in 5 s,\n", Match::lines), Missing{"all held"});
+  EXPECT_EQ(not_printed(shown, "PASS in 600 ms,\nall held\n", Match::words), Missing());
+  EXPECT_EQ(not_printed(shown, "PASS in 5 s,\nall kept\n", Match::words), Missing{"held"});
 }
 
 TEST(ManualPages, HaveNoBrokenLinks) {

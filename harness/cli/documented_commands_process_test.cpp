@@ -6,6 +6,7 @@
 
 #include "harness/cli/command_testing.hpp"
 #include "harness/runtime/run_count_testing.hpp"
+#include "harness/scenario/manual_testing.hpp"
 
 namespace skidpad::cli::testing {
 namespace {
@@ -19,7 +20,7 @@ const std::regex cannot_be_run(
     "|node_doctor|one-worker-lost|my-scenario|my-operator"  // need files that the page does not give
     "|explore |serve |each-step|etcd-watch-goes-back|run (conformance|all)");  // take many minutes, or never end
 /// Run only by `./dev test --all`, as are the pages that are marked so.
-const std::regex takes_long("^(\\./dev|skidpad) run$|--driver process|shrink ");
+const std::regex takes_long("^(\\./dev|skidpad) run$|--driver process");
 /// These have to end with the verdict FAIL.
 const std::regex fails_on_purpose("no-healer|shrink failed|redis/loss");
 /// Any verdict will do.
@@ -29,6 +30,7 @@ struct Page {
   std::string file;
   std::string given;  ///< commands that make what the page takes for granted
   bool is_quick = true;
+  std::vector<std::string> outputs{};  ///< labels of the output that the page shows, from simulated runs
   friend std::ostream& operator<<(std::ostream& out, const Page& page) { return out << page.file; }
 };
 
@@ -45,6 +47,8 @@ const Page special_pages[] = {
     {"docs/how-to/gate.md",
      a_catalog + "mv DIR/infra-templates .\necho '{scenarios: [standalone-power-cycle], drivers: [sim]}' >policy.yaml\n"},
     {"docs/how-to/nightly.md", "echo '{scenarios: [standalone-power-cycle], drivers: [sim], seeds: 1-4}' >nightly.yaml\n"},
+    {"docs/tutorial.md", "", true, {"run", "shrink"}},
+    {"docs/verdicts.md", "", true, {"run"}},
 };
 
 std::vector<Page> all_pages() {
@@ -150,6 +154,9 @@ TEST_P(DocumentedPage, WorksAsItStands) {
   const Outcome end =
       Command(scratch, {"bash", "-eux", scratch.write("page.sh", files_of(page) + page.given + script_of(page))}, user).wait(20min);
   EXPECT_EQ(end.code, 0) << end.out << end.error;
+  for (const std::string& label : page.outputs) {
+    scenario::testing::expect_as_shown(page.file, label, end.out, scenario::testing::Match::lines);
+  }
   (void)run_skidpad(scratch, {"down"}, user);
 }
 

@@ -11,6 +11,7 @@
 #include "harness/runtime/real/host_command.hpp"
 #include "harness/runtime/run_count_testing.hpp"
 #include "harness/scenario/loader.hpp"
+#include "harness/scenario/manual_testing.hpp"
 
 namespace skidpad::operators::example_operator_test {
 namespace {
@@ -76,6 +77,9 @@ TEST_F(ExampleOperator, HasEachMistakeFoundByItsKindOfTrial) {
     EXPECT_THAT(ledger.findings, Contains(AllOf(Field(&OperatorFinding::trials, Contains(HasSubstr(mistake.trial))),
                                                 Field(&OperatorFinding::symptoms, Contains(HasSubstr(mistake.guarantee))))))
         << mistake.name;
+  }
+  for (const char* page : {"README.md", "docs/how-to/explore-operator.md"}) {
+    scenario::testing::expect_as_shown(page, "finding", end_.output, scenario::testing::Match::words);
   }
 }
 

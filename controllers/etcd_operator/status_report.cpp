@@ -82,9 +82,8 @@ class Reporter {
     ClusterStatus& status = report_.status;
     if (!report_.quorum_lost) {
       status.rest.erase("quorumLostSeconds");
-    }
-    // Saved for the next leader. Rounded to 10 s, or every reconcile would write the status.
-    else if (!status.recovery) {
+    } else if (!status.recovery) {
+      // Saved for the next leader. Rounded to 10 s, or every reconcile would write the status.
       status.rest["quorumLostSeconds"] =
           static_cast<std::int64_t>(runtime::seconds(sight_.quorum_lost_for.value_or(Duration::zero()))) / 10 * 10;
     }

@@ -21,9 +21,8 @@ Answers answers_without_secrets(std::vector<Question> questions, Answers given, 
     if (answer->second == withheld_answer &&
         (question.is_secret() || question.type == QuestionType::string || question.type == QuestionType::multiline)) {
       question = {.variable = question.variable};
-    }
-    // Treat the answer as a secret, so that no error quotes it.
-    else if (question.type == QuestionType::string && is_secret_answer(question, answer->second)) {
+    } else if (question.type == QuestionType::string && is_secret_answer(question, answer->second)) {
+      // Treat the answer as a secret, so that no error quotes it.
       question.type = QuestionType::password;
     }
   }

@@ -48,12 +48,7 @@ Outcome run_with(const Scratch& scratch, const std::string& keys, const std::str
   return run_file(scratch, scratch.write("mine.yaml", text + faults + keys + rest));
 }
 
-std::string on_one_line(const Outcome& run) {
-  std::string text;
-  std::istringstream words(run.out + run.error);
-  for (std::string word; words >> word;) text += word + " ";
-  return text;
-}
+std::string on_one_line(const Outcome& run) { return scenario::testing::single_spaced(run.out + run.error); }
 
 class Data : public ::testing::Test {
  protected:

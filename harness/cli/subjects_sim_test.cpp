@@ -113,6 +113,10 @@ std::vector<Row> rows() {
            object("apps/v1", "Deployment", "spare", R"(spec: {replicas: 0, selector: {matchLabels: {app: spare}},
     template: {metadata: {labels: {app: spare}}, spec: {containers: [{name: s, image: s, envFrom: [{secretRef: {name: none}}]}]}}})");
   };
+  const auto switched_off_after = [](const std::string& step) {
+    const std::string scale = "kind: patch, object: {kind: StatefulSet, name: db}, patch: {spec: {replicas: ";
+    return db(0) + web(1) + "faults: [{" + scale + "1}}}, {after: 30s, " + scale + "0}}}, {after: 30s, kind: patch, " + step + "}]";
+  };
   const auto scaler = [](const std::string& target) {
     const std::string reference = "scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: " + target + "}";
     return object("autoscaling/v2", "HorizontalPodAutoscaler", "db", "spec: {minReplicas: 2, maxReplicas: 3, " + reference + "}");
@@ -137,6 +141,11 @@ std::vector<Row> rows() {
       {"AServiceForNoReplicasIsMisdirected",
        db(1) + spare("spare") + "faults: [{kind: patch, object: {kind: Service, name: spare}, patch: {spec: {selector: {app: b}}}}]", fail,
        "Service spare has no endpoint"},
+      {"AServiceIsForNoReplicasAgain", switched_off_after("object: {kind: Service, name: db}, patch: {metadata: {labels: {a: b}}}"), pass},
+      {"AServiceIsMisdirectedAfterItHadPods",
+       switched_off_after("object: {kind: Service, name: db}, patch: {spec: {selector: {app: b}}}"), fail, "Service db has no endpoint"},
+      {"AServiceLosesItsSelectorAfterItHadPods", switched_off_after("object: {kind: Service, name: db}, patch: {spec: {selector: null}}"),
+       fail, "Service db has no endpoint"},
       {"ACustomResourceLacksItsPodsSecret", db(1) + thing + thing_with_pods + deleted + resolved, fail, "Thing two needs Secret none"},
       {"AServiceMissesAWorkloadWithNoReplicas", db(1) + spare("spear") + deleted, unknown, "no pod matches"},
       {"AnAutoscalerAddsThePodThatABudgetNeeds", db(1) + scaler("db") + keeps_one + deleted + "expect: {guarantees: [drains_allowed]}",

@@ -234,19 +234,32 @@ std::vector<std::string> SubjectBoard::selected_without_replicas(const Json& ser
   return workloads;
 }
 
+bool SubjectBoard::would_miss(const Subject& service, const std::string& workload) const {
+  if (!service.object) return true;
+  const client::Selector selector = client::Selector::from_map(runtime::list_at(*service.object, {"spec", "selector"}));
+  const client::ObjectPointer object = has(workload) ? subjects_.at(workload).object : nullptr;
+  return selector.empty() || (object && !selector.matches(client::labels_of(pod_template_in(*object))));
+}
+
 /// A Service needs one endpoint for as long as a workload that it last selected wants pods.
 void SubjectBoard::update_service(const std::string& id, Subject& subject) {
   history::SubjectSeen& seen = subject.seen;
   const auto& members = members_[id];
   subject.has_had_members |= !members.empty();
-  if (!members.empty()) seen.workloads.clear();
-  if (!subject.has_had_members && subject.object) seen.workloads = selected_without_replicas(*subject.object);
-  for (const auto& [key, pod] : members) subject_board::add_once(seen.workloads, pod->workload);
+  if (!members.empty()) subject.last_selected.clear();
+  if (!subject.has_had_members && subject.object) subject.last_selected = selected_without_replicas(*subject.object);
+  for (const auto& [key, pod] : members) subject_board::add_once(subject.last_selected, pod->workload);
+  seen.workloads = subject.last_selected;
   const auto wants_pods = [this](const std::string& workload) {
     return has(workload) ? find(workload)->wanted > 0 : !members_[workload].empty();
   };
   const bool is_meant = subject.object ? !runtime::list_at(*subject.object, {"spec", "selector"}).empty() : is_required_by_name(id);
   seen.wanted = is_meant && std::ranges::any_of(seen.workloads, wants_pods) ? 1 : 0;
+  if (is_recording_ && !subject.began_without_replicas) subject.began_without_replicas = seen.wanted == 0;
+  // Such a Service may stay empty because of a workload without replicas, but only if it would still select that workload.
+  if (subject.began_without_replicas.value_or(false) && seen.wanted == 0 && members.empty()) {
+    std::erase_if(seen.workloads, [&](const std::string& workload) { return would_miss(subject, workload); });
+  }
   count_pods(id, seen);
   if (subject.object && seen.ready > 0) check_ports(id, subject);
   if (is_meant && members.empty()) seen.why = subject.object ? "no pod matches its selector and ports" : "it was deleted";
@@ -277,9 +290,9 @@ void SubjectBoard::update() {
     if (!subject.has_pods || subject_board::is_service(id)) continue;
     const bool was_wanted = subject.seen.wanted > 0;
     update_workload(id, subject);
-    if (was_wanted == (subject.seen.wanted > 0)) continue;
+    if (was_wanted && subject.seen.wanted > 0) continue;
     for (const auto& [other, service] : subject_board::below(subjects_, "Service")) {
-      if (std::ranges::count(service.seen.workloads, id) > 0) mark(other);
+      if (std::ranges::count(service.last_selected, id) > 0) mark(other);
     }
   }
   for (const std::string& id : std::exchange(changed_, {})) {

@@ -74,7 +74,10 @@ class SubjectBoard {
     client::ObjectPointer object;
     history::SubjectSeen seen;
     bool has_pods = true, was_healthy = false;
-    bool has_had_members = false;  ///< only for a Service
+    // Only for a Service:
+    bool has_had_members = false;
+    std::optional<bool> began_without_replicas;  ///< none until it is recorded
+    std::vector<std::string> last_selected;      ///< workloads
     std::map<std::int64_t, bool> was_port_served;
   };
 
@@ -85,6 +88,8 @@ class SubjectBoard {
   void check_ports(const std::string& id, Subject& service);
   /// The installed workloads with `replicas: 0` whose pods the Service would select.
   std::vector<std::string> selected_without_replicas(const Json& service) const;
+  /// Whether the Service would miss the pods of this workload, if it had any.
+  bool would_miss(const Subject& service, const std::string& workload) const;
   void update_service(const std::string& id, Subject& subject);
   void publish(const std::string& id, Subject& subject);
 

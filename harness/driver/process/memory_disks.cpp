@@ -98,8 +98,10 @@ Result<void> unmount_memory_disks(const std::string& state_directory) {
     if (!machine->path().filename().native().starts_with('.')) keep_logs(state_directory, machine->path().filename().string());
   }
   // What still looks at a file in there keeps it until it closes it; the path is free at once.
-  if (::umount2(path.c_str(), MNT_DETACH) != 0) return system_error("unmount " + path);
-  return success();
+  if (::umount2(path.c_str(), MNT_DETACH) == 0) return success();
+  Result<void> failure = system_error("unmount " + path);
+  if (!has_memory_disks(state_directory)) return success();  // another process has cleaned up meanwhile
+  return failure;
 }
 
 Result<void> DiskLinks::open(const std::string& state_directory) {

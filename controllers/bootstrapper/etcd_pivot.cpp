@@ -2,6 +2,7 @@
 
 #include "controllers/bootstrapper/control_plane.hpp"
 #include "controllers/bootstrapper/etcd_member.hpp"
+#include "controllers/common/etcd_membership.hpp"
 #include "harness/client/etcd/keys_hash.hpp"
 #include "harness/runtime/yaml.hpp"
 
@@ -179,9 +180,9 @@ Task<Result<bool>> EtcdPivot::leave(const Place& boot) {
   if (!status) status = co_await etcd_->status(members_.front().client);  // it knows who leads, too
   if (!status) co_return status.error();
   if (status.value().leader == first->id && heir != nullptr) {
-    CO_TRY(co_await etcd_->move_leader(boot.client, heir->id));
+    CO_TRY(co_await hand_over_leadership(*etcd_, boot.client, heir->id));
   }
-  CO_TRY(co_await etcd_->member_remove(first->id));
+  CO_TRY(co_await remove_etcd_member(*etcd_, first->id));
   co_return false;
 }
 

@@ -1,5 +1,6 @@
 // The steps of one replacement. Any leader may repeat each of them.
 #include "controllers/common/drain.hpp"
+#include "controllers/common/etcd_membership.hpp"
 #include "controllers/control_plane_healer/healer.hpp"
 #include "harness/client/machines/replacement_name.hpp"
 
@@ -91,8 +92,7 @@ Task<Result<void>> Healer::move_leader(const Seat& seat, Decision decision) {
   if (!open().handover_began) open().handover_began = now();
   CO_TRY(co_await save());
   CO_TRY(require_lease());
-  client::EtcdClient& leader = surveyor_.etcd_at(seat.address);
-  const auto moved = co_await leader.move_leader(leader.options().endpoints.front(), decision.successor);
+  const auto moved = co_await hand_over_leadership(surveyor_.etcd_at(seat.address), decision.successor);
   if (moved) co_return co_await report("LeadershipMoved", "etcd's leadership moved to " + decision.why);
   co_return co_await report("LeadershipNotMoved", "Moving etcd's leadership to " + decision.why + ": " + moved.error().message,
                             Severity::warning);
@@ -101,14 +101,13 @@ Task<Result<void>> Healer::move_leader(const Seat& seat, Decision decision) {
 Task<Result<void>> Healer::remove_member(const Seat& seat) {
   const SurveyedMember* const member = seen_.member_of(seat);
   if (member == nullptr) co_return runtime::success();
-  // A member that is asked to remove itself stops before it answers.
   const auto other = std::ranges::find_if(seen_.members, [member](const SurveyedMember& one) { return one.is_healthy && &one != member; });
   if (other == seen_.members.end()) {
     co_return runtime::Error(runtime::ErrorCode::unavailable,
                              "removing the etcd member of " + seat.occupant + ": no other member is healthy");
   }
   CO_TRY(require_lease());
-  CO_TRY(unless_gone(co_await surveyor_.etcd_at(other->address).member_remove(member->id)));
+  CO_TRY(co_await remove_etcd_member(surveyor_.etcd_at(other->address), member->id));
   runtime_.log().info("member_removed", {{"machine", seat.occupant}, {"member", client::to_text(member->id)}});
   co_return runtime::success();
 }

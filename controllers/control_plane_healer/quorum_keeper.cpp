@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "controllers/common/etcd_membership.hpp"
 #include "controllers/common/node_event.hpp"
 #include "controllers/common/reconcile.hpp"
 #include "controllers/control_plane_healer/quorum_member.hpp"
@@ -178,7 +179,7 @@ QuorumKeeper::Done QuorumKeeper::continue_repair() {
   CO_TRY(const Machine machine, co_await provider_.get(state.machine));
   client::EtcdClient etcd(runtime_, member_options(machine.spec.address, client::machines::repair_client_port));
   CO_TRY(const client::Revision restored, co_await mark_restored_revision(etcd, std::to_string(state.revision)));
-  CO_TRY(co_await remove_other_members(etcd));
+  CO_TRY(co_await remove_other_etcd_members(etcd));
   // Clients may have seen revisions that neither the survivor nor any replica did.
   const client::machines::RepairOutcome outcome{state.attempt, restored, std::max(restored, state.revision) + settings_.revision_margin};
   CO_TRY(co_await raise_revision_to(etcd, outcome.raised_to));

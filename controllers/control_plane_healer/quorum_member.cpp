@@ -34,15 +34,6 @@ Task<Result<client::Revision>> mark_restored_revision(client::EtcdClient& etcd, 
   co_return marker->mod_revision - 1;
 }
 
-Task<Result<void>> remove_other_members(client::EtcdClient& etcd) {
-  CO_TRY(const client::MemberList list, co_await etcd.member_list());
-  for (const client::Member& member : list.members) {
-    if (member.id == list.header.member_id) continue;
-    if (const auto removed = co_await etcd.member_remove(member.id); !removed) co_return removed.error();
-  }
-  co_return runtime::success();
-}
-
 Task<Result<void>> raise_revision_to(client::EtcdClient& etcd, client::Revision target) {
   Result<void> written = runtime::success();
   runtime::TaskGroup writers(co_await runtime::CurrentStop());

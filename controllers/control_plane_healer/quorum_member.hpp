@@ -10,8 +10,6 @@ namespace skidpad::controllers::control_plane_healer {
 /// Returns the revision that the member started with. Call it before any other write.
 /// @param repair  an ID that differs from those of earlier repairs
 runtime::Task<runtime::Result<client::Revision>> mark_restored_revision(client::EtcdClient& etcd, std::string repair);
-/// --force-new-cluster leaves learners in the list before etcd 3.5.25.
-runtime::Task<runtime::Result<void>> remove_other_members(client::EtcdClient& etcd);
 /// Raises the revision to the target, and compacts up to there. It does so by writing, because etcdutl's --bump-revision works neither on a
 /// survivor's data nor with etcd 3.4.23.
 runtime::Task<runtime::Result<void>> raise_revision_to(client::EtcdClient& etcd, client::Revision target);

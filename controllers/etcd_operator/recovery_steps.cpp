@@ -1,5 +1,6 @@
 #include "controllers/etcd_operator/recovery_steps.hpp"
 
+#include "controllers/common/etcd_membership.hpp"
 #include "controllers/etcd_operator/known_backups.hpp"
 #include "harness/client/etcd/keys_hash.hpp"
 
@@ -272,19 +273,6 @@ Task<Result<Revision>> RecoverySteps::write_until(EtcdClient& etcd, Revision now
   co_return now;
 }
 
-/// Before etcd 3.5.25 and 3.6.6, --force-new-cluster keeps the learners from the log's last snapshot, and they would block any new learner.
-Task<Result<void>> RecoverySteps::remove_others(EtcdClient& etcd, MemberId survivor) {
-  CO_TRY(const client::MemberList list, co_await etcd.member_list());
-  for (const client::Member& member : list.members) {
-    if (member.id == survivor) continue;
-    auto removed = co_await etcd.member_remove(member.id);
-    if (!removed && removed.error().code != ErrorCode::not_found) {
-      co_return runtime::wrap(removed.error(), "removing member " + client::to_text(member.id));
-    }
-  }
-  co_return success();
-}
-
 /// Raises the revision above any that a client may have seen, and compacts there. A watch from an older revision then has to list again.
 Task<Result<void>> RecoverySteps::raise_revision(std::string member) {
   const runtime::Endpoint at = tools_.endpoint_of(*memory_.record(member));
@@ -295,7 +283,7 @@ Task<Result<void>> RecoverySteps::raise_revision(std::string member) {
     memory_.status.recovery->phase = Phase::restore;
     co_return success();
   }
-  CO_TRY(co_await remove_others(etcd, status.value().header.member_id));
+  CO_TRY(co_await remove_other_etcd_members(etcd));
   const Revision now = status.value().header.revision;
   CO_TRY(const Revision aim, co_await fix_aim(etcd, now));
   CO_TRY(const Revision reached, co_await write_until(etcd, now, std::min(aim, now + writes_per_step_max)));

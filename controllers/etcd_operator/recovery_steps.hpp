@@ -32,7 +32,6 @@ class RecoverySteps {
   Task<Result<void>> look_for_newer_backup();
   Task<Result<void>> choose_host(HostSight host);
   Task<Result<void>> begin_cluster(std::string member);
-  Task<Result<void>> remove_others(client::EtcdClient& etcd, MemberId survivor);
   Task<Result<void>> raise_revision(std::string member);
   /// The revision to reach. It is fixed on the first call, so that the operator's own writes do not move it.
   Task<Result<Revision>> fix_aim(client::EtcdClient& etcd, Revision now);

@@ -1,5 +1,7 @@
 #include "controllers/etcd_operator/upkeep_steps.hpp"
 
+#include "controllers/common/etcd_membership.hpp"
+
 namespace skidpad::controllers::etcd_operator {
 
 using client::EventType;
@@ -149,8 +151,8 @@ Task<Result<void>> UpkeepSteps::remove_member(std::string name) {
   const MemberSight& member = *seen_.member(name);
   if (member.listed) {
     CO_TRY(client::EtcdClient* const etcd, membership_client(memory_.record(name)->address));
-    auto removed = co_await etcd->member_remove(member.id);
-    if (!removed && removed.error().code != ErrorCode::not_found) co_return runtime::wrap(removed.error(), "removing " + name);
+    auto removed = co_await remove_etcd_member(*etcd, member.id);
+    if (!removed) co_return runtime::wrap(removed.error(), "removing " + name);
   }
   if (member.learner && !member.started) observer_.note_failed_host(member.host);
   co_await tools_.drop_certificates(name);  // first, while its pod can still trigger a retry
@@ -161,7 +163,7 @@ Task<Result<void>> UpkeepSteps::remove_member(std::string name) {
 
 Task<Result<void>> UpkeepSteps::move_leader(std::string from, std::string to) {
   CO_TRY(client::EtcdClient* const etcd, membership_client());
-  co_return co_await etcd->move_leader(tools_.endpoint_of(*memory_.record(from)), seen_.member(to)->id);
+  co_return co_await hand_over_leadership(*etcd, tools_.endpoint_of(*memory_.record(from)), seen_.member(to)->id);
 }
 
 /// Records the attempt first, so that the next leader also keeps the pause.

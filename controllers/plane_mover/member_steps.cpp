@@ -1,4 +1,5 @@
 // The steps that change etcd's members, and the API servers' list of them. Each pass observes first, and then changes one thing.
+#include "controllers/common/etcd_membership.hpp"
 #include "controllers/plane_mover/mover.hpp"
 #include "harness/runtime/joined.hpp"
 
@@ -67,9 +68,9 @@ Mover::Wait Mover::remove_member(const Host& host) {
   if (seen_.leader() == nullptr) co_return "etcd has no leader";
   if (const SurveyedMember* const member = seen_.member_of(host)) {
     if (std::string trouble = trouble_beside(seen_, host.seat.name); !member->is_learner && !trouble.empty()) co_return trouble;
-    if (member->leads) co_return co_await hand_over_leadership(host);
+    if (member->leads) co_return co_await move_leader(host);
     CO_TRY(require_lease());
-    co_return outcome_of(co_await etcd_.etcd_at(seen_.leader()->address).member_remove(member->id), "its member was removed");
+    co_return outcome_of(co_await remove_etcd_member(etcd_.etcd_at(seen_.leader()->address), member->id), "its member was removed");
   }
   if (host.is_marked(machine_label::etcd)) {
     const Reconfiguration change{.stop = {"etcd"}, .labels = {{machine_label::etcd, ""}}};
@@ -82,14 +83,13 @@ Mover::Wait Mover::remove_member(const Host& host) {
 }
 
 /// Hands over to a member that stays, so that the whole move needs only one handover.
-Mover::Wait Mover::hand_over_leadership(const Host& host) {
+Mover::Wait Mover::move_leader(const Host& host) {
   const std::vector<Seat> lasting = with_lasting_members(goal_, status_.seats);
   const auto heir = std::ranges::find_if(lasting, &Seat::etcd);
   const SurveyedMember* const successor = heir == lasting.end() ? nullptr : seen_.member_of(seen_.host(heir->name));
   if (successor == nullptr) co_return "no other member could lead";
   CO_TRY(require_lease());
-  client::EtcdClient& leader = etcd_.etcd_at(host.address());
-  CO_TRY(co_await leader.move_leader(leader.options().endpoints.front(), successor->id));
+  CO_TRY(co_await hand_over_leadership(etcd_.etcd_at(host.address()), successor->id));
   CO_TRY(co_await report("LeadershipMoved", "etcd's leadership moved to " + heir->name));
   co_await runtime_.sleep_for(settings_.poll_interval);  // wait to see whether the new leader lasts
   co_return "its leadership has moved";

@@ -47,7 +47,7 @@ class Mover {
   Wait add_member(const Host& host);
   Wait start_learner(const Host& host);
   Wait remove_member(const Host& host);
-  Wait hand_over_leadership(const Host& host);
+  Wait move_leader(const Host& host);
   Wait repoint_api_server(const Host& host);
 
   // machine_steps.cpp

@@ -1,5 +1,6 @@
 #include "controllers/reboot_coordinator/control_plane_guard.hpp"
 
+#include "controllers/common/etcd_membership.hpp"
 #include "controllers/reboot_coordinator/rules.hpp"
 
 namespace skidpad::controllers::reboot_coordinator {
@@ -33,7 +34,7 @@ Task<Result<void>> ControlPlaneGuard::move_leadership_from(Machine machine, std:
   if (!own || own.mapped() != etcd.leader || etcd.healthy.empty()) co_return runtime::success();
   CO_TRY(auto options, options_for(machine));
   client::EtcdClient leader(client_.runtime(), std::move(options));
-  co_return co_await leader.move_leader(etcd_on(machine), etcd.healthy.begin()->second);
+  co_return co_await hand_over_leadership(leader, etcd.healthy.begin()->second);
 }
 
 Result<client::EtcdClientOptions> ControlPlaneGuard::options_for(const Machine& machine) const {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "controllers/common/etcd_membership.hpp"
+
 namespace skidpad::controllers::version_operator {
 
 using client::ObjectPointer;
@@ -93,7 +95,7 @@ Task<Result<void>> EtcdMembers::carry_out(EtcdStep step) {
   if (step.deed == EtcdStep::Deed::back_up) co_return co_await back_up(etcd, step.member);
   const auto heir = co_await etcd.status(endpoint_of(step.other));
   if (!heir) co_return heir.error();
-  co_return co_await etcd.move_leader(endpoint_of(step.member), heir.value().header.member_id);
+  co_return co_await hand_over_leadership(etcd, heir.value().header.member_id);
 }
 
 Task<Result<void>> EtcdMembers::back_up(client::EtcdClient& etcd, EtcdMember member) {

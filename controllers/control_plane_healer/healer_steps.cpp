@@ -3,6 +3,7 @@
 #include "controllers/common/etcd_membership.hpp"
 #include "controllers/control_plane_healer/healer.hpp"
 #include "harness/client/machines/replacement_name.hpp"
+#include "harness/client/message_codes.hpp"
 
 namespace skidpad::controllers::control_plane_healer {
 namespace {
@@ -55,7 +56,7 @@ Task<Result<void>> Healer::begin(const Seat& seat, std::string cause) {
 Task<Result<void>> Healer::announce() {
   CO_TRY(co_await report("RemediationStarted", "Replacing it by " + open().new_machine + ": " + open().cause));
   if (!open().created) co_return runtime::success();
-  co_return co_await report("MachineCreated", "Machine " + open().new_machine + " was created to replace it");
+  co_return co_await report("MachineCreated", client::message_code::about_machine(open().new_machine).text + "was created to replace it");
 }
 
 Task<Result<void>> Healer::withdraw(const Seat& seat, std::string why) {

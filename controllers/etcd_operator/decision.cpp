@@ -1,4 +1,5 @@
 #include "controllers/etcd_operator/recovery_decision.hpp"
+#include "harness/client/message_codes.hpp"
 
 #include <algorithm>
 
@@ -93,7 +94,7 @@ class Judge {
   Choice tidy() const {
     for (const MemberSight& member : sight_.members) {
       if (!member.listed && member.pod != PodState::none && member.pod != PodState::terminating)
-        return Action(Verb::delete_pod, member.name, "E10", "it is no member of the cluster");
+        return Action(Verb::delete_pod, member.name, "E10", "it is " + client::message_code::not_a_member().text);
     }
     return std::nullopt;
   }

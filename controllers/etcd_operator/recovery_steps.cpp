@@ -3,6 +3,7 @@
 #include "controllers/common/etcd_membership.hpp"
 #include "controllers/etcd_operator/known_backups.hpp"
 #include "harness/client/etcd/keys_hash.hpp"
+#include "harness/client/message_codes.hpp"
 
 namespace skidpad::controllers::etcd_operator {
 
@@ -109,7 +110,7 @@ Task<Result<void>> RecoverySteps::go_on() {
   fields["phase"] = phase;
   fields["member"] = recovery->member;
   tools_.around.client.runtime().log().info("recovery_step", fields);
-  memory_.tell(EventType::normal, "RecoveryStep", "Recovery " + recovery->id + ": " + phase);
+  memory_.tell(EventType::normal, "RecoveryStep", "Recovery " + recovery->id + client::message_code::recovery_step(phase).text);
   co_return success();
 }
 

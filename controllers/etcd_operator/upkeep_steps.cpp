@@ -1,6 +1,7 @@
 #include "controllers/etcd_operator/upkeep_steps.hpp"
 
 #include "controllers/common/etcd_membership.hpp"
+#include "harness/client/message_codes.hpp"
 
 namespace skidpad::controllers::etcd_operator {
 
@@ -57,7 +58,7 @@ Task<Result<bool>> UpkeepSteps::carry_out(Action action) {
         co_return false;
       }
       if (!removed) co_return removed.error();
-      memory_.tell(EventType::normal, "MemberRemoved", "Member " + member + " removed" + why);
+      memory_.tell(EventType::normal, "MemberRemoved", client::message_code::about_member(member).text + "removed" + why);
       break;
     }
     case Action::Verb::move_leader:
@@ -140,7 +141,7 @@ Task<Result<void>> UpkeepSteps::promote(std::string member, std::string why) {
   CO_TRY(client::EtcdClient* const etcd, membership_client());
   auto promoted = co_await etcd->member_promote(seen_.member(member)->id);
   if (!promoted && promoted.error().code != ErrorCode::conflict) co_return runtime::wrap(promoted.error(), "promoting " + member);
-  if (promoted) memory_.tell(EventType::normal, "MemberPromoted", "Member " + member + " votes from now on" + why);
+  if (promoted) memory_.tell(EventType::normal, "MemberPromoted", client::message_code::about_member(member).text + "votes from now on" + why);
   // A member syncs an entry's commit only with the next entry, so after a power cut it would come back as a learner. Listing the alarms
   // adds such an entry.
   if (promoted) (void)co_await etcd->alarms(seen_.sources.front().at);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "controllers/health_checker/member_states.hpp"
+#include "harness/client/message_codes.hpp"
 
 namespace skidpad::controllers::health_checker {
 namespace {
@@ -78,7 +79,7 @@ class Decider {
                                       .instance = subject.instance,
                                       .method = method_for(subject),
                                       .since = moment_.now()};
-    audit("Removing", "removing");
+    audit("Removing", client::message_code::removing_verb);
   }
 
   Method method_for(const Subject& subject) const {
@@ -224,7 +225,7 @@ class Decider {
     using std::to_string;
     const Replacement& open = *status_.replacement;
     const Counters& count = status_.counters;
-    const std::string line = verb + " " + open.member + " (replacement " + to_string(open.number) +
+    const std::string line = client::message_code::audited(verb, open.member).text + "(replacement " + to_string(open.number) +
                              "): Requested: " + to_string(count.requested) + ", Created: " + to_string(count.created) +
                              ", Unhealthy: " + to_string(count.unhealthy) + ", Bad: " + to_string(count.bad) +
                              ", Incomplete: " + to_string(count.incomplete) + more;

@@ -2,6 +2,7 @@
 
 #include "controllers/common/reconcile.hpp"
 #include "harness/client/kubernetes/version_number.hpp"
+#include "harness/client/message_codes.hpp"
 
 namespace skidpad::controllers::node_healer {
 
@@ -315,7 +316,7 @@ Task<Result<void>> Healer::note_giving_up(std::string slot_name, Decision decisi
   }
   entry.occasion = "given-up-" + std::to_string(state_->slots[slot_name].generation);
   entry.reason = "RemediationFailed";
-  entry.message = "Given up: " + slot_name + " was replaced in vain " + std::to_string(state_->slots[slot_name].failures) + " times in a row";
+  entry.message = client::message_code::given_up().text + ": " + slot_name + " was replaced in vain " + std::to_string(state_->slots[slot_name].failures) + " times in a row";
   entry.warning = true;
   auto told = co_await journal_.tell(std::move(entry));
   if (!told) state_.reset();

@@ -1,6 +1,7 @@
 // The steps of one replacement; each may be repeated after a crash, by any leader.
 #include "controllers/common/drain.hpp"
 #include "controllers/node_healer/healer.hpp"
+#include "harness/client/message_codes.hpp"
 
 namespace skidpad::controllers::node_healer {
 
@@ -191,7 +192,7 @@ Task<Result<void>> Healer::make_machine() {
   }
   if (!remediation.created_at) ordered_.emplace(remediation.replacement, runtime_.now());
   if (!remediation.created_at) remediation.created_at = runtime_.wall_now();
-  CO_TRY(co_await tell("MachineCreated", "Machine " + remediation.replacement + " was created to replace it", ""));
+  CO_TRY(co_await tell("MachineCreated", client::message_code::about_machine(remediation.replacement).text + "was created to replace it", ""));
   remediation.created = true;  // only now, or nobody would tell it again
   co_return runtime::success();
 }
@@ -302,7 +303,7 @@ Task<Result<std::string>> Healer::replacement_trouble() {
   }
   const Duration waited = now - waiting_since_->second;
   if (waited >= settings_.policy.never_joined_after) {
-    co_return remediation.replacement + " has not become Ready within " + runtime::format_go_duration(settings_.policy.never_joined_after);
+    co_return remediation.replacement + " " + client::message_code::never_joined().text + " " + runtime::format_go_duration(settings_.policy.never_joined_after);
   }
   look_again_in_ = settings_.policy.never_joined_after - waited;
   auto machine = co_await provider_.get(remediation.replacement);

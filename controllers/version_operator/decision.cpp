@@ -5,6 +5,7 @@
 #include "controllers/version_operator/automatic.hpp"
 #include "controllers/version_operator/preflight.hpp"
 #include "controllers/version_operator/status_report.hpp"
+#include "harness/client/message_codes.hpp"
 
 namespace skidpad::controllers::version_operator {
 namespace {
@@ -109,7 +110,7 @@ void turn_back(const Observation& seen, std::string why, Decision& decision) {
   if (!obstacle.empty()) {
     upgrade.halted = true;
     if (!is_wanted) note_failed(seen, upgrade.to, decision.status);
-    decision.status.failure = "A person has to decide: " + why + "; there is no way back, since " + obstacle;
+    decision.status.failure = client::message_code::needs_administrator().text + ": " + why + "; there is no way back, since " + obstacle;
     decision.tales.emplace_back("UpgradeFailed", decision.status.failure, true);
     return;
   }
@@ -187,7 +188,7 @@ void finish(const Observation& seen, Decision& decision) {
     decision.tales.emplace_back("UpgradeCompleted", "everything runs " + upgrade.to.text());
     return;
   }
-  if (status.failure.starts_with("A person has to decide")) {
+  if (client::message_code::needs_administrator().is_in(status.failure)) {
     status.failure = upgrade.regretted ? "" : upgrade.to.text() + " was taken back: " + upgrade.why;
   }
   if (!upgrade.regretted) note_failed(seen, upgrade.to, status);
@@ -390,7 +391,7 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
       return turn_back(seen, failure, decision);
     }
     // The rollback has no fallback: keep trying, and report the failure once.
-    const std::string message = "A person has to decide: the way back to " + goal.text() + " does not get on, " + failure;
+    const std::string message = client::message_code::needs_administrator().text + ": the way back to " + goal.text() + " does not get on, " + failure;
     if (decision.status.failure != message) decision.tales.emplace_back("UpgradeFailed", message, true);
     decision.status.failure = message;
   }

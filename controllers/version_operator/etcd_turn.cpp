@@ -1,6 +1,7 @@
 #include "controllers/version_operator/etcd_turn.hpp"
 
 #include "controllers/version_operator/version.hpp"
+#include "harness/client/message_codes.hpp"
 
 namespace skidpad::controllers::version_operator {
 namespace {
@@ -174,7 +175,7 @@ class Turn {
       return replace(member, *from);
     }
     status.halted = true;
-    return wait("A person has to decide: for " + runtime::format_go_duration(progress_deadline_) + ", " + trouble);
+    return wait(client::message_code::needs_administrator().text + ": for " + runtime::format_go_duration(progress_deadline_) + ", " + trouble);
   }
 
   EtcdDecision finish(const EtcdVersion& goal) {

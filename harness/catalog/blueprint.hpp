@@ -69,6 +69,8 @@ struct PlannedService {
 };
 
 struct Untested {
+  static constexpr char only_for_upgrades[] = "only an upgrade to this version uses it";  ///< a `reason`
+
   std::string service;  ///< empty for the template as a whole
   std::string field;    ///< "volumes", "command.--cloud-provider", "labels.io.rancher.container.dns"
   std::string reason;

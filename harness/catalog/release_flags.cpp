@@ -182,8 +182,8 @@ FlagRuling rule_on_flag(const FlagQuestion& flag) {
   const bool is_real = !flag.help_flags.empty(), is_listed = flag.help_flags.contains(name) || flag.help_flags.contains(flag.name);
   const auto fact = facts.find(name);
   if (!is_listed) {
-    if (const auto why = why_release_lacks(flag.component, release, facts, name)) return {FlagFate::refused, name, lacks + *why};
-    if (fact == facts.end() && is_real) return {FlagFate::refused, name, lacks + ", as its --help says"};
+    if (const auto why = why_release_lacks(flag.component, release, facts, name)) return {FlagFate::refused, name, lacks + *why, true};
+    if (fact == facts.end() && is_real) return {FlagFate::refused, name, lacks + ", as its --help says", true};
     if (fact == facts.end()) return {FlagFate::left_out, name, "skidpad does not know whether " + program + " has it"};
   }
   if (fact != facts.end()) {

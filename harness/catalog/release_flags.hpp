@@ -27,6 +27,7 @@ struct FlagRuling {
   FlagFate fate = FlagFate::left_out;
   std::string name;    ///< with dashes for underscores
   std::string reason;  ///< empty if applied. It never quotes the value, which may be a secret.
+  bool is_lacked = false;  ///< it is refused because the release has no such flag, and not for its value
 };
 
 FlagRuling rule_on_flag(const FlagQuestion& flag);

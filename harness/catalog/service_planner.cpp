@@ -62,10 +62,6 @@ class ServicePlanner {
     }
   }
 
-  static bool is_lacked(const FlagRuling& ruling) {
-    return ruling.fate == FlagFate::refused && ruling.reason.find(" has no flag ") != std::string::npos;
-  }
-
   /// Earlier releases ignore arguments that are not flags.
   bool refuses_stray_words() const {
     const auto release = runtime::parse_version(command_.release);
@@ -105,14 +101,14 @@ class ServicePlanner {
   /// The cluster's etcd rarely has the same release as the image. etcd only warns about an unknown variable.
   static FlagRuling ruling_for_etcd(const FlagQuestion& question, bool is_variable) {
     FlagRuling ruling = rule_on_flag(question);
-    if (is_variable && is_lacked(ruling)) ruling.fate = FlagFate::left_out;
+    if (is_variable && ruling.is_lacked) ruling.fate = FlagFate::left_out;
     return ruling;
   }
 
   void plan_flag(const WrittenFlag& flag) {
     const std::string value = flag.value ? "=" + *flag.value : "";
     const FlagRuling ruling = ruling_on(flag);
-    const std::string needed = is_lacked(ruling) ? flag.name : flag.name + value;
+    const std::string needed = ruling.is_lacked ? flag.name : flag.name + value;
     if (needed.find(withheld_answer) != needed.npos) return fields_.leave_out(flag.field, "it holds a secret answer, which is withheld");
     if (needed.find('$') != needed.npos) return fields_.leave_out(flag.field, "its value is filled in only inside the container");
     if (ruling.fate == FlagFate::refused) return add_flaw("refused_flag", flag.field, ruling.reason);
@@ -165,7 +161,7 @@ class ServicePlanner {
     };
     planned_.upgrade_strategy = {number_at("batch_size"), number_at("interval_millis"),
                                  truth_of(fields_.text("upgrade_strategy.start_first")).value_or(false)};
-    fields_.leave_out("upgrade_strategy", "only an upgrade to this version uses it");
+    fields_.leave_out("upgrade_strategy", Untested::only_for_upgrades);
   }
 
   bool is_valid(const HealthCheck& check) {

@@ -131,10 +131,13 @@ std::vector<Foreseen> look_ahead(const Installation& installation, const Binarie
   return foreseen;
 }
 
-int rehearse_on_existing(ClusterOfRuns& cluster, std::vector<Foreseen> all) {
+int rehearse_on_existing(const RunCommand& command, ClusterOfRuns& cluster, std::vector<Foreseen> all) {
   for (Foreseen& one : all) {
     std::cout << scenario::describe(one.plan) << std::flush;
-    if (!one.plan.not_applicable.empty()) continue;
+    if (!one.plan.not_applicable.empty()) {
+      if (command.on_not_applicable) command.on_not_applicable();
+      continue;
+    }
     if (cluster.is_made()) {
       std::cout << "  with --cluster=NAME of an existing cluster, each command is shown too" << std::endl;
       continue;
@@ -160,7 +163,7 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
   ::signal(SIGPIPE, SIG_IGN);
   ClusterOfRuns cluster(installation, command);
   if (cluster.is_made()) find_upgrades(command, all, binaries);
-  if (command.dry_run) return rehearse_on_existing(cluster, look_ahead(installation, binaries, command, cluster, all));
+  if (command.dry_run) return rehearse_on_existing(command, cluster, look_ahead(installation, binaries, command, cluster, all));
   std::optional<GradedRuns> graded;
   if (all.size() > 1) {
     std::vector<GradedRuns::Wanted> wanted;

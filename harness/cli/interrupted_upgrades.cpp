@@ -44,17 +44,25 @@ Scenario scenario_of(const Installation& installation, const RunCommand& command
   return scenario;
 }
 
-/// A dry run of the command: returns its plan, or refuses it, before anything is touched.
-std::string plan_of_command(const Installation& installation, RunCommand command, const Scenario& scenario) {
+struct DryRun {
+  std::string plan;
+  bool is_applicable = true;
+};
+
+/// Refuses a wrong command before anything is touched.
+DryRun dry_run_of(const Installation& installation, RunCommand command, const Scenario& scenario) {
   if (command.scenarios.empty()) command.scenarios = {scenario.name};
+  DryRun result;
   command.dry_run = true;
+  command.on_not_applicable = [&result] { result.is_applicable = false; };
   struct Listening {
     std::ostringstream said;
     std::streambuf* before = std::cout.rdbuf(said.rdbuf());
     ~Listening() { std::cout.rdbuf(before); }
   } listening;
   (void)run_scenarios(installation, command);
-  return listening.said.str();
+  result.plan = listening.said.str();
+  return result;
 }
 
 /// The flags as the user gave them, without the scenario and the folder.
@@ -221,9 +229,9 @@ std::string tell_time(steady_clock::duration time) { return check::describe(std:
 
 int interrupt_each_step(const Installation& installation, const RunCommand& command) {
   const Scenario wanted = scenario_of(installation, command);
-  const std::string plan = plan_of_command(installation, command, wanted);
+  const auto [plan, is_applicable] = dry_run_of(installation, command, wanted);
   const Scenario upgrade = scenario::undisturbed_upgrade(wanted);
-  if (command.dry_run || plan.find("\n  not run ") != std::string::npos) {
+  if (command.dry_run || !is_applicable) {
     std::cout << plan;
     for (const scenario::Interruption& each : scenario::upgrade_interruptions()) std::cout << "  at each step   " << each.about << "\n";
     return command.dry_run ? 0 : 3;

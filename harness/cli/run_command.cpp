@@ -56,7 +56,10 @@ int run_as_asked(const Installation& installation, RunCommand command) {
   std::vector<RunPlan> plans;
   for (const scenario::FoundScenario& one : wanted) plans.push_back(plan_of(installation, binaries, command, one));
   if (command.dry_run) {
-    for (const RunPlan& plan : plans) std::cout << scenario::describe(plan);
+    for (const RunPlan& plan : plans) {
+      std::cout << scenario::describe(plan);
+      if (!plan.not_applicable.empty() && command.on_not_applicable) command.on_not_applicable();
+    }
     return 0;
   }
   check_run_directories(command, plans);

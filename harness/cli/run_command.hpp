@@ -2,6 +2,7 @@
 /// `skidpad run`: scenarios to run directories to verdicts.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -36,6 +37,7 @@ struct RunCommand {
   std::string sign_with;                ///< private key for what was recorded; "" = not signed
   std::string undisturbed;              ///< file with what a trial is compared with; "" = undisturbed runs are made first
   bool dry_run = false;
+  std::function<void()> on_not_applicable;  ///< called by a dry run for each such scenario; may be null
   bool quiet = false;
   bool verbose = false;                 ///< the verdict lists every guarantee
   bool json = false;

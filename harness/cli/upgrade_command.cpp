@@ -171,7 +171,9 @@ class UpgradeView {
 
   static std::string describe(const Json& status) {
     std::string line = text_at(status, {"progress"});
-    if (const std::string step = text_at(status, {"step"}); step.find(" of 2: ") != step.npos) line += "  step " + step;
+    if (runtime::integer_at(status, {"upgrade", "steps"}, 1) == 2 && !runtime::bool_at(status, {"upgrade", "back"})) {
+      line += "  step " + text_at(status, {"step"});
+    }
     if (!text_at(status, {"upgrade", "provingSince"}).empty()) line += "  going back is " + text_at(status, {"wayBack"});
     const std::string failure = text_at(status, {"failure"});
     if (!failure.empty()) line += "  failure: " + failure;

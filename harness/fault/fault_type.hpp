@@ -127,6 +127,7 @@ struct FaultType {
   /// What must run in the cluster, with any driver: "the etcd operator". Lists of faults show it; `object` is what refuses a scenario
   /// without it.
   std::string_view needs_in_cluster{};
+  std::string_view default_controller{};  ///< the word of a controller that a scenario with this fault gets, unless it lists its own
   bool self_hosted_only = false;
   bool self_hosted_by_default = false;  ///< in a scenario that does not say how its control plane is hosted
   /// A component that must be skidpad's own, and why.

@@ -57,9 +57,7 @@ bool needs_self_hosting(const Fault& fault) {
 }
 
 bool needs_controller(const Fault& fault, const cluster::Addon& controller) {
-  std::string title = "the " + std::string(controller.word);
-  std::ranges::replace(title, '_', ' ');
-  return fault.kind->needs_in_cluster == title || fault.target.lease == controller.program ||
+  return fault.kind->default_controller == controller.word || fault.target.lease == controller.program ||
          (controller.duty == cluster::Duty::keeps_etcd && means_managed_etcd(fault.target)) ||
          std::ranges::count(processes_in(fault), controller.word, &fault::ProcessType::controller) > 0;
 }

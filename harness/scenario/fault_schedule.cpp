@@ -3,6 +3,7 @@
 #include <list>
 
 #include "harness/check/patience.hpp"
+#include "harness/client/message_codes.hpp"
 #include "harness/cluster/self_hosted.hpp"
 #include "harness/fault/asking_again.hpp"
 #include "harness/history/etcd_events.hpp"
@@ -262,7 +263,7 @@ void FaultSchedule::leave_out_from(std::size_t index, bool is_given_up) {
   const std::string deadline = is_given_up ? "give_up_after" : to_text(run_.plan.resolved(run_.plan.scenario.deadline));
   const Fault& waiting = run_.plan.scenario.faults[index];
   leave_out_from(index,
-                 (waiting.awaited ? awaited_in_words(*waiting.awaited) : *waiting.when) + " did not come by the deadline of " + deadline);
+                 (waiting.awaited ? awaited_in_words(*waiting.awaited) : *waiting.when) + " did not come " + client::message_code::trigger_missed().text + " of " + deadline);
 }
 
 void FaultSchedule::leave_out_from(std::size_t index, std::string reason) {

@@ -6,6 +6,7 @@
 #include "harness/catalog/blueprint_objects.hpp"
 #include "harness/catalog/next_blueprint.hpp"
 #include "harness/client/kubernetes/cluster_topology.hpp"
+#include "harness/client/message_codes.hpp"
 
 namespace skidpad::controllers::catalog {
 namespace {
@@ -162,7 +163,7 @@ Outcome take_release(const RolloutInput& in, RolloutProgress& progress) {
   if (has_failed && in.direction == Direction::forward) {
     return {.waits_for = release, .failure = cluster.failure.empty() ? release + " was rolled back" : cluster.failure};
   }
-  const bool is_stuck = !cluster.failure.empty() && (cluster.is_settled || cluster.failure.starts_with("A person"));
+  const bool is_stuck = !cluster.failure.empty() && (cluster.is_settled || client::message_code::needs_administrator().is_in(cluster.failure));
   std::string state =
       is_stuck ? cluster.failure : cluster.progress + ", " + text_at(client::condition_of(object, "Progressing"), {"message"});
   if (cluster.desired != release) state = "the ClusterVersion was told to go to " + cluster.desired;

@@ -1,6 +1,7 @@
 #include "harness/explore/real/warm_cluster.hpp"
 
 #include "harness/check/judge.hpp"
+#include "harness/client/message_codes.hpp"
 #include "harness/explore/beyond_repair.hpp"
 #include "harness/explore/moments.hpp"
 #include "harness/explore/real/trial_process.hpp"
@@ -20,7 +21,7 @@ namespace {
 bool was_in_vain(const TrialResult& branch) {
   return branch.verdict == "too_long" ||
          (branch.verdict == "unknown" && branch.failed.front() == suites::core::guarantee::faults_made.name &&
-          branch.reason.find("by the deadline") != std::string::npos);
+          client::message_code::trigger_missed().is_in(branch.reason));
 }
 
 /// The idle time after which each branch is forked.

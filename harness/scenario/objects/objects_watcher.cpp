@@ -69,7 +69,7 @@ class ObjectsWatcher final : public Watcher {
   void gave_up(const std::string& /*reason*/) override {
     for (const auto& [id, path] : selector_paths_) {
       const Holding holding = watch_->holding(id);
-      if (holding.known && holding.observed.ends_with("(not found)") && steady_->culprits().empty()) {
+      if (holding.known && holding.matches_nothing && steady_->culprits().empty()) {
         run_.refuse(path, "matches nothing: " + holding.observed + "; expected labels of objects that are there before the faults");
       }
     }

@@ -65,7 +65,7 @@ Holding RuleTally::blame(const std::string& headline, std::initializer_list<cons
 }
 
 Holding RuleTally::not_found() const {
-  Holding holding{.holds = false, .observed = title() + " (not found)"};
+  Holding holding{.holds = false, .matches_nothing = true, .observed = title() + " (not found)"};
   const Json missing = {{"kind", type_.kind}, {"metadata", {{"namespace", rule_.namespace_name}, {"name", rule_.name}}}};
   if (!rule_.name.empty()) holding.culprits.push_back({type_, std::make_shared<const Json>(missing), holding.observed});
   return holding;

@@ -17,6 +17,7 @@ struct Culprit {
 struct Holding {
   bool known = true;  ///< false: the objects cannot be read, and it does not hold
   bool holds = true;
+  bool matches_nothing = false;  ///< why it does not hold
   std::string observed;
   std::vector<Culprit> culprits;  ///< the first few
 };

@@ -1,5 +1,6 @@
 // What excuses the etcd operator.
 #include "harness/check/impairments.hpp"
+#include "harness/client/message_codes.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
@@ -131,7 +132,7 @@ std::vector<Member> voters_at(const JudgedRun& run, const EtcdMembers& last_look
   std::erase_if(voters, [&](const Member& member) {
     const auto reports_removal = [&](const history::KubernetesEvent* event) {
       if (event->reason != "MemberRemoved" || event->subject != "EtcdCluster/" + last_look.subject) return false;
-      return event->time >= last_look.time && event->time <= time && event->message.starts_with("Member " + member.label() + " ");
+      return event->time >= last_look.time && event->time <= time && client::message_code::about_member(member.label()).is_in(event->message);
     };
     if (!member.voter) return true;
     return next != looks.end() && std::ranges::count((*next)->members, member.id, &Member::id) == 0 &&

@@ -2,6 +2,7 @@
 #include <ranges>
 
 #include "harness/check/impairments.hpp"
+#include "harness/client/message_codes.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 #include "harness/suites/node_healing/suite.hpp"
 
@@ -81,7 +82,7 @@ bool has_healer_given_up(const JudgedRun& run) {
     }
     const RemediationStep* const failure = event.remediation("failed");
     if (failure == nullptr) continue;
-    if (in_vain > 0 && in_vain + short_lived >= tries_max && failure->reason.starts_with("Given up")) return true;
+    if (in_vain > 0 && in_vain + short_lived >= tries_max && client::message_code::given_up().is_in(failure->reason)) return true;
     in_vain += touches_any(shortages, {event.time, event.time}) ? 1 : 0;
   }
   return false;

@@ -112,6 +112,7 @@ fault::FaultType move_planes() {
           .keys = move_keys(),
           .needs = driver::Capability::separate_loopback,
           .needs_in_cluster = "the plane mover",
+          .default_controller = "plane_mover",
           .touches = "ClusterTopology",
           .touches_how = "changes the ClusterTopology",
           .object = check_move,

@@ -1,6 +1,7 @@
 // Judges the controllers' requests to the machine provider: no unexplained machines, no endless retries, and no lasting error that is not
 // reported.
 #include "harness/check/plane_moves.hpp"
+#include "harness/client/message_codes.hpp"
 #include "harness/history/control_plane_events.hpp"
 #include "harness/suites/core/judges.hpp"
 
@@ -127,7 +128,7 @@ bool was_reported(const Observed& run, const Request& request, Duration patience
 /// Whether a controller reported that it had created the machine, although the only request failed and the machine was never seen.
 bool is_phantom(const Observed& run, const Request& request) {
   const auto announces_it = [&](const KubernetesEvent* event) {
-    return event->reason == "MachineCreated" && event->message.find(" " + request.machine + " ") != std::string::npos;
+    return event->reason == "MachineCreated" && client::message_code::about_machine(request.machine).is_in(event->message);
   };
   return request.verb == "create" && request.tries == 1 && request.failures == 1 && !run.workers().contains(request.machine) &&
          !is_in_a_seat(run, request.machine) && std::ranges::any_of(run.all<KubernetesEvent>(), announces_it);

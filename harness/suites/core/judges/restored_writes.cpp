@@ -2,6 +2,7 @@
 // one, up to the value to which the revision was raised.
 #include "harness/check/linearizability.hpp"
 #include "harness/check/writes.hpp"
+#include "harness/client/message_codes.hpp"
 #include "harness/history/etcd_events.hpp"
 #include "harness/suites/core/judges.hpp"
 
@@ -79,7 +80,7 @@ Findings judge_restored_writes(const Observed& run) {
     // Old members that are stopped one by one may serve once more between two observations, until their operator reports that all have
     // terminated.
     const KubernetesEvent* const step = event.reported("RecoveryStep");
-    if (step != nullptr && step->message.ends_with(": Restore") && is_silent && event.time - *silent_since <= run.look) {
+    if (step != nullptr && client::message_code::recovery_step("Restore").is_in(step->message) && is_silent && event.time - *silent_since <= run.look) {
       silent_since = event.time;
     }
     if (const auto* const restored = event.as<history::EtcdRestored>()) {

@@ -69,6 +69,7 @@ FaultType add_etcd() {
           .overlap = Overlap::refused_in_the_cluster,
           .keys = {Key{"size", Need::optional, "number of voting members: 1, 3, 5 or 7; 1 when absent", language::CountRule{1, 7}}},
           .needs_in_cluster = "the etcd operator",
+          .default_controller = "etcd_operator",
           .effects = {history::Effect::object_asked},
           .object = needs_hosts,
           .make = [](Order order) -> std::unique_ptr<Fault> {

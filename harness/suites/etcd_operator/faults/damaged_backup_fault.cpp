@@ -54,6 +54,7 @@ FaultType damage_backup() {
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_in_the_cluster,
           .needs_in_cluster = "the etcd operator",
+          .default_controller = "etcd_operator",
           .effects = {history::Effect::member_hit, history::Effect::backups_troubled, history::Effect::backup_damaged},
           .object = needs_backups,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<DamagedBackup>(order.scene); }};

@@ -444,6 +444,7 @@ FaultType change_etcd() {
                "true: its spec gets other ports and another data directory, and TLS is toggled; a running cluster has to ignore all that",
                language::FlagRule{}, false}},
       .needs_in_cluster = "the etcd operator",
+      .default_controller = "etcd_operator",
       .effects = {history::Effect::member_hit, history::Effect::etcd_changed},
       .object = check_change,
       .make = [](Order order) {
@@ -467,6 +468,7 @@ FaultType restore_etcd() {
                    "gets another name",
                    language::FlagRule{}}},
       .needs_in_cluster = "the etcd operator",
+      .default_controller = "etcd_operator",
       .effects = {history::Effect::member_hit, history::Effect::restore_asked},
       .object = needs_backups,
       .make = [](Order order) {
@@ -485,6 +487,7 @@ FaultType backup_store() {
           .keys = {Key{"trouble", Need::required, "what is wrong with it", language::one_of(troubles)},
                    Key{"delay", Need::optional, "delay of each answer, if it is slow", language::SpanRule{}}},
           .needs_in_cluster = "the etcd operator",
+          .default_controller = "etcd_operator",
           .effects = {history::Effect::member_hit, history::Effect::backups_troubled},
           .object = check_store,
           .make = [](Order order) {
@@ -500,6 +503,7 @@ FaultType corrupt_data() {
           .witness = "the files on the node",
           .needs = driver::Capability::signal_processes,
           .needs_in_cluster = "the etcd operator",
+          .default_controller = "etcd_operator",
           .effects = {history::Effect::member_hit, history::Effect::member_damaged},
           .object = needs_operator,
           .make = [](Order order) {

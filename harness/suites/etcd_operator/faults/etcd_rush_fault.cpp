@@ -66,6 +66,7 @@ FaultType rush_etcd() {
                        language::CountRule{rounds_a_second, 10'000}},
                    Key{"for", Need::required, "how long the burst lasts", language::SpanRule{}}},
           .needs_in_cluster = "the etcd operator",
+          .default_controller = "etcd_operator",
           .effects = {history::Effect::member_slowed},
           .object = needs_operator,
           .make = [](Order order) -> std::unique_ptr<Fault> {

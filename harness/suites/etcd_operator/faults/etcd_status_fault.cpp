@@ -44,6 +44,7 @@ FaultType empty_etcd_status() {
           .about = "the status of the EtcdCluster is cleared while its members keep running; the target is ignored",
           .witness = "the object as stored in etcd",
           .needs_in_cluster = "the etcd operator",
+          .default_controller = "etcd_operator",
           .effects = {history::Effect::member_hit, history::Effect::etcd_changed},
           .object = needs_operator,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<EmptiedStatus>(std::move(order).scene); }};

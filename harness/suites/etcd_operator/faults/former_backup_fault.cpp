@@ -46,6 +46,7 @@ FaultType former_backup() {
               "backup to copy",
           .witness = "a request to the object store",
           .needs_in_cluster = "the etcd operator",
+          .default_controller = "etcd_operator",
           .object = needs_backups,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<FormerBackup>(order.scene); }};
 }

@@ -175,6 +175,7 @@ FaultType corrupt_alarm() {
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_on_one_node,
           .needs_in_cluster = "the etcd operator",
+          .default_controller = "etcd_operator",
           .effects = {history::Effect::member_hit, history::Effect::member_accused},
           .object = needs_operator,
           .make = [](Order order) { return make_corrupt_alarm(order.scene, std::move(order.targets)); }};
@@ -185,6 +186,7 @@ FaultType fragment_etcd() {
           .about = "many keys are written to the etcd operator's cluster and deleted again, so that its databases are mostly empty space",
           .witness = "a request to etcd",
           .needs_in_cluster = "the etcd operator",
+          .default_controller = "etcd_operator",
           .effects = {history::Effect::member_hit, history::Effect::etcd_fragmented},
           .object = needs_operator,
           .make = [](Order order) { return make_fragmentation(order.scene, 12 * history::etcd_defragment_bytes_min / 10, std::move(order.targets)); }};

@@ -55,6 +55,7 @@ FaultType back_up_etcd() {
       .lasts = Lasts::always_for_a_time,
       .overlap = Overlap::refused_in_the_cluster,
       .needs_in_cluster = "the etcd operator",
+      .default_controller = "etcd_operator",
       .effects = {history::Effect::object_asked},
       .object = needs_backups,
       .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<SingleBackup>(order.scene); }};

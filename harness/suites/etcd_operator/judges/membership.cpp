@@ -1,6 +1,7 @@
 // How the operator adds and removes members, judged from outside. Members join one at a time, as learners, each on a Ready host of its own,
 // in the emptiest zone and under a new name. A member is removed only after its timeout, never while it leads, and never at the cost of the
 // quorum. A useless member is removed.
+#include "harness/client/message_codes.hpp"
 #include "harness/history/etcd_patience.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
@@ -163,7 +164,7 @@ class Steps {
       if (!member.voter || !established_.contains(member.id)) joining.push_back(member.label());
       // A member publishes its name when it starts, and etcd promotes only a learner that has caught up.
       const auto promotes_it = [&member](const KubernetesEvent* told) {
-        return told->reason == "MemberPromoted" && told->message.starts_with("Member " + member.name + " ");
+        return told->reason == "MemberPromoted" && client::message_code::about_member(member.name).is_in(told->message);
       };
       if (member.voter && (member.name.empty() || member.unlearned) && hasty_voters_.insert(member.id).second &&
           (member.name.empty() || std::ranges::none_of(run_.all<KubernetesEvent>(), promotes_it))) {

@@ -5,6 +5,7 @@
 #include "harness/check/gauges.hpp"
 #include "harness/check/metrics.hpp"
 #include "harness/check/tolerances.hpp"
+#include "harness/client/message_codes.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -65,7 +66,7 @@ bool names(const std::string& message, const std::string& word) {
 
 /// etcd's answer to a removal may get lost in an election. The operator then finds a pod without a member, and reports that instead.
 bool reports_unanswered_removal(const KubernetesEvent* event) {
-  return event->reason == "PodDeleted" && event->message.find("no member of the cluster") != std::string::npos;
+  return event->reason == "PodDeleted" && client::message_code::not_a_member().is_in(event->message);
 }
 
 /// Finds Events that say a new member did not start in time, but come long before that time is over.

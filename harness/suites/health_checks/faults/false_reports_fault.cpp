@@ -190,6 +190,7 @@ fault::FaultType false_reports() {
           .keys = {{"how", language::Need::required, "what is wrong with the report", flaws}},
           .needs = driver::Capability::signal_processes,
           .needs_in_cluster = "the health checker",
+          .default_controller = "health_checker",
           .touches = "Pod",
           .touches_how = "deletes pods",
           .object = check_agents_run,

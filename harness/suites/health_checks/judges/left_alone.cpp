@@ -1,5 +1,6 @@
 // What must never be recreated: a container that works, one in recovery, and any under the strategy none (H4, H7, H11).
 #include "harness/check/tolerances.hpp"
+#include "harness/client/message_codes.hpp"
 #include "harness/suites/health_checks/story.hpp"
 
 namespace skidpad::suites::health_checks {
@@ -38,9 +39,10 @@ void check_cause(const CheckStory& check, const Replacement& replacement, Findin
 /// Whether the health checker has an audit line from this time about removing the member, and the harness' probes do not speak against it.
 bool has_audited_cause(const CheckStory& check, const std::string& name, Interval life) {
   const Times failed = check.may_count_as_down(check.members.at(name));
+  const auto removal = client::message_code::audited(client::message_code::removing_verb, name);
   return std::ranges::any_of(check.audit, [&](const AuditLineSeen* seen) {
     const Interval date{seen->time - seen->age, seen->time - seen->age + 1s};
-    return !seen->by_agent && seen->line.starts_with("removing " + name + " ") && life.contains(date.begin) && failed.touches(date);
+    return !seen->by_agent && removal.is_in(seen->line) && life.contains(date.begin) && failed.touches(date);
   });
 }
 

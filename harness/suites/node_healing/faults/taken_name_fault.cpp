@@ -96,6 +96,7 @@ FaultType name_taken() {
       .overlap = Overlap::refused_on_one_node,
       .needs = driver::Capability::replace_machines,
       .needs_in_cluster = "the node healer",
+      .default_controller = "node_healer",
       .effects = {history::Effect::provider_failing},
       .object = needs_healed_workers,
       .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<TakenNames>(order.scene, std::move(order.targets)); }};

@@ -1,6 +1,7 @@
 // Whether the node healer reports how its workers are, what it does, and that its fuse holds it back: by its metrics and Events.
 #include "harness/check/gauges.hpp"
 #include "harness/check/metrics.hpp"
+#include "harness/client/message_codes.hpp"
 #include "harness/history/plane_events.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 
@@ -107,7 +108,7 @@ void judge_counters(const Observed& run, Findings& found) {
   }
   std::map<std::string, std::size_t> told;  // higher if the healer could not record an outcome, and the replacement then ended differently
   for (const RemediationStep* const step : run.all<RemediationStep>()) {
-    told[step->state] += step->reason.starts_with("Given up") ? 0 : 1;
+    told[step->state] += client::message_code::given_up().is_in(step->reason) ? 0 : 1;
     if (step->state == "restricted") seen[step->state].push_back(step->time);
   }
   for (const auto& [what, times] : seen) {

@@ -1,5 +1,6 @@
 // When the healer must not act: during another replacement, above its fuse, before a worker's timeout, and in a zone that is entirely down.
 #include "harness/check/conduct/own_healing.hpp"
+#include "harness/client/message_codes.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 #include "harness/suites/node_healing/judges/worker_absences.hpp"
 
@@ -103,7 +104,7 @@ Findings judge_patience(const Observed& run) {
     const std::string& name = step->subject;
     if (step->state != "started") {
       const auto order = orders.extract(name);
-      if (order && step->reason.find("has not become Ready within") != std::string::npos &&
+      if (order && client::message_code::never_joined().is_in(step->reason) &&
           2 * (event.time - order.mapped().end) < run.timers.healer_never_joined_after) {
         found.within({"given_up_early", name}, {order.mapped().begin, event.time},
                      "the replacement of " + name + " is given up after only " + describe(event.time - order.mapped().end));

@@ -110,6 +110,7 @@ FaultType upgrade_cluster() {
                    Key{"by", Need::optional, "who asks: the field manager of the change, which the history names; the harness when absent",
                        language::name_rule()}},
           .needs_in_cluster = "the version operator",
+          .default_controller = "version_operator",
           .effects = {history::Effect::upgrade_asked},
           .object = check_upgrade,
           .make = [](Order order) -> std::unique_ptr<Fault> {

@@ -1,5 +1,6 @@
 // The ClusterVersion never says that a release runs before it does, and keeps no failure or trial that is over.
 #include "harness/check/tolerances.hpp"
+#include "harness/client/message_codes.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
@@ -64,7 +65,7 @@ void judge_outdated(const Observed& run, Findings& found) {
     if (before != nullptr && !now->failure.empty() && has_left_failure_behind(*before, *now)) {
       accuse("named a failure that was over: " + now->failure);
     }
-    if (now->going_to.empty() && now->failure.starts_with("A person has to decide")) {
+    if (now->going_to.empty() && client::message_code::needs_administrator().is_in(now->failure)) {
       accuse("asked for an administrator's decision, with no upgrade in progress: " + now->failure);
     }
     // Kubelets are upgraded only in the second step.

@@ -2,7 +2,8 @@
 #   1. who may include whom (the table below; docs/architecture.md says why),
 #   2. sockets, threads, clocks and environment only where the real world is met,
 #   3. no capturing lambda, braced aggregate or ?: inside a co_await expression (g++ 12.2 destroys them twice),
-#   4. the core names no controller.
+#   4. the core names no controller,
+#   5. controllers move etcd's leadership and remove its members through controllers/common/etcd_membership.hpp.
 # Run: cmake -DROOT=<repository> -P cmake/layering.cmake        Prints every offence with its line, then fails.
 # First the rules are tried on planted offences: one that goes unseen fails too.
 cmake_minimum_required(VERSION 3.25)
@@ -44,11 +45,33 @@ set(banned_calls "(^|[^a-zA-Z0-9_])(std::thread|std::jthread|std::mutex|std::ran
 # --- 4. the core, and the names that it may not use. The timers and targets of a scenario (language) and the fields of a record (history) are
 # formats, which keep their names; harness/cluster installs the controllers, and the command line has commands for them. ---
 set(core "^(harness/(check|scenario|fault|workload|explore|operators|gate|night|trend|bundle|suites/core)|reports)/")
-set(not_core "_test\\.cpp$|_testing\\.hpp$|/testing/|/sample_run\\.cpp$")
-set(controller_names "(node[-_]|Node)[Hh]ealer|(etcd[-_]|Etcd|version[-_]|Version)[Oo]perator|(pod[-_]|Pod)[Ss]preader|[-_\"]checkpointer|checkpointer[-_.\"]|skidpad[-_]bootstrap|[-_]bootstrapper|bootstrapper[-_]|catalog[-_]controller")
+set(not_core "_test\\.cpp$|_testing\\.hpp$|/testing/")
+# Each folder of controllers/ gives a name: node_healer is refused as node_healer, node-healer and NodeHealer. A name of one word is also a word of
+# our messages, so it is refused as a whole string and as part of a longer name; `catalog` is a folder of the harness, too.
+file(GLOB controller_folders RELATIVE ${ROOT}/controllers ${ROOT}/controllers/*)
+list(FILTER controller_folders EXCLUDE REGEX "^common$|[.]")
+set(controller_names "skidpad[-_]bootstrap")
+foreach(folder IN LISTS controller_folders)
+  string(REPLACE "_" ";" words ${folder})
+  set(camel_case "")
+  foreach(word IN LISTS words)
+    string(SUBSTRING ${word} 0 1 first)
+    string(SUBSTRING ${word} 1 -1 rest)
+    string(TOUPPER ${first} first)
+    string(APPEND camel_case ${first}${rest})
+  endforeach()
+  if(folder MATCHES "_")
+    list(JOIN words "[-_]" lower_case)
+    string(APPEND controller_names "|${lower_case}|${camel_case}")
+  elseif(IS_DIRECTORY ${ROOT}/harness/${folder})
+    string(APPEND controller_names "|[(]\"${folder}\"[)]|${folder}[-_]controller|${camel_case}Controller")
+  else()
+    string(APPEND controller_names "|[-_\"]${folder}|${folder}[-_.\"]|${camel_case}")
+  endif()
+endforeach()
 
 # A line without any of these can't offend: one quick look instead of five slow ones.
-set(worth_reading "ealer|perator[^=(<>+*-]|preader|checkpointer|bootstrap|catalog|include|co_await|thread|mutex|random_device|getenv|setenv|clock|gettimeofday|sleep|fork|popen|gethostbyname|getaddrinfo")
+set(worth_reading "${controller_names}|move_leader|member_remove|include|co_await|thread|mutex|random_device|getenv|setenv|clock|gettimeofday|sleep|fork|popen|gethostbyname|getaddrinfo")
 
 function(row_of path result)
   set(${result} "" PARENT_SCOPE)
@@ -157,6 +180,9 @@ function(check_text file text)
     if(file MATCHES "${core}" AND NOT file MATCHES "${not_core}" AND code MATCHES "${controller_names}")
       list(APPEND found "${file}:${number}: the core may not name a controller (${CMAKE_MATCH_0}): ask its descriptor or its suite")
     endif()
+    if(row STREQUAL "controllers" AND NOT file MATCHES "${not_core}|/etcd_membership\\.cpp$" AND code MATCHES "[.>](move_leader|member_remove)\\(")
+      list(APPEND found "${file}:${number}: ${CMAKE_MATCH_1} belongs in controllers/common/etcd_membership.cpp")
+    endif()
     string(REPLACE "(SEMI)" ";" unlisted "${code}")
     if(row AND NOT file MATCHES "${real_world}" AND unlisted MATCHES "${banned_calls}")
       list(APPEND found "${file}:${number}: ${CMAKE_MATCH_2} belongs where the real world is met")
@@ -223,6 +249,12 @@ block()
     "harness/explore/a.cpp|  if (runs(\"etcd_operator\")) {|1"
     "harness/suites/core/a.cpp|  return source == \"node-healer\"(SEMI)|1"
     "harness/suites/node_healing/a.cpp|  return source == \"node-healer\"(SEMI)|0"
+    "harness/scenario/a.cpp|  find_addon(\"health-checker\")(SEMI)|1"
+    "harness/scenario/a.cpp|  ControlPlaneHealer healer(SEMI)|1"
+    "harness/scenario/a.cpp|  settings.at(\"catalog\")(SEMI)|1"
+    "harness/scenario/a.cpp|  catalog::Blueprint blueprint(SEMI)|0"
+    "controllers/a/a.cpp|  co_await etcd.member_remove(id)(SEMI)|1"
+    "controllers/common/etcd_membership.cpp|  co_await etcd.member_remove(id)(SEMI)|0"
     "harness/check/a.cpp|#include <thread>|1"
     "harness/driver/process/a.cpp|#include <thread>|0"
     "harness/check/a.cpp|  auto now = std::chrono::system_clock::now()(SEMI)|1"

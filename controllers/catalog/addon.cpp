@@ -95,6 +95,7 @@ const cluster::Addon& addon() {
       .main = catalog_main,
       .image = "skidpad/catalog:1",
       .metrics_port = 9105,
+      .duty = cluster::Duty::applies_templates,
       .word = "catalog",
       .about =
           "offers the template versions of a catalog that the harness serves, and has the cluster upgraded to them; needs "

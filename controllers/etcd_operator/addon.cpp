@@ -105,6 +105,7 @@ const cluster::Addon& addon() {
       .objects = render,
       .suite = suites::etcd_operator::suite,
       .api_group = "etcd.database.coreos.com",
+      .wildcard_resources = {"etcdclusters", "etcdbackups", "etcdrestores"},
   };
   return described;
 }

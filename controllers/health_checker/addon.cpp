@@ -61,6 +61,7 @@ const cluster::Addon& addon() {
       .image = "skidpad/health-checker:1",
       .metrics_port = 9110,
       .layer = "controllers",
+      .duty = cluster::Duty::checks_health,
       .word = "health_checker",
       .about = "has containers checked from up to three hosts, and recreates the unhealthy ones",
       .keys = {{"ping_interval", Need::optional,

@@ -48,6 +48,8 @@ enum class Duty {
   upgrades_cluster,
   moves_planes,  ///< changes the topology to match the ClusterTopology
   bootstraps,
+  checks_health,  ///< recreates the containers that fail their health checks
+  applies_templates,  ///< offers and applies the versions of a template; has the settings from_template and to_template
 };
 
 /// What an existing cluster must offer for a run to install a controller there. Each includes those before it.
@@ -103,6 +105,9 @@ struct Addon {
   AddonNeed needs = AddonNeed::api;
   /// The API group of the CustomResourceDefinitions that it creates. They are deleted when it is uninstalled.
   std::string_view api_group = "";
+  /// The resources that its role allows by a wildcard, with their status.
+  std::vector<std::string_view> wildcard_resources = {};
+  bool runs_on_workers = false;  ///< other controllers belong on the control plane
 };
 
 /// The setting that tells the controller `catalog` where its catalog is.

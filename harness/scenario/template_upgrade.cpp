@@ -11,10 +11,12 @@
 namespace skidpad::scenario {
 namespace {
 
+std::string template_controller() { return cluster::word_for(cluster::Duty::applies_templates); }
+
 catalog::TemplateVersion version_in_scenario(const RunPlan& plan, const char* key, const std::string& name) {
-  const std::string services = plan.scenario.controllers.settings.at("catalog").text(key);
+  const std::string services = plan.scenario.controllers.settings.at(template_controller()).text(key);
   if (services.empty()) {
-    throw UsageError(plan.options.scenario_file + ": controllers.catalog." + key +
+    throw UsageError(plan.options.scenario_file + ": controllers." + template_controller() + "." + key +
                      ": is missing; expected both from_template and to_template");
   }
   return {.folder = key,
@@ -49,8 +51,8 @@ TemplateUpgrade take_versions_of_scenario(RunPlan& plan) {
 }  // namespace
 
 bool upgrades_template(const Scenario& scenario) {
-  if (!scenario.controllers.runs("catalog") || !scenario.controllers.have(cluster::Duty::upgrades_cluster)) return false;
-  const language::Settings& settings = scenario.controllers.settings.at("catalog");
+  if (!scenario.controllers.have(cluster::Duty::applies_templates) || !scenario.controllers.have(cluster::Duty::upgrades_cluster)) return false;
+  const language::Settings& settings = scenario.controllers.settings.at(template_controller());
   return settings.has(from_template_setting) || settings.has(to_template_setting);
 }
 
@@ -93,7 +95,7 @@ std::string choose_template_versions(RunPlan& plan) {
   if (std::string refusal = why_never_offered(from, upgrade.version); !refusal.empty()) return refusal;
   if (is_given) plan.scenario.releases.clear();
   if (is_given && upgrade.blueprint.release != from.release) plan.scenario.releases.push_back({upgrade.blueprint.release, {}});
-  std::vector<const cluster::Addon*> needed{cluster::find_addon("health-checker")};
+  std::vector<const cluster::Addon*> needed{cluster::find_addon(cluster::program_for(cluster::Duty::checks_health))};
   if (!has_same_planes(from, upgrade.blueprint)) needed.push_back(cluster::find_addon(cluster::program_for(cluster::Duty::moves_planes)));
   for (const cluster::Addon* addon : needed) {
     plan.scenario.controllers.settings.emplace(addon->key(), language::default_settings(addon->keys));
@@ -110,7 +112,7 @@ catalog::Blueprint with_next_services(const RunPlan& plan) {
 }
 
 void plan_template_upgrade(RunPlan& plan) {
-  const auto settings = plan.cluster.controllers.find("catalog");
+  const auto settings = plan.cluster.controllers.find(template_controller());
   if (settings == plan.cluster.controllers.end() || !plan.options.template_upgrade) return;
   const catalog::Blueprint& next = plan.options.template_upgrade->blueprint;
   settings->second.set(cluster::next_template_setting, next.version);

@@ -8,8 +8,10 @@ namespace skidpad::scenario {
 namespace {
 
 bool is_in_bundled_role(const RunContext& run, const std::string& resource) {
-  for (const std::string kept : {"etcdclusters", "etcdbackups", "etcdrestores"}) {  // their role has a wildcard
-    if (run.plan.scenario.controllers.kept_etcd() && (resource == kept || resource == kept + "/status")) return true;
+  for (const cluster::Addon* const controller : cluster::addons()) {
+    for (const std::string_view own : controller->wildcard_resources) {
+      if (run.plan.scenario.controllers.runs(controller->word) && (resource == own || resource == std::string(own) + "/status")) return true;
+    }
   }
   for (const Json& object : run.assets.objects) {
     for (const Json& rule : runtime::list_at(object, {"rules"})) {

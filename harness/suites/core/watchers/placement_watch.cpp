@@ -50,8 +50,8 @@ std::string plane_of_pod(const Json& pod) {
   // In existing clusters, whose control plane may have no nodes, our controllers only prefer control-plane nodes.
   const bool may_be_anywhere =
       !runtime::list_at(pod, {"spec", "affinity", "nodeAffinity", "preferredDuringSchedulingIgnoredDuringExecution"}).empty();
-  const bool controller =
-      cluster::find_addon(text_at(labels, {"app"})) != nullptr && !may_be_anywhere && text_at(labels, {"app"}) != "health-agent";
+  const cluster::Addon* const addon = cluster::find_addon(text_at(labels, {"app"}));
+  const bool controller = addon != nullptr && !may_be_anywhere && !addon->runs_on_workers;
   return text_at(labels, {"tier"}) == "control-plane" || controller ? "control-plane" : "";
 }
 

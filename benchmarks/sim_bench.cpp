@@ -83,10 +83,10 @@ BENCHMARK(node_loss)->Unit(benchmark::kMillisecond)->MinTime(3);
 /// As exploration runs it: forked from a cluster that is up, with clients that ask less often.
 void warm_node_loss(benchmark::State& state) {
   const scenario::Scenario written = node_loss_scenario();
-  const scenario::Scenario wanted = explore::Varier(written, explore::plan_trial(written, {}).timer_value).base().scenario;
+  const scenario::Scenario wanted = explore::Varier(written, explore::plan_experiment(written, {}).timer_value).base().scenario;
   double seconds = 0;
-  const auto next = [&] { return state.KeepRunning() ? std::optional(explore::Trial{wanted}) : std::nullopt; };
-  const auto ended = [&](const explore::Trial&, const explore::TrialResult& result) {
+  const auto next = [&] { return state.KeepRunning() ? std::optional(explore::Experiment{wanted}) : std::nullopt; };
+  const auto ended = [&](const explore::Experiment&, const explore::ExperimentResult& result) {
     seconds += result.simulated_seconds;
     if (result.verdict != "pass") state.SkipWithError(result.reason.c_str());
   };
@@ -101,7 +101,7 @@ void idle_week(benchmark::State& state) {
   scenario::Scenario without = with_week;
   without.faults.erase(without.faults.begin() + 1);
   const auto cost_of = [&](const scenario::Scenario& wanted) {
-    const explore::TrialResult result = explore::try_from_start({wanted}, {});
+    const explore::ExperimentResult result = explore::try_from_start({wanted}, {});
     if (result.verdict != "pass") state.SkipWithError(result.reason.c_str());
     return result.processor_seconds;
   };

@@ -30,12 +30,12 @@ set(optimised
   harness/suites/etcd_operator/judges/
   harness/suites/upgrades/judges/
   harness/suites/self_hosting/judges/
-  harness/explore/blow_guide
+  harness/explore/step_fault_guide
   harness/explore/call_survey
   harness/explore/mishap_guide
   harness/explore/moments
   harness/explore/real/own_memory
-  harness/explore/real/trial_process
+  harness/explore/real/experiment_process
   harness/gate/evidence
   harness/gate/judged_before
   harness/trend/change

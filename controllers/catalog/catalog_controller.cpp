@@ -19,7 +19,7 @@ using runtime::ErrorCode;
 using runtime::success;
 
 constexpr char reconcile_total[] = "controller_reconcile_total";
-constexpr char tales_total[] = "controller_catalog_events_total";
+constexpr char events_total[] = "controller_catalog_events_total";
 
 struct Settings {
   client::ControllerHostOptions host;
@@ -69,7 +69,7 @@ class CatalogController {
         catalogs_(client_, types::catalogs, waking(settings_.poll_interval)),
         versions_(client_, types::cluster_versions, waking(settings_.poll_interval)) {
     host_.metrics().describe(reconcile_total, "Looks at the cluster, by result.");
-    host_.metrics().describe(tales_total, "What the catalog controller told of, by reason.");
+    host_.metrics().describe(events_total, "What the catalog controller told of, by reason.");
     if (!settings_.provider.empty()) rollout_.emplace(host, settings_.rollout);
     const auto wake = [this](const client::ObjectPointer&) { dirty_.set(); };
     templates_.add_handler(client::on_any_change(wake));
@@ -143,7 +143,7 @@ class CatalogController {
     if (!version && version.error().code != ErrorCode::not_found) co_return version.error();
     CO_TRY(auto releases, co_await read_releases());
     Observation seen;
-    seen.wish = wish_of(object);
+    seen.desired = desired_state_of(object);
     seen.status = status_of(object);
     if (version) seen.cluster = cluster_view_of(version.value());
     for (const auto& [release, told] : releases) seen.releases.insert(release);
@@ -172,14 +172,14 @@ class CatalogController {
   }
 
   std::shared_ptr<const templates::Catalog> find_source(Observation& seen) const {
-    const FollowedCatalog* followed = followed_.find(seen.wish.catalog, seen.why_not);
+    const FollowedCatalog* followed = followed_.find(seen.desired.catalog, seen.why_not);
     seen.is_source_awaited = followed == nullptr && !followed_.has_looked();
     if (followed == nullptr) return nullptr;
     const std::shared_ptr<const templates::Catalog> catalog = followed->source->catalog();
-    const auto found = templates::find_template(*catalog, seen.wish.template_name);
+    const auto found = templates::find_template(*catalog, seen.desired.template_name);
     if (!found) seen.why_not = found.error().message;
     if (found) seen.source = found.value();
-    seen.policy.manager = seen.wish.manager_version;
+    seen.policy.manager = seen.desired.manager_version;
     seen.policy.needs_verdict = followed->spec.needs_verdict;
     seen.policy.keys = followed->spec.keys;
     return catalog;
@@ -195,11 +195,11 @@ class CatalogController {
       Json spec = {{"source", settings_.source}, {"pollInterval", runtime::format_go_duration(settings_.source_interval)}};
       CO_TRY(co_await create(types::catalogs, own_catalog_name, std::move(spec)));
     }
-    Json wish = Json::object();
+    Json desired = Json::object();
     if (rollout_) {
-      CO_TRY(wish["answers"], co_await rollout_->given_answers());
+      CO_TRY(desired["answers"], co_await rollout_->given_answers());
     }
-    CO_TRY(co_await create(types::cluster_templates, object_name, std::move(wish)));
+    CO_TRY(co_await create(types::cluster_templates, object_name, std::move(desired)));
     dirty_.set();
     sources_dirty_.set();
     co_return success();
@@ -265,11 +265,11 @@ class CatalogController {
   }
 
   void tell(const Json& object, const Decision& decision) {
-    for (const Tale& tale : decision.tales) {
-      host_.events().record(object, types::cluster_templates, tale.is_warning ? client::EventType::warning : client::EventType::normal,
-                            tale.reason, tale.message);
-      host_.metrics().count(tales_total, {{"reason", tale.reason}});
-      runtime_.log().info("told", {{"reason", tale.reason}, {"message", tale.message}});
+    for (const PendingEvent& pending : decision.events) {
+      host_.events().record(object, types::cluster_templates, pending.is_warning ? client::EventType::warning : client::EventType::normal,
+                            pending.reason, pending.message);
+      host_.metrics().count(events_total, {{"reason", pending.reason}});
+      runtime_.log().info("told", {{"reason", pending.reason}, {"message", pending.message}});
     }
   }
 

@@ -59,22 +59,22 @@ CatalogSpec catalog_spec_of(const Json& object) {
   return spec;
 }
 
-Wish wish_of(const Json& object) {
+DesiredState desired_state_of(const Json& object) {
   const Json& json = find(object, {"spec"});
-  Wish wish;
-  wish.catalog = text_at(json, {"catalog"});
-  wish.template_name = text_at(json, {"template"});
-  wish.version = text_at(json, {"version"});
-  wish.manager_version = text_at(json, {"managerVersion"});
+  DesiredState desired;
+  desired.catalog = text_at(json, {"catalog"});
+  desired.template_name = text_at(json, {"template"});
+  desired.version = text_at(json, {"version"});
+  desired.manager_version = text_at(json, {"managerVersion"});
   for (const auto& [variable, answer] : find(json, {"answers"}).items()) {
-    wish.answers[variable] = answer.is_string() ? answer.get<std::string>() : answer.dump();
+    desired.answers[variable] = answer.is_string() ? answer.get<std::string>() : answer.dump();
   }
-  wish.action = action_in(json);
-  wish.automatic = bool_at(json, {"automatic"});
-  wish.window = window_of(find(json, {"window"}));
-  wish.generation = std::to_string(runtime::integer_at(object, {"metadata", "generation"}));
-  wish.rewritten = client::annotation(object, rewritten_annotation);
-  return wish;
+  desired.action = action_in(json);
+  desired.automatic = bool_at(json, {"automatic"});
+  desired.window = window_of(find(json, {"window"}));
+  desired.generation = std::to_string(runtime::integer_at(object, {"metadata", "generation"}));
+  desired.rewritten = client::annotation(object, rewritten_annotation);
+  return desired;
 }
 
 std::string_view to_text(State state) {

@@ -51,7 +51,7 @@ enum class Action {
   finish
 };
 
-struct Wish {
+struct DesiredState {
   std::string catalog;          ///< "": the only one
   std::string template_name;    ///< "": the only template, or the one for Kubernetes
   std::string version;          ///< writing an offered version here accepts the offer
@@ -65,7 +65,7 @@ struct Wish {
 };
 /// Written together with the spec, so that the next leader can distinguish a lost write from one that the administrator has undone.
 inline constexpr char rewritten_annotation[] = "skidpad.dev/rewritten-generation";
-Wish wish_of(const Json& object);
+DesiredState desired_state_of(const Json& object);
 
 enum class State {
   active,

@@ -66,7 +66,7 @@ void tell_new_offers(const Observation& seen, Decision& decision) {
   for (const ShownOffer& offer : decision.status.offers) {
     const bool is_known = std::any_of(seen.status.offers.begin(), seen.status.offers.end(),
                                       [&](const ShownOffer& each) { return each.version == offer.version; });
-    if (!is_known) decision.tales.push_back({"VersionOffered", offer.version + " can be taken: Kubernetes " + offer.release});
+    if (!is_known) decision.events.push_back({"VersionOffered", offer.version + " can be taken: Kubernetes " + offer.release});
   }
 }
 
@@ -81,25 +81,25 @@ void enter(State state, Decision& decision, std::string message) {
 }
 
 /// Plans the rest of the status' pending rewrite. A field that the administrator has changed since then is left alone.
-void go_on_with_rewrite(const Wish& wish, Decision& decision) {
+void go_on_with_rewrite(const DesiredState& desired, Decision& decision) {
   std::optional<Rewrite>& rewrite = decision.status.rewrite;
-  if (rewrite && (wish.rewritten.empty() || wish.rewritten != rewrite->generation)) {
-    if (wish.version == rewrite->from && rewrite->to != rewrite->from) decision.spec_patch["spec"]["version"] = rewrite->to;
-    if (wish.action == rewrite->action && wish.action != Action::none) decision.spec_patch["spec"]["action"] = nullptr;
+  if (rewrite && (desired.rewritten.empty() || desired.rewritten != rewrite->generation)) {
+    if (desired.version == rewrite->from && rewrite->to != rewrite->from) decision.spec_patch["spec"]["version"] = rewrite->to;
+    if (desired.action == rewrite->action && desired.action != Action::none) decision.spec_patch["spec"]["action"] = nullptr;
   }
   if (decision.spec_patch.is_null()) rewrite.reset();
   else decision.spec_patch["metadata"]["annotations"][rewritten_annotation] = rewrite->generation;
 }
 
 /// Rewrites the spec: sets spec.version to this version and clears the action.
-void settle_wish(const Observation& seen, const std::string& version, Decision& decision) {
-  decision.status.rewrite = Rewrite{seen.wish.generation, seen.wish.version, version, seen.wish.action};
-  go_on_with_rewrite(seen.wish, decision);
+void settle_request(const Observation& seen, const std::string& version, Decision& decision) {
+  decision.status.rewrite = Rewrite{seen.desired.generation, seen.desired.version, version, seen.desired.action};
+  go_on_with_rewrite(seen.desired, decision);
 }
 
 /// The offer to accept automatically now; null if there is none.
 const ShownOffer* automatic_offer(const Observation& seen, const Status& status) {
-  if (!seen.wish.automatic || (seen.wish.window && !seen.wish.window->contains(seen.now))) return nullptr;
+  if (!seen.desired.automatic || (seen.desired.window && !seen.desired.window->contains(seen.now))) return nullptr;
   const auto next = std::find_if(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) {
     return std::find(status.failed.begin(), status.failed.end(), offer.version) == status.failed.end();
   });
@@ -124,7 +124,7 @@ void begin(const Observation& seen, const ShownOffer& offer, Decision& decision)
   enter(State::upgrading, decision, "to " + offer.version);
   decision.desired = offer.release;
   set_out_for(seen, offer.version, decision);
-  decision.tales.push_back({"OfferTaken", "from " + seen.status.version + " to " + offer.version});
+  decision.events.push_back({"OfferTaken", "from " + seen.status.version + " to " + offer.version});
 }
 
 std::string taken_back_here(const std::string& version) { return version + " was taken back here"; }
@@ -154,30 +154,30 @@ void rest(const Observation& seen, Decision& decision) {
     status.message = status.refused.front().version + " is not offered: it " + status.refused.front().why;
   }
   if (status.message.empty()) status.message = answered;
-  if (seen.wish.action != Action::none) {
-    status.message = answer_to(seen.wish.action);
-    decision.tales.push_back({"NothingToDo", status.message, true});
-    const bool withdraws_wish = seen.wish.action != Action::finish && !seen.wish.version.empty();
-    return settle_wish(seen, withdraws_wish ? status.version : seen.wish.version, decision);
+  if (seen.desired.action != Action::none) {
+    status.message = answer_to(seen.desired.action);
+    decision.events.push_back({"NothingToDo", status.message, true});
+    const bool withdraws_request = seen.desired.action != Action::finish && !seen.desired.version.empty();
+    return settle_request(seen, withdraws_request ? status.version : seen.desired.version, decision);
   }
   const auto offered = [&](const std::string& version) {
     return std::find_if(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) { return offer.version == version; });
   };
-  if (!seen.wish.version.empty() && seen.wish.version != status.version) {
-    if (const auto offer = offered(seen.wish.version); offer != status.offers.end()) return begin(seen, *offer, decision);
+  if (!seen.desired.version.empty() && seen.desired.version != status.version) {
+    if (const auto offer = offered(seen.desired.version); offer != status.offers.end()) return begin(seen, *offer, decision);
     const auto refusal = std::find_if(status.refused.begin(), status.refused.end(),
-                                      [&](const ShownRefusal& each) { return each.version == seen.wish.version; });
-    const std::string message = seen.wish.version + " is not offered: it " +
+                                      [&](const ShownRefusal& each) { return each.version == seen.desired.version; });
+    const std::string message = seen.desired.version + " is not offered: it " +
                                 (refusal != status.refused.end()                    ? refusal->why
-                                 : find_version(seen, seen.wish.version) == nullptr ? "is not in the catalog"
+                                 : find_version(seen, seen.desired.version) == nullptr ? "is not in the catalog"
                                                                                     : "is older than what runs");
-    if (message != seen.status.message) decision.tales.push_back({"OfferRefused", message, true});
+    if (message != seen.status.message) decision.events.push_back({"OfferRefused", message, true});
     status.message = message;
     return;
   }
   const ShownOffer* const next = automatic_offer(seen, status);
   if (next == nullptr) return;
-  settle_wish(seen, next->version, decision);
+  settle_request(seen, next->version, decision);
   begin(seen, *next, decision);
 }
 
@@ -187,8 +187,8 @@ void go_back(const Observation& seen, Decision& decision, const std::string& why
   enter(State::rolling_back, decision, "back to " + status.previous + ": " + why);
   decision.desired = release_of(seen, status.previous);
   set_out_for(seen, status.previous, decision);
-  decision.tales.push_back({"RollbackStarted", "from " + status.target + " to " + status.previous + ": " + why, true});
-  settle_wish(seen, seen.wish.version == status.target ? status.previous : seen.wish.version, decision);
+  decision.events.push_back({"RollbackStarted", "from " + status.target + " to " + status.previous + ": " + why, true});
+  settle_request(seen, seen.desired.version == status.target ? status.previous : seen.desired.version, decision);
 }
 
 /// Records the progress in `rollout` during an upgrade or a rollback, and in `repair` otherwise.
@@ -200,10 +200,10 @@ void note_progress(const WholeView& whole, bool is_at_rest, Decision& decision) 
   const RolloutProgress& now = *whole.progress;
   const RolloutProgress before = std::exchange(is_at_rest ? status.repair : status.rollout, now).value_or(RolloutProgress());
   if (now.batch.number > 0 && (now.batch != before.batch || now.step != before.step)) {
-    decision.tales.push_back({"BatchStarted", "to " + now.goal + ": " + whole.waits_for});
+    decision.events.push_back({"BatchStarted", "to " + now.goal + ": " + whole.waits_for});
   }
   if (!now.stall.empty() && now.stall != before.stall) {
-    decision.tales.push_back({"UpgradeStalled", "on the way to " + now.goal + ": " + now.stall, true});
+    decision.events.push_back({"UpgradeStalled", "on the way to " + now.goal + ": " + now.stall, true});
   }
   if (whole.is_done) status.repair.reset();
 }
@@ -212,8 +212,8 @@ void note_progress(const WholeView& whole, bool is_at_rest, Decision& decision) 
 void follow(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
   const std::string release = release_of(seen, status.target);
-  const bool wants_back = seen.wish.action == Action::cancel || seen.wish.action == Action::roll_back ||
-                          (!seen.wish.version.empty() && seen.wish.version == status.previous);
+  const bool wants_back = seen.desired.action == Action::cancel || seen.desired.action == Action::roll_back ||
+                          (!seen.desired.version.empty() && seen.desired.version == status.previous);
   if (wants_back) return go_back(seen, decision, "its owner cancelled it");
   if (seen.whole && !seen.whole->failure.empty()) return go_back(seen, decision, seen.whole->failure);
   if (seen.whole && !seen.whole->is_done) {
@@ -223,7 +223,7 @@ void follow(const Observation& seen, Decision& decision) {
   } else if (seen.whole || seen.cluster.version == release) {
     status.version = status.target;
     enter(State::upgraded, decision, "can be rolled back to " + status.previous + " until it is finished");
-    decision.tales.push_back({"TemplateUpgraded", status.target + " runs"});
+    decision.events.push_back({"TemplateUpgraded", status.target + " runs"});
   } else if (status.ordered && seen.cluster.failed == release) {
     go_back(seen, decision, seen.cluster.failure.empty() ? release + " failed" : seen.cluster.failure);
   } else if (status.ordered) {
@@ -234,7 +234,7 @@ void follow(const Observation& seen, Decision& decision) {
 void follow_back(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
   // The rollback has already begun, and there is nothing to finish, so just clear the action.
-  if (seen.wish.action != Action::none) return settle_wish(seen, seen.wish.version, decision);
+  if (seen.desired.action != Action::none) return settle_request(seen, seen.desired.version, decision);
   if (seen.whole) {
     status.message =
         status.message.substr(0, status.message.rfind(". Now ")) + (seen.whole->is_done ? "" : ". Now " + seen.whole->waits_for);
@@ -242,7 +242,7 @@ void follow_back(const Observation& seen, Decision& decision) {
   if (seen.whole ? !seen.whole->is_done : !seen.cluster.is_settled || !status.ordered) return;
   if (seen.whole || seen.cluster.version == release_of(seen, status.previous)) {
     status.version = status.previous;
-    decision.tales.push_back({"TemplateRolledBack", status.previous + " runs again"});
+    decision.events.push_back({"TemplateRolledBack", status.previous + " runs again"});
     const std::size_t reason = status.message.find(": ");  // "back to ...: why"
     enter(State::active, decision, taken_back_here(status.target) + (reason == std::string::npos ? "" : status.message.substr(reason)));
   } else if (!seen.cluster.failure.empty()) {
@@ -252,22 +252,22 @@ void follow_back(const Observation& seen, Decision& decision) {
 
 void follow_finished(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
-  const bool wants_back = seen.wish.action == Action::roll_back || seen.wish.action == Action::cancel ||
-                          (!seen.wish.version.empty() && seen.wish.version == status.previous);
+  const bool wants_back = seen.desired.action == Action::roll_back || seen.desired.action == Action::cancel ||
+                          (!seen.desired.version.empty() && seen.desired.version == status.previous);
   if (wants_back) return go_back(seen, decision, "its owner wants it");
-  const bool wants_another = !seen.wish.version.empty() && seen.wish.version != status.version;
+  const bool wants_another = !seen.desired.version.empty() && seen.desired.version != status.version;
   const bool goes_on = seen.source != nullptr && automatic_offer(seen, status) != nullptr;
-  if (seen.wish.action == Action::finish || wants_another || goes_on) {
+  if (seen.desired.action == Action::finish || wants_another || goes_on) {
     enter(State::active, decision, "");
-    decision.tales.push_back({"UpgradeFinished", status.version + " stays"});
-    if (seen.wish.action == Action::finish) settle_wish(seen, seen.wish.version, decision);
+    decision.events.push_back({"UpgradeFinished", status.version + " stays"});
+    if (seen.desired.action == Action::finish) settle_request(seen, seen.desired.version, decision);
     return;
   }
   const TemplateVersion* running = find_version(seen, status.version);
   if (running == nullptr || !running->withdrawn) return;
   const std::string message =
       status.version + " was withdrawn: " + *running->withdrawn + "; set action to rollback to go back to " + status.previous;
-  if (message != status.message) decision.tales.push_back({"RunningWithdrawn", message, true});
+  if (message != status.message) decision.events.push_back({"RunningWithdrawn", message, true});
   status.message = message;
 }
 
@@ -284,8 +284,8 @@ void keep_order(const Observation& seen, Decision& decision) {
     decision.desired = wanted;
   } else {
     enter(State::active, decision, "the ClusterVersion was told to go to " + seen.cluster.desired);
-    decision.tales.push_back({"UpgradeLeft", status.message, true});
-    settle_wish(seen, "", decision);
+    decision.events.push_back({"UpgradeLeft", status.message, true});
+    settle_request(seen, "", decision);
   }
 }
 
@@ -308,7 +308,7 @@ Decision decide(const Observation& seen) {
   Decision decision;
   Status& status = decision.status;
   status = seen.status;
-  go_on_with_rewrite(seen.wish, decision);
+  go_on_with_rewrite(seen.desired, decision);
   if (status.rewrite) return decision;  // until it is applied, the spec would be mistaken for the administrator's request
   if (seen.cluster.version.empty()) {
     status.message = "waits for the version operator, which upgrades clusters";

@@ -31,7 +31,7 @@ struct WholeView {
 };
 
 struct Observation {
-  Wish wish;
+  DesiredState desired;
   Status status;
   ClusterView cluster;
   std::optional<WholeView> whole;               ///< none: the cluster takes only the Kubernetes release
@@ -43,7 +43,7 @@ struct Observation {
   WallTime now{};
 };
 
-struct Tale {
+struct PendingEvent {
   std::string reason;
   std::string message;
   bool is_warning = false;
@@ -53,7 +53,7 @@ struct Decision {
   Status status;
   std::string desired;   ///< to be written into the ClusterVersion; "": leave it
   Json spec_patch;       ///< of the ClusterTemplate; null: none
-  std::vector<Tale> tales;
+  std::vector<PendingEvent> events;
 };
 Decision decide(const Observation& seen);
 

@@ -37,12 +37,12 @@ class Cluster {
     }
     if (decision.spec_patch.is_object()) {
       Json object = Json::object();
-      object["spec"]["version"] = seen.wish.version;
+      object["spec"]["version"] = seen.desired.version;
       object.merge_patch(decision.spec_patch);
-      seen.wish.version = runtime::text_at(object, {"spec", "version"});
-      if (decision.spec_patch["spec"].contains("action")) seen.wish.action = Action::none;
+      seen.desired.version = runtime::text_at(object, {"spec", "version"});
+      if (decision.spec_patch["spec"].contains("action")) seen.desired.action = Action::none;
     }
-    for (const Tale& tale : decision.tales) told += tale.reason + " ";
+    for (const PendingEvent& pending : decision.events) told += pending.reason + " ";
     return decision;
   }
   void operator_finishes(const std::string& release) {
@@ -72,7 +72,7 @@ TEST(CatalogDecision, OffersWhatTheClusterCanTakeAndSaysWhyNotTheRest) {
 TEST(CatalogDecision, TakesAnOfferAtOneClickAndFinishes) {
   Cluster cluster;
   cluster.step();
-  cluster.seen.wish.version = "v1.33.4-a";
+  cluster.seen.desired.version = "v1.33.4-a";
   EXPECT_EQ(cluster.step().desired, "v1.33.4");
   EXPECT_EQ(cluster.step().desired, "") << "once is enough";
   EXPECT_EQ(cluster.seen.status.state, State::upgrading);
@@ -80,10 +80,10 @@ TEST(CatalogDecision, TakesAnOfferAtOneClickAndFinishes) {
   cluster.step();
   EXPECT_EQ(cluster.seen.status.state, State::upgraded);
   EXPECT_EQ(cluster.seen.status.version, "v1.33.4-a");
-  cluster.seen.wish.action = Action::finish;
+  cluster.seen.desired.action = Action::finish;
   cluster.step();
   EXPECT_EQ(cluster.seen.status.state, State::active);
-  EXPECT_EQ(cluster.seen.wish.action, Action::none);
+  EXPECT_EQ(cluster.seen.desired.action, Action::none);
   cluster.step();
   EXPECT_EQ(cluster.told, "VersionOffered OfferTaken VersionOffered TemplateUpgraded UpgradeFinished ");
 }
@@ -92,15 +92,15 @@ TEST(CatalogDecision, RefusesWhatIsNotOffered) {
   Cluster cluster;
   for (const auto& [version, why] : {std::pair("v1.34.1-a", "v1.34.1-a is not offered: it cannot be reached from v1.32.13 at once"),
                                      std::pair("v9", "v9 is not offered: it is not in the catalog")}) {
-    cluster.seen.wish.version = version;
+    cluster.seen.desired.version = version;
     EXPECT_EQ(cluster.step().desired, "");
     EXPECT_EQ(cluster.seen.status.message, why);
   }
   cluster.version("v1.33.4-a").withdrawn = "loses data";
-  cluster.seen.wish.version = "v1.33.4-a";
+  cluster.seen.desired.version = "v1.33.4-a";
   EXPECT_EQ(cluster.step().desired, "");
   EXPECT_EQ(cluster.seen.status.message, "v1.33.4-a is not offered: it was withdrawn: loses data");
-  cluster.seen.wish.version = "";
+  cluster.seen.desired.version = "";
   EXPECT_EQ(cluster.step().status.message, "v1.34.1-a is not offered: it cannot be reached from v1.32.13 at once")
       << "nothing is on offer, and this is why";
 }
@@ -108,14 +108,14 @@ TEST(CatalogDecision, RefusesWhatIsNotOffered) {
 TEST(CatalogDecision, CancelsAndRollsBack) {
   for (const bool is_done : {false, true}) {
     Cluster cluster;
-    cluster.seen.wish.version = "v1.33.4-a";
+    cluster.seen.desired.version = "v1.33.4-a";
     cluster.step();
     cluster.step();
     if (is_done) cluster.operator_finishes("v1.33.4"), cluster.step();
-    cluster.seen.wish.action = is_done ? Action::roll_back : Action::cancel;
+    cluster.seen.desired.action = is_done ? Action::roll_back : Action::cancel;
     EXPECT_EQ(cluster.step().desired, "v1.32.13");
     EXPECT_EQ(cluster.seen.status.state, State::rolling_back);
-    EXPECT_EQ(cluster.seen.wish.version, "v1.32.13-a") << "or it would be taken again";
+    EXPECT_EQ(cluster.seen.desired.version, "v1.32.13-a") << "or it would be taken again";
     cluster.step();
     cluster.operator_finishes("v1.32.13");
     cluster.step();
@@ -130,20 +130,20 @@ TEST(CatalogDecision, SaysSoWhereThereIsNothingToDo) {
        {std::pair(Action::roll_back, "roll back"), std::pair(Action::finish, "finish"), std::pair(Action::cancel, "cancel")}) {
     Cluster cluster;
     cluster.step();
-    cluster.seen.wish.action = action;
+    cluster.seen.desired.action = action;
     cluster.step();
-    EXPECT_EQ(cluster.seen.wish.action, Action::none);
+    EXPECT_EQ(cluster.seen.desired.action, Action::none);
     EXPECT_EQ(cluster.step().status.message,
               std::string("there is nothing to ") + what + ": no upgrade is under way, and none waits to be finished");
     EXPECT_EQ(cluster.told, "VersionOffered NothingToDo ");
-    cluster.seen.wish.version = "v1.33.4-a";
+    cluster.seen.desired.version = "v1.33.4-a";
     EXPECT_EQ(cluster.step().status.message, "to v1.33.4-a");
   }
 }
 
 TEST(CatalogDecision, DoesNotTakeByItselfWhatFailedHere) {
   Cluster cluster;
-  cluster.seen.wish.automatic = true;
+  cluster.seen.desired.automatic = true;
   EXPECT_EQ(cluster.step().desired, "v1.33.4");
   cluster.step();
   cluster.operator_finishes("v1.32.13");  // which took it back
@@ -161,12 +161,12 @@ TEST(CatalogDecision, DoesNotTakeByItselfWhatFailedHere) {
 
 TEST(CatalogDecision, TakesNoSpecThatItHasYetToRewriteForAWish) {
   Cluster cluster;
-  cluster.seen.wish.version = "v1.32.13-a";
-  cluster.seen.wish.automatic = cluster.ends_after_status = true;
+  cluster.seen.desired.version = "v1.32.13-a";
+  cluster.seen.desired.automatic = cluster.ends_after_status = true;
   for (int i = 0; i < 4; ++i) cluster.step();
   EXPECT_EQ(cluster.seen.status.state, State::upgrading) << "nobody has cancelled it";
   EXPECT_EQ(cluster.seen.cluster.desired, "v1.33.4");
-  cluster.seen.wish.action = Action::cancel;
+  cluster.seen.desired.action = Action::cancel;
   cluster.ends_after_status = true;
   for (int i = 0; i < 6; ++i) cluster.step();
   EXPECT_EQ(cluster.seen.status.state, State::active) << "nobody has asked for it again";
@@ -175,9 +175,9 @@ TEST(CatalogDecision, TakesNoSpecThatItHasYetToRewriteForAWish) {
 
 TEST(CatalogDecision, KeepsAWishThatComesDuringAnUpgrade) {
   Cluster cluster;
-  cluster.seen.wish.version = "v1.33.4-a";
+  cluster.seen.desired.version = "v1.33.4-a";
   cluster.step();
-  cluster.seen.wish.version = "v1.34.1-a";
+  cluster.seen.desired.version = "v1.34.1-a";
   cluster.operator_finishes("v1.33.4");
   for (int i = 0; i < 3; ++i) cluster.step();
   EXPECT_EQ(cluster.seen.cluster.desired, "v1.34.1");
@@ -185,8 +185,8 @@ TEST(CatalogDecision, KeepsAWishThatComesDuringAnUpgrade) {
 
 TEST(CatalogDecision, KeepsToItsWindow) {
   Cluster cluster;
-  cluster.seen.wish.automatic = true;
-  cluster.seen.wish.window = Window{std::chrono::hours(23), std::chrono::hours(2)};
+  cluster.seen.desired.automatic = true;
+  cluster.seen.desired.window = Window{std::chrono::hours(23), std::chrono::hours(2)};
   cluster.seen.now += std::chrono::hours(1);
   EXPECT_EQ(cluster.step().desired, "");
   cluster.seen.now += std::chrono::hours(23) - std::chrono::minutes(1);
@@ -195,7 +195,7 @@ TEST(CatalogDecision, KeepsToItsWindow) {
 
 TEST(CatalogDecision, LeavesTheClusterToWhoeverTellsItsOperatorSomethingElse) {
   Cluster cluster;
-  cluster.seen.wish.version = "v1.33.4-a";
+  cluster.seen.desired.version = "v1.33.4-a";
   cluster.step();
   cluster.step();
   cluster.seen.cluster.desired = "v1.32.14";
@@ -206,7 +206,7 @@ TEST(CatalogDecision, LeavesTheClusterToWhoeverTellsItsOperatorSomethingElse) {
 
 TEST(CatalogDecision, WarnsWhoeverRunsWhatWasWithdrawn) {
   Cluster cluster;
-  cluster.seen.wish.version = "v1.33.4-a";
+  cluster.seen.desired.version = "v1.33.4-a";
   cluster.step();
   cluster.step();
   cluster.operator_finishes("v1.33.4");

@@ -20,24 +20,24 @@ bool belongs_to_a_plane(const Json& node) {
   return false;
 }
 
-NodeSight sight_of(const Json& node) {
-  NodeSight sight;
-  sight.name = client::name_of(node);
-  sight.uid = client::uid_of(node);
-  sight.ready_status = client::condition_status(node, "Ready");
-  sight.ready = sight.ready_status == "True";
-  sight.transition = text_at(client::condition_of(node, "Ready"), {"lastTransitionTime"});
-  sight.control_plane = belongs_to_a_plane(node);
+ObservedNode observation_of(const Json& node) {
+  ObservedNode observation;
+  observation.name = client::name_of(node);
+  observation.uid = client::uid_of(node);
+  observation.ready_status = client::condition_status(node, "Ready");
+  observation.ready = observation.ready_status == "True";
+  observation.transition = text_at(client::condition_of(node, "Ready"), {"lastTransitionTime"});
+  observation.control_plane = belongs_to_a_plane(node);
   const Json& annotations = client::annotations_of(node);
-  sight.skip = annotations.contains(annotations::skip_remediation);
-  sight.paused = annotations.contains(annotations::paused);
-  sight.remediate = annotations.contains(annotations::remediate);
-  sight.zone = text_at(client::labels_of(node), {"topology.kubernetes.io/zone"});
-  sight.created = client::created_at(node).value_or(WallTime{});
-  return sight;
+  observation.skip = annotations.contains(annotations::skip_remediation);
+  observation.paused = annotations.contains(annotations::paused);
+  observation.remediate = annotations.contains(annotations::remediate);
+  observation.zone = text_at(client::labels_of(node), {"topology.kubernetes.io/zone"});
+  observation.created = client::created_at(node).value_or(WallTime{});
+  return observation;
 }
 
-bool same_to_a_decision(const NodeSight& a, const NodeSight& b) {
+bool same_to_a_decision(const ObservedNode& a, const ObservedNode& b) {
   return a.uid == b.uid && a.ready_status == b.ready_status && a.transition == b.transition && a.control_plane == b.control_plane &&
          a.skip == b.skip && a.paused == b.paused && a.remediate == b.remediate && a.zone == b.zone;
 }
@@ -59,34 +59,34 @@ std::map<std::string, std::string> labels_to_hand_on(const Json& node) {
 }
 
 bool NodeTracker::saw(const Json& node, Seen seen, Instant now, WallTime wall_now) {
-  NodeSight sight = sight_of(node);
-  const auto known = nodes_.find(sight.name);
-  const NodeSight* before = known != nodes_.end() && known->second.uid == sight.uid ? &known->second : nullptr;
-  sight.not_ready_since = now;
-  if (sight.ready_status == "Unknown") sight.fell_silent = sight.transition;
-  if (!sight.ready && before != nullptr && !before->ready) {
+  ObservedNode observation = observation_of(node);
+  const auto known = nodes_.find(observation.name);
+  const ObservedNode* before = known != nodes_.end() && known->second.uid == observation.uid ? &known->second : nullptr;
+  observation.not_ready_since = now;
+  if (observation.ready_status == "Unknown") observation.fell_silent = observation.transition;
+  if (!observation.ready && before != nullptr && !before->ready) {
     // A later transition to the same status means that it was Ready in between and we missed it.
-    const bool was_ready_between = before->ready_status == sight.ready_status && before->transition != sight.transition;
-    if (!was_ready_between) sight.not_ready_since = before->not_ready_since;
-    if (!was_ready_between) sight.fell_silent = before->fell_silent;
-  } else if (!sight.ready && before == nullptr && seen == Seen::in_first_list) {
+    const bool was_ready_between = before->ready_status == observation.ready_status && before->transition != observation.transition;
+    if (!was_ready_between) observation.not_ready_since = before->not_ready_since;
+    if (!was_ready_between) observation.fell_silent = before->fell_silent;
+  } else if (!observation.ready && before == nullptr && seen == Seen::in_first_list) {
     WallTime since{};
-    if (runtime::parse_rfc3339(sight.transition, since) && since < wall_now) sight.not_ready_since = now - (wall_now - since);
+    if (runtime::parse_rfc3339(observation.transition, since) && since < wall_now) observation.not_ready_since = now - (wall_now - since);
   }
-  const bool changed = before == nullptr || !same_to_a_decision(*before, sight);
-  nodes_[sight.name] = std::move(sight);
+  const bool changed = before == nullptr || !same_to_a_decision(*before, observation);
+  nodes_[observation.name] = std::move(observation);
   return changed;
 }
 
-std::optional<NodeSight> NodeTracker::gone(const std::string& name) {
+std::optional<ObservedNode> NodeTracker::gone(const std::string& name) {
   const auto known = nodes_.find(name);
   if (known == nodes_.end()) return std::nullopt;
-  NodeSight last = std::move(known->second);
+  ObservedNode last = std::move(known->second);
   nodes_.erase(known);
   return last;
 }
 
-const NodeSight* NodeTracker::find(const std::string& name) const {
+const ObservedNode* NodeTracker::find(const std::string& name) const {
   const auto known = nodes_.find(name);
   return known == nodes_.end() ? nullptr : &known->second;
 }

@@ -19,7 +19,7 @@ inline constexpr char paused[] = "skidpad.dev/paused";
 inline constexpr char remediate[] = "skidpad.dev/remediate";  ///< replace it although it looks well
 }  // namespace annotations
 
-struct NodeSight {
+struct ObservedNode {
   std::string name;
   std::string uid;
   bool ready = false;
@@ -45,13 +45,13 @@ class NodeTracker {
   /// Returns whether anything changed that a decision could rest on.
   bool saw(const Json& node, Seen seen, Instant now, WallTime wall_now);
   /// The last sight of it, if it was known.
-  std::optional<NodeSight> gone(const std::string& name);
-  const std::map<std::string, NodeSight>& nodes() const { return nodes_; }
+  std::optional<ObservedNode> gone(const std::string& name);
+  const std::map<std::string, ObservedNode>& nodes() const { return nodes_; }
   /// Null if there is none.
-  const NodeSight* find(const std::string& name) const;
+  const ObservedNode* find(const std::string& name) const;
 
  private:
-  std::map<std::string, NodeSight> nodes_;
+  std::map<std::string, ObservedNode> nodes_;
 };
 
 }  // namespace skidpad::controllers

@@ -10,7 +10,7 @@ namespace skidpad::controllers::control_plane_healer {
 namespace {
 
 constexpr int exit_bad_input = 64;
-constexpr std::size_t seat_name_length_max = 57;  ///< leaves room for -r9999
+constexpr std::size_t slot_name_length_max = 57;  ///< leaves room for -r9999
 
 /// The contents of the files that the flags name.
 struct Inputs {
@@ -32,8 +32,8 @@ Result<std::vector<MachineSpec>> parse_templates(const std::string& text) {
     auto parsed = client::machines::machine_spec_from_json(item);
     if (!parsed) return refuse(parsed.error().message);
     MachineSpec& machine = parsed.value();
-    if (machine.name.empty() || machine.name.size() > seat_name_length_max) {
-      return refuse("name: expected 1 to " + std::to_string(seat_name_length_max) + " characters");
+    if (machine.name.empty() || machine.name.size() > slot_name_length_max) {
+      return refuse("name: expected 1 to " + std::to_string(slot_name_length_max) + " characters");
     }
     if (std::ranges::count(templates, machine.name, &MachineSpec::name) > 0) return refuse("name: expected each machine once");
     if (machine.labels["role"] == "etcd") machine.labels["etcd"] = "true";

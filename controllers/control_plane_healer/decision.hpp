@@ -29,7 +29,7 @@ enum class Action {
 
 struct Decision {
   Action action = Action::wait;
-  std::string seat{};
+  std::string slot{};
   std::string why{};
   client::MemberId successor{};               ///< for move_leader
   std::map<std::string, Refusal> refusals{};  ///< by slot
@@ -41,6 +41,6 @@ bool has_node_returned(const State& state, const Survey& seen);
 void remember(State& state, const Survey& seen, WallTime now);
 Decision decide(const Situation& it);
 /// The number of attempts that precede the next replacement: 0 unless it is a retry.
-std::int64_t attempts_before(const Policy& policy, const SeatRecord& seat, WallTime now);
+std::int64_t attempts_before(const Policy& policy, const SlotRecord& slot, WallTime now);
 
 }  // namespace skidpad::controllers::control_plane_healer

@@ -16,7 +16,7 @@ class Plane {
   explicit Plane(int size) {
     for (int i = 0; i < size; ++i) {
       const std::string name(1, static_cast<char>('a' + i)), address = "10.0.0." + std::to_string(i + 1);
-      seen.seats.push_back({.name = name, .runs_etcd = true, .runs_api = true, .address = address});
+      seen.slots.push_back({.name = name, .runs_etcd = true, .runs_api = true, .address = address});
       boot(name, name);
       seen.members.push_back({.id = client::MemberId(i + 1), .name = name, .address = address, .is_healthy = true, .leads = i == 0});
       now += 1s;
@@ -24,37 +24,37 @@ class Plane {
     remember(state, seen, now);
   }
 
-  Seat& seat(const std::string& name) { return *std::ranges::find(seen.seats, name, &Seat::name); }
+  Slot& slot(const std::string& name) { return *std::ranges::find(seen.slots, name, &Slot::name); }
   SurveyedMember& member(const std::string& name) { return *std::ranges::find(seen.members, name, &SurveyedMember::name); }
   void set_node(const std::string& name, const char* ready, const char* annotation = "none") {
     Json node;
     node["metadata"]["annotations"][annotation] = "true";
     node["status"]["conditions"].push_back({{"type", "Ready"}, {"status", ready}});
-    seat(name).node = std::make_shared<const Json>(std::move(node));
+    slot(name).node = std::make_shared<const Json>(std::move(node));
   }
-  void set_machine(const std::string& name, MachineState to) { seat(name).machine = Machine{.state = to, .created = now}; }
+  void set_machine(const std::string& name, MachineState to) { slot(name).machine = Machine{.state = to, .created = now}; }
   void boot(const std::string& name, const std::string& machine) {
-    seat(name).occupant = machine;
-    seat(name).ready_pods = {"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"};
+    slot(name).occupant = machine;
+    slot(name).ready_pods = {"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"};
     set_machine(name, MachineState::running);
     set_node(name, "True");
   }
   void request(const std::string& name) { set_node(name, "True", annotations::remediate); }
   void destroy(const std::string& name) {
-    seat(name).machine.reset();
+    slot(name).machine.reset();
     member(name).is_healthy = false;
     set_node(name, "Unknown");
   }
   void clear(const std::string& name) {
-    seat(name).machine.reset();
-    seat(name).node.reset();
+    slot(name).machine.reset();
+    slot(name).node.reset();
     std::erase_if(seen.members, [&](const SurveyedMember& one) { return one.name == name; });
   }
   void add_learner(const std::string& address) {
     seen.members.push_back({.id = client::MemberId(99), .address = address, .is_learner = true});
   }
   Replacement& open(const std::string& name) {
-    return state.open.emplace(Replacement{.seat = name, .old_machine = name, .new_machine = name + "-r1", .started = now});
+    return state.open.emplace(Replacement{.slot = name, .old_machine = name, .new_machine = name + "-r1", .started = now});
   }
 
   /// The state goes through its stored form, as it does when the healer restarts.
@@ -85,7 +85,7 @@ TEST(ReplacementGates, CloseInOrder) {
   EXPECT_EQ(plane.refusal("a"), "CannotBeRemediated: etcd could lose its quorum: 2 of the other 4 members would be healthy");
   plane.add_learner("10.9.9.9");
   EXPECT_EQ(plane.refusal("a"), "Deferred: etcd has a learner");
-  for (const char* name : {"d", "e"}) plane.seat(name).ready_pods.erase("kube-scheduler");
+  for (const char* name : {"d", "e"}) plane.slot(name).ready_pods.erase("kube-scheduler");
   EXPECT_EQ(plane.refusal("a"), "CannotBeRemediated: no other machine has a healthy API server, controller-manager and scheduler");
   plane.seen.members.clear();
   EXPECT_EQ(plane.refusal("a"), "Deferred: etcd's member list is unreadable");
@@ -93,10 +93,10 @@ TEST(ReplacementGates, CloseInOrder) {
   EXPECT_EQ(plane.refusal("a"), "Deferred: another machine is being deleted");
   plane.set_machine("c", MachineState::provisioning);
   EXPECT_EQ(plane.refusal("a"), "Deferred: another machine is being provisioned");
-  for (Seat& seat : plane.seen.seats) seat.runs_api = seat.name == "a";
+  for (Slot& slot : plane.seen.slots) slot.runs_api = slot.name == "a";
   EXPECT_EQ(plane.refusal("a"), "CannotBeRemediated: it is the only control-plane machine");
-  plane.state.seats["a"].attempts = 6;
-  plane.state.seats["a"].attempt_ended = plane.now;
+  plane.state.slots["a"].attempts = 6;
+  plane.state.slots["a"].attempt_ended = plane.now;
   EXPECT_EQ(plane.refusal("a"), "CannotBeRemediated: the retry limit of 5 is reached");
   plane.open("c");
   EXPECT_EQ(plane.refusal("a"), "Deferred: c is being replaced");
@@ -108,26 +108,26 @@ TEST(ReplacementGates, KeepTheQuorum) {
   for (const auto& [size, bad, goes] :
        {std::tuple(1, 1, false), {3, 1, true}, {3, 2, false}, {5, 2, true}, {5, 3, false}, {7, 3, true}, {7, 4, false}}) {
     Plane plane(size);
-    for (const Seat& seat : std::span(plane.seen.seats).first(bad)) plane.set_node(seat.name, "Unknown");
+    for (const Slot& slot : std::span(plane.seen.slots).first(bad)) plane.set_node(slot.name, "Unknown");
     EXPECT_EQ(plane.after(5min).action, goes ? Action::begin : Action::wait) << bad << " of " << size;
   }
 }
 
-TEST(ReplacementGates, FillAnEmptySeatBeforeAWorkingMemberGoes) {
+TEST(ReplacementGates, FillAnEmptySlotBeforeAWorkingMemberGoes) {
   Plane plane(3);
   plane.request("a");
   plane.clear("b");
-  EXPECT_EQ(plane.after().seat, "b");
+  EXPECT_EQ(plane.after().slot, "b");
 }
 
 TEST(ReplacementGates, CountRetriesUntilAReplacementHasLasted) {
   Plane plane(3);
   plane.clear("b");
-  plane.state.seats["b"].attempts = 5;
-  plane.state.seats["b"].attempt_ended = plane.now;
+  plane.state.slots["b"].attempts = 5;
+  plane.state.slots["b"].attempt_ended = plane.now;
   EXPECT_EQ(plane.refusal("b", 59s), "Deferred: the retry period has not passed");
   EXPECT_EQ(plane.after(1s).action, Action::begin);
-  plane.state.seats["b"].attempts = 6;
+  plane.state.slots["b"].attempts = 6;
   EXPECT_EQ(plane.after(58min).action, Action::wait);
   EXPECT_EQ(plane.after(1min).action, Action::begin);
 }
@@ -136,7 +136,7 @@ TEST(ReplacementGates, SkipAMarkedMachineEvenWithoutItsNode) {
   Plane plane(3);
   plane.set_node("b", "Unknown", annotations::skip_remediation);
   EXPECT_EQ(plane.after(1h).action, Action::wait);
-  plane.seat("b").node.reset();
+  plane.slot("b").node.reset();
   EXPECT_EQ(plane.refusal("b"), "CannotBeRemediated: the node is marked to be skipped");
 }
 
@@ -151,7 +151,7 @@ TEST(ReplacementChoice, WaitsForTheNodeAndAfterAnOutage) {
 
 TEST(ReplacementChoice, DoubtsAProviderThatOmitsAReadyNode) {
   Plane plane(3);
-  plane.seat("b").machine.reset();
+  plane.slot("b").machine.reset();
   EXPECT_EQ(plane.after(1h).action, Action::wait);
 }
 
@@ -159,19 +159,19 @@ TEST(ReplacementChoice, FollowsUrgencyAndThenAge) {
   Plane plane(13);
   for (const char* name : {"b", "a"}) {
     plane.set_node(name, "Unknown");
-    EXPECT_EQ(plane.after(5min).seat, name);
+    EXPECT_EQ(plane.after(5min).slot, name);
   }
   for (const auto& [name, pod] :
        {std::pair("c", "kube-scheduler"), {"d", "kube-controller-manager"}, {"e", "kube-apiserver"}, {"f", "etcd"}}) {
-    plane.seat(name).ready_pods.erase(pod);
-    EXPECT_EQ(plane.after(5min).seat, name);
+    plane.slot(name).ready_pods.erase(pod);
+    EXPECT_EQ(plane.after(5min).slot, name);
   }
   plane.member("g").is_healthy = false;
-  EXPECT_EQ(plane.after(5min).seat, "g");
-  plane.seat("h").node.reset();
-  EXPECT_EQ(plane.after().seat, "h");
+  EXPECT_EQ(plane.after(5min).slot, "g");
+  plane.slot("h").node.reset();
+  EXPECT_EQ(plane.after().slot, "h");
   plane.request("i");
-  EXPECT_EQ(plane.after().seat, "i");
+  EXPECT_EQ(plane.after().slot, "i");
 }
 
 TEST(ReplacementSteps, MoveTheLeaderForAMinuteAtMost) {
@@ -202,13 +202,13 @@ TEST(ReplacementSteps, RemoveEveryDeadVoterBeforeAJoin) {
   EXPECT_EQ(plane.refusal("b"), "Deferred: etcd accepts no new member while that of c is down");
   plane.destroy("c");
   EXPECT_EQ(plane.after().action, Action::remove_member);
-  EXPECT_EQ(plane.after().seat, "c");
+  EXPECT_EQ(plane.after().slot, "c");
 }
 
 TEST(ReplacementSteps, GrowFromASingleMember) {
   Plane plane(3);
   for (const char* name : {"b", "c"}) plane.clear(name);
-  plane.open(plane.after().seat);
+  plane.open(plane.after().slot);
   EXPECT_EQ(plane.after().action, Action::create_machine);
 }
 
@@ -217,7 +217,7 @@ TEST(ReplacementSteps, LeaveASlowLearnerAloneAndRemoveAFailedOne) {
   Replacement& open = plane.open("b");
   plane.clear("b");
   plane.boot("b", "b-r1");
-  plane.add_learner(plane.seat("b").address);
+  plane.add_learner(plane.slot("b").address);
   EXPECT_EQ(plane.after(599s).action, Action::wait);
   EXPECT_EQ(plane.after(1s).action, Action::abandon);
   open.failure = "late";
@@ -234,7 +234,7 @@ TEST(StoredState, RefusesWhatItDidNotWrite) {
   }
 }
 
-TEST(ReplacementName, BelongsToOneSeat) {
+TEST(ReplacementName, BelongsToOneSlot) {
   EXPECT_EQ(client::machines::generation_in("plane-1", "plane-1"), 0);
   EXPECT_EQ(client::machines::generation_in("plane-1", "plane-1-r12"), 12);
   for (const char* other :

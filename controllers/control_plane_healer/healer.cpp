@@ -63,13 +63,13 @@ Task<Result<bool>> Healer::reconcile() {
   }
   CO_TRY(seen_, co_await surveyor_.survey(templates_, state_));
   if (kit_) {  // after the survey: the plane mover drops a slot before it removes anything in it
-    CO_TRY(const bool have_changed, co_await read_seats());
-    if (have_changed || seats_.empty()) co_return have_changed;
+    CO_TRY(const bool have_changed, co_await read_slots());
+    if (have_changed || slots_.empty()) co_return have_changed;
   }
-  for (const Seat& seat : seen_.seats) {
+  for (const Slot& slot : seen_.slots) {
     // A crash can leave the pods of the last machine behind, and a restore of etcd can bring back its Node.
-    const auto known = state_.seats.find(seat.name);
-    if (known == state_.seats.end() || known->second.machine == seat.occupant || settings_.policy.paused) continue;
+    const auto known = state_.slots.find(slot.name);
+    if (known == state_.slots.end() || known->second.machine == slot.occupant || settings_.policy.paused) continue;
     CO_TRY(co_await delete_node(known->second.machine));
   }
   if (has_node_returned(state_, seen_)) watching_since_ = now();
@@ -83,22 +83,22 @@ Task<Result<bool>> Healer::reconcile() {
   co_return co_await act(std::move(decision));
 }
 
-Task<Result<bool>> Healer::read_seats() {
+Task<Result<bool>> Healer::read_slots() {
   const auto topology = co_await api_.get(client::cluster_topologies, "", client::cluster_topology_name);
   if (!topology && topology.error().code != runtime::ErrorCode::not_found) co_return topology.error();
-  const std::vector<client::TopologySeat> seats = client::topology_seats(topology ? topology.value() : Json());
-  if (std::exchange(seats_, seats) == seats) co_return false;
+  const std::vector<client::TopologySlot> slots = client::topology_slots(topology ? topology.value() : Json());
+  if (std::exchange(slots_, slots) == slots) co_return false;
   templates_.clear();
-  for (const client::TopologySeat& seat : seats_) {
-    templates_.push_back({.name = seat.name, .labels = {{"role", seat.role}, {"etcd", seat.etcd ? "true" : ""}}});
+  for (const client::TopologySlot& slot : slots_) {
+    templates_.push_back({.name = slot.name, .labels = {{"role", slot.role}, {"etcd", slot.etcd ? "true" : ""}}});
   }
   co_return true;
 }
 
 Task<Result<void>> Healer::update_status(std::map<std::string, Refusal> refusals) {
-  const auto unhealthy = std::ranges::count_if(state_.seats, [](const auto& seat) { return seat.second.unhealthy_since.has_value(); });
+  const auto unhealthy = std::ranges::count_if(state_.slots, [](const auto& slot) { return slot.second.unhealthy_since.has_value(); });
   host_.metrics().set(unhealthy_metric, static_cast<double>(unhealthy));
-  for (auto& [name, record] : state_.seats) {
+  for (auto& [name, record] : state_.slots) {
     const auto refusal = refusals.contains(name) ? std::optional(refusals.at(name)) : std::nullopt;
     if (std::exchange(record.refusal, refusal) == refusal) continue;
     record.refused_since = refusal ? std::optional(now()) : std::nullopt;

@@ -25,7 +25,7 @@ class Healer {
   /// Returns whether the next step can follow at once.
   Task<Result<bool>> reconcile();
   /// Reads the slots from the ClusterTopology. Returns whether they have changed.
-  Task<Result<bool>> read_seats();
+  Task<Result<bool>> read_slots();
   Task<Result<void>> update_status(std::map<std::string, Refusal> refusals);
   Task<Result<void>> save();
   /// The wall time when we began to lead, plus the time since: a jump of the clock shortens no wait.
@@ -33,18 +33,18 @@ class Healer {
 
   // Defined in healer_steps.cpp. Each Seat argument comes from seen_.
   Task<Result<bool>> act(Decision decision);
-  Task<Result<void>> begin(const Seat& seat, std::string cause);
+  Task<Result<void>> begin(const Slot& slot, std::string cause);
   Task<Result<void>> announce();
-  Task<Result<void>> withdraw(const Seat& seat, std::string why);
+  Task<Result<void>> withdraw(const Slot& slot, std::string why);
   /// Returns true once there is nothing left to wait for.
-  Task<Result<bool>> drain(const Seat& seat);
-  Task<Result<void>> move_leader(const Seat& seat, Decision decision);
-  Task<Result<void>> remove_member(const Seat& seat);
-  Task<Result<void>> remove_machine(const Seat& seat);
+  Task<Result<bool>> drain(const Slot& slot);
+  Task<Result<void>> move_leader(const Slot& slot, Decision decision);
+  Task<Result<void>> remove_member(const Slot& slot);
+  Task<Result<void>> remove_machine(const Slot& slot);
   Task<Result<void>> delete_node(std::string name);
-  Task<Result<void>> create_machine(const Seat& seat);
+  Task<Result<void>> create_machine(const Slot& slot);
   Task<Result<void>> label_new_node();
-  Task<Result<void>> close(const Seat& seat);
+  Task<Result<void>> close(const Slot& slot);
 
   enum class Severity {
     normal,
@@ -63,7 +63,7 @@ class Healer {
   Settings settings_;
   std::vector<MachineSpec> templates_;
   std::optional<client::machines::MachineKit> kit_;
-  std::vector<client::TopologySeat> seats_;  ///< used only with a kit
+  std::vector<client::TopologySlot> slots_;  ///< used only with a kit
   Surveyor surveyor_;
   StateStore<State, state_from_json> store_;
 

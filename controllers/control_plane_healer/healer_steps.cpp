@@ -21,32 +21,32 @@ Result<void> unless_gone(const Result<T>& result) {
 
 Task<Result<bool>> Healer::act(Decision decision) {
   if (decision.action == Action::wait) co_return false;
-  const Seat& seat = *seen_.seat(decision.seat);
+  const Slot& slot = *seen_.slot(decision.slot);
   if (decision.action == Action::move_leader || decision.action == Action::remove_machine) {
-    CO_TRY(const bool is_drained, co_await drain(seat));
+    CO_TRY(const bool is_drained, co_await drain(slot));
     if (!is_drained) co_return false;
   }
   Result<void> done = runtime::success();
   switch (decision.action) {
     case Action::wait: break;
-    case Action::begin: done = co_await begin(seat, decision.why); break;
-    case Action::withdraw: done = co_await withdraw(seat, decision.why); break;
-    case Action::move_leader: done = co_await move_leader(seat, decision); break;
-    case Action::remove_member: done = co_await remove_member(seat); break;
-    case Action::remove_machine: done = co_await remove_machine(seat); break;
-    case Action::create_machine: done = co_await create_machine(seat); break;
+    case Action::begin: done = co_await begin(slot, decision.why); break;
+    case Action::withdraw: done = co_await withdraw(slot, decision.why); break;
+    case Action::move_leader: done = co_await move_leader(slot, decision); break;
+    case Action::remove_member: done = co_await remove_member(slot); break;
+    case Action::remove_machine: done = co_await remove_machine(slot); break;
+    case Action::create_machine: done = co_await create_machine(slot); break;
     case Action::abandon: open().failure = decision.why; break;
-    case Action::close: done = co_await close(seat); break;
+    case Action::close: done = co_await close(slot); break;
   }
   if (!done) co_return done.error();
   CO_TRY(co_await save());
   co_return decision.action != Action::move_leader;  // wait one poll interval to see whether etcd's new leader lasts
 }
 
-Task<Result<void>> Healer::begin(const Seat& seat, std::string cause) {
-  const std::string name = client::machines::replacement_name(seat.name, ++state_.seats.at(seat.name).generation);
+Task<Result<void>> Healer::begin(const Slot& slot, std::string cause) {
+  const std::string name = client::machines::replacement_name(slot.name, ++state_.slots.at(slot.name).generation);
   state_.open =
-      Replacement{.seat = seat.name, .old_machine = seat.occupant, .new_machine = name, .cause = std::move(cause), .started = now()};
+      Replacement{.slot = slot.name, .old_machine = slot.occupant, .new_machine = name, .cause = std::move(cause), .started = now()};
   reported_.clear();
   CO_TRY(co_await save());
   count("started");
@@ -59,10 +59,10 @@ Task<Result<void>> Healer::announce() {
   co_return co_await report("MachineCreated", client::message_code::about_machine(open().new_machine).text + "was created to replace it");
 }
 
-Task<Result<void>> Healer::withdraw(const Seat& seat, std::string why) {
-  if (seat.is_marked(cordon_mark)) {
+Task<Result<void>> Healer::withdraw(const Slot& slot, std::string why) {
+  if (slot.is_marked(cordon_mark)) {
     CO_TRY(unless_gone(
-        co_await api_.patch(client::types::nodes, "", seat.occupant, client::PatchType::merge, uncordon_patch(*seat.node, cordon_mark))));
+        co_await api_.patch(client::types::nodes, "", slot.occupant, client::PatchType::merge, uncordon_patch(*slot.node, cordon_mark))));
   }
   CO_TRY(co_await report("RemediationWithdrawn", "Not replaced after all: " + why));
   state_.open.reset();
@@ -71,14 +71,14 @@ Task<Result<void>> Healer::withdraw(const Seat& seat, std::string why) {
   co_return runtime::success();
 }
 
-Task<Result<bool>> Healer::drain(const Seat& seat) {
+Task<Result<bool>> Healer::drain(const Slot& slot) {
   // Skip the drain if it cannot work. The pods of a silent node cannot terminate gracefully, and a kubeadm kubelet may have no API server
   // left once its etcd member is gone.
-  if (!seat.is_ready() || open().created || (seat.runs_etcd && seen_.voter_of(seat) == nullptr)) co_return true;
-  if (!seat.is_marked(cordon_mark)) {
-    CO_TRY(co_await api_.patch(client::types::nodes, "", seat.occupant, client::PatchType::merge, cordon_patch(*seat.node, cordon_mark)));
+  if (!slot.is_ready() || open().created || (slot.runs_etcd && seen_.voter_of(slot) == nullptr)) co_return true;
+  if (!slot.is_marked(cordon_mark)) {
+    CO_TRY(co_await api_.patch(client::types::nodes, "", slot.occupant, client::PatchType::merge, cordon_patch(*slot.node, cordon_mark)));
   }
-  CO_TRY(PodList pods, co_await pods_to_drain(api_, seat.occupant));
+  CO_TRY(PodList pods, co_await pods_to_drain(api_, slot.occupant));
   if (pods.empty()) co_return true;
   if (now() - open().started >= settings_.policy.drain_timeout) {
     CO_TRY(co_await report(drain_timed_out, "Its pods did not leave within " + runtime::format_go_duration(settings_.policy.drain_timeout),
@@ -89,42 +89,42 @@ Task<Result<bool>> Healer::drain(const Seat& seat) {
   co_return false;
 }
 
-Task<Result<void>> Healer::move_leader(const Seat& seat, Decision decision) {
+Task<Result<void>> Healer::move_leader(const Slot& slot, Decision decision) {
   if (!open().handover_began) open().handover_began = now();
   CO_TRY(co_await save());
   CO_TRY(require_lease());
-  const auto moved = co_await hand_over_leadership(surveyor_.etcd_at(seat.address), decision.successor);
+  const auto moved = co_await hand_over_leadership(surveyor_.etcd_at(slot.address), decision.successor);
   if (moved) co_return co_await report("LeadershipMoved", "etcd's leadership moved to " + decision.why);
   co_return co_await report("LeadershipNotMoved", "Moving etcd's leadership to " + decision.why + ": " + moved.error().message,
                             Severity::warning);
 }
 
-Task<Result<void>> Healer::remove_member(const Seat& seat) {
-  const SurveyedMember* const member = seen_.member_of(seat);
+Task<Result<void>> Healer::remove_member(const Slot& slot) {
+  const SurveyedMember* const member = seen_.member_of(slot);
   if (member == nullptr) co_return runtime::success();
   const auto other = std::ranges::find_if(seen_.members, [member](const SurveyedMember& one) { return one.is_healthy && &one != member; });
   if (other == seen_.members.end()) {
     co_return runtime::Error(runtime::ErrorCode::unavailable,
-                             "removing the etcd member of " + seat.occupant + ": no other member is healthy");
+                             "removing the etcd member of " + slot.occupant + ": no other member is healthy");
   }
   CO_TRY(require_lease());
   CO_TRY(co_await remove_etcd_member(surveyor_.etcd_at(other->address), member->id));
-  runtime_.log().info("member_removed", {{"machine", seat.occupant}, {"member", client::to_text(member->id)}});
+  runtime_.log().info("member_removed", {{"machine", slot.occupant}, {"member", client::to_text(member->id)}});
   co_return runtime::success();
 }
 
-Task<Result<void>> Healer::remove_machine(const Seat& seat) {
-  CO_TRY(co_await remove_member(seat));
+Task<Result<void>> Healer::remove_machine(const Slot& slot) {
+  CO_TRY(co_await remove_member(slot));
   // A removed member stops by itself and closes its connections. If its machine were deleted sooner, the other API servers would wait for a
   // timeout.
-  if (const SurveyedMember* const voter = seen_.voter_of(seat); voter != nullptr && voter->is_healthy) {
+  if (const SurveyedMember* const voter = seen_.voter_of(slot); voter != nullptr && voter->is_healthy) {
     co_await runtime_.sleep_for(member_stop_time);
   }
-  if (seat.machine) {
-    CO_TRY(unless_gone(co_await provider_.remove(seat.occupant)));
+  if (slot.machine) {
+    CO_TRY(unless_gone(co_await provider_.remove(slot.occupant)));
   }
   // Only now may its pods start elsewhere (N10).
-  co_return co_await delete_node(seat.occupant);
+  co_return co_await delete_node(slot.occupant);
 }
 
 Task<Result<void>> Healer::delete_node(std::string name) {
@@ -132,16 +132,16 @@ Task<Result<void>> Healer::delete_node(std::string name) {
   co_return co_await delete_pods_of(api_, std::move(name));
 }
 
-Task<Result<void>> Healer::create_machine(const Seat& seat) {
-  SeatRecord& record = state_.seats.at(seat.name);
-  if (client::machines::generation_in(seat.name, open().new_machine) <= seat.generation) {  // somebody else has taken the name
-    open().new_machine = client::machines::replacement_name(seat.name, ++record.generation);
+Task<Result<void>> Healer::create_machine(const Slot& slot) {
+  SlotRecord& record = state_.slots.at(slot.name);
+  if (client::machines::generation_in(slot.name, open().new_machine) <= slot.generation) {  // somebody else has taken the name
+    open().new_machine = client::machines::replacement_name(slot.name, ++record.generation);
     CO_TRY(co_await save());
   }
-  MachineSpec spec = *std::ranges::find(templates_, seat.name, &MachineSpec::name);
+  MachineSpec spec = *std::ranges::find(templates_, slot.name, &MachineSpec::name);
   if (kit_) {
     CO_TRY(spec,
-           co_await kit_->machine_for(runtime_, provider_, *std::ranges::find(seats_, seat.name, &client::TopologySeat::name), seats_));
+           co_await kit_->machine_for(runtime_, provider_, *std::ranges::find(slots_, slot.name, &client::TopologySlot::name), slots_));
   }
   spec.name = open().new_machine;
   CO_TRY(co_await provider_.create(std::move(spec)));
@@ -151,24 +151,24 @@ Task<Result<void>> Healer::create_machine(const Seat& seat) {
 
 /// The healer labels the Node, because a kubelet may not give itself a role.
 Task<Result<void>> Healer::label_new_node() {
-  const Seat& seat = *seen_.seat(open().seat);
-  if (!open().created || !seat.node) co_return runtime::success();
-  Json labels = state_.seats.at(seat.name).labels;
-  labels.emplace(seat.runs_api ? "node-role.kubernetes.io/control-plane" : "node-role.kubernetes.io/etcd", "");
-  for (const auto& [key, value] : client::labels_of(*seat.node).items()) labels.erase(key);
+  const Slot& slot = *seen_.slot(open().slot);
+  if (!open().created || !slot.node) co_return runtime::success();
+  Json labels = state_.slots.at(slot.name).labels;
+  labels.emplace(slot.runs_api ? "node-role.kubernetes.io/control-plane" : "node-role.kubernetes.io/etcd", "");
+  for (const auto& [key, value] : client::labels_of(*slot.node).items()) labels.erase(key);
   if (labels.empty()) co_return runtime::success();
   Json patch = {{"metadata", {{"labels", std::move(labels)}}}};
-  co_return unless_gone(co_await api_.patch(client::types::nodes, "", seat.occupant, client::PatchType::merge, std::move(patch)));
+  co_return unless_gone(co_await api_.patch(client::types::nodes, "", slot.occupant, client::PatchType::merge, std::move(patch)));
 }
 
-Task<Result<void>> Healer::close(const Seat& seat) {
+Task<Result<void>> Healer::close(const Slot& slot) {
   const bool has_joined = open().failure.empty();
   if (has_joined) {
     CO_TRY(co_await report("RemediationFinished", open().new_machine + " has joined and is healthy in its place"));
   } else {
     CO_TRY(co_await report("RemediationFailed", "Its replacement " + open().new_machine + " failed: " + open().failure, Severity::warning));
   }
-  SeatRecord& record = state_.seats.at(seat.name);
+  SlotRecord& record = state_.slots.at(slot.name);
   record.attempts = attempts_before(settings_.policy, record, open().started) + 1;
   record.attempt_ended = now();
   state_.open.reset();

@@ -21,20 +21,20 @@ std::optional<WallTime> read_time(JsonReader& reader, const char* key) {
   return time;
 }
 
-Json write_seat(const std::string& name, const SeatRecord& seat) {
+Json write_slot(const std::string& name, const SlotRecord& slot) {
   Json json = {
-      {"name", name}, {"machine", seat.machine}, {"address", seat.address}, {"generation", seat.generation}, {"labels", seat.labels}};
-  json.update({{"hadNode", seat.had_node}, {"ready", seat.was_ready}, {"skip", seat.skip}, {"attempts", seat.attempts}});
-  write_time(json, "unhealthySince", seat.unhealthy_since);
-  write_time(json, "attemptEnded", seat.attempt_ended);
-  if (!seat.refusal) return json;
-  json["condition"] = {{"reason", seat.refusal->reason}, {"message", seat.refusal->message}};
-  write_time(json["condition"], "lastTransitionTime", seat.refused_since);
+      {"name", name}, {"machine", slot.machine}, {"address", slot.address}, {"generation", slot.generation}, {"labels", slot.labels}};
+  json.update({{"hadNode", slot.had_node}, {"ready", slot.was_ready}, {"skip", slot.skip}, {"attempts", slot.attempts}});
+  write_time(json, "unhealthySince", slot.unhealthy_since);
+  write_time(json, "attemptEnded", slot.attempt_ended);
+  if (!slot.refusal) return json;
+  json["condition"] = {{"reason", slot.refusal->reason}, {"message", slot.refusal->message}};
+  write_time(json["condition"], "lastTransitionTime", slot.refused_since);
   return json;
 }
 
-SeatRecord read_seat(JsonReader& reader) {
-  SeatRecord seat{.machine = reader.text("machine", true),
+SlotRecord read_slot(JsonReader& reader) {
+  SlotRecord slot{.machine = reader.text("machine", true),
                   .address = reader.text("address"),
                   .generation = reader.integer("generation", 0, 0, stored_count_max),
                   .labels = reader.text_map("labels"),
@@ -46,15 +46,15 @@ SeatRecord read_seat(JsonReader& reader) {
                   .attempt_ended = read_time(reader, "attemptEnded")};
   if (const Json& json = reader.value("condition"); !json.is_null()) {
     JsonReader condition(json, reader.path_of("condition"));
-    seat.refusal = Refusal{condition.text("reason"), condition.text("message")};
-    seat.refused_since = read_time(condition, "lastTransitionTime");
+    slot.refusal = Refusal{condition.text("reason"), condition.text("message")};
+    slot.refused_since = read_time(condition, "lastTransitionTime");
     condition.finish_within(reader);
   }
-  return seat;
+  return slot;
 }
 
 Json write_replacement(const Replacement& open) {
-  Json json = {{"seat", open.seat},
+  Json json = {{"seat", open.slot},
                {"oldMachine", open.old_machine},
                {"newMachine", open.new_machine},
                {"cause", open.cause},
@@ -66,7 +66,7 @@ Json write_replacement(const Replacement& open) {
 }
 
 Replacement read_replacement(JsonReader& reader) {
-  return {.seat = reader.text("seat", true),
+  return {.slot = reader.text("seat", true),
           .old_machine = reader.text("oldMachine", true),
           .new_machine = reader.text("newMachine", true),
           .cause = reader.text("cause"),
@@ -80,7 +80,7 @@ Replacement read_replacement(JsonReader& reader) {
 
 Json to_json(const State& state) {
   Json json = {{"seats", Json::array()}};
-  for (const auto& [name, seat] : state.seats) json["seats"].push_back(write_seat(name, seat));
+  for (const auto& [name, slot] : state.slots) json["seats"].push_back(write_slot(name, slot));
   if (state.open) json["replacement"] = write_replacement(*state.open);
   return json;
 }
@@ -89,9 +89,9 @@ Result<State> state_from_json(const Json& json) {
   JsonReader reader(json, "state");
   State state;
   for (const Json& item : reader.list("seats")) {
-    JsonReader seat(item, "state.seats[" + std::to_string(state.seats.size()) + "]");
-    state.seats[seat.text("name", true)] = read_seat(seat);
-    seat.finish_within(reader);
+    JsonReader slot(item, "state.seats[" + std::to_string(state.slots.size()) + "]");
+    state.slots[slot.text("name", true)] = read_slot(slot);
+    slot.finish_within(reader);
   }
   if (const Json& item = reader.value("replacement"); !item.is_null()) {
     JsonReader open(item, "state.replacement");
@@ -106,9 +106,9 @@ void limit_times(State& state, WallTime now) {
   const auto limit = [now](std::optional<WallTime>& time) {
     if (time > now) time = now;
   };
-  for (auto& [name, seat] : state.seats) {
-    limit(seat.unhealthy_since);
-    limit(seat.attempt_ended);
+  for (auto& [name, slot] : state.slots) {
+    limit(slot.unhealthy_since);
+    limit(slot.attempt_ended);
   }
   if (!state.open) return;
   state.open->started = std::min(state.open->started, now);

@@ -14,7 +14,7 @@ struct Refusal {
   bool operator==(const Refusal&) const = default;
 };
 
-struct SeatRecord {
+struct SlotRecord {
   std::string machine;  ///< the latest; it may be gone
   std::string address;
   std::int64_t generation = 0;                ///< the highest that was assigned
@@ -27,11 +27,11 @@ struct SeatRecord {
   std::optional<WallTime> attempt_ended;
   std::optional<Refusal> refusal;
   std::optional<WallTime> refused_since;
-  bool operator==(const SeatRecord&) const = default;
+  bool operator==(const SlotRecord&) const = default;
 };
 
 struct Replacement {
-  std::string seat;
+  std::string slot;
   std::string old_machine;
   std::string new_machine;
   std::string cause;
@@ -43,7 +43,7 @@ struct Replacement {
 };
 
 struct State {
-  std::map<std::string, SeatRecord> seats;
+  std::map<std::string, SlotRecord> slots;
   std::optional<Replacement> open;
   bool operator==(const State&) const = default;
 };

@@ -16,7 +16,7 @@ using client::machines::Machine;
 using client::machines::MachineSpec;
 using client::machines::MachineState;
 
-struct Seat {
+struct Slot {
   std::string name;
   bool runs_etcd = false;
   bool runs_api = false;
@@ -34,13 +34,13 @@ struct Seat {
 };
 
 struct Survey {
-  std::vector<Seat> seats;
+  std::vector<Slot> slots;
   std::vector<SurveyedMember> members;  ///< empty if the list is unreadable
 
   /// Null if there is none.
-  const Seat* seat(const std::string& name) const;
-  const SurveyedMember* member_of(const Seat& seat) const;
-  const SurveyedMember* voter_of(const Seat& seat) const;
+  const Slot* slot(const std::string& name) const;
+  const SurveyedMember* member_of(const Slot& slot) const;
+  const SurveyedMember* voter_of(const Slot& slot) const;
 };
 
 class Surveyor {

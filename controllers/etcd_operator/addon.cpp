@@ -68,7 +68,7 @@ const cluster::Addon& addon() {
       .image = "skidpad/etcd-operator:1",
       .metrics_port = 9101,
       .metrics_prefix = "etcd_operator_",
-      .duty = cluster::Duty::keeps_etcd,
+      .duty = cluster::Duty::manages_etcd,
       .word = "etcd_operator",
       .about = "manages an etcd cluster on the workers",
       .keys = {{"size", Need::required, "number of members: 1, 3, 5 or 7", language::CountRule{1, 7}, 3U},

@@ -46,7 +46,7 @@ Task<Result<Duration>> ClusterController::reconcile() {
     co_return soon;
   }
   if (!seen.status.recovery && waits_for_restore(seen)) co_return soon;
-  const Action action = decide(seen.spec, policy_of(seen.spec, around_.settings.policy), seen.sight);
+  const Action action = decide(seen.spec, policy_of(seen.spec, around_.settings.policy), seen.observation);
   if (tell_status(seen, action)) {
     CO_TRY(co_await tools.note_data(memory_.status.members.front().name));
   }

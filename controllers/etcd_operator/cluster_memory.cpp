@@ -26,7 +26,7 @@ Task<Result<void>> ClusterMemory::save() {
   co_return success();
 }
 
-MemberRecord ClusterMemory::add_member(const HostSight& host, bool seed) {
+MemberRecord ClusterMemory::add_member(const ObservedHost& host, bool seed) {
   MemberRecord record;
   record.name = name_ + "-" + std::to_string(status.next_member++);
   record.host = host.name;

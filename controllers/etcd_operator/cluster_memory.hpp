@@ -30,7 +30,7 @@ class ClusterMemory {
 
   const MemberRecord* record(const std::string& member) const { return record_of(status, member); }
   /// Adds a member under a name that was never used.
-  MemberRecord add_member(const HostSight& host, bool seed);
+  MemberRecord add_member(const ObservedHost& host, bool seed);
   void drop_member(const std::string& member);
   /// Records an Event about the cluster.
   void tell(client::EventType type, const std::string& reason, const std::string& message);

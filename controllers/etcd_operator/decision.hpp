@@ -21,8 +21,8 @@ namespace skidpad::controllers::etcd_operator {
 enum class PodState { none, pending, running, failed, terminating };
 
 /// One member: of the record, of etcd's member list, a pod, or all three.
-struct MemberSight {
-  MemberSight() {}
+struct ObservedMember {
+  ObservedMember() {}
   std::string name;
   std::string host;
   std::string zone;
@@ -48,19 +48,19 @@ struct MemberSight {
 };
 
 /// A node that could carry one more member, best first.
-struct HostSight {
-  HostSight() {}
+struct ObservedHost {
+  ObservedHost() {}
   std::string name;
   std::string address;
   std::string zone;
 };
 
-struct ClusterSight {
-  ClusterSight() {}
+struct ObservedCluster {
+  ObservedCluster() {}
   bool created = false;
   bool leader_known = false;      ///< some member answered a linearizable read just now
-  std::vector<MemberSight> members;  ///< in the order they were made
-  std::vector<HostSight> hosts;
+  std::vector<ObservedMember> members;  ///< in the order they were made
+  std::vector<ObservedHost> hosts;
   bool member_refused = false;    ///< etcd just refused a further one, and still would
   std::optional<Duration> quorum_lost_for;
   bool recovery_approved = false;
@@ -93,7 +93,7 @@ struct Action {
     remove_member,
     move_leader,     ///< away from `member`
     defragment,
-    disarm_alarm,    ///< ClusterSight::stale_alarm
+    disarm_alarm,    ///< ObservedCluster::stale_alarm
     recover_from_member,
     recover_from_backup,
     fail_no_backup,
@@ -104,13 +104,13 @@ struct Action {
   Verb verb = Verb::nothing;
   std::string member;
   std::string other;   ///< move_leader: to whom
-  HostSight host;
+  ObservedHost host;
   std::string rule;    ///< the behaviour it follows, for events
   std::string reason;
 };
 std::string_view to_text(Action::Verb verb);
 
-Action decide(const ClusterSpec& spec, const Policy& policy, const ClusterSight& sight);
+Action decide(const ClusterSpec& spec, const Policy& policy, const ObservedCluster& observation);
 
 inline constexpr char too_young[] = "etcd takes no further member before every voter has been connected for 5 s";
 
@@ -120,11 +120,11 @@ inline constexpr int defragment_failures_max = 3;
 /// floor(voters / 2) + 1
 constexpr std::size_t quorum_of(std::size_t voters) { return voters / 2 + 1; }
 /// Members that etcd counts, or, where it cannot be asked, all that are remembered.
-std::size_t voter_count(const ClusterSight& sight);
-std::size_t healthy_voter_count(const ClusterSight& sight);
+std::size_t voter_count(const ObservedCluster& observation);
+std::size_t healthy_voter_count(const ObservedCluster& observation);
 
 /// The wanted one, unless the upgrade to it is refused or still waits for its backup: a repair must not begin it (U15).
 /// @param current  the lowest that members were last seen to run
-std::string version_of_new_pod(const ClusterSpec& spec, const ClusterSight& sight, const std::string& current);
+std::string version_of_new_pod(const ClusterSpec& spec, const ObservedCluster& observation, const std::string& current);
 
 }  // namespace skidpad::controllers::etcd_operator

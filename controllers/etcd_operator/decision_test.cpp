@@ -11,8 +11,8 @@ namespace {
 using namespace std::chrono_literals;
 using Verb = Action::Verb;
 
-MemberSight voter(const std::string& name, bool healthy = true) {
-  MemberSight member;
+ObservedMember voter(const std::string& name, bool healthy = true) {
+  ObservedMember member;
   member.name = name;
   member.host = "host-" + name;
   member.recorded = member.listed = member.started = true;
@@ -23,35 +23,35 @@ MemberSight voter(const std::string& name, bool healthy = true) {
   return member;
 }
 
-MemberSight learner(const std::string& name, bool started, bool healthy) {
-  MemberSight member = voter(name, healthy);
+ObservedMember learner(const std::string& name, bool started, bool healthy) {
+  ObservedMember member = voter(name, healthy);
   member.learner = true;
   member.started = started;
   if (!started) member.unstarted_for = 1s;
   return member;
 }
 
-HostSight host(const std::string& name) {
-  HostSight host;
+ObservedHost host(const std::string& name) {
+  ObservedHost host;
   host.name = name;
   host.address = "10.0.0.9";
   return host;
 }
 
 /// a leads, all are healthy.
-ClusterSight running(int size) {
-  ClusterSight sight;
-  sight.created = sight.leader_known = true;
-  for (int i = 0; i < size; ++i) sight.members.push_back(voter(std::string(1, static_cast<char>('a' + i))));
-  sight.members.front().leader = true;
-  sight.hosts.push_back(host("spare"));
-  return sight;
+ObservedCluster running(int size) {
+  ObservedCluster observation;
+  observation.created = observation.leader_known = true;
+  for (int i = 0; i < size; ++i) observation.members.push_back(voter(std::string(1, static_cast<char>('a' + i))));
+  observation.members.front().leader = true;
+  observation.hosts.push_back(host("spare"));
+  return observation;
 }
 
 struct Case {
   const char* name;
   std::size_t size;
-  std::function<void(ClusterSight& sight, ClusterSpec& spec)> change;
+  std::function<void(ObservedCluster& observation, ClusterSpec& spec)> change;
   Verb verb;
   const char* member;
   const char* rule;
@@ -59,11 +59,11 @@ struct Case {
 
 void expect(const std::vector<Case>& cases) {
   for (const Case& each : cases) {
-    ClusterSight sight = running(static_cast<int>(each.size));
+    ObservedCluster observation = running(static_cast<int>(each.size));
     ClusterSpec spec;
     spec.size = each.size;
-    each.change(sight, spec);
-    const Action action = decide(spec, Policy(), sight);
+    each.change(observation, spec);
+    const Action action = decide(spec, Policy(), observation);
     EXPECT_EQ(to_text(action.verb), to_text(each.verb)) << each.name << ": " << action.reason;
     EXPECT_EQ(action.member, each.member) << each.name;
     EXPECT_EQ(action.rule, each.rule) << each.name << ": " << action.reason;
@@ -91,7 +91,7 @@ TEST(EtcdDecision, KeepsAClusterAtItsSize) {
       {"nobody goes while nobody says that he leads", 3, [](auto& s, auto& spec) { spec.size = 1; s.members[0].leader = false; }, Verb::wait, "", "E22"},
       {"nor is anybody upgraded", 3, [](auto& s, auto& spec) { spec.version = "3.4.24"; s.members[0].leader = false; }, Verb::wait, "", "E22"},
       {"an alarm goes before a stray pod", 3, [](auto& s, auto&) { s.stale_alarm = MemberId{7}; s.members.emplace_back().pod = PodState::running; }, Verb::disarm_alarm, "", "E19"},
-      {"a stray pod goes", 3, [](auto& s, auto&) { MemberSight stray; stray.name = "x"; stray.pod = PodState::running; s.members.push_back(stray); }, Verb::delete_pod, "x", "E10"},
+      {"a stray pod goes", 3, [](auto& s, auto&) { ObservedMember stray; stray.name = "x"; stray.pod = PodState::running; s.members.push_back(stray); }, Verb::delete_pod, "x", "E10"},
       {"a member without a pod gets one", 3, [](auto& s, auto&) { s.members[1] = voter("b", false); s.members[1].pod = PodState::none; }, Verb::start_pod, "b", "E7"},
       {"but not where its data is lost", 3, [](auto& s, auto&) { s.members[1] = voter("b", false); s.members[1].pod = PodState::none; s.members[1].data_lost = true; }, Verb::remove_member, "b", "E6"},
   });
@@ -145,8 +145,8 @@ TEST(EtcdDecision, TakesOutDataThatTheMajorityDoesNotHave) {
 }
 
 TEST(EtcdDecision, DefragmentsOneAtATimeLeaderLast) {
-  const auto fragment = [](ClusterSight& s, std::vector<std::size_t> which) {
-    for (MemberSight& member : s.members) member.file_bytes = member.used_bytes = 200'000'000;
+  const auto fragment = [](ObservedCluster& s, std::vector<std::size_t> which) {
+    for (ObservedMember& member : s.members) member.file_bytes = member.used_bytes = 200'000'000;
     for (const std::size_t i : which) s.members[i].used_bytes = 110'000'000;
   };
   expect({
@@ -164,11 +164,11 @@ TEST(EtcdDecision, DefragmentsOneAtATimeLeaderLast) {
 }
 
 TEST(EtcdDecision, BeginsAgainOnlyWhenTooMuchIsGoneForGood) {
-  const auto lose = [](ClusterSight& s, std::vector<std::size_t> gone) {
+  const auto lose = [](ObservedCluster& s, std::vector<std::size_t> gone) {
     s.leader_known = false;
     s.quorum_lost_for = 11min;
     s.recovery_approved = true;
-    for (MemberSight& member : s.members) {
+    for (ObservedMember& member : s.members) {
       member.listed = member.healthy = member.leader = false;
       member.index = 10;
     }
@@ -198,20 +198,20 @@ TEST(EtcdDecision, BeginsAgainOnlyWhenTooMuchIsGoneForGood) {
 
 TEST(EtcdDecision, BeginsWithOneMember) {
   ClusterSpec spec;
-  ClusterSight sight;
-  sight.hosts.push_back(host("h1"));
-  EXPECT_EQ(decide(spec, Policy(), sight).verb, Verb::create_seed);
-  sight.hosts.clear();
-  EXPECT_EQ(decide(spec, Policy(), sight).rule, "E3");
-  MemberSight first;
+  ObservedCluster observation;
+  observation.hosts.push_back(host("h1"));
+  EXPECT_EQ(decide(spec, Policy(), observation).verb, Verb::create_seed);
+  observation.hosts.clear();
+  EXPECT_EQ(decide(spec, Policy(), observation).rule, "E3");
+  ObservedMember first;
   first.name = "a";
   first.recorded = true;
-  sight.members.push_back(first);
-  EXPECT_EQ(decide(spec, Policy(), sight).verb, Verb::start_pod);
-  sight.members[0].pod = PodState::running;
-  EXPECT_EQ(decide(spec, Policy(), sight).verb, Verb::wait);
-  sight.members[0].host_exists = false;
-  EXPECT_EQ(decide(spec, Policy(), sight).verb, Verb::remove_member);
+  observation.members.push_back(first);
+  EXPECT_EQ(decide(spec, Policy(), observation).verb, Verb::start_pod);
+  observation.members[0].pod = PodState::running;
+  EXPECT_EQ(decide(spec, Policy(), observation).verb, Verb::wait);
+  observation.members[0].host_exists = false;
+  EXPECT_EQ(decide(spec, Policy(), observation).verb, Verb::remove_member);
 }
 
 TEST(EtcdVersions, OnlyPatchesAndOneMinorUp) {
@@ -233,15 +233,15 @@ TEST(EtcdVersions, OnlyPatchesAndOneMinorUp) {
   for (const char* bad : {"", "3", "3.4", "3.4.", "3.4.x", "3.4.23-0", "v3.4.23", "3.4.23.1"}) EXPECT_FALSE(EtcdVersion::parse(bad)) << bad;
 }
 
-using Decide = Action (*)(const ClusterSpec& spec, const Policy& policy, const ClusterSight& sight);
+using Decide = Action (*)(const ClusterSpec& spec, const Policy& policy, const ObservedCluster& observation);
 
 /// A membership in which processes die, come back and lose their disks, and decisions are carried out, sometimes only half-way.
 class Exploration {
  public:
   explicit Exploration(std::uint64_t seed, Decide decide = etcd_operator::decide) : random_(seed), decide_(decide), approved_(seed % 2 == 0) {
     spec_.size = 3;
-    sight_ = running(3);
-    for (MemberSight& member : sight_.members) member.version = spec_.version;
+    observation_ = running(3);
+    for (ObservedMember& member : observation_.members) member.version = spec_.version;
     next_ = 3;
   }
 
@@ -250,38 +250,38 @@ class Exploration {
     for (int step = 0; step < steps && offence_.empty(); ++step) {
       disturb();
       look();
-      carry_out(decide_(spec_, policy_, sight_));
+      carry_out(decide_(spec_, policy_, observation_));
       see_again();
     }
     return offence_;
   }
   /// Once nothing is broken any more: whether the size is reached.
   bool settles() {
-    for (MemberSight& member : sight_.members) {
+    for (ObservedMember& member : observation_.members) {
       if (!member.gone()) member.healthy = true;
     }
     for (int step = 0; step < 60; ++step) {
-      for (MemberSight& member : sight_.members) {
+      for (ObservedMember& member : observation_.members) {
         if (member.pod == PodState::running && !member.gone()) member.healthy = member.started = member.answers = true;
       }
       look();
       see_again();
-      const Action action = decide_(spec_, policy_, sight_);
-      if (action.verb == Verb::nothing) return voter_count(sight_) == spec_.size;
+      const Action action = decide_(spec_, policy_, observation_);
+      if (action.verb == Verb::nothing) return voter_count(observation_) == spec_.size;
       carry_out(action);
     }
-    return !sight_.leader_known;  // too much was lost: that needs approval
+    return !observation_.leader_known;  // too much was lost: that needs approval
   }
 
  private:
   void disturb() {
-    if (sight_.members.empty()) return;
-    MemberSight& member = sight_.members[random_.below(sight_.members.size())];
+    if (observation_.members.empty()) return;
+    ObservedMember& member = observation_.members[random_.below(observation_.members.size())];
     switch (random_.below(12)) {
       case 0: member.healthy = member.answers = false; break;
       case 1: member.healthy = member.answers = false; member.data_lost = true; break;
       case 2: case 3: case 4: case 5:
-        for (MemberSight& other : sight_.members) {
+        for (ObservedMember& other : observation_.members) {
           if (!other.gone() && other.pod == PodState::running) other.healthy = other.answers = other.started = true;
         }
         break;
@@ -293,8 +293,8 @@ class Exploration {
 
   void look() {
     std::size_t voters = 0, healthy = 0;
-    MemberSight* leader = nullptr;
-    for (MemberSight& member : sight_.members) {
+    ObservedMember* leader = nullptr;
+    for (ObservedMember& member : observation_.members) {
       if (!member.healthy) member.unhealthy_for = random_.below(2) == 0 ? 1s : 60s;
       else member.unhealthy_for.reset();
       if (member.listed && !member.started) member.unstarted_for = random_.below(4) == 0 ? 60s : 1s;
@@ -308,35 +308,35 @@ class Exploration {
       }
     }
     const bool quorum = voters > 0 && healthy >= quorum_of(voters);
-    sight_.leader_known = quorum;
+    observation_.leader_known = quorum;
     if (quorum) leader->leader = true;
-    sight_.quorum_lost_for = quorum ? std::optional<Duration>() : std::optional<Duration>(random_.below(3) == 0 ? Duration(20min) : Duration(1min));
-    for (MemberSight& member : sight_.members) member.listed = quorum && is_member(member);
-    sight_.recovery_approved = approved_;
-    sight_.hosts.assign(1, host("spare"));
+    observation_.quorum_lost_for = quorum ? std::optional<Duration>() : std::optional<Duration>(random_.below(3) == 0 ? Duration(20min) : Duration(1min));
+    for (ObservedMember& member : observation_.members) member.listed = quorum && is_member(member);
+    observation_.recovery_approved = approved_;
+    observation_.hosts.assign(1, host("spare"));
     go_blind();
   }
   /// Now and then the operator cannot see a member that is well.
   void go_blind() {
     blind_.clear();
-    if (sight_.members.empty() || random_.below(3) != 0) return;
-    MemberSight& member = sight_.members[random_.below(sight_.members.size())];
+    if (observation_.members.empty() || random_.below(3) != 0) return;
+    ObservedMember& member = observation_.members[random_.below(observation_.members.size())];
     if (!member.healthy || member.gone()) return;
     blind_ = member.name;
     member.healthy = member.leader = false;
     member.unhealthy_for = 60s;
   }
   void see_again() {
-    for (MemberSight& member : sight_.members) {
+    for (ObservedMember& member : observation_.members) {
       if (member.name == blind_) member.healthy = true;
     }
     blind_.clear();
   }
-  bool is_member(const MemberSight& member) const { return removed_.count(member.name) == 0; }
+  bool is_member(const ObservedMember& member) const { return removed_.count(member.name) == 0; }
 
   void check(const char* what) {
     std::size_t voters = 0, healthy = 0, joining = 0;
-    for (const MemberSight& member : sight_.members) {
+    for (const ObservedMember& member : observation_.members) {
       if (!is_member(member)) continue;
       if (member.learner) ++joining;
       if (member.learner) continue;
@@ -348,20 +348,20 @@ class Exploration {
   }
 
   void carry_out(const Action& action) {
-    const auto found = std::find_if(sight_.members.begin(), sight_.members.end(), [&](const MemberSight& member) { return member.name == action.member; });
+    const auto found = std::find_if(observation_.members.begin(), observation_.members.end(), [&](const ObservedMember& member) { return member.name == action.member; });
     switch (action.verb) {
       case Verb::add_member: {
-        for (const MemberSight& member : sight_.members) {
+        for (const ObservedMember& member : observation_.members) {
           if (is_member(member) && !member.learner && !member.healthy) offence_ = "added while " + member.name + " is unhealthy";
         }
-        MemberSight joined = learner("m" + std::to_string(next_++), false, false);
+        ObservedMember joined = learner("m" + std::to_string(next_++), false, false);
         if (random_.below(3) == 0) joined.pod = PodState::none;  // the operator died before it made the pod
-        sight_.members.push_back(joined);
+        observation_.members.push_back(joined);
         check("add");
         break;
       }
       case Verb::promote:
-        for (const MemberSight& member : sight_.members) {
+        for (const ObservedMember& member : observation_.members) {
           if (is_member(member) && !member.learner && !member.healthy) offence_ = "promoted while " + member.name + " is unhealthy";
         }
         found->learner = false;
@@ -370,11 +370,11 @@ class Exploration {
       case Verb::remove_member: {
         const bool wanted = action.rule == "E5" || found->learner;
         if (found->healthy && !wanted) offence_ = "healthy voter " + found->name + " removed";
-        if (found->leader && voter_count(sight_) > 1) offence_ = "leader removed";
+        if (found->leader && voter_count(observation_) > 1) offence_ = "leader removed";
         removed_.insert(found->name);
         found->recorded = found->listed = false;
         if (random_.below(3) == 0) found->pod = PodState::running;  // the operator died before it deleted the pod
-        else sight_.members.erase(found);
+        else observation_.members.erase(found);
         check("remove");
         break;
       }
@@ -385,12 +385,12 @@ class Exploration {
       case Verb::delete_pod:
         if (is_member(*found) && found->healthy) offence_ = "pod of a healthy member deleted";
         if (is_member(*found)) found->pod = PodState::none;
-        else sight_.members.erase(found);
+        else observation_.members.erase(found);
         break;
       case Verb::recover_from_member:
       case Verb::recover_from_backup:
         if (!approved_) offence_ = "recovered without approval";
-        if (*sight_.quorum_lost_for < policy_.recovery_grace) offence_ = "recovered within the grace";
+        if (*observation_.quorum_lost_for < policy_.recovery_grace) offence_ = "recovered within the grace";
         break;
       default: break;
     }
@@ -401,7 +401,7 @@ class Exploration {
   bool approved_;
   Policy policy_;
   ClusterSpec spec_;
-  ClusterSight sight_;
+  ObservedCluster observation_;
   std::set<std::string> removed_;
   std::string blind_;
   int next_ = 0;
@@ -420,36 +420,36 @@ TEST(EtcdDecision, KeepsItsPromisesInRandomMemberships) {
 
 // Mistakes, each around the real decisions.
 
-Action remove_healthy_voter(const ClusterSpec& spec, const Policy& policy, const ClusterSight& sight) {
-  const Action action = decide(spec, policy, sight);
+Action remove_healthy_voter(const ClusterSpec& spec, const Policy& policy, const ObservedCluster& observation) {
+  const Action action = decide(spec, policy, observation);
   if (action.verb != Verb::nothing) return action;
-  for (const MemberSight& member : sight.members) {
+  for (const ObservedMember& member : observation.members) {
     if (member.listed && !member.learner && !member.leader) return Action(Verb::remove_member, member.name, "planted", "");
   }
   return action;
 }
 
-Action forget_quorum(const ClusterSpec& spec, const Policy& policy, const ClusterSight& sight) {
-  const Action action = decide(spec, policy, sight);
+Action forget_quorum(const ClusterSpec& spec, const Policy& policy, const ObservedCluster& observation) {
+  const Action action = decide(spec, policy, observation);
   if (action.rule != "E8") return action;
-  for (const MemberSight& member : sight.members) {
+  for (const ObservedMember& member : observation.members) {
     if (member.listed && !member.learner && !member.healthy) return Action(Verb::remove_member, member.name, "planted", "");
   }
   return action;
 }
 
-Action add_before_removing(const ClusterSpec& spec, const Policy& policy, const ClusterSight& sight) {
-  ClusterSight rosy = sight;
-  for (MemberSight& member : rosy.members) {
+Action add_before_removing(const ClusterSpec& spec, const Policy& policy, const ObservedCluster& observation) {
+  ObservedCluster rosy = observation;
+  for (ObservedMember& member : rosy.members) {
     if (!member.learner) member.healthy = true;
   }
   return decide(spec, policy, rosy);
 }
 
-Action recover_at_once(const ClusterSpec& spec, const Policy& policy, const ClusterSight& sight) {
+Action recover_at_once(const ClusterSpec& spec, const Policy& policy, const ObservedCluster& observation) {
   Policy hasty = policy;
   hasty.recovery_grace = Duration::zero();
-  return decide(spec, hasty, sight);
+  return decide(spec, hasty, observation);
 }
 
 TEST(EtcdDecision, PlantedMistakesAreFound) {

@@ -4,9 +4,9 @@
 
 namespace skidpad::controllers::etcd_operator {
 
-const MemberSight* Observation::member(const std::string& name) const {
-  const auto found = std::find_if(sight.members.begin(), sight.members.end(), [&](const MemberSight& one) { return one.name == name; });
-  return found == sight.members.end() ? nullptr : &*found;
+const ObservedMember* Observation::member(const std::string& name) const {
+  const auto found = std::find_if(observation.members.begin(), observation.members.end(), [&](const ObservedMember& one) { return one.name == name; });
+  return found == observation.members.end() ? nullptr : &*found;
 }
 
 const MemberAnswer* Observation::answer(const std::string& name) const {

@@ -29,8 +29,8 @@ struct Source {
 };
 
 /// The pod of a member, or a pod that is labelled as one.
-struct PodSight {
-  PodSight() {}
+struct ObservedPod {
+  ObservedPod() {}
   std::string uid;
   std::string host;
   std::string address;
@@ -46,17 +46,17 @@ struct Observation {
   Json object;                                  ///< the EtcdCluster
   ClusterSpec spec;
   ClusterStatus status;                         ///< the stored status, completed by what was observed
-  std::map<std::string, PodSight> pods;         ///< by name
+  std::map<std::string, ObservedPod> pods;         ///< by name
   std::map<std::string, MemberAnswer> answers;  ///< by address
   std::uint16_t client_port = 0;                ///< where members answer: the clients' port, or the operator's own in a recovery
   std::uint64_t cluster_id = 0;                 ///< as etcd reports it; 0 while no leader is known
   std::vector<Source> sources;                  ///< members in contact with a quorum, the highest revision first
   bool data_differs = false;                    ///< etcd reports corrupt data; it may not know on which member
   std::set<std::string> maybe_promoted;         ///< learners in the status while etcd has no list; count as voters unless they deny it
-  ClusterSight sight;                           ///< a summary of all this, as input for decisions
+  ObservedCluster observation;                           ///< a summary of all this, as input for decisions
 
   /// Null if there is none of this name.
-  const MemberSight* member(const std::string& name) const;
+  const ObservedMember* member(const std::string& name) const;
   const MemberRecord* record(const std::string& name) const { return record_of(status, name); }
   const MemberAnswer* answer(const std::string& name) const;
 };

@@ -55,17 +55,17 @@ PodState state_of(const Json& pod) {
   return phase == "Running" ? PodState::running : PodState::pending;
 }
 
-PodSight sight_of(const Json& pod, const client::Informer& nodes) {
-  PodSight sight;
-  sight.uid = client::uid_of(pod);
-  sight.host = client::annotation(pod, annotation_host);
-  sight.address = client::annotation(pod, annotation_address);
-  sight.version = client::annotation(pod, "etcd.version");
-  sight.start = client::annotation(pod, annotation_start);
-  sight.state = state_of(pod);
-  sight.host_exists = nodes.store().find(sight.host) != nullptr;
-  sight.data_lost = has_lost_data(pod);
-  return sight;
+ObservedPod observation_of(const Json& pod, const client::Informer& nodes) {
+  ObservedPod observation;
+  observation.uid = client::uid_of(pod);
+  observation.host = client::annotation(pod, annotation_host);
+  observation.address = client::annotation(pod, annotation_address);
+  observation.version = client::annotation(pod, "etcd.version");
+  observation.start = client::annotation(pod, annotation_start);
+  observation.state = state_of(pod);
+  observation.host_exists = nodes.store().find(observation.host) != nullptr;
+  observation.data_lost = has_lost_data(pod);
+  return observation;
 }
 
 bool has_url(const client::Member& member, const ClusterSpec& spec, const MemberRecord& record) {
@@ -140,7 +140,7 @@ Task<Result<Observation>> Observer::look(Json cluster) {
   if (seen.spec.tls) {
     CO_TRY(co_await read_certificates(seen));
   }
-  for (const client::ObjectPointer& pod : listed.value().items) seen.pods[client::name_of(*pod)] = sight_of(*pod, around_.nodes);
+  for (const client::ObjectPointer& pod : listed.value().items) seen.pods[client::name_of(*pod)] = observation_of(*pod, around_.nodes);
   seen.client_port = is_hidden_from_clients(seen) ? seen.spec.recovery_port() : seen.spec.client_port;
   recall_from_pods(seen);
   co_await ask_members(seen);
@@ -151,13 +151,13 @@ Task<Result<Observation>> Observer::look(Json cluster) {
   see_members(seen, membership);
   note_times(seen);
   find_hosts(seen);
-  const std::vector<MemberSight>& members = seen.sight.members;
+  const std::vector<ObservedMember>& members = seen.observation.members;
   const bool upgrade = std::any_of(members.begin(), members.end(),
-                                   [&](const MemberSight& member) { return member.listed && member.version != seen.spec.version; });
-  if (seen.sight.created && (!seen.sight.leader_known || upgrade)) {
+                                   [&](const ObservedMember& member) { return member.listed && member.version != seen.spec.version; });
+  if (seen.observation.created && (!seen.observation.leader_known || upgrade)) {
     CO_TRY(co_await look_for_backups(seen));
   }
-  seen.sight.member_refused = no_member_before_ && runtime_.now() < *no_member_before_;
+  seen.observation.member_refused = no_member_before_ && runtime_.now() < *no_member_before_;
   co_return seen;
 }
 
@@ -165,10 +165,10 @@ Task<Result<void>> Observer::look_for_backups(Observation& seen) {
   auto backups = co_await known_backups(around_.client, client::namespace_of(seen.object), client::name_of(seen.object));
   if (!backups) co_return backups.error();
   const KnownBackups& known = backups.value();
-  seen.sight.backup_known = known.any_verified;
+  seen.observation.backup_known = known.any_verified;
   // A new request has no targetSince yet.
   const auto asked = text_at(seen.status.rest, {"targetVersion"}) == seen.spec.version ? upgrade_asked(seen.status) : std::nullopt;
-  seen.sight.backup_awaited = known.any_wanted && (!asked || !known.newest || *known.newest < *asked);
+  seen.observation.backup_awaited = known.any_wanted && (!asked || !known.newest || *known.newest < *asked);
   co_return success();
 }
 
@@ -287,9 +287,9 @@ Task<Result<void>> Observer::look_for_promotions(Observation& seen) {
   co_return runtime::success();
 }
 
-MemberSight Observer::see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry,
+ObservedMember Observer::see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry,
                                  const std::set<MemberId>& corrupt) {
-  MemberSight member;
+  ObservedMember member;
   member.name = record.name;
   member.host = record.host;
   member.recorded = true;
@@ -326,9 +326,9 @@ MemberSight Observer::see_member(const Observation& seen, const MemberRecord& re
 
 void Observer::see_members(Observation& seen, const Membership& membership) {
   ClusterStatus& status = seen.status;
-  ClusterSight& sight = seen.sight;
-  sight.created = !status.cluster_id.empty();
-  sight.leader_known = membership.list.has_value();
+  ObservedCluster& observation = seen.observation;
+  observation.created = !status.cluster_id.empty();
+  observation.leader_known = membership.list.has_value();
   const auto entry_of = [&](const MemberRecord& record) -> const client::Member* {
     if (!membership.list) return nullptr;
     for (const client::Member& member : membership.list->members) {
@@ -341,7 +341,7 @@ void Observer::see_members(Observation& seen, const Membership& membership) {
     // Forget a member that was recorded but never added to etcd's list: the operator crashed in between.
     if (!status.recovery) {
       const auto is_forgotten = [&](const MemberRecord& record) {
-        return sight.created && entry_of(record) == nullptr && !seen.pods.contains(record.name);
+        return observation.created && entry_of(record) == nullptr && !seen.pods.contains(record.name);
       };
       // It never had a pod, so its name is still unused.
       if (!status.members.empty() && status.members.back().name == text_at(status.rest, {"adding"}) &&
@@ -354,28 +354,28 @@ void Observer::see_members(Observation& seen, const Membership& membership) {
     for (const MemberId id : membership.corrupt) {
       const std::vector<client::Member>& members = membership.list->members;
       if (std::none_of(members.begin(), members.end(), [&](const client::Member& member) { return member.id == id; })) {
-        sight.stale_alarm = id;
+        observation.stale_alarm = id;
       }
     }
   }
   for (MemberRecord& record : status.members) {
     const client::Member* const entry = entry_of(record);
     if (entry != nullptr) record.voter = !entry->is_learner;
-    sight.members.push_back(see_member(seen, record, entry, membership.corrupt));
+    observation.members.push_back(see_member(seen, record, entry, membership.corrupt));
   }
   for (const auto& [name, pod] : seen.pods) {
     if (seen.member(name) != nullptr) continue;
-    MemberSight stray;
+    ObservedMember stray;
     stray.name = name;
     stray.host = pod.host;
     stray.pod = pod.state;
-    sight.members.push_back(std::move(stray));
+    observation.members.push_back(std::move(stray));
   }
 }
 
 /// Tracks how long each condition has lasted.
 void Observer::note_times(Observation& seen) {
-  ClusterSight& sight = seen.sight;
+  ObservedCluster& observation = seen.observation;
   const Instant now = runtime_.now();
   // Members may have been back between two observations that are far apart, so restart the timers as a new leader would.
   const Duration gap_max =
@@ -385,13 +385,13 @@ void Observer::note_times(Observation& seen) {
     quorum_lost_since_.reset();
   }
   // After a lost quorum, every member gets the full time to come back: its silence during the loss does not count (E12).
-  if (sight.leader_known && quorum_lost_since_) unhealthy_since_.clear();
+  if (observation.leader_known && quorum_lost_since_) unhealthy_since_.clear();
   // An earlier leader may have started a defragmentation that is still running.
   const Json& defragmentation = find(seen.status.rest, {"defragmentation"});
   WallTime silent_until;
   const bool one_is_silent =
       runtime::parse_rfc3339(text_at(defragmentation, {"silentUntil"}), silent_until) && runtime_.wall_now() < silent_until;
-  for (MemberSight& member : sight.members) {
+  for (ObservedMember& member : observation.members) {
     if (!member.recorded) continue;
     if (member.healthy || (one_is_silent && member.name == text_at(defragmentation, {"member"}))) unhealthy_since_.erase(member.name);
     else member.unhealthy_for = now - unhealthy_since_.try_emplace(member.name, now).first->second;
@@ -400,39 +400,39 @@ void Observer::note_times(Observation& seen) {
   std::erase_if(unhealthy_since_, [&](const auto& entry) { return seen.member(entry.first) == nullptr; });
   std::erase_if(unstarted_since_, [&](const auto& entry) { return seen.member(entry.first) == nullptr; });
   if (WallTime last; runtime::parse_rfc3339(text_at(defragmentation, {"lastAttempt"}), last)) {
-    sight.defragmented_for = runtime_.wall_now() - last;
+    observation.defragmented_for = runtime_.wall_now() - last;
   }
   // A jump of the wall clock must not end the pause, so count it from when the attempt was first observed. Dates are in whole seconds.
   const std::string attempt = text_at(defragmentation, {"lastAttempt"});
   if (std::exchange(defragmentation_seen_, attempt) != attempt) defragmented_after_ = now;
-  if (sight.defragmented_for && defragmented_after_) {
-    sight.defragmented_for = std::min(*sight.defragmented_for, now - *defragmented_after_ + std::chrono::seconds(1));
+  if (observation.defragmented_for && defragmented_after_) {
+    observation.defragmented_for = std::min(*observation.defragmented_for, now - *defragmented_after_ + std::chrono::seconds(1));
   }
   // Dated by a clock that was ahead: the pause, and the member's silence, count from now.
-  if (sight.defragmented_for && *sight.defragmented_for < Duration::zero()) {
+  if (observation.defragmented_for && *observation.defragmented_for < Duration::zero()) {
     Json& note = seen.status.rest["defragmentation"];
     note["lastAttempt"] = runtime::format_rfc3339(runtime_.wall_now());
-    if (one_is_silent) note["silentUntil"] = runtime::format_rfc3339(silent_until + *sight.defragmented_for);
+    if (one_is_silent) note["silentUntil"] = runtime::format_rfc3339(silent_until + *observation.defragmented_for);
   }
-  sight.defragment_failures = static_cast<int>(integer_at(defragmentation, {"failures"}));
-  if (!sight.created || sight.leader_known) {
+  observation.defragment_failures = static_cast<int>(integer_at(defragmentation, {"failures"}));
+  if (!observation.created || observation.leader_known) {
     quorum_lost_since_.reset();
   } else if (!quorum_lost_since_) {
     // The loss may have begun before this operator started, so continue its grace period. The status holds a duration rather than a time,
     // since the clocks of two hosts may be far apart.
     quorum_lost_since_ = now - std::chrono::seconds(integer_at(seen.object, {"status", "quorumLostSeconds"}));
   }
-  if (quorum_lost_since_) sight.quorum_lost_for = now - *quorum_lost_since_;
+  if (quorum_lost_since_) observation.quorum_lost_for = now - *quorum_lost_since_;
   const std::string episode = "r" + std::to_string(seen.status.recovery_count + 1);
-  sight.recovery_approved = seen.spec.auto_recover || client::annotation(seen.object, annotation_approve) == episode;
+  observation.recovery_approved = seen.spec.auto_recover || client::annotation(seen.object, annotation_approve) == episode;
 }
 
 void Observer::find_hosts(Observation& seen) {
   const ClusterSpec& spec = seen.spec;
-  std::vector<HostSight>& hosts = seen.sight.hosts;
+  std::vector<ObservedHost>& hosts = seen.observation.hosts;
   std::map<std::string, std::size_t> crowd;
   std::set<std::string> taken;
-  for (const MemberSight& member : seen.sight.members) {
+  for (const ObservedMember& member : seen.observation.members) {
     if (!member.recorded && member.pod == PodState::none) continue;
     taken.insert(member.host);
     if (member.recorded && member.listed) ++crowd[member.zone];  // a record remains if the response to a removal was lost
@@ -459,7 +459,7 @@ void Observer::find_hosts(Observation& seen) {
     const bool open = std::all_of(taints.begin(), taints.end(), [&](const Json& taint) {
       return text_at(taint, {"effect"}) == "PreferNoSchedule" || client::tolerates(spec.tolerations, taint);
     });
-    HostSight host;
+    ObservedHost host;
     host.name = name;
     host.address = address_of(*node);
     host.zone = zone_of(*node);
@@ -467,7 +467,7 @@ void Observer::find_hosts(Observation& seen) {
   }
   const Instant now = runtime_.now();
   std::erase_if(failed_hosts_, [&](const auto& entry) { return now - entry.second > failed_host_time; });
-  std::stable_sort(hosts.begin(), hosts.end(), [&](const HostSight& a, const HostSight& b) {
+  std::stable_sort(hosts.begin(), hosts.end(), [&](const ObservedHost& a, const ObservedHost& b) {
     return std::pair(failed_hosts_.count(a.name), crowd[a.zone]) < std::pair(failed_hosts_.count(b.name), crowd[b.zone]);
   });
 }

@@ -39,7 +39,7 @@ class Observer {
   void note_write_rate(ClusterStatus& status);
   Task<Result<void>> look_for_promotions(Observation& seen);
   void see_members(Observation& seen, const Membership& membership);
-  MemberSight see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry,
+  ObservedMember see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry,
                          const std::set<MemberId>& corrupt);
   void note_times(Observation& seen);
   void find_hosts(Observation& seen);

@@ -6,11 +6,11 @@ namespace skidpad::controllers::etcd_operator {
 
 using Step = RecoveryStep::Verb;
 
-Action decide_without_leader(const Policy& policy, const ClusterSight& sight) {
+Action decide_without_leader(const Policy& policy, const ObservedCluster& observation) {
   std::size_t voters = 0, gone = 0;
-  const MemberSight* best = nullptr;
-  const MemberSight* silent = nullptr;
-  for (const MemberSight& member : sight.members) {
+  const ObservedMember* best = nullptr;
+  const ObservedMember* silent = nullptr;
+  for (const ObservedMember& member : observation.members) {
     if (!member.recorded || member.learner) continue;
     ++voters;
     if (member.gone()) {
@@ -22,21 +22,21 @@ Action decide_without_leader(const Policy& policy, const ClusterSight& sight) {
     // member keeps raising it.
     if (member.answers && (best == nullptr || member.index > best->index)) best = &member;
   }
-  if (!sight.quorum_lost_for) return Action::wait("E22", "no leader is known");
+  if (!observation.quorum_lost_for) return Action::wait("E22", "no leader is known");
   if (voters > 0 && voters - gone >= quorum_of(voters)) {
     return Action::wait("E12", "quorum is lost, and enough members may come back with their data");
   }
-  if (*sight.quorum_lost_for < policy.recovery_grace) {
+  if (*observation.quorum_lost_for < policy.recovery_grace) {
     return Action::wait("E13",
                         "quorum is lost for good; grace until " + runtime::format_go_duration(policy.recovery_grace) + " after the loss");
   }
   if (silent != nullptr) {
     return Action::wait("E14", silent->name + " does not answer and is not known to be gone: it may hold the newest data");
   }
-  if (best == nullptr && !sight.backup_known) {
+  if (best == nullptr && !observation.backup_known) {
     return Action(Action::Verb::fail_no_backup, "", "E16", "every member's data is gone and there is no verified backup");
   }
-  if (!sight.recovery_approved) return Action::wait("E13", "recovery needs approval");
+  if (!observation.recovery_approved) return Action::wait("E13", "recovery needs approval");
   if (best != nullptr) {
     return Action(Action::Verb::recover_from_member, best->name, "E13", best->name + " holds the newest data that is left");
   }
@@ -60,13 +60,13 @@ RecoveryStep end_old_cluster(const Observation& seen) {
 RecoveryStep begin_alone(const Observation& seen) {
   const Recovery& recovery = *seen.status.recovery;
   const std::string& name = recovery.member;
-  const MemberSight* const member = seen.record(name) == nullptr ? nullptr : seen.member(name);
+  const ObservedMember* const member = seen.record(name) == nullptr ? nullptr : seen.member(name);
   if (member != nullptr && member->gone()) return RecoveryStep(Step::forget_survivor, name);
   if (member == nullptr) {
     if (!recovery.from_backup) return RecoveryStep(Step::give_up);
-    if (seen.sight.hosts.empty()) return RecoveryStep(Step::wait);
+    if (seen.observation.hosts.empty()) return RecoveryStep(Step::wait);
     RecoveryStep step(Step::choose_host);
-    step.host = seen.sight.hosts.front();
+    step.host = seen.observation.hosts.front();
     return step;
   }
   if (member->pod == PodState::none) return RecoveryStep(Step::begin_cluster, name);
@@ -95,7 +95,7 @@ RecoveryStep start_again(const Observation& seen) {
 
 }  // namespace
 
-bool is_to_be_stopped(const PodSight& pod) { return pod.state != PodState::terminating || !pod.host_exists; }
+bool is_to_be_stopped(const ObservedPod& pod) { return pod.state != PodState::terminating || !pod.host_exists; }
 
 RecoveryStep next_recovery_step(const Observation& seen) {
   const Recovery& recovery = *seen.status.recovery;

@@ -18,7 +18,7 @@
 namespace skidpad::controllers::etcd_operator {
 
 /// Call once every member that can come back has a pod.
-Action decide_without_leader(const Policy& policy, const ClusterSight& sight);
+Action decide_without_leader(const Policy& policy, const ObservedCluster& observation);
 
 /// What comes next in a recovery that has begun.
 struct RecoveryStep {
@@ -42,11 +42,11 @@ struct RecoveryStep {
   explicit RecoveryStep(Verb verb, std::string member = "") : verb(verb), member(std::move(member)) {}
   Verb verb = Verb::wait;
   std::string member;
-  HostSight host;
+  ObservedHost host;
 };
 /// @param seen  with a recovery in its status
 RecoveryStep next_recovery_step(const Observation& seen);
 /// Whether the pod's process may be running and has not been asked to terminate yet. A pod without a host is deleted at once.
-bool is_to_be_stopped(const PodSight& pod);
+bool is_to_be_stopped(const ObservedPod& pod);
 
 }  // namespace skidpad::controllers::etcd_operator

@@ -23,18 +23,18 @@ struct Scene {
       record.name = name;
       record.address = std::string("address of ") + name;
       seen.status.members.push_back(record);
-      MemberSight sight;
-      sight.name = name;
-      sight.recorded = true;
-      seen.sight.members.push_back(sight);
+      ObservedMember observation;
+      observation.name = name;
+      observation.recorded = true;
+      seen.observation.members.push_back(observation);
       set_pod(name, PodState::running);
     }
-    HostSight spare;
+    ObservedHost spare;
     spare.name = "spare";
-    seen.sight.hosts.push_back(spare);
+    seen.observation.hosts.push_back(spare);
   }
-  PodSight& pod(const std::string& name) { return seen.pods.at(name); }
-  MemberSight& member(const std::string& name) { return const_cast<MemberSight&>(*seen.member(name)); }
+  ObservedPod& pod(const std::string& name) { return seen.pods.at(name); }
+  ObservedMember& member(const std::string& name) { return const_cast<ObservedMember&>(*seen.member(name)); }
   void set_pod(const std::string& name, PodState state) {
     member(name).pod = state;
     if (state == PodState::none) seen.pods.erase(name);
@@ -98,7 +98,7 @@ TEST(EtcdRecovery, TakesOneStepAfterTheOther) {
        [](Scene& s) {
     s.forget("a");
     s.seen.status.recovery->from_backup = true;
-    s.seen.sight.hosts.clear();
+    s.seen.observation.hosts.clear();
   }, Step::wait},
 
       {"the revision is raised before clients come", Phase::bump, [](Scene&) {}, Step::raise_revision, "a"},

@@ -216,7 +216,7 @@ Task<Result<void>> RecoverySteps::look_for_newer_backup() {
   co_return success();
 }
 
-Task<Result<void>> RecoverySteps::choose_host(HostSight host) {
+Task<Result<void>> RecoverySteps::choose_host(ObservedHost host) {
   if (runtime::bool_at(memory_.status.recovery->source, {"mayBeOutdated"})) {
     CO_TRY(co_await look_for_newer_backup());
   }

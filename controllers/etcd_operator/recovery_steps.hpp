@@ -30,7 +30,7 @@ class RecoverySteps {
   Task<Result<void>> stop_members();
   Task<void> forget_members();
   Task<Result<void>> look_for_newer_backup();
-  Task<Result<void>> choose_host(HostSight host);
+  Task<Result<void>> choose_host(ObservedHost host);
   Task<Result<void>> begin_cluster(std::string member);
   Task<Result<void>> raise_revision(std::string member);
   /// The revision to reach. It is fixed on the first call, so that the operator's own writes do not move it.

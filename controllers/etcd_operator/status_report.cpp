@@ -11,7 +11,7 @@ namespace {
 class Reporter {
  public:
   Reporter(const Observation& seen, ClusterStatus status, const Action& action, WallTime now)
-      : seen_(seen), sight_(seen.sight), action_(action), now_(now) {
+      : seen_(seen), observation_(seen.observation), action_(action), now_(now) {
     report_.status = std::move(status);
   }
 
@@ -21,7 +21,7 @@ class Reporter {
     tell_settings();
     // Once a recovery has stopped the old members, the cluster serves only the operator.
     const std::optional<Recovery>& recovery = report_.status.recovery;
-    report_.quorum_lost = created_ && (!sight_.leader_known || (recovery && recovery->phase >= Recovery::Phase::restore));
+    report_.quorum_lost = created_ && (!observation_.leader_known || (recovery && recovery->phase >= Recovery::Phase::restore));
     tell_phase();
     tell_conditions();
     return std::move(report_);
@@ -30,8 +30,8 @@ class Reporter {
  private:
   void name_members() {
     Json ready = Json::array(), unready = Json::array();
-    for (const MemberSight& member : sight_.members) {
-      const bool counts = sight_.leader_known ? member.listed : member.recorded;
+    for (const ObservedMember& member : observation_.members) {
+      const bool counts = observation_.leader_known ? member.listed : member.recorded;
       if (!counts) continue;
       (member.healthy && !member.learner ? ready : unready).push_back(member.name);
       // Use the version that the member reports, not its image's name (E23).
@@ -41,7 +41,7 @@ class Reporter {
       if (version && (lowest_version_.empty() || *version < *EtcdVersion::parse(lowest_version_))) lowest_version_ = runs;
     }
     report_.ready_count = ready.size();
-    whole_ = sight_.leader_known && ready.size() == seen_.spec.size && unready.empty();
+    whole_ = observation_.leader_known && ready.size() == seen_.spec.size && unready.empty();
     Json& members = report_.status.rest["members"];
     members["ready"] = std::move(ready);
     members["unready"] = std::move(unready);
@@ -50,7 +50,7 @@ class Reporter {
   /// The cluster exists once its first member is healthy. From then on it has an identity that nothing may silently replace (E16). If
   /// somebody emptied the status, several members may be healthy already (E23).
   void note_beginning() {
-    if (!report_.status.cluster_id.empty() || !sight_.leader_known || report_.ready_count == 0) return;
+    if (!report_.status.cluster_id.empty() || !observation_.leader_known || report_.ready_count == 0) return;
     char text[32];
     std::snprintf(text, sizeof text, "%llx", static_cast<unsigned long long>(seen_.cluster_id));
     report_.status.cluster_id = text;
@@ -62,7 +62,7 @@ class Reporter {
   void tell_settings() {
     Json& rest = report_.status.rest;
     rest["readyCount"] = report_.ready_count;
-    rest["size"] = sight_.leader_known ? voter_count(sight_) : static_cast<std::size_t>(runtime::integer_at(rest, {"size"}));
+    rest["size"] = observation_.leader_known ? voter_count(observation_) : static_cast<std::size_t>(runtime::integer_at(rest, {"size"}));
     rest["clientPort"] = seen_.spec.client_port;
     rest["controlPaused"] = seen_.spec.paused;
     // While no member has a pod, the version that they ran last decides which release they may start with.
@@ -85,7 +85,7 @@ class Reporter {
     } else if (!status.recovery) {
       // Saved for the next leader. Rounded to 10 s, or every reconcile would write the status.
       status.rest["quorumLostSeconds"] =
-          static_cast<std::int64_t>(runtime::seconds(sight_.quorum_lost_for.value_or(Duration::zero()))) / 10 * 10;
+          static_cast<std::int64_t>(runtime::seconds(observation_.quorum_lost_for.value_or(Duration::zero()))) / 10 * 10;
     }
     if (status.recovery) {
       status.phase = "Recovering";
@@ -115,17 +115,17 @@ class Reporter {
     if (report_.quorum_lost) {
       if (before == "True") tell(client::EventType::warning, "QuorumLost", "No member answers a linearizable read");
       set("Available", false, "QuorumLost", why);
-    } else if (sight_.leader_known) {
+    } else if (observation_.leader_known) {
       if (before == "False" && text_at(client::condition_of(seen_.object, "Available"), {"reason"}) == "QuorumLost") {
         tell(client::EventType::normal, "QuorumRegained", "A linearizable read is answered again");
       }
       set("Available", true, "QuorumServes",
-          std::to_string(report_.ready_count) + " of " + std::to_string(voter_count(sight_)) + " voters are healthy");
+          std::to_string(report_.ready_count) + " of " + std::to_string(voter_count(observation_)) + " voters are healthy");
     } else {
       set("Available", false, "Creating", why);
     }
     set("Progressing", !whole_, whole_ ? "AsSpecified" : "Changing", whole_ ? "" : why);
-    const bool fails = sight_.defragment_failures >= defragment_failures_max;
+    const bool fails = observation_.defragment_failures >= defragment_failures_max;
     set("Degraded", seen_.data_differs || fails,
         seen_.data_differs ? "DataDiffers"
         : fails            ? "DefragmentationFails"
@@ -138,11 +138,11 @@ class Reporter {
   }
 
   const Observation& seen_;
-  const ClusterSight& sight_;
+  const ObservedCluster& observation_;
   const Action& action_;
   WallTime now_;
   StatusReport report_;
-  bool created_ = sight_.created;
+  bool created_ = observation_.created;
   bool whole_ = false;             ///< the desired number of healthy voters, and no other members
   std::string lowest_version_;
 };

@@ -12,13 +12,13 @@ Observation whole_cluster() {
   seen.cluster_id = 0xabc;
   seen.status.cluster_id = "abc";
   seen.status.phase = "Running";
-  seen.sight.created = seen.sight.leader_known = true;
+  seen.observation.created = seen.observation.leader_known = true;
   for (const char* name : {"a", "b", "c"}) {
-    MemberSight member;
+    ObservedMember member;
     member.name = name;
     member.recorded = member.listed = member.started = member.healthy = true;
     member.version = seen.spec.version;
-    seen.sight.members.push_back(std::move(member));
+    seen.observation.members.push_back(std::move(member));
   }
   return seen;
 }
@@ -36,8 +36,8 @@ struct ReportCase {
 
 TEST(EtcdStatusReport, TellsWhatIsSeen) {
   const auto lose_quorum = [](Observation& seen) {
-    seen.sight.leader_known = false;
-    for (MemberSight& member : seen.sight.members) member.healthy = member.listed = false;
+    seen.observation.leader_known = false;
+    for (ObservedMember& member : seen.observation.members) member.healthy = member.listed = false;
   };
   const auto was = [](Observation& seen, const char* status, const char* reason) {
     seen.object["status"]["conditions"] = Json::array({{{"type", "Available"}, {"status", status}, {"reason", reason}}});
@@ -45,18 +45,18 @@ TEST(EtcdStatusReport, TellsWhatIsSeen) {
   const Action wait = Action::wait("E1", "why");
   const ReportCase cases[] = {
       {"all is well", [](auto&) {}, Action(), "Running", "", 3, "QuorumServes"},
-      {"one is unhealthy", [](auto& seen) { seen.sight.members[1].healthy = false; }, wait, "Running", "why", 2, "QuorumServes"},
-      {"a learner is not ready", [](auto& seen) { seen.sight.members[2].learner = true; }, wait, "Running", "why", 2, "QuorumServes"},
+      {"one is unhealthy", [](auto& seen) { seen.observation.members[1].healthy = false; }, wait, "Running", "why", 2, "QuorumServes"},
+      {"a learner is not ready", [](auto& seen) { seen.observation.members[2].learner = true; }, wait, "Running", "why", 2, "QuorumServes"},
       {"not begun yet",
        [&](auto& seen) {
     lose_quorum(seen);
-    seen.sight.created = false;
+    seen.observation.created = false;
     seen.status.cluster_id = seen.status.phase = "";
   }, wait, "Creating", "why", 0, "Creating"},
       {"the first member serves",
        [](auto& seen) {
-    seen.sight.members.resize(1);
-    seen.sight.created = false;
+    seen.observation.members.resize(1);
+    seen.observation.created = false;
     seen.status.cluster_id = seen.status.phase = "";
   }, wait, "Creating", "why", 1, "QuorumServes", "ClusterCreated "},
       {"the quorum is lost",
@@ -99,7 +99,7 @@ TEST(EtcdStatusReport, TellsTheVersionThatAnswers) {
   record.name = "a";
   record.address = "10.0.0.1";
   seen.status.members.push_back(record);
-  seen.sight.members[0].version = "3.4.24";
+  seen.observation.members[0].version = "3.4.24";
   seen.answers["10.0.0.1"].status.version = "3.4.22";
   const StatusReport report = report_on(seen, seen.status, Action(), WallTime{});
   EXPECT_EQ(report.status.rest["currentVersion"], "3.4.22");

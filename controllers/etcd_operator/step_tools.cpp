@@ -14,7 +14,7 @@ Task<Result<void>> StepTools::create_pod(MemberPod pod) const {
     CO_TRY(co_await issue_member_certificates(around.client, memory.object(), pod.member));
   }
   ClusterSpec spec = seen.spec;
-  spec.version = version_of_new_pod(seen.spec, seen.sight, runtime::text_at(seen.status.rest, {"currentVersion"}));
+  spec.version = version_of_new_pod(seen.spec, seen.observation, runtime::text_at(seen.status.rest, {"currentVersion"}));
   auto created = co_await around.client.create(client::types::pods, member_pod(memory.object(), spec, around.settings.pods, pod));
   if (!created && created.error().code != ErrorCode::already_exists) co_return runtime::wrap(created.error(), "creating pod " + name);
   co_return success();

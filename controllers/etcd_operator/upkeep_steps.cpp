@@ -12,7 +12,7 @@ using runtime::ErrorCode;
 namespace {
 
 /// etcd copies all data in use, and answers no requests meanwhile. 200 MB took 4 s on a busy disk.
-Duration defragment_time_max(const MemberSight& member) {
+Duration defragment_time_max(const ObservedMember& member) {
   return std::chrono::minutes(1) + std::chrono::seconds(member.file_bytes / 10'000'000);
 }
 
@@ -29,14 +29,14 @@ Task<Result<bool>> UpkeepSteps::carry_out(Action action) {
       CO_TRY(co_await memory_.save());
       CO_TRY(co_await start_pod(member));
       // Adding this member was interrupted before its Event was recorded.
-      if (const MemberSight* sight = seen_.member(member); sight != nullptr && sight->learner && !sight->started) {
-        tell_added(member, sight->host, why);
+      if (const ObservedMember* observation = seen_.member(member); observation != nullptr && observation->learner && !observation->started) {
+        tell_added(member, observation->host, why);
       }
       memory_.tell(EventType::normal, "MemberStarted", "Pod of member " + member + " created" + why);
       break;
     case Action::Verb::delete_pod:
       // The member's removal was interrupted.
-      if (seen_.sight.leader_known && !seen_.member(member)->listed) co_await tools_.drop_certificates(member);
+      if (seen_.observation.leader_known && !seen_.member(member)->listed) co_await tools_.drop_certificates(member);
       CO_TRY(co_await tools_.delete_pod(member, !seen_.member(member)->host_exists));
       memory_.tell(EventType::normal, "PodDeleted", "Pod of member " + member + " deleted" + why);
       break;
@@ -87,7 +87,7 @@ Result<client::EtcdClient*> UpkeepSteps::membership_client(const std::string& le
   return &tools_.contacts.client(source->at);
 }
 
-Task<Result<void>> UpkeepSteps::create_seed(HostSight host) {
+Task<Result<void>> UpkeepSteps::create_seed(ObservedHost host) {
   const MemberRecord record = memory_.add_member(host, true);
   CO_TRY(co_await memory_.save());
   CO_TRY(co_await start_pod(record.name));
@@ -102,9 +102,9 @@ Task<Result<void>> UpkeepSteps::start_pod(std::string member) {
   pod.token = client::uid_of(memory_.object());
   const bool first = memory_.status.cluster_id.empty();
   if (first) pod.state = "new";
-  for (const MemberSight& other : seen_.sight.members) {
+  for (const ObservedMember& other : seen_.observation.members) {
     const MemberRecord* const record = memory_.record(other.name);
-    const bool belongs = other.name == member || (!first && (other.listed || !seen_.sight.leader_known));
+    const bool belongs = other.name == member || (!first && (other.listed || !seen_.observation.leader_known));
     if (record != nullptr && belongs) pod.initial_cluster.push_back(tools_.initial_peer(*record));
   }
   // A member that was just added is not in the observation yet.
@@ -112,7 +112,7 @@ Task<Result<void>> UpkeepSteps::start_pod(std::string member) {
   co_return co_await tools_.create_pod(std::move(pod));
 }
 
-Task<Result<void>> UpkeepSteps::add_member(HostSight host) {
+Task<Result<void>> UpkeepSteps::add_member(ObservedHost host) {
   const std::int64_t number = memory_.status.next_member;
   const MemberRecord record = memory_.add_member(host, false);
   memory_.status.rest["adding"] = record.name;  // until etcd is known to list it
@@ -149,7 +149,7 @@ Task<Result<void>> UpkeepSteps::promote(std::string member, std::string why) {
 }
 
 Task<Result<void>> UpkeepSteps::remove_member(std::string name) {
-  const MemberSight& member = *seen_.member(name);
+  const ObservedMember& member = *seen_.member(name);
   if (member.listed) {
     CO_TRY(client::EtcdClient* const etcd, membership_client(memory_.record(name)->address));
     auto removed = co_await remove_etcd_member(*etcd, member.id);
@@ -181,7 +181,7 @@ Task<Result<void>> UpkeepSteps::defragment(std::string member) {
   client::EtcdClient etcd(runtime, tools_.contacts.options(at, time_max));
   auto done = co_await etcd.defragment(at);
   memory_.status.rest["defragmentation"].erase("silentUntil");
-  memory_.status.rest["defragmentation"]["failures"] = done ? 0 : seen_.sight.defragment_failures + 1;
+  memory_.status.rest["defragmentation"]["failures"] = done ? 0 : seen_.observation.defragment_failures + 1;
   if (!done) memory_.tell(EventType::warning, "DefragmentationFailed", done.error().message);
   co_return done;
 }
@@ -189,7 +189,7 @@ Task<Result<void>> UpkeepSteps::defragment(std::string member) {
 Task<Result<void>> UpkeepSteps::disarm_alarm(std::string why) {
   CO_TRY(client::EtcdClient* const etcd, membership_client());
   client::Alarm alarm;
-  alarm.member = *seen_.sight.stale_alarm;
+  alarm.member = *seen_.observation.stale_alarm;
   alarm.type = "CORRUPT";
   const std::string whose = alarm.member == MemberId{} ? "no member by name" : "member " + client::to_text(alarm.member);
   CO_TRY(co_await etcd->disarm_alarm(seen_.sources.front().at, std::move(alarm)));

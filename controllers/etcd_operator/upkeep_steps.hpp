@@ -17,9 +17,9 @@ class UpkeepSteps {
   Task<Result<bool>> carry_out(Action action);
 
  private:
-  Task<Result<void>> create_seed(HostSight host);
+  Task<Result<void>> create_seed(ObservedHost host);
   Task<Result<void>> start_pod(std::string member);
-  Task<Result<void>> add_member(HostSight host);
+  Task<Result<void>> add_member(ObservedHost host);
   void tell_added(const std::string& member, const std::string& host, const std::string& why);
   Task<Result<void>> promote(std::string member, std::string why);
   Task<Result<void>> remove_member(std::string name);

@@ -15,7 +15,7 @@ namespace skidpad::controllers::node_healer {
 /// One worker: its machine, its Node, or both.
 struct Worker {
   std::string name;
-  std::optional<NodeSight> node;
+  std::optional<ObservedNode> node;
   bool machine_listed = false;
   Duration machine_age{};       ///< since it was first listed, by our clock; of a machine older than us by its own time
   bool joined = false;          ///< its Node was seen at some time
@@ -23,7 +23,7 @@ struct Worker {
 
 struct Observation {
   std::vector<Worker> workers;  ///< in name order
-  std::map<std::string, NodeSight> nodes;  ///< all of the cluster
+  std::map<std::string, ObservedNode> nodes;  ///< all of the cluster
   bool machines_known = false;  ///< the provider answered just now, and believably
   Instant now{};
   WallTime wall_now{};

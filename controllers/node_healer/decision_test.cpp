@@ -17,7 +17,7 @@ struct Scene {
     seen.wall_now = wall_now;
     seen.machines_known = true;
     for (int i = 1; i <= plane_count; ++i) {
-      NodeSight node;
+      ObservedNode node;
       node.name = "control-plane-" + std::to_string(i);
       node.ready = true;
       node.control_plane = true;
@@ -28,7 +28,7 @@ struct Scene {
       worker.name = "worker-" + std::to_string(i);
       worker.machine_listed = worker.joined = true;
       worker.machine_age = 10000s;
-      NodeSight node;
+      ObservedNode node;
       node.name = worker.name;
       node.uid = "uid-" + std::to_string(i);
       node.ready = true;
@@ -40,7 +40,7 @@ struct Scene {
   }
   Worker& worker(int i) { return seen.workers[std::size_t(i - 1)]; }
   Scene& lost(int i, Duration lasting, const char* status = "Unknown") {
-    NodeSight& node = *worker(i).node;
+    ObservedNode& node = *worker(i).node;
     node.ready = false;
     node.ready_status = status;
     node.not_ready_since = now - lasting;

@@ -196,20 +196,20 @@ Task<Result<void>> Healer::look_at_machines() {
     co_return unbelievable;
   }
   const Instant now = runtime_.now();
-  std::map<std::string, MachineSight> seen;
+  std::map<std::string, ObservedMachine> seen;
   for (client::machines::Machine& machine : listed.value()) {
     const auto role = machine.spec.labels.find(role_label);
     if (role == machine.spec.labels.end() || role->second != "worker" || !still_there(machine)) continue;
-    MachineSight sight;
-    sight.first_listed = now;
+    ObservedMachine observation;
+    observation.first_listed = now;
     const std::string name = machine.spec.name;
     if (const auto known = machines_.find(name); known != machines_.end()) {
-      sight.first_listed = known->second.first_listed;
+      observation.first_listed = known->second.first_listed;
     } else if (!machines_ever_listed_ && machine.created < runtime_.wall_now()) {
-      sight.first_listed = now - (runtime_.wall_now() - machine.created);
+      observation.first_listed = now - (runtime_.wall_now() - machine.created);
     }
-    sight.machine = std::move(machine);
-    seen.emplace(name, std::move(sight));
+    observation.machine = std::move(machine);
+    seen.emplace(name, std::move(observation));
   }
   machines_ = std::move(seen);
   machines_known_ = machines_ever_listed_ = true;
@@ -220,9 +220,9 @@ Task<Result<void>> Healer::look_at_machines() {
 void Healer::remember_workers() {
   if (!machines_known_) return;
   std::erase_if(last_labels_, [this](const auto& node) { return !state_->workers.contains(node.first); });
-  for (const auto& [name, sight] : machines_) state_->workers.try_emplace(name, false);
+  for (const auto& [name, observation] : machines_) state_->workers.try_emplace(name, false);
   for (auto worker = state_->workers.begin(); worker != state_->workers.end();) {
-    const NodeSight* node = tracker_.find(worker->first);
+    const ObservedNode* node = tracker_.find(worker->first);
     if (node != nullptr) worker->second = true;
     // Written down while its Node is there: no healer may be running when that goes.
     if (node != nullptr ? node->skip : retired_.contains(worker->first)) state_->retired.insert(worker->first);
@@ -254,7 +254,7 @@ Observation Healer::observe() const {
     Worker worker;
     worker.name = name;
     worker.joined = joined && !retired;
-    if (const NodeSight* node = tracker_.find(name)) worker.node = *node;
+    if (const ObservedNode* node = tracker_.find(name)) worker.node = *node;
     if (const auto machine = machines_.find(name); machine != machines_.end()) {
       worker.machine_listed = true;
       worker.machine_age = seen.now - machine->second.first_listed;

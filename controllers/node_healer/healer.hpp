@@ -96,11 +96,11 @@ class Healer {
   Instant held_until_{};                   ///< by its owner, or for want of a leader: no budget was asked before
   Instant failed_until_{};                 ///< the end of the last wait after an error
   std::set<std::string> retired_;          ///< as we saw it ourselves, leader or not; see HealerState::retired
-  struct MachineSight {
+  struct ObservedMachine {
     client::machines::Machine machine;
     Instant first_listed{};
   };
-  std::map<std::string, MachineSight> machines_;  ///< of role worker
+  std::map<std::string, ObservedMachine> machines_;  ///< of role worker
   bool machines_known_ = false;
   bool is_just_decided_ = false;  ///< the open replacement, in this very look
   bool machines_ever_listed_ = false;

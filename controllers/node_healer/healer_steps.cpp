@@ -62,7 +62,7 @@ Task<Result<void>> Healer::advance() {
     if (!outdated) co_return outdated.error();
     if (outdated.value()) co_return co_await withdraw();
   }
-  const NodeSight* old_node = tracker_.find(remediation.node);
+  const ObservedNode* old_node = tracker_.find(remediation.node);
   if (old_node != nullptr && (old_node->paused || old_node->skip)) held_until_ = runtime_.now();
   if (old_node != nullptr && !remediation.fenced && (old_node->paused || old_node->skip)) co_return runtime::success();
   if (!remediation.announced) {
@@ -105,7 +105,7 @@ Task<Result<void>> Healer::advance() {
     co_return runtime::success();
   }
 
-  const NodeSight* replacement = tracker_.find(remediation.replacement);
+  const ObservedNode* replacement = tracker_.find(remediation.replacement);
   if (replacement != nullptr && replacement->ready) {
     auto labelled = co_await hand_on_labels(replacement->name, remediation.labels);
     if (!labelled) co_return labelled;
@@ -119,7 +119,7 @@ Task<Result<void>> Healer::advance() {
 
 Task<Result<bool>> Healer::became_well_by_itself() {
   const Remediation& remediation = *state_->open;
-  const NodeSight* node = tracker_.find(remediation.node);
+  const ObservedNode* node = tracker_.find(remediation.node);
   if (node == nullptr || node->remediate) co_return false;
   // A silence that began after the decision is another one, and has its own time.
   const bool was_back = !remediation.announced && runtime_.now() - node->not_ready_since + std::chrono::seconds(1) < runtime_.wall_now() - remediation.started;
@@ -216,7 +216,7 @@ Task<Result<void>> Healer::cordon() {
 
 Task<Result<bool>> Healer::drain() {
   const Remediation& remediation = *state_->open;
-  const NodeSight* node = tracker_.find(remediation.node);
+  const ObservedNode* node = tracker_.find(remediation.node);
   // The pods of a silent node cannot end in good order. A budget that never gives way must not keep the next worker waiting for ever.
   const Duration patience = settings_.policy.unhealthy_after;
   const bool has_waited = runtime_.wall_now() - remediation.started >= patience && runtime_.now() - held_until_ >= patience;

@@ -13,26 +13,26 @@ using NextStep = std::optional<Step>;
 struct Situation {
   const Goal& goal;
   const Status& status;
-  const Sight& seen;
+  const Observation& seen;
 };
 
-std::vector<Seat> oldest(std::vector<Seat> seats, std::string_view role, std::int64_t count) {
-  std::erase_if(seats, [role](const Seat& seat) { return seat.role != role; });
-  seats.resize(std::min(seats.size(), static_cast<std::size_t>(count)));
-  return seats;
+std::vector<Slot> oldest(std::vector<Slot> slots, std::string_view role, std::int64_t count) {
+  std::erase_if(slots, [role](const Slot& slot) { return slot.role != role; });
+  slots.resize(std::min(slots.size(), static_cast<std::size_t>(count)));
+  return slots;
 }
 
 /// The slots that should have an etcd member.
-std::vector<Seat> etcd_hosts(const Goal& goal, const std::vector<Seat>& seats) {
-  std::vector<Seat> hosts = oldest(seats, "control-plane", goal.etcd - goal.dedicated_etcd());
-  std::ranges::copy(oldest(seats, "etcd", goal.dedicated_etcd()), std::back_inserter(hosts));
+std::vector<Slot> etcd_hosts(const Goal& goal, const std::vector<Slot>& slots) {
+  std::vector<Slot> hosts = oldest(slots, "control-plane", goal.etcd - goal.dedicated_etcd());
+  std::ranges::copy(oldest(slots, "etcd", goal.dedicated_etcd()), std::back_inserter(hosts));
   return hosts;
 }
 
 /// Picks from the end of the network, since the provider assigns addresses from its start. Rotates, so that no address is reused soon.
 std::string free_address(const Situation& it) {
   constexpr std::size_t count = client::machines::machines_per_network, turn = 40;
-  const std::string& first = it.status.seats.front().address;
+  const std::string& first = it.status.slots.front().address;
   for (std::size_t tried = 0; tried < count; ++tried) {
     const std::string address = first.substr(0, first.rfind('.') + 1) +
                                 std::to_string(count - (static_cast<std::size_t>(it.status.steps_begun) % turn + tried) % count);
@@ -44,7 +44,7 @@ std::string free_address(const Situation& it) {
 Step new_machine(const Situation& it, const std::string& role) {
   std::int64_t number = it.status.last_number.contains(role) ? it.status.last_number.at(role) : 0;
   for (const Host& host : it.seen.hosts) {
-    if (host.seat.role == role) number = std::max(number, number_in(host.seat.name));
+    if (host.slot.role == role) number = std::max(number, number_in(host.slot.name));
   }
   const bool is_worker = role == "worker";
   return {
@@ -60,67 +60,67 @@ NextStep add_machines(const Situation& it) {
 
 /// Creates all machines of one increment before adding their members. That shortens the time in which etcd has two voters and needs both.
 NextStep grow_etcd(const Situation& it) {
-  std::vector<Seat> hosts = etcd_hosts(it.goal, it.status.seats);
-  const std::int64_t voters = std::ranges::count(hosts, true, &Seat::etcd);
+  std::vector<Slot> hosts = etcd_hosts(it.goal, it.status.slots);
+  const std::int64_t voters = std::ranges::count(hosts, true, &Slot::etcd);
   const ScaleRule rule{it.goal.etcd_min, it.goal.etcd, it.goal.etcd_increment};
   std::int64_t size = rule.min;
   while (size <= voters && size < rule.max) size = next_scale(rule, {.size = size, .healthy = size}).size;
   if (std::ssize(hosts) < size) return new_machine(it, "etcd");
-  for (Seat& host : hosts) {
+  for (Slot& host : hosts) {
     if (!std::exchange(host.etcd, true)) return Step{Action::add_member, host};
   }
   return std::nullopt;
 }
 
 NextStep repoint_api_servers(const Situation& it) {
-  const std::string servers = client::machines::etcd_servers_of(with_lasting_members(it.goal, it.status.seats));
-  for (const Seat& seat : it.status.seats) {
-    const Host& host = it.seen.host(seat.name);
-    if (!seat.runs_api() || (host.points_at(servers) && !host.is_marked(machine_label::standby))) continue;
+  const std::string servers = client::machines::etcd_servers_of(with_lasting_members(it.goal, it.status.slots));
+  for (const Slot& slot : it.status.slots) {
+    const Host& host = it.seen.host(slot.name);
+    if (!slot.runs_api() || (host.points_at(servers) && !host.is_marked(machine_label::standby))) continue;
     // The only API server has to restart, so a second one stands in for it, and is removed at the end.
     if (it.status.count("control-plane") == 1) return new_machine(it, "control-plane");
-    return Step{Action::repoint_api_server, seat, servers};
+    return Step{Action::repoint_api_server, slot, servers};
   }
   return std::nullopt;
 }
 
 NextStep shrink_etcd(const Situation& it) {
-  const std::vector<Seat> lasting = with_lasting_members(it.goal, it.status.seats);
+  const std::vector<Slot> lasting = with_lasting_members(it.goal, it.status.slots);
   for (std::size_t index = lasting.size(); index-- > 0;) {
-    if (it.status.seats[index].etcd && !lasting[index].etcd) return Step{Action::remove_member, lasting[index]};
+    if (it.status.slots[index].etcd && !lasting[index].etcd) return Step{Action::remove_member, lasting[index]};
   }
   return std::nullopt;
 }
 
 NextStep move_workload(const Situation& it) {
   const bool takes_it = it.goal.control_plane_takes_workload(it.seen.workers());
-  for (Seat seat : oldest(it.status.seats, "control-plane", it.goal.control_plane)) {
-    if (std::exchange(seat.workload, takes_it) != takes_it) return Step{Action::move_workload, seat};
+  for (Slot slot : oldest(it.status.slots, "control-plane", it.goal.control_plane)) {
+    if (std::exchange(slot.workload, takes_it) != takes_it) return Step{Action::move_workload, slot};
   }
   return std::nullopt;
 }
 
 NextStep spread_controllers(const Situation& it) {
   if (it.status.controllers_spread_for == it.goal.control_plane) return std::nullopt;
-  return Step{Action::spread_controllers, it.status.seats.front()};
+  return Step{Action::spread_controllers, it.status.slots.front()};
 }
 
 NextStep remove_machines(const Situation& it) {
   const std::pair<const char*, std::int64_t> wanted[] = {
       {"etcd", it.goal.dedicated_etcd()}, {"control-plane", it.goal.control_plane}, {"worker", it.goal.workers_given(it.seen.workers())}};
   for (const auto& [role, count] : wanted) {
-    std::vector<Seat> seats;
+    std::vector<Slot> slots;
     for (const Host& host : it.seen.hosts) {
-      if (host.seat.role == role) seats.push_back(host.seat);
+      if (host.slot.role == role) slots.push_back(host.slot);
     }
-    if (std::ssize(seats) > count) {
-      return Step{Action::remove_machine, *std::ranges::max_element(seats, {}, [](const Seat& seat) { return number_in(seat.name); })};
+    if (std::ssize(slots) > count) {
+      return Step{Action::remove_machine, *std::ranges::max_element(slots, {}, [](const Slot& slot) { return number_in(slot.name); })};
     }
   }
   return std::nullopt;
 }
 
-std::string mixed_component(const Sight& seen) {
+std::string mixed_component(const Observation& seen) {
   std::map<std::string, std::string> images;
   for (const Host& host : seen.hosts) {
     for (const auto& [component, pod] : host.pods) {
@@ -134,35 +134,35 @@ std::string mixed_component(const Sight& seen) {
 
 }  // namespace
 
-std::optional<Step> next_step(const Goal& goal, const Status& status, const Sight& seen) {
+std::optional<Step> next_step(const Goal& goal, const Status& status, const Observation& seen) {
   for (const auto stage : {add_machines, grow_etcd, repoint_api_servers, shrink_etcd, move_workload, spread_controllers, remove_machines}) {
     if (NextStep step = stage({goal, status, seen})) return step;
   }
   return std::nullopt;
 }
 
-bool is_still_wanted(const Goal& goal, Status status, Sight seen) {
+bool is_still_wanted(const Goal& goal, Status status, Observation seen) {
   const Step open = std::exchange(status.step, std::nullopt).value();
-  if (open.action == Action::add_machine) std::erase_if(seen.hosts, [&open](const Host& host) { return host.seat.name == open.seat.name; });
+  if (open.action == Action::add_machine) std::erase_if(seen.hosts, [&open](const Host& host) { return host.slot.name == open.slot.name; });
   const NextStep next = next_step(goal, status, seen);
   return next && next->action == open.action &&
-         (open.action == Action::add_machine ? next->seat.role == open.seat.role : next->seat == open.seat);
+         (open.action == Action::add_machine ? next->slot.role == open.slot.role : next->slot == open.slot);
 }
 
-std::vector<Seat> with_lasting_members(const Goal& goal, std::vector<Seat> seats) {
-  const std::vector<Seat> hosts = etcd_hosts(goal, seats);
-  if (std::ranges::count(hosts, true, &Seat::etcd) < goal.etcd) return seats;  // no member can be removed yet
-  for (Seat& seat : seats) seat.etcd = std::ranges::count(hosts, seat.name, &Seat::name) > 0;
-  return seats;
+std::vector<Slot> with_lasting_members(const Goal& goal, std::vector<Slot> slots) {
+  const std::vector<Slot> hosts = etcd_hosts(goal, slots);
+  if (std::ranges::count(hosts, true, &Slot::etcd) < goal.etcd) return slots;  // no member can be removed yet
+  for (Slot& slot : slots) slot.etcd = std::ranges::count(hosts, slot.name, &Slot::name) > 0;
+  return slots;
 }
 
-std::string trouble_of(const Sight& seen, const Host& host) {
+std::string trouble_of(const Observation& seen, const Host& host) {
   const std::string& name = host.name();
   if (!host.is_running()) return "machine " + name + " is not running";
   if (!host.is_ready()) return "node " + name + " is not Ready";
   const SurveyedMember* const member = seen.member_of(host);
-  if (host.seat.etcd && (member == nullptr || !member->is_healthy)) return name + " has no healthy etcd member";
-  if (host.seat.runs_api() && (!host.api_answers || !host.pods.contains("kube-apiserver"))) {
+  if (host.slot.etcd && (member == nullptr || !member->is_healthy)) return name + " has no healthy etcd member";
+  if (host.slot.runs_api() && (!host.api_answers || !host.pods.contains("kube-apiserver"))) {
     return "the API server of " + name + " is not ready";
   }
   for (const auto& [component, pod] : host.pods) {
@@ -171,32 +171,32 @@ std::string trouble_of(const Sight& seen, const Host& host) {
   return "";
 }
 
-std::string trouble_beside(const Sight& seen, const std::string& seat) {
+std::string trouble_beside(const Observation& seen, const std::string& slot) {
   if (seen.leader() == nullptr) return "etcd has no leader";
   if (!seen.busy_healer.empty()) return seen.busy_healer + " is replacing a machine";
   for (const Host& host : seen.hosts) {
-    if (host.seat.name == seat) continue;
+    if (host.slot.name == slot) continue;
     if (std::string trouble = trouble_of(seen, host); !trouble.empty()) return trouble;
     for (const char* mark : {annotations::remediate, annotations::paused, "skidpad.dev/reboot-step", "skidpad.dev/upgrading-kubelet"}) {
       if (host.node && client::annotations_of(*host.node).contains(mark)) return "node " + host.name() + " has the annotation " + mark;
     }
   }
   for (const SurveyedMember& member : seen.members) {
-    const auto holds_it = [&](const Host& host) { return seen.member_of(host) == &member && (host.seat.etcd || host.seat.name == seat); };
+    const auto holds_it = [&](const Host& host) { return seen.member_of(host) == &member && (host.slot.etcd || host.slot.name == slot); };
     if (std::ranges::none_of(seen.hosts, holds_it)) {
       return "etcd lists the unexpected member " + client::to_text(member.id) + " at " + member.address;
     }
   }
   // An upgrade does not block an open step; the upgrade waits for the step to end.
-  const std::string component = seat.empty() ? mixed_component(seen) : "";
+  const std::string component = slot.empty() ? mixed_component(seen) : "";
   return component.empty() ? "" : component + " is being upgraded";
 }
 
-Json spec_for(const std::vector<Seat>& seats, bool is_standalone, const Json& etcd_scale_policy) {
-  const std::int64_t servers = std::ranges::count_if(seats, &Seat::runs_api), members = std::ranges::count(seats, true, &Seat::etcd);
-  const bool overlaps = std::ranges::any_of(seats, [](const Seat& seat) { return seat.runs_api() && seat.etcd; });
+Json spec_for(const std::vector<Slot>& slots, bool is_standalone, const Json& etcd_scale_policy) {
+  const std::int64_t servers = std::ranges::count_if(slots, &Slot::runs_api), members = std::ranges::count(slots, true, &Slot::etcd);
+  const bool overlaps = std::ranges::any_of(slots, [](const Slot& slot) { return slot.runs_api() && slot.etcd; });
   Json spec = {{"type", overlaps ? client::topology_type::overlapping : client::topology_type::separated}};
-  if (is_standalone && seats.size() == 1) spec["type"] = client::topology_type::standalone;
+  if (is_standalone && slots.size() == 1) spec["type"] = client::topology_type::standalone;
   const Goal usual = client::topology_goal(spec).value();
   if (!etcd_scale_policy.is_null()) spec["etcdScalePolicy"] = etcd_scale_policy;
   // An even member count comes from an unfinished move, so round it up.
@@ -207,6 +207,6 @@ Json spec_for(const std::vector<Seat>& seats, bool is_standalone, const Json& et
   return spec;
 }
 
-std::int64_t number_in(const std::string& seat) { return std::atoi(seat.substr(seat.rfind('-') + 1, 9).c_str()); }
+std::int64_t number_in(const std::string& slot) { return std::atoi(slot.substr(slot.rfind('-') + 1, 9).c_str()); }
 
 }  // namespace skidpad::controllers::plane_mover

@@ -4,25 +4,25 @@
 /// machine always stays.
 #pragma once
 
-#include "controllers/plane_mover/sight.hpp"
+#include "controllers/plane_mover/observation.hpp"
 
 namespace skidpad::controllers::plane_mover {
 
 /// None if the goal is reached. Call only while no step is open.
-std::optional<Step> next_step(const Goal& goal, const Status& status, const Sight& seen);
+std::optional<Step> next_step(const Goal& goal, const Status& status, const Observation& seen);
 /// Whether the goal, which may have changed, still asks for the open step.
-bool is_still_wanted(const Goal& goal, Status status, Sight seen);
+bool is_still_wanted(const Goal& goal, Status status, Observation seen);
 /// The slots as they will be, with etcd members only in the slots that keep them.
-std::vector<Seat> with_lasting_members(const Goal& goal, std::vector<Seat> seats);
+std::vector<Slot> with_lasting_members(const Goal& goal, std::vector<Slot> slots);
 
 /// Why the host is not healthy; "" if it is.
-std::string trouble_of(const Sight& seen, const Host& host);
+std::string trouble_of(const Observation& seen, const Host& host);
 /// The same for the whole cluster, apart from one slot.
-std::string trouble_beside(const Sight& seen, const std::string& seat);
+std::string trouble_beside(const Observation& seen, const std::string& slot);
 
 /// The shortest spec that describes these slots.
-Json spec_for(const std::vector<Seat>& seats, bool is_standalone, const Json& etcd_scale_policy);
+Json spec_for(const std::vector<Slot>& slots, bool is_standalone, const Json& etcd_scale_policy);
 /// 2 for "worker-2".
-std::int64_t number_in(const std::string& seat);
+std::int64_t number_in(const std::string& slot);
 
 }  // namespace skidpad::controllers::plane_mover

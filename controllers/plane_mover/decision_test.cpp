@@ -14,46 +14,46 @@ Goal goal_of(const std::string& spec) { return client::topology_goal(runtime::pa
 
 /// A cluster in which every step succeeds at once.
 struct Model {
-  Status status{.seats = {{"node-1", "10.240.1.1", "control-plane", true, true}}, .controllers_spread_for = 1};
-  std::vector<Seat> workers;
+  Status status{.slots = {{"node-1", "10.240.1.1", "control-plane", true, true}}, .controllers_spread_for = 1};
+  std::vector<Slot> workers;
   std::map<std::string, client::ObjectPointer> servers;
 
-  Model() { point("node-1", etcd_servers_of(status.seats)); }
+  Model() { point("node-1", etcd_servers_of(status.slots)); }
 
-  void point(const std::string& seat, const std::string& endpoints) {
+  void point(const std::string& slot, const std::string& endpoints) {
     Json pod;
     pod["spec"]["containers"][0]["command"][0] = "--etcd-servers=" + endpoints;
-    servers[seat] = std::make_shared<const Json>(std::move(pod));
+    servers[slot] = std::make_shared<const Json>(std::move(pod));
   }
 
-  Sight sight() const {
-    Sight seen;
-    for (const Seat& seat : status.seats) {
-      seen.addresses.insert(seat.address);
-      seen.hosts.push_back({.seat = seat, .pods = {{"kube-apiserver", servers.at(seat.name)}}});
+  Observation observation() const {
+    Observation seen;
+    for (const Slot& slot : status.slots) {
+      seen.addresses.insert(slot.address);
+      seen.hosts.push_back({.slot = slot, .pods = {{"kube-apiserver", servers.at(slot.name)}}});
     }
-    for (const Seat& seat : workers) seen.hosts.push_back({seat});
+    for (const Slot& slot : workers) seen.hosts.push_back({slot});
     return seen;
   }
 
   void take(const Goal& goal, const Step& step) {
     ++status.steps_begun;
-    if (step.action == Action::add_machine) point(step.seat.name, etcd_servers_of(with_lasting_members(goal, status.seats)));
-    if (step.action == Action::repoint_api_server) point(step.seat.name, step.etcd_servers);
+    if (step.action == Action::add_machine) point(step.slot.name, etcd_servers_of(with_lasting_members(goal, status.slots)));
+    if (step.action == Action::repoint_api_server) point(step.slot.name, step.etcd_servers);
     if (step.action == Action::spread_controllers) status.controllers_spread_for = goal.control_plane;
-    if (step.action == Action::remove_machine) std::erase(step.seat.role == "worker" ? workers : status.seats, step.seat);
-    else if (step.seat.role == "worker") workers.push_back(step.seat);
-    else status.put(step.seat);
+    if (step.action == Action::remove_machine) std::erase(step.slot.role == "worker" ? workers : status.slots, step.slot);
+    else if (step.slot.role == "worker") workers.push_back(step.slot);
+    else status.put(step.slot);
   }
 
   /// The first words of the steps.
   std::string move(const Goal& goal, int steps_max = 60) {
     std::string story;
-    for (std::optional<Step> step; steps_max-- > 0 && (step = next_step(goal, status, sight()));) {
+    for (std::optional<Step> step; steps_max-- > 0 && (step = next_step(goal, status, observation()));) {
       EXPECT_FALSE(step->action == Action::repoint_api_server && status.count("control-plane") == 1);
       EXPECT_FALSE(step->action == Action::remove_member && status.members() <= goal.etcd);
-      EXPECT_FALSE(step->action == Action::remove_machine && (step->seat.etcd || step->seat.name == "node-1"));
-      story += words_of(step->action).begun + (" " + step->seat.name) + ", ";
+      EXPECT_FALSE(step->action == Action::remove_machine && (step->slot.etcd || step->slot.name == "node-1"));
+      story += words_of(step->action).begun + (" " + step->slot.name) + ", ";
       take(goal, *step);
     }
     return story;
@@ -76,7 +76,7 @@ TEST(PlaneDecision, ReachesEveryGoalFromEveryOtherAndFromHalfWay) {
         cluster.move(goal_of(first), steps);
         cluster.move(goal);
         EXPECT_EQ(cluster.move(goal), "");
-        const Goal reached = client::topology_goal(spec_for(cluster.status.seats, goal.type == "standalone", nullptr)).value();
+        const Goal reached = client::topology_goal(spec_for(cluster.status.slots, goal.type == "standalone", nullptr)).value();
         EXPECT_EQ(std::tuple(reached.type, cluster.status.members(), reached.control_plane, cluster.status.count("etcd")),
                   std::tuple(goal.type, goal.etcd, goal.control_plane, goal.dedicated_etcd()));
       }
@@ -92,7 +92,7 @@ TEST(PlaneDecision, GrowsEtcdFromItsMinimumByIncrements) {
 
 TEST(PlaneStatus, KeepsTheOpenStep) {
   Status status = Model().status;
-  status.step = Step{Action::repoint_api_server, status.seats.front(), "https://10.240.1.9:2379"};
+  status.step = Step{Action::repoint_api_server, status.slots.front(), "https://10.240.1.9:2379"};
   Json object = {{"spec", {{"type", "standalone"}}}};
   object["status"] = status_json(object, status, "", {});
   EXPECT_EQ(status_json(object, status_of(object).value(), "", {}), object["status"]);

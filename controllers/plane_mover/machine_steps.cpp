@@ -11,21 +11,21 @@ constexpr const char* cordon_mark = "skidpad.dev/cordoned-for-move";
 constexpr std::chrono::seconds api_server_ends_within(33);
 
 std::string role_key(const std::string& role) { return "node-role.kubernetes.io/" + role; }
-Json taint_of(const Seat& seat) { return {{"key", role_key(seat.role)}, {"effect", "NoSchedule"}}; }
+Json taint_of(const Slot& slot) { return {{"key", role_key(slot.role)}, {"effect", "NoSchedule"}}; }
 
-Json roles_patch(const Json& node, const Seat& seat) {
+Json roles_patch(const Json& node, const Slot& slot) {
   Json patch;
   Json& labels = patch["metadata"]["labels"];
-  labels[role_key("etcd")] = seat.etcd ? Json("") : Json();
-  labels[role_key("worker")] = seat.workload ? Json("") : Json();
-  labels[role_key(seat.role)] = "";
-  if (seat.role == "worker") labels["skidpad.dev/pool"] = "first";
+  labels[role_key("etcd")] = slot.etcd ? Json("") : Json();
+  labels[role_key("worker")] = slot.workload ? Json("") : Json();
+  labels[role_key(slot.role)] = "";
+  if (slot.role == "worker") labels["skidpad.dev/pool"] = "first";
   Json taints = runtime::list_at(node, {"spec", "taints"});
-  const bool was_tainted = std::erase_if(taints.get_ref<Json::array_t&>(), [&seat](const Json& taint) {
-    return runtime::text_at(taint, {"key"}) == role_key(seat.role);
+  const bool was_tainted = std::erase_if(taints.get_ref<Json::array_t&>(), [&slot](const Json& taint) {
+    return runtime::text_at(taint, {"key"}) == role_key(slot.role);
   }) > 0;
-  if (was_tainted != seat.workload) return patch;
-  if (!seat.workload) taints.push_back(taint_of(seat));
+  if (was_tainted != slot.workload) return patch;
+  if (!slot.workload) taints.push_back(taint_of(slot));
   patch["spec"]["taints"] = std::move(taints);
   patch["metadata"]["resourceVersion"] = client::resource_version_of(node);  // others change that list, too
   return patch;
@@ -50,8 +50,8 @@ bool is_rolled_out(const Json& deployment) {
 
 }  // namespace
 
-Task<Result<void>> Mover::give_roles(const Host& host, Seat seat) {
-  return patch_node(host, host.node ? roles_patch(*host.node, seat) : Json());
+Task<Result<void>> Mover::give_roles(const Host& host, Slot slot) {
+  return patch_node(host, host.node ? roles_patch(*host.node, slot) : Json());
 }
 
 Mover::Wait Mover::add_machine(const Host& host) {
@@ -60,40 +60,40 @@ Mover::Wait Mover::add_machine(const Host& host) {
     if (host.node || seen_.addresses.contains(host.address())) {
       co_return co_await turn_back(Action::remove_machine, "its name or address is taken");
     }
-    if (std::string trouble = trouble_beside(seen_, host.seat.name); !trouble.empty()) co_return trouble;
+    if (std::string trouble = trouble_beside(seen_, host.slot.name); !trouble.empty()) co_return trouble;
     CO_TRY(client::machines::MachineSpec machine,
-           co_await kit_.machine_for(runtime_, provider_, host.seat, with_lasting_members(goal_, status_.seats)));
+           co_await kit_.machine_for(runtime_, provider_, host.slot, with_lasting_members(goal_, status_.slots)));
     machine.labels[machine_label::added] = "true";
-    if (host.seat.runs_api()) machine.labels[machine_label::standby] = "true";
+    if (host.slot.runs_api()) machine.labels[machine_label::standby] = "true";
     waiting_since_ = runtime_.now();
     CO_TRY(co_await provider_.create(std::move(machine)));
     co_return "its machine was requested";
   }
-  CO_TRY(co_await give_roles(host, host.seat));
+  CO_TRY(co_await give_roles(host, host.slot));
   if (std::string trouble = trouble_of(seen_, host); !trouble.empty()) {
     if (is_late()) co_return co_await turn_back(Action::remove_machine, "it did not join in time: " + trouble);
     co_return trouble;
   }
   CO_TRY(co_await mark_machine(host, machine_label::standby, ""));
-  if (host.seat.role != "worker") status_.put(host.seat);
+  if (host.slot.role != "worker") status_.put(host.slot);
   co_return over;
 }
 
 /// Taints all control-plane machines before the first pod is evicted, so that no pod moves twice.
 Mover::Wait Mover::move_workload() {
-  if (std::string trouble = trouble_beside(seen_, step().seat.name); !trouble.empty()) co_return trouble;
+  if (std::string trouble = trouble_beside(seen_, step().slot.name); !trouble.empty()) co_return trouble;
   // The spec may have changed meanwhile.
   const bool is_open = goal_.control_plane_takes_workload(seen_.workers()) || seen_.workers() == 0;
   PodList pods;
-  for (Seat& seat : status_.seats) {
-    if (!seat.runs_api()) continue;
-    const Host& host = seen_.host(seat.name);
-    seat.workload = is_open;
-    CO_TRY(co_await give_roles(host, seat));
+  for (Slot& slot : status_.slots) {
+    if (!slot.runs_api()) continue;
+    const Host& host = seen_.host(slot.name);
+    slot.workload = is_open;
+    CO_TRY(co_await give_roles(host, slot));
     if (is_open) continue;
     CO_TRY(const PodList present, co_await pods_to_drain(api_, host.name()));
-    const auto must_go = [&seat](const client::ObjectPointer& pod) {
-      return !client::controller_of(*pod).is_null() && !client::tolerates(runtime::list_at(*pod, {"spec", "tolerations"}), taint_of(seat));
+    const auto must_go = [&slot](const client::ObjectPointer& pod) {
+      return !client::controller_of(*pod).is_null() && !client::tolerates(runtime::list_at(*pod, {"spec", "tolerations"}), taint_of(slot));
     };
     std::ranges::copy_if(present, std::back_inserter(pods), must_go);
   }
@@ -126,15 +126,15 @@ Mover::Wait Mover::spread_controllers() {
 Mover::Wait Mover::remove_machine(const Host& host) {
   if (host.machine && !host.is_marked(machine_label::leaving)) co_return co_await empty_machine(host);
   // Drop the slot first, so that the control-plane healer does not treat the machine as lost.
-  if (std::erase_if(status_.seats, [&host](const Seat& seat) { return seat.name == host.seat.name; }) > 0) co_return "it has lost its seat";
+  if (std::erase_if(status_.slots, [&host](const Slot& slot) { return slot.name == host.slot.name; }) > 0) co_return "it has lost its seat";
   if (host.is_ready()) {
-    if (std::string trouble = trouble_beside(seen_, host.seat.name); !trouble.empty()) co_return trouble;
+    if (std::string trouble = trouble_beside(seen_, host.slot.name); !trouble.empty()) co_return trouble;
     if (!host.pods.empty() && !is_late()) {  // stopped pods close their connections; a deleted machine would just fall silent
       const client::machines::Reconfiguration change{.stop = {"kube-scheduler", "kube-controller-manager", "kube-apiserver"}};
       CO_TRY(co_await configuration_.change(host.name(), change));
       co_return "its static pods are stopping";
     }
-    if (host.machine && host.seat.runs_api() && runtime_.now() < waiting_since_ + api_server_ends_within) {
+    if (host.machine && host.slot.runs_api() && runtime_.now() < waiting_since_ + api_server_ends_within) {
       co_return "its API server is closing its watches";
     }
   }
@@ -152,7 +152,7 @@ Mover::Wait Mover::remove_machine(const Host& host) {
 Mover::Wait Mover::empty_machine(const Host& host) {
   if (host.node) {
     const bool has_served =
-        host.seat.role == "worker" ? host.is_ready() : std::ranges::count(status_.seats, host.seat.name, &Seat::name) > 0;
+        host.slot.role == "worker" ? host.is_ready() : std::ranges::count(status_.slots, host.slot.name, &Slot::name) > 0;
     const bool stays = has_served && is_unwanted();
     Json patch = stays ? uncordon_patch(*host.node, cordon_mark) : cordon_patch(*host.node, cordon_mark);
     const bool is_owners_mark = client::annotations_of(*host.node).contains(annotations::skip_remediation) &&
@@ -163,7 +163,7 @@ Mover::Wait Mover::empty_machine(const Host& host) {
     if (seen_.healed_workers.contains(host.name()) && !is_late()) co_return "the node healer would still replace it";
   }
   if (host.is_ready()) {
-    if (std::string trouble = trouble_beside(seen_, host.seat.name); !trouble.empty()) co_return trouble;
+    if (std::string trouble = trouble_beside(seen_, host.slot.name); !trouble.empty()) co_return trouble;
     CO_TRY(PodList remaining, co_await pods_to_drain(api_, host.name()));
     if (!remaining.empty()) co_return co_await drain_gently(api_, std::move(remaining));
   } else if (host.is_running()) {  // a silent kubelet's pods may still serve, and may be what has blocked the drain

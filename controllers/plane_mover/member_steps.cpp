@@ -23,7 +23,7 @@ Mover::Wait Mover::add_member(const Host& host) {
   if (member != nullptr && !member->is_learner) {
     // Otherwise the control-plane healer would find the etcd pod missing.
     if (!host.pods.contains("etcd") && !is_late()) co_return "its etcd pod is not listed yet";
-    status_.put(step().seat);
+    status_.put(step().slot);
     co_return over;
   }
   if (seen_.leader() == nullptr) co_return "etcd has no leader";
@@ -33,7 +33,7 @@ Mover::Wait Mover::add_member(const Host& host) {
   if (member == nullptr && host.is_marked(machine_label::etcd)) {
     co_return co_await turn_back(Action::remove_member, "its learner was removed");
   }
-  if (std::string trouble = trouble_beside(seen_, host.seat.name); !trouble.empty()) co_return trouble;
+  if (std::string trouble = trouble_beside(seen_, host.slot.name); !trouble.empty()) co_return trouble;
   if (!host.is_ready()) co_return trouble_of(seen_, host);
   if (!host.is_marked(machine_label::etcd)) co_return co_await start_learner(host);
 
@@ -53,13 +53,13 @@ Mover::Wait Mover::start_learner(const Host& host) {
     co_return outcome_of(co_await etcd_.etcd_at(seen_.leader()->address).member_add(urls, true), "its learner was added");
   }
   CO_TRY(co_await report("LearnerAdded", "etcd lists a learner at " + host.address()));
-  CO_TRY(co_await give_roles(host, step().seat));
+  CO_TRY(co_await give_roles(host, step().slot));
   std::vector<std::string> peers;
   for (const SurveyedMember& member : seen_.members) {
     peers.push_back((&member == own ? host.name() : member.name) + "=" + peer_url_at(member.address));
   }
   Reconfiguration change{.labels = {{machine_label::etcd, "true"}}};
-  CO_TRY(change.start_etcd, co_await kit_.member_for(runtime_, provider_, host.seat, runtime::joined(peers)));
+  CO_TRY(change.start_etcd, co_await kit_.member_for(runtime_, provider_, host.slot, runtime::joined(peers)));
   CO_TRY(co_await configuration_.change(host.name(), std::move(change)));
   co_return "its learner is starting";
 }
@@ -67,7 +67,7 @@ Mover::Wait Mover::start_learner(const Host& host) {
 Mover::Wait Mover::remove_member(const Host& host) {
   if (seen_.leader() == nullptr) co_return "etcd has no leader";
   if (const SurveyedMember* const member = seen_.member_of(host)) {
-    if (std::string trouble = trouble_beside(seen_, host.seat.name); !member->is_learner && !trouble.empty()) co_return trouble;
+    if (std::string trouble = trouble_beside(seen_, host.slot.name); !member->is_learner && !trouble.empty()) co_return trouble;
     if (member->leads) co_return co_await move_leader(host);
     CO_TRY(require_lease());
     co_return outcome_of(co_await remove_etcd_member(etcd_.etcd_at(seen_.leader()->address), member->id), "its member was removed");
@@ -78,14 +78,14 @@ Mover::Wait Mover::remove_member(const Host& host) {
   }
   // Wait until the kubelet has dropped the old pod. It could otherwise start on a later member's empty data folder, as a separate cluster.
   if (host.pods.contains("etcd")) co_return "its etcd pod is stopping";
-  CO_TRY(co_await give_roles(host, step().seat));
+  CO_TRY(co_await give_roles(host, step().slot));
   co_return over;
 }
 
 /// Hands over to a member that stays, so that the whole move needs only one handover.
 Mover::Wait Mover::move_leader(const Host& host) {
-  const std::vector<Seat> lasting = with_lasting_members(goal_, status_.seats);
-  const auto heir = std::ranges::find_if(lasting, &Seat::etcd);
+  const std::vector<Slot> lasting = with_lasting_members(goal_, status_.slots);
+  const auto heir = std::ranges::find_if(lasting, &Slot::etcd);
   const SurveyedMember* const successor = heir == lasting.end() ? nullptr : seen_.member_of(seen_.host(heir->name));
   if (successor == nullptr) co_return "no other member could lead";
   CO_TRY(require_lease());
@@ -102,7 +102,7 @@ Mover::Wait Mover::repoint_api_server(const Host& host) {
     co_await runtime_.sleep_for(settings_.balancer_delay);
     co_return over;
   }
-  if (std::string trouble = trouble_beside(seen_, host.seat.name); !trouble.empty()) {
+  if (std::string trouble = trouble_beside(seen_, host.slot.name); !trouble.empty()) {
     if (host.api_answers) {  // the cluster may need this API server
       CO_TRY(co_await mark_machine(host, machine_label::standby, ""));
     }

@@ -49,7 +49,7 @@ Task<void> Mover::lead() {
     }
     runtime_.log().warning("reconcile_failed", {{"error", done.error().message}});
     // Read again: what the failed pass has changed in memory must not be saved.
-    if (backoff.failures() >= 3 && co_await load() && !status_.seats.empty() && co_await accept_spec()) {
+    if (backoff.failures() >= 3 && co_await load() && !status_.slots.empty() && co_await accept_spec()) {
       (void)co_await save(done.error().message);
       (void)co_await report("MoveStalled", done.error().message);
     }
@@ -59,7 +59,7 @@ Task<void> Mover::lead() {
 
 Task<Result<void>> Mover::reconcile() {
   CO_TRY(co_await load());
-  if (status_.seats.empty()) {
+  if (status_.slots.empty()) {
     CO_TRY(co_await adopt_cluster());
   }
   CO_TRY(co_await accept_spec());
@@ -70,7 +70,7 @@ Task<Result<void>> Mover::reconcile() {
   }
   CO_TRY(goal_, client::topology_goal(status_.accepted));
   CO_TRY(seen_, co_await observer_.look(status_));
-  for (Seat& seat : status_.seats) seat.address = seen_.host(seat.name).address();
+  for (Slot& slot : status_.slots) slot.address = seen_.host(slot.name).address();
   Wait working = status_.step ? continue_step() : begin_next_step();
   CO_TRY(const std::string waits_for, co_await std::move(working));
   CO_TRY(co_await save(waits_for));
@@ -93,18 +93,18 @@ Task<Result<void>> Mover::adopt_cluster() {
       std::ranges::any_of(machines, [](const Machine& machine) { return is_marked(machine, machine_label::standby); });
   const bool has_workers =
       std::ranges::any_of(machines, [](const Machine& machine) { return label_of(machine, machine_label::role) == "worker"; });
-  status_.seats = seats_among(std::move(machines));
+  status_.slots = slots_among(std::move(machines));
   status_.controllers_spread_for = status_.count("control-plane");
   if (status_.controllers_spread_for == 0) {
     co_return runtime::Error(runtime::ErrorCode::unavailable, "the machine provider lists no control-plane machine");
   }
-  status_.accepted = spec_for(status_.seats, settings_.is_standalone, nullptr);
+  status_.accepted = spec_for(status_.slots, settings_.is_standalone, nullptr);
   CO_TRY(goal_, client::topology_goal(status_.accepted));
   status_.is_settled = !is_half_moved && status_.members() % 2 == 1;
-  for (Seat& seat : status_.seats) seat.workload = seat.runs_api() && goal_.control_plane_takes_workload(has_workers ? 1 : 0);
+  for (Slot& slot : status_.slots) slot.workload = slot.runs_api() && goal_.control_plane_takes_workload(has_workers ? 1 : 0);
   if (!object_.is_null()) co_return runtime::success();
   Json object = {{"metadata", {{"name", client::cluster_topology_name}}},
-                 {"spec", spec_for(status_.seats, settings_.is_standalone, settings_.etcd_scale_policy)}};
+                 {"spec", spec_for(status_.slots, settings_.is_standalone, settings_.etcd_scale_policy)}};
   CO_TRY(object_, co_await api_.create(client::cluster_topologies, std::move(object)));
   co_return runtime::success();
 }
@@ -136,16 +136,16 @@ Mover::Wait Mover::begin_next_step() {
     co_return over;
   }
   ++status_.steps_begun;
-  std::int64_t& number = status_.last_number[step().seat.role];
-  number = std::max(number, number_in(step().seat.name));
-  if (step().action == Action::remove_member) status_.put(step().seat);  // so the control-plane healer does not treat the member as lost
+  std::int64_t& number = status_.last_number[step().slot.role];
+  number = std::max(number, number_in(step().slot.name));
+  if (step().action == Action::remove_member) status_.put(step().slot);  // so the control-plane healer does not treat the member as lost
   co_return over;
 }
 
 Mover::Wait Mover::continue_step() {
   green_since_.reset();
   const Action action = step().action;
-  const Host& host = seen_.host(step().seat.name);
+  const Host& host = seen_.host(step().slot.name);
   const std::string message = "Step " + std::to_string(status_.steps_begun) + " towards " + goal_.type;
   CO_TRY(co_await report(words_of(action).begun, message));
   const bool restarts_pods = action != Action::move_workload && action != Action::spread_controllers;
@@ -187,7 +187,7 @@ Task<Result<void>> Mover::save(std::string waits_for) {
 Mover::Wait Mover::turn_back(Action action, std::string why) {
   CO_TRY(co_await report("StepWithdrawn", why));
   status_.step->action = action;
-  status_.step->seat.etcd = false;
+  status_.step->slot.etcd = false;
   co_return why;
 }
 
@@ -218,7 +218,7 @@ Task<Result<void>> Mover::report(std::string reason, std::string message) {
   const std::string occasion = is_of_step || reason == "MoveStalled"
                                    ? "step-" + std::to_string(status_.steps_begun)
                                    : "spec-" + std::to_string(runtime::integer_at(object_, {"metadata", "generation"}));
-  const NodeEvent event{.node = is_of_step ? step().seat.name : status_.seats.front().name,
+  const NodeEvent event{.node = is_of_step ? step().slot.name : status_.slots.front().name,
                         .occasion = occasion,
                         .reason = reason,
                         .message = std::move(message),

@@ -64,14 +64,14 @@ class Mover {
   /// Does nothing if the host has no Node, or if the patch would change nothing.
   Task<Result<void>> patch_node(const Host& host, Json patch);
   /// Sets the role labels and the taint that the slot specifies.
-  Task<Result<void>> give_roles(const Host& host, Seat seat);
+  Task<Result<void>> give_roles(const Host& host, Slot slot);
   /// An Event on the step's Node, once for each step and reason.
   Task<Result<void>> report(std::string reason, std::string message);
   Result<void> require_lease() const;
   const Step& step() const { return status_.step.value(); }
   bool is_late() const { return runtime_.now() - waiting_since_ >= settings_.join_timeout; }
   /// Whether the spec no longer asks for the open step. This can be decided only while the cluster is healthy.
-  bool is_unwanted() const { return trouble_beside(seen_, step().seat.name).empty() && !is_still_wanted(goal_, status_, seen_); }
+  bool is_unwanted() const { return trouble_beside(seen_, step().slot.name).empty() && !is_still_wanted(goal_, status_, seen_); }
 
   client::ControllerHost& host_;
   client::KubernetesClient& api_;
@@ -86,7 +86,7 @@ class Mover {
   Json object_;  ///< as last read or written
   Status status_;
   Goal goal_;
-  Sight seen_;
+  Observation seen_;
   std::optional<runtime::Instant> green_since_;
   runtime::Instant waiting_since_{};  ///< for the open step or the next, under this leader
   std::set<std::string> reported_;    ///< names of Events

@@ -18,7 +18,7 @@ std::pair<std::string, std::string> phase_and_message(const Json& spec, const St
   if (const auto goal = client::topology_goal(spec); !goal) return {"Refused", goal.error().message};
   if (status.is_settled) return {"Settled", ""};
   if (status.step) {
-    return {"Moving", words_of(status.step->action).begun + (" " + status.step->seat.name) + (waits_for.empty() ? "" : ": " + waits_for)};
+    return {"Moving", words_of(status.step->action).begun + (" " + status.step->slot.name) + (waits_for.empty() ? "" : ": " + waits_for)};
   }
   if (runtime::bool_at(spec, {"paused"})) return {"Paused", "spec.paused is true"};
   return {waits_for.empty() ? "Moving" : "Waiting", waits_for};
@@ -28,16 +28,16 @@ std::pair<std::string, std::string> phase_and_message(const Json& spec, const St
 
 ActionWords words_of(Action action) { return action_words.at(static_cast<std::size_t>(action)); }
 
-void Status::put(const Seat& seat) {
-  const auto known = std::ranges::find(seats, seat.name, &Seat::name);
-  (known == seats.end() ? seats.emplace_back() : *known) = seat;
+void Status::put(const Slot& slot) {
+  const auto known = std::ranges::find(slots, slot.name, &Slot::name);
+  (known == slots.end() ? slots.emplace_back() : *known) = slot;
 }
 
 Result<Status> status_of(const Json& object) {
   const Json& json = runtime::find(object, {"status"});
   Status status{.accepted = runtime::find(json, {"accepted"}),
                 .is_settled = runtime::bool_at(json, {"reached"}),
-                .seats = client::topology_seats(object),
+                .slots = client::topology_slots(object),
                 .steps_begun = runtime::integer_at(json, {"stepsBegun"}),
                 .controllers_spread_for = runtime::integer_at(json, {"controllersSpreadFor"})};
   for (const auto& [role, number] : runtime::find(json, {"lastNumber"}).items()) status.last_number[role] = runtime::integer_at(number, {});
@@ -45,7 +45,7 @@ Result<Status> status_of(const Json& object) {
   if (step.is_null()) return status;
   const auto words = std::ranges::find(action_words, runtime::text_at(step, {"action"}), &ActionWords::begun);
   if (words == action_words.end()) return runtime::Error(runtime::ErrorCode::corrupt, "status.step.action is unknown");
-  status.step = Step{static_cast<Action>(words - action_words.begin()), client::topology_seat_from(runtime::find(step, {"seat"})),
+  status.step = Step{static_cast<Action>(words - action_words.begin()), client::topology_slot_from(runtime::find(step, {"seat"})),
                      runtime::text_at(step, {"etcdServers"})};
   return status;
 }
@@ -62,10 +62,10 @@ Json status_json(const Json& object, const Status& status, const std::string& wa
                {"stepsBegun", status.steps_begun},
                {"lastNumber", status.last_number},
                {"controllersSpreadFor", status.controllers_spread_for}};
-  for (const Seat& seat : status.seats) json["seats"].push_back(to_json(seat));
+  for (const Slot& slot : status.slots) json["seats"].push_back(to_json(slot));
   if (status.step) {
     json["step"] = {
-        {"action", words_of(status.step->action).begun}, {"seat", to_json(status.step->seat)}, {"etcdServers", status.step->etcd_servers}};
+        {"action", words_of(status.step->action).begun}, {"seat", to_json(status.step->slot)}, {"etcdServers", status.step->etcd_servers}};
   }
   Json& conditions = json["conditions"] = Json::array();
   for (const Json& known : runtime::list_at(object, {"status", "conditions"})) {

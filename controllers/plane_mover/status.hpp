@@ -9,7 +9,7 @@ namespace skidpad::controllers::plane_mover {
 using runtime::Duration;
 using runtime::Result;
 using Goal = client::TopologyGoal;
-using Seat = client::TopologySeat;
+using Slot = client::TopologySlot;
 
 enum class Action {
   add_machine,
@@ -30,23 +30,23 @@ ActionWords words_of(Action action);
 
 struct Step {
   Action action = Action::add_machine;
-  Seat seat;                   ///< as it will be afterwards
+  Slot slot;                   ///< as it will be afterwards
   std::string etcd_servers{};  ///< for repoint_api_server
 };
 
 struct Status {
   Json accepted;  ///< the last spec that was not refused, without `paused`
   bool is_settled = false;
-  std::vector<Seat> seats;
+  std::vector<Slot> slots;
   std::optional<Step> step;
   std::int64_t steps_begun = 0;
   std::map<std::string, std::int64_t> last_number;  ///< the highest used in a machine's name, by role
   std::int64_t controllers_spread_for = 0;          ///< a number of control-plane machines
 
   /// Adds the slot, or replaces the slot of the same name.
-  void put(const Seat& seat);
-  std::int64_t count(std::string_view role) const { return std::ranges::count(seats, role, &Seat::role); }
-  std::int64_t members() const { return std::ranges::count(seats, true, &Seat::etcd); }
+  void put(const Slot& slot);
+  std::int64_t count(std::string_view role) const { return std::ranges::count(slots, role, &Slot::role); }
+  std::int64_t members() const { return std::ranges::count(slots, true, &Slot::etcd); }
 };
 
 /// Fails with `corrupt` for a step that this release does not know.

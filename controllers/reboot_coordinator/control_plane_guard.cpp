@@ -18,7 +18,7 @@ runtime::Endpoint etcd_on(const Machine& machine) { return {machine.spec.address
 Task<Result<std::string>> ControlPlaneGuard::why_needed(Machine machine, std::vector<Machine> all) {
   if (is_worker(machine)) co_return std::string();
   if (files_.authority.empty()) co_return std::string("etcd cannot be checked without --etcd-cafile");
-  CO_TRY(const EtcdSight etcd, co_await look_at_etcd(std::move(all)));
+  CO_TRY(const ObservedEtcd etcd, co_await look_at_etcd(std::move(all)));
   if (etcd.members.empty()) co_return std::string("no etcd member is healthy");
   std::set<std::string> healthy;
   for (const auto& [name, id] : etcd.healthy) healthy.insert(name);
@@ -29,7 +29,7 @@ Task<Result<std::string>> ControlPlaneGuard::why_needed(Machine machine, std::ve
 
 Task<Result<void>> ControlPlaneGuard::move_leadership_from(Machine machine, std::vector<Machine> all) {
   if (is_worker(machine)) co_return runtime::success();
-  CO_TRY(EtcdSight etcd, co_await look_at_etcd(std::move(all)));
+  CO_TRY(ObservedEtcd etcd, co_await look_at_etcd(std::move(all)));
   const auto own = etcd.healthy.extract(machine.spec.name);
   if (!own || own.mapped() != etcd.leader || etcd.healthy.empty()) co_return runtime::success();
   CO_TRY(auto options, options_for(machine));
@@ -49,8 +49,8 @@ Result<client::EtcdClientOptions> ControlPlaneGuard::options_for(const Machine& 
   return options;
 }
 
-Task<Result<ControlPlaneGuard::EtcdSight>> ControlPlaneGuard::look_at_etcd(std::vector<Machine> all) {
-  EtcdSight sight;
+Task<Result<ControlPlaneGuard::ObservedEtcd>> ControlPlaneGuard::look_at_etcd(std::vector<Machine> all) {
+  ObservedEtcd observation;
   for (const Machine& machine : all) {
     if (is_worker(machine) || machine.state != client::machines::MachineState::running) continue;
     CO_TRY(auto options, options_for(machine));
@@ -62,11 +62,11 @@ Task<Result<ControlPlaneGuard::EtcdSight>> ControlPlaneGuard::look_at_etcd(std::
     if (!read) continue;
     auto listed = co_await member.member_list();
     if (!listed) continue;
-    sight.members = std::move(listed.value().members);
-    sight.healthy[machine.spec.name] = status.value().header.member_id;
-    sight.leader = status.value().leader;
+    observation.members = std::move(listed.value().members);
+    observation.healthy[machine.spec.name] = status.value().header.member_id;
+    observation.leader = status.value().leader;
   }
-  co_return sight;
+  co_return observation;
 }
 
 Task<Result<bool>> ControlPlaneGuard::has_other_api_server(std::string node) {

@@ -31,13 +31,13 @@ class ControlPlaneGuard {
   Task<Result<void>> move_leadership_from(Machine machine, std::vector<Machine> all);
 
  private:
-  struct EtcdSight {
+  struct ObservedEtcd {
     std::vector<client::Member> members;
     std::map<std::string, client::MemberId> healthy;  ///< voters, by machine
     client::MemberId leader{};
   };
   Result<client::EtcdClientOptions> options_for(const Machine& machine) const;
-  Task<Result<EtcdSight>> look_at_etcd(std::vector<Machine> all);
+  Task<Result<ObservedEtcd>> look_at_etcd(std::vector<Machine> all);
   Task<Result<bool>> has_other_api_server(std::string node);
 
   client::KubernetesClient& client_;

@@ -38,7 +38,7 @@ void remember(Status& status, HistoryEntry entry) {
 void tell_refusal(Decision& decision, const Refusal& refusal) {
   if (decision.status.failure == refusal.message) return;
   decision.status.failure = refusal.message;
-  decision.tales.emplace_back("UpgradeRefused", refusal.reason + ": " + refusal.message, true);
+  decision.events.emplace_back("UpgradeRefused", refusal.reason + ": " + refusal.message, true);
 }
 
 /// The minor version that the new programs emulate at first; "" for no emulation.
@@ -72,7 +72,7 @@ void begin(const Policy& policy, const Observation& seen, const Version& target,
   status.failure.clear();
   status.failed.reset();
   remember(status, entry_for(seen, target));
-  decision.tales.emplace_back("UpgradeStarted",
+  decision.events.emplace_back("UpgradeStarted",
                               "from " + upgrade.from.text() + " to " + target.text() + ": " + plan_text(seen.components, target));
 }
 
@@ -111,7 +111,7 @@ void turn_back(const Observation& seen, std::string why, Decision& decision) {
     upgrade.halted = true;
     if (!is_wanted) note_failed(seen, upgrade.to, decision.status);
     decision.status.failure = client::message_code::needs_administrator().text + ": " + why + "; there is no way back, since " + obstacle;
-    decision.tales.emplace_back("UpgradeFailed", decision.status.failure, true);
+    decision.events.emplace_back("UpgradeFailed", decision.status.failure, true);
     return;
   }
   upgrade.back = true;
@@ -119,7 +119,7 @@ void turn_back(const Observation& seen, std::string why, Decision& decision) {
   upgrade.halted = false;
   upgrade.proving_since.reset();
   if (seen.spec.cancel) decision.status.failure = upgrade.to.text() + " was cancelled";
-  decision.tales.emplace_back("RollbackStarted", "back from " + upgrade.to.text() + " to " + upgrade.from.text() + ": " + why);
+  decision.events.emplace_back("RollbackStarted", "back from " + upgrade.to.text() + " to " + upgrade.from.text() + ": " + why);
 }
 
 /// With no upgrade in progress, decides whether one may and should begin.
@@ -183,16 +183,16 @@ void finish(const Observation& seen, Decision& decision) {
     status.failure.clear();
     status.pruning = objects_of(seen.releases, upgrade.to) != nullptr;
     for (const std::string& title : seen.extras.objects.foreign) {
-      decision.tales.emplace_back("ObjectNotManaged", title + " stays as it is, since it lacks the label of managed objects", true);
+      decision.events.emplace_back("ObjectNotManaged", title + " stays as it is, since it lacks the label of managed objects", true);
     }
-    decision.tales.emplace_back("UpgradeCompleted", "everything runs " + upgrade.to.text());
+    decision.events.emplace_back("UpgradeCompleted", "everything runs " + upgrade.to.text());
     return;
   }
   if (client::message_code::needs_administrator().is_in(status.failure)) {
     status.failure = upgrade.regretted ? "" : upgrade.to.text() + " was taken back: " + upgrade.why;
   }
   if (!upgrade.regretted) note_failed(seen, upgrade.to, status);
-  decision.tales.emplace_back("RollbackCompleted", "everything runs " + upgrade.from.text() + " again");
+  decision.events.emplace_back("RollbackCompleted", "everything runs " + upgrade.from.text() + " again");
 }
 
 /// Null if the step is not about a component.
@@ -273,7 +273,7 @@ void set_resting(const Observation& seen, bool rests, const std::string& before,
   if (rests == upgrade.paused) return;
   upgrade.paused = rests;
   upgrade.progressed = seen.now;  // no progress was possible meanwhile
-  if (rests) decision.tales.emplace_back("UpgradePaused", "before " + before);
+  if (rests) decision.events.emplace_back("UpgradePaused", "before " + before);
 }
 
 /// Call when the first of two stages is done. True if the second may begin.
@@ -282,7 +282,7 @@ bool is_proven(const Policy& policy, const Observation& seen, Decision& decision
   const std::string release = upgrade.to.text(), before = "v" + upgrade.emulated;
   if (!upgrade.proving_since) {
     upgrade.proving_since = upgrade.progressed = seen.now;
-    decision.tales.emplace_back("ProvingStarted", "the control plane runs " + release + " and behaves as " + before);
+    decision.events.emplace_back("ProvingStarted", "the control plane runs " + release + " and behaves as " + before);
   }
   const bool is_time = seen.on_trial_for >= policy.proving_time_of(seen.spec);
   set_resting(seen, is_time && seen.spec.paused, release + " behaves as itself", decision);
@@ -297,7 +297,7 @@ bool is_proven(const Policy& policy, const Observation& seen, Decision& decision
 
 void begin_second_step(const Observation& seen, Decision& decision) {
   Upgrade& upgrade = *decision.status.upgrade;
-  decision.tales.emplace_back("ReleaseProven", upgrade.to.text() + " no longer behaves as v" + upgrade.emulated + " from now on");
+  decision.events.emplace_back("ReleaseProven", upgrade.to.text() + " no longer behaves as v" + upgrade.emulated + " from now on");
   upgrade.emulated.clear();
   upgrade.proving_since.reset();
   upgrade.exchanged = 0;
@@ -325,7 +325,7 @@ bool is_busy_with(const std::string& what, ExtrasStep step, const Policy& policy
   if (!has_failed) return true;
   const std::string why = what + ": " + lateness + decision.step.why;
   decision.status.failure = upgrade.to.text() + " failed: " + why;
-  decision.tales.emplace_back("UpgradeFailed", why, true);
+  decision.events.emplace_back("UpgradeFailed", why, true);
   turn_back(seen, why, decision);
   return true;
 }
@@ -386,27 +386,27 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
     if (2 * seen.unchanged_for > policy.progress_deadline) upgrade.progressed = seen.now;
   } else if (std::string failure = begins_anew ? "" : failure_of(policy, seen, current, step, upgrade); !failure.empty()) {
     if (!upgrade.back) {
-      decision.tales.emplace_back("UpgradeFailed", failure, true);
+      decision.events.emplace_back("UpgradeFailed", failure, true);
       decision.status.failure = goal.text() + " failed: " + failure;
       return turn_back(seen, failure, decision);
     }
     // The rollback has no fallback: keep trying, and report the failure once.
     const std::string message = client::message_code::needs_administrator().text + ": the way back to " + goal.text() + " does not get on, " + failure;
-    if (decision.status.failure != message) decision.tales.emplace_back("UpgradeFailed", message, true);
+    if (decision.status.failure != message) decision.events.emplace_back("UpgradeFailed", message, true);
     decision.status.failure = message;
   }
   decision.step = std::move(step);
 }
 
 /// Once everything runs one release, the cluster's etcd follows it.
-void take_etcds_turn(const Policy& policy, const Observation& seen, Decision& decision) {
+void upgrade_etcd(const Policy& policy, const Observation& seen, Decision& decision) {
   if (!seen.etcd || seen.spec.paused) return;
   EtcdDecision turn = decide_etcd(seen.status.etcd, *seen.etcd, policy.progress_deadline, policy.ready_min);
   decision.status.etcd = std::move(turn.status);
   decision.etcd_step = std::move(turn.step);
-  for (auto& [reason, message] : turn.tales) {
+  for (auto& [reason, message] : turn.events) {
     const bool warning = reason == "EtcdUpgradeRefused" || reason == "EtcdUpgradeFailed";
-    decision.tales.emplace_back(std::move(reason), std::move(message), warning);
+    decision.events.emplace_back(std::move(reason), std::move(message), warning);
   }
 }
 
@@ -426,8 +426,8 @@ Decision decide(const Policy& policy, const Observation& seen) {
   if (decision.status.upgrade) note_stored(seen, *decision.status.upgrade);
   decision.status.upgrade ? reconsider(policy, seen, decision) : consider(policy, seen, decision);
   if (decision.status.upgrade) advance(policy, seen, decision);
-  else decision.wish = find_automatic_target(seen);
-  if (!decision.status.upgrade && !decision.wish) take_etcds_turn(policy, seen, decision);
+  else decision.request = find_automatic_target(seen);
+  if (!decision.status.upgrade && !decision.request) upgrade_etcd(policy, seen, decision);
   prune_after_success(seen, decision);
   report(policy, seen, decision);
   return decision;

@@ -24,8 +24,8 @@ struct Policy {
 };
 
 /// An Event on the ClusterVersion, recorded once its status is written.
-struct Tale {
-  Tale(std::string reason, std::string message, bool warning = false)
+struct PendingEvent {
+  PendingEvent(std::string reason, std::string message, bool warning = false)
       : reason(std::move(reason)), message(std::move(message)), warning(warning) {}
   std::string reason;
   std::string message;
@@ -35,11 +35,11 @@ struct Tale {
 struct Decision {
   Decision() {}
   Status status;            ///< to be written before the step is carried out
-  std::vector<Tale> tales;
+  std::vector<PendingEvent> events;
   Step step;
   EtcdStep etcd_step;
   ExtrasStep extras_step;
-  std::optional<Version> wish;  ///< with automatic upgrades: the version to write to spec.desired
+  std::optional<Version> request;  ///< with automatic upgrades: the version to write to spec.desired
 };
 
 /// What prevents a rollback of the upgrade; "" if nothing does.

@@ -588,7 +588,7 @@ TEST(AutomaticUpgrade, TakesTheNewestThatMayBe) {
     seen.spec.desired = v("v1.32.13");
     seen.spec.automatic = true;
     each.change(seen);
-    const auto target = decide(Policy(), seen).wish;
+    const auto target = decide(Policy(), seen).request;
     EXPECT_EQ(target ? target->text() : "", each.target) << each.name;
   }
 }

@@ -38,12 +38,12 @@ Result<client::EtcdClientOptions> EtcdMembers::options() const {
   return options;
 }
 
-Task<std::optional<EtcdSight>> EtcdMembers::look(std::vector<ObjectPointer> pods) {
+Task<std::optional<ObservedEtcd>> EtcdMembers::look(std::vector<ObjectPointer> pods) {
   const bool ours = !access_.ca_file.empty() && !pods.empty() && std::all_of(pods.begin(), pods.end(), [](const ObjectPointer& pod) {
     return client::annotations_of(*pod).contains(mirror_annotation);
   });
   if (!ours) co_return std::nullopt;
-  EtcdSight sight;
+  ObservedEtcd observation;
   for (const ObjectPointer& pod : pods) {
     EtcdMember member;
     member.name = client::name_of(*pod);
@@ -53,19 +53,19 @@ Task<std::optional<EtcdSight>> EtcdMembers::look(std::vector<ObjectPointer> pods
       if (text_at(container, {"name"}) == component) member.image = text_at(container, {"image"});
     }
     member.given = version_given(member.image);
-    sight.members.push_back(std::move(member));
+    observation.members.push_back(std::move(member));
   }
   auto connection = options();
   if (!connection) {
     client_.runtime().log().warning("etcd_unreadable", Json{{"error", connection.error().message}});
     co_return std::nullopt;
   }
-  for (const EtcdMember& member : sight.members) connection.value().endpoints.push_back(endpoint_of(member));
+  for (const EtcdMember& member : observation.members) connection.value().endpoints.push_back(endpoint_of(member));
   client::EtcdClient etcd(client_.runtime(), std::move(connection.value()));
-  for (EtcdMember& member : sight.members) member = co_await ask(etcd, member);
+  for (EtcdMember& member : observation.members) member = co_await ask(etcd, member);
   const auto list = co_await etcd.member_list();
-  if (list) sight.listed = list.value().members.size();
-  co_return sight;
+  if (list) observation.listed = list.value().members.size();
+  co_return observation;
 }
 
 Task<EtcdMember> EtcdMembers::ask(client::EtcdClient& etcd, EtcdMember member) {

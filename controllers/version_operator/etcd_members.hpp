@@ -5,7 +5,7 @@
 /// Limits: members that run in ordinary pods, which would have to be recreated, are left alone.
 #pragma once
 
-#include "controllers/version_operator/etcd_turn.hpp"
+#include "controllers/version_operator/etcd_upgrade.hpp"
 #include "harness/client/etcd/etcd_client.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/client/machines/machine_provider_client.hpp"
@@ -32,7 +32,7 @@ class EtcdMembers {
 
   /// Returns none if the members are not the operator's to upgrade.
   /// @param pods  the members' pods, freshly listed
-  Task<std::optional<EtcdSight>> look(std::vector<client::ObjectPointer> pods);
+  Task<std::optional<ObservedEtcd>> look(std::vector<client::ObjectPointer> pods);
   Task<Result<void>> carry_out(EtcdStep step);
 
  private:

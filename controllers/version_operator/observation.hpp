@@ -3,7 +3,7 @@
 /// steps only read it.
 #pragma once
 
-#include "controllers/version_operator/etcd_turn.hpp"
+#include "controllers/version_operator/etcd_upgrade.hpp"
 #include "controllers/version_operator/release.hpp"
 #include "controllers/version_operator/release_extras.hpp"
 
@@ -72,14 +72,14 @@ struct Observation {
   std::int64_t generation = 0;
   std::string requested_by;
   Releases releases;
-  ExtrasSight extras;
+  ObservedExtras extras;
   std::string closed_gate;         ///< why the cluster's template allows no further batch now; "" if it does
   std::vector<Component> components;  ///< in the order in which they are upgraded
   std::vector<std::string> removed_apis_used;  ///< uses of APIs that the desired release no longer serves
   std::vector<std::string> nodes_unwell;  ///< "worker-1 (NotReady)"
   std::size_t etcd_members = 0;    ///< members of the cluster's own etcd that run as pods
   std::size_t etcd_ready = 0;
-  std::optional<EtcdSight> etcd;   ///< none: not observed, or not the operator's to upgrade
+  std::optional<ObservedEtcd> etcd;   ///< none: not observed, or not the operator's to upgrade
   std::optional<WallTime> backup_taken;  ///< etcd's last backup, as noted on the ClusterVersion
   WallTime now{};
   Duration unchanged_for{};        ///< since the last instance was replaced, by our own clock

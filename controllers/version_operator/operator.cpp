@@ -13,7 +13,7 @@ using runtime::success;
 
 namespace {
 
-constexpr char tales_total[] = "controller_version_operator_events_total";
+constexpr char events_total[] = "controller_version_operator_events_total";
 constexpr char upgrade_phase_metric[] = "controller_version_operator_phase";
 constexpr char reconcile_total[] = "controller_reconcile_total";
 
@@ -87,7 +87,7 @@ VersionOperator::VersionOperator(runtime::Runtime& runtime, client::ControllerHo
       etcd_(etcd),
       versions_(client_, types::cluster_versions, waking(settings_.poll_interval, "")),
       pods_(client_, client::types::pods, waking(settings_.poll_interval, "kube-system")) {
-  metrics_.describe(tales_total, "What the version operator told of, by reason.");
+  metrics_.describe(events_total, "What the version operator told of, by reason.");
   metrics_.describe(upgrade_phase_metric, "1 for the phase of the upgrade, as this instance last saw it while it led.");
   metrics_.describe(reconcile_total, "Looks at the cluster, by result.");
   const auto wake = [this](const client::ObjectPointer&) { dirty_.set(); };
@@ -137,7 +137,7 @@ Task<Result<void>> VersionOperator::pass() {
   if (!read) co_return read.error();
   const Json object = std::move(read.value());
   if (const auto unsure = std::exchange(unanswered_, std::nullopt); unsure && unsure->status == runtime::find(object, {"status"})) {
-    tell(object, unsure->tales);
+    tell(object, unsure->events);
   }
   auto seen = co_await look(object);
   if (!seen) co_return seen.error();
@@ -147,26 +147,26 @@ Task<Result<void>> VersionOperator::pass() {
   if (status != runtime::find(object, {"status"})) {
     stirred_at_ = runtime_.now();
     auto saved = co_await save(object, status);
-    if (!saved && runtime::effect_unknown(saved.error().code)) unanswered_ = Unanswered{std::move(status), decision.tales};
+    if (!saved && runtime::effect_unknown(saved.error().code)) unanswered_ = Unanswered{std::move(status), decision.events};
     if (!saved) co_return saved;
   }
-  tell(object, decision.tales);
+  tell(object, decision.events);
   show_upgrade_phase(metrics_, upgrade_phase_of(decision.status));
-  if (decision.wish) {
-    Json wish = Json::object();
-    wish["spec"]["desired"] = decision.wish->text();
-    auto wished = co_await client_.patch(types::cluster_versions, "", object_name, client::PatchType::merge, std::move(wish));
-    if (!wished) co_return wished.error();
+  if (decision.request) {
+    Json request = Json::object();
+    request["spec"]["desired"] = decision.request->text();
+    auto requested = co_await client_.patch(types::cluster_versions, "", object_name, client::PatchType::merge, std::move(request));
+    if (!requested) co_return requested.error();
     dirty_.set();
   }
-  const bool is_etcds_turn = decision.etcd_step.deed > EtcdStep::Deed::wait;
-  if (is_etcds_turn || decision.step.verb > Step::Verb::wait) stirred_at_ = runtime_.now();
-  if (is_etcds_turn) {
+  const bool is_etcd_next = decision.etcd_step.deed > EtcdStep::Deed::wait;
+  if (is_etcd_next || decision.step.verb > Step::Verb::wait) stirred_at_ = runtime_.now();
+  if (is_etcd_next) {
     runtime_.log().info(
         "etcd_step",
         Json{{"step", to_text(decision.etcd_step.deed)}, {"member", decision.etcd_step.member.name}, {"image", decision.etcd_step.image}});
   }
-  auto step = is_etcds_turn ? etcd_.carry_out(decision.etcd_step) : carry_out(decision.step);
+  auto step = is_etcd_next ? etcd_.carry_out(decision.etcd_step) : carry_out(decision.step);
   auto done = co_await std::move(step);
   if (done && !decision.extras_step.objects.empty()) {
     dirty_.set();
@@ -313,12 +313,12 @@ Task<Result<void>> VersionOperator::save(Json object, Json status) {
   co_return success();
 }
 
-void VersionOperator::tell(const Json& object, const std::vector<Tale>& tales) {
-  for (const Tale& tale : tales) {
-    events_.record(object, types::cluster_versions, tale.warning ? client::EventType::warning : client::EventType::normal, tale.reason,
-                   tale.message);
-    metrics_.count(tales_total, {{"reason", tale.reason}});
-    runtime_.log().info("told", {{"reason", tale.reason}, {"message", tale.message}});
+void VersionOperator::tell(const Json& object, const std::vector<PendingEvent>& events) {
+  for (const PendingEvent& pending : events) {
+    events_.record(object, types::cluster_versions, pending.warning ? client::EventType::warning : client::EventType::normal, pending.reason,
+                   pending.message);
+    metrics_.count(events_total, {{"reason", pending.reason}});
+    runtime_.log().info("told", {{"reason", pending.reason}, {"message", pending.message}});
   }
 }
 

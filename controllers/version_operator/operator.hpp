@@ -38,7 +38,7 @@ class VersionOperator {
   Task<Result<Releases>> read_releases();
   void read_stopwatches(Observation& seen);
   Task<Result<void>> save(Json object, Json status);
-  void tell(const Json& object, const std::vector<Tale>& tales);
+  void tell(const Json& object, const std::vector<PendingEvent>& events);
   Task<Result<void>> carry_out(Step step);
 
   runtime::Runtime& runtime_;
@@ -62,7 +62,7 @@ class VersionOperator {
   /// A status that may have been written, and the Events to record if it was.
   struct Unanswered {
     Json status;
-    std::vector<Tale> tales;
+    std::vector<PendingEvent> events;
   };
   std::optional<Unanswered> unanswered_;
 };

@@ -30,10 +30,10 @@ Json migration_job(const Release& release, const Upgrade& upgrade, Duration prog
 }
 
 /// @param due  the version whose migration has to run now; "" for none
-ExtrasStep migration_job_step(const Json& job, const ExtrasSight& sight, const std::string& due, const Upgrade& upgrade) {
+ExtrasStep migration_job_step(const Json& job, const ObservedExtras& observation, const std::string& due, const Upgrade& upgrade) {
   using enum ExtrasStep::Verb;
   const std::string version = text_at(client::labels_of(job), {migration_label}), title = "Job " + client::name_of(job);
-  if (client::condition_status(job, "Complete") == "True" && !sight.migrated.contains(version)) {
+  if (client::condition_status(job, "Complete") == "True" && !observation.migrated.contains(version)) {
     const Json marker = {{"apiVersion", "v1"},
                          {"kind", "ConfigMap"},
                          {"metadata", migration_metadata(version)},
@@ -86,14 +86,14 @@ const Json* objects_of(const Releases& releases, const Version& version) {
   return release == releases.end() || release->second.objects.is_null() ? nullptr : &release->second.objects;
 }
 
-ExtrasStep migration_step(const ExtrasSight& sight, const Releases& releases, const Upgrade& upgrade, Duration progress_deadline) {
+ExtrasStep migration_step(const ObservedExtras& observation, const Releases& releases, const Upgrade& upgrade, Duration progress_deadline) {
   using enum ExtrasStep::Verb;
   const Release& release = releases.at(upgrade.goal());
   const bool has_one = release.version > upgrade.from && !release.migration.is_null();
-  if (has_one && !sight.knows_migrations) return {wait, "looks for the migration's marker"};
-  const std::string due = has_one && !sight.migrated.contains(release.version.text()) ? release.version.text() : "";
-  for (const Json& job : sight.jobs) {
-    if (ExtrasStep step = migration_job_step(job, sight, due, upgrade); step.verb != nothing) return step;
+  if (has_one && !observation.knows_migrations) return {wait, "looks for the migration's marker"};
+  const std::string due = has_one && !observation.migrated.contains(release.version.text()) ? release.version.text() : "";
+  for (const Json& job : observation.jobs) {
+    if (ExtrasStep step = migration_job_step(job, observation, due, upgrade); step.verb != nothing) return step;
   }
   if (due.empty()) return {};
   return {start_job, "starts the migration to " + due, std::vector(1, migration_job(release, upgrade, progress_deadline))};
@@ -103,11 +103,11 @@ bool concerns_objects(const Releases& releases, const Upgrade& upgrade) {
   return objects_of(releases, upgrade.goal()) != nullptr || objects_of(releases, upgrade.to) != nullptr;
 }
 
-ExtrasStep objects_step(const ExtrasSight& sight, const Releases& releases, const Upgrade& upgrade) {
+ExtrasStep objects_step(const ObservedExtras& observation, const Releases& releases, const Upgrade& upgrade) {
   using enum ExtrasStep::Verb;
   if (!concerns_objects(releases, upgrade)) return {};
-  if (sight.compared != upgrade.goal()) return {wait, "looks at the managed objects"};
-  const ManagedDifference& objects = sight.objects;
+  if (observation.compared != upgrade.goal()) return {wait, "looks at the managed objects"};
+  const ManagedDifference& objects = observation.objects;
   if (!objects.outdated.empty()) return {apply, "applies " + titles_of_managed(objects.outdated), objects.outdated};
   if (const Json* const given_up = objects_of(releases, upgrade.to); upgrade.back && given_up != nullptr) {
     const std::vector<Json> added = added_by_upgrade(objects.surplus, *given_up, upgrade);
@@ -117,12 +117,12 @@ ExtrasStep objects_step(const ExtrasSight& sight, const Releases& releases, cons
   return {};
 }
 
-ExtrasStep pruning_step(const ExtrasSight& sight, const Releases& releases, const Version& version) {
+ExtrasStep pruning_step(const ObservedExtras& observation, const Releases& releases, const Version& version) {
   using enum ExtrasStep::Verb;
   if (objects_of(releases, version) == nullptr) return {};
-  if (sight.compared != version) return {wait, "looks for objects to prune"};
-  if (sight.objects.surplus.empty()) return {};
-  return {prune, "deletes " + titles_of_managed(sight.objects.surplus), sight.objects.surplus};
+  if (observation.compared != version) return {wait, "looks for objects to prune"};
+  if (observation.objects.surplus.empty()) return {};
+  return {prune, "deletes " + titles_of_managed(observation.objects.surplus), observation.objects.surplus};
 }
 
 }  // namespace skidpad::controllers::version_operator

@@ -14,8 +14,8 @@ namespace skidpad::controllers::version_operator {
 /// On the Job and on its marker, a ConfigMap. The value is the version.
 inline constexpr char migration_label[] = "skidpad.dev/migration";
 
-struct ExtrasSight {
-  ExtrasSight() {}
+struct ObservedExtras {
+  ObservedExtras() {}
   bool knows_migrations = false;
   std::vector<Json> jobs;
   std::set<std::string> migrated;   ///< versions with a marker
@@ -47,14 +47,14 @@ struct ExtrasStep {
 std::string extras_problem(const Json& release);
 
 /// `releases` must have the goal. The verb `nothing` means that the components may change.
-ExtrasStep migration_step(const ExtrasSight& sight, const Releases& releases, const Upgrade& upgrade, Duration progress_deadline);
+ExtrasStep migration_step(const ObservedExtras& observation, const Releases& releases, const Upgrade& upgrade, Duration progress_deadline);
 
 bool concerns_objects(const Releases& releases, const Upgrade& upgrade);
 /// Call once all components run the goal. The verb `nothing` means that the upgrade or rollback is done.
-ExtrasStep objects_step(const ExtrasSight& sight, const Releases& releases, const Upgrade& upgrade);
+ExtrasStep objects_step(const ObservedExtras& observation, const Releases& releases, const Upgrade& upgrade);
 
 /// After a successful upgrade to that version.
-ExtrasStep pruning_step(const ExtrasSight& sight, const Releases& releases, const Version& version);
+ExtrasStep pruning_step(const ObservedExtras& observation, const Releases& releases, const Version& version);
 
 /// Null if the release is not offered, or has no list.
 const Json* objects_of(const Releases& releases, const Version& version);

@@ -78,11 +78,11 @@ void tell_progress(const Observation& seen, Decision& decision) {
     const std::string count = count_text(now, decision.status.upgrade);
     const bool was_begun = same_way && before->state != ComponentState::not_started;
     if (!was_begun && now.state == ComponentState::running) {
-      decision.tales.emplace_back("ComponentStarted", now.name + " goes to " + now.to);
+      decision.events.emplace_back("ComponentStarted", now.name + " goes to " + now.to);
     }
-    if (now.name == "kube-apiserver" && was_begun && now.done > done_before) decision.tales.emplace_back("ApiServerReplaced", count);
+    if (now.name == "kube-apiserver" && was_begun && now.done > done_before) decision.events.emplace_back("ApiServerReplaced", count);
     if (was_begun && before->state != ComponentState::completed && now.state == ComponentState::completed) {
-      decision.tales.emplace_back("ComponentCompleted", now.name + ": " + count);
+      decision.events.emplace_back("ComponentCompleted", now.name + ": " + count);
     }
   }
 }

@@ -6,7 +6,7 @@
 #include <fstream>
 
 #include "harness/catalog/offers.hpp"
-#include "harness/catalog/trial.hpp"
+#include "harness/catalog/default_rendering.hpp"
 #include "harness/runtime/real/real_disk.hpp"
 
 namespace skidpad::catalog {

@@ -342,7 +342,7 @@ TEST(Recovery, DoesNotCountTheTimeBetweenARecoveryAndTheFaultThatWaitedForIt) {
   const auto second_fault = [](std::string_view when) {
     history::FaultInterval fault = fault_of("power_off");
     fault.id = "f2";
-    fault.trigger = history::TriggerSight{std::string(when), "", 1};
+    fault.trigger = history::ObservedTrigger{std::string(when), "", 1};
     return fault;
   };
   const auto told_with = [&](std::string_view when, bool is_felt) {

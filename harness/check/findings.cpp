@@ -54,7 +54,7 @@ Findings Findings::conclude(Verdict conclusion, std::string why) {
   return std::move(*this);
 }
 
-void Spells::set(const std::string& subject, Duration now, std::string wrong, std::string node) {
+void LastingConditions::set(const std::string& subject, Duration now, std::string wrong, std::string node) {
   if (const auto known = open_.find(subject); known != open_.end()) {
     if (known->second.wrong == wrong) return;
     findings_.lasted({rule_, subject, known->second.node}, {known->second.since, now}, allowed_, known->second.wrong);
@@ -63,13 +63,13 @@ void Spells::set(const std::string& subject, Duration now, std::string wrong, st
   if (!wrong.empty()) open_[subject] = {now, std::move(wrong), std::move(node)};
 }
 
-void Spells::keep(const std::string& subject, Duration now, std::string wrong, std::string node) {
+void LastingConditions::keep(const std::string& subject, Duration now, std::string wrong, std::string node) {
   const auto known = open_.find(subject);
   if (known != open_.end() && !wrong.empty()) known->second.wrong = std::move(wrong);
   else set(subject, now, std::move(wrong), std::move(node));
 }
 
-void Spells::end(Duration now) {
+void LastingConditions::end(Duration now) {
   while (!open_.empty()) set(std::string(open_.begin()->first), now, "");
 }
 

@@ -51,9 +51,9 @@ class Findings {
 };
 
 /// Tracks conditions that must not last, one for each subject, and reports those that lasted too long.
-class Spells {
+class LastingConditions {
  public:
-  Spells(Findings& findings, std::string_view rule, Duration allowed) : findings_(findings), rule_(rule), allowed_(allowed) {}
+  LastingConditions(Findings& findings, std::string_view rule, Duration allowed) : findings_(findings), rule_(rule), allowed_(allowed) {}
 
   /// Sets what is wrong with the subject from now on; "" if nothing is. A different text begins a new period.
   void set(const std::string& subject, Duration now, std::string wrong, std::string node = "");

@@ -159,7 +159,7 @@ std::optional<Floor> floor_of(const FloorFault& fault, const Timers& timers, Nod
 namespace {
 
 /// Of faults that come while the cluster still recovers, or may do so.
-std::optional<Floor> floor_of_round(std::span<const FloorFault> faults, const Timers& timers, NodeReplacement replacement) {
+std::optional<Floor> floor_of_wave(std::span<const FloorFault> faults, const Timers& timers, NodeReplacement replacement) {
   std::optional<Floor> latest;
   for (const FloorFault& fault : faults) {
     std::optional<Floor> floor = floor_of(fault, timers, replacement);
@@ -181,11 +181,11 @@ std::optional<Floor> floor_of_round(std::span<const FloorFault> faults, const Ti
   return latest;
 }
 
-std::vector<std::optional<Floor>> floors_of_each_round(const std::vector<FloorFault>& faults, const Timers& timers, NodeReplacement replacement) {
+std::vector<std::optional<Floor>> floors_of_each_wave(const std::vector<FloorFault>& faults, const Timers& timers, NodeReplacement replacement) {
   std::vector<std::optional<Floor>> floors;
   for (auto begin = faults.begin(); begin != faults.end();) {
     const auto end = std::find_if(begin + 1, faults.end(), [](const FloorFault& fault) { return fault.waits_for_recovery; });
-    floors.push_back(floor_of_round({begin, end}, timers, replacement));
+    floors.push_back(floor_of_wave({begin, end}, timers, replacement));
     begin = end;
   }
   return floors;
@@ -201,7 +201,7 @@ std::vector<FloorFault> recorded_faults(const history::RunRecord& record) {
     fault.layer = interval.layer;
     fault.offset = interval.injected - intervals.front().injected;
     if (interval.healed) fault.healed_after = *interval.healed - interval.injected;
-    fault.waits_for_recovery = begins_round(interval);
+    fault.waits_for_recovery = begins_wave(interval);
     faults.push_back(std::move(fault));
   }
   return faults;
@@ -212,8 +212,8 @@ std::optional<Duration> control_plane_patience(const history::RunRecord& record)
   const auto event = std::ranges::find(record.events, history::ControlPlaneLimits::kind, &history::Event::kind);
   if (event == record.events.end()) return std::nullopt;
   const auto limits = history::typed<history::ControlPlaneLimits>(*event);
-  const auto hits_seat = [&](const history::FaultInterval& fault) { return std::ranges::find_first_of(fault.targets, limits.seats) != fault.targets.end(); };
-  if (limits.paused || std::ranges::none_of(history::fault_intervals(record.events), hits_seat)) return std::nullopt;
+  const auto hits_slot = [&](const history::FaultInterval& fault) { return std::ranges::find_first_of(fault.targets, limits.slots) != fault.targets.end(); };
+  if (limits.paused || std::ranges::none_of(history::fault_intervals(record.events), hits_slot)) return std::nullopt;
   return limits.unhealthy_after;
 }
 
@@ -236,7 +236,7 @@ NodeReplacement recorded_replacement(const history::RunRecord& record) {
 
 std::optional<Floor> floor_of(const std::vector<FloorFault>& faults, const Timers& timers, NodeReplacement replacement) {
   std::optional<Floor> sum;
-  for (std::optional<Floor>& floor : floors_of_each_round(faults, timers, replacement)) {
+  for (std::optional<Floor>& floor : floors_of_each_wave(faults, timers, replacement)) {
     if (!floor) continue;
     if (!sum) {
       sum = std::move(floor);
@@ -249,7 +249,7 @@ std::optional<Floor> floor_of(const std::vector<FloorFault>& faults, const Timer
   return sum;
 }
 
-std::vector<std::optional<Floor>> floors_of_rounds(const history::RunRecord& record) { return floors_of_each_round(recorded_faults(record), recorded_timers(record), recorded_replacement(record)); }
+std::vector<std::optional<Floor>> floors_of_waves(const history::RunRecord& record) { return floors_of_each_wave(recorded_faults(record), recorded_timers(record), recorded_replacement(record)); }
 
 std::optional<Floor> floor_of(const history::RunRecord& record) { return floor_of(recorded_faults(record), recorded_timers(record), recorded_replacement(record)); }
 

@@ -53,10 +53,10 @@ std::optional<Floor> floor_of(const FloorFault& fault, const history::Timers& ti
 std::optional<Floor> floor_of(const std::vector<FloorFault>& faults, const history::Timers& timers, NodeReplacement replacement);
 
 /// Whether it waited for the recovery from those before it.
-inline bool begins_round(const history::FaultInterval& fault) { return fault.trigger && fault.trigger->when == history::when_recovered; }
+inline bool begins_wave(const history::FaultInterval& fault) { return fault.trigger && fault.trigger->when == history::when_recovered; }
 
 /// As recorded, of each round by itself.
-std::vector<std::optional<Floor>> floors_of_rounds(const history::RunRecord& record);
+std::vector<std::optional<Floor>> floors_of_waves(const history::RunRecord& record);
 
 /// As recorded: offsets and healings from the trace, replacement from the expectations.
 std::optional<Floor> floor_of(const history::RunRecord& record);

@@ -4,8 +4,8 @@ namespace skidpad::check {
 
 bool was_step_of_move(const Observed& run, std::string_view step, const std::string& machine, Interval time) {
   Periods open;
-  for (const auto* const wish : run.all<history::TopologyWish>()) {
-    open.set(wish->time, wish->step == step && (machine == wish->seat || machine.starts_with(wish->seat + "-r")));
+  for (const auto* const desired : run.all<history::DesiredTopology>()) {
+    open.set(desired->time, desired->step == step && (machine == desired->slot || machine.starts_with(desired->slot + "-r")));
   }
   return touches_any(open.until(run.end), {time.begin, time.end + heard_late_max});
 }
@@ -13,10 +13,10 @@ bool was_step_of_move(const Observed& run, std::string_view step, const std::str
 std::vector<Duration> ends_of_moves(const Observed& run) {
   std::vector<Duration> ends;
   bool has_moved = false;
-  for (const auto* const wish : run.all<history::TopologyWish>()) {
-    has_moved = has_moved || !wish->step.empty();
-    const bool is_at_rest = wish->step.empty() && (wish->phase == "Settled" || wish->phase == "Paused" || wish->phase == "Refused");
-    if (is_at_rest && std::exchange(has_moved, false)) ends.push_back(wish->time);
+  for (const auto* const desired : run.all<history::DesiredTopology>()) {
+    has_moved = has_moved || !desired->step.empty();
+    const bool is_at_rest = desired->step.empty() && (desired->phase == "Settled" || desired->phase == "Paused" || desired->phase == "Refused");
+    if (is_at_rest && std::exchange(has_moved, false)) ends.push_back(desired->time);
   }
   return ends;
 }
@@ -41,10 +41,10 @@ bool may_share_planes(const Observed& run, const std::vector<std::string>& plane
   bool is_allowed = allows(first->second);
   for (const Seen& event : run.events) {
     if (event.time > time) break;
-    const auto* const wish = event.as<history::TopologyWish>();
-    if (wish == nullptr) continue;
-    if (wish->workers) has_workers = *wish->workers > 0;
-    is_allowed = allows(wish->type) || (is_allowed && wish->phase != "Settled");
+    const auto* const desired = event.as<history::DesiredTopology>();
+    if (desired == nullptr) continue;
+    if (desired->workers) has_workers = *desired->workers > 0;
+    is_allowed = allows(desired->type) || (is_allowed && desired->phase != "Settled");
   }
   return is_allowed;
 }

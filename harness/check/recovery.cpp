@@ -157,7 +157,7 @@ class Return {
     std::optional<Duration> first_steady;  ///< after a fault during the cluster's creation
     for (const Seen& event : run_.events) {
       if (const FaultInterval* const fault = run_.fault_at(event)) {
-        const bool has_waited = begins_round(*fault) || (fault->trigger && fault->trigger->when == history::when_at_rest);
+        const bool has_waited = begins_wave(*fault) || (fault->trigger && fault->trigger->when == history::when_at_rest);
         if (has_waited && since) recovery_.pauses.push_back({std::max(*since, last_back_before(event.time)), event.time});
         if (const auto steady = std::exchange(first_steady, std::nullopt)) recovery_.pauses.push_back({std::clamp(last_back_before(event.time), *steady, event.time), event.time});
         since.reset();  // while that one waited for its moment, the cluster was looked at, too
@@ -326,7 +326,7 @@ Recovery recovery_of(const JudgedRun& run) {
       tracker(level->subject).level(level->subject == history::objects_layer ? among_objects(*level, objects) : *level, after_fault);
     } else if (!after_fault) {
       continue;
-    } else if (event.as<history::TopologyWish>() != nullptr && std::ranges::count(moves, event.time) > 0) {
+    } else if (event.as<history::DesiredTopology>() != nullptr && std::ranges::count(moves, event.time) > 0) {
       for (const char* layer : {"nodes", "controllers"}) tracker(layer).resize(event.time);
     } else if (const auto* const told = event.as<KubernetesEvent>()) {
       for (const KnownReason& known : known_reasons)

@@ -156,7 +156,7 @@ std::string missing_restore_tool(const Component& etcd) {
 }
 
 bool restores_etcd(const scenario::Scenario& scenario) {
-  const auto etcd_operator = scenario.controllers.kept_etcd();
+  const auto etcd_operator = scenario.controllers.managed_etcd();
   return (etcd_operator && etcd_operator->auto_recover) || std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const scenario::Fault& fault) {
            return fault.effects().has(history::Effect::restore_asked) || fault.settings.has("snapshot_before");
          });

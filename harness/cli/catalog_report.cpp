@@ -4,7 +4,7 @@
 #include <ostream>
 #include <set>
 
-#include "harness/catalog/trial.hpp"
+#include "harness/catalog/default_rendering.hpp"
 #include "harness/cli/signing.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"

@@ -61,7 +61,7 @@ void ClusterOfRuns::load_images(const scenario::Scenario& scenario) const {
   for (const auto& [pattern, source] : scenario.images) {
     if (source.archive) kind_->load_archive(*source.archive);
   }
-  if (scenario.controllers.have(cluster::Duty::keeps_etcd)) {
+  if (scenario.controllers.have(cluster::Duty::manages_etcd)) {
     kind_->preload_image(cluster::managed_etcd_images + cluster::managed_etcd_version(cluster::ClusterSpec()));
   }
   if (!scenario.controllers.have(cluster::Duty::upgrades_cluster)) kind_->prepare_new_nodes();

@@ -19,8 +19,8 @@ using namespace std::chrono_literals;
 std::string diary;
 runtime::Duration retry_pause = 1s;
 
-Task<void> copy_value(client::KubernetesClient& api, client::ObjectPointer wish) {
-  const std::string value = text_at(*wish, {"data", "value"});
+Task<void> copy_value(client::KubernetesClient& api, client::ObjectPointer request) {
+  const std::string value = text_at(*request, {"data", "value"});
   diary += " " + value;
   const runtime::Instant seen = api.runtime().now();
   for (;;) {
@@ -43,7 +43,7 @@ Task<void> copy_value(client::KubernetesClient& api, client::ObjectPointer wish)
   if (api.runtime().now() > seen + 3s) diary += "~";
 }
 
-Task<void> follow_wish(client::KubernetesClient& api, std::string version) {
+Task<void> follow_request(client::KubernetesClient& api, std::string version) {
   client::ListOptions listing;
   client::WatchOptions watching;
   listing.namespace_name = watching.namespace_name = "default";
@@ -55,7 +55,7 @@ Task<void> follow_wish(client::KubernetesClient& api, std::string version) {
     if (!list) continue;
     watching.resource_version = list.value().resource_version;
     auto watch = co_await api.watch(config_maps, watching);
-    for (const auto& wish : list.value().items) co_await copy_value(api, wish);
+    for (const auto& request : list.value().items) co_await copy_value(api, request);
     while (watch) {
       const auto event = co_await watch.value().next();
       if (!event && event.error().code == runtime::ErrorCode::gone) diary += " expired";
@@ -69,7 +69,7 @@ Task<int> operate(runtime::Runtime& runtime, std::vector<std::string> arguments)
   diary += " start";
   client::KubernetesClient api(runtime, client::in_cluster_kubeconfig(runtime).value());
   client::LeaderElector elector(api, {.lease_namespace = "default", .lease_name = "copier"});
-  const std::function<Task<void>()> lead = std::bind_front(follow_wish, std::ref(api), arguments.back() == "cached" ? "0" : "");
+  const std::function<Task<void>()> lead = std::bind_front(follow_request, std::ref(api), arguments.back() == "cached" ? "0" : "");
   co_await elector.run(lead);
   co_return 1;
 }

@@ -72,7 +72,7 @@ std::vector<Foreseen> applying(GradedRuns& graded, std::vector<Foreseen> all) {
 /// Whether the scenario has a worker to which a lost etcd member can move, and the plan has none. The member would have to wait for its old
 /// node.
 bool loses_spare_worker(const scenario::Scenario& written, const RunPlan& plan) {
-  const auto etcd = written.controllers.kept_etcd();
+  const auto etcd = written.controllers.managed_etcd();
   return etcd && written.topology.workers > etcd->size && plan.scenario.topology.workers <= etcd->size;
 }
 

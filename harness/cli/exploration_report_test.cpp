@@ -239,7 +239,7 @@ TEST(BriefScenario, SaysTheSameInAsFewLinesAsAUser) {
   }
 }
 
-TEST(SmallerTrial, KeepsTheStepsOfItsDisturbances) {
+TEST(SmallerTrial, KeepsTheStepsOfItsSideFaults) {
   const scenario::Scenario trial = scenario::parse_scenario(trial_text, "db.yaml");
   const scenario::Scenario smaller = cut_trial(trial, {.steps = {2}}).value();
   EXPECT_EQ(smaller.faults, (std::vector{trial.faults[0], trial.faults[2], trial.faults[3]}));

@@ -5,7 +5,7 @@
 #include "harness/cli/check_command.hpp"
 #include "harness/cli/github_step.hpp"
 #include "harness/cli/night_store.hpp"
-#include "harness/cli/trial_home.hpp"
+#include "harness/cli/experiment_home.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/operators/findings/exploration_report.hpp"
 #include "harness/operators/trials/ledger_summary.hpp"

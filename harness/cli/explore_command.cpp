@@ -7,7 +7,7 @@
 
 #include "harness/check/describe.hpp"
 #include "harness/cli/explore_operator.hpp"
-#include "harness/cli/trial_home.hpp"
+#include "harness/cli/experiment_home.hpp"
 #include "harness/explore/real/explorer.hpp"
 #include "harness/history/object_states.hpp"
 #include "harness/runtime/joined.hpp"
@@ -45,20 +45,20 @@ std::vector<scenario::FoundScenario> scenarios_to_explore(const Installation& in
 
 /// Whether the scenario has programs or probes of the user's that the simulator cannot run.
 bool needs_processes(const scenario::FoundScenario& found) {
-  return !found.scenario.install.empty() && !explore::plan_trial(found.scenario, in_simulator({}).trial).not_applicable.empty();
+  return !found.scenario.install.empty() && !explore::plan_experiment(found.scenario, in_simulator({}).trial).not_applicable.empty();
 }
 
 /// From a group, takes only the scenarios that suit the driver.
-void choose_scenarios(std::vector<scenario::FoundScenario> found, const std::vector<std::string>& names, const TrialHome& home,
+void choose_scenarios(std::vector<scenario::FoundScenario> found, const std::vector<std::string>& names, const ExperimentHome& home,
                       explore::ExploreOptions& options) {
-  explore::TrialOptions trial = home.trial;
+  explore::ExperimentOptions trial = home.trial;
   if (trial.driver == scenario::DriverName::sim && !trial.profile) trial.profile = scenario::ProfileName::sparse;
   for (auto& [argument, file, one] : found) {
     if (std::ranges::count(names, argument, scenario::follow_move) > 0) {
       options.scenarios.push_back(std::move(one));
       continue;
     }
-    const scenario::RunPlan plan = explore::plan_trial(one, trial);
+    const scenario::RunPlan plan = explore::plan_experiment(one, trial);
     if (!plan.not_applicable.empty()) continue;
     if (plan.resolved(one.deadline) <= home.deadline_max && begins_soon(one, plan)) options.scenarios.push_back(std::move(one));
     else if (trial.driver == scenario::DriverName::sim) options.unvaried.push_back(std::move(one));
@@ -96,7 +96,7 @@ class Progress {
   double next_ = 15;
 };
 
-std::string repeat_command(const Installation& installation, const explore::Finding& finding, const TrialHome& home) {
+std::string repeat_command(const Installation& installation, const explore::Finding& finding, const ExperimentHome& home) {
   return home.repeat_command(installation, finding.file, finding.seed) +
          (finding.profile ? " --profile=" + std::string(scenario::to_word(*finding.profile)) : "");
 }
@@ -110,7 +110,7 @@ std::string shrinking_of(const explore::Finding& finding) {
   return finding.may_have_fewer ? "so far " + result + "; to continue: " + command : result;
 }
 
-void print(const Installation& installation, const explore::Finding& finding, const TrialHome& home) {
+void print(const Installation& installation, const explore::Finding& finding, const ExperimentHome& home) {
   std::cout << "FOUND  " << runtime::joined(finding.failed, ", ") << "\n"
             << "  in       " << finding.scenario << ", " << (finding.changes.empty() ? "unchanged" : runtime::joined(finding.changes, "; "))
             << "\n"
@@ -123,7 +123,7 @@ void print(const Installation& installation, const explore::Finding& finding, co
 }
 
 /// If some findings are alike, prints their groups, so that the user knows where to begin.
-void print_groups(const Installation& installation, const std::vector<explore::Finding>& findings, const TrialHome& home) {
+void print_groups(const Installation& installation, const std::vector<explore::Finding>& findings, const ExperimentHome& home) {
   const auto groups = explore::grouped(findings);
   if (groups.size() == findings.size()) return;
   for (const std::vector<explore::Finding>& group : groups) {
@@ -178,7 +178,7 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   if (is_simulated && command.assets.any()) {
     throw UsageError("--assets, --component, --hollow-nodes: need --driver=process; the simulator runs skidpad's own components");
   }
-  const TrialHome home =
+  const ExperimentHome home =
       is_simulated ? in_simulator(command.profile) : on_processes(installation, command.profile, command.assets, command.out + "/trial");
   choose_scenarios(std::move(named), command.scenarios, home, options);
   if (options.scenarios.empty()) throw UsageError("there is no scenario to vary; expected the name or file of one");
@@ -192,7 +192,7 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   make_findings_folder(command.out);
   options.seed = command.seed;
   options.trial = home.trial;
-  options.try_trials = home.try_trials;
+  options.try_experiments = home.try_experiments;
   options.tries_each = home.tries_each;
   constexpr std::size_t real_shrinking_runs_max = 24;  // half an hour
   options.shrinking_runs_max = command.shrink_runs.value_or(is_simulated ? options.shrinking_runs_max : real_shrinking_runs_max);

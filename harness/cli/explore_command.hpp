@@ -30,7 +30,7 @@ struct ExploreCommand {
   bool quiet = false;
   // Options for the trials of an operator.
   bool trials = false;            ///< use trials even for a scenario that would otherwise be varied
-  std::vector<std::string> only;  ///< kinds of disturbance; empty: all
+  std::vector<std::string> only;  ///< kinds of side fault; empty: all
   bool no_extras = false;
   bool dry_run = false;
   std::string confirm_on;         ///< folder of a real API server, or "none"; "" = wherever one is found

@@ -20,12 +20,12 @@ runtime::Task<int> program_that_does_nothing(runtime::Runtime&, std::vector<std:
 
 TEST(ExploredCreation, ThatBreaksAGuaranteeIsAFinding) {
   const scenario::Scenario scenario = scenario::load_scenario(conformance("power-cycle-during-bootstrap"));
-  explore::TrialOptions options;
+  explore::ExperimentOptions options;
   options.programs["skidpad-bootstrap"] = program_that_does_nothing;
-  std::optional<explore::Trial> trial = explore::Trial{scenario};
-  explore::TrialResult result;
-  EXPECT_EQ(explore::try_on_warm_cluster(scenario, options, [&] { return std::exchange(trial, std::nullopt); },
-                                         [&](const explore::Trial&, explore::TrialResult ended) { result = std::move(ended); }),
+  std::optional<explore::Experiment> experiment = explore::Experiment{scenario};
+  explore::ExperimentResult result;
+  EXPECT_EQ(explore::try_on_warm_cluster(scenario, options, [&] { return std::exchange(experiment, std::nullopt); },
+                                         [&](const explore::Experiment&, explore::ExperimentResult ended) { result = std::move(ended); }),
             "");
   EXPECT_TRUE(result.is_finding()) << result.verdict << ": " << result.reason;
   EXPECT_EQ(std::count(result.failed.begin(), result.failed.end(), "bootstrapped"), 1);
@@ -34,9 +34,9 @@ TEST(ExploredCreation, ThatBreaksAGuaranteeIsAFinding) {
 TEST(LongExploredCreation, ThatNeverEndsLeavesItsScenarioUndecided) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("managed-etcd-disk-lost"))};
-  options.trial.profile = scenario::ProfileName::kubernetes;
+  options.experiment.profile = scenario::ProfileName::kubernetes;
   options.scenarios.front().steady_state.within = language::TimeSpan(std::chrono::seconds(30));
-  options.trial.programs["etcd-operator"] = program_that_does_nothing;
+  options.experiment.programs["etcd-operator"] = program_that_does_nothing;
   options.time = std::chrono::hours(1);
   options.folder = std::filesystem::temp_directory_path() / ("explore-undecided-" + std::to_string(::getpid()));
   const explore::Exploration all = explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {});

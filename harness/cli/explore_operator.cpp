@@ -5,7 +5,7 @@
 #include "harness/cli/exploration_shards.hpp"
 #include "harness/cli/night_lock.hpp"
 #include "harness/cli/real_api_server.hpp"
-#include "harness/cli/trial_home.hpp"
+#include "harness/cli/experiment_home.hpp"
 #include "harness/explore/real/warm_cluster.hpp"
 #include "harness/operators/exploring/operator_exploration.hpp"
 #include "harness/runtime/printable.hpp"
@@ -25,7 +25,7 @@ namespace fs = std::filesystem;
 using scenario::DriverName;
 
 /// The digest does not depend on where the files are.
-std::string exploration_digest(scenario::Scenario scenario, const ExploreCommand& command, const TrialHome& home) {
+std::string exploration_digest(scenario::Scenario scenario, const ExploreCommand& command, const ExperimentHome& home) {
   for (const scenario::NamedFile& file : scenario::files_named_by(scenario)) *file.path = fs::path(*file.path).filename();
   Json parts = {scenario::write_scenario(scenario),
                 command.only,
@@ -81,14 +81,14 @@ int print_planned_trials(const operators::Ledger& ledger) {
 int explore_one_operator(const Installation& installation, const operators::ExplorationReport& report, ExploreCommand command,
                          const scenario::Scenario& scenario, std::chrono::seconds time) {
   const bool can_simulate = !command.assets.any() && scenario.controllers.own.empty() &&
-                            explore::plan_trial(scenario, in_simulator(command.profile).trial).not_applicable.empty();
+                            explore::plan_experiment(scenario, in_simulator(command.profile).trial).not_applicable.empty();
   const bool is_simulated = command.driver ? command.driver == DriverName::sim : can_simulate;
   if (is_simulated && !can_simulate) {
     throw UsageError("--driver: the simulator runs only skidpad's own programs, and cannot run " + scenario.name +
                      "; expected process, or no --driver");
   }
   if (is_simulated && command.jobs == 0) command.jobs = runtime::processor_count();
-  const TrialHome home = is_simulated ? in_simulator(command.profile) : on_processes(installation, command.profile, command.assets, "");
+  const ExperimentHome home = is_simulated ? in_simulator(command.profile) : on_processes(installation, command.profile, command.assets, "");
   const RealApiServer real = is_simulated && command.confirm_on.empty() ? RealApiServer{.note = "name one with --confirm-on"}
                                                                         : find_real_api_server(command.confirm_on);
   const NightLock lock(report.folder);

@@ -13,7 +13,7 @@
 #include "harness/check/testing/story.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
 #include "harness/explore/changes_of_mind.hpp"
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 #include "harness/explore/other_cluster.hpp"
 #include "harness/explore/real/explorer.hpp"
 #include "harness/explore/shrinker.hpp"
@@ -26,8 +26,8 @@
 namespace skidpad::cli {
 namespace {
 
-using explore::TrialOptions;
-using explore::TrialResult;
+using explore::ExperimentOptions;
+using explore::ExperimentResult;
 using explore::Variation;
 using explore::Varier;
 using runtime::Random;
@@ -37,7 +37,7 @@ using namespace std::chrono_literals;
 constexpr const char* varied[] = {"node-loss", "healer-frozen", "managed-etcd-disk-lost", "one-control-plane-node-lost",
                                   "worker-partition"};
 
-Varier varier_of(const Scenario& scenario) { return {scenario, explore::plan_trial(scenario, {}).timer_value}; }
+Varier varier_of(const Scenario& scenario) { return {scenario, explore::plan_experiment(scenario, {}).timer_value}; }
 
 TEST(Varier, GivesSensibleScenariosOfTheSameCluster) {
   for (const char* name : varied) {
@@ -46,9 +46,9 @@ TEST(Varier, GivesSensibleScenariosOfTheSameCluster) {
     const Scenario& base = varier.base().scenario;
     Random random(7), again(7);
     Variation variation = varier.base(), same = varier.base();
-    for (int turn = 0; turn < runtime::run_count(12, 200); ++turn) {
-      variation = turn % 4 == 0 ? varier.vary(varier.base(), random) : varier.vary(variation, random);
-      same = turn % 4 == 0 ? varier.vary(varier.base(), again) : varier.vary(same, again);
+    for (int round = 0; round < runtime::run_count(12, 200); ++round) {
+      variation = round % 4 == 0 ? varier.vary(varier.base(), random) : varier.vary(variation, random);
+      same = round % 4 == 0 ? varier.vary(varier.base(), again) : varier.vary(same, again);
       const Scenario& it = variation.scenario;
       EXPECT_TRUE(it == same.scenario);
       EXPECT_TRUE(it.topology == base.topology && it.controllers == base.controllers && it.workload == base.workload);
@@ -75,7 +75,7 @@ TEST(Varier, NeverLosesMoreWorkersAtOnceThanTheFuseAllows) {
   for (const auto& [name, allowed] : {std::pair("healer-crash", 1), std::pair("two-nodes-lost", 2)}) {
     const Varier varier = varier_of(scenario::load_scenario(conformance(name)));
     Random random(3);
-    for (int turn = 0; turn < 300; ++turn) {
+    for (int round = 0; round < 300; ++round) {
       const Scenario scenario = varier.vary(varier.vary(varier.base(), random), random).scenario;
       std::uint32_t lost = 0;
       for (const scenario::Fault& fault : scenario.faults) {
@@ -96,7 +96,7 @@ TEST(Varier, LetsNoHealerWaitSoLongForMachinesThatItGivesUp) {
   ASSERT_EQ(first.kind->word, "no_new_machines");
   Random random(3);
   bool is_ever_shorter = false;
-  for (int turn = 0; turn < 300; ++turn) {
+  for (int round = 0; round < 300; ++round) {
     const Scenario scenario = varier.vary(varier.base(), random).scenario;
     if (scenario.faults.front().kind != first.kind) continue;
     EXPECT_LE(wait_of(scenario), wait_of(varier.base().scenario));
@@ -110,7 +110,7 @@ TEST(Varier, StrandsNoWorkerThatIsToBeLeftAlone) {
   ASSERT_FALSE(explore::strands_worker(scenario));
   const Varier varier = varier_of(scenario);
   Random random(3);
-  for (int turn = 0; turn < 60; ++turn) EXPECT_FALSE(explore::strands_worker(varier.vary(varier.base(), random).scenario));
+  for (int round = 0; round < 60; ++round) EXPECT_FALSE(explore::strands_worker(varier.vary(varier.base(), random).scenario));
   std::erase_if(scenario.faults, [](const scenario::Fault& fault) { return fault.process == "kubelet"; });
   EXPECT_TRUE(explore::strands_worker(scenario));
 }
@@ -118,7 +118,7 @@ TEST(Varier, StrandsNoWorkerThatIsToBeLeftAlone) {
 TEST(Varier, BringsNoRetiredWorkerBack) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("worker-retired-unwatched")));
   Random random(3);
-  for (int turn = 0; turn < 300; ++turn) {
+  for (int round = 0; round < 300; ++round) {
     const Variation variation = varier.vary(varier.base(), random);
     for (const std::string& change : variation.changes) EXPECT_FALSE(change.ends_with("instead of destroy_machine"));
   }
@@ -126,7 +126,7 @@ TEST(Varier, BringsNoRetiredWorkerBack) {
 
 TEST(Varier, LeavesNoWorkerAloneUntilItsNodeIsDeleted) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("worker-retired-unwatched")));
-  const auto timer_value = explore::plan_trial(varier.base().scenario, {}).timer_value;
+  const auto timer_value = explore::plan_experiment(varier.base().scenario, {}).timer_value;
   const auto length_of_mark = [&](const Variation& variation) {
     return language::resolve(variation.scenario.faults.at(4).duration.value(), timer_value);
   };
@@ -143,10 +143,10 @@ TEST(Varier, SendsStormsOverARealEtcdAndTakesItBackOnlyWhereThereIsAnOlderOne) {
   Scenario scenario = scenario::load_scenario(conformance("etcd-member-loss"));
   scenario.workload.traffic.front().kind = scenario::TrafficKind::etcd;
   for (const std::string older : {"", "3.4.23"}) {
-    const Varier varier(scenario, explore::plan_trial(scenario, {}).timer_value, false, older);
+    const Varier varier(scenario, explore::plan_experiment(scenario, {}).timer_value, false, older);
     Random random(3);
     std::size_t storms = 0, ways_back = 0;
-    for (int turn = 0; turn < 40; ++turn) {
+    for (int round = 0; round < 40; ++round) {
       const Variation variation = varier.vary(varier.base(), random);
       storms += variation.changes.at(0).starts_with("a burst") && variation.scenario.faults.size() >= scenario.faults.size() + 6 ? 1 : 0;
       for (const scenario::Fault& fault : variation.scenario.faults) ways_back += fault.settings.text("release") == "3.4.23" ? 1 : 0;
@@ -177,8 +177,8 @@ TEST(OtherCluster, LetsNoWrongClockSignCertificates) {
        {std::pair("managed-etcd-single-backup", true), std::pair("managed-etcd-single-backup-misdated", false)}) {
     const Scenario scenario = scenario::load_scenario(conformance(name));
     bool got_tls = false;
-    for (int turn = 0; turn < 40; ++turn) {
-      got_tls = got_tls || explore::draw_other_cluster(scenario, true, random).scenario.controllers.kept_etcd()->tls;
+    for (int round = 0; round < 40; ++round) {
+      got_tls = got_tls || explore::draw_other_cluster(scenario, true, random).scenario.controllers.managed_etcd()->tls;
     }
     EXPECT_EQ(got_tls, may_get_tls) << name;
   }
@@ -189,8 +189,8 @@ TEST(OtherCluster, HasTheSameFaultsAndIsAScenarioThatCanBeWrittenDown) {
   Random random(5);
   for (const char* name : {"node-loss", "managed-etcd-disk-lost", "etcd-member-loss", "everything-destroyed-snapshot-left"}) {
     const Scenario scenario = scenario::load_scenario(conformance(name));
-    for (int turn = 0; turn < 40; ++turn) {
-      const explore::OtherCluster other = explore::draw_other_cluster(scenario, turn % 2 == 0, random);
+    for (int round = 0; round < 40; ++round) {
+      const explore::OtherCluster other = explore::draw_other_cluster(scenario, round % 2 == 0, random);
       EXPECT_TRUE(std::ranges::equal(other.scenario.faults, scenario.faults, same_but_for_target));
       EXPECT_EQ(other.scenario == scenario, other.changes.empty());
       EXPECT_TRUE(scenario::parse_scenario(scenario::write_short_scenario(other.scenario), scenario.name + ".yaml") == other.scenario)
@@ -207,37 +207,37 @@ TEST(OtherCluster, HasTheSameFaultsAndIsAScenarioThatCanBeWrittenDown) {
   }
 }
 
-TEST(Disturbances, OfOneSwarmAreOfSomeKindsAndOfAnotherOfOthers) {
+TEST(SideFaults, OfOneSwarmAreOfSomeKindsAndOfAnotherOfOthers) {
   const Scenario scenario = scenario::load_scenario(conformance("node-loss"));
-  const auto timer_value = explore::plan_trial(scenario, {}).timer_value;
+  const auto timer_value = explore::plan_experiment(scenario, {}).timer_value;
   Random random(1);
   std::set<std::string_view> all;
   std::size_t most = 0;
   for (std::uint64_t swarm = 1; swarm <= 8; ++swarm) {
     std::set<std::string_view> kinds;
-    for (int turn = 0; turn < 300; ++turn) kinds.insert(explore::draw_disturbance(scenario, timer_value, swarm, random).kind->word);
+    for (int round = 0; round < 300; ++round) kinds.insert(explore::draw_side_fault(scenario, timer_value, swarm, random).kind->word);
     most = std::max(most, kinds.size());
     all.insert(kinds.begin(), kinds.end());
   }
   EXPECT_LT(most, all.size());
 }
 
-TEST(Turns, GoRoundWithOtherControllersInARowAndGiveTheCostlyOnlyOne) {
+TEST(RoundOrder, GoRoundWithOtherControllersInARowAndGiveTheCostlyOnlyOne) {
   std::vector<Scenario> varied, unvaried{scenario::load_scenario(conformance("authorities-renewed"))};
   for (const char* name : {"node-loss", "healer-frozen", "managed-etcd-disk-lost", "managed-etcd-scale"}) {
     varied.push_back(scenario::load_scenario(conformance(name)));
   }
-  explore::Turns turns(varied, unvaried, 3);
-  std::vector<explore::Turn> taken(17);
-  std::generate(taken.begin(), taken.end(), [&turns] { return turns.next(); });
+  explore::RoundOrder rounds(varied, unvaried, 3);
+  std::vector<explore::Round> taken(17);
+  std::generate(taken.begin(), taken.end(), [&rounds] { return rounds.next(); });
   EXPECT_NE(taken[0].scenario->controllers.runs("node_healer"), taken[1].scenario->controllers.runs("node_healer"));
   std::map<std::string, int> counts;
-  for (const explore::Turn& turn : taken) {
-    const int before = counts[turn.scenario->name]++;
-    EXPECT_EQ(turn.is_as_written(), &turn < &taken[5]);
-    EXPECT_EQ(turn.is_as_written(), before == 0);
-    EXPECT_EQ(turn.is_first, before == 1);
-    EXPECT_EQ(turn.ends_with_days, before == 1 || before == 2);
+  for (const explore::Round& round : taken) {
+    const int before = counts[round.scenario->name]++;
+    EXPECT_EQ(round.is_as_written(), &round < &taken[5]);
+    EXPECT_EQ(round.is_as_written(), before == 0);
+    EXPECT_EQ(round.is_first, before == 1);
+    EXPECT_EQ(round.ends_with_fault_profiles, before == 1 || before == 2);
   }
   for (const Scenario& scenario : varied) EXPECT_EQ(counts[scenario.name], 4);
   EXPECT_EQ(counts["authorities-renewed"], 1);
@@ -256,7 +256,7 @@ TEST(Varier, LosesNoWorkerSoOftenThatTheHealerGivesItUp) {
   const Varier varier = varier_of(scenario);
   Random random(1);
   std::ptrdiff_t most = 0;
-  for (int turn = 0; turn < 200; ++turn) {
+  for (int round = 0; round < 200; ++round) {
     const Variation varied = varier.vary(varier.vary(varier.base(), random), random);
     most = std::max(most, std::ranges::count_if(varied.scenario.faults,
                                                 [](const scenario::Fault& fault) { return fault.kind->word == "destroy_machine"; }));
@@ -274,7 +274,7 @@ TEST(Shrinker, EndsWithWhatMattersAlone) {
                          [](const scenario::Fault& fault) { return fault.kind->word == "destroy_machine"; }) >= 2;
   };
   while (!fails(long_one.scenario)) long_one = varier.vary(varier.base(), random);
-  explore::Shrinker shrinker(long_one.scenario, explore::plan_trial(long_one.scenario, {}).timer_value);
+  explore::Shrinker shrinker(long_one.scenario, explore::plan_experiment(long_one.scenario, {}).timer_value);
   while (const auto next = shrinker.next()) shrinker.tried(fails(*next));
   EXPECT_EQ(shrinker.smallest().faults.size(), 2);
   EXPECT_TRUE(fails(shrinker.smallest()));
@@ -289,7 +289,7 @@ TEST(Shrinker, NeedsAFewRunsForEachFaultThatMatters) {
         explore::optional_fault("kill_process", "one_control_plane", index == 7 || index == 20 ? "kube_scheduler" : "kubelet"));
     long_one.faults.back().after = explore::rounded(100ms);
   }
-  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
+  explore::Shrinker shrinker(long_one, explore::plan_experiment(long_one, {}).timer_value);
   while (shrinker.smallest().faults.size() > 2) {
     const std::vector<scenario::Fault> faults = shrinker.next().value().faults;
     shrinker.tried(
@@ -304,7 +304,7 @@ TEST(Shrinker, LeavesOutAKindOfTroubleInAllRoundsAtOnce) {
   for (int index = 0; index < 16; ++index) {
     long_one.faults.push_back(explore::optional_fault("kill_process", "one_control_plane", index % 2 == 0 ? "kube_scheduler" : "kubelet"));
   }
-  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
+  explore::Shrinker shrinker(long_one, explore::plan_experiment(long_one, {}).timer_value);
   while (shrinker.smallest().faults.size() > 8) {
     const std::vector<scenario::Fault> faults = shrinker.next().value().faults;
     shrinker.tried(
@@ -318,7 +318,7 @@ TEST(Shrinker, TriesTheFirstRoundAloneEarly) {
   long_one.faults.assign(20, explore::optional_fault("kill_process", "one_control_plane", "kubelet"));
   long_one.faults.front().process = "kube_scheduler";
   for (std::size_t index = 4; index < long_one.faults.size(); index += 4) long_one.faults[index].when = scenario::recovered;
-  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
+  explore::Shrinker shrinker(long_one, explore::plan_experiment(long_one, {}).timer_value);
   while (shrinker.smallest().faults.size() > 4) shrinker.tried(shrinker.next().value().faults.front().process == "kube_scheduler");
   EXPECT_EQ(shrinker.tries(), 2);
 }
@@ -331,7 +331,7 @@ TEST(Shrinker, LeavesOutWholeRoundsAndKnowsWhetherItIsDone) {
   const auto fails = [](const Scenario& scenario) {
     return std::ranges::count(scenario.faults, "kube_scheduler", &scenario::Fault::process) == 3;
   };
-  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
+  explore::Shrinker shrinker(long_one, explore::plan_experiment(long_one, {}).timer_value);
   while (shrinker.smallest().faults.size() > 3) shrinker.tried(fails(shrinker.next().value()));
   EXPECT_LE(shrinker.tries(), 12);
   EXPECT_TRUE(shrinker.may_leave_more_out());
@@ -346,7 +346,7 @@ TEST(Shrinker, LeavesOutFaultsThatWereNotMadeAtOnce) {
   for (std::size_t index = 3; index < 20; ++index) {
     story.event(history::event_kind::fault_not_made, long_one.faults[index].id(index), Json::object());
   }
-  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value, 1, explore::calls_hit_in(story.record));
+  explore::Shrinker shrinker(long_one, explore::plan_experiment(long_one, {}).timer_value, 1, explore::calls_hit_in(story.record));
   EXPECT_EQ(shrinker.next().value().faults.size(), 3);
 }
 
@@ -357,7 +357,7 @@ TEST(Shrinker, LeavesTheOtherFaultsTheirNodesAndTimes) {
   long_one.faults.assign(6, explore::optional_fault("kill_process", "any_node", "kubelet"));
   long_one.faults.front().at = explore::rounded(1s);
   for (scenario::Fault& fault : std::span(long_one.faults).subspan(1)) fault.after = explore::rounded(4s);
-  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
+  explore::Shrinker shrinker(long_one, explore::plan_experiment(long_one, {}).timer_value);
   Scenario later_ones = long_one;
   while (later_ones.faults.size() != 4 || !later_ones.faults.front().name) {
     later_ones = shrinker.next().value();
@@ -374,11 +374,11 @@ TEST(Shrinker, LeavesTheOtherFaultsTheirNodesAndTimes) {
   }
 }
 
-// Trials begin on a cluster that has come through them. A file without them would be another run.
+// Experiments begin on a cluster that has come through them. A file without them would be another run.
 TEST(Shrinker, LeavesTheFaultsOfTheCreationAlone) {
   const Scenario scenario = scenario::load_scenario(conformance("scheduler-and-controller-manager-deleted"));
   ASSERT_TRUE(scenario.faults.front().during);
-  explore::Shrinker shrinker(scenario, explore::plan_trial(scenario, {}).timer_value);
+  explore::Shrinker shrinker(scenario, explore::plan_experiment(scenario, {}).timer_value);
   while (shrinker.next()) shrinker.tried(true);
   EXPECT_LT(shrinker.smallest().faults.size(), scenario.faults.size());
   EXPECT_TRUE(shrinker.smallest().faults.front() == scenario.faults.front());
@@ -386,25 +386,25 @@ TEST(Shrinker, LeavesTheFaultsOfTheCreationAlone) {
 
 TEST(Shrinker, LeavesNoLossOfDataWithoutItsApproval) {
   const Scenario scenario = scenario::load_scenario(conformance("managed-etcd-recovery-approved"));
-  explore::Shrinker shrinker(scenario, explore::plan_trial(scenario, {}).timer_value);
+  explore::Shrinker shrinker(scenario, explore::plan_experiment(scenario, {}).timer_value);
   while (const auto smaller = shrinker.next()) shrinker.tried(smaller->faults.front().kind->word == "reinstall_machine");
   ASSERT_EQ(shrinker.smallest().faults.size(), 2);
   EXPECT_TRUE(shrinker.smallest().faults.back().settings.flag("approve"));
 }
 
-TEST(Shrinker, LeavesNoPassingWishWithoutItsWithdrawal) {
+TEST(Shrinker, LeavesNoPassingRequestWithoutItsWithdrawal) {
   for (const char* name : {"upgrade-standalone", "managed-etcd-recovery-approved"}) {
     const Scenario base = scenario::load_scenario(conformance(name));
     const std::vector<explore::ChangeOfMind> changes = explore::changes_of_mind(base);
     ASSERT_FALSE(changes.empty());
     for (const explore::ChangeOfMind& change : changes) {
       Scenario scenario = base;
-      scenario.faults.insert(scenario.faults.end(), {change.wish, change.withdrawal});
-      const auto has_wish = [&change](const Scenario& one) {
-        return std::ranges::count(one.faults, change.wish.settings, &scenario::Fault::settings) > 0;
+      scenario.faults.insert(scenario.faults.end(), {change.request, change.withdrawal});
+      const auto has_request = [&change](const Scenario& one) {
+        return std::ranges::count(one.faults, change.request.settings, &scenario::Fault::settings) > 0;
       };
-      explore::Shrinker shrinker(scenario, explore::plan_trial(scenario, {}).timer_value);
-      while (const auto smaller = shrinker.next()) shrinker.tried(has_wish(*smaller));
+      explore::Shrinker shrinker(scenario, explore::plan_experiment(scenario, {}).timer_value);
+      while (const auto smaller = shrinker.next()) shrinker.tried(has_request(*smaller));
       EXPECT_TRUE(shrinker.smallest().faults.back().settings == change.withdrawal.settings) << change.name;
     }
   }
@@ -416,19 +416,19 @@ TEST(Shrinker, TriesASmallerOneAsOftenAsWanted) {
   Random random(3);
   Variation long_one = varier.base();
   while (long_one.scenario.faults.size() < 4) long_one = varier.vary(long_one, random);
-  explore::Shrinker shrinker(long_one.scenario, explore::plan_trial(long_one.scenario, {}).timer_value, 3);
-  std::size_t turn = 0;
-  while (shrinker.next()) shrinker.tried(++turn % 3 == 0);  // every third run fails, whatever the schedule
+  explore::Shrinker shrinker(long_one.scenario, explore::plan_experiment(long_one.scenario, {}).timer_value, 3);
+  std::size_t round = 0;
+  while (shrinker.next()) shrinker.tried(++round % 3 == 0);  // every third run fails, whatever the schedule
   EXPECT_EQ(shrinker.smallest().faults.size(), 1);
 }
 
-TEST(TrialResult, OfAVariationThatBrokeOffProvesNothing) {
+TEST(ExperimentResult, OfAVariationThatBrokeOffProvesNothing) {
   for (const char* outcome : {"completed", "error"}) {
     check::testing::Story story;
     for (const char* node : {"worker-1", "worker-2"}) story.event(history::event_kind::remediation, node, {{"state", "started"}});
     story.end();
     story.event(history::event_kind::run_ended, "run", {{"outcome", outcome}});
-    const TrialResult result = explore::result_of(story.record);
+    const ExperimentResult result = explore::result_of(story.record);
     EXPECT_EQ(result.is_finding(), outcome == std::string_view("completed")) << result.verdict << " " << result.reason;
     EXPECT_TRUE(explore::result_of(story.record, false).is_finding()) << "as it is written";
   }
@@ -446,30 +446,30 @@ TEST(WarmCluster, GivesTheRecordOfARunFromTheStart) {
   while (!kills_kubelet(disturbed.faults.back()) || disturbed.faults.size() != varier.base().scenario.faults.size() + 1) {
     disturbed = varier.vary(varier.base(), random).scenario;
   }
-  const std::vector<Scenario> trials{varier.base().scenario, disturbed};
-  std::vector<TrialResult> results;
-  TrialOptions options;
+  const std::vector<Scenario> experiments{varier.base().scenario, disturbed};
+  std::vector<ExperimentResult> results;
+  ExperimentOptions options;
   options.seed = 5;
-  const auto next = [&]() -> std::optional<explore::Trial> {
-    if (results.size() == trials.size()) return std::nullopt;
-    return explore::Trial{trials[results.size()], ""};
+  const auto next = [&]() -> std::optional<explore::Experiment> {
+    if (results.size() == experiments.size()) return std::nullopt;
+    return explore::Experiment{experiments[results.size()], ""};
   };
   EXPECT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next,
-                                         [&](const explore::Trial&, TrialResult result) { results.push_back(std::move(result)); }),
+                                         [&](const explore::Experiment&, ExperimentResult result) { results.push_back(std::move(result)); }),
             "");
-  ASSERT_EQ(results.size(), trials.size());
-  for (std::size_t index = 0; index < trials.size(); ++index) {
+  ASSERT_EQ(results.size(), experiments.size());
+  for (std::size_t index = 0; index < experiments.size(); ++index) {
     EXPECT_EQ(results[index].verdict, "pass") << results[index].reason;
-    EXPECT_EQ(results[index].digest, digest_of(run(trials[index], options.seed).texts));
+    EXPECT_EQ(results[index].digest, digest_of(run(experiments[index], options.seed).texts));
   }
 }
 
 TEST(WarmCluster, OutlivesTheTemplatesOfItsFirstPlan) {
   const Scenario scenario = scenario::load_scenario(conformance("template-refused-flag"));
-  std::vector<TrialResult> results;
-  const auto next = [&] { return results.empty() ? std::optional(explore::Trial{scenario, ""}) : std::nullopt; };
+  std::vector<ExperimentResult> results;
+  const auto next = [&] { return results.empty() ? std::optional(explore::Experiment{scenario, ""}) : std::nullopt; };
   EXPECT_EQ(explore::try_on_warm_cluster(scenario, {}, next,
-                                         [&](const explore::Trial&, TrialResult result) { results.push_back(std::move(result)); }),
+                                         [&](const explore::Experiment&, ExperimentResult result) { results.push_back(std::move(result)); }),
             "");
   ASSERT_EQ(results.size(), 1);
   EXPECT_EQ(results[0].verdict, "pass") << results[0].reason;
@@ -482,22 +482,22 @@ TEST(WarmCluster, GoesOnFromARecoveredClusterAsIfItHadComeThereAlone) {
   Random random(1);
   const std::vector<Variation> ends = varier.with_other_ends(varier.base(), 4, random);
   ASSERT_EQ(ends.size(), 4);
-  explore::Trial trial{ends.back().scenario, "", {}, explore::begin_of_last_round(ends.back().scenario.faults)};
-  for (const Variation& end : std::span(ends).first(3)) trial.branches.push_back(end.scenario);
-  std::vector<TrialResult> results;
-  TrialOptions options;
+  explore::Experiment experiment{ends.back().scenario, "", {}, explore::begin_of_last_wave(ends.back().scenario.faults)};
+  for (const Variation& end : std::span(ends).first(3)) experiment.branches.push_back(end.scenario);
+  std::vector<ExperimentResult> results;
+  ExperimentOptions options;
   options.seed = 5;
-  const auto next = [&]() { return results.empty() ? std::optional(trial) : std::nullopt; };
+  const auto next = [&]() { return results.empty() ? std::optional(experiment) : std::nullopt; };
   EXPECT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next,
-                                         [&](const explore::Trial&, TrialResult result) { results.push_back(std::move(result)); }),
+                                         [&](const explore::Experiment&, ExperimentResult result) { results.push_back(std::move(result)); }),
             "");
   ASSERT_EQ(results.size(), 1);
   ASSERT_EQ(results[0].branches.size(), 3);
-  EXPECT_EQ(results[0].digest, digest_of(run(trial.scenario, options.seed).texts));
+  EXPECT_EQ(results[0].digest, digest_of(run(experiment.scenario, options.seed).texts));
   for (std::size_t index = 0; index < 3; ++index) {
-    EXPECT_FALSE(trial.branches[index] == trial.scenario);
-    EXPECT_EQ(results[0].branches[index].digest, digest_of(run(trial.branches[index], options.seed).texts))
-        << scenario::write_short_scenario(trial.branches[index]);
+    EXPECT_FALSE(experiment.branches[index] == experiment.scenario);
+    EXPECT_EQ(results[0].branches[index].digest, digest_of(run(experiment.branches[index], options.seed).texts))
+        << scenario::write_short_scenario(experiment.branches[index]);
   }
 }
 
@@ -602,12 +602,12 @@ TEST(Varier, ShowsWhatAControllerForgetsAfterTheFirstLoss) {
 
 /// Random schedules of ten faults or more, each tried on the simulator.
 TEST(Shrinker, MakesLongSchedulesOfAPlantedMistakeAFifth) {
-  TrialOptions options;
+  ExperimentOptions options;
   options.profile = scenario::ProfileName::sparse;
-  const TrialOptions sound = options;
+  const ExperimentOptions sound = options;
   options.programs["node-healer"] = healer_that_works_once;
   const Scenario written = explore::small_cluster(scenario::load_scenario(conformance("node-loss"))).scenario;
-  const auto timer_value = explore::plan_trial(written, options).timer_value;
+  const auto timer_value = explore::plan_experiment(written, options).timer_value;
   const Varier varier(written, timer_value);
   Random random(1);
   const std::size_t wanted = runtime::run_count(1, 10);
@@ -615,11 +615,11 @@ TEST(Shrinker, MakesLongSchedulesOfAPlantedMistakeAFifth) {
   for (int draws = 0; shrunk < wanted && draws < 100; ++draws) {
     Variation variation = varier.base();
     while (variation.scenario.faults.size() < 10) variation = varier.vary(variation, random);
-    const TrialResult found = explore::try_from_start({variation.scenario}, options);
+    const ExperimentResult found = explore::try_from_start({variation.scenario}, options);
     if (!found.breaks("steady_state_after")) continue;
     explore::Shrinker shrinker(variation.scenario, timer_value, 1, found.calls_hit);
     while (shrinker.may_leave_more_out()) {
-      const TrialResult result = explore::try_from_start({shrinker.next().value()}, options);
+      const ExperimentResult result = explore::try_from_start({shrinker.next().value()}, options);
       shrinker.tried(result.breaks("steady_state_after"), result.calls_hit);
     }
     EXPECT_FALSE(explore::try_from_start({shrinker.smallest()}, sound).is_finding()) << scenario::write_short_scenario(shrinker.smallest());
@@ -638,7 +638,7 @@ TEST(Explorer, FindsWhatOnlyTheScenariosOwnExpectationsShow) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
   options.scenarios.front().expect.nodes_replaced = 2;
-  options.trial.profile = scenario::ProfileName::sparse;
+  options.experiment.profile = scenario::ProfileName::sparse;
   options.folder = std::filesystem::temp_directory_path() / ("explore-written-" + std::to_string(::getpid()));
   bool is_found = false;
   options.stop_requested = [&] { return is_found; };
@@ -656,23 +656,23 @@ TEST(Explorer, FindsWhatOnlyTheScenariosOwnExpectationsShow) {
 TEST(Explorer, NamesAFileThatIsThereWhenTheSmallestWasNotRunOftenEnough) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
-  options.trial.driver = scenario::DriverName::process;
+  options.experiment.driver = scenario::DriverName::process;
   options.workers = 1;
   options.tries_each = 3;
   options.shrinking_runs_max = 0;
   options.runs_max = 100;
   options.folder = std::filesystem::temp_directory_path() / ("explore-cut-" + std::to_string(::getpid()));
-  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial& next, const explore::TrialEnded& ended) {
-    while (const auto trial = next()) {
-      const bool is_smallest = trial->scenario.name != "node-loss", fails = trial->scenario.faults.size() > 1;
-      explore::TrialResult result;
+  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next, const explore::ExperimentEnded& ended) {
+    while (const auto experiment = next()) {
+      const bool is_smallest = experiment->scenario.name != "node-loss", fails = experiment->scenario.faults.size() > 1;
+      explore::ExperimentResult result;
       result.verdict = fails ? "fail" : "pass";
       if (fails) result.failed = {"steady_state_after"};
       if (is_smallest) {
-        std::filesystem::remove_all(trial->keep_in);
-        std::filesystem::create_directory(trial->keep_in);
+        std::filesystem::remove_all(experiment->keep_in);
+        std::filesystem::create_directory(experiment->keep_in);
       }
-      ended(*trial, std::move(result));
+      ended(*experiment, std::move(result));
       if (is_smallest) break;
     }
     return std::string();
@@ -687,10 +687,10 @@ TEST(Explorer, NamesAFileThatIsThereWhenTheSmallestWasNotRunOftenEnough) {
 TEST(Explorer, EndsWhenNoScenarioCanBeTried) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
-  options.trial.driver = scenario::DriverName::process;
+  options.experiment.driver = scenario::DriverName::process;
   options.time = std::chrono::hours(1);
   options.folder = std::filesystem::temp_directory_path() / ("explore-none-" + std::to_string(::getpid()));
-  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial&, const explore::TrialEnded&) {
+  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment&, const explore::ExperimentEnded&) {
     return std::string("no root");
   };
   EXPECT_EQ(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).not_tried,
@@ -702,10 +702,10 @@ TEST(Explorer, GivesAFindingANameThatScenariosMayHave) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
   options.scenarios.front().name = std::string(62, 'x') + "y";
-  options.trial.profile = scenario::ProfileName::fast;
+  options.experiment.profile = scenario::ProfileName::fast;
   options.folder = std::filesystem::temp_directory_path() / ("explore-names-" + std::to_string(::getpid()));
-  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial& next, const explore::TrialEnded& ended) {
-    while (const auto trial = next()) ended(*trial, {.verdict = "fail", .failed = {"recovery_within_limit"}, .reason = "it always fails"});
+  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next, const explore::ExperimentEnded& ended) {
+    while (const auto experiment = next()) ended(*experiment, {.verdict = "fail", .failed = {"recovery_within_limit"}, .reason = "it always fails"});
     return std::string();
   };
   std::string file;
@@ -720,14 +720,14 @@ TEST(Explorer, MakesOnlyTheFirstOfManyAlikeSmall) {
   for (const char* name : {"a", "b", "c", "d", "e"}) {
     options.scenarios.emplace_back(scenario::load_scenario(conformance("node-loss"))).name = name;
   }
-  options.trial.profile = scenario::ProfileName::fast;
+  options.experiment.profile = scenario::ProfileName::fast;
   options.workers = 1;
   options.folder = std::filesystem::temp_directory_path() / ("explore-alike-" + std::to_string(::getpid()));
   options.is_guided = false;
-  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial& next, const explore::TrialEnded& ended) {
-    explore::TrialResult result{.verdict = "fail", .failed = {"recovery_within_limit"}, .reason = "it always fails"};
+  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next, const explore::ExperimentEnded& ended) {
+    explore::ExperimentResult result{.verdict = "fail", .failed = {"recovery_within_limit"}, .reason = "it always fails"};
     result.work = 10'000'000;  // ends each turn
-    while (const auto trial = next()) ended(*trial, result);
+    while (const auto experiment = next()) ended(*experiment, result);
     return std::string();
   };
   std::vector<bool> made_small;
@@ -742,12 +742,12 @@ TEST(Explorer, MakesOnlyTheFirstOfManyAlikeSmall) {
 TEST(Explorer, FindsSomethingToTryWhereTheDriverCanDoLittle) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
-  options.trial.driver = scenario::DriverName::process;
+  options.experiment.driver = scenario::DriverName::process;
   options.folder = std::filesystem::temp_directory_path() / ("explore-little-" + std::to_string(::getpid()));
   options.runs_max = 200;
   int runs = 0;
-  options.try_trials = [&runs](const Scenario&, const TrialOptions&, const explore::NextTrial& next, const explore::TrialEnded& ended) {
-    while (const auto trial = next()) ended(*trial, {.verdict = "pass", .moments = {"moment " + std::to_string(++runs)}});
+  options.try_experiments = [&runs](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next, const explore::ExperimentEnded& ended) {
+    while (const auto experiment = next()) ended(*experiment, {.verdict = "pass", .moments = {"moment " + std::to_string(++runs)}});
     return std::string();
   };
   EXPECT_GE(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).runs, 200);
@@ -758,11 +758,11 @@ TEST(Explorer, FindsSomethingToTryWhereTheDriverCanDoLittle) {
 TEST(Explorer, BeginsNothingMoreOnceItIsAskedToEnd) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
-  options.trial.driver = scenario::DriverName::process;
+  options.experiment.driver = scenario::DriverName::process;
   options.folder = std::filesystem::temp_directory_path() / ("explore-end-" + std::to_string(::getpid()));
   const auto begun = std::chrono::steady_clock::now();
   options.stop_requested = [begun] { return std::chrono::steady_clock::now() - begun > std::chrono::milliseconds(50); };
-  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial&, const explore::TrialEnded&) {
+  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment&, const explore::ExperimentEnded&) {
     return std::string();
   };
   const auto before = ::signal(SIGTERM, SIG_IGN);
@@ -774,12 +774,12 @@ TEST(Explorer, BeginsNothingMoreOnceItIsAskedToEnd) {
 TEST(Explorer, LeavesAScenarioWhoseRunsCostTooMuch) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
-  options.trial.profile = scenario::ProfileName::fast;
+  options.experiment.profile = scenario::ProfileName::fast;
   options.folder = std::filesystem::temp_directory_path() / ("explore-costs-" + std::to_string(::getpid()));
   options.is_guided = false;
   options.runs_max = 30;
-  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial& next, const explore::TrialEnded& ended) {
-    while (const auto trial = next()) ended(*trial, {.verdict = "too_long"});
+  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next, const explore::ExperimentEnded& ended) {
+    while (const auto experiment = next()) ended(*experiment, {.verdict = "too_long"});
     return std::string();
   };
   EXPECT_GT(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).runs, 1);
@@ -794,8 +794,8 @@ TEST(Explorer, LeavesAScenarioWhoseRunsCostTooMuch) {
 TEST(LongExplorer, FindsWhatShowsAtTheSecondLossAndMakesItSmall) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
-  options.trial.profile = scenario::ProfileName::fast;
-  options.trial.programs["node-healer"] = healer_that_works_once;
+  options.experiment.profile = scenario::ProfileName::fast;
+  options.experiment.programs["node-healer"] = healer_that_works_once;
   options.folder = std::filesystem::temp_directory_path() / ("explore-" + std::to_string(::getpid()));
   bool is_found = false;
   options.stop_requested = [&] { return is_found; };

@@ -1,7 +1,7 @@
 // Faults among other faults: their moment stays away, their target is not there, or who has to take them back cannot be reached.
 
 #include "harness/cli/simulated_run_testing.hpp"
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::cli {

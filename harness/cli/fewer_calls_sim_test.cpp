@@ -17,17 +17,17 @@ namespace {
 using explore::CallsHit;
 using scenario::Scenario;
 
-Scenario node_loss_on(explore::Day day) {
+Scenario node_loss_on(explore::FaultProfile fault_profile) {
   Scenario scenario = scenario::load_scenario(conformance("node-loss"));
   scenario.profile = scenario::ProfileName::sparse;
   runtime::Random random(1);
-  return explore::Varier(scenario, explore::plan_trial(scenario, {}).timer_value).on(day, random).value().scenario;
+  return explore::Varier(scenario, explore::plan_experiment(scenario, {}).timer_value).on(fault_profile, random).value().scenario;
 }
 
 CallsHit hit_by(const Scenario& scenario) { return explore::calls_hit_in(history::decode_run(run(scenario, 1).texts, "run")); }
 
 TEST(ChosenCalls, AreCountedOverAllApiServers) {
-  Scenario scenario = node_loss_on(explore::Day::crashes);
+  Scenario scenario = node_loss_on(explore::FaultProfile::crashes);
   EXPECT_GT(explore::count_of(hit_by(scenario)), 4);
   scenario.faults.front().settings.set(fault::skip_key, std::uint32_t{1});
   scenario.faults.front().settings.set(fault::times_key, std::uint32_t{2});
@@ -47,9 +47,9 @@ TEST(ChosenCalls, AreReadAlikeByEditorsAndTheLoader) {
 }
 
 TEST(Shrinker, EndsWithTheOneCallThatMatters) {
-  const Scenario day = node_loss_on(explore::Day::crashes);
-  const CallsHit at_first = hit_by(day);
-  explore::Shrinker shrinker(day, explore::plan_trial(day, {}).timer_value, 1, at_first);
+  const Scenario fault_profile = node_loss_on(explore::FaultProfile::crashes);
+  const CallsHit at_first = hit_by(fault_profile);
+  explore::Shrinker shrinker(fault_profile, explore::plan_experiment(fault_profile, {}).timer_value, 1, at_first);
   const auto fails = [](const CallsHit& hit) {
     return std::ranges::any_of(hit, [](const auto& of_fault) { return of_fault.second.contains("patch nodes"); });
   };
@@ -59,28 +59,28 @@ TEST(Shrinker, EndsWithTheOneCallThatMatters) {
     shrinker.tried(fails(hit), hit);
   }
   EXPECT_LE(shrinker.tries(), 12);
-  const Scenario written = scenario::parse_scenario(scenario::write_short_scenario(shrinker.smallest()), day.name + ".yaml");
+  const Scenario written = scenario::parse_scenario(scenario::write_short_scenario(shrinker.smallest()), fault_profile.name + ".yaml");
   EXPECT_EQ(hit_by(written).begin()->second, (fault::CallCounts{{"patch nodes", 1}}));
 }
 
 TEST(Shrinker, LeavesOutFaultsThatHitNoCallAtOnce) {
-  Scenario scenario = node_loss_on(explore::Day::crashes);
+  Scenario scenario = node_loss_on(explore::FaultProfile::crashes);
   scenario.faults.insert(scenario.faults.begin(), 5, scenario.faults.front());
   CallsHit hit;
   for (std::size_t index = 0; index < 6; ++index) {
     hit[scenario.faults[index].id(index)] = index == 3 ? fault::CallCounts{{"patch nodes", 1}} : fault::CallCounts();
   }
-  explore::Shrinker shrinker(scenario, explore::plan_trial(scenario, {}).timer_value, 1, hit);
+  explore::Shrinker shrinker(scenario, explore::plan_experiment(scenario, {}).timer_value, 1, hit);
   EXPECT_EQ(shrinker.next().value().faults.size(), scenario.faults.size() - 5);
 }
 
 TEST(Shrinker, EndsThoughMoreCallsAreHitThanAllowed) {
-  const Scenario day = node_loss_on(explore::Day::crashes);
+  const Scenario fault_profile = node_loss_on(explore::FaultProfile::crashes);
   const auto hit = [](const Scenario& tried) { return CallsHit{{tried.faults.front().id(0), {{"patch nodes", 8}}}}; };
-  explore::Shrinker shrinker(day, explore::plan_trial(day, {}).timer_value, 1, hit(day));
+  explore::Shrinker shrinker(fault_profile, explore::plan_experiment(fault_profile, {}).timer_value, 1, hit(fault_profile));
   while (const auto next = shrinker.next()) {
     ASSERT_LT(shrinker.tries(), 100);
-    shrinker.tried(next->faults.size() == day.faults.size() && !next->faults.front().settings.has(fault::skip_key), hit(*next));
+    shrinker.tried(next->faults.size() == fault_profile.faults.size() && !next->faults.front().settings.has(fault::skip_key), hit(*next));
   }
   EXPECT_EQ(shrinker.smallest().faults.front().settings.count(fault::times_key), 1);
 }
@@ -93,7 +93,7 @@ TEST(Shrinker, MakesNoChanceCertain) {
     });
   };
   ASSERT_GT(by_chance(scenario), 0);
-  explore::Shrinker shrinker(scenario, explore::plan_trial(scenario, {}).timer_value);
+  explore::Shrinker shrinker(scenario, explore::plan_experiment(scenario, {}).timer_value);
   while (const auto next = shrinker.next()) {
     if (next->faults.size() == scenario.faults.size()) EXPECT_EQ(by_chance(*next), by_chance(scenario));
     shrinker.tried(false);

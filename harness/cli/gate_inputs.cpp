@@ -4,7 +4,7 @@
 #include <filesystem>
 
 #include "harness/catalog/catalog.hpp"
-#include "harness/catalog/trial.hpp"
+#include "harness/catalog/default_rendering.hpp"
 #include "harness/cli/fault_list.hpp"
 #include "harness/gate/earlier_scenarios.hpp"
 #include "harness/runtime/joined.hpp"
@@ -66,15 +66,15 @@ Candidate read_candidate(const std::string& directory) {
   return candidate;
 }
 
-gate::TemplateTrials read_trials(const gate::Policy& policy, const Candidate& candidate, const std::string& catalog) {
-  gate::TemplateTrials trials = gate::trials_of(policy, candidate.read);
+gate::TemplateVariants read_trials(const gate::Policy& policy, const Candidate& candidate, const std::string& catalog) {
+  gate::TemplateVariants trials = gate::trials_of(policy, candidate.read);
   if (gate::wants_upgrades(policy)) gate::add_origins(versions_for_upgrades(candidate, catalog), trials);
   else if (!candidate.read.upgrade_from.empty()) trials.untested.push_back({"", "upgrade_from", "the policy asks for no upgrades"});
   for (catalog::TemplateVersion& origin : trials.origins) origin.digest = gate::read_template(origin.folder, "--catalog").digest;
   return trials;
 }
 
-std::vector<gate::Finding> findings_without_runs(const gate::TemplateTrials& trials, const gate::WantedSurvivals& wanted) {
+std::vector<gate::Finding> findings_without_runs(const gate::TemplateVariants& trials, const gate::WantedSurvivals& wanted) {
   std::map<std::pair<std::string, std::string>, std::set<std::string>> sets_of;
   for (const gate::AnsweredTemplate& set : trials.sets) {
     for (const catalog::Problem& error : set.errors) sets_of[{"template_mistake", catalog::to_text(error)}].insert(set.name);
@@ -91,7 +91,7 @@ std::vector<gate::Finding> findings_without_runs(const gate::TemplateTrials& tri
   return findings;
 }
 
-std::vector<std::string> template_arguments(const gate::TemplateTrials& trials, const gate::Cell& cell) {
+std::vector<std::string> template_arguments(const gate::TemplateVariants& trials, const gate::Cell& cell) {
   std::vector<std::string> arguments{"--template=" + trials.version.folder};
   if (!cell.from.empty()) arguments.push_back("--from-template=" + trials.origin(cell.from).folder);
   // On drivers that do not create the cluster, any set of answers will do, but a question may require an answer.
@@ -101,7 +101,7 @@ std::vector<std::string> template_arguments(const gate::TemplateTrials& trials, 
 }
 
 gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate,
-                           std::optional<gate::TemplateTrials> trials, const std::vector<std::string>& results,
+                           std::optional<gate::TemplateVariants> trials, const std::vector<std::string>& results,
                            const gate::Statement* verified) {
   // A template whose version is not a Kubernetes release may name one in the image of its API server.
   const std::string release =
@@ -117,7 +117,7 @@ gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy
     return found == all.end() ? "" : runtime::joined(found->reasons, "; ");
   };
   gate::ScopeOptions options{.scenario_folder = installation.scenario_folder, .template_release = release, .why_never = why_never};
-  if (trials) options.trials = std::make_shared<gate::TemplateTrials>(std::move(*trials));
+  if (trials) options.trials = std::make_shared<gate::TemplateVariants>(std::move(*trials));
   options.earlier = verified != nullptr ? gate::scenarios_of_verdict(*verified, results, installation.scenario_folder)
                                         : gate::pinned_scenarios(policy, results);
   if (verified != nullptr) {

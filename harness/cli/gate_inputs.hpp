@@ -30,20 +30,20 @@ Candidate read_candidate(const std::string& directory);
 
 /// The template with the policy's answers and upgrades. Throws UsageError.
 /// @param catalog  a catalog, or the folder of one template; "": the folder around the candidate
-gate::TemplateTrials read_trials(const gate::Policy& policy, const Candidate& candidate, const std::string& catalog);
+gate::TemplateVariants read_trials(const gate::Policy& policy, const Candidate& candidate, const std::string& catalog);
 
 /// The findings that reject the template without a run. A finding that shows only with some sets of answers names those sets.
-std::vector<gate::Finding> findings_without_runs(const gate::TemplateTrials& trials, const gate::WantedSurvivals& wanted);
+std::vector<gate::Finding> findings_without_runs(const gate::TemplateVariants& trials, const gate::WantedSurvivals& wanted);
 
 /// The options of `skidpad run` that make the cluster of a cell. None holds a secret.
-std::vector<std::string> template_arguments(const gate::TemplateTrials& trials, const gate::Cell& cell);
+std::vector<std::string> template_arguments(const gate::TemplateVariants& trials, const gate::Cell& cell);
 
 /// Throws UsageError, but not for policy keys that apply to nothing.
 /// @param results   folders whose runs may have copies of earlier versions of bundled scenarios
 /// @param verified  the statement that is being verified, if any. The policy then keeps the meaning that it had when the statement was
 /// signed
 gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate,
-                           std::optional<gate::TemplateTrials> trials = {}, const std::vector<std::string>& results = {},
+                           std::optional<gate::TemplateVariants> trials = {}, const std::vector<std::string>& results = {},
                            const gate::Statement* verified = nullptr);
 
 }  // namespace skidpad::cli

@@ -100,7 +100,7 @@ TEST(Mishaps, SenselessOnesAreRefusedWithTheirField) {
 void expect_equal_bytes(const scenario::Scenario& stem, const std::vector<explore::Trial>& trials, const std::string& digest_of_stem) {
   std::map<std::size_t, std::string> digests;
   explore::try_at_calls(stem, trials, {},
-                        [&digests](std::size_t index, const explore::TrialResult& result) { digests[index] = result.digest; });
+                        [&digests](std::size_t index, const explore::ExperimentResult& result) { digests[index] = result.digest; });
   ASSERT_EQ(digests.size(), trials.size());
   for (const auto& [index, digest] : digests) {
     EXPECT_NE(digest, digest_of_stem);
@@ -111,7 +111,7 @@ void expect_equal_bytes(const scenario::Scenario& stem, const std::vector<explor
 TEST(Mishaps, FilesAreSurveyedAndForkedAtLikeOtherCalls) {
   scenario::Scenario stem = scenario::load_scenario(conformance("bootstrap-on-a-failing-disk"));
   stem.mishaps.clear();
-  const explore::TrialResult surveyed = explore::try_and_survey({stem}, {});
+  const explore::ExperimentResult surveyed = explore::try_and_survey({stem}, {});
   EXPECT_EQ(surveyed.digest, explore::try_from_start({stem}, {}).digest);
   const auto place = std::ranges::find(surveyed.survey.places, "WRITE at /etc/kubernetes/manifests/*.yaml", &explore::CallPlace::site);
   ASSERT_NE(place, surveyed.survey.places.end());
@@ -126,7 +126,7 @@ TEST(Mishaps, FilesAreSurveyedAndForkedAtLikeOtherCalls) {
 TEST(Mishaps, ARunForkedAtACallHasTheBytesOfOneFromTheStart) {
   scenario::Scenario stem = with_troubled_order(MishapKind::failing);
   stem.mishaps.clear();
-  const explore::TrialResult surveyed = explore::try_and_survey({stem}, {});
+  const explore::ExperimentResult surveyed = explore::try_and_survey({stem}, {});
   EXPECT_EQ(surveyed.digest, explore::try_from_start({stem}, {}).digest);
   std::vector<explore::CallPlace> places = surveyed.survey.places;
   std::erase_if(places, [](const explore::CallPlace& place) { return scenario::is_file_call(place.call); });

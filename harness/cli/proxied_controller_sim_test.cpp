@@ -13,18 +13,18 @@ using runtime::text_at;
 using ::testing::HasSubstr;
 using namespace std::chrono_literals;
 
-Task<void> grant_wish(client::KubernetesClient& api) {
-  client::Informer wishes(api, client::types::config_maps, {.namespace_name = "default", .field_selector = "metadata.name=wish"});
+Task<void> grant_request(client::KubernetesClient& api) {
+  client::Informer requests(api, client::types::config_maps, {.namespace_name = "default", .field_selector = "metadata.name=wish"});
   runtime::TaskGroup watching(co_await runtime::CurrentStop());
-  watching.spawn("wishes", wishes.run());
-  while (wishes.store().size() == 0) co_await wishes.changed().wait();
+  watching.spawn("wishes", requests.run());
+  while (requests.store().size() == 0) co_await requests.changed().wait();
   const Json patch = {{"data", {{"granted", "yes"}}}};
   (void)co_await api.patch(client::types::config_maps, "default", "wish", client::PatchType::merge, patch);
 }
 
 Task<void> write_for_ever(client::KubernetesClient& api, std::string name) {
   runtime::TaskGroup beside(co_await runtime::CurrentStop());
-  beside.spawn("wish", grant_wish(api));
+  beside.spawn("wish", grant_request(api));
   for (;;) {
     for (const char* step : {"one", "two"}) {
       const Json patch = {{"stringData", {{name, std::string("classified-") + step}}}};

@@ -40,7 +40,7 @@ Repetition repeat_runs(const Installation& installation, const gate::ExpectedRun
     if (const auto release = header.versions.find("kubernetes"); release != header.versions.end()) {
       child.arguments.push_back("--release=" + release->second);
     }
-    const gate::TemplateTrials* trials = expected.scope().trials();
+    const gate::TemplateVariants* trials = expected.scope().trials();
     if (trials != nullptr && !header.blueprint.is_null()) {
       std::ranges::move(template_arguments(*trials, *expected.cell_of(header)), std::back_inserter(child.arguments));
     }

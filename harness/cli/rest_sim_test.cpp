@@ -26,11 +26,11 @@ runtime::Task<int> operate(Habits habits, runtime::Runtime& runtime, std::vector
     if (seen % 5 == 0) stamp = runtime::format_rfc3339(runtime.wall_now());
     if (habits.crashes && seen > 0) co_return 1;
     const Json patch = {{"data", {{"at", stamp}, {"side", habits.flips && seen % 2 == 1 ? "left" : "right"}}}};
-    const auto wish = co_await api.patch(client::types::config_maps, "default", "wish", client::PatchType::merge, patch);
-    if (wish && seen++ == habits.delay_seconds) (void)co_await api.create(client::types::roles, role);
+    const auto request = co_await api.patch(client::types::config_maps, "default", "wish", client::PatchType::merge, patch);
+    if (request && seen++ == habits.delay_seconds) (void)co_await api.create(client::types::roles, role);
     co_await runtime.sleep_for(1s);
     // To keep patching what is missing would break comes_to_rest.
-    while (!wish && !co_await api.get(client::types::config_maps, "default", "wish")) co_await runtime.sleep_for(1s);
+    while (!request && !co_await api.get(client::types::config_maps, "default", "wish")) co_await runtime.sleep_for(1s);
   }
 }
 

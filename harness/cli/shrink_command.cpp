@@ -7,7 +7,7 @@
 #include "harness/cli/chosen_template.hpp"
 #include "harness/cli/explore_command.hpp"
 #include "harness/cli/shrink_trial.hpp"
-#include "harness/cli/trial_home.hpp"
+#include "harness/cli/experiment_home.hpp"
 #include "harness/explore/shrinker.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
@@ -25,13 +25,13 @@ namespace {
 
 namespace fs = std::filesystem;
 using explore::Trial;
-using explore::TrialResult;
+using explore::ExperimentResult;
 using scenario::Scenario;
 
 /// Checks that a failed run fails again, finds the smallest scenario that still fails, and measures how often that one does.
 class Shrinking {
  public:
-  Shrinking(Scenario failing, const TrialHome& home, std::string out, std::chrono::steady_clock::time_point deadline)
+  Shrinking(Scenario failing, const ExperimentHome& home, std::string out, std::chrono::steady_clock::time_point deadline)
       : failing_(std::move(failing)), home_(home), out_(std::move(out)), deadline_(deadline) {}
 
   std::optional<Trial> next() {
@@ -43,7 +43,7 @@ class Shrinking {
     return Trial{shrinker_->smallest(), out_};
   }
 
-  void ended(const Trial& trial, const TrialResult& result) {
+  void ended(const Trial& trial, const ExperimentResult& result) {
     if (!trial.keep_in.empty()) {
       if (result.is_finding()) ++failed_again_;
       if (result.is_finding()) reason_ = result.reason;
@@ -52,7 +52,7 @@ class Shrinking {
       shrinker_->tried(result.breaks(guarantee_), result.calls_hit);
     } else if (result.is_finding()) {
       guarantee_ = result.failed.front();
-      shrinker_.emplace(failing_, explore::plan_trial(failing_, home_.trial).timer_value, home_.tries_each, result.calls_hit);
+      shrinker_.emplace(failing_, explore::plan_experiment(failing_, home_.trial).timer_value, home_.tries_each, result.calls_hit);
       calls_at_first_ = shrinker_->calls_hit();
       std::cerr << runtime::printable(guarantee_) << " fails again; searching for a smaller scenario that fails" << std::endl;
     } else {
@@ -81,7 +81,7 @@ class Shrinking {
   bool is_late() const { return std::chrono::steady_clock::now() >= deadline_; }
 
   Scenario failing_;
-  const TrialHome& home_;
+  const ExperimentHome& home_;
   std::string out_;
   std::chrono::steady_clock::time_point deadline_;
   std::optional<explore::Shrinker> shrinker_;
@@ -111,7 +111,7 @@ Scenario load_kept_scenario(const std::string& kept, const history::Header& head
   return loaded;
 }
 
-TrialHome home_of(const Installation& installation, const history::Header& header, const std::string& directory, const std::string& out) {
+ExperimentHome home_of(const Installation& installation, const history::Header& header, const std::string& directory, const std::string& out) {
   const scenario::ProfileName named = scenario::profile_named(header.timers.profile);
   if (header.driver == "sim") return in_simulator(named);
   if (header.driver == "process") return on_processes(installation, named, assets_of(header), out + "-trial");
@@ -130,7 +130,7 @@ int shrink_run(const Installation& installation, const ShrinkCommand& command) {
   const std::string out =
       fs::path((command.out.empty() ? command.directory : command.out) + "/").lexically_normal().parent_path().string() +
       (command.out.empty() ? "-small" : "");
-  TrialHome home = home_of(installation, header, command.directory, out);
+  ExperimentHome home = home_of(installation, header, command.directory, out);
   home.trial.seed = header.seed;
   home.trial.blueprint = recorded_blueprint(header, command.directory);
   for (const std::string& word : machines::words_of_line(header.repeat_command)) {
@@ -145,8 +145,8 @@ int shrink_run(const Installation& installation, const ShrinkCommand& command) {
   if (failing.trial) return shrink_trial(installation, home, {failing, symptoms.front().text(), out, deadline});
   Shrinking shrinking(failing, home, out, deadline);
   runtime::catch_stop_signals();
-  const std::string why = home.try_trials(failing, home.trial, [&] { return shrinking.next(); },
-                                          [&](const Trial& trial, const TrialResult& result) { shrinking.ended(trial, result); });
+  const std::string why = home.try_experiments(failing, home.trial, [&] { return shrinking.next(); },
+                                          [&](const Trial& trial, const ExperimentResult& result) { shrinking.ended(trial, result); });
   if (!why.empty()) throw std::runtime_error(why);
   return shrinking.report(installation);
 }

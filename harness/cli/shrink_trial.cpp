@@ -22,7 +22,7 @@ using operators::TrialCut;
 
 class TrialShrinking {
  public:
-  TrialShrinking(const Installation& installation, const TrialHome& home, const TrialToShrink& failing)
+  TrialShrinking(const Installation& installation, const ExperimentHome& home, const TrialToShrink& failing)
       : installation_(installation), home_(home), failing_(failing), open_(operators::cuts_of(failing.scenario)) {
     open_.resize(open_.size() + home.tries_each);  // the trial as it is, if nothing smaller fails
   }
@@ -101,7 +101,7 @@ class TrialShrinking {
   }
 
   const Installation& installation_;
-  const TrialHome& home_;
+  const ExperimentHome& home_;
   const TrialToShrink& failing_;
   std::vector<TrialCut> open_, begun_;
   std::optional<TrialCut> best_;
@@ -111,7 +111,7 @@ class TrialShrinking {
 
 }  // namespace
 
-int shrink_trial(const Installation& installation, const TrialHome& home, const TrialToShrink& failing) {
+int shrink_trial(const Installation& installation, const ExperimentHome& home, const TrialToShrink& failing) {
   runtime::print_line(std::cerr, "searching for a smaller trial that shows " + failing.symptom);
   TrialShrinking shrinking(installation, home, failing);
   shrinking.run();

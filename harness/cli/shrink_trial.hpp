@@ -3,7 +3,7 @@
 /// Promise: the trial that it keeps has shown the same symptom, and that trial's undisturbed runs have not.
 #pragma once
 
-#include "harness/cli/trial_home.hpp"
+#include "harness/cli/experiment_home.hpp"
 
 namespace skidpad::cli {
 
@@ -15,6 +15,6 @@ struct TrialToShrink {
 };
 
 /// Exit code: as for shrink_run().
-int shrink_trial(const Installation& installation, const TrialHome& home, const TrialToShrink& failing);
+int shrink_trial(const Installation& installation, const ExperimentHome& home, const TrialToShrink& failing);
 
 }  // namespace skidpad::cli

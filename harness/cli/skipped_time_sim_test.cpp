@@ -80,19 +80,19 @@ TEST(SkippedTime, IsARoundOfItsOwn) {
 TEST(SkippedTime, ShowsAMistakeOfAgeWithEqualBytesForkedOrNot) {
   scenario::Scenario once = a_week_later();
   once.faults.resize(1);
-  explore::TrialOptions options;
+  explore::ExperimentOptions options;
   options.programs = {{"node-healer", healer_that_lasts_a_day}};
-  const explore::Varier varier(once, explore::plan_trial(once, options).timer_value);
+  const explore::Varier varier(once, explore::plan_experiment(once, options).timer_value);
   runtime::Random random(1);
-  const auto draw = [&] { return varier.on(explore::Day::much_later, random).value().scenario; };
+  const auto draw = [&] { return varier.on(explore::FaultProfile::much_later, random).value().scenario; };
   scenario::Scenario later = draw();
   while (later.faults.at(1).settings.span("by").value().fixed < 24h) later = draw();
-  std::vector<explore::TrialResult> results;
+  std::vector<explore::ExperimentResult> results;
   const auto next = [&] {
-    return results.size() < 2 ? std::optional(explore::Trial{results.empty() ? varier.base().scenario : later}) : std::nullopt;
+    return results.size() < 2 ? std::optional(explore::Experiment{results.empty() ? varier.base().scenario : later}) : std::nullopt;
   };
   ASSERT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next,
-                                         [&](const explore::Trial&, explore::TrialResult result) { results.push_back(std::move(result)); }),
+                                         [&](const explore::Experiment&, explore::ExperimentResult result) { results.push_back(std::move(result)); }),
             "");
   EXPECT_EQ(results.at(0).verdict, "pass") << results[0].reason;
   EXPECT_TRUE(results.at(1).breaks("steady_state_after")) << results[1].reason;
@@ -104,7 +104,7 @@ TEST(SkippedTime, APastIsAHiccupOfOneTargetAndTheSameFaultsLongBefore) {
   const scenario::Scenario zone = scenario::load_scenario(conformance("zone-away"));
   runtime::Random random(1);
   const scenario::Scenario aged =
-      explore::Varier(zone, explore::plan_trial(zone, {}).timer_value).on(explore::Day::with_a_past, random).value().scenario;
+      explore::Varier(zone, explore::plan_experiment(zone, {}).timer_value).on(explore::FaultProfile::with_a_past, random).value().scenario;
   std::vector<std::string> faults;
   for (const scenario::Fault& fault : aged.faults) {
     faults.push_back(std::string(fault.when ? "then " : "") + language::to_text(fault.target));
@@ -115,7 +115,7 @@ TEST(SkippedTime, APastIsAHiccupOfOneTargetAndTheSameFaultsLongBefore) {
 
 TEST(SkippedTime, ShrinksToWhatAFailureNeeds) {
   const scenario::Scenario failing = a_week_later();
-  explore::Shrinker shrinker(failing, explore::plan_trial(failing, {}).timer_value);
+  explore::Shrinker shrinker(failing, explore::plan_experiment(failing, {}).timer_value);
   const auto skipped_in = [](const scenario::Scenario& it) {
     return it.faults.size() == 3 ? it.faults[1].settings.span("by").value().fixed : 0h;
   };

@@ -102,7 +102,7 @@ std::optional<gate::Basis> derive_again(const gate::Statement& statement, const 
 
 /// Limits `trials` to the upgrades that the statement names. None if the catalog lacks one of their versions.
 /// @param untested  receives the other versions to upgrade from, which the statement does not name
-std::optional<gate::TemplateTrials> signed_trials(gate::TemplateTrials trials, const gate::Coverage& claimed,
+std::optional<gate::TemplateVariants> signed_trials(gate::TemplateVariants trials, const gate::Coverage& claimed,
                                                   std::vector<std::string>& untested) {
   for (const auto& [from, digest] : claimed.upgrades_from) {
     if (std::ranges::count(trials.origins, digest, &catalog::TemplateVersion::digest) == 0) {
@@ -209,7 +209,7 @@ std::optional<Verified> verify_statement(const Installation& installation, const
   const runtime::WallTime now = wall_now();
   const std::optional<gate::Statement> statement = statement_in_force(command, candidate.files, &policy, now);
   if (!statement) return std::nullopt;
-  std::optional<gate::TemplateTrials> trials;
+  std::optional<gate::TemplateVariants> trials;
   std::vector<std::string> untested_origins;
   if (statement->coverage) {
     trials = signed_trials(read_trials(policy, candidate, command.catalog), *statement->coverage, untested_origins);

@@ -44,7 +44,7 @@ enum class Duty {
   none,
   replaces_nodes,    ///< has the settings enabled, paused, unhealthy_after, never_joined_after and max_unhealthy
   replaces_control_plane,  ///< replaces its machines and their etcd members; has the settings enabled, paused and unhealthy_after
-  keeps_etcd,        ///< runs an etcd cluster on the workers; has the settings size, auto_recover, grace, backup_every and tls
+  manages_etcd,        ///< runs an etcd cluster on the workers; has the settings size, auto_recover, grace, backup_every and tls
   upgrades_cluster,
   moves_planes,  ///< changes the topology to match the ClusterTopology
   bootstraps,

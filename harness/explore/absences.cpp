@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 
 namespace skidpad::explore {
 

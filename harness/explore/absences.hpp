@@ -5,7 +5,7 @@
 /// the node up.
 #pragma once
 
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 
 namespace skidpad::explore {
 

@@ -60,13 +60,13 @@ TEST(BeyondRepair, AreLossesThatAddUpToTheFuseWhileTheHealerIsHindered) {
 }
 
 TEST(BeyondRepair, IsAReplacementThatStaysPaused) {
-  for (const std::string last_wish : {"leave_alone", ""}) {
+  for (const std::string last_request : {"leave_alone", ""}) {
     check::testing::Story story;
     story.event(history::event_kind::fault_injected, "calls", {{"fault_kind", "disturb_calls"}, {"targets", {"control-plane-1"}}});
     story.event(history::event_kind::remediation, "a", {{"state", "started"}});
     story.event(history::event_kind::object, "Node/a", {{"wish", "leave_alone"}});
-    story.event(history::event_kind::object, "Node/a", {{"wish", last_wish}});
-    EXPECT_EQ(why_beyond_repair(story.record, {}).empty(), last_wish.empty());
+    story.event(history::event_kind::object, "Node/a", {{"wish", last_request}});
+    EXPECT_EQ(why_beyond_repair(story.record, {}).empty(), last_request.empty());
   }
 }
 

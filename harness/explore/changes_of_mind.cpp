@@ -12,7 +12,7 @@ using scenario::Scenario;
 
 ChangeOfMind for_a_while(std::string name, const Fault& fault, std::string_view key, SettingValue meanwhile, SettingValue afterwards) {
   ChangeOfMind change{std::move(name), fault, fault};
-  change.wish.settings.set(key, std::move(meanwhile));
+  change.request.settings.set(key, std::move(meanwhile));
   change.withdrawal.settings.set(key, std::move(afterwards));
   change.withdrawal.is_optional = false;
   return change;
@@ -31,13 +31,13 @@ std::vector<ChangeOfMind> changes_of_mind(const Scenario& scenario) {
 }
 
 bool drops_withdrawal(const Scenario& smaller, const Scenario& scenario) {
-  const auto ends_with_wish = [](const Scenario& one, std::string_view key) {
+  const auto ends_with_request = [](const Scenario& one, std::string_view key) {
     const Fault* const last = last_with(one, key);
     return last != nullptr && (key == "paused" ? last->settings.flag(key) : last->is_optional.value_or(false));
   };
   constexpr std::string_view keys[] = {"paused", "cancel", "to", "size"};
   return std::any_of(std::begin(keys), std::end(keys),
-                     [&](std::string_view key) { return ends_with_wish(smaller, key) && !ends_with_wish(scenario, key); });
+                     [&](std::string_view key) { return ends_with_request(smaller, key) && !ends_with_request(scenario, key); });
 }
 
 }  // namespace skidpad::explore

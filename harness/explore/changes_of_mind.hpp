@@ -8,7 +8,7 @@ namespace skidpad::explore {
 
 struct ChangeOfMind {
   std::string name;                  ///< "the upgrade paused"
-  scenario::Fault wish, withdrawal;  ///< without their times
+  scenario::Fault request, withdrawal;  ///< without their times
 };
 
 ChangeOfMind for_a_while(std::string name, const scenario::Fault& fault, std::string_view key, language::SettingValue meanwhile,

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 #include "harness/explore/hints.hpp"
 #include "harness/explore/wrong_clocks.hpp"
 #include "harness/scenario/controller_call.hpp"

@@ -19,7 +19,7 @@ std::size_t sum_of(const fault::CallCounts& counts) {
   return sum;
 }
 
-/// Keyed by fault index. Includes only faults that select calls and are injected after a trial begins.
+/// Keyed by fault index. Includes only faults that select calls and are injected after an experiment begins.
 std::map<std::size_t, fault::CallCounts> by_place(const Scenario& scenario, const CallsHit& hit) {
   std::map<std::size_t, fault::CallCounts> places;
   for (std::size_t index = 0; index < scenario.faults.size(); ++index) {

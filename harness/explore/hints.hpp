@@ -5,9 +5,9 @@
 #pragma once
 
 #include "harness/check/judged_run.hpp"
-#include "harness/explore/blows.hpp"
+#include "harness/explore/step_faults.hpp"
 #include "harness/explore/changes_of_mind.hpp"
-#include "harness/explore/hard_days.hpp"
+#include "harness/explore/fault_profiles.hpp"
 #include "harness/explore/other_cluster.hpp"
 
 namespace skidpad::explore {
@@ -28,7 +28,7 @@ class Hints {
 
   // What is worth doing.
 
-  virtual void add_disturbances(std::vector<Disturbance>& /*all*/, const Scenario& /*scenario*/) const {}
+  virtual void add_side_faults(std::vector<SideFault>& /*all*/, const Scenario& /*scenario*/) const {}
   /// A fault that may be used instead of one that keeps a controller down.
   virtual std::optional<Fault> draw_hindrance(const Scenario& /*scenario*/, Random& /*random*/) const { return std::nullopt; }
   /// Adds faults that fail single calls to the services, other than the API, that the suite's controllers work on.
@@ -36,11 +36,11 @@ class Hints {
   virtual void add_failing_helpers(std::vector<Fault>& /*all*/, const Scenario& /*scenario*/,
                                    std::optional<runtime::Ratio> /*chance*/) const {}
   /// Adds faults beyond those that the fault profile applies to every controller with a leader.
-  virtual void add_to_day(Day /*day*/, std::vector<Fault>& /*all*/, const Scenario& /*scenario*/, Random& /*random*/) const {}
+  virtual void add_to_fault_profile(FaultProfile /*day*/, std::vector<Fault>& /*all*/, const Scenario& /*scenario*/, Random& /*random*/) const {}
   /// Adds things that other people have left where the suite's controllers work.
   virtual void add_bystanders(std::vector<Fault>& /*all*/, const Scenario& /*scenario*/, Random& /*random*/) const {}
   /// The faults to inject at a step of one of the suite's controllers.
-  virtual std::vector<Blow> blows_at(const TimedStep& /*step*/, const Scenario& /*scenario*/) const { return {}; }
+  virtual std::vector<StepFault> step_faults_at(const TimedStep& /*step*/, const Scenario& /*scenario*/) const { return {}; }
   /// What distinguishes occurrences of the same step; "" if only the topology does.
   virtual std::string setting_of(const TimedStep& /*step*/, const Scenario& /*scenario*/) const { return ""; }
   /// Whether the step happens all the time.

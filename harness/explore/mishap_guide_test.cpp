@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/explore/agenda.hpp"
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::explore {
@@ -86,12 +86,12 @@ std::vector<std::string> agenda_with_jobs(std::size_t jobs) {
   const std::vector<scenario::Scenario> none;
   Agenda agenda(scenarios, none, 7);
   std::vector<std::string> told;
-  std::vector<Turn> running;
+  std::vector<Round> running;
   while (told.size() < 120) {
-    if (const auto turn = running.size() < jobs ? agenda.next() : std::nullopt) {
-      told.push_back(turn->name() + " of " + std::to_string(turn->scenario - scenarios.data()) +
-                     (turn->sweep ? ": " + in_words(turn->sweep->aims.front().mishap) : ""));
-      running.push_back(*turn);
+    if (const auto round = running.size() < jobs ? agenda.next() : std::nullopt) {
+      told.push_back(round->name() + " of " + std::to_string(round->scenario - scenarios.data()) +
+                     (round->sweep ? ": " + in_words(round->sweep->aims.front().mishap) : ""));
+      running.push_back(*round);
       continue;
     }
     const int line = 60 * static_cast<int>(running.back().number);
@@ -106,7 +106,7 @@ TEST(Agenda, IsTheSameWithAnyNumberOfJobs) {
   const std::vector<std::string> alone = agenda_with_jobs(1);
   EXPECT_EQ(agenda_with_jobs(5), alone);
   EXPECT_TRUE(alone[2].starts_with("written-"));
-  EXPECT_GT(std::ranges::count_if(alone, [](const std::string& turn) { return turn.starts_with("sweep-"); }), 40);
+  EXPECT_GT(std::ranges::count_if(alone, [](const std::string& round) { return round.starts_with("sweep-"); }), 40);
 }
 
 TEST(Agenda, GivesEachScenarioThatIsNotTooCostlyOnePastTheCheapestFirst) {
@@ -117,12 +117,12 @@ TEST(Agenda, GivesEachScenarioThatIsNotTooCostlyOnePastTheCheapestFirst) {
   Agenda agenda(scenarios, none, 7);
   std::vector<std::ptrdiff_t> with_past;
   for (int count = 0; count < 30; ++count) {
-    const Turn turn = agenda.next().value();
+    const Round round = agenda.next().value();
     Survey survey = survey_of_lines(1, 80);
-    survey.work = costs[turn.scenario - scenarios.data()];
-    agenda.learn(turn, 0, std::move(survey));
-    agenda.ended(turn);
-    if (turn.is_with_a_past()) with_past.push_back(turn.scenario - scenarios.data());
+    survey.work = costs[round.scenario - scenarios.data()];
+    agenda.learn(round, 0, std::move(survey));
+    agenda.ended(round);
+    if (round.is_with_a_past()) with_past.push_back(round.scenario - scenarios.data());
   }
   EXPECT_EQ(with_past, (std::vector<std::ptrdiff_t>{2, 0}));
 }

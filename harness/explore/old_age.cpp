@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::explore {

@@ -2,7 +2,7 @@
 /// Skips hours or weeks between two faults. Only then does it show that a controller keeps state too long, or drops it too soon.
 #pragma once
 
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 
 namespace skidpad::explore {
 

@@ -20,7 +20,7 @@ bool keeps_own_etcd(const Scenario& scenario) {
     return fault.during || fault.effects().has(history::Effect::disk_lost) || fault.settings.text("addresses") == "changed";
   };
   if (scenario.topology.etcd_in_pods || scenario.controllers.have(cluster::Duty::upgrades_cluster) ||
-      scenario.controllers.have(cluster::Duty::keeps_etcd)) {
+      scenario.controllers.have(cluster::Duty::manages_etcd)) {
     return false;
   }
   return hits_workers_alone(scenario) || std::none_of(scenario.faults.begin(), scenario.faults.end(), takes_data);
@@ -139,7 +139,7 @@ std::string other_creation(Scenario& scenario, Random& random) {
 /// Workers that are down for a while report NotReady instead of falling silent.
 std::string runtimes_stop_instead(Scenario& scenario, Random&) {
   // The etcd operator's members would keep running.
-  if (!hits_workers_alone(scenario) || scenario.controllers.have(cluster::Duty::keeps_etcd)) return "";
+  if (!hits_workers_alone(scenario) || scenario.controllers.have(cluster::Duty::manages_etcd)) return "";
   const std::vector<scenario::Fault> before = scenario.faults;
   for (scenario::Fault& fault : scenario.faults) {
     if (!fault.duration || fault.during || fault.from || !fault.effects().has(history::Effect::node_silent) ||
@@ -166,7 +166,7 @@ bool hits_creation(const Scenario& scenario) { return !scenario.faults.empty() &
 
 OtherCluster small_cluster(Scenario scenario) {
   const bool needs_more = !hits_workers_alone(scenario) || scenario.topology.hosting != scenario::Hosting::static_pods ||
-                          scenario.controllers.have(cluster::Duty::keeps_etcd) ||
+                          scenario.controllers.have(cluster::Duty::manages_etcd) ||
                           scenario.controllers.have(cluster::Duty::upgrades_cluster);
   if (needs_more || scenario.topology.control_plane <= 1) return {std::move(scenario), {}};
   Scenario small = scenario;

@@ -4,8 +4,8 @@
 #include <bit>
 #include <utility>
 
-#include "harness/explore/disturbances.hpp"
-#include "harness/explore/rounds.hpp"
+#include "harness/explore/side_faults.hpp"
+#include "harness/explore/waves.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/explore/changes_of_mind.hpp"
@@ -108,7 +108,7 @@ Scenario without_calms(Scenario scenario, const TimerValue& timer_value) {
   return scenario;
 }
 
-/// The faults that are injected while the cluster is created, before a trial begins.
+/// The faults that are injected while the cluster is created, before an experiment begins.
 std::vector<Fault> faults_of_creation(const Scenario& scenario) {
   std::vector<Fault> faults = scenario.faults;
   std::erase_if(faults, [](const Fault& fault) { return !fault.during; });
@@ -199,15 +199,15 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
   if (const std::set<std::size_t> idle = idle_faults(smallest_, hit_); !idle.empty()) {
     add(without(smallest_, idle, timer_value_), "without idle ones");
   }
-  // One round of faults is often enough, and the cheapest to try. Without long idle periods, all further tries are cheaper.
-  if (std::vector<std::size_t> rounds = begins_of_rounds(smallest_.faults); rounds.size() > 1) {
-    leave_out(0, rounds.back());
-    leave_out(rounds[1], count);
+  // One wave of faults is often enough, and the cheapest to try. Without long idle periods, all further tries are cheaper.
+  if (std::vector<std::size_t> waves = begins_of_waves(smallest_.faults); waves.size() > 1) {
+    leave_out(0, waves.back());
+    leave_out(waves[1], count);
     add(without_calms(smallest_, timer_value_), "without quiet periods");
-    rounds.push_back(count);
-    for (const auto& [begin, end] : stretches_of(rounds.size() - 1)) leave_out(rounds[begin], rounds[end]);
+    waves.push_back(count);
+    for (const auto& [begin, end] : stretches_of(waves.size() - 1)) leave_out(waves[begin], waves[end]);
   }
-  // A fault that occurs in every round usually matters in all of them, or in none.
+  // A fault that occurs in every wave usually matters in all of them, or in none.
   for (const auto& [kind, places] : places_by_kind(smallest_)) {
     if (places.size() > 1) add(without(smallest_, places, timer_value_), "without any " + kind);
   }

@@ -1,6 +1,6 @@
 #include "harness/explore/storm.hpp"
 
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 #include "harness/fault/etcd_release_fault.hpp"
 #include "harness/scenario/triggers.hpp"
 
@@ -57,7 +57,7 @@ Fault change_to(const std::string& release) {
 }  // namespace
 
 bool has_own_etcd_on_trial(const Scenario& scenario) {
-  return has_traffic(scenario, scenario::TrafficKind::etcd) && !scenario.controllers.have(cluster::Duty::keeps_etcd);
+  return has_traffic(scenario, scenario::TrafficKind::etcd) && !scenario.controllers.have(cluster::Duty::manages_etcd);
 }
 
 std::vector<Fault> draw_storm(const Scenario& scenario, const std::string& older_etcd, const TimerValue& timer_value, Random& random) {

@@ -4,7 +4,7 @@
 /// Promise: no member loses its disk, and every fault ends by itself.
 #pragma once
 
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 
 namespace skidpad::explore {
 

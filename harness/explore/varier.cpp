@@ -6,7 +6,7 @@
 #include "harness/check/guarantee_type.hpp"
 #include "harness/explore/absences.hpp"
 #include "harness/explore/changes_of_mind.hpp"
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 #include "harness/explore/fair.hpp"
 #include "harness/explore/old_age.hpp"
 #include "harness/explore/storm.hpp"
@@ -68,7 +68,7 @@ void allow_for(const Fault& fault, Scenario& scenario) {
 Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer_value, bool is_simulated, std::string older_etcd)
     : timer_value_(std::move(timer_value)), is_simulated_(is_simulated), older_etcd_(std::move(older_etcd)) {
   if (is_simulated) mislead_controllers_alone(scenario);
-  round_ = scenario.faults;
+  wave_ = scenario.faults;
   // The deadline's margin for a slow machine is wasted on the simulator, where a cluster that does not recover is watched to the end.
   TimeSpan deadline = scenario.deadline;
   if (is_simulated && timer_value_(language::Timer::node_monitor_grace_period) < 10s) {
@@ -126,8 +126,8 @@ Variation Varier::vary(const Variation& from, Random& random) const {
                                 &Varier::disturb,
                                 &Varier::hinder,
                                 &Varier::hinder,
-                                &Varier::hard_day,
-                                &Varier::hard_day,
+                                &Varier::add_fault_profile,
+                                &Varier::add_fault_profile,
                                 &Varier::change_mind,
                                 &Varier::change_mind,
                                 &Varier::leave_one_behind,
@@ -138,7 +138,7 @@ Variation Varier::vary(const Variation& from, Random& random) const {
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
-    // A real cluster takes long to create, so it is worth more than one disturbance.
+    // A real cluster takes long to create, so it is worth more than one side fault.
     const bool storms = !is_simulated_ && from.changes.empty() && has_own_etcd_on_trial(from.scenario) && random.chance({7, 8});
     const Change change = storms ? &Varier::storm : changes[random.below(std::size(changes))];
     if (auto other = changed(std::move(variation), change, random)) return *other;
@@ -146,29 +146,29 @@ Variation Varier::vary(const Variation& from, Random& random) const {
   return from;
 }
 
-std::optional<Variation> Varier::on(Day day, Random& random, std::vector<std::string> last_steps) const {
-  if (has_hard_day(round_)) return std::nullopt;
+std::optional<Variation> Varier::on(FaultProfile fault_profile, Random& random, std::vector<std::string> last_steps) const {
+  if (has_fault_profile(wave_)) return std::nullopt;
   Variation variation = base_;
   variation.last_steps = std::move(last_steps);
-  if (day == Day::absences) return changed(std::move(variation), &Varier::absences, random);
-  if (day == Day::much_later) return changed(std::move(variation), &Varier::again_much_later, random);
-  if (day == Day::with_a_past) return changed(std::move(variation), &Varier::with_a_past, random);
+  if (fault_profile == FaultProfile::absences) return changed(std::move(variation), &Varier::absences, random);
+  if (fault_profile == FaultProfile::much_later) return changed(std::move(variation), &Varier::again_much_later, random);
+  if (fault_profile == FaultProfile::with_a_past) return changed(std::move(variation), &Varier::with_a_past, random);
   // Timestamps written with a wrong clock cause errors only once the clock is right again.
-  if (day == Day::lost_answers) variation = changed(variation, &Varier::again_in_a_minute, random).value_or(variation);
-  const std::vector<std::size_t> begins = begins_of_rounds(base_.scenario.faults);
+  if (fault_profile == FaultProfile::lost_answers) variation = changed(variation, &Varier::again_in_a_minute, random).value_or(variation);
+  const std::vector<std::size_t> begins = begins_of_waves(base_.scenario.faults);
   for (auto begin = begins.rbegin(); begin != begins.rend(); ++begin) {
-    if (!insert_before(*begin, draw_day(day, base_.scenario, longest_fault(base_.scenario), timer_value_, random), variation.scenario)) {
+    if (!insert_before(*begin, draw_fault_profile(fault_profile, base_.scenario, longest_fault(base_.scenario), timer_value_, random), variation.scenario)) {
       return std::nullopt;
     }
   }
   if (!is_sensible(variation.scenario)) return std::nullopt;
-  variation.changes.insert(variation.changes.begin(), std::string(name_of(day)));
+  variation.changes.insert(variation.changes.begin(), std::string(name_of(fault_profile)));
   variation.moments.clear();
   variation.last_steps.clear();
   return variation;
 }
 
-std::optional<Variation> Varier::with_blow(const Fault& fault) const {
+std::optional<Variation> Varier::with_step_fault(const Fault& fault) const {
   Variation variation = base_;
   Scenario& scenario = variation.scenario;
   const Duration wait = resolved(fault.at.value_or(TimeSpan())), lasts = resolved(fault.duration.value_or(TimeSpan()));
@@ -198,13 +198,13 @@ std::optional<Variation> Varier::changed(Variation variation, Change change, Ran
 }
 
 std::vector<Variation> Varier::with_other_ends(Variation from, std::size_t count, Random& random) const {
-  if (begin_of_last_round(from.scenario.faults) == 0) {
+  if (begin_of_last_wave(from.scenario.faults) == 0) {
     std::optional<Variation> longer = changed(from, &Varier::again, random);
     if (!longer) return {std::move(from)};
     from = std::move(*longer);
   }
-  const std::size_t shared = begin_of_last_round(from.scenario.faults);
-  // The other endings branch off during the idle period before the last round of faults.
+  const std::size_t shared = begin_of_last_wave(from.scenario.faults);
+  // The other endings branch off during the idle period before the last wave of faults.
   if (resolved(from.scenario.faults[shared].at.value_or(TimeSpan())) == Duration::zero()) return {std::move(from)};
   std::vector<Variation> all;
   while (all.size() + 1 < count) {
@@ -221,7 +221,7 @@ std::vector<Variation> Varier::with_other_ends(Variation from, std::size_t count
 
 /// A variation with other faults after the last recovery that `from` waits for. Its idle period before them is at most as long.
 std::optional<Variation> Varier::with_other_end(const Variation& from, Random& random) const {
-  const std::size_t shared = begin_of_last_round(from.scenario.faults);
+  const std::size_t shared = begin_of_last_wave(from.scenario.faults);
   if (shared == 0) return std::nullopt;
   Variation stem = from;
   stem.scenario.faults.erase(stem.scenario.faults.begin() + static_cast<std::ptrdiff_t>(shared), stem.scenario.faults.end());
@@ -234,7 +234,7 @@ std::optional<Variation> Varier::with_other_end(const Variation& from, Random& r
   const auto is_other_end = [&](const Variation& variation) {
     const std::vector<Fault>& others = variation.scenario.faults;
     return others.size() > shared && std::equal(faults.begin(), faults.begin() + static_cast<std::ptrdiff_t>(shared), others.begin()) &&
-           begin_of_last_round(others) == shared;
+           begin_of_last_wave(others) == shared;
   };
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = vary(stem, random);
@@ -251,23 +251,23 @@ std::string Varier::again(Variation& variation, Random& random) const {
 
 std::string Varier::again_much_later(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
-  const std::optional<Fault> skip = is_simulated_ && is_again_possible(round_) ? draw_skip(scenario, timer_value_, random) : std::nullopt;
+  const std::optional<Fault> skip = is_simulated_ && is_again_possible(wave_) ? draw_skip(scenario, timer_value_, random) : std::nullopt;
   if (!skip) return "";
   scenario.faults.push_back(*skip);
   scenario.deadline = rounded(resolved(scenario.deadline) + resolved(scenario.give_up_after.value()));
-  add_round(scenario, round_, timer_value_(language::Timer::node_monitor_grace_period) / 5);
+  add_wave(scenario, wave_, timer_value_(language::Timer::node_monitor_grace_period) / 5);
   return "again after " + language::to_text(skip->settings.span("by").value()) + ", skipped";
 }
 
 /// The brief outage leaves state that differs from node to node, which a repetition alone would not produce.
 std::string Varier::with_a_past(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
-  const std::optional<Fault> hiccup = is_again_possible(round_) ? hiccup_for(scenario, timer_value_) : std::nullopt;
+  const std::optional<Fault> hiccup = is_again_possible(wave_) ? hiccup_for(scenario, timer_value_) : std::nullopt;
   if (!hiccup) return again_much_later(variation, random);
   scenario.faults = {*hiccup};
   scenario.deadline = rounded(resolved(scenario.deadline) + resolved(hiccup->duration.value()));
-  add_round(scenario, round_,
-            std::max(2 * timer_value_(language::Timer::node_monitor_grace_period), resolved(round_.front().at.value_or(TimeSpan()))));
+  add_wave(scenario, wave_,
+            std::max(2 * timer_value_(language::Timer::node_monitor_grace_period), resolved(wave_.front().at.value_or(TimeSpan()))));
   const std::string again = again_much_later(variation, random);
   return "after " + language::to_text(hiccup->target) + " was briefly down" + (again.empty() ? "" : "; " + again);
 }
@@ -281,44 +281,44 @@ std::string Varier::again_within(Duration calm_max, Variation& variation, Random
 }
 
 std::string Varier::again_after(Duration calm, Variation& variation, Random& random) const {
-  if (!is_again_possible(round_)) return "";
-  const bool with_disturbances = random.chance({1, 2});
-  add_round(variation.scenario, with_disturbances ? last_round(variation.scenario.faults) : round_, calm);
-  return std::string(with_disturbances ? "all of it again" : "again") + " after " + whole_seconds(calm);
+  if (!is_again_possible(wave_)) return "";
+  const bool with_side_faults = random.chance({1, 2});
+  add_wave(variation.scenario, with_side_faults ? last_wave(variation.scenario.faults) : wave_, calm);
+  return std::string(with_side_faults ? "all of it again" : "again") + " after " + whole_seconds(calm);
 }
 
 /// Repeats the same faults until a controller's counters or back-offs reach their limits.
 std::string Varier::wear_out(Variation& variation, Random& random) const {
-  if (!is_again_possible(round_) || !is_simulated_) return "";
+  if (!is_again_possible(wave_) || !is_simulated_) return "";
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
   // Looks for a fault that lasts, and that affects the controllers under test.
   const auto wears = [&](const Fault& fault) {
     return fault.duration && resolved(*fault.duration) >= 2 * grace && !fault.process.value_or("").starts_with("kube");
   };
-  Fault trouble = draw_disturbance(variation.scenario, timer_value_, variation.swarm, random);
+  Fault trouble = draw_side_fault(variation.scenario, timer_value_, variation.swarm, random);
   for (int tries = 0; tries < tries_max && !wears(trouble); ++tries) {
-    trouble = draw_disturbance(variation.scenario, timer_value_, variation.swarm, random);
+    trouble = draw_side_fault(variation.scenario, timer_value_, variation.swarm, random);
   }
   const std::string told = random.chance({3, 4}) ? disturb_by(std::move(trouble), variation, random) + "; " : "";
   const Duration calm = long_tailed(random, grace / 20, 4 * grace);
-  const std::vector<Fault> round = last_round(variation.scenario.faults);
+  const std::vector<Fault> wave = last_wave(variation.scenario.faults);
   const std::uint64_t times = 3 + random.below(3);
-  for (std::uint64_t time = 0; time < times; ++time) add_round(variation.scenario, round, calm);
+  for (std::uint64_t time = 0; time < times; ++time) add_wave(variation.scenario, wave, calm);
   return told + "all of it " + std::to_string(times) + " times more, " + whole_seconds(calm) + " apart";
 }
 
-void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration calm) const {
-  const std::string suffix = "_" + std::to_string(begins_of_rounds(scenario.faults).size() + 1);
+void Varier::add_wave(Scenario& scenario, std::vector<Fault> wave, Duration calm) const {
+  const std::string suffix = "_" + std::to_string(begins_of_waves(scenario.faults).size() + 1);
   std::set<std::string> names;
-  for (const Fault& fault : round) {
+  for (const Fault& fault : wave) {
     if (fault.name) names.insert(*fault.name);
   }
   const auto rename = [&](Target& target) {
     if (target.choice == Target::Choice::same_as && names.contains(target.fault)) target.fault += suffix;
   };
   Duration last = Duration::zero();
-  for (std::size_t index = 0; index < round.size(); ++index) {
-    Fault& fault = round[index];
+  for (std::size_t index = 0; index < wave.size(); ++index) {
+    Fault& fault = wave[index];
     if (fault.name) *fault.name += suffix;
     if (index > 0) fault.is_optional = true;  // its first target may no longer exist
     rename(fault.target);
@@ -346,7 +346,7 @@ void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration ca
 
 /// Something else breaks, or the administrator requests something, while the cluster repairs itself.
 std::string Varier::disturb(Variation& variation, Random& random) const {
-  return disturb_by(draw_disturbance(variation.scenario, timer_value_, variation.swarm, random), variation, random);
+  return disturb_by(draw_side_fault(variation.scenario, timer_value_, variation.swarm, random), variation, random);
 }
 
 /// Hinders a controller, beginning before the first fault: each of its steps meets errors, or it finds all changes at once.
@@ -354,23 +354,23 @@ std::string Varier::hinder(Variation& variation, Random& random) const {
   std::optional<Fault> fault = draw_hindrance(variation.scenario, timer_value_, random);
   if (!fault) return "";
   fault->after = rounded(10ms);
-  if (!insert_before(begin_of_last_round(variation.scenario.faults), {*fault}, variation.scenario)) return "";
+  if (!insert_before(begin_of_last_wave(variation.scenario.faults), {*fault}, variation.scenario)) return "";
   return name_of(*fault) + " for the first " + whole_seconds(resolved(fault->duration.value()));
 }
 
-/// Adds a random fault profile to the last round of faults.
-std::string Varier::hard_day(Variation& variation, Random& random) const {
-  constexpr Day days[] = {Day::bad, Day::bad, Day::second_tries, Day::crashes, Day::lost_answers};
+/// Adds a random fault profile to the last wave of faults.
+std::string Varier::add_fault_profile(Variation& variation, Random& random) const {
+  constexpr FaultProfile fault_profiles[] = {FaultProfile::bad, FaultProfile::bad, FaultProfile::second_tries, FaultProfile::crashes, FaultProfile::lost_answers};
   Scenario& scenario = variation.scenario;
-  if (has_hard_day(last_round(scenario.faults))) return "";
-  const Day day = days[random.below(std::size(days))];
-  return insert_before(begin_of_last_round(scenario.faults), draw_day(day, scenario, longest_fault(base_.scenario), timer_value_, random),
+  if (has_fault_profile(last_wave(scenario.faults))) return "";
+  const FaultProfile fault_profile = fault_profiles[random.below(std::size(fault_profiles))];
+  return insert_before(begin_of_last_wave(scenario.faults), draw_fault_profile(fault_profile, scenario, longest_fault(base_.scenario), timer_value_, random),
                        scenario)
-             ? std::string(name_of(day))
+             ? std::string(name_of(fault_profile))
              : "";
 }
 
-/// Inserts `faults` before the first fault of a round, so that no later trigger is missed. None of them may last longer than the first.
+/// Inserts `faults` before the first fault of a wave, so that no later trigger is missed. None of them may last longer than the first.
 bool Varier::insert_before(std::size_t first, std::vector<Fault> faults, Scenario& scenario) const {
   if (faults.empty() || scenario.faults.empty() || scenario.faults[first].during) return false;
   scenario.deadline = rounded(resolved(scenario.deadline) + 2 * resolved(faults.front().duration.value()) + deadline_);
@@ -409,8 +409,8 @@ std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random
   Scenario& scenario = variation.scenario;
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
   auto [when, wait, made_before] = draw_occasion(fault, variation, 2 * grace, random);
-  // Inserts after the last fault of a round, because faults within a round are timed from their predecessor.
-  std::vector<std::size_t> places = begins_of_rounds(scenario.faults);
+  // Inserts after the last fault of a wave, because faults within a wave are timed from their predecessor.
+  std::vector<std::size_t> places = begins_of_waves(scenario.faults);
   places.front() = scenario.faults.size();
   if (made_before) places = {std::min(*made_before, scenario.faults.size())};
   std::string told = name_of(fault) + " on " + language::to_text(fault.target) + " " + when;
@@ -434,7 +434,7 @@ std::string Varier::absences(Variation& variation, Random& random) const {
     scenario.deadline = rounded(resolved(scenario.deadline) + resolved(fault.latest.value()) + resolved(fault.duration.value()));
     scenario.faults.push_back(fault);
   }
-  return std::string(name_of(Day::absences)) + ": " + name_of(faults.front()) + " on " + language::to_text(faults.front().target);
+  return std::string(name_of(FaultProfile::absences)) + ": " + name_of(faults.front()) + " on " + language::to_text(faults.front().target);
 }
 
 /// One node goes down several times, each time too briefly to be given up. A controller that adds up the outages, or does not reset its
@@ -442,7 +442,7 @@ std::string Varier::absences(Variation& variation, Random& random) const {
 std::string Varier::come_and_go(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
-  const std::string target = scenario.controllers.have(cluster::Duty::keeps_etcd) ? "managed_etcd_follower"
+  const std::string target = scenario.controllers.have(cluster::Duty::manages_etcd) ? "managed_etcd_follower"
                              : node_count(scenario.topology, Role::worker) > 0    ? "one_worker"
                                                                                   : "any_node";
   Fault fault = optional_fault(types::power_off, target);
@@ -470,7 +470,7 @@ std::string Varier::leave_one_behind(Variation& variation, Random& random) const
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
   const Duration lasts = long_tailed(random, 10 * grace, 24 * grace);
   std::size_t away = 0, last = 0;
-  for (std::size_t index = begin_of_last_round(scenario.faults); index < scenario.faults.size(); ++index) {
+  for (std::size_t index = begin_of_last_wave(scenario.faults); index < scenario.faults.size(); ++index) {
     Fault& fault = scenario.faults[index];
     if (!fault.duration || fault.during || fault.is_optional.value_or(false) || !fault.effects().has(history::Effect::node_silent)) {
       continue;
@@ -515,10 +515,10 @@ std::string Varier::change_mind(Variation& variation, Random& random) const {
   // Uses only triggers after the last fault, because the withdrawal would keep later faults waiting.
   std::erase_if(variation.moments, [&scenario](const auto& moment) { return moment.second < scenario.faults.size(); });
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
-  const Occasion occasion = draw_occasion(change.wish, variation, 8 * grace, random);
+  const Occasion occasion = draw_occasion(change.request, variation, 8 * grace, random);
   const Duration length = long_tailed(random, grace / 10, 24 * grace);
   change.withdrawal.after = rounded(length);
-  scenario.faults.insert(scenario.faults.end(), {change.wish, change.withdrawal});
+  scenario.faults.insert(scenario.faults.end(), {change.request, change.withdrawal});
   scenario.deadline = rounded(resolved(scenario.deadline) + occasion.wait + length + deadline_);
   return change.name + " " + occasion.text + ", for " + whole_seconds(length);
 }

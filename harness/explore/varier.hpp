@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "harness/explore/hard_days.hpp"
-#include "harness/explore/rounds.hpp"
+#include "harness/explore/fault_profiles.hpp"
+#include "harness/explore/waves.hpp"
 #include "harness/runtime/random.hpp"
 #include "harness/scenario/scenario.hpp"
 
@@ -28,7 +28,7 @@ struct Variation {
   /// The triggers that a run of this variation reached, each with the number of faults before it. A further fault may wait for one.
   std::map<std::string, std::size_t> moments;
   std::vector<std::string> last_steps;  ///< the controllers' steps in that run, after its last fault
-  std::uint64_t swarm = 0;  ///< selects the kinds of disturbance that it may have; drawn with its first change
+  std::uint64_t swarm = 0;  ///< selects the kinds of side fault that it may have; drawn with its first change
 };
 
 class Varier {
@@ -42,12 +42,12 @@ class Varier {
   const Variation& base() const { return base_; }
   /// Returns `from` with one more change, or unchanged if no change fits.
   Variation vary(const Variation& from, runtime::Random& random) const;
-  /// base() with this fault profile in each round of faults; none if it does not fit.
-  /// @param last_steps  from a run of the scenario; used for Day::absences
-  std::optional<Variation> on(Day day, runtime::Random& random, std::vector<std::string> last_steps = {}) const;
+  /// base() with this fault profile in each wave of faults; none if it does not fit.
+  /// @param last_steps  from a run of the scenario; used for FaultProfile::absences
+  std::optional<Variation> on(FaultProfile fault_profile, runtime::Random& random, std::vector<std::string> last_steps = {}) const;
   /// base() with one more fault, which must have its trigger and its `latest`; none if it does not fit.
-  std::optional<Variation> with_blow(const Fault& fault) const;
-  /// Returns variations that are identical up to the last recovery that they wait for, so that one trial can run the shared part only once.
+  std::optional<Variation> with_step_fault(const Fault& fault) const;
+  /// Returns variations that are identical up to the last recovery that they wait for, so that one experiment can run the shared part only once.
   /// They are sorted by their idle time after that recovery, and `from` comes last. If `from` waits for no recovery, its faults are
   /// repeated. If they cannot be repeated, only `from` is returned.
   std::vector<Variation> with_other_ends(Variation from, std::size_t count, runtime::Random& random) const;
@@ -70,7 +70,7 @@ class Varier {
   std::string wear_out(Variation& variation, runtime::Random& random) const;
   std::string disturb(Variation& variation, runtime::Random& random) const;
   std::string hinder(Variation& variation, runtime::Random& random) const;
-  std::string hard_day(Variation& variation, runtime::Random& random) const;
+  std::string add_fault_profile(Variation& variation, runtime::Random& random) const;
   Duration longest_fault(const Scenario& scenario) const;
   bool insert_before(std::size_t first, std::vector<Fault> faults, Scenario& scenario) const;
   Occasion draw_occasion(Fault& fault, const Variation& variation, Duration wait_max, runtime::Random& random) const;
@@ -83,7 +83,7 @@ class Varier {
   std::string change_mind(Variation& variation, runtime::Random& random) const;
   std::string soften(Variation& variation, runtime::Random& random) const;
   std::string stretch(Variation& variation, runtime::Random& random) const;
-  void add_round(Scenario& scenario, std::vector<Fault> round, Duration calm) const;
+  void add_wave(Scenario& scenario, std::vector<Fault> wave, Duration calm) const;
   bool is_sensible(const Scenario& scenario) const;
   Duration moment_wait_max() const { return std::min(deadline_, 12 * timer_value_(language::Timer::node_monitor_grace_period)); }
   Duration resolved(const language::TimeSpan& span) const { return language::resolve(span, timer_value_); }
@@ -93,7 +93,7 @@ class Varier {
   std::string older_etcd_;
   Variation base_;
   Duration deadline_{};  ///< the deadline of the scenario as it was given
-  std::vector<Fault> round_;  ///< that scenario's faults
+  std::vector<Fault> wave_;  ///< that scenario's faults
 };
 
 }  // namespace skidpad::explore

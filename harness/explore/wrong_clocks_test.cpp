@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 #include "harness/scenario/loader.hpp"
 
 namespace skidpad::explore {

@@ -86,17 +86,17 @@ class CallFault final : public ServersFault {
   Task<void> uphold() override { return servers().keep_telling(); }
   std::optional<CallCounts> calls_hit() const override { return hits_all_alike(trouble_) ? std::nullopt : ServersFault::calls_hit(); }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "a call as " + program_;
-    sighting.independent = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "a call as " + program_;
+    confirmation.independent = true;
     for (const auto& caller : servers().callers()) {
-      sighting.evidence = co_await seen_by(*caller);
-      sighting.confirmed = !sighting.evidence.empty();
-      if (sighting.confirmed) break;
+      confirmation.evidence = co_await seen_by(*caller);
+      confirmation.confirmed = !confirmation.evidence.empty();
+      if (confirmation.confirmed) break;
     }
-    if (!sighting.confirmed) sighting.evidence = "is answered as ever";
-    co_return sighting;
+    if (!confirmation.confirmed) confirmation.evidence = "is answered as ever";
+    co_return confirmation;
   }
 
  private:

@@ -28,22 +28,22 @@ class ClockFault final : public Fault {
   }
   Task<Result<void>> heal() override { return set(Duration::zero()); }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = program_.empty() ? "heartbeats" : "its Lease";
-    sighting.independent = true;  // written by whoever has that clock, read from the API
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = program_.empty() ? "heartbeats" : "its Lease";
+    confirmation.independent = true;  // written by whoever has that clock, read from the API
     const runtime::Instant due = scene_.driver.runtime().now() + heartbeat_time_max;
-    while (!sighting.confirmed && scene_.driver.runtime().now() < due) {
+    while (!confirmation.confirmed && scene_.driver.runtime().now() < due) {
       co_await scene_.driver.runtime().sleep_for(clock_look_interval);
-      sighting.evidence.clear();
-      sighting.confirmed = true;
+      confirmation.evidence.clear();
+      confirmation.confirmed = true;
       if (program_.empty()) {
-        for (const TargetMachine& target : targets_) co_await read_time(heartbeats, target.name, is_off_by(target), sighting);
+        for (const TargetMachine& target : targets_) co_await read_time(heartbeats, target.name, is_off_by(target), confirmation);
       } else {
-        co_await read_time("kube-system", program_, is_off_by(targets_.front()), sighting);
+        co_await read_time("kube-system", program_, is_off_by(targets_.front()), confirmation);
       }
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:
@@ -52,14 +52,14 @@ class ClockFault final : public Fault {
   /// By all faults; a program's clock goes by its machine's.
   Duration is_off_by(const TargetMachine& target) const { return offsets().sum(target.name) + (program_.empty() ? Duration::zero() : offsets().sum(clock_of(target))); }
 
-  Task<void> read_time(const char* namespace_name, std::string holder, Duration expected, Sighting& sighting) {
+  Task<void> read_time(const char* namespace_name, std::string holder, Duration expected, Confirmation& confirmation) {
     auto lease = co_await scene_.admin.get(client::types::leases, namespace_name, holder);
     runtime::WallTime renewed{};
     const bool known = lease && runtime::parse_rfc3339(runtime::text_at(lease.value(), {"spec", "renewTime"}), renewed);
     const Duration off = known ? renewed - scene_.driver.runtime().wall_now() : Duration::zero();
     // The heartbeat is some seconds old when it is read.
-    sighting.confirmed = sighting.confirmed && known && std::chrono::abs(off - expected) <= std::chrono::abs(offset_) / 2;
-    sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + holder + (known ? "'s last heartbeat is of " + runtime::format_rfc3339(renewed) : " has no heartbeat");
+    confirmation.confirmed = confirmation.confirmed && known && std::chrono::abs(off - expected) <= std::chrono::abs(offset_) / 2;
+    confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + holder + (known ? "'s last heartbeat is of " + runtime::format_rfc3339(renewed) : " has no heartbeat");
   }
 
   Task<Result<void>> set(Duration offset) {

@@ -99,10 +99,10 @@ class CommandFault final : public Fault {
     co_return healed;
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting{.witness = "command", .independent = true};
-    sighting.evidence = objection_ + ", so it shows nothing";
-    if (!objection_.empty()) co_return sighting;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation{.witness = "command", .independent = true};
+    confirmation.evidence = objection_ + ", so it shows nothing";
+    if (!objection_.empty()) co_return confirmation;
     runtime::Runtime& runtime = scene_.driver.runtime();
     const runtime::Instant due = runtime.now() + timeout_;
     for (const CommandTarget& target : targets_) {
@@ -112,12 +112,12 @@ class CommandFault final : public Fault {
         held = co_await execute(witness_, target);
       }
       if (held) continue;
-      sighting.evidence = "`witness` for " + target.title() + ": " + held.error().message;
-      co_return sighting;
+      confirmation.evidence = "`witness` for " + target.title() + ": " + held.error().message;
+      co_return confirmation;
     }
-    sighting.confirmed = true;
-    sighting.evidence = "`witness` failed before the fault, and exits with 0 now";
-    co_return sighting;
+    confirmation.confirmed = true;
+    confirmation.evidence = "`witness` failed before the fault, and exits with 0 now";
+    co_return confirmation;
   }
 
  private:

@@ -17,17 +17,17 @@ class FullConfigDisk final : public Fault {
   Task<Result<void>> heal() override { return fill(false); }
   std::string without_effect() const override { return states_.without_effect(); }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     const client::machines::MachineFile probe{"/etc/kubernetes/skidpad-probe", "probe", 0600};
-    Sighting sighting{.witness = "a write", .independent = true, .confirmed = true};
+    Confirmation confirmation{.witness = "a write", .independent = true, .confirmed = true};
     for (const TargetMachine& target : targets_) {
       const auto written = co_await machines_.write_file(target.name, probe);
       if (written) (void)co_await machines_.remove_file(target.name, probe.path);
-      sighting.confirmed = sighting.confirmed && !written && written.error().message.find("no space left") != std::string::npos;
-      sighting.evidence +=
-          (sighting.evidence.empty() ? "" : "; ") + target.name + ": " + (written ? "there is room" : written.error().message);
+      confirmation.confirmed = confirmation.confirmed && !written && written.error().message.find("no space left") != std::string::npos;
+      confirmation.evidence +=
+          (confirmation.evidence.empty() ? "" : "; ") + target.name + ": " + (written ? "there is room" : written.error().message);
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

@@ -69,20 +69,20 @@ class DiskFault : public Fault {
     co_return healed;
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = witness_name();
-    sighting.independent = true;  // the provider troubled the disk; what etcd makes of it is seen elsewhere
-    for (int look = 0; look < disk_looks_max && !sighting.confirmed; ++look) {
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = witness_name();
+    confirmation.independent = true;  // the provider troubled the disk; what etcd makes of it is seen elsewhere
+    for (int look = 0; look < disk_looks_max && !confirmation.confirmed; ++look) {
       if (look > 0) co_await scene_.driver.runtime().sleep_for(disk_look_interval);
-      sighting.evidence.clear();
-      sighting.confirmed = true;
+      confirmation.evidence.clear();
+      confirmation.confirmed = true;
       for (const Victim& victim : victims_) {
-        const bool feels = co_await feels_it(victim, sighting.evidence);
-        sighting.confirmed = sighting.confirmed && feels;
+        const bool feels = co_await feels_it(victim, confirmation.evidence);
+        confirmation.confirmed = confirmation.confirmed && feels;
       }
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  protected:

@@ -90,8 +90,8 @@ Task<void> fill_a(Lab& lab) {
   const auto fault = make_full_disk(lab.scene(), lab.a);
   auto injected = co_await fault->inject();
   EXPECT_TRUE(injected.has_value());
-  const Sighting sighting = co_await fault->witness();
-  EXPECT_TRUE(sighting.confirmed) << sighting.evidence;
+  const Confirmation confirmation = co_await fault->witness();
+  EXPECT_TRUE(confirmation.confirmed) << confirmation.evidence;
   auto healed = co_await fault->heal();
   EXPECT_TRUE(healed.has_value());
   co_await lab.runtime().sleep_for(5s);
@@ -109,8 +109,8 @@ Task<void> slow_a(Lab& lab) {
   EXPECT_TRUE(injected.has_value());
   EXPECT_EQ(lab.machine("a").disk().sync_delay(), 200ms);
   EXPECT_EQ(lab.machine("b").disk().sync_delay(), 0ms);
-  const Sighting sighting = co_await fault->witness();
-  EXPECT_TRUE(sighting.confirmed) << sighting.evidence;
+  const Confirmation confirmation = co_await fault->witness();
+  EXPECT_TRUE(confirmation.confirmed) << confirmation.evidence;
   auto healed = co_await fault->heal();
   EXPECT_TRUE(healed.has_value());
   EXPECT_EQ(lab.machine("a").disk().sync_delay(), 0ms);
@@ -121,13 +121,13 @@ Task<void> disturb_in_vain(Lab& lab) {
   const auto full = make_full_disk(lab.scene(), lab.a);
   (void)co_await full->inject();
   lab.machine("a").disk().set_full("");
-  Sighting sighting = co_await full->witness();
-  EXPECT_FALSE(sighting.confirmed) << sighting.evidence;
+  Confirmation confirmation = co_await full->witness();
+  EXPECT_FALSE(confirmation.confirmed) << confirmation.evidence;
   const auto slow = make_slow_disk(lab.scene(), 200ms, lab.a);
   (void)co_await slow->inject();
   lab.machine("a").disk().set_sync_delay({});
-  sighting = co_await slow->witness();
-  EXPECT_FALSE(sighting.confirmed) << sighting.evidence;
+  confirmation = co_await slow->witness();
+  EXPECT_FALSE(confirmation.confirmed) << confirmation.evidence;
 }
 
 Task<void> turn_clock_of_a(Lab& lab) {
@@ -135,8 +135,8 @@ Task<void> turn_clock_of_a(Lab& lab) {
   (void)co_await fault->inject();
   EXPECT_EQ(lab.machine("a").spec().clock_offset, -1h);
   EXPECT_EQ(lab.machine("b").spec().clock_offset, 0h);
-  const Sighting sighting = co_await fault->witness();
-  EXPECT_FALSE(sighting.confirmed) << "no API holds a heartbeat here: " << sighting.evidence;
+  const Confirmation confirmation = co_await fault->witness();
+  EXPECT_FALSE(confirmation.confirmed) << "no API holds a heartbeat here: " << confirmation.evidence;
   (void)co_await fault->heal();
   EXPECT_EQ(lab.machine("a").spec().clock_offset, 0h);
 }

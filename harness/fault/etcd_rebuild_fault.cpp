@@ -28,7 +28,7 @@ class EtcdRebuildFault final : public LastingFault {
       : scene_(order.scene), release_(std::move(release)), targets_(std::move(order.targets)) {
     runtime::Disk& disk = scene_.driver.runtime().disk();
     restore_tool_ = cluster::etcd_restore_tool(order.spec, release_, [&disk](const std::string& path) { return disk.exists(path); });
-    restore_image_ = cluster::image_of(order.spec, std::string(cluster::program_for(cluster::Duty::keeps_etcd)));
+    restore_image_ = cluster::image_of(order.spec, std::string(cluster::program_for(cluster::Duty::manages_etcd)));
   }
 
   Task<Result<void>> inject() override {
@@ -59,14 +59,14 @@ class EtcdRebuildFault final : public LastingFault {
     co_return started;
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting = co_await witness_etcd_release(scene_, release_, targets_);
+  Task<Confirmation> witness() override {
+    Confirmation confirmation = co_await witness_etcd_release(scene_, release_, targets_);
     runtime::Endpoint first{targets_.front().address, own_etcd_port};
     const auto now = co_await scene_.etcd.status(std::move(first));
     const bool another = now && now.value().header.cluster_id != cluster_id_;
-    sighting.confirmed = sighting.confirmed && another;
-    sighting.evidence += another ? "; they are another cluster now" : "; they are the cluster that was there before";
-    co_return sighting;
+    confirmation.confirmed = confirmation.confirmed && another;
+    confirmation.evidence += another ? "; they are another cluster now" : "; they are the cluster that was there before";
+    co_return confirmation;
   }
 
  private:

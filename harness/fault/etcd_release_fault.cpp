@@ -35,7 +35,7 @@ class EtcdReleaseFault final : public LastingFault {
   }
 
   /// The fault changed the manifests, so the witness asks the members themselves for their release.
-  Task<Sighting> witness() override { co_return co_await witness_etcd_release(scene_, release_, targets_); }
+  Task<Confirmation> witness() override { co_return co_await witness_etcd_release(scene_, release_, targets_); }
 
  private:
   Task<Result<void>> rewrite(std::string machine) {
@@ -91,16 +91,16 @@ Task<void> await_etcd_release(Scene scene, std::string release, std::vector<Targ
   }
 }
 
-Task<Sighting> witness_etcd_release(Scene scene, std::string release, std::vector<TargetMachine> machines) {
-  Sighting sighting;
-  sighting.witness = "etcd members";
-  sighting.independent = sighting.confirmed = true;
+Task<Confirmation> witness_etcd_release(Scene scene, std::string release, std::vector<TargetMachine> machines) {
+  Confirmation confirmation;
+  confirmation.witness = "etcd members";
+  confirmation.independent = confirmation.confirmed = true;
   for (const TargetMachine& machine : machines) {
     const std::string runs = co_await etcd_release_on(scene, machine);
-    sighting.confirmed = sighting.confirmed && runs == release;
-    sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + machine.name + (runs.empty() ? " does not answer" : " runs " + runs);
+    confirmation.confirmed = confirmation.confirmed && runs == release;
+    confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + machine.name + (runs.empty() ? " does not answer" : " runs " + runs);
   }
-  co_return sighting;
+  co_return confirmation;
 }
 
 namespace types {

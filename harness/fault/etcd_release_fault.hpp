@@ -20,7 +20,7 @@ Task<std::string> etcd_release_on(Scene scene, TargetMachine machine);
 /// Waits until each member reports that release. A member that does not in time is left to the judges.
 Task<void> await_etcd_release(Scene scene, std::string release, std::vector<TargetMachine> machines, Duration time_max);
 /// Confirms that the members run that release, or says why not.
-Task<Sighting> witness_etcd_release(Scene scene, std::string release, std::vector<TargetMachine> machines);
+Task<Confirmation> witness_etcd_release(Scene scene, std::string release, std::vector<TargetMachine> machines);
 
 /// Rebuilds all members as a new cluster from a snapshot. The API servers on those machines are stopped meanwhile.
 std::unique_ptr<Fault> make_etcd_rebuild(Order order, std::string release);

@@ -34,21 +34,21 @@ class FailedPodsFault final : public LastingFault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     constexpr Duration ended_within = std::chrono::minutes(2);  // a real kubelet checks every minute, and a pod has a grace period
     runtime::Runtime& runtime = scene_.driver.runtime();
     const runtime::Instant due = runtime.now() + ended_within;
-    Sighting sighting{.witness = store_name(scene_), .independent = true, .confirmed = true};
+    Confirmation confirmation{.witness = store_name(scene_), .independent = true, .confirmed = true};
     for (const ComponentPod& pod : hit_) {
       std::string end = co_await end_of(pod);
       while (end.empty() && runtime.now() < due) {
         co_await runtime.sleep_for(std::chrono::milliseconds(200));
         end = co_await end_of(pod);
       }
-      sighting.confirmed = sighting.confirmed && !end.empty();
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + pod.etcd_key + " " + (end.empty() ? "was not seen to fail" : end);
+      confirmation.confirmed = confirmation.confirmed && !end.empty();
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + pod.etcd_key + " " + (end.empty() ? "was not seen to fail" : end);
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:
@@ -70,7 +70,7 @@ std::optional<Objection> check_may_fail(const Circumstances& it) {
   const bool may_hit_own_etcd = it.self_hosted && std::any_of(it.pool.begin(), it.pool.end(), [&it](const auto& node) {
     return it.nodes.at(language::Role::etcd).contains(node);
   });
-  const std::string keeper = cluster::word_for(cluster::Duty::keeps_etcd);
+  const std::string keeper = cluster::word_for(cluster::Duty::manages_etcd);
   const bool is_member = it.process == "etcd" && it.controllers.contains(keeper) && !may_hit_own_etcd;
   const bool is_stock_controller = it.self_hosted && (it.process == "kube_scheduler" || it.process == "kube_controller_manager");
   // Checkpoints copy the deadline, but the checkpoints of an API server or a checkpointer must run when their parent pods do not.

@@ -25,7 +25,7 @@ struct TargetMachine {
   std::string address;
 };
 
-struct Sighting {
+struct Confirmation {
   std::string witness;    ///< who looked
   bool independent = false;  ///< not asked of those who carried the fault out, or what they did is read off by another means
   bool confirmed = false;
@@ -91,7 +91,7 @@ class Fault {
   virtual bool wears_off() const { return false; }
   virtual Task<void> uphold() { co_return; }
   /// Looks whether the fault is there, without its maker's word. May take some seconds.
-  virtual Task<Sighting> witness() = 0;
+  virtual Task<Confirmation> witness() = 0;
 };
 
 /// A fault that nothing takes back.

@@ -110,10 +110,10 @@ class HogFault final : public Fault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     runtime::Runtime& runtime = scene_.driver.runtime();
     const runtime::Instant due = runtime.now() + hog_felt_within;
-    Sighting sighting{.witness = "process table", .independent = true, .confirmed = true};
+    Confirmation confirmation{.witness = "process table", .independent = true, .confirmed = true};
     for (Hog& hog : hogs_) {
       Result<std::string> seen = co_await look_at(hog);
       while (!seen && runtime.now() < due) {
@@ -121,10 +121,10 @@ class HogFault final : public Fault {
         seen = co_await look_at(hog);
       }
       hog.looking.reset();
-      sighting.confirmed &= seen.has_value();
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + hog.title() + ": " + (seen ? seen.value() : seen.error().message);
+      confirmation.confirmed &= seen.has_value();
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + hog.title() + ": " + (seen ? seen.value() : seen.error().message);
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

@@ -65,22 +65,22 @@ class LinkFault final : public Fault {
 
   /// Programs talk all the time, so a fault that is there is soon felt by some frame: on an idle machine by the kubelet's next
   /// heartbeat, after 10 s at most with the timers of real clusters.
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "switch counters";
-    sighting.independent = true;  // a rule was set; that frames met it is counted where they pass
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "switch counters";
+    confirmation.independent = true;  // a rule was set; that frames met it is counted where they pass
     for (int look = 0; look < 240; ++look) {
       auto now = co_await affected();
       if (now && std::exchange(was_hidden_, false)) affected_before_ = now.value();  // those were another fault's
       if (const std::uint64_t frames = now ? felt_since_before(now.value()) : 0; frames > 0) {
-        sighting.confirmed = true;
-        sighting.evidence = std::to_string(frames) + " frames on " + std::to_string(links_.size()) + " links";
-        co_return sighting;
+        confirmation.confirmed = true;
+        confirmation.evidence = std::to_string(frames) + " frames on " + std::to_string(links_.size()) + " links";
+        co_return confirmation;
       }
       co_await scene_.driver.runtime().sleep_for(50ms);
     }
-    sighting.evidence = "no frame was affected within 12 s";
-    co_return sighting;
+    confirmation.evidence = "no frame was affected within 12 s";
+    co_return confirmation;
   }
 
  private:

@@ -52,7 +52,7 @@ class MachineFault final : public Fault {
   std::string left_changed() const override { return moved_; }
 
   /// The network tells, not the provider that carried the fault out.
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     // One that is being set up anew may answer again by now: it was looked at in between.
     if (while_down_) co_return *while_down_;
     co_return co_await look();
@@ -122,18 +122,18 @@ class MachineFault final : public Fault {
     co_return runtime::success();
   }
 
-  Task<Sighting> look() {
-    Sighting sighting;
-    sighting.witness = "network";
-    sighting.independent = true;  // the provider switched it off; whether anybody answers is seen on the wire
+  Task<Confirmation> look() {
+    Confirmation confirmation;
+    confirmation.witness = "network";
+    confirmation.independent = true;  // the provider switched it off; whether anybody answers is seen on the wire
     const auto silent = co_await on_all_targets(&MachineFault::find_silent);
-    sighting.confirmed = silent.has_value();
+    confirmation.confirmed = silent.has_value();
     if (!silent) {
-      sighting.evidence = silent.error().message;
-      co_return sighting;
+      confirmation.evidence = silent.error().message;
+      co_return confirmation;
     }
-    for (const TargetMachine& target : targets_) sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + silences_[target.name];
-    co_return sighting;
+    for (const TargetMachine& target : targets_) confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + silences_[target.name];
+    co_return confirmation;
   }
 
   Task<Result<void>> find_silent(TargetMachine target) {
@@ -185,7 +185,7 @@ class MachineFault final : public Fault {
   std::size_t replaced_ = 0;
   std::set<std::string> ended_, to_be_reinstalled_;
   std::map<std::string, std::string> silences_;  ///< by machine, the witness's evidence
-  std::optional<Sighting> while_down_;
+  std::optional<Confirmation> while_down_;
 };
 
 }  // namespace

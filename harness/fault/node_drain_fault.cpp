@@ -53,10 +53,10 @@ class NodeDrainFault final : public Fault {
   std::string waits_for() const override { return held_by_; }
   std::string without_effect() const override { return taken_.empty() ? cordon_.without_effect() : ""; }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = store_name(scene_);
-    sighting.independent = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = store_name(scene_);
+    confirmation.independent = true;
     std::size_t left = 0;
     for (const auto& [name, uid] : taken_) {
       auto stored = co_await read_stored(scene_, "/registry/pods/" + name);
@@ -64,9 +64,9 @@ class NodeDrainFault final : public Fault {
                                         !stored_metadata(stored.value()->value).is_deleting);
       left += is_there;
     }
-    sighting.confirmed = left == 0;
-    sighting.evidence = std::to_string(taken_.size() - left) + " of " + std::to_string(taken_.size()) + " pods left or are leaving";
-    co_return sighting;
+    confirmation.confirmed = left == 0;
+    confirmation.evidence = std::to_string(taken_.size() - left) + " of " + std::to_string(taken_.size()) + " pods left or are leaving";
+    co_return confirmation;
   }
 
  private:

@@ -32,29 +32,29 @@ class NodeObjectFault final : public LastingFault {
   }
 
   /// The API server said that it is gone; whether it is, its store tells.
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = store_name(scene_);
-    sighting.independent = true;
-    sighting.confirmed = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = store_name(scene_);
+    confirmation.independent = true;
+    confirmation.confirmed = true;
     for (const auto& [name, uid] : uids_) {
       const std::string key = node_prefix + name;
       auto stored = co_await read_stored(scene_, key);
       std::string found;
       if (!stored) {
         found = "could not be read: " + stored.error().message;
-        sighting.confirmed = false;
+        confirmation.confirmed = false;
       } else if (!stored.value()) {
         found = "is not there";
       } else if (stored.value()->value.find(uid) == std::string::npos) {  // JSON of ours, protobuf of the real server: the UID is text in both
         found = "is another object by now";
       } else {
         found = "is still there";
-        sighting.confirmed = false;
+        confirmation.confirmed = false;
       }
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + key + " " + found;
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + key + " " + found;
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

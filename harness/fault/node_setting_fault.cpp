@@ -21,13 +21,13 @@ class NodeSettingFault final : public Fault {
   Task<Result<void>> heal() override { return edit_.take_back(); }
   std::string without_effect() const override { return edit_.without_effect(); }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     std::size_t found = 0;
     for (const TargetMachine& target : targets_) {
       const auto stored = co_await scene_.etcd.get("/registry/minions/" + target.name);
       found += stored && stored.value() && stored.value()->value.find(key_) != std::string::npos;
     }
-    co_return Sighting{.witness = "etcd",
+    co_return Confirmation{.witness = "etcd",
                        .independent = true,
                        .confirmed = found == targets_.size(),
                        .evidence = std::to_string(found) + " of " + std::to_string(targets_.size()) + " Nodes have " + key_};

@@ -24,11 +24,11 @@ class PodObjectFault final : public LastingFault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = store_name(scene_);
-    sighting.independent = true;
-    sighting.confirmed = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = store_name(scene_);
+    confirmation.independent = true;
+    confirmation.confirmed = true;
     for (const auto& [name, uid, key, namespace_name] : hit_) {
       auto stored = co_await read_stored(scene_, key);
       std::string found;
@@ -37,10 +37,10 @@ class PodObjectFault final : public LastingFault {
       else if (stored.value()->value.find(uid) == std::string::npos) found = "is another object by now";
       else if (stored_metadata(stored.value()->value).is_deleting) found = "is marked for deletion";
       else found = "is still there";
-      if (!stored || found == "is still there") sighting.confirmed = false;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + key + " " + found;
+      if (!stored || found == "is still there") confirmation.confirmed = false;
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + key + " " + found;
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:
@@ -72,7 +72,7 @@ std::unique_ptr<Fault> make_pod_object_fault(Scene scene, std::string program, s
 namespace {
 
 std::optional<Objection> check_owned_by_api(const Circumstances& it) {
-  const std::string healer = cluster::word_for(cluster::Duty::replaces_nodes), keeper = cluster::word_for(cluster::Duty::keeps_etcd);
+  const std::string healer = cluster::word_for(cluster::Duty::replaces_nodes), keeper = cluster::word_for(cluster::Duty::manages_etcd);
   const bool owned = it.process == healer || it.process == cluster::own_controller_word || (it.self_hosted && it.process != "etcd" && it.process != "kubelet" && it.process != "workload" && it.process != bootstrapping_process());
   if (owned || (it.process == "etcd" && it.controllers.contains(keeper))) return std::nullopt;
   return Objection{"process", std::string(it.process) + " has no pods in kube-system that the API owns; expected " + healer + ", own_controller, etcd with controllers." + keeper + ", or a part of the control plane with topology.hosting: self_hosted"};

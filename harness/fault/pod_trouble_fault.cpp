@@ -98,23 +98,23 @@ std::string PodTroubleFault::left_changed() const {
   return runtime::joined(told, "; ");
 }
 
-Task<Sighting> PodTroubleFault::witness() {
+Task<Confirmation> PodTroubleFault::witness() {
   runtime::Runtime& runtime = scene_.driver.runtime();
-  Sighting sighting{.witness = witness_, .independent = true};
-  for (const runtime::Instant due = runtime.now() + pod_trouble_felt_within; !sighting.confirmed && runtime.now() < due;) {
+  Confirmation confirmation{.witness = witness_, .independent = true};
+  for (const runtime::Instant due = runtime.now() + pod_trouble_felt_within; !confirmation.confirmed && runtime.now() < due;) {
     std::vector<std::string> felt, missed;
     for (const auto& [id, one] : std::map(begun_)) {
-      const auto sight = co_await scene_.driver.machines().trouble_pod(one.machine, PodTroubleStep::look, one.trouble);
-      (sight && sight.value().felt ? felt : missed).push_back(one.title + ": " + (sight ? sight.value().evidence : sight.error().message));
+      const auto observation = co_await scene_.driver.machines().trouble_pod(one.machine, PodTroubleStep::look, one.trouble);
+      (observation && observation.value().felt ? felt : missed).push_back(one.title + ": " + (observation ? observation.value().evidence : observation.error().message));
       if (proof_ == Proof::any && !felt.empty()) break;
     }
-    sighting.confirmed = !felt.empty() && (proof_ == Proof::any || missed.empty());
-    sighting.evidence = runtime::joined(sighting.confirmed ? felt : missed, "; ");
-    if (sighting.confirmed) break;
+    confirmation.confirmed = !felt.empty() && (proof_ == Proof::any || missed.empty());
+    confirmation.evidence = runtime::joined(confirmation.confirmed ? felt : missed, "; ");
+    if (confirmation.confirmed) break;
     co_await runtime.sleep_for(50ms);
     if (wears_off()) co_await uphold();
   }
-  co_return sighting;
+  co_return confirmation;
 }
 
 Key pod_scope() {

@@ -28,7 +28,7 @@ class PodTroubleFault : public Fault {
   bool wears_off() const override { return true; }
   Task<void> uphold() override;
   std::string left_changed() const override;
-  Task<Sighting> witness() override;
+  Task<Confirmation> witness() override;
 
  protected:
   enum class Proof : std::uint8_t {

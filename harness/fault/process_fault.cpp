@@ -64,22 +64,22 @@ class ProcessFault final : public Fault {
     for (const TargetMachine& target : targets_) co_await signal_now(scene_, frozen_, target.name, options_.program, options_.signal);
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "process table";
-    sighting.independent = true;  // a signal was sent; what became of the process is read off the machine's process table
-    for (int look = 0; look < looks_max && !sighting.confirmed; ++look) {
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "process table";
+    confirmation.independent = true;  // a signal was sent; what became of the process is read off the machine's process table
+    for (int look = 0; look < looks_max && !confirmation.confirmed; ++look) {
       if (look > 0) co_await scene_.driver.runtime().sleep_for(20ms);
-      sighting.evidence.clear();
-      sighting.confirmed = true;
+      confirmation.evidence.clear();
+      confirmation.confirmed = true;
       for (const auto& [machine, process] : hit_) {
         auto state = co_await state_of(machine, process);
         const std::string expected = options_.signal == stop_signal ? "stopped" : "gone";
-        sighting.confirmed = sighting.confirmed && state == expected;
-        sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + machine + ": " + process.name() + " (pid " + std::to_string(process.pid) + ") is " + state;
+        confirmation.confirmed = confirmation.confirmed && state == expected;
+        confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + machine + ": " + process.name() + " (pid " + std::to_string(process.pid) + ") is " + state;
       }
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

@@ -45,26 +45,26 @@ class ProviderFault final : public Fault {
     return "";
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "a user of the provider";
-    sighting.independent = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "a user of the provider";
+    confirmation.independent = true;
     if (trouble_.lists_nothing) {
       auto listed = co_await user_.list();
-      sighting.confirmed = listed && listed.value().empty();
-      sighting.evidence = listed ? "is told of " + std::to_string(listed.value().size()) + " machines" : listed.error().message;
-      co_return sighting;
+      confirmation.confirmed = listed && listed.value().empty();
+      confirmation.evidence = listed ? "is told of " + std::to_string(listed.value().size()) + " machines" : listed.error().message;
+      co_return confirmation;
     }
     if (trouble_.fails_share > 0 || trouble_.fails_each_once) {
-      sighting.evidence = "got " + std::to_string(trial_calls_max) + " answers in a row";
+      confirmation.evidence = "got " + std::to_string(trial_calls_max) + " answers in a row";
       if (trouble_.fails_each_once) (void)co_await inject();  // anew: somebody else may have had the first list, and is to have it afterwards
-      for (int call = 1; call <= trial_calls_max && !sighting.confirmed; ++call) {
+      for (int call = 1; call <= trial_calls_max && !confirmation.confirmed; ++call) {
         const auto listed = co_await user_.list();
-        sighting.confirmed = !listed;
-        if (!listed) sighting.evidence = "call " + std::to_string(call) + ": " + listed.error().message;
+        confirmation.confirmed = !listed;
+        if (!listed) confirmation.evidence = "call " + std::to_string(call) + ": " + listed.error().message;
       }
       if (trouble_.fails_each_once) (void)co_await inject();
-      co_return sighting;
+      co_return confirmation;
     }
     client::machines::MachineSpec spec;
     spec.name = trial_machine;
@@ -72,9 +72,9 @@ class ProviderFault final : public Fault {
     auto came = co_await user_.wait_until_running(trial_machine, trial_time_max_);
     auto removed = co_await user_.remove(trial_machine);
     const bool obeyed = asked && removed;
-    sighting.confirmed = !came && obeyed != (trouble_.changes_nothing || trouble_.creates_nothing);
-    sighting.evidence = came ? "got a machine" : asked ? came.error().message : asked.error().message;
-    co_return sighting;
+    confirmation.confirmed = !came && obeyed != (trouble_.changes_nothing || trouble_.creates_nothing);
+    confirmation.evidence = came ? "got a machine" : asked ? came.error().message : asked.error().message;
+    co_return confirmation;
   }
 
  private:

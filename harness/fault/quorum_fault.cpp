@@ -57,20 +57,20 @@ class LostQuorum final : public Fault {
     co_return first;
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "etcd";
-    sighting.independent = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "etcd";
+    confirmation.independent = true;
     for (int look = 0; look < looks_without_answer; ++look) {
       auto read = co_await scene_.etcd.get("/registry/health");  // linearizable
       if (read) {
-        sighting.evidence = "it still answers linearizable reads";
-        co_return sighting;
+        confirmation.evidence = "it still answers linearizable reads";
+        co_return confirmation;
       }
-      sighting.evidence = "no linearizable read is answered: " + read.error().message;
+      confirmation.evidence = "no linearizable read is answered: " + read.error().message;
     }
-    sighting.confirmed = true;
-    co_return sighting;
+    confirmation.confirmed = true;
+    co_return confirmation;
   }
 
  private:

@@ -37,21 +37,21 @@ class ShortageFault final : public Fault {
     co_return healed;
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "a look at the machine";
-    sighting.independent = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "a look at the machine";
+    confirmation.independent = true;
     const runtime::Instant due = scene_.driver.runtime().now() + felt_within;
     for (;;) {
-      sighting.confirmed = true;
-      sighting.evidence.clear();
+      confirmation.confirmed = true;
+      confirmation.evidence.clear();
       for (const TargetMachine& target : targets_) {
         auto seen = co_await scene_.driver.machines().look_at_shortage(target.name, shortage_);
-        sighting.confirmed = sighting.confirmed && seen && seen.value().felt;
-        sighting.evidence +=
-            (sighting.evidence.empty() ? "" : "; ") + target.name + ": " + (seen ? seen.value().evidence : seen.error().message);
+        confirmation.confirmed = confirmation.confirmed && seen && seen.value().felt;
+        confirmation.evidence +=
+            (confirmation.evidence.empty() ? "" : "; ") + target.name + ": " + (seen ? seen.value().evidence : seen.error().message);
       }
-      if (sighting.confirmed || scene_.driver.runtime().now() >= due) co_return sighting;
+      if (confirmation.confirmed || scene_.driver.runtime().now() >= due) co_return confirmation;
       co_await scene_.driver.runtime().sleep_for(shortage_look_interval);
     }
   }

@@ -40,10 +40,10 @@ class ShutdownFault final : public Fault {
   std::string without_effect() const override { return power_->without_effect(); }
   std::string nothing_to_heal() const override { return power_->nothing_to_heal(); }
 
-  Task<Sighting> witness() override {
-    Sighting sighting = co_await power_->witness();
-    sighting.evidence += "; " + std::to_string(asked_ - outlasting_) + " of " + std::to_string(asked_) + " containers had ended by then";
-    co_return sighting;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation = co_await power_->witness();
+    confirmation.evidence += "; " + std::to_string(asked_ - outlasting_) + " of " + std::to_string(asked_) + " containers had ended by then";
+    co_return confirmation;
   }
 
  private:

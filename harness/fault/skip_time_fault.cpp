@@ -32,22 +32,22 @@ class SkipTimeFault final : public LastingFault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting{.witness = "heartbeats", .independent = true};
+  Task<Confirmation> witness() override {
+    Confirmation confirmation{.witness = "heartbeats", .independent = true};
     client::ListOptions of_nodes;
     of_nodes.namespace_name = "kube-node-lease";
     const auto heartbeats = co_await scene_.admin.list(client::types::leases, std::move(of_nodes));
     if (!heartbeats) {
-      sighting.evidence = heartbeats.error().message;
-      co_return sighting;
+      confirmation.evidence = heartbeats.error().message;
+      co_return confirmation;
     }
     runtime::WallTime newest{};
     for (const auto& heartbeat : heartbeats.value().items) {
       newest = std::max(newest, client::time_at(*heartbeat, {"spec", "renewTime"}).value_or(newest));
     }
-    sighting.confirmed = newest >= ends_ - routine_;
-    sighting.evidence = "the newest is of " + runtime::format_rfc3339(newest);
-    co_return sighting;
+    confirmation.confirmed = newest >= ends_ - routine_;
+    confirmation.evidence = "the newest is of " + runtime::format_rfc3339(newest);
+    co_return confirmation;
   }
 
  private:

@@ -150,13 +150,13 @@ class LostVolume final : public VolumeFault {
   Task<Result<void>> inject() override {
     const std::vector<ObjectPointer> pods = pods_now_();
     CO_TRY(co_await VolumeFault::inject());
-    sighting_ = co_await VolumeFault::witness();
+    confirmation_ = co_await VolumeFault::witness();
     CO_TRY(co_await VolumeFault::heal());
     for (const ObjectPointer& pod : pods) CO_TRY(co_await start_anew(pod));
     co_return runtime::success();
   }
   bool can_heal() const override { return false; }
-  Task<Sighting> witness() override { co_return sighting_; }
+  Task<Confirmation> witness() override { co_return confirmation_; }
 
  private:
   /// A new pod runs its init containers again.
@@ -171,7 +171,7 @@ class LostVolume final : public VolumeFault {
     co_return runtime::success();
   }
 
-  Sighting sighting_;
+  Confirmation confirmation_;
 };
 
 template <class Kind>

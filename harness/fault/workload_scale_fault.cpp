@@ -35,15 +35,15 @@ class ScaledWorkload final : public Fault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
     for (const auto& scaled : written_at_) {
       const std::string key = "/registry/deployments/" + namespace_ + "/" + scaled.first;
       const auto stored = co_await read_stored(scene_, key);
-      sighting = sighting_of_write(store_name(scene_), key, stored, scaled.second);
-      if (!sighting.confirmed) break;
+      confirmation = confirmation_of_write(store_name(scene_), key, stored, scaled.second);
+      if (!confirmation.confirmed) break;
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

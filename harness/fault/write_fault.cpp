@@ -65,13 +65,13 @@ class WriteFault final : public Fault {
   }
   std::string without_effect() const override { return signal_->without_effect(); }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     if (is_hit_) co_return co_await signal_->witness();
-    Sighting sighting;
-    sighting.witness = scene_.proxied != nullptr ? "proxy" : "API servers";
-    sighting.evidence = program_ + " wrote nothing";
-    sighting.independent = true;
-    co_return sighting;
+    Confirmation confirmation;
+    confirmation.witness = scene_.proxied != nullptr ? "proxy" : "API servers";
+    confirmation.evidence = program_ + " wrote nothing";
+    confirmation.independent = true;
+    co_return confirmation;
   }
 
  private:
@@ -132,17 +132,17 @@ class EachWriteFault final : public ServersFault {
     co_return healed;
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting{.witness = "a write as " + program_, .independent = true, .evidence = "is answered as ever"};
+  Task<Confirmation> witness() override {
+    Confirmation confirmation{.witness = "a write as " + program_, .independent = true, .evidence = "is answered as ever"};
     for (const auto& caller : servers().callers()) {
       const Instant asked = caller->runtime().now();
       const std::string failure = co_await see_refused_change(*caller);
-      sighting.confirmed = !failure.empty() && caller->runtime().now() - asked >= 1s;
-      if (!sighting.confirmed) continue;
-      sighting.evidence = "is held back: " + failure;
+      confirmation.confirmed = !failure.empty() && caller->runtime().now() - asked >= 1s;
+      if (!confirmation.confirmed) continue;
+      confirmation.evidence = "is held back: " + failure;
       break;
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

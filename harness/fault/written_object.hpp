@@ -13,18 +13,18 @@ inline client::Revision revision_of(const Json& written) {
 }
 
 /// Confirmed if the key was last written at that revision, or later.
-inline Sighting sighting_of_write(std::string witness, const std::string& key, const Result<std::optional<client::KeyValue>>& stored,
+inline Confirmation confirmation_of_write(std::string witness, const std::string& key, const Result<std::optional<client::KeyValue>>& stored,
                                   client::Revision revision) {
-  Sighting sighting{.witness = std::move(witness),
+  Confirmation confirmation{.witness = std::move(witness),
                     .independent = true,
                     .confirmed = stored && stored.value() && stored.value()->mod_revision >= revision};
-  sighting.evidence = key + (sighting.confirmed ? " was written" : " was not written");
-  return sighting;
+  confirmation.evidence = key + (confirmation.confirmed ? " was written" : " was not written");
+  return confirmation;
 }
 
-inline Task<Sighting> witness_write(client::EtcdClient& etcd, std::string key, client::Revision revision) {
+inline Task<Confirmation> witness_write(client::EtcdClient& etcd, std::string key, client::Revision revision) {
   const auto stored = co_await etcd.get(key);
-  co_return sighting_of_write("etcd", key, stored, revision);
+  co_return confirmation_of_write("etcd", key, stored, revision);
 }
 
 }  // namespace skidpad::fault

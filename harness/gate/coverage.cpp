@@ -54,7 +54,7 @@ std::map<std::string, std::string> texts_by_key(const Json& object) {
 }  // namespace
 
 Coverage coverage_of(const ExpectedRuns& expected, const std::vector<Evidence>& passed) {
-  const TemplateTrials* trials = expected.scope().trials();
+  const TemplateVariants* trials = expected.scope().trials();
   if (trials == nullptr) return {.not_run = "the verdict was signed by a skidpad that did not run templates"};
   Coverage coverage;
   std::map<std::string, ShownOfSet> shown;

@@ -102,7 +102,7 @@ const Json& tested_blueprint(const history::Header& header) {
 }
 
 const AnsweredTemplate* ExpectedRuns::set_of(const history::Header& header) const {
-  const TemplateTrials& trials = *scope_.trials();
+  const TemplateVariants& trials = *scope_.trials();
   if (!header.blueprint.is_null()) return trials.find_set(runtime::text_at(tested_blueprint(header), {"answers_digest"}));
   // Earlier skidpad releases used only the template's Kubernetes release. For a template without services, that is all there is.
   const auto bare =
@@ -111,7 +111,7 @@ const AnsweredTemplate* ExpectedRuns::set_of(const history::Header& header) cons
 }
 
 std::optional<Refusal> ExpectedRuns::objection_to_trial(const history::Header& header) const {
-  const TemplateTrials* trials = scope_.trials();
+  const TemplateVariants* trials = scope_.trials();
   if (header.made_for && !header.made_for->from_template.empty()) {
     const auto is_its_origin = [&](const catalog::TemplateVersion& origin) {
       return origin.version == header.made_for->from_template && origin.digest == header.made_for->from_template_digest;
@@ -153,7 +153,7 @@ history::Header ExpectedRuns::planned(const scenario::NamedScenario& known, cons
   options.eased = has_foreign_binaries(header) || scope_.policy().profile == "eased";
   options.binaries = header.binaries;
   options.scenario_file = known.file;
-  if (const TemplateTrials* trials = scope_.trials(); trials != nullptr && !header.blueprint.is_null()) {
+  if (const TemplateVariants* trials = scope_.trials(); trials != nullptr && !header.blueprint.is_null()) {
     const Cell cell = *cell_of(header);
     const catalog::Answers& answers = trials->set(cell.answers).given;
     const catalog::TemplateVersion& first = cell.from.empty() ? trials->version : trials->origin(cell.from);

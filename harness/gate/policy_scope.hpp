@@ -14,7 +14,7 @@
 
 #include "harness/gate/policy.hpp"
 #include "harness/gate/template_rules.hpp"
-#include "harness/gate/template_trials.hpp"
+#include "harness/gate/template_variants.hpp"
 #include "harness/scenario/named_scenarios.hpp"
 
 namespace skidpad::gate {
@@ -51,7 +51,7 @@ struct ScopeOptions {
   std::function<std::string(const std::string& driver, std::string_view fault)> why_never;
   std::set<std::string> signed_scenarios = {};  ///< when a statement is verified: the scenarios that it rests on
   scenario::EarlierScenarios earlier = {};
-  std::shared_ptr<const TemplateTrials> trials = {};  ///< null: only the release is known, or asked for
+  std::shared_ptr<const TemplateVariants> trials = {};  ///< null: only the release is known, or asked for
 };
 
 class PolicyScope {
@@ -61,7 +61,7 @@ class PolicyScope {
 
   const Policy& policy() const { return policy_; }
   const std::string& template_release() const { return options_.template_release; }
-  const TemplateTrials* trials() const { return options_.trials.get(); }
+  const TemplateVariants* trials() const { return options_.trials.get(); }
   /// The losses that must be survived, according to the policy's key and its scenarios. For a scenario with an exception, the runs decide.
   WantedSurvivals wanted_survivals() const;
   /// Empty: any release.

@@ -13,13 +13,13 @@ struct ControlPlaneLimits : TypedEvent {
   bool paused = false;
   Duration unhealthy_after{}, never_joined_after{}, handover_timeout{}, retry_period{}, min_healthy_period{};
   std::int64_t max_retry = 0;
-  std::vector<std::string> seats;
+  std::vector<std::string> slots;
 
   void fields(EventFields& f) {
     f.sparse("paused", paused), f.milliseconds("unhealthy_after_ms", unhealthy_after),
         f.milliseconds("never_joined_after_ms", never_joined_after);
     f.milliseconds("handover_timeout_ms", handover_timeout), f.milliseconds("retry_period_ms", retry_period);
-    f.milliseconds("min_healthy_period_ms", min_healthy_period), f.required("max_retry", max_retry), f.required("seats", seats);
+    f.milliseconds("min_healthy_period_ms", min_healthy_period), f.required("max_retry", max_retry), f.required("seats", slots);
   }
 };
 
@@ -27,7 +27,7 @@ struct ControlPlaneLimits : TypedEvent {
 struct ControlPlaneLook : TypedEvent {
   static constexpr std::string_view kind = "control_plane";
   struct Machine {
-    std::string seat;
+    std::string slot;
     std::string state;  ///< "" if only its Node is left
     std::string node;   ///< Ready or NotReady; "" without a Node
     std::string wish;   ///< the administrator's request: leave_alone or replace
@@ -35,7 +35,7 @@ struct ControlPlaneLook : TypedEvent {
 
     bool is_healthy() const { return state == "Running" && node == "Ready" && pods_ready; }
     void fields(EventFields& f) {
-      f.required("seat", seat), f.sparse("state", state), f.sparse("node", node), f.sparse("wish", wish),
+      f.required("seat", slot), f.sparse("state", state), f.sparse("node", node), f.sparse("wish", wish),
           f.sparse("pods_ready", pods_ready);
     }
     bool operator==(const Machine&) const = default;
@@ -59,11 +59,11 @@ struct ControlPlaneLook : TypedEvent {
 };
 
 /// Subject: a new machine that is running. From now on, targets and health checks refer to it instead of the old machine.
-struct SeatTaken : TypedEvent {
+struct SlotTaken : TypedEvent {
   static constexpr std::string_view kind = "seat_taken";
-  std::string seat, address;
+  std::string slot, address;
 
-  void fields(EventFields& f) { f.required("seat", seat), f.required("address", address); }
+  void fields(EventFields& f) { f.required("seat", slot), f.required("address", address); }
 };
 
 }  // namespace skidpad::history

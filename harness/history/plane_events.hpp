@@ -8,7 +8,7 @@
 namespace skidpad::history {
 
 /// The ClusterTopology, at each change.
-struct TopologyWish : TypedEvent {
+struct DesiredTopology : TypedEvent {
   static constexpr std::string_view kind = "cluster_topology";
   std::int64_t generation = 0;
   bool invalid = false;  ///< its spec is invalid; the next four fields are then from the last valid spec
@@ -17,12 +17,12 @@ struct TopologyWish : TypedEvent {
   std::optional<std::int64_t> workers;
   bool paused = false;
   std::string phase;  ///< "" while the status is of an earlier generation
-  std::string step, seat;
+  std::string step, slot;
 
   void fields(EventFields& f) {
     f.required("generation", generation), f.sparse("invalid", invalid), f.required("type", type), f.required("etcd", etcd),
         f.required("control_plane", control_plane);
-    f.sparse("workers", workers), f.sparse("paused", paused), f.sparse("phase", phase), f.sparse("step", step), f.sparse("seat", seat);
+    f.sparse("workers", workers), f.sparse("paused", paused), f.sparse("phase", phase), f.sparse("step", step), f.sparse("seat", slot);
   }
 };
 

@@ -178,7 +178,7 @@ struct Witness {
 inline constexpr std::string_view when_recovered = "recovered";
 
 /// The moment that a fault waited for, and the event that showed it.
-struct TriggerSight {
+struct ObservedTrigger {
   std::string when;                                ///< as the scenario words it, such as node_not_ready
   std::string seen;                                ///< for people
   std::uint64_t sequence = 0;                      ///< of the event
@@ -193,7 +193,7 @@ struct FaultInterval {
   Effects effects;
   std::vector<std::string> targets;
   std::vector<std::string> blast_radius;           ///< subjects this fault may touch; the targets where not declared
-  std::optional<TriggerSight> trigger;             ///< none for a fault at a time
+  std::optional<ObservedTrigger> trigger;             ///< none for a fault at a time
   Duration injected{};
   std::optional<Duration> healed;
   Duration lingers{};                              ///< how long it may be felt after that

@@ -73,12 +73,12 @@ class MachineBackend {
     co_return no_shortage(machine_name, shortage.of);
   }
   virtual Task<Result<void>> end_shortage(std::string /*machine_name*/, Supply /*of*/) { co_return runtime::success(); }
-  virtual Task<Result<ShortageSight>> look_at_shortage(std::string machine_name, Shortage shortage) {
+  virtual Task<Result<ObservedShortage>> look_at_shortage(std::string machine_name, Shortage shortage) {
     co_return no_shortage(machine_name, shortage.of);
   }
 
   /// The result is the observation made by PodTroubleStep::look.
-  virtual Task<Result<ShortageSight>> trouble_pod(std::string /*machine_name*/, PodTroubleRequest /*request*/) {
+  virtual Task<Result<ObservedShortage>> trouble_pod(std::string /*machine_name*/, PodTroubleRequest /*request*/) {
     co_return runtime::Error(runtime::ErrorCode::unsupported, "simulated pods have no network, volumes or processes of their own");
   }
 

@@ -647,8 +647,8 @@ Task<HttpResponse> MachineProvider::respond_pod(const HttpRequest& request, std:
   auto asked = client::machines::pod_trouble_request_from_json(body.value());
   if (!asked) co_return error_response(asked.error());
   if (const auto entry = find(name); !entry && asked.value().step != PodTroubleStep::end) co_return error_response(entry.error());
-  const auto sight = co_await backend_.trouble_pod(name, std::move(asked.value()));
-  co_return sight ? json_response(200, to_json(sight.value())) : error_response(sight.error());
+  const auto observation = co_await backend_.trouble_pod(name, std::move(asked.value()));
+  co_return observation ? json_response(200, to_json(observation.value())) : error_response(observation.error());
 }
 
 Task<HttpResponse> MachineProvider::respond_shortage(const HttpRequest& request, std::string name) {
@@ -659,9 +659,9 @@ Task<HttpResponse> MachineProvider::respond_shortage(const HttpRequest& request,
   auto shortage = client::machines::shortage_from_json(body.value());
   if (!shortage) co_return error_response(shortage.error());
   if (request.method == "POST") {
-    auto sight = co_await backend_.look_at_shortage(name, shortage.value());
-    if (!sight) co_return error_response(sight.error());
-    co_return json_response(200, to_json(sight.value()));
+    auto observation = co_await backend_.look_at_shortage(name, shortage.value());
+    if (!observation) co_return error_response(observation.error());
+    co_return json_response(200, to_json(observation.value()));
   }
   auto change =
       request.method == "PUT" ? backend_.begin_shortage(name, shortage.value()) : backend_.end_shortage(name, shortage.value().of);

@@ -195,13 +195,13 @@ class AdoptedNodes final : public NodeBackend {
     co_return co_await change(machine_name, clock_fault(node->facts.clock, offset), NodeAbility::set_clock);
   }
 
-  Task<Result<ShortageSight>> trouble_pod(std::string machine_name, PodTroubleRequest request) override {
+  Task<Result<ObservedShortage>> trouble_pod(std::string machine_name, PodTroubleRequest request) override {
     const PodTrouble& trouble = request.trouble;
     if (request.step == PodTroubleStep::end) {
       const auto undone = co_await undo(machine_name, pod_links_name(trouble));
       const bool ended_with_node = !undone && (undone.error().code == ErrorCode::conflict || undone.error().code == ErrorCode::not_found);
       if (!undone && !ended_with_node) co_return undone.error();
-      co_return ShortageSight();
+      co_return ObservedShortage();
     }
     if (const std::string why = why_not_on_real_pod(trouble); !why.empty()) co_return Error(ErrorCode::unsupported, why);
     CO_TRY(const NodeState* node, reachable(machine_name));
@@ -209,7 +209,7 @@ class AdoptedNodes final : public NodeBackend {
     if (!lacks(machine_name, ability).empty()) co_return unsupported(machine_name, ability);
     if (request.step == PodTroubleStep::begin) {
       CO_TRY(co_await change(machine_name, pod_links_fault(node->facts.link_tool, trouble)));
-      co_return ShortageSight();
+      co_return ObservedShortage();
     }
     const bool looks = request.step == PodTroubleStep::look;
     const std::string script = looks ? pod_links_look_script(node->facts.link_tool, trouble, node->inventory.address)
@@ -218,7 +218,7 @@ class AdoptedNodes final : public NodeBackend {
     if (printed.exit_code != 0) {
       co_return Error(ErrorCode::unsupported, "node " + machine_name + ": " + printed.error.substr(0, printed.error.find('\n')));
     }
-    co_return parse_pod_links_sight(printed.output);
+    co_return parse_observed_pod_links(printed.output);
   }
 
   // --- shortages ---
@@ -234,11 +234,11 @@ class AdoptedNodes final : public NodeBackend {
     if (found != nodes_.end() && found->second->off && of != Supply::registry) co_return success();  // the shortage ended at power-off
     co_return co_await undo(machine_name, shortage_name(of));
   }
-  Task<Result<ShortageSight>> look_at_shortage(std::string machine_name, Shortage shortage) override {
+  Task<Result<ObservedShortage>> look_at_shortage(std::string machine_name, Shortage shortage) override {
     CO_TRY(NodeState * node, reachable(machine_name));
     auto printed = co_await ask(machine_name, shortage_look_script(shortage, node->facts, options_.run_id), words());
     if (!printed) co_return printed.error();
-    co_return parse_shortage_sight(printed.value().output);
+    co_return parse_observed_shortage(printed.value().output);
   }
 
   // --- etcd's members ---

@@ -89,7 +89,7 @@ std::string pod_links_look_script(LinkTool tool, const PodTrouble& trouble, cons
   return (it.inbound && it.peers.empty() ? send : "") + in_pod_network(it.address, (it.inbound ? "" : send) + list);
 }
 
-ShortageSight parse_pod_links_sight(std::string_view printed) {
+ObservedShortage parse_observed_pod_links(std::string_view printed) {
   const LinkCounters counted = parse_link_counters(printed)["pod"];
   const std::uint64_t hit = counted.dropped_by_cut + counted.lost + counted.limited;
   return {hit > 0, std::to_string(hit) + " packets were affected"};

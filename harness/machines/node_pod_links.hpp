@@ -19,6 +19,6 @@ std::string pod_links_name(const PodTrouble& trouble);
 NodeFault pod_links_fault(LinkTool tool, const PodTrouble& trouble);
 /// Sends datagrams that match the rule, because an idle pod sends none, and prints the counters.
 std::string pod_links_look_script(LinkTool tool, const PodTrouble& trouble, const std::string& node_address);
-ShortageSight parse_pod_links_sight(std::string_view printed);
+ObservedShortage parse_observed_pod_links(std::string_view printed);
 
 }  // namespace skidpad::machines

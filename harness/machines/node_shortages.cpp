@@ -210,7 +210,7 @@ echo "$yes $host (${address:-no address}) is $([ $yes = no ] || echo 'not ')with
   return "";
 }
 
-ShortageSight parse_shortage_sight(std::string_view printed) {
+ObservedShortage parse_observed_shortage(std::string_view printed) {
   while (!printed.empty() && printed.back() == '\n') printed.remove_suffix(1);
   const std::size_t space = std::min(printed.find(' '), printed.size());
   return {printed.substr(0, space) == "yes", std::string(printed.substr(std::min(space + 1, printed.size())))};

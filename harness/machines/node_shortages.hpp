@@ -15,6 +15,6 @@ std::string shortage_name(Supply of);
 NodeFault shortage_fault(const Shortage& shortage, const NodeFacts& facts, const std::string& run_id);
 /// Prints "yes EVIDENCE" or "no EVIDENCE".
 std::string shortage_look_script(const Shortage& shortage, const NodeFacts& facts, const std::string& run_id);
-ShortageSight parse_shortage_sight(std::string_view printed);
+ObservedShortage parse_observed_shortage(std::string_view printed);
 
 }  // namespace skidpad::machines

@@ -51,10 +51,10 @@ class NodeShortagesTest : public ::testing::Test {
   T done(Task<T> task) {
     return runtime_->run_until_complete(std::move(task));
   }
-  ShortageSight look(const Shortage& shortage) {
+  ObservedShortage look(const Shortage& shortage) {
     const auto seen = done(backend_->look_at_shortage("node-1", shortage));
     EXPECT_TRUE(seen) << seen.error().message;
-    return seen ? seen.value() : ShortageSight();
+    return seen ? seen.value() : ObservedShortage();
   }
 
   std::unique_ptr<TestMachines> machines_;
@@ -70,7 +70,7 @@ TEST_F(NodeShortagesTest, SilencesNameServersWithBothTools) {
     EXPECT_FALSE(look(names).felt);
     const Result<void> begun = done(nodes.begin_shortage("node-1", names));
     ASSERT_TRUE(begun) << begun.error().message;
-    const ShortageSight seen = look(names);
+    const ObservedShortage seen = look(names);
     EXPECT_TRUE(seen.felt) << seen.evidence;
     ASSERT_TRUE(done(nodes.end_shortage("node-1", Supply::names)));
     EXPECT_FALSE(look(names).felt);
@@ -89,7 +89,7 @@ TEST_F(NodeShortagesTest, PutsARegistryOutOfReachAndTheFileOfHostsBackToTheByte)
     NodeBackend& nodes = start();
     const Result<void> begun = done(nodes.begin_shortage("node-1", registry));
     ASSERT_TRUE(begun) << host << ": " << begun.error().message;
-    const ShortageSight seen = look(registry);
+    const ObservedShortage seen = look(registry);
     EXPECT_TRUE(seen.felt) << seen.evidence;
     if (host != std::string_view("registry.example")) {
       EXPECT_EQ(machines_->on(1, "ssh-keyscan -T 1 -t ed25519 10.77.0.12 2>/dev/null"), "") << host;
@@ -120,9 +120,9 @@ TEST_F(NodeShortagesTest, TakesProcessorsAndMemoryAndGivesThemBack) {
     const NodeFault fault = shortage_fault(shortage, NodeFacts(), "test-1");
     EXPECT_EQ(machines_->on(1, fault.action), "");
     EXPECT_NE(machines_->on(1, "pgrep -f '[s]kidpad-strain'"), "");
-    ShortageSight seen;
+    ObservedShortage seen;
     for (int tries = 0; tries < 20 && !seen.felt; ++tries) {
-      seen = parse_shortage_sight(machines_->on(1, "sleep 0.2; " + shortage_look_script(shortage, NodeFacts(), "test-1")));
+      seen = parse_observed_shortage(machines_->on(1, "sleep 0.2; " + shortage_look_script(shortage, NodeFacts(), "test-1")));
     }
     EXPECT_TRUE(seen.felt) << seen.evidence;
     EXPECT_EQ(machines_->on(1, fault.undo), "");

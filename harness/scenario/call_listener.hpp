@@ -10,13 +10,13 @@ namespace skidpad::scenario {
 
 class CallListener {
  public:
-  struct Wish {
+  struct Request {
     std::optional<Mishap> mishap;
     std::function<void(bool is_served)> ended;  ///< if no mishap hits the call; may be null
   };
   /// @param site  see site_of()
-  /// @param is_hit  a mishap of the scenario already hits this call, so the returned Wish is ignored
-  virtual Wish before(const ControllerCall& call, std::string site, bool is_hit) = 0;
+  /// @param is_hit  a mishap of the scenario already hits this call, so the returned Request is ignored
+  virtual Request before(const ControllerCall& call, std::string site, bool is_hit) = 0;
 
  protected:
   ~CallListener() = default;

@@ -95,7 +95,7 @@ ClusterView::ClusterView(runtime::Runtime& runtime, client::KubernetesClient& ad
       event_informer_(informers_.informer(client::types::events, eagerly_in(""))),
       etcd_client_(runtime, etcd_options(assets, options_)) {
   for (const cluster::NodePlan& node : assets_.plan.nodes) {
-    if (node.control_plane || node.etcd) seats_.push_back(node.name);
+    if (node.control_plane || node.etcd) slots_.push_back(node.name);
   }
   etcd_.wanted = assets_.plan.etcd_nodes().size();
   api_servers_.wanted = api_server_urls(assets_).size();
@@ -341,7 +341,7 @@ bool ClusterView::is_worker(const std::string& node) const {
   const auto& hollow = assets_.plan.hollow.names;
   if (std::find(hollow.begin(), hollow.end(), node) != hollow.end()) return false;
   if (!assets_.api_aliases.empty() && (node.starts_with("control-plane-") || node.starts_with("etcd-"))) return false;  // a move may have added it just now
-  return std::ranges::none_of(seats_, [&node](const std::string& seat) { return client::machines::generation_in(seat, node).has_value(); });
+  return std::ranges::none_of(slots_, [&node](const std::string& slot) { return client::machines::generation_in(slot, node).has_value(); });
 }
 
 std::vector<std::string> ClusterView::worker_names() const {

@@ -103,7 +103,7 @@ class ClusterView {
   client::Informer& lease_informer_;
   client::Informer& event_informer_;
   client::EtcdClient etcd_client_;
-  std::vector<std::string> seats_;  ///< the first machines of the control plane and of etcd
+  std::vector<std::string> slots_;  ///< the first machines of the control plane and of etcd
   Health etcd_;
   Health api_servers_;
   bool is_replacing_ = false;

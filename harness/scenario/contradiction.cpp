@@ -28,7 +28,7 @@
 namespace skidpad::scenario {
 namespace {
 
-std::string kept_etcd_key() { return "controllers." + cluster::word_for(cluster::Duty::keeps_etcd); }
+std::string managed_etcd_key() { return "controllers." + cluster::word_for(cluster::Duty::manages_etcd); }
 
 using Longer = std::function<bool(const TimeSpan&, const TimeSpan&)>;
 using Found = std::optional<Problem>;
@@ -153,7 +153,7 @@ Found check_steady_state(const Scenario& it, const Longer& longer) {
   if (auto found = check_at_most("steady_state.etcd_healthy", state.etcd_healthy, it.topology.etcd, "etcd members")) return found;
   if (auto found = check_at_most("steady_state.api_servers_ready", state.api_servers_ready, std::max(it.topology.control_plane, 1U), "API servers"))
     return found;
-  if (auto found = check_at_most("steady_state.managed_etcd_healthy", state.managed_etcd_healthy, it.controllers.kept_etcd() ? it.controllers.kept_etcd()->size : 0, "members of the etcd operator's cluster"))
+  if (auto found = check_at_most("steady_state.managed_etcd_healthy", state.managed_etcd_healthy, it.controllers.managed_etcd() ? it.controllers.managed_etcd()->size : 0, "members of the etcd operator's cluster"))
     return found;
   if (state.probe_success && it.probes.empty())
     return problem("steady_state.probe_success", "there are no probes; expected no such condition");
@@ -193,10 +193,10 @@ Found check_target(const Scenario& it, const std::string& path, const Target& ta
   if (target.choice == Choice::new_worker) controller = cluster::word_for(cluster::Duty::replaces_nodes);
   if (const cluster::Addon* addon = cluster::find_addon(target.lease); addon != nullptr && target.choice == Choice::lease_holder) controller = addon->word;
   if (!controller.empty() && !it.controllers.runs(controller)) return problem(path, lacks_controller(it, controller));
-  if (means_managed_etcd(target) && !it.controllers.kept_etcd()) return problem(path, "there is no cluster of the etcd operator; expected " + kept_etcd_key());
+  if (means_managed_etcd(target) && !it.controllers.managed_etcd()) return problem(path, "there is no cluster of the etcd operator; expected " + managed_etcd_key());
   const bool needs_others = target.choice == Choice::managed_etcd_follower || target.choice == Choice::managed_etcd_minority;
-  if (needs_others && it.controllers.kept_etcd()->size < 3)
-    return problem(path, "the operator's cluster has a single member; expected " + kept_etcd_key() + ".size of at least 3");
+  if (needs_others && it.controllers.managed_etcd()->size < 3)
+    return problem(path, "the operator's cluster has a single member; expected " + managed_etcd_key() + ".size of at least 3");
   if (target.choice == Choice::worker_with_workload && it.workload.deployments.empty() && it.install.empty())
     return problem(path, "there is no workload; expected workload.deployments");
   if (target.choice == Choice::worker_with_workload && it.topology.workers == 0 && it.topology.type != TopologyType::standalone)
@@ -217,7 +217,7 @@ std::string lacks_process(const Scenario& it, std::string_view word, const NodeS
     const NodeSet with = nodes_with(it.topology, role);
     return std::includes(with.begin(), with.end(), pool.begin(), pool.end());
   };
-  if (covers(*process->runs_on) || (word == "etcd" && it.controllers.kept_etcd() && covers(Role::worker))) return "";
+  if (covers(*process->runs_on) || (word == "etcd" && it.controllers.managed_etcd() && covers(Role::worker))) return "";
   return std::string(word) + " does not run on every node that the target may mean; expected a target of the role " + std::string(to_word(*process->runs_on));
 }
 
@@ -318,7 +318,7 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
     around.etcd_in_pods = it.topology.etcd_in_pods;
     for (const auto& [word, settings] : it.controllers.settings)
       if (it.controllers.runs(word)) around.controllers.insert(word);
-    around.etcd_backups = it.controllers.kept_etcd() && it.controllers.kept_etcd()->backup_every;
+    around.etcd_backups = it.controllers.managed_etcd() && it.controllers.managed_etcd()->backup_every;
     around.longer = longer;
     around.lacks_process = [&](std::string_view process) { return lacks_process(it, process, touched.pool); };
     if (auto objection = fault.kind->object(around)) return problem(path + (objection->key.empty() ? "" : ".") + objection->key, std::move(objection->what));
@@ -335,7 +335,7 @@ bool surely_meet(const Scenario& it, std::size_t first, std::size_t second) {
   const Target &one = origin(it, first, it.faults[first].target), &other = origin(it, second, it.faults[second].target);
   if (&one == &other) return true;
   if (is_placed_by_cluster(one) || is_placed_by_cluster(other)) return false;
-  const std::uint32_t managed = it.controllers.kept_etcd() ? it.controllers.kept_etcd()->size : 7;
+  const std::uint32_t managed = it.controllers.managed_etcd() ? it.controllers.managed_etcd()->size : 7;
   const Reach a = reach(it.topology, one, managed), b = reach(it.topology, other, managed);
   NodeSet together = a.pool;
   together.insert(b.pool.begin(), b.pool.end());
@@ -481,13 +481,13 @@ Found check_expect(const Scenario& it, const Longer& longer) {
   return std::nullopt;
 }
 
-Found check_kept_etcd(const Scenario& it) {
-  if (!it.controllers.kept_etcd()) return std::nullopt;
-  const std::uint32_t size = it.controllers.kept_etcd()->size;
+Found check_managed_etcd(const Scenario& it) {
+  if (!it.controllers.managed_etcd()) return std::nullopt;
+  const std::uint32_t size = it.controllers.managed_etcd()->size;
   if (size % 2 == 0)
-    return problem(kept_etcd_key() + ".size", std::to_string(size) + " members tolerate no more failures than " + std::to_string(size - 1) + "; expected an odd number");
+    return problem(managed_etcd_key() + ".size", std::to_string(size) + " members tolerate no more failures than " + std::to_string(size - 1) + "; expected an odd number");
   if (size > it.topology.workers)
-    return problem(kept_etcd_key() + ".size", number_of(size, "member") + " do not fit on " + number_of(it.topology.workers, "worker") + "; expected at most as many");
+    return problem(managed_etcd_key() + ".size", number_of(size, "member") + " do not fit on " + number_of(it.topology.workers, "worker") + "; expected at most as many");
   return std::nullopt;
 }
 
@@ -548,7 +548,7 @@ std::optional<Problem> check_release_contents(const Scenario& scenario) {
 Found find(const Scenario& scenario, const Longer& longer) {
   if (auto found = check_certificates(scenario, longer)) return found;
   if (auto found = check_etcd_in_pods(scenario)) return found;
-  if (auto found = check_kept_etcd(scenario)) return found;
+  if (auto found = check_managed_etcd(scenario)) return found;
   if (auto found = check_control_plane_repair(scenario)) return found;
   if (auto found = find_problem_with_moves(scenario)) return found;
   if (auto found = find_install_problem(scenario)) return found;

@@ -31,10 +31,10 @@ std::optional<NodeRepair> Controllers::node_repair() const {
   return healer;
 }
 
-std::optional<KeptEtcdSettings> Controllers::kept_etcd() const {
-  const Settings* named = settings_of(*this, cluster::word_for(cluster::Duty::keeps_etcd));
+std::optional<ManagedEtcdSettings> Controllers::managed_etcd() const {
+  const Settings* named = settings_of(*this, cluster::word_for(cluster::Duty::manages_etcd));
   if (named == nullptr) return std::nullopt;
-  KeptEtcdSettings settings;
+  ManagedEtcdSettings settings;
   settings.size = named->count("size").value();
   settings.auto_recover = named->flag("auto_recover");
   settings.grace = named->span("grace");

@@ -58,7 +58,7 @@ bool needs_self_hosting(const Fault& fault) {
 
 bool needs_controller(const Fault& fault, const cluster::Addon& controller) {
   return fault.kind->default_controller == controller.word || fault.target.lease == controller.program ||
-         (controller.duty == cluster::Duty::keeps_etcd && means_managed_etcd(fault.target)) ||
+         (controller.duty == cluster::Duty::manages_etcd && means_managed_etcd(fault.target)) ||
          std::ranges::count(processes_in(fault), controller.word, &fault::ProcessType::controller) > 0;
 }
 
@@ -126,7 +126,7 @@ Workload default_workload(const Scenario& it) {
     workload.deployments.push_back({.name = "web", .replicas = std::max(workers, 2U), .service = "web"});
   }
   if (needs_no_load(it)) return workload;
-  const TrafficKind store = it.controllers.have(cluster::Duty::keeps_etcd) ? TrafficKind::etcd : TrafficKind::api;
+  const TrafficKind store = it.controllers.have(cluster::Duty::manages_etcd) ? TrafficKind::etcd : TrafficKind::api;
   workload.traffic.push_back({.kind = store, .keys = 8, .clients = 4, .watchers = 1, .every = span_from("0.1x node_monitor_grace_period")});
   return workload;
 }
@@ -174,7 +174,7 @@ TimeSpan time_to_recover(const Scenario& it) {
   if (it.controllers.have(cluster::Duty::upgrades_cluster)) {
     time = time + span_from(std::to_string(node_count(it.topology)) + "x toleration + 5m");
   }
-  if (const auto etcd = it.controllers.kept_etcd(); etcd && etcd->auto_recover) time = time + etcd->grace.value_or(span_from("10m"));
+  if (const auto etcd = it.controllers.managed_etcd(); etcd && etcd->auto_recover) time = time + etcd->grace.value_or(span_from("10m"));
   return time;
 }
 
@@ -268,7 +268,7 @@ class DefaultsFiller {
     if (take("steady_state", "etcd_healthy")) state.etcd_healthy = all;
     if (take("steady_state", "api_servers_ready")) state.api_servers_ready = all;
     if (!it_.workload.deployments.empty() && take("steady_state", "pods_ready")) state.pods_ready = all;
-    if (it_.controllers.have(cluster::Duty::keeps_etcd) && take("steady_state", "managed_etcd_healthy")) state.managed_etcd_healthy = all;
+    if (it_.controllers.have(cluster::Duty::manages_etcd) && take("steady_state", "managed_etcd_healthy")) state.managed_etcd_healthy = all;
     if (!it_.probes.empty() && take("steady_state", "probe_success")) state.probe_success = parse_ratio("100%").value;
   }
 

@@ -126,7 +126,7 @@ Task<void> FaultSchedule::make_all() {
   look_for_trigger_of(first);
   for (std::size_t index = first; index < faults.size(); ++index) {
     const Fault& wanted = faults[index];
-    std::optional<history::TriggerSight> trigger;
+    std::optional<history::ObservedTrigger> trigger;
     const bool awaits_recovery = run_.plan.scenario.trial && wanted.when == recovered;
     if (waits_for_rest(wanted) || awaits_recovery) {
       const Instant since = run_.runtime.now();
@@ -137,7 +137,7 @@ Task<void> FaultSchedule::make_all() {
     }
     if (rest_ != nullptr && !rest_->given_up().empty()) co_return leave_out_from(index, rest_->given_up());
     if (waits_for_rest(wanted) || (awaits_recovery && rest_->is_hidden())) {
-      trigger = history::TriggerSight{std::string(history::when_at_rest), "the wait for rest is over", run_.recorder.event_count()};
+      trigger = history::ObservedTrigger{std::string(history::when_at_rest), "the wait for rest is over", run_.recorder.event_count()};
       if (wanted.at) co_await run_.runtime.sleep_for(run_.plan.resolved(*wanted.at));
     } else if (wanted.when) {
       const Instant deadline = begun + run_.plan.resolved(run_.plan.scenario.deadline);
@@ -203,7 +203,7 @@ void FaultSchedule::look_for_trigger_of(std::size_t index) {
 }
 
 /// Returns when the fault is due: at its trigger, or the given delay after it. None if the trigger has not occurred by `due`.
-Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::size_t index, Instant due) {
+Task<std::optional<history::ObservedTrigger>> FaultSchedule::await_trigger(std::size_t index, Instant due) {
   const Fault& wanted = run_.plan.scenario.faults[index];
   run_.observer.note("fault " + id_of(index) + " waits for " + (wanted.awaited ? awaited_in_words(*wanted.awaited) : *wanted.when));
   if (wanted.awaited) co_await begin_to_await(index);
@@ -216,7 +216,7 @@ Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::siz
     if (!regained) co_return std::nullopt;
     const history::Event steady = *triggers_->newest();
     co_await stay_calm(index);
-    co_return history::TriggerSight{std::string(recovered), sight_of(steady), steady.sequence};
+    co_return history::ObservedTrigger{std::string(recovered), observation_of(steady), steady.sequence};
   }
   runtime::TaskGroup looks(run_.background);
   if (index > 0) looks.spawn("steady_state", steady_state_.look_on());  // if the trigger never occurs, this records how the cluster fared
@@ -224,7 +224,7 @@ Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::siz
   co_await looks.stop_and_join();
   if (!event) co_return std::nullopt;
   if (wanted.at) co_await run_.runtime.sleep_until(std::max(run_.start + event->time + run_.plan.resolved(*wanted.at), run_.runtime.now()));
-  co_return history::TriggerSight{*wanted.when, sight_of(*event), event->sequence};
+  co_return history::ObservedTrigger{*wanted.when, observation_of(*event), event->sequence};
 }
 
 /// The awaited kind may exist only now, because a step may have added it.
@@ -443,11 +443,11 @@ void FaultSchedule::tell_limits(std::size_t index, const Aim& target, const Aim&
   if (!wanted.kind->takes_links || target.pods.empty() || scoped.is_on_pods) return;
   if (!wanted.from) tell("traffic between pods on the same node is not affected");
   if (std::string missed = pods_without_link(target, from); !missed.empty()) {
-    record_sighting(id_of(index), {.witness = "skidpad", .independent = true, .evidence = std::move(missed)});
+    record_confirmation(id_of(index), {.witness = "skidpad", .independent = true, .evidence = std::move(missed)});
   }
 }
 
-Task<void> FaultSchedule::make(std::size_t index, std::optional<history::TriggerSight> trigger) {
+Task<void> FaultSchedule::make(std::size_t index, std::optional<history::ObservedTrigger> trigger) {
   const Fault& wanted = run_.plan.scenario.faults[index];
   const std::string id = id_of(index);
   const std::string kind(to_word(wanted.kind));
@@ -663,8 +663,8 @@ Task<void> FaultSchedule::heal_with_recovery(std::size_t index, std::shared_ptr<
 }
 
 Task<void> FaultSchedule::have_witnessed(std::string id, std::shared_ptr<fault::Fault> fault) {
-  const fault::Sighting sighting = co_await fault->witness();
-  record_sighting(id, sighting);
+  const fault::Confirmation confirmation = co_await fault->witness();
+  record_confirmation(id, confirmation);
 }
 
 /// Runs the witnesses of faults that had no effect until another fault ended.
@@ -678,19 +678,19 @@ void FaultSchedule::witness_those_felt_now() {
 
 void FaultSchedule::deny_if_never_felt(const std::string& id) {
   if (const auto never = without_effect_.extract(id)) {
-    record_sighting(id, {.witness = "skidpad", .independent = true, .evidence = "it had no effect: " + never.mapped()});
+    record_confirmation(id, {.witness = "skidpad", .independent = true, .evidence = "it had no effect: " + never.mapped()});
   }
 }
 
-void FaultSchedule::record_sighting(const std::string& id, const fault::Sighting& sighting) {
+void FaultSchedule::record_confirmation(const std::string& id, const fault::Confirmation& confirmation) {
   history::Witness witness;
-  witness.name = sighting.witness;
-  witness.independent = sighting.independent;
-  witness.confirmed = sighting.confirmed;
-  witness.evidence = sighting.evidence;
+  witness.name = confirmation.witness;
+  witness.independent = confirmation.independent;
+  witness.confirmed = confirmation.confirmed;
+  witness.evidence = confirmation.evidence;
   witness.time = run_.now();
   run_.recorder.fault_witness(run_.now(), id, witness);
-  run_.observer.note("witness " + sighting.witness + ": " + sighting.evidence);
+  run_.observer.note("witness " + confirmation.witness + ": " + confirmation.evidence);
 }
 
 Task<bool> FaultSchedule::await_new_worker(std::string id, Instant due) {

@@ -62,7 +62,7 @@ class FaultSchedule {
   std::string id_of(std::size_t index) const;
   Task<bool> has_reached(Creation step);
   void look_for_trigger_of(std::size_t index);
-  Task<std::optional<history::TriggerSight>> await_trigger(std::size_t index, Instant due);
+  Task<std::optional<history::ObservedTrigger>> await_trigger(std::size_t index, Instant due);
   Task<void> begin_to_await(std::size_t index);
   ObjectAccess& objects();
   fault::Scene scene();
@@ -72,14 +72,14 @@ class FaultSchedule {
   void leave_out_from(std::size_t index, bool is_given_up);
   void leave_out_from(std::size_t index, std::string reason);
   void go_without(std::size_t index, const char* joint, const std::string& reason);
-  Task<void> make(std::size_t index, std::optional<history::TriggerSight> trigger);
+  Task<void> make(std::size_t index, std::optional<history::ObservedTrigger> trigger);
   Task<void> defer_writes_for(std::size_t index);
   Task<std::string> await_end_of_rivals(std::size_t index, std::vector<fault::TargetMachine> targets);
   Task<runtime::Result<void>> inject(std::size_t index, fault::Fault& fault);
   Task<void> begin_in_background(std::size_t index, std::shared_ptr<fault::Fault> fault);
   Task<void> finish_in_background(std::size_t index, std::shared_ptr<fault::Fault> fault);
   Task<void> have_witnessed(std::string id, std::shared_ptr<fault::Fault> fault);
-  void record_sighting(const std::string& id, const fault::Sighting& sighting);
+  void record_confirmation(const std::string& id, const fault::Confirmation& confirmation);
   void witness_those_felt_now();
   void deny_if_never_felt(const std::string& id);
   bool is_at_work() const;

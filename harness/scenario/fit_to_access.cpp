@@ -60,7 +60,7 @@ std::string lacks_access(const Scenario& scenario, const Fault& fault, const clu
 
 /// Handles the controllers whose judging needs access to the workers' machines.
 std::string do_without_workers_machines(Scenario& scenario, Fit& fit) {
-  if (scenario.controllers.kept_etcd()) return "the scenario is about etcd members on the workers, and skidpad has no access to them";
+  if (scenario.controllers.managed_etcd()) return "the scenario is about etcd members on the workers, and skidpad has no access to them";
   const auto repair = scenario.controllers.node_repair();
   if (scenario.expect.nodes_replaced > 0U || (repair && !repair->acts)) {
     return "the scenario is about the replacement of machines, and skidpad has no access to them";

@@ -195,9 +195,9 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   if (is_about_zones && topology.zones < 2) {
     return "the scenario is about the outage of one zone, and the cluster's workers are not in several zones";
   }
-  if (const auto etcd = scenario.controllers.kept_etcd();
+  if (const auto etcd = scenario.controllers.managed_etcd();
       etcd && etcd->backup_every && !cluster.is_disposable &&
-      !cluster.spec.controllers.contains(cluster::word_for(cluster::Duty::keeps_etcd))) {
+      !cluster.spec.controllers.contains(cluster::word_for(cluster::Duty::manages_etcd))) {
     return "the scenario needs skidpad's backup store, whose password is public, so it is installed only in a new kind cluster";
   }
   if (!cluster.is_disposable && std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("flag"); })) {

@@ -48,13 +48,13 @@ std::string conflict_with_template(const Scenario& scenario, const catalog::Blue
   if (scales_etcd || std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->word == "move_planes"; })) {
     return "the scenario changes planes and scales, which the template sets";
   }
-  const std::size_t seats = scenario.topology.control_plane;
-  if (std::max(blueprint.scale_of("kube-scheduler", 0), blueprint.scale_of("kube-controller-manager", 0)) > seats) {
+  const std::size_t slots = scenario.topology.control_plane;
+  if (std::max(blueprint.scale_of("kube-scheduler", 0), blueprint.scale_of("kube-controller-manager", 0)) > slots) {
     return "the scenario has too few control-plane nodes for the template's schedulers or controller-managers";
   }
-  const bool are_seats_alike =
-      blueprint.scale_of("kube-scheduler", seats) >= seats && blueprint.scale_of("kube-controller-manager", seats) >= seats;
-  if (!are_seats_alike && scenario.controllers.have(cluster::Duty::replaces_control_plane)) {
+  const bool are_slots_alike =
+      blueprint.scale_of("kube-scheduler", slots) >= slots && blueprint.scale_of("kube-controller-manager", slots) >= slots;
+  if (!are_slots_alike && scenario.controllers.have(cluster::Duty::replaces_control_plane)) {
     return "the scenario replaces control-plane nodes, and the template does not run the same components on each";
   }
   return "";

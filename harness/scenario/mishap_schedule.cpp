@@ -123,12 +123,12 @@ CallFate MishapSchedule::fate_of(runtime::Runtime& caller, runtime::FileCall cal
 CallFate MishapSchedule::decide(SimProcess& process, const ControllerCall& call, std::string site) {
   const auto rule = planned_.empty() ? nullptr : interceptor_.choose({.program = call.process, .line = call.text});
   Planned* due = rule == nullptr ? nullptr : &*std::ranges::find(planned_, rule, &Planned::rule);
-  CallListener::Wish wish = listener_ == nullptr ? CallListener::Wish() : listener_->before(call, std::move(site), due != nullptr);
-  if (due == nullptr && wish.mishap) {
-    due = &plan(std::move(*wish.mishap));
+  CallListener::Request asked = listener_ == nullptr ? CallListener::Request() : listener_->before(call, std::move(site), due != nullptr);
+  if (due == nullptr && asked.mishap) {
+    due = &plan(std::move(*asked.mishap));
     (void)due->rule->choice.settle(due->mishap.skip + 1);
   }
-  return due == nullptr ? CallFate{.ended = std::move(wish.ended)} : strike(*due, process, call);
+  return due == nullptr ? CallFate{.ended = std::move(asked.ended)} : strike(*due, process, call);
 }
 
 CallFate MishapSchedule::strike(Planned& planned, SimProcess& process, const ControllerCall& call) {

@@ -66,7 +66,7 @@ std::uint32_t nodes_touched_max(const Scenario& it) {
   const Topology topology = largest_topology(it);
   for (const Fault& fault : it.faults) {
     if (fault.target.choice == Target::Choice::same_as || fault.skips_time()) continue;
-    const Reach touched = reach(topology, fault.target, it.controllers.kept_etcd() ? it.controllers.kept_etcd()->size : 7);
+    const Reach touched = reach(topology, fault.target, it.controllers.managed_etcd() ? it.controllers.managed_etcd()->size : 7);
     by_pool[touched.pool] += touched.count;
     together.insert(touched.pool.begin(), touched.pool.end());
   }

@@ -79,7 +79,7 @@ struct RunContext {
   std::unique_ptr<ClusterView> view;
   std::vector<Manifest> installed;  ///< what `install` has applied so far, each with its namespace
   std::vector<std::unique_ptr<Watcher>> watchers;
-  const KeptEtcd* managed_etcd = nullptr;  ///< owned by a watcher; null if no controller manages an etcd
+  const ManagedEtcd* managed_etcd = nullptr;  ///< owned by a watcher; null if no controller manages an etcd
   std::string managed_etcd_version;
   SteadyObjects* objects = nullptr;  ///< owned by a watcher: see objects/steady_objects.hpp
   SubjectBoard* subjects = nullptr;  ///< owned by a watcher

@@ -78,7 +78,7 @@ struct NodeRepair {
 };
 
 /// Keeps one etcd cluster on the workers; the targets managed_etcd_* mean that one, and so does `traffic` of kind etcd, which else goes to the cluster's own.
-struct KeptEtcdSettings {
+struct ManagedEtcdSettings {
   std::uint32_t size = 3;
   bool auto_recover = false;
   std::optional<TimeSpan> grace;                ///< before a quorum that is lost for good is repaired
@@ -99,7 +99,7 @@ struct Controllers {
   // What the harness itself goes by.
   bool have(cluster::Duty duty) const { return runs(cluster::word_for(duty)); }
   std::optional<NodeRepair> node_repair() const;
-  std::optional<KeptEtcdSettings> kept_etcd() const;
+  std::optional<ManagedEtcdSettings> managed_etcd() const;
 };
 
 enum class WorkloadImage { echo, kv };

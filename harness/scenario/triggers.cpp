@@ -47,7 +47,7 @@ bool steady_again(const Event& event, const Event*) {
 
 bool wait_for_rest_ended(const Event& event, const Event*) { return event.kind == history::Rested::kind; }
 
-bool seat_taken(const Event& event, const Event*) { return event.kind == history::SeatTaken::kind; }
+bool slot_taken(const Event& event, const Event*) { return event.kind == history::SlotTaken::kind; }
 
 /// The Lease has a new holder, and is not seen for the first time.
 bool leader_changed(const Event& event, const Event* before) {
@@ -96,7 +96,7 @@ void add_component_start(std::vector<Trigger>& found, std::string_view component
 }
 
 void add_recovery_step(std::vector<Trigger>& found, std::string_view name, std::string about) {
-  add_narrower(found, cluster::word_for(cluster::Duty::keeps_etcd) + ":recovery_step", words_of_reason(name), std::move(about),
+  add_narrower(found, cluster::word_for(cluster::Duty::manages_etcd) + ":recovery_step", words_of_reason(name), std::move(about),
                [name](const std::string& message) { return message.ends_with(name); });
 }
 
@@ -134,7 +134,7 @@ const std::vector<Trigger>& triggers() {
     add_recovery_step(found, "Restart", "that member is about to restart and serve clients");
     found.push_back({"control_plane_machine_booted",
                      "a new control-plane or etcd machine is running; the index of the old one now means it",
-                     cluster::word_for(cluster::Duty::replaces_control_plane), seat_taken});
+                     cluster::word_for(cluster::Duty::replaces_control_plane), slot_taken});
     return found;
   }();
   return all;
@@ -149,7 +149,7 @@ const Trigger* find_trigger(std::string_view word) {
   return found == triggers().end() ? nullptr : &*found;
 }
 
-std::string sight_of(const Event& event) {
+std::string observation_of(const Event& event) {
   if (event.subject.starts_with(awaited_prefix)) return text_at(event.fields, {"text"});
   if (event.kind == history::event_kind::steady_state) return "the steady state holds again";
   const std::string message = text_at(event.fields, {"message"});

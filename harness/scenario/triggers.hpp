@@ -40,6 +40,6 @@ struct PassingEvent {
 };
 
 /// What an event shows, for people: "Node/worker-2: Replacing it by worker-2-r1".
-std::string sight_of(const history::Event& event);
+std::string observation_of(const history::Event& event);
 
 }  // namespace skidpad::scenario

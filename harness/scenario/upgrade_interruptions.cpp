@@ -140,12 +140,12 @@ std::string_view meaning_of_step(std::string_view step) {
 bool asks_for_upgrade(const Scenario& scenario) { return std::any_of(scenario.faults.begin(), scenario.faults.end(), is_upgrade); }
 
 Scenario undisturbed_upgrade(Scenario scenario) {
-  Fault wish = *std::find_if(scenario.faults.begin(), scenario.faults.end(), is_upgrade);
-  wish.at = TimeSpan(std::chrono::seconds(2));
-  wish.after.reset();
-  wish.when.reset();
-  wish.latest.reset();
-  scenario.faults = {std::move(wish)};
+  Fault request = *std::find_if(scenario.faults.begin(), scenario.faults.end(), is_upgrade);
+  request.at = TimeSpan(std::chrono::seconds(2));
+  request.after.reset();
+  request.when.reset();
+  request.latest.reset();
+  scenario.faults = {std::move(request)};
   scenario.blast_radius.nodes = node_count(scenario.topology);
   scenario.blast_radius.roles = {Role::control_plane, Role::etcd, Role::worker};
   scenario.behaviours.clear();

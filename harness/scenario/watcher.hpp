@@ -62,9 +62,9 @@ class Watcher {
 std::vector<std::unique_ptr<Watcher>> watchers_for(RunContext& run);
 
 /// An etcd cluster that a controller keeps on the workers, as its watcher last saw it. The targets managed_etcd_* mean its members.
-class KeptEtcd {
+class ManagedEtcd {
  public:
-  virtual ~KeptEtcd() = default;
+  virtual ~ManagedEtcd() = default;
   virtual Health health() const = 0;
   virtual std::optional<std::string> leader_node() const = 0;
   /// The nodes that host a listed member.

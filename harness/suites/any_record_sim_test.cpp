@@ -20,13 +20,13 @@ struct Tally final : ::testing::Environment {
 };
 const ::testing::Environment* const tally = ::testing::AddGlobalTestEnvironment(new Tally);
 
-Interval calm_spell(Editor& e) { return e.calm(e.random.between(10s, 30s)); }
+Interval idle_period(Editor& e) { return e.calm(e.random.between(10s, 30s)); }
 
-EDIT_ANY(etcd_loses_its_quorum) { e.outage("etcd", calm_spell(e)); }
-EDIT_ANY(no_api_server_is_ready) { e.outage("api", calm_spell(e)); }
-EDIT_ANY(probes_fail) { e.fail_probes(calm_spell(e)); }
+EDIT_ANY(etcd_loses_its_quorum) { e.outage("etcd", idle_period(e)); }
+EDIT_ANY(no_api_server_is_ready) { e.outage("api", idle_period(e)); }
+EDIT_ANY(probes_fail) { e.fail_probes(idle_period(e)); }
 EDIT_ANY(writes_are_refused) { e.refuse_requests(e.calm(30s), false); }
-EDIT_ANY(a_node_is_not_ready) { e.not_ready(e.bystander(), calm_spell(e)); }
+EDIT_ANY(a_node_is_not_ready) { e.not_ready(e.bystander(), idle_period(e)); }
 EDIT_ANY(a_node_is_gone) { e.delete_node(e.bystander(), e.within({e.run.period().begin + 1s, e.run.end - 1s}).begin); }
 EDIT_ANY(no_pod_of_the_workload_is_ready) {
   const Interval time = e.calm(30s);
@@ -34,7 +34,7 @@ EDIT_ANY(no_pod_of_the_workload_is_ready) {
   for (const ObjectSeen& pod : e.all<ObjectSeen>([&](auto& it) { return it.layer == "workload" && it.time < time.begin; })) {
     pods.insert(pod.subject);
   }
-  for (const std::string& pod : pods) e.spell<ObjectSeen>(pod, time, [](auto& it) { it.healthy = false; });
+  for (const std::string& pod : pods) e.change_during<ObjectSeen>(pod, time, [](auto& it) { it.healthy = false; });
   if (std::ranges::any_of(e.run.probes, [](const ProbeSummary& probe) { return !probe.asks_api; })) e.fail_probes(time, "Service/");
 }
 EDIT_ANY(etcd_or_the_api_goes_while_only_workers_are_hit) {

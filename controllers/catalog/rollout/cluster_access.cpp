@@ -25,8 +25,8 @@ const std::vector<client::ResourceType>& rollout_types() {
 
 }  // namespace
 
-Task<Result<ClusterSight>> ClusterAccess::look() {
-  ClusterSight sight;
+Task<Result<ObservedCluster>> ClusterAccess::look() {
+  ObservedCluster observation;
   for (const client::ResourceType& type : rollout_types()) {
     client::ListOptions options;
     if (type.scope == client::Scope::namespaced) options.namespace_name = "kube-system";
@@ -34,13 +34,13 @@ Task<Result<ClusterSight>> ClusterAccess::look() {
     // The cluster has no plane mover.
     if (!listed && listed.error().code == runtime::ErrorCode::not_found && type == client::cluster_topologies) continue;
     if (!listed) co_return listed.error();
-    for (const client::ObjectPointer& object : listed.value().items) sight.objects[type.kind][client::name_of(*object)] = object;
+    for (const client::ObjectPointer& object : listed.value().items) observation.objects[type.kind][client::name_of(*object)] = object;
   }
-  CO_TRY(co_await look_at_kubelets(sight));
-  co_return sight;
+  CO_TRY(co_await look_at_kubelets(observation));
+  co_return observation;
 }
 
-Task<Result<void>> ClusterAccess::look_at_kubelets(ClusterSight& sight) {
+Task<Result<void>> ClusterAccess::look_at_kubelets(ObservedCluster& observation) {
   CO_TRY(const auto machines, co_await provider_.list());
   if (machines.empty()) co_return runtime::Error(runtime::ErrorCode::unavailable, "the machine provider lists no machine at all");
   client::ListOptions of_nodes;
@@ -54,10 +54,10 @@ Task<Result<void>> ClusterAccess::look_at_kubelets(ClusterSight& sight) {
   for (const client::machines::Machine& machine : machines) {
     const std::string& name = machine.spec.name;
     const auto unit = std::ranges::find(machine.spec.units, "kubelet", &client::machines::MachineUnit::name);
-    if (unit == machine.spec.units.end() || sight.find("Node", name).is_null()) continue;
-    FirstSight& first = kubelets_[name] = {template_flags_of(*unit), renewed[name]};
+    if (unit == machine.spec.units.end() || observation.find("Node", name).is_null()) continue;
+    FirstObservation& first = kubelets_[name] = {template_flags_of(*unit), renewed[name]};
     if (before.contains(name) && before.at(name).flags == first.flags) first = before.at(name);
-    sight.kubelets[name] = {.flags = first.flags,
+    observation.kubelets[name] = {.flags = first.flags,
                             .is_off = machine.state != client::machines::MachineState::running,
                             .has_reported = renewed[name] != first.renewed};
   }

@@ -14,25 +14,25 @@ class ClusterAccess {
       : client_(client), provider_(provider) {}
 
   /// Reads from the API itself: a cache could show a deleted pod as healthy.
-  runtime::Task<runtime::Result<ClusterSight>> look();
+  runtime::Task<runtime::Result<ObservedCluster>> look();
   runtime::Task<runtime::Result<void>> carry_out(Outcome outcome);
   /// Call at each new step or leader. Between calls, the same flags are not written twice.
   void forget_writes() { written_.clear(); }
 
  private:
-  runtime::Task<runtime::Result<void>> look_at_kubelets(ClusterSight& sight);
+  runtime::Task<runtime::Result<void>> look_at_kubelets(ObservedCluster& observation);
   runtime::Task<runtime::Result<Json>> write(ObjectWrite change);
   runtime::Task<runtime::Result<client::machines::Machine>> write(FlagWrite change);
   runtime::Task<runtime::Result<void>> place(Placement placement);
 
-  struct FirstSight {
+  struct FirstObservation {
     std::vector<std::string> flags;
     std::string renewed;  ///< its Lease
   };
 
   client::KubernetesClient& client_;
   client::machines::MachineProviderClient& provider_;
-  std::map<std::string, FirstSight> kubelets_;
+  std::map<std::string, FirstObservation> kubelets_;
   std::set<FlagWrite> written_;
 };
 

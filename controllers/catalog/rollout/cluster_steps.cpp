@@ -18,7 +18,7 @@ using templates::Plane;
 constexpr Duration delegated_patience = std::chrono::hours(1);
 
 /// The fields of a ClusterTopology that a template may change, without defaults that depend on the type.
-Json with_counts(const Json& spec, const ClusterSight& cluster) {
+Json with_counts(const Json& spec, const ObservedCluster& cluster) {
   Json planes = {{"type", text_at(spec, {"type"})},
                  {"etcd", cluster.nodes_of(Plane::etcd).size()},
                  {"controlPlane", cluster.nodes_of(Plane::orchestration).size()}};
@@ -51,7 +51,7 @@ std::size_t placed_scale(const templates::Blueprint& goal, const std::string& co
 Outcome place_component(const RolloutInput& in, const Part& part) {
   const std::vector<std::string> nodes = in.cluster.nodes_of(Plane::orchestration);
   const std::size_t scale = std::min(placed_scale(in.goal.blueprint, part.name), nodes.size());
-  const std::vector<PartInstance> instances = sight_of(part, in.cluster).instances;
+  const std::vector<PartInstance> instances = observation_of(part, in.cluster).instances;
   const auto model = std::ranges::find(instances, true, &PartInstance::is_ready);
   for (std::size_t at = 0; at < nodes.size(); ++at) {
     const auto instance = std::ranges::find(instances, nodes[at], &PartInstance::node);

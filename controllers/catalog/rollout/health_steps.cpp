@@ -10,7 +10,7 @@ namespace {
 /// has changed.
 constexpr char checked_kubelets_annotation[] = "skidpad.dev/checked-kubelets";
 
-std::string digest_of_kubelets(const ClusterSight& cluster) {
+std::string digest_of_kubelets(const ObservedCluster& cluster) {
   Json all;
   for (const auto& [node, kubelet] : cluster.kubelets) {
     all[node] = Json::array({runtime::text_at(cluster.find("Node", node), {"status", "nodeInfo", "kubeletVersion"}), kubelet.flags});
@@ -18,7 +18,7 @@ std::string digest_of_kubelets(const ClusterSight& cluster) {
   return runtime::to_hex(runtime::sha256(all.dump())).substr(0, 16);
 }
 
-Outcome keep_check(const ClusterSight& cluster, const Json& manifest) {
+Outcome keep_check(const ObservedCluster& cluster, const Json& manifest) {
   const Json& check = cluster.find(manifest);
   const std::string title = "HealthCheck/" + client::name_of(manifest);
   const auto wanted = health::spec_from_json(manifest.at("spec")), present = health::spec_from_json(runtime::find(check, {"spec"}));
@@ -57,16 +57,16 @@ Outcome enforce_checks(const RolloutInput& in, const Part& part) {
   return {};
 }
 
-Outcome await_health(const PartSight& sight) {
+Outcome await_health(const ObservedPart& observation) {
   Outcome outcome;
-  if (!is_observed(sight.workload)) return {.waits_for = "the controller-manager has not read " + client::name_of(sight.workload)};
-  for (const PartInstance& instance : sight.instances) {
+  if (!is_observed(observation.workload)) return {.waits_for = "the controller-manager has not read " + client::name_of(observation.workload)};
+  for (const PartInstance& instance : observation.instances) {
     if (!instance.is_new || instance.trouble.empty()) continue;
     outcome = {.waits_for = instance.name + " " + instance.trouble, .is_held = instance.is_lost};
     if (!instance.is_lost) break;
   }
-  if (!outcome.is_open() && sight.instances.size() < sight.wanted) {
-    outcome.waits_for = std::to_string(sight.instances.size()) + " of " + std::to_string(sight.wanted) + " instances exist";
+  if (!outcome.is_open() && observation.instances.size() < observation.wanted) {
+    outcome.waits_for = std::to_string(observation.instances.size()) + " of " + std::to_string(observation.wanted) + " instances exist";
   }
   return outcome;
 }

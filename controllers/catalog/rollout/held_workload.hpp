@@ -6,7 +6,7 @@
 #pragma once
 
 #include "controllers/catalog/rollout/progress.hpp"
-#include "controllers/catalog/rollout/sight.hpp"
+#include "controllers/catalog/rollout/observation.hpp"
 
 namespace skidpad::controllers::catalog {
 

@@ -8,7 +8,7 @@ namespace skidpad::controllers::catalog {
 
 bool is_of_a_template(const Json& object) { return runtime::text_at(client::labels_of(object), {managed_label}) == "template"; }
 
-Outcome write_object(const ClusterSight& cluster, const Json& manifest) {
+Outcome write_object(const ObservedCluster& cluster, const Json& manifest) {
   const std::string kind = runtime::text_at(manifest, {"kind"}), title = managed_title(manifest);
   Json object = cluster.find(manifest);
   if (object.is_null()) return {.waits_for = title + " is being created", .objects = {{ObjectWrite::Verb::create, kind, manifest}}};

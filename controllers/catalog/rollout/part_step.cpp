@@ -7,23 +7,23 @@
 namespace skidpad::controllers::catalog {
 namespace {
 
-bool is_deployment(const PartSight& sight) { return runtime::text_at(sight.workload, {"kind"}) == "Deployment"; }
+bool is_deployment(const ObservedPart& observation) { return runtime::text_at(observation.workload, {"kind"}) == "Deployment"; }
 
 /// A rollback uses the pace of the upgrade that it reverts. Whatever a template says, etcd keeps its quorum and the control plane keeps one
 /// instance.
-Batches pace_of(const RolloutInput& in, const Part& part, const PartSight& sight) {
+Batches pace_of(const RolloutInput& in, const Part& part, const ObservedPart& observation) {
   Batches batches = in.direction == Direction::back ? in.other.part(part.name).batches : part.batches;
   const bool is_control_plane = part.is_component && part.name != "kubelet" && part.name != "kube-proxy";
-  if (is_control_plane) batches.size = std::min(batches.size, std::max<std::size_t>(sight.instances.size(), 2) - 1);
+  if (is_control_plane) batches.size = std::min(batches.size, std::max<std::size_t>(observation.instances.size(), 2) - 1);
   if (part.goes_one_by_one()) batches.size = 1;
-  if (is_deployment(sight)) batches.size = std::min(batches.size, std::max<std::size_t>(sight.wanted, 1));
+  if (is_deployment(observation)) batches.size = std::min(batches.size, std::max<std::size_t>(observation.wanted, 1));
   return batches;
 }
 
 /// Instances that are down are replaced first, which costs nothing. Instances on lost nodes cannot be replaced, but count towards the batch
 /// size.
-std::set<std::string> nodes_of_next_batch(const PartSight& sight, std::size_t size) {
-  std::vector<PartInstance> old = sight.instances;
+std::set<std::string> nodes_of_next_batch(const ObservedPart& observation, std::size_t size) {
+  std::vector<PartInstance> old = observation.instances;
   std::erase_if(old, [](const PartInstance& instance) { return instance.is_new; });
   std::ranges::stable_sort(
       old, {}, [](const PartInstance& instance) { return std::tuple(instance.is_ready, instance.is_lost, instance.trouble.empty()); });
@@ -35,8 +35,8 @@ std::set<std::string> nodes_of_next_batch(const PartSight& sight, std::size_t si
   return nodes;
 }
 
-Outcome update_workload(const PartSight& sight, Json wanted) {
-  if (wanted == sight.workload) return {};
+Outcome update_workload(const ObservedPart& observation, Json wanted) {
+  if (wanted == observation.workload) return {};
   const std::string kind = runtime::text_at(wanted, {"kind"});
   return {.waits_for = kind + "/" + client::name_of(wanted) + " is being updated",
           .objects = {{ObjectWrite::Verb::update, kind, std::move(wanted)}}};
@@ -47,43 +47,43 @@ FlagWrite flags_on(const std::string& node, const RolloutInput& in, const Part& 
 }
 
 /// The outcome stays open until the batch's new instances exist.
-Outcome replace_batch(const RolloutInput& in, const Part& part, const PartSight& sight, const Batches& batches, const Batch& batch) {
-  if (!sight.workload.is_null()) {
-    if (Outcome held = update_workload(sight, held_workload(sight.workload, part, batches, batch)); held.is_open()) return held;
-    if (!is_observed(sight.workload)) return await_health(sight);  // a pod created now would still use the old template
+Outcome replace_batch(const RolloutInput& in, const Part& part, const ObservedPart& observation, const Batches& batches, const Batch& batch) {
+  if (!observation.workload.is_null()) {
+    if (Outcome held = update_workload(observation, held_workload(observation.workload, part, batches, batch)); held.is_open()) return held;
+    if (!is_observed(observation.workload)) return await_health(observation);  // a pod created now would still use the old template
   }
   Outcome outcome;
-  if (is_deployment(sight) && sight.new_count() < std::min(sight.wanted, batch.passed + batches.size)) {
+  if (is_deployment(observation) && observation.new_count() < std::min(observation.wanted, batch.passed + batches.size)) {
     outcome.waits_for = "its new pods are being created";
   }
   for (const std::string& node : batch.nodes) {
-    const auto instance = std::ranges::find(sight.instances, node, &PartInstance::node);
-    const bool is_there = instance != sight.instances.end();
-    if (is_there ? instance->is_new : !sight.workload.is_null() || in.cluster.find("Node", node).is_null()) continue;
+    const auto instance = std::ranges::find(observation.instances, node, &PartInstance::node);
+    const bool is_there = instance != observation.instances.end();
+    if (is_there ? instance->is_new : !observation.workload.is_null() || in.cluster.find("Node", node).is_null()) continue;
     outcome.waits_for = "the instance on " + node + " is being replaced";
     outcome.is_held = is_there && instance->is_lost;
-    if (sight.workload.is_null()) outcome.flags.push_back(flags_on(node, in, part));
+    if (observation.workload.is_null()) outcome.flags.push_back(flags_on(node, in, part));
     else outcome.objects.push_back({ObjectWrite::Verb::remove, "Pod", in.cluster.find("Pod", instance->name)});
   }
   return outcome;
 }
 
-std::string crash_in_batch(const PartSight& sight) {
+std::string crash_in_batch(const ObservedPart& observation) {
   const auto crashing = std::ranges::find_if(
-      sight.instances, [](const PartInstance& instance) { return instance.is_new && instance.keeps_crashing && !instance.is_lost; });
-  return crashing == sight.instances.end() ? "" : crashing->name + " " + crashing->trouble;
+      observation.instances, [](const PartInstance& instance) { return instance.is_new && instance.keeps_crashing && !instance.is_lost; });
+  return crashing == observation.instances.end() ? "" : crashing->name + " " + crashing->trouble;
 }
 
 /// The outcome stays open until the last batch is healthy.
-Outcome roll_batches(const RolloutInput& in, const Part& part, const PartSight& sight, Batch& batch) {
-  const Batches batches = pace_of(in, part, sight);
-  const bool has_more = sight.has_old() && (!is_deployment(sight) || sight.new_count() < sight.wanted);
+Outcome roll_batches(const RolloutInput& in, const Part& part, const ObservedPart& observation, Batch& batch) {
+  const Batches batches = pace_of(in, part, observation);
+  const bool has_more = observation.has_old() && (!is_deployment(observation) || observation.new_count() < observation.wanted);
   if (batch.number == 0 && !has_more) return {};
   if (batch.number > 0) {
-    if (Outcome replaced = replace_batch(in, part, sight, batches, batch); replaced.is_open()) return replaced;
+    if (Outcome replaced = replace_batch(in, part, observation, batches, batch); replaced.is_open()) return replaced;
   }
-  if (Outcome health = await_health(sight); health.is_open()) {
-    if (batch.number > 0) health.failure = crash_in_batch(sight);
+  if (Outcome health = await_health(observation); health.is_open()) {
+    if (batch.number > 0) health.failure = crash_in_batch(observation);
     health.may_be_left = !has_more;
     return health;
   }
@@ -93,11 +93,11 @@ Outcome roll_batches(const RolloutInput& in, const Part& part, const PartSight& 
             .is_resting = true};
   }
   if (!has_more) return {};
-  const std::set<std::string> nodes = is_deployment(sight) ? std::set<std::string>() : nodes_of_next_batch(sight, batches.size);
-  if (const auto lost = std::ranges::find(sight.instances, true, &PartInstance::is_lost); nodes.empty() && lost != sight.instances.end()) {
+  const std::set<std::string> nodes = is_deployment(observation) ? std::set<std::string>() : nodes_of_next_batch(observation, batches.size);
+  if (const auto lost = std::ranges::find(observation.instances, true, &PartInstance::is_lost); nodes.empty() && lost != observation.instances.end()) {
     return {.waits_for = lost->name + " " + lost->trouble, .is_held = true};
   }
-  batch = {batch.number + 1, nodes, sight.new_count()};
+  batch = {batch.number + 1, nodes, observation.new_count()};
   return {.waits_for = "batch " + std::to_string(batch.number) + " begins"};
 }
 
@@ -105,12 +105,12 @@ Outcome roll_batches(const RolloutInput& in, const Part& part, const PartSight& 
 
 Outcome roll_part(const RolloutInput& in, const Part& part, Batch& batch) {
   if (Outcome checks = put_checks_on_trial(in, part); checks.is_open()) return checks;
-  const PartSight sight = sight_of(part, in.cluster);
-  if (!part.workload().is_null() && !is_of_a_template(sight.workload)) return write_object(in.cluster, part.workload());
-  Outcome outcome = roll_batches(in, part, sight, batch);
-  if (in.direction != Direction::back || !sight.workload.is_null()) return outcome;
+  const ObservedPart observation = observation_of(part, in.cluster);
+  if (!part.workload().is_null() && !is_of_a_template(observation.workload)) return write_object(in.cluster, part.workload());
+  Outcome outcome = roll_batches(in, part, observation, batch);
+  if (in.direction != Direction::back || !observation.workload.is_null()) return outcome;
   // A mirror pod lags behind its file, which the upgrade may have changed a moment ago.
-  for (const PartInstance& instance : sight.instances) {
+  for (const PartInstance& instance : observation.instances) {
     if (instance.is_new && !instance.is_lost) outcome.flags.push_back(flags_on(instance.node, in, part));
   }
   return outcome;
@@ -118,14 +118,14 @@ Outcome roll_part(const RolloutInput& in, const Part& part, Batch& batch) {
 
 Outcome scale_part(const RolloutInput& in, const Part& part) {
   if (Outcome pruned = prune_objects(in, part, "ScalePolicy"); pruned.is_open()) return pruned;
-  const PartSight sight = sight_of(part, in.cluster);
-  if (!sight.workload.is_null() && (part.is_component || is_of_a_template(sight.workload))) {
-    if (Outcome released = update_workload(sight, released_workload(sight.workload, part)); released.is_open()) return released;
+  const ObservedPart observation = observation_of(part, in.cluster);
+  if (!observation.workload.is_null() && (part.is_component || is_of_a_template(observation.workload))) {
+    if (Outcome released = update_workload(observation, released_workload(observation.workload, part)); released.is_open()) return released;
   }
   const Json& policy = part.object("ScalePolicy");
   if (!policy.is_null() && runtime::find(in.cluster.find(policy), {"spec"}) != policy.at("spec")) return write_object(in.cluster, policy);
-  Outcome health = await_health(sight);
-  if (!health.is_open() && !sight.workload.is_null() && (sight.has_old() || sight.instances.size() > sight.wanted)) {
+  Outcome health = await_health(observation);
+  if (!health.is_open() && !observation.workload.is_null() && (observation.has_old() || observation.instances.size() > observation.wanted)) {
     health.waits_for = "its old pods are being removed";
   }
   health.may_be_left = true;

@@ -43,15 +43,15 @@ Outcome validate_goal(const Layout& goal) {
 /// A later step may have harmed a part that was done, or one that did not change.
 Outcome verify_parts(const RolloutInput& in) {
   for (const Part& part : in.goal.parts) {
-    Outcome health = await_health(sight_of(part, in.cluster));
+    Outcome health = await_health(observation_of(part, in.cluster));
     if (health.is_open()) return {.waits_for = part.service + ": " + health.waits_for, .is_held = health.is_held, .may_be_left = true};
   }
   return {};
 }
 
-bool has_stray_instances(const Part& part, const ClusterSight& cluster) {
+bool has_stray_instances(const Part& part, const ObservedCluster& cluster) {
   return part.is_component &&
-         std::ranges::any_of(sight_of(part, cluster).instances, [](const PartInstance& instance) { return !instance.is_new; });
+         std::ranges::any_of(observation_of(part, cluster).instances, [](const PartInstance& instance) { return !instance.is_new; });
 }
 
 bool needs_change(const RolloutInput& in, const Part& part) {

@@ -48,9 +48,9 @@ Task<Result<void>> RolloutRunner::look(Observation& seen) {
     co_return runtime::Error(runtime::ErrorCode::invalid,
                              std::string("ConfigMap ") + blueprint_store_name + " lacks a version of this upgrade");
   }
-  view.not_taken = not_taken_of(goal->second, seen.wish.answers, is_at_rest ? seen.cluster.version : goal->second.blueprint.release);
+  view.not_taken = not_taken_of(goal->second, seen.desired.answers, is_at_rest ? seen.cluster.version : goal->second.blueprint.release);
   if (seen.cluster.version.empty() || (is_at_rest && !may_have_strays(store_, seen))) co_return runtime::success();
-  CO_TRY(const ClusterSight cluster, co_await cluster_.look());
+  CO_TRY(const ObservedCluster cluster, co_await cluster_.look());
   if (is_at_rest && !runtime::find(cluster.find("ClusterTopology", "cluster"), {"status", "step"}).is_null()) co_return runtime::success();
   const Direction way = is_back ? Direction::back : Direction::forward;
   const RolloutInput in{goal->second,       other->second,        cluster, is_at_rest ? Direction::staying : way,
@@ -78,7 +78,7 @@ Result<void> RolloutRunner::decide_step(RolloutInput in, const RolloutProgress& 
 
 Task<Result<void>> RolloutRunner::prepare(const Observation& seen, const Decision& decision) {
   if (decision.status.state != State::upgrading || seen.status.state == State::upgrading) co_return runtime::success();
-  co_return co_await store_.add(*seen.source->find(decision.status.target), seen.wish.answers, seen.cluster.version);
+  co_return co_await store_.add(*seen.source->find(decision.status.target), seen.desired.answers, seen.cluster.version);
 }
 
 Task<Result<void>> RolloutRunner::carry_out(const Decision& decision) {

@@ -47,7 +47,7 @@ class EtcdFlags : public ::testing::Test {
 
   const Layout from_ = version("v1.33.4-1", "etcd: {image: etcd, command: [etcd]}");
   const Layout to_ = version("v1.33.4-2", "etcd: {image: etcd, command: [etcd, --snapshot-count=5000], upgrade_strategy: {batch_size: 3}}");
-  ClusterSight cluster_;
+  ObservedCluster cluster_;
 };
 
 TEST_F(EtcdFlags, GoToOneMemberAndFirstToOneThatIsDown) {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "controllers/catalog/rollout/progress.hpp"
-#include "controllers/catalog/rollout/sight.hpp"
+#include "controllers/catalog/rollout/observation.hpp"
 
 namespace skidpad::controllers::catalog {
 
@@ -17,7 +17,7 @@ enum class Direction {
 struct RolloutInput {
   const Layout& goal;
   const Layout& other;  ///< the version that the cluster leaves
-  const ClusterSight& cluster;
+  const ObservedCluster& cluster;
   Direction direction = Direction::forward;
   runtime::Duration deadline{};     ///< for a batch, in addition to its interval and the time to initialize
   runtime::Duration settle_time{};  ///< a batch must stay healthy for at least so long
@@ -70,14 +70,14 @@ Outcome put_checks_on_trial(const RolloutInput& in, const Part& part);
 /// Gives the part's HealthChecks their real strategies.
 Outcome enforce_checks(const RolloutInput& in, const Part& part);
 /// Waits until all new instances are there, Ready and healthy.
-Outcome await_health(const PartSight& sight);
+Outcome await_health(const ObservedPart& observation);
 
 // object_steps.cpp
 
 /// Decides by the object's label. No other object is changed or deleted.
 bool is_of_a_template(const Json& object);
 /// Creates an object, or replaces its spec.
-Outcome write_object(const ClusterSight& cluster, const Json& manifest);
+Outcome write_object(const ObservedCluster& cluster, const Json& manifest);
 /// Deletes the objects of that kind which the part has only in the other version.
 Outcome prune_objects(const RolloutInput& in, const Part& part, std::string_view kind);
 

@@ -75,7 +75,7 @@ std::string why_unschedulable(const Json& pod) {
 std::string short_digest(const Json& facts) { return runtime::to_hex(runtime::sha256(facts.dump())).substr(0, 16); }
 
 /// None once the attempt is over: its pods have their nodes, its lock has ended, or somebody else has scaled the workload.
-std::optional<Attempt> follow_attempt(const ScaleSight& seen) {
+std::optional<Attempt> follow_attempt(const ObservedScale& seen) {
   std::optional<Attempt> attempt = seen.attempt;
   if (!attempt || attempt->from < seen.rule.min || attempt->from >= seen.rule.max) return std::nullopt;
   if (seen.replicas == attempt->to) {
@@ -108,9 +108,9 @@ std::string digest_of_hosts(const std::vector<ObjectPointer>& nodes) {
   return short_digest(hosts);
 }
 
-ScaleSight sight_of(const Json& policy, const Json& target, const std::vector<ObjectPointer>& pods,
+ObservedScale observation_of(const Json& policy, const Json& target, const std::vector<ObjectPointer>& pods,
                     const std::vector<ObjectPointer>& checks, const std::string& hosts) {
-  ScaleSight seen;
+  ObservedScale seen;
   seen.rule = rule_of(policy);
   seen.attempt = attempt_of(policy);
   seen.replicas = integer_at(target, {"spec", "replicas"}, 1);
@@ -128,7 +128,7 @@ ScaleSight sight_of(const Json& policy, const Json& target, const std::vector<Ob
   return seen;
 }
 
-ScaleDecision decide_scale(const ScaleSight& seen) {
+ScaleDecision decide_scale(const ObservedScale& seen) {
   ScaleDecision decision;
   decision.attempt = follow_attempt(seen);
   if (decision.attempt && decision.attempt->locked) {
@@ -160,7 +160,7 @@ std::vector<ObjectPointer> pods_to_mark(std::vector<ObjectPointer> pods, std::in
   return pods;
 }
 
-Json status_for(const Json& policy, const ScaleSight& seen, const ScaleDecision& decision, runtime::WallTime now) {
+Json status_for(const Json& policy, const ObservedScale& seen, const ScaleDecision& decision, runtime::WallTime now) {
   const ScaleStep& step = decision.step;
   const std::string_view reason = reason_text(step.reason);
   Json status = common_status(policy, reason);

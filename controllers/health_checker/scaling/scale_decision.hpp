@@ -17,8 +17,8 @@ inline constexpr Duration lock_after = std::chrono::seconds(5);
 inline constexpr Duration lock_time_max = std::chrono::minutes(5);
 inline constexpr char deletion_cost_annotation[] = "controller.kubernetes.io/pod-deletion-cost";
 
-struct ScaleSight {
-  ScaleSight() {}
+struct ObservedScale {
+  ObservedScale() {}
   ScaleRule rule;
   std::optional<Attempt> attempt;
   std::int64_t replicas = 0;
@@ -43,17 +43,17 @@ std::string digest_of_hosts(const std::vector<ObjectPointer>& nodes);
 /// Does not fill in the durations. A pod is healthy if it is Ready, and its current container is healthy by every HealthCheck that selects
 /// it or that it asks for.
 /// @param pods, checks  of the policy's namespace
-ScaleSight sight_of(const Json& policy, const Json& target, const std::vector<ObjectPointer>& pods,
+ObservedScale observation_of(const Json& policy, const Json& target, const std::vector<ObjectPointer>& pods,
                     const std::vector<ObjectPointer>& checks, const std::string& hosts);
 
-ScaleDecision decide_scale(const ScaleSight& seen);
+ScaleDecision decide_scale(const ObservedScale& seen);
 
 /// Newer pods get a lower cost, so that a ReplicaSet removes them first.
 std::string deletion_cost_of(const Json& pod);
 /// The newest pods beyond that size that do not have their deletion cost yet.
 std::vector<ObjectPointer> pods_to_mark(std::vector<ObjectPointer> pods, std::int64_t size);
 
-Json status_for(const Json& policy, const ScaleSight& seen, const ScaleDecision& decision, runtime::WallTime now);
+Json status_for(const Json& policy, const ObservedScale& seen, const ScaleDecision& decision, runtime::WallTime now);
 /// The status of a policy that is not acted on.
 Json refusing_status(const Json& policy, const std::string& reason, const std::string& message, runtime::WallTime now);
 

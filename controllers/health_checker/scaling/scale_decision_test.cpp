@@ -21,8 +21,8 @@ TEST(ScaleRule, NamesTheFieldThatIsWrong) {
 }
 
 /// It went from 1 to 3 replicas, and one pod has no host.
-ScaleSight crowded() {
-  ScaleSight seen;
+ObservedScale crowded() {
+  ObservedScale seen;
   seen.rule = {1, 5, 2};
   seen.attempt = Attempt{1, 3, seen.placement = "hosts"};
   seen.replicas = 3;
@@ -33,8 +33,8 @@ ScaleSight crowded() {
   return seen;
 }
 
-ScaleSight locked() {
-  ScaleSight seen = crowded();
+ObservedScale locked() {
+  ObservedScale seen = crowded();
   seen.attempt = decide_scale(seen).attempt;
   seen.replicas = 2;
   seen.pods.resize(2);
@@ -46,8 +46,8 @@ ScaleSight locked() {
 TEST(ScaleDecision, LocksWithoutHostsAndResumesWithThem) {
   const struct {
     const char* name;
-    ScaleSight seen;
-    void (*change)(ScaleSight&);
+    ObservedScale seen;
+    void (*change)(ObservedScale&);
     ScaleStep step;
   } cases[] = {
       {"takes back the pod without a host", crowded(), [](auto&) {}, {2, no_eligible_host}},
@@ -78,7 +78,7 @@ bool is_healthy_with(const char* pod_patch, const char* check_patch) {
                            R"("state": "healthy"}]}})");
   pod.merge_patch(Json::parse(pod_patch));
   check.merge_patch(Json::parse(check_patch));
-  return sight_of({}, {{"metadata", {{"uid", "w"}}}}, {std::make_shared<Json>(pod)}, {std::make_shared<Json>(check)}, "").healthy == 1;
+  return observation_of({}, {{"metadata", {{"uid", "w"}}}}, {std::make_shared<Json>(pod)}, {std::make_shared<Json>(check)}, "").healthy == 1;
 }
 
 TEST(ScaleDecision, CountsAPodOnlyOnTheCurrentWordOfItsChecks) {

@@ -108,10 +108,10 @@ Task<Result<void>> Scaler::reconcile(ObjectPointer policy, std::string in_charge
     co_return co_await refuse(policy, "TargetNotFound", "there is no " + title + " in namespace " + home);
   }
 
-  ScaleSight seen = sight_of(*policy, *target, pods_.store().in_namespace(home), checks_.store().in_namespace(home), hosts);
+  ObservedScale seen = observation_of(*policy, *target, pods_.store().in_namespace(home), checks_.store().in_namespace(home), hosts);
   add_times(*policy, seen);
   if (decide_scale(seen).step.size != seen.replicas) {
-    CO_TRY(ScaleSight fresh, co_await look_afresh(policy, target, hosts));
+    CO_TRY(ObservedScale fresh, co_await look_afresh(policy, target, hosts));
     seen = std::move(fresh);
     add_times(*policy, seen);
   }
@@ -133,17 +133,17 @@ Task<Result<void>> Scaler::reconcile(ObjectPointer policy, std::string in_charge
   co_return co_await resize(policy, target, decision.step);
 }
 
-Task<Result<ScaleSight>> Scaler::look_afresh(ObjectPointer policy, ObjectPointer target, std::string hosts) {
+Task<Result<ObservedScale>> Scaler::look_afresh(ObjectPointer policy, ObjectPointer target, std::string hosts) {
   client::ListOptions which;
   which.namespace_name = client::namespace_of(*policy);
   CO_TRY(const client::ObjectList checks, co_await host_.client().list_all(health::health_checks, which));
   CO_TRY(const client::Selector selector, client::Selector::from_label_selector(runtime::find(*target, {"spec", "selector"})));
   which.label_selector = selector.to_text();
   CO_TRY(const client::ObjectList pods, co_await host_.client().list_all(client::types::pods, which));
-  co_return sight_of(*policy, *target, pods.items, checks.items, hosts);
+  co_return observation_of(*policy, *target, pods.items, checks.items, hosts);
 }
 
-void Scaler::add_times(const Json& policy, ScaleSight& seen) {
+void Scaler::add_times(const Json& policy, ObservedScale& seen) {
   const auto lasted = [now = runtime_.now()](std::optional<runtime::Instant>& since, bool holds) {
     since = holds ? std::optional(since.value_or(now)) : std::nullopt;
     return now - since.value_or(now);

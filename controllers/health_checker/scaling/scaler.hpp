@@ -33,8 +33,8 @@ class Scaler {
   Task<void> pass();
   /// @param in_charge  the name of the oldest policy with the same target
   Task<Result<void>> reconcile(ObjectPointer policy, std::string in_charge, std::string hosts);
-  Task<Result<ScaleSight>> look_afresh(ObjectPointer policy, ObjectPointer target, std::string hosts);
-  void add_times(const Json& policy, ScaleSight& seen);
+  Task<Result<ObservedScale>> look_afresh(ObjectPointer policy, ObjectPointer target, std::string hosts);
+  void add_times(const Json& policy, ObservedScale& seen);
   Task<Result<void>> refuse(ObjectPointer policy, std::string reason, std::string message);
   Task<Result<void>> save(Json policy, Json status);
   Task<Result<void>> mark(std::vector<ObjectPointer> pods);

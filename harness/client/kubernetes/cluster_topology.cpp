@@ -79,19 +79,19 @@ std::string topology_refusal(const Json& object) {
   return is_in_topology_phase(object, "Refused") ? runtime::text_at(object, {"status", "message"}) : "";
 }
 
-Json to_json(const TopologySeat& seat) {
-  return {{"name", seat.name}, {"address", seat.address}, {"role", seat.role}, {"etcd", seat.etcd}, {"workload", seat.workload}};
+Json to_json(const TopologySlot& slot) {
+  return {{"name", slot.name}, {"address", slot.address}, {"role", slot.role}, {"etcd", slot.etcd}, {"workload", slot.workload}};
 }
 
-TopologySeat topology_seat_from(const Json& json) {
+TopologySlot topology_slot_from(const Json& json) {
   return {runtime::text_at(json, {"name"}), runtime::text_at(json, {"address"}), runtime::text_at(json, {"role"}),
           runtime::bool_at(json, {"etcd"}), runtime::bool_at(json, {"workload"})};
 }
 
-std::vector<TopologySeat> topology_seats(const Json& object) {
-  std::vector<TopologySeat> seats;
-  for (const Json& seat : runtime::list_at(object, {"status", "seats"})) seats.push_back(topology_seat_from(seat));
-  return seats;
+std::vector<TopologySlot> topology_slots(const Json& object) {
+  std::vector<TopologySlot> slots;
+  for (const Json& slot : runtime::list_at(object, {"status", "seats"})) slots.push_back(topology_slot_from(slot));
+  return slots;
 }
 
 }  // namespace skidpad::client

@@ -46,19 +46,19 @@ bool is_topology_settled(const Json& object);
 std::string topology_refusal(const Json& object);
 
 /// A slot for one machine. It is named after its first machine, and persists when the machine is replaced.
-struct TopologySeat {
+struct TopologySlot {
   std::string name;
   std::string address;
   std::string role;       ///< control-plane, etcd or worker; it never changes
   bool etcd = false;      ///< it has a voting member
   bool workload = false;  ///< it takes ordinary pods
-  bool operator==(const TopologySeat&) const = default;
+  bool operator==(const TopologySlot&) const = default;
 
   bool runs_api() const { return role == "control-plane"; }
 };
-Json to_json(const TopologySeat& seat);
-TopologySeat topology_seat_from(const Json& json);
+Json to_json(const TopologySlot& slot);
+TopologySlot topology_slot_from(const Json& json);
 /// The control-plane and etcd slots, oldest first. Empty until the object has a status.
-std::vector<TopologySeat> topology_seats(const Json& object);
+std::vector<TopologySlot> topology_slots(const Json& object);
 
 }  // namespace skidpad::client

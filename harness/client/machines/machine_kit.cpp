@@ -31,11 +31,11 @@ void put_variable(std::string& text, const std::string& value, std::string_view 
 }
 
 /// What the oldest other running machine with this label runs, with variables in place of its own root and address.
-Task<Result<KitFiles>> programs_of_peer(MachineProviderClient& provider, std::string seat, std::string label, std::string value) {
+Task<Result<KitFiles>> programs_of_peer(MachineProviderClient& provider, std::string slot, std::string label, std::string value) {
   CO_TRY(std::vector<Machine> peers, co_await provider.list());
   std::erase_if(peers, [&](const Machine& peer) {
     return label_of(peer, label) != value || peer.state != MachineState::running || is_marked(peer, machine_label::leaving) ||
-           generation_in(seat, peer.spec.name);
+           generation_in(slot, peer.spec.name);
   });
   if (peers.empty()) {
     co_return runtime::Error(runtime::ErrorCode::not_found, "no other machine with " + label + "=" + value + " is running");
@@ -45,17 +45,17 @@ Task<Result<KitFiles>> programs_of_peer(MachineProviderClient& provider, std::st
 }
 
 /// Issues the model's certificate again with a new key, for the slot's name and address.
-Result<void> reissue_for(const TopologySeat& seat, const MachineSpec& model, const std::string& name, runtime::Pki& pki, KitFiles& files) {
+Result<void> reissue_for(const TopologySlot& slot, const MachineSpec& model, const std::string& name, runtime::Pki& pki, KitFiles& files) {
   const bool is_of_etcd = name.starts_with("etcd/");
   const std::string path = kit_pki + name, signer = std::string(kit_pki) + (is_of_etcd ? "etcd/ca" : "ca");
   TRY(const runtime::CertificateFacts facts, pki.read_certificate(kit_file(model.files, path + ".crt")));
-  runtime::CertificateSpec wanted{.common_name = is_of_etcd ? seat.name : facts.common_name,
+  runtime::CertificateSpec wanted{.common_name = is_of_etcd ? slot.name : facts.common_name,
                                   .dns_names = facts.dns_names,
                                   .ip_addresses = facts.ip_addresses,
                                   .client = is_of_etcd,
                                   .server = true};
-  std::ranges::replace(wanted.dns_names, model.name, seat.name);
-  std::ranges::replace(wanted.ip_addresses, model.address, seat.address);
+  std::ranges::replace(wanted.dns_names, model.name, slot.name);
+  std::ranges::replace(wanted.ip_addresses, model.address, slot.address);
   runtime::KeyPair authority;
   authority.certificate_pem = kit_file(model.files, signer + ".crt");
   authority.key_pem = kit_file(model.files, signer + ".key");
@@ -66,27 +66,27 @@ Result<void> reissue_for(const TopologySeat& seat, const MachineSpec& model, con
 }
 
 /// The model without etcd and the control plane.
-MachineSpec bare_machine(MachineSpec machine, const TopologySeat& seat) {
-  machine.name = seat.name;
-  machine.address = seat.address;
+MachineSpec bare_machine(MachineSpec machine, const TopologySlot& slot) {
+  machine.name = slot.name;
+  machine.address = slot.address;
   std::erase_if(machine.files, [](const MachineFile& file) {
     return file.path == pod_to_join || file.path.starts_with(std::string(static_pod_directory) + "/kube-");
   });
-  if (!seat.etcd) {
+  if (!slot.etcd) {
     machine.labels.erase(machine_label::etcd);
     std::erase_if(machine.units, [](const MachineUnit& unit) { return unit.name == "join-etcd"; });
   }
   for (MachineUnit& unit : machine.units) {
     std::erase_if(unit.argv,
-                  [&seat](const std::string& word) { return seat.workload && word.starts_with("--register-with-taints=node-role."); });
+                  [&slot](const std::string& word) { return slot.workload && word.starts_with("--register-with-taints=node-role."); });
   }
   return machine;
 }
 
 /// Static pods other than the control plane's belong to the user, and are not copied.
-bool is_copied_to(const TopologySeat& seat, const std::string& path) {
+bool is_copied_to(const TopologySlot& slot, const std::string& path) {
   if (!path.starts_with(static_pod_directory)) return true;
-  return seat.runs_api() && (path == static_pod_path("kube-apiserver") || path == static_pod_path("kube-controller-manager") ||
+  return slot.runs_api() && (path == static_pod_path("kube-apiserver") || path == static_pod_path("kube-controller-manager") ||
                              path == static_pod_path("kube-scheduler"));
 }
 
@@ -102,10 +102,10 @@ Task<Result<std::vector<MachineFile>>> portable_programs(MachineProviderClient& 
   co_return files;
 }
 
-std::string etcd_servers_of(const std::vector<TopologySeat>& seats) {
+std::string etcd_servers_of(const std::vector<TopologySlot>& slots) {
   std::vector<std::string> urls;
-  for (const TopologySeat& seat : seats) {
-    if (seat.etcd) urls.push_back("https://" + seat.address + ":2379");
+  for (const TopologySlot& slot : slots) {
+    if (slot.etcd) urls.push_back("https://" + slot.address + ":2379");
   }
   return runtime::joined(urls);
 }
@@ -128,44 +128,44 @@ Result<MachineKit> MachineKit::read(runtime::Disk& disk, const std::string& path
   return kit;
 }
 
-Task<Result<MachineSpec>> MachineKit::machine_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat,
-                                                  std::vector<TopologySeat> seats) const {
-  if (!by_role_.contains(seat.role)) {
-    co_return runtime::Error(runtime::ErrorCode::invalid, "seat " + seat.name + " has the unknown role " + seat.role);
+Task<Result<MachineSpec>> MachineKit::machine_for(Runtime& runtime, MachineProviderClient& provider, TopologySlot slot,
+                                                  std::vector<TopologySlot> slots) const {
+  if (!by_role_.contains(slot.role)) {
+    co_return runtime::Error(runtime::ErrorCode::invalid, "seat " + slot.name + " has the unknown role " + slot.role);
   }
-  const MachineSpec& model = by_role_.at(seat.role);
-  MachineSpec machine = bare_machine(model, seat);
-  auto programs = co_await programs_of_peer(provider, seat.name, machine_label::role, seat.role);
+  const MachineSpec& model = by_role_.at(slot.role);
+  MachineSpec machine = bare_machine(model, slot);
+  auto programs = co_await programs_of_peer(provider, slot.name, machine_label::role, slot.role);
   if (!programs && programs.error().code == runtime::ErrorCode::not_found) {
-    programs = co_await programs_of_peer(provider, seat.name, machine_label::role, "control-plane");
+    programs = co_await programs_of_peer(provider, slot.name, machine_label::role, "control-plane");
   }
   if (!programs) co_return programs.error();
-  const std::map<std::string, std::string> wiring = {{"etcd-servers", etcd_servers_of(seats)}};
+  const std::map<std::string, std::string> wiring = {{"etcd-servers", etcd_servers_of(slots)}};
   for (MachineFile& file : programs.value()) {
-    if (!is_copied_to(seat, file.path)) continue;
+    if (!is_copied_to(slot, file.path)) continue;
     if (file.path == static_pod_path("kube-apiserver")) {
       CO_TRY(file.content, with_pod_flags(file.content, wiring));
-      CO_TRY(reissue_for(seat, model, "apiserver", runtime.pki(), machine.files));
+      CO_TRY(reissue_for(slot, model, "apiserver", runtime.pki(), machine.files));
     }
     put_kit_file(machine.files, std::move(file));
   }
-  if (!seat.etcd) co_return machine;
+  if (!slot.etcd) co_return machine;
   std::vector<std::string> peers;
-  for (const TopologySeat& other : seats) {
+  for (const TopologySlot& other : slots) {
     if (other.etcd) peers.push_back(other.name + "=https://" + other.address + ":2380");
   }
-  CO_TRY(KitFiles member, co_await member_for(runtime, provider, seat, runtime::joined(peers)));
+  CO_TRY(KitFiles member, co_await member_for(runtime, provider, slot, runtime::joined(peers)));
   member.back().path = pod_to_join;
   for (MachineFile& file : member) put_kit_file(machine.files, std::move(file));
   co_return machine;
 }
 
-Task<Result<std::vector<MachineFile>>> MachineKit::member_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat,
+Task<Result<std::vector<MachineFile>>> MachineKit::member_for(Runtime& runtime, MachineProviderClient& provider, TopologySlot slot,
                                                               std::string initial_cluster) const {
-  CO_TRY(const KitFiles programs, co_await programs_of_peer(provider, seat.name, machine_label::etcd, "true"));
+  CO_TRY(const KitFiles programs, co_await programs_of_peer(provider, slot.name, machine_label::etcd, "true"));
   KitFiles files;
-  CO_TRY(reissue_for(seat, by_role_.at("etcd"), "etcd/server", runtime.pki(), files));
-  CO_TRY(reissue_for(seat, by_role_.at("etcd"), "etcd/peer", runtime.pki(), files));
+  CO_TRY(reissue_for(slot, by_role_.at("etcd"), "etcd/server", runtime.pki(), files));
+  CO_TRY(reissue_for(slot, by_role_.at("etcd"), "etcd/peer", runtime.pki(), files));
   const std::map<std::string, std::string> wiring = {
       {"name", "${NAME}"}, {"initial-cluster", initial_cluster}, {"initial-cluster-state", "existing"}};
   CO_TRY(std::string pod, with_pod_flags(kit_file(programs, static_pod_path("etcd")), wiring));

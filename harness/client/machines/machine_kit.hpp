@@ -9,7 +9,7 @@
 namespace skidpad::client::machines {
 
 /// The value of --etcd-servers for the slots that have an etcd member.
-std::string etcd_servers_of(const std::vector<TopologySeat>& seats);
+std::string etcd_servers_of(const std::vector<TopologySlot>& slots);
 
 /// What a machine runs, with variables in place of its own root and address.
 Task<Result<std::vector<MachineFile>>> portable_programs(MachineProviderClient& provider, Machine peer);
@@ -22,10 +22,10 @@ class MachineKit {
 
   /// A machine with the slot's name. If the slot has an etcd member, the machine joins etcd by itself.
   /// @param seats  all control-plane and etcd slots
-  Task<Result<MachineSpec>> machine_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat,
-                                        std::vector<TopologySeat> seats) const;
+  Task<Result<MachineSpec>> machine_for(Runtime& runtime, MachineProviderClient& provider, TopologySlot slot,
+                                        std::vector<TopologySlot> slots) const;
   /// The files for a member that etcd already lists: its certificates, followed by its static pod.
-  Task<Result<std::vector<MachineFile>>> member_for(Runtime& runtime, MachineProviderClient& provider, TopologySeat seat,
+  Task<Result<std::vector<MachineFile>>> member_for(Runtime& runtime, MachineProviderClient& provider, TopologySlot slot,
                                                     std::string initial_cluster) const;
 
  private:

@@ -236,16 +236,16 @@ Task<Result<void>> MachineProviderClient::set_shortage(std::string machine, Shor
   co_return runtime::success();
 }
 
-Task<Result<ShortageSight>> MachineProviderClient::look_at_shortage(std::string machine, Shortage shortage) {
+Task<Result<ObservedShortage>> MachineProviderClient::look_at_shortage(std::string machine, Shortage shortage) {
   auto answer = co_await send_json("POST", machine_target(machine, "shortage"), to_json(shortage).dump());
   if (!answer) co_return answer.error();
-  co_return shortage_sight_from_json(answer.value());
+  co_return observed_shortage_from_json(answer.value());
 }
 
-Task<Result<ShortageSight>> MachineProviderClient::trouble_pod(std::string machine, PodTroubleStep step, PodTrouble trouble) {
+Task<Result<ObservedShortage>> MachineProviderClient::trouble_pod(std::string machine, PodTroubleStep step, PodTrouble trouble) {
   const PodTroubleRequest request{step, std::move(trouble)};
   CO_TRY(const Json answer, co_await send_json("POST", machine_target(machine, "pod"), to_json(request).dump()));
-  co_return shortage_sight_from_json(answer);
+  co_return observed_shortage_from_json(answer);
 }
 
 Task<Result<std::string>> MachineProviderClient::change_member(std::string machine, MemberChange change) {

@@ -69,9 +69,9 @@ class MachineProviderClient {
   Task<Result<void>> set_clock(std::string machine, Duration offset, std::string program = "");
   /// Begins, or ends, what programs there are short of.
   Task<Result<void>> set_shortage(std::string machine, Shortage shortage, bool lasts);
-  Task<Result<ShortageSight>> look_at_shortage(std::string machine, Shortage shortage);
+  Task<Result<ObservedShortage>> look_at_shortage(std::string machine, Shortage shortage);
   /// Only PodTroubleStep::look gives a sight that means anything.
-  Task<Result<ShortageSight>> trouble_pod(std::string machine, PodTroubleStep step, PodTrouble trouble);
+  Task<Result<ObservedShortage>> trouble_pod(std::string machine, PodTroubleStep step, PodTrouble trouble);
   /// Of the cluster's own etcd. For `lose`: the member as "NAME=PEER_URL", where whoever restores the quorum has to add it; else "".
   Task<Result<std::string>> change_member(std::string machine, MemberChange change);
   Task<Result<void>> set_trouble(ProviderTrouble trouble);

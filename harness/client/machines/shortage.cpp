@@ -59,15 +59,15 @@ runtime::Result<Shortage> shortage_from_json(const Json& json) {
   return shortage;
 }
 
-Json to_json(const ShortageSight& sight) { return {{"felt", sight.felt}, {"evidence", sight.evidence}}; }
+Json to_json(const ObservedShortage& observation) { return {{"felt", observation.felt}, {"evidence", observation.evidence}}; }
 
-runtime::Result<ShortageSight> shortage_sight_from_json(const Json& json) {
+runtime::Result<ObservedShortage> observed_shortage_from_json(const Json& json) {
   JsonReader reader(json, "");
-  ShortageSight sight;
-  sight.felt = reader.boolean("felt", false);
-  sight.evidence = reader.text("evidence");
+  ObservedShortage observation;
+  observation.felt = reader.boolean("felt", false);
+  observation.evidence = reader.text("evidence");
   TRY(reader.finish());
-  return sight;
+  return observation;
 }
 
 }  // namespace skidpad::client::machines

@@ -27,15 +27,15 @@ struct Shortage {
 };
 
 /// The result of an independent check that the shortage has taken effect on the machine.
-struct ShortageSight {
+struct ObservedShortage {
   bool felt = false;
   std::string evidence;  ///< "3 of 4 GiB are taken"
 };
 
 Json to_json(const Shortage& shortage);
 runtime::Result<Shortage> shortage_from_json(const Json& json);
-Json to_json(const ShortageSight& sight);
-runtime::Result<ShortageSight> shortage_sight_from_json(const Json& json);
+Json to_json(const ObservedShortage& observation);
+runtime::Result<ObservedShortage> observed_shortage_from_json(const Json& json);
 
 /// Whether the text is a registry host that can be put into a command and into /etc/hosts.
 bool is_host(std::string_view text);

@@ -80,7 +80,7 @@ std::string how_to_allow_namespaces() {
   return "run as root, or outside the chroot, seccomp profile or security policy that forbids them";
 }
 
-FeatureTrial try_namespaces() {
+FeatureCheck try_namespaces() {
   const Result<void> tried = in_namespaces(CLONE_NEWIPC | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS, []() -> Result<void> {
     // Docker's seccomp profile refuses pivot_root even with CAP_SYS_ADMIN. Where it is allowed, it fails only because the path is missing.
     if (::syscall(SYS_pivot_root, "", "") != 0 && (errno == EPERM || errno == ENOSYS)) return system_error("pivot_root");
@@ -96,7 +96,7 @@ FeatureTrial try_namespaces() {
           "machines share the host's network, process table and file system"};
 }
 
-FeatureTrial try_links() {
+FeatureCheck try_links() {
   const Result<void> tried = in_namespaces(CLONE_NEWNET, []() -> Result<void> {
     TRY(open_tap({.address = "10.240.0.1"}));
     return success();
@@ -106,14 +106,14 @@ FeatureTrial try_links() {
           "sudo modprobe -a tun veth", "links cannot be cut, slowed or made lossy"};
 }
 
-FeatureTrial try_overlayfs() {
+FeatureCheck try_overlayfs() {
   const Result<void> tried = in_namespaces(CLONE_NEWNS, try_copy_on_write);
   if (tried) return {HostFeature::overlayfs, true, "machines can have root file systems of their own", "", ""};
   return {HostFeature::overlayfs, false, tried.error().message, "sudo modprobe overlay",
           "machines can write only to their volumes, /tmp, /run and /var/lib"};
 }
 
-FeatureTrial try_tracer() {
+FeatureCheck try_tracer() {
   const std::string tracer = find_tracer();
   if (tracer.empty()) return {HostFeature::strace, false, "not on PATH", install_advice("strace"), "disks cannot be full or slow"};
   return {HostFeature::strace, true, tracer, "", ""};
@@ -165,7 +165,7 @@ std::string_view name(HostFeature feature) {
 }
 
 bool HostFeatures::has(HostFeature feature) const {
-  return std::any_of(all.begin(), all.end(), [feature](const FeatureTrial& trial) { return trial.feature == feature && trial.available; });
+  return std::any_of(all.begin(), all.end(), [feature](const FeatureCheck& trial) { return trial.feature == feature && trial.available; });
 }
 
 Isolation HostFeatures::best_isolation() const {
@@ -173,7 +173,7 @@ Isolation HostFeatures::best_isolation() const {
 }
 
 std::string HostFeatures::why_not_isolated() const {
-  for (const FeatureTrial& trial : all) {
+  for (const FeatureCheck& trial : all) {
     if (!trial.available && (trial.feature == HostFeature::namespaces || trial.feature == HostFeature::links)) {
       return trial.reason + "; fix: " + trial.fix;
     }
@@ -202,7 +202,7 @@ std::vector<std::string> HostFeatures::limits(Isolation isolation) const {
   if (is_rootless) {
     lines.emplace_back("in a user namespace, pods cannot switch to another user or change other users' files; fix: run as root");
   }
-  for (const FeatureTrial& trial : all) {
+  for (const FeatureCheck& trial : all) {
     if (!trial.available) lines.push_back(trial.loses + ": no " + std::string(name(trial.feature)) + "; fix: " + trial.fix);
   }
   return lines;

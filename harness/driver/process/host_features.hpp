@@ -19,7 +19,7 @@ enum class HostFeature {
 };
 std::string_view name(HostFeature feature);
 
-struct FeatureTrial {
+struct FeatureCheck {
   HostFeature feature = HostFeature::namespaces;
   bool available = false;
   std::string reason;   ///< what was tried and what came back
@@ -28,7 +28,7 @@ struct FeatureTrial {
 };
 
 struct HostFeatures {
-  std::vector<FeatureTrial> all;
+  std::vector<FeatureCheck> all;
   bool is_rootless = false;  ///< machines would run in a user namespace
   bool has(HostFeature feature) const;
   /// namespaces if everything it needs is there; else loopback.

@@ -42,7 +42,7 @@ std::vector<HostProcess> processes_of_containers(std::int64_t init, const std::v
 }
 
 /// Tries to write a new file in the folder, and reports whether that fails with the expected error.
-PodTroubles::Sight try_writing_in(const std::string& folder, int expected) {
+PodTroubles::Observation try_writing_in(const std::string& folder, int expected) {
   const std::string block(1 << 16, 'x');
   const FileDescriptor file(::open(folder.c_str(), O_TMPFILE | O_WRONLY | O_CLOEXEC, 0));
   const bool has_written =
@@ -54,18 +54,18 @@ PodTroubles::Sight try_writing_in(const std::string& folder, int expected) {
 
 }  // namespace
 
-Task<Result<PodTroubles::Sight>> PodTroubles::carry_out(PodHome home, client::machines::PodTroubleRequest request) {
+Task<Result<PodTroubles::Observation>> PodTroubles::carry_out(PodHome home, client::machines::PodTroubleRequest request) {
   if (request.step == PodTroubleStep::look) co_return look(home, request.trouble.id);
   const runtime::Mutex::Held held = co_await changing_.lock();
   if (request.step == PodTroubleStep::end) {
     CO_TRY(co_await end(home, request.trouble.id));
-    co_return Sight();
+    co_return Observation();
   }
   CO_TRY(check(home, request.trouble));
   if (request.step == PodTroubleStep::begin) {
     CO_TRY(co_await begin(home, request.trouble));
   }
-  co_return Sight();
+  co_return Observation();
 }
 
 Result<void> PodTroubles::check(const PodHome& home, const Trouble& trouble) {
@@ -187,10 +187,10 @@ void PodTroubles::forget(const std::string& machine) {
   std::erase_if(active_, [&machine](const auto& entry) { return entry.second.machine == machine && entry.second.trouble.volume.empty(); });
 }
 
-Result<PodTroubles::Sight> PodTroubles::look(const PodHome& home, const std::string& id) const {
+Result<PodTroubles::Observation> PodTroubles::look(const PodHome& home, const std::string& id) const {
   if (!active_.contains(id)) return Error(ErrorCode::not_found, "it has ended");
   const Active& active = active_.at(id);
-  const auto counted = [](std::uint64_t count, const char* what) { return Sight{count > 0, std::to_string(count) + what}; };
+  const auto counted = [](std::uint64_t count, const char* what) { return Observation{count > 0, std::to_string(count) + what}; };
   if (active.wire) {
     const std::uint64_t hit = active.wire->packets_hit(id);
     if (hit == 0) active.wire->send_samples(active.trouble.packets);
@@ -210,7 +210,7 @@ Result<PodTroubles::Sight> PodTroubles::look(const PodHome& home, const std::str
   }
   std::error_code unreadable;
   const bool is_empty = std::filesystem::is_empty(disk->place(), unreadable);
-  return Sight{is_empty, is_empty ? "it is empty" : "it still has files"};
+  return Observation{is_empty, is_empty ? "it is empty" : "it still has files"};
 }
 
 }  // namespace skidpad::driver::process

@@ -23,13 +23,13 @@ struct PodHome {
 
 class PodTroubles {
  public:
-  using Sight = client::machines::ShortageSight;
+  using Observation = client::machines::ObservedShortage;
   using Trouble = client::machines::PodTrouble;
 
   /// @param tag  see process_table.hpp
   PodTroubles(runtime::Runtime& runtime, std::string tag) : runtime_(runtime), tag_(std::move(tag)) {}
 
-  runtime::Task<Result<Sight>> carry_out(PodHome home, client::machines::PodTroubleRequest request);
+  runtime::Task<Result<Observation>> carry_out(PodHome home, client::machines::PodTroubleRequest request);
   /// Extends container faults to commands that have entered the container since, such as by `kubectl exec`. Call it a few times a second.
   runtime::Task<void> follow_newcomers();
   /// Call when the machine is powered off. Volume faults stay in force.
@@ -53,7 +53,7 @@ class PodTroubles {
   runtime::Task<Result<void>> add_tracer(Active& active);
   Result<std::shared_ptr<PodWire>> wire_for(const PodHome& home, const std::string& address);
   Result<void> update_volume(const PodHome& home, const std::string& handle) const;
-  Result<Sight> look(const PodHome& home, const std::string& id) const;
+  Result<Observation> look(const PodHome& home, const std::string& id) const;
 
   runtime::Runtime& runtime_;
   std::string tag_;

@@ -363,7 +363,7 @@ Task<Result<void>> ProcessBackend::change_disk(const std::string& machine_name, 
   co_return co_await held->change(change);
 }
 
-Task<Result<client::machines::ShortageSight>> ProcessBackend::trouble_pod(std::string machine_name, client::machines::PodTroubleRequest request) {
+Task<Result<client::machines::ObservedShortage>> ProcessBackend::trouble_pod(std::string machine_name, client::machines::PodTroubleRequest request) {
   if (options_.isolation == Isolation::loopback) co_return needs_namespaces("a fault of a single pod");
   PodHome home{.machine = machine_name, .directory = directory(machine_name), .disks = disks_ ? &*disks_ : nullptr, .why_no_disks = why_writes_survive_};
   if (const auto live = live_.find(machine_name); live != live_.end()) {
@@ -398,7 +398,7 @@ Task<Result<void>> ProcessBackend::end_shortage(std::string machine_name, client
   co_return write_text(path, text);
 }
 
-Task<Result<client::machines::ShortageSight>> ProcessBackend::look_at_shortage(std::string machine_name, client::machines::Shortage shortage) {
+Task<Result<client::machines::ObservedShortage>> ProcessBackend::look_at_shortage(std::string machine_name, client::machines::Shortage shortage) {
   if (shortage.of != client::machines::Supply::names) co_return no_shortage(machine_name, shortage.of);
   const auto found = live_.find(machine_name);
   if (found == live_.end()) co_return Error(ErrorCode::conflict, "machine " + machine_name + " is off");
@@ -410,7 +410,7 @@ Task<Result<client::machines::ShortageSight>> ProcessBackend::look_at_shortage(s
   if (!asked) co_return asked.error();
   const bool named = asked.value().status.code == 0;
   if (!named && asked.value().status.code != name_not_found_code) co_return Error(ErrorCode::io, "machine " + machine_name + " could not be entered to resolve a name");
-  co_return client::machines::ShortageSight{!named, named ? "a program there found the API server by its name" : "a program there did not find the API server by its name"};
+  co_return client::machines::ObservedShortage{!named, named ? "a program there found the API server by its name" : "a program there did not find the API server by its name"};
 }
 
 Task<Result<void>> ProcessBackend::change_links(std::vector<LinkChange> changes) {

@@ -72,11 +72,11 @@ class ProcessBackend final : public machines::MachineBackend {
   Task<Result<void>> signal_process(std::string machine_name, std::int64_t pid, std::uint64_t start_time, int signal) override;
   Task<Result<void>> set_paused(std::string machine_name, bool paused) override;
   Task<Result<void>> change_disk(const std::string& machine_name, client::machines::DiskChange change) override;
-  Task<Result<client::machines::ShortageSight>> trouble_pod(std::string machine_name, client::machines::PodTroubleRequest request) override;
+  Task<Result<client::machines::ObservedShortage>> trouble_pod(std::string machine_name, client::machines::PodTroubleRequest request) override;
   Task<Result<void>> set_clock(std::string machine_name, runtime::Duration offset) override;
   Task<Result<void>> begin_shortage(std::string machine_name, client::machines::Shortage shortage) override;
   Task<Result<void>> end_shortage(std::string machine_name, client::machines::Supply of) override;
-  Task<Result<client::machines::ShortageSight>> look_at_shortage(std::string machine_name, client::machines::Shortage shortage) override;
+  Task<Result<client::machines::ObservedShortage>> look_at_shortage(std::string machine_name, client::machines::Shortage shortage) override;
   Task<Result<void>> change_links(std::vector<LinkChange> changes) override;
   Task<Result<void>> heal_all_links() override;
   Task<Result<std::vector<LinkStatus>>> links() override;

@@ -41,7 +41,7 @@ class SimBackend final : public machines::MachineBackend {
   Task<Result<void>> set_clock_of_program(std::string machine_name, std::string program, runtime::Duration offset) override;
   Task<Result<void>> begin_shortage(std::string machine_name, client::machines::Shortage shortage) override;
   Task<Result<void>> end_shortage(std::string machine_name, client::machines::Supply of) override;
-  Task<Result<client::machines::ShortageSight>> look_at_shortage(std::string machine_name, client::machines::Shortage shortage) override;
+  Task<Result<client::machines::ObservedShortage>> look_at_shortage(std::string machine_name, client::machines::Shortage shortage) override;
   Task<Result<void>> change_links(std::vector<LinkChange> changes) override;
   Task<Result<void>> heal_all_links() override;
   Task<Result<std::vector<LinkStatus>>> links() override;

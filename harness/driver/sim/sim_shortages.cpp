@@ -38,7 +38,7 @@ Task<Result<void>> SimBackend::end_shortage(std::string machine_name, Supply of)
 }
 
 /// Runs a program on the machine that resolves the API server's name, or that asks the kubelet about its container runtime.
-Task<Result<client::machines::ShortageSight>> SimBackend::look_at_shortage(std::string machine_name, client::machines::Shortage shortage) {
+Task<Result<client::machines::ObservedShortage>> SimBackend::look_at_shortage(std::string machine_name, client::machines::Shortage shortage) {
   const bool is_of_names = shortage.of == Supply::names;
   if (!is_of_names && shortage.of != Supply::container_runtime) co_return no_shortage(machine_name, shortage.of);
   CO_TRY(runtime::sim::Machine * machine, find(machine_name));
@@ -50,10 +50,10 @@ Task<Result<client::machines::ShortageSight>> SimBackend::look_at_shortage(std::
   co_await process->ended().wait();
   const bool felt = process->exit_status()->code != 0;
   if (is_of_names) {
-    co_return client::machines::ShortageSight{
+    co_return client::machines::ObservedShortage{
         felt, felt ? "a program there did not find the API server by its name" : "a program there found the API server by its name"};
   }
-  co_return client::machines::ShortageSight{
+  co_return client::machines::ObservedShortage{
       felt, felt ? "the kubelet says that its container runtime is down" : "the kubelet does not say that its container runtime is down"};
 }
 

@@ -14,7 +14,7 @@
 #include <utility>
 
 #include "harness/explore/agenda.hpp"
-#include "harness/explore/real/turn.hpp"
+#include "harness/explore/real/round.hpp"
 
 namespace skidpad::explore {
 
@@ -22,7 +22,7 @@ using std::chrono::steady_clock;
 
 namespace {
 
-[[noreturn]] void work(const ExploreOptions& options, const Turn& turn, const std::optional<TrialResult>& as_written, int out,
+[[noreturn]] void work(const ExploreOptions& options, const Round& round, const std::optional<ExperimentResult>& as_written, int out,
                        pid_t parent) {
   if (!ends_at_once(options)) ::setpgid(0, 0);  // Ctrl-C reaches the parent alone: a second signal would leave the cluster behind
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -38,7 +38,7 @@ namespace {
     }
   };
   try {
-    take_turn(options, turn, as_written, tell);
+    run_round(options, round, as_written, tell);
   } catch (const std::exception& error) {
     tell({{"not_tried", error.what()}});
   }
@@ -47,22 +47,22 @@ namespace {
 
 /// The process of a round, and the part of its next line that has been read so far.
 struct Worker {
-  Turn turn;
+  Round round;
   pid_t process = -1;
   int descriptor = -1;
   std::string text;
   bool is_told_to_end = false;
 };
 
-Worker start_worker(const ExploreOptions& options, const Turn& turn, const std::optional<TrialResult>& as_written) {
+Worker start_worker(const ExploreOptions& options, const Round& round, const std::optional<ExperimentResult>& as_written) {
   int ends[2];
   if (::pipe2(ends, O_CLOEXEC) != 0) throw std::runtime_error(std::string("no pipe: ") + std::strerror(errno));
   const pid_t parent = ::getpid();
   const pid_t child = ::fork();
   if (child < 0) throw std::runtime_error(std::string("no process can be started: ") + std::strerror(errno));
-  if (child == 0) work(options, turn, as_written, ends[1], parent);
+  if (child == 0) work(options, round, as_written, ends[1], parent);
   ::close(ends[1]);
-  return {.turn = turn, .process = child, .descriptor = ends[0]};
+  return {.round = round, .process = child, .descriptor = ends[0]};
 }
 
 class Explorer {
@@ -80,11 +80,11 @@ class Explorer {
     for (;;) {
       const bool is_over = steady_clock::now() - begun_ >= options_.time || options_.stop_requested() ||
                            (options_.runs_max > 0 && all_.runs >= options_.runs_max);
-      const bool is_hopeless = all_.runs == all_.undecided.size() && turns_ended_ >= 3 * options_.scenarios.size();
+      const bool is_hopeless = all_.runs == all_.undecided.size() && rounds_ended_ >= 3 * options_.scenarios.size();
       while (!is_over && !is_hopeless && workers_.size() < options_.workers) {
-        std::optional<Turn> turn = agenda_.next();
-        if (!turn) break;
-        begin(std::move(*turn));
+        std::optional<Round> round = agenda_.next();
+        if (!round) break;
+        begin(std::move(*round));
       }
       if (workers_.empty()) break;
       listen(is_over);
@@ -103,13 +103,13 @@ class Explorer {
   static bool is_final(const Finding& finding) { return finding.is_smallest || finding.is_one_of_many || finding.is_as_written; }
   double seconds() const { return std::chrono::duration<double>(steady_clock::now() - begun_).count(); }
 
-  void begin(Turn turn) {
+  void begin(Round round) {
     // If there are many bugs, shrinking the first ones must not use up the time for finding the others.
     constexpr double shrinking_share_max = 0.1;
-    turn.is_short_of_time =
+    round.is_short_of_time =
         shrinking_seconds_ > shrinking_share_max * static_cast<double>(options_.time.count()) * static_cast<double>(options_.workers);
     workers_.push_back(
-        start_worker(options_, turn, turn.is_first ? std::exchange(as_written_[turn.scenario], std::nullopt) : std::nullopt));
+        start_worker(options_, round, round.is_first ? std::exchange(as_written_[round.scenario], std::nullopt) : std::nullopt));
   }
 
   void listen(bool is_over) {
@@ -137,8 +137,8 @@ class Explorer {
       if (!line) continue;
       if (line.value().contains("not_tried")) take_not_tried(line.value().at("not_tried").get<std::string>());
       else if (line.value().contains("undecided")) all_.undecided.push_back(line.value().at("undecided").get<std::string>());
-      else if (line.value().contains("as_written")) as_written_[worker.turn.scenario] = trial_result_from(line.value().at("as_written"));
-      else if (line.value().contains("survey")) take_survey(worker.turn, line.value().at("aim"), survey_from(line.value().at("survey")));
+      else if (line.value().contains("as_written")) as_written_[worker.round.scenario] = experiment_result_from(line.value().at("as_written"));
+      else if (line.value().contains("survey")) take_survey(worker.round, line.value().at("aim"), survey_from(line.value().at("survey")));
       else if (line.value().contains("finding")) take_finding(finding_from(line.value().at("finding")));
       else take_run(std::move(line.value()));
     }
@@ -150,15 +150,15 @@ class Explorer {
     int status = 0;
     ::waitpid(worker.process, &status, 0);
     if (WIFSIGNALED(status) && !worker.is_told_to_end) {
-      take_not_tried(worker.turn.scenario->name + ": the creation of its cluster ended by " + ::strsignal(WTERMSIG(status)));
+      take_not_tried(worker.round.scenario->name + ": the creation of its cluster ended by " + ::strsignal(WTERMSIG(status)));
     }
-    agenda_.ended(worker.turn);
-    ++turns_ended_;
+    agenda_.ended(worker.round);
+    ++rounds_ended_;
   }
 
-  void take_survey(const Turn& turn, std::size_t aim, Survey survey) {
+  void take_survey(const Round& round, std::size_t aim, Survey survey) {
     for (const CallPlace& place : survey.places) all_.sites[place.process].try_emplace(place.site, false);
-    agenda_.learn(turn, aim, std::move(survey));
+    agenda_.learn(round, aim, std::move(survey));
   }
 
   void take_not_tried(const std::string& why) {
@@ -200,8 +200,8 @@ class Explorer {
   const Progress& progress_;
   const steady_clock::time_point begun_ = steady_clock::now();
   Agenda agenda_;
-  std::map<const scenario::Scenario*, std::optional<TrialResult>> as_written_;  ///< kept until the scenario's first round with variations
-  std::size_t turns_ended_ = 0;
+  std::map<const scenario::Scenario*, std::optional<ExperimentResult>> as_written_;  ///< kept until the scenario's first round with variations
+  std::size_t rounds_ended_ = 0;
   double shrinking_seconds_ = 0;  ///< CPU time
   std::vector<Worker> workers_;
   std::ofstream runs_;

@@ -16,9 +16,9 @@ struct ExploreOptions {
   std::chrono::seconds time{600};
   std::size_t runs_max = 0;            ///< 0: as many as there is time for
   std::string folder;                  ///< gets a run directory for each finding
-  /// The options for trials. Each round gets its own seed and, on the simulator, a timer profile if none is set here.
-  TrialOptions trial;
-  TryTrials try_trials = try_on_warm_cluster;
+  /// The options for experiments. Each round gets its own seed and, on the simulator, a timer profile if none is set here.
+  ExperimentOptions experiment;
+  TryExperiments try_experiments = try_on_warm_cluster;
   bool is_guided = true;  ///< on the simulator, use the runs as written to aim mishaps and faults at steps
   std::size_t tries_each = 1;          ///< tries of a schedule before it counts as passing
   std::size_t shrinking_runs_max = 150;  ///< for each finding

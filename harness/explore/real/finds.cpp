@@ -31,35 +31,35 @@ std::string name_of_finding(std::string scenario, const std::string& guarantee) 
 }
 
 /// The path of the scenario file. Writes the file if it is missing, because a run that crashed could not.
-std::string file_of(const Trial& trial, const std::string& directory) {
-  std::string file = directory + "/" + trial.scenario.name + ".yaml";
-  if (!std::filesystem::exists(file)) history::write_whole_file(file, scenario::write_short_scenario(trial.scenario));
+std::string file_of(const Experiment& experiment, const std::string& directory) {
+  std::string file = directory + "/" + experiment.scenario.name + ".yaml";
+  if (!std::filesystem::exists(file)) history::write_whole_file(file, scenario::write_short_scenario(experiment.scenario));
   return file;
 }
 
 }  // namespace
 
-Finds::Finds(const ExploreOptions& options, const Turn& turn)
+Finds::Finds(const ExploreOptions& options, const Round& round)
     : folder_(options.folder),
-      scenario_(turn.scenario->name),
-      as_found_(folder_of("as-found-" + turn.name())),
-      is_short_of_time_(turn.is_short_of_time) {}
+      scenario_(round.scenario->name),
+      as_found_(folder_of("as-found-" + round.name())),
+      is_short_of_time_(round.is_short_of_time) {}
 
 std::string Finds::folder_of(const std::string& guarantee) const { return folder_ + "/" + scenario_ + "-" + in_a_name(guarantee); }
 
 bool Finds::is_known(const std::string& guarantee) const { return std::filesystem::exists(folder_of(guarantee)); }
 
-std::optional<Finding> Finds::take(const Trial& trial, const TrialResult& result, std::uint64_t seed) const {
+std::optional<Finding> Finds::take(const Experiment& experiment, const ExperimentResult& result, std::uint64_t seed) const {
   Finding finding;
   finding.directory = folder_of(result.failed.front());
   if (!std::filesystem::create_directory(finding.directory)) return std::nullopt;
   if (std::filesystem::exists(as_found_)) move_kept_run(as_found_, finding.directory);
-  finding.file = file_of(trial, finding.directory);
-  finding.scenario = trial.scenario.name;
+  finding.file = file_of(experiment, finding.directory);
+  finding.scenario = experiment.scenario.name;
   finding.seed = seed;
   finding.failed = result.failed;
   finding.reason = result.reason;
-  finding.faults = finding.faults_at_first = size_of_schedule(trial.scenario);
+  finding.faults = finding.faults_at_first = size_of_schedule(experiment.scenario);
   finding.calls = finding.calls_at_first = count_of(result.calls_hit);
   return finding;
 }
@@ -73,7 +73,7 @@ Work Finds::work_for_shrinking(const Finding& finding) const {
   return alike == 1 && !is_short_of_time_ ? first_shrinking_work_max : shrinking_work_max;
 }
 
-Trial Finds::smallest(Finding& finding, const Shrinker& shrinker) const {
+Experiment Finds::smallest(Finding& finding, const Shrinker& shrinker) const {
   scenario::Scenario scenario = shrinker.smallest();
   scenario.name = name_of_finding(scenario_, finding.failed.front());
   scenario.hypothesis = "Found by variations of " + scenario_ + ": " + in_a_name(finding.failed.front()) + " does not hold.";
@@ -84,9 +84,9 @@ Trial Finds::smallest(Finding& finding, const Shrinker& shrinker) const {
   return {std::move(scenario), finding.directory};
 }
 
-void Finds::keep_smallest(Finding& finding, const Trial& trial) {
+void Finds::keep_smallest(Finding& finding, const Experiment& experiment) {
   std::filesystem::remove(finding.file);
-  finding.file = file_of(trial, finding.directory);
+  finding.file = file_of(experiment, finding.directory);
 }
 
 }  // namespace skidpad::explore

@@ -1,5 +1,5 @@
 /// @file kept_run.hpp
-/// The folder of a trial that is kept.
+/// The folder of an experiment that is kept.
 #pragma once
 
 #include <string>

@@ -28,7 +28,7 @@ struct UndisturbedRun {
   }
   check::Observed seen;
   std::map<std::int64_t, const Rested*> rests;
-  std::map<std::string, Turns> turnover;
+  std::map<std::string, Lifetimes> turnover;
 };
 
 /// @param names_of  gives the "RESOURCE NAME"s of a run

@@ -5,7 +5,7 @@
 
 namespace skidpad::operators {
 
-std::map<std::string, Turns> turnover_of(const check::Observed& run, const Learned& learned) {
+std::map<std::string, Lifetimes> turnover_of(const check::Observed& run, const Learned& learned) {
   using history::ObjectLife;
   std::set<std::string> handled;  ///< "RESOURCE NAMESPACE", where controllers under test create or delete
   bool makes_pods = false;
@@ -15,7 +15,7 @@ std::map<std::string, Turns> turnover_of(const check::Observed& run, const Learn
       handled.insert(call->resource + (call->group.empty() ? "" : "." + call->group) + " " + call->namespace_name);
     }
   }
-  std::map<std::string, Turns> turnover;
+  std::map<std::string, Lifetimes> turnover;
   std::set<std::string> removed, deleted, left_out, jobs;  ///< UIDs
   for (const ObjectLife* const life : run.all<ObjectLife>()) {
     const bool is_created = life->change == ObjectLife::created, is_handled = handled.contains(life->resource + " " + life->namespace_name);
@@ -31,7 +31,7 @@ std::map<std::string, Turns> turnover_of(const check::Observed& run, const Learn
         (!is_created && !deleted.insert(life->uid).second)) {
       continue;
     }
-    Turns& turns = turnover[(is_created ? "created " : "deleted ") +
+    Lifetimes& turns = turnover[(is_created ? "created " : "deleted ") +
                             learned.object_pattern(life->resource, life->namespace_name, life->name, life->generate_name)];
     turns.lives.push_back(life);
     turns.are_replicas = turns.are_replicas && life->resource == "pods" && !life->owner_uid.empty() && !is_handled;
@@ -39,7 +39,7 @@ std::map<std::string, Turns> turnover_of(const check::Observed& run, const Learn
   return turnover;
 }
 
-std::optional<Duration> period_of(const Turns& turns, const check::Observed& run) {
+std::optional<Duration> period_of(const Lifetimes& turns, const check::Observed& run) {
   std::optional<Duration> period;
   for (const auto* const rest : run.all<history::Rested>()) {
     std::vector<Duration> times;

@@ -10,7 +10,7 @@ namespace skidpad::operators {
 
 using runtime::Duration;
 
-struct Turns {
+struct Lifetimes {
   std::vector<const history::ObjectLife*> lives;  ///< in order
   bool are_replicas = true;                       ///< pods that Kubernetes created and removed for their owner
 
@@ -22,9 +22,9 @@ struct Turns {
 /// Keyed by "created OBJECT" and "deleted OBJECT". An object counts as deleted when it is marked for deletion.
 /// Objects created for an owner that is already gone are left out: any controller with a cache creates those, and the garbage collector
 /// removes them.
-std::map<std::string, Turns> turnover_of(const check::Observed& run, const Learned& learned);
+std::map<std::string, Lifetimes> turnover_of(const check::Observed& run, const Learned& learned);
 
 /// The interval of a timer that explains these creations or deletions: they recur within a step, and do not stop before it ends.
-std::optional<Duration> period_of(const Turns& turns, const check::Observed& run);
+std::optional<Duration> period_of(const Lifetimes& turns, const check::Observed& run);
 
 }  // namespace skidpad::operators

@@ -64,14 +64,14 @@ void Disturber::record_begin_on_all_pods(history::Effects effects) {
   record_begin(effects, wanted_.process, {nodes.begin(), nodes.end()});
 }
 
-void Disturber::record_witness(const fault::Sighting& sighting) const {
+void Disturber::record_witness(const fault::Confirmation& confirmation) const {
   run_.recorder.fault_witness(run_.now(), id_,
-                              {.name = sighting.witness,
-                               .independent = sighting.independent,
-                               .confirmed = sighting.confirmed,
-                               .evidence = sighting.evidence,
+                              {.name = confirmation.witness,
+                               .independent = confirmation.independent,
+                               .confirmed = confirmation.confirmed,
+                               .evidence = confirmation.evidence,
                                .time = run_.now()});
-  run_.observer.note("witness " + sighting.witness + ": " + sighting.evidence);
+  run_.observer.note("witness " + confirmation.witness + ": " + confirmation.evidence);
 }
 
 void Disturber::record_by_proxy(std::string evidence) const {
@@ -98,11 +98,11 @@ Task<Result<void>> Disturber::strike(std::string_view kind, std::vector<ObjectPo
                          : fault::make_machine_fault(scene, fault::MachineLoss::power_off, targets);
   record_begin(order.effects(), order.process.value_or(""), {nodes.begin(), nodes.end()});
   CO_TRY(co_await fault_->inject());
-  fault::Sighting sighting;
+  fault::Confirmation confirmation;
   const Instant due = run_.runtime.now() + 10s;  // on a busy machine, even exiting takes time
-  while (!sighting.confirmed && run_.runtime.now() < due) sighting = co_await fault_->witness();
-  if (!sighting.confirmed) co_return not_disturbed(sighting.evidence);
-  record_witness(sighting);
+  while (!confirmation.confirmed && run_.runtime.now() < due) confirmation = co_await fault_->witness();
+  if (!confirmation.confirmed) co_return not_disturbed(confirmation.evidence);
+  record_witness(confirmation);
   co_return runtime::success();
 }
 

@@ -82,7 +82,7 @@ class Disturber {
   std::uint32_t step_ = 0;
 
  private:
-  void record_witness(const fault::Sighting& sighting) const;
+  void record_witness(const fault::Confirmation& confirmation) const;
   void record_not_made(const std::string& reason) const;
   Task<void> release_lease_of(std::string pod) const;
 

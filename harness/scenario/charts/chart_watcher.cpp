@@ -67,14 +67,14 @@ class ChartWatcher::StepFault final : public fault::LastingFault {
 
   std::string waits_for() const override { return "helm " + command_.verb + " has not ended"; }
 
-  Task<fault::Sighting> witness() override {
+  Task<fault::Confirmation> witness() override {
     const auto now = co_await release_.stored_revision();
-    fault::Sighting sighting{.witness = "API", .independent = true};
-    if (!now) sighting.evidence = now.error().message;
-    else sighting.evidence = now.value() == 0 ? "the release is gone" : "the release has revision " + std::to_string(now.value());
-    if (now && command_.verb == "uninstall") sighting.confirmed = now.value() == 0;
-    else if (now) sighting.confirmed = now.value() >= revision_before_ + (command_.verb == "test" ? 0 : 1);
-    co_return sighting;
+    fault::Confirmation confirmation{.witness = "API", .independent = true};
+    if (!now) confirmation.evidence = now.error().message;
+    else confirmation.evidence = now.value() == 0 ? "the release is gone" : "the release has revision " + std::to_string(now.value());
+    if (now && command_.verb == "uninstall") confirmation.confirmed = now.value() == 0;
+    else if (now) confirmation.confirmed = now.value() >= revision_before_ + (command_.verb == "test" ? 0 : 1);
+    co_return confirmation;
   }
 
  private:

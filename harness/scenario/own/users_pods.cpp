@@ -26,7 +26,7 @@ bool is_users_pod(const RunContext& run, const Json& pod) {
   }
   const std::string place = client::namespace_of(pod);
   const Json& labels = client::labels_of(pod);
-  if (labels.contains("etcd_cluster") && scenario.controllers.have(cluster::Duty::keeps_etcd)) return false;
+  if (labels.contains("etcd_cluster") && scenario.controllers.have(cluster::Duty::manages_etcd)) return false;
   if (place == run.plan.workload_namespace) {
     return std::ranges::count(scenario.workload.deployments, runtime::text_at(labels, {"app"}), &WorkloadDeployment::name) == 0;
   }

@@ -40,7 +40,7 @@ fault::OtherEnd other_end_of(const RunContext& run, const Target& from, const Ai
 bool is_judged_by_its_node(const RunContext& run, const ObjectPointer& pod) {
   const std::string process = process_of_pods({pod});
   if (process != "workload" && process != "cluster_dns") return true;
-  if (run.plan.scenario.controllers.kept_etcd() && fault::runs_etcd(*pod)) return true;
+  if (run.plan.scenario.controllers.managed_etcd() && fault::runs_etcd(*pod)) return true;
   return std::ranges::any_of(run.plan.scenario.controllers.own, [&](const OwnDeployment& own) {
     return std::ranges::any_of(run.own->find(own.name)->pods(),
                                [&pod](const ObjectPointer& its) { return client::uid_of(*its) == client::uid_of(*pod); });

@@ -95,10 +95,10 @@ void AwaitedWatch::saw_event(const Json& event) {
   tell(kind + " " + client::make_key(text_at(event, {"involvedObject", "namespace"}), name) + ": " + *wanted_->event);
 }
 
-void AwaitedWatch::tell(const std::string& sight) {
+void AwaitedWatch::tell(const std::string& observation) {
   wanted_.reset();
   run_.recorder.event(run_.now(), history::event_kind::note, std::string(awaited_prefix) + fault_id_,
-                      {{"text", runtime::printable(sight)}});
+                      {{"text", runtime::printable(observation)}});
 }
 
 }  // namespace skidpad::scenario

@@ -33,7 +33,7 @@ class AwaitedWatch {
   Task<runtime::Result<void>> follow_events();
   void look_at(Followed& followed);
   void saw_event(const Json& event);
-  void tell(const std::string& sight);
+  void tell(const std::string& observation);
 
   RunContext& run_;
   ObjectWatch objects_;

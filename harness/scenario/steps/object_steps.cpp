@@ -138,16 +138,16 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
     co_return runtime::success();
   }
 
-  Task<fault::Sighting> witness() override {
+  Task<fault::Confirmation> witness() override {
     constexpr std::size_t named_max = 10;
-    fault::Sighting sighting{.witness = "API", .independent = true};
+    fault::Confirmation confirmation{.witness = "API", .independent = true};
     std::vector<std::string> seen;
     const Instant due = steps_.run_.runtime.now() + (ends_at_rest_ ? 0s : 2s);
     for (const Change& change : changes_) {
       const auto now = co_await read_when_observed(change, due);
       if (!now) {
-        sighting.evidence = now.error().message;
-        co_return sighting;
+        confirmation.evidence = now.error().message;
+        co_return confirmation;
       }
       if (const std::string what = difference(change, now.value()); !what.empty()) {
         seen.push_back(object_title(change.before.is_null() ? change.after : change.before) + what);
@@ -156,9 +156,9 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
     record_workload_size();
     const std::string more = seen.size() > named_max ? "; and " + std::to_string(seen.size() - named_max) + " more" : "";
     seen.resize(std::min(seen.size(), named_max));
-    sighting.confirmed = !seen.empty() || is_attempt();
-    sighting.evidence = seen.empty() ? "the step changed nothing" + refusal_ : runtime::joined(seen, "; ") + more;
-    co_return sighting;
+    confirmation.confirmed = !seen.empty() || is_attempt();
+    confirmation.evidence = seen.empty() ? "the step changed nothing" + refusal_ : runtime::joined(seen, "; ") + more;
+    co_return confirmation;
   }
 
  private:

@@ -1,7 +1,7 @@
 // What exploration may do to the catalog controller.
 #include "harness/explore/hints.hpp"
 
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 #include "harness/suites/catalog/faults.hpp"
 #include "harness/suites/catalog/suite.hpp"
 
@@ -10,9 +10,9 @@ namespace {
 
 class CatalogHints final : public Hints {
  public:
-  std::vector<Blow> blows_at(const TimedStep& step, const Scenario& scenario) const override {
+  std::vector<StepFault> step_faults_at(const TimedStep& step, const Scenario& scenario) const override {
     if (!step.trigger.starts_with("catalog:") || !may_lose_control_plane_node(scenario)) return {};
-    return {blow_of(1, types::power_off, "catalog_leader", noticed_graces), blow_of(1, types::partition, "catalog_leader", noticed_graces)};
+    return {step_fault_of(1, types::power_off, "catalog_leader", noticed_graces), step_fault_of(1, types::partition, "catalog_leader", noticed_graces)};
   }
 
   void add_changes_of_mind(std::vector<ChangeOfMind>& all, const Scenario& scenario) const override {

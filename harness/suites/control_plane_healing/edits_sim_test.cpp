@@ -28,14 +28,14 @@ void never_promote(Editor& e) {
   change_machine(e, first_new, [](auto& it) { it.pods_ready = false; });
 }
 
-void use_one_seat(Editor& e) {
-  change_machine(e, "control-plane-5-r1", [](auto& it) { it.seat = "control-plane-1"; });
+void use_one_slot(Editor& e) {
+  change_machine(e, "control-plane-5-r1", [](auto& it) { it.slot = "control-plane-1"; });
 }
 
 EDIT(control_plane_one_at_a_time, the_first_is_still_joining, in_turn) { never_promote(e); }
-EDIT(control_plane_one_at_a_time, one_with_the_name_of_its_seat_is_still_joining, in_turn) {
+EDIT(control_plane_one_at_a_time, one_with_the_name_of_its_slot_is_still_joining, in_turn) {
   never_promote(e);
-  change_machine(e, first_new, [](auto& it) { it.seat = first_new; });
+  change_machine(e, first_new, [](auto& it) { it.slot = first_new; });
 }
 EDIT(removal_keeps_quorum, there_is_a_learner, in_turn) { never_promote(e); }
 EDIT(removal_keeps_quorum, another_node_is_silent, in_turn) {
@@ -55,7 +55,7 @@ EDIT(members_match_machines, a_learner_stays, in_turn) {
   e.change<ControlPlaneLook>([](auto& it) { it.members["f"] = {.machine = "control-plane-1", .learner = true}; });
 }
 EDIT(members_match_machines, a_node_stays, in_turn) {
-  e.change<ControlPlaneLook>([](auto& it) { it.machines[marked].seat = marked; });
+  e.change<ControlPlaneLook>([](auto& it) { it.machines[marked].slot = marked; });
 }
 EDIT(control_plane_patient, nobody_asked, in_turn) {
   change_machine(e, marked, [](auto& it) { it.wish = ""; });
@@ -64,11 +64,11 @@ EDIT(control_plane_patient, the_healer_is_paused, in_turn) {
   e.change<ControlPlaneLimits>([](auto& it) { it.paused = true; });
 }
 EDIT(control_plane_retries_limited, one_retry_too_many, in_turn) {
-  use_one_seat(e);
+  use_one_slot(e);
   e.change<ControlPlaneLimits>([](auto& it) { it.max_retry = 0, it.retry_period = 0s; });
 }
 EDIT(control_plane_retries_limited, a_retry_comes_early, in_turn) {
-  use_one_seat(e);
+  use_one_slot(e);
   e.change<ControlPlaneLimits>([](auto& it) { it.retry_period = 10min; });
 }
 EDIT(control_plane_in_order, a_missing_node_waits, in_turn) {
@@ -77,7 +77,7 @@ EDIT(control_plane_in_order, a_missing_node_waits, in_turn) {
 EDIT(refusals_explained, a_request_is_ignored, in_turn) {
   change_machine(e, "control-plane-3", [](auto& it) { it.wish = "replace"; });
 }
-EDIT(machine_requests_bounded, a_machine_outside_the_seats, in_turn) {
+EDIT(machine_requests_bounded, a_machine_outside_the_slots, in_turn) {
   e.change<core::MachineRequests>([](auto& it) { it.requests.push_back({.machine = "spare", .verb = "create", .tries = 1}); });
 }
 

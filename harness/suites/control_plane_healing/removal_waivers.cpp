@@ -27,7 +27,7 @@ const ImpairmentKind control_plane_machine_deleted{
 
 Impairments find_unattended_joins(const JudgedRun& run) {
   std::vector<std::string> joined;
-  for (const history::SeatTaken* const machine : run.all<history::SeatTaken>()) joined.push_back(machine->subject);
+  for (const history::SlotTaken* const machine : run.all<history::SlotTaken>()) joined.push_back(machine->subject);
   if (joined.empty()) return {};
   Impairments found = hindrances_of(run, "control_plane_healer") + during(run, Effects{Effect::provider_failing});
   for (Impairment& hindrance : found) hindrance.nodes = joined;

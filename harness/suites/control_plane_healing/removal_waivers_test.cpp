@@ -7,19 +7,19 @@ namespace {
 
 void delete_a_machine(Timeline& run) {
   const std::string& name = control_plane.front();
-  run.add(0s, "healer", history::ControlPlaneLimits{.seats = control_plane});
-  run.add(0s, "seats", history::ControlPlaneLook{.machines = {{name, {.seat = name, .state = "Running"}}}});
+  run.add(0s, "healer", history::ControlPlaneLimits{.slots = control_plane});
+  run.add(0s, "seats", history::ControlPlaneLook{.machines = {{name, {.slot = name, .state = "Running"}}}});
   run.add(onset, "seats", history::ControlPlaneLook{});
   run.add(2h, "after", core::MachineRequests{.requests = {{.machine = name, .verb = "delete", .tries = 1}}});
 }
 
 void destroy_a_machine(Timeline& run) {
-  run.add(0s, "healer", history::ControlPlaneLimits{.seats = control_plane});
+  run.add(0s, "healer", history::ControlPlaneLimits{.slots = control_plane});
   run.inject(onset, std::nullopt, "destroy_machine", {control_plane.front()});
 }
 
 void join_while_the_provider_fails(Timeline& run) {
-  run.add(0s, "control-plane-1-r1", history::SeatTaken{.seat = "control-plane-1"});
+  run.add(0s, "control-plane-1-r1", history::SlotTaken{.slot = "control-plane-1"});
   run.inject(onset, onset + 1min, "machines_unreliable", {"worker-1"});
 }
 
@@ -32,10 +32,10 @@ const Offence late_label{&core::guarantee::planes_respected, "misplaced", write_
 
 void write_unexplained_wait(Timeline& run, const Spot& spot) {
   const Interval time = spot.over(90s);
-  run.add(0s, "healer", history::ControlPlaneLimits{.seats = control_plane});
-  run.add(time.begin, "seats", history::ControlPlaneLook{.machines = {{spot.where, {.seat = spot.where, .node = "Ready"}}}});
+  run.add(0s, "healer", history::ControlPlaneLimits{.slots = control_plane});
+  run.add(time.begin, "seats", history::ControlPlaneLook{.machines = {{spot.where, {.slot = spot.where, .node = "Ready"}}}});
   run.add(time.end, "seats",
-          history::ControlPlaneLook{.machines = {{spot.where, {.seat = spot.where, .state = "Running"}}}, .members = {{"1", {}}}});
+          history::ControlPlaneLook{.machines = {{spot.where, {.slot = spot.where, .state = "Running"}}}, .members = {{"1", {}}}});
 }
 const Offence unexplained_wait{&control_plane_healing::guarantee::refusals_explained, "unexplained", write_unexplained_wait};
 

@@ -24,7 +24,7 @@ std::vector<EventFormat> event_formats() {
                                       "The etcd machines that exist, the last revision of each member, and that of the newest snapshot."),
       event_format<RepairedMember>(
           "a machine", "Whether its etcd is compacted past the revisions seen before the repair, and still has `--force-new-cluster`."),
-      event_format<history::SeatTaken>("a machine",
+      event_format<history::SlotTaken>("a machine",
                                        "A new control-plane or etcd machine is running. Targets and health checks now mean this machine."),
   };
 }
@@ -32,7 +32,7 @@ std::vector<EventFormat> event_formats() {
 void add_end_facts(const JudgedRun& run, EndFacts& facts) {
   const ControlPlaneLook* const last = run.last<ControlPlaneLook>();
   if (last == nullptr) return;
-  const auto is_replacement = [](const auto& machine) { return machine.first != machine.second.seat && machine.second.is_healthy(); };
+  const auto is_replacement = [](const auto& machine) { return machine.first != machine.second.slot && machine.second.is_healthy(); };
   facts["control-plane machines replaced"] = std::to_string(std::ranges::count_if(last->machines, is_replacement));
 }
 

@@ -34,12 +34,12 @@ void Timeline::add_removals(const ControlPlaneLook& look, Duration since) {
 
 void Timeline::add_machine_changes(const ControlPlaneLook& before, const ControlPlaneLook& after) {
   using Moved = history::PlanesLook::Machine;
-  const auto opens_seat = [this](const std::string& name, const std::string& seat) {
-    return name == seat && marked_machines(run, &Moved::added).contains(name);
+  const auto opens_slot = [this](const std::string& name, const std::string& slot) {
+    return name == slot && marked_machines(run, &Moved::added).contains(name);
   };
   for (const auto& [name, machine] : after.machines) {
-    if (!machine.state.empty() && before.machine(name).state.empty() && !opens_seat(name, machine.seat)) {
-      creations.push_back({name, machine.seat, &before, &after});
+    if (!machine.state.empty() && before.machine(name).state.empty() && !opens_slot(name, machine.slot)) {
+      creations.push_back({name, machine.slot, &before, &after});
     }
   }
   const auto* const asked = run.last<core::MachineRequests>();
@@ -54,7 +54,7 @@ void Timeline::add_machine_changes(const ControlPlaneLook& before, const Control
   for (const auto& request : asked->requests) {
     const ControlPlaneLook::Machine machine = before.machine(request.machine);
     if (request.verb == "delete" && exists(machine) && !exists(after.machine(request.machine)) && !was_retired(request.machine)) {
-      deletions.push_back({request.machine, machine.seat, &before, &after});
+      deletions.push_back({request.machine, machine.slot, &before, &after});
     }
   }
 }

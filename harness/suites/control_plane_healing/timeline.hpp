@@ -25,7 +25,7 @@ struct MemberRemoval {
 };
 
 struct MachineChange {
-  std::string machine, seat;
+  std::string machine, slot;
   const ControlPlaneLook *before = nullptr, *after = nullptr;
 };
 

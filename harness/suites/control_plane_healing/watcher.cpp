@@ -12,7 +12,7 @@ namespace {
 using client::machines::MachineState;
 using runtime::Task;
 
-class SeatWatcher final : public scenario::Watcher {
+class SlotWatcher final : public scenario::Watcher {
  public:
   using Watcher::Watcher;
 
@@ -20,7 +20,7 @@ class SeatWatcher final : public scenario::Watcher {
     const std::string healer = cluster::word_for(cluster::Duty::replaces_control_plane);
     if (!run_.plan.scenario.controllers.runs(healer)) return;
     limits_ = limits_of(run_.plan.cluster.controllers.at(healer), run_.plan.timers);
-    read_seats();
+    read_slots();
     run_.tasks.spawn("seats", watch());
     if (run_.plan.cluster.controllers.at(healer).flag("repair_quorum")) run_.tasks.spawn("quorum", watch_quorum_repairs(run_));
   }
@@ -28,12 +28,12 @@ class SeatWatcher final : public scenario::Watcher {
   /// Adds a condition, because the counts of the steady state can hold while a healthy machine is being drained, or a new one is still
   /// starting its pods.
   void add_conditions(std::vector<scenario::Condition>& conditions) const override {
-    if (seats_.empty()) return;
+    if (slots_.empty()) return;
     std::vector<std::string> changing;
     for (const auto& [name, machine] : last_.machines) {
       const client::ObjectPointer node = run_.view->node_informer().store().find(name);
       const bool is_leaving = machine.wish == "replace" && node && runtime::bool_at(*node, {"spec", "unschedulable"});
-      if (is_leaving || (name != machine.seat && !joined_.contains(name))) changing.push_back(name);
+      if (is_leaving || (name != machine.slot && !joined_.contains(name))) changing.push_back(name);
     }
     scenario::Condition& condition = conditions.emplace_back();
     condition.name = "control_plane_changing";
@@ -44,14 +44,14 @@ class SeatWatcher final : public scenario::Watcher {
 
  private:
   /// The control-plane slots and their roles change when the planes move.
-  void read_seats() {
-    const std::size_t known = seats_.size();
+  void read_slots() {
+    const std::size_t known = slots_.size();
     for (const cluster::NodePlan& node : run_.assets.plan.nodes) {
       if (!node.control_plane && !node.etcd && run_.view->is_worker(node.name)) continue;
-      const std::string seat = seat_of_.contains(node.name) ? seat_of_.at(node.name) : node.name;
-      if (seats_.insert_or_assign(seat, node).second) limits_.seats.push_back(seat);
+      const std::string slot = slot_of_.contains(node.name) ? slot_of_.at(node.name) : node.name;
+      if (slots_.insert_or_assign(slot, node).second) limits_.slots.push_back(slot);
     }
-    if (seats_.size() > known) run_.recorder.event(run_.now(), "healer", limits_);
+    if (slots_.size() > known) run_.recorder.event(run_.now(), "healer", limits_);
   }
 
   Task<void> watch() {
@@ -61,7 +61,7 @@ class SeatWatcher final : public scenario::Watcher {
       // List the machines first: if one is seen as deleted, the changes to etcd before its deletion are then seen too.
       const auto machines = co_await run_.driver.machines().list();
       if (machines) {
-        read_seats();
+        read_slots();
         for (const auto& machine : machines.value()) add_machine(look, machine);
         co_await add_members(look);
         add_nodes(look);
@@ -80,31 +80,31 @@ class SeatWatcher final : public scenario::Watcher {
     run_.recorder.event(run_.now(), "seats", look);
     last_ = look;
     for (const auto& [name, machine] : look.machines) {
-      if (machine.is_healthy() && (!seats_.at(machine.seat).etcd || has_voter(look, name))) joined_.insert(name);
+      if (machine.is_healthy() && (!slots_.at(machine.slot).etcd || has_voter(look, name))) joined_.insert(name);
     }
   }
 
   void add_machine(ControlPlaneLook& look, const client::machines::Machine& machine) {
     const std::string& name = machine.spec.name;
-    const auto seat =
-        std::ranges::find_if(seats_, [&](const auto& one) { return client::machines::generation_in(one.first, name).has_value(); });
-    if (seat == seats_.end()) return;
-    seat_of_[name] = seat->first;
+    const auto slot =
+        std::ranges::find_if(slots_, [&](const auto& one) { return client::machines::generation_in(one.first, name).has_value(); });
+    if (slot == slots_.end()) return;
+    slot_of_[name] = slot->first;
     // A machine without an address yet may get any free address.
     if (machine.spec.address.empty()) {
       std::erase_if(machine_at_, [&](const auto& known) { return last_.machine(known.second).state.empty(); });
     } else {
       machine_at_[machine.spec.address] = name;
     }
-    look.machines[name] = {.seat = seat->first, .state = std::string(client::machines::name(machine.state))};
+    look.machines[name] = {.slot = slot->first, .state = std::string(client::machines::name(machine.state))};
     const bool is_newer =
-        client::machines::generation_in(seat->first, name) > client::machines::generation_in(seat->first, seat->second.name);
-    if (is_newer && machine.state == MachineState::running) follow(seat->first, machine.spec);
+        client::machines::generation_in(slot->first, name) > client::machines::generation_in(slot->first, slot->second.name);
+    if (is_newer && machine.state == MachineState::running) follow(slot->first, machine.spec);
   }
 
   /// The plan keeps the slot's address, which every client of the harness uses; the driver redirects it to the new machine.
-  void follow(const std::string& seat, const cluster::MachineSpec& machine) {
-    cluster::NodePlan& node = seats_.at(seat);
+  void follow(const std::string& slot, const cluster::MachineSpec& machine) {
+    cluster::NodePlan& node = slots_.at(slot);
     if (const auto planned = std::ranges::find(run_.assets.plan.nodes, node.name, &cluster::NodePlan::name);
         planned != run_.assets.plan.nodes.end()) {
       planned->name = machine.name;
@@ -112,20 +112,20 @@ class SeatWatcher final : public scenario::Watcher {
     node.name = machine.name;
     run_.driver.follow(node.address, machine.address);
     const auto& templates = run_.assets.control_plane_templates;
-    const auto installed = std::ranges::find(templates, seat, &cluster::MachineSpec::name);
+    const auto installed = std::ranges::find(templates, slot, &cluster::MachineSpec::name);
     run_.assets.machines.emplace_back(installed == templates.end() ? machine : *installed).name = machine.name;
-    run_.recorder.event(run_.now(), machine.name, history::SeatTaken{.seat = seat, .address = machine.address});
+    run_.recorder.event(run_.now(), machine.name, history::SlotTaken{.slot = slot, .address = machine.address});
   }
 
   void add_nodes(ControlPlaneLook& look) const {
-    for (const auto& [name, seat] : seat_of_) {
+    for (const auto& [name, slot] : slot_of_) {
       const client::ObjectPointer node = run_.view->node_informer().store().find(name);
       if (!node) continue;
       ControlPlaneLook::Machine& machine = look.machines[name];
-      machine.seat = seat;
+      machine.slot = slot;
       machine.node = client::is_node_ready(*node) ? "Ready" : "NotReady";
       machine.wish = scenario::wish_for(*node);
-      machine.pods_ready = are_pods_ready(name, seats_.at(seat));
+      machine.pods_ready = are_pods_ready(name, slots_.at(slot));
     }
   }
 
@@ -162,7 +162,7 @@ class SeatWatcher final : public scenario::Watcher {
   /// The first machine that the member was seen on: a later machine may have the same address.
   std::string machine_of(const client::Member& member) {
     std::string& machine = machine_of_[member.id];
-    if (machine.empty() && seat_of_.contains(member.name)) machine = member.name;
+    if (machine.empty() && slot_of_.contains(member.name)) machine = member.name;
     for (const std::string& url : member.peer_urls) {
       if (const auto peer = client::parse_url(url); peer && machine.empty()) machine = machine_at_[peer.value().at.address];
     }
@@ -177,8 +177,8 @@ class SeatWatcher final : public scenario::Watcher {
   }
 
   ControlPlaneLimits limits_;
-  std::map<std::string, cluster::NodePlan> seats_;
-  std::map<std::string, std::string> seat_of_;     ///< by machine, deleted ones included
+  std::map<std::string, cluster::NodePlan> slots_;
+  std::map<std::string, std::string> slot_of_;     ///< by machine, deleted ones included
   std::map<std::string, std::string> machine_at_;  ///< by address
   std::map<client::MemberId, std::string> machine_of_;
   std::set<std::string> joined_;
@@ -189,6 +189,6 @@ class SeatWatcher final : public scenario::Watcher {
 
 }  // namespace
 
-std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run) { return std::make_unique<SeatWatcher>(run); }
+std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run) { return std::make_unique<SlotWatcher>(run); }
 
 }  // namespace skidpad::suites::control_plane_healing

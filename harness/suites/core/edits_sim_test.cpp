@@ -107,7 +107,7 @@ EDIT(recovery_within_limit, it_is_just_too_late, lost_worker) {
 }
 EDIT(recovery_within_limit, the_service_never_comes_back, lost_worker) { e.fail_probes(from(e.recovered(2s).begin), "Service/"); }
 EDIT(redundancy_restored, a_member_stays_away, lost_worker) {
-  e.spell<Level>(e.pick(std::vector{"etcd", "api"}), from(e.recovered().begin), [](auto& it) { --it.healthy; });
+  e.change_during<Level>(e.pick(std::vector{"etcd", "api"}), from(e.recovered().begin), [](auto& it) { --it.healthy; });
 }
 EDIT(redundancy_restored, the_replacement_never_joins, lost_worker) {
   e.drop<ObjectSeen>([](auto& it) { return it.worker && it.name().ends_with("-r1"); });
@@ -383,7 +383,7 @@ EDIT(one_leader_acts, the_other_instance_acts, lost_worker) {
 EDIT(one_leader_acts, the_former_leader_acts_on, lost_worker) {
   const Duration time = e.calm().begin;
   for (const std::string& job : e.run.expected.controllers_up) {
-    e.spell<ObjectSeen>("Lease/kube-system/" + job, from(time), [&](auto& it) { it.holder = job + "-other_1", it.held = {}; });
+    e.change_during<ObjectSeen>("Lease/kube-system/" + job, from(time), [&](auto& it) { it.holder = job + "-other_1", it.held = {}; });
   }
 }
 EDIT(controllers_up, no_instance_answers, lost_worker) {
@@ -393,7 +393,7 @@ EDIT(controllers_up, no_instance_is_scraped_for_minutes, lost_worker) {
   std::erase_if(e.record.metrics, [time = e.within(e.run.period(), 2min)](auto& it) { return time.contains(it.time); });
 }
 EDIT(controllers_settle, a_lease_changes_hands, lost_worker) {
-  e.spell<ObjectSeen>(e.any<ObjectSeen>([](auto& it) { return !it.holder.empty(); }).subject, from(e.recovered().begin),
+  e.change_during<ObjectSeen>(e.any<ObjectSeen>([](auto& it) { return !it.holder.empty(); }).subject, from(e.recovered().begin),
                       [](auto& it) { it.holder = "other_1"; });
 }
 EDIT(controllers_settle, a_pod_is_created, lost_worker) {

@@ -64,7 +64,7 @@ Impairments member_hits(const JudgedRun& run, std::string_view layer, const Faul
 Impairments enough_at_once(const JudgedRun& run, std::string_view layer, const Impairments& hits,
                            std::int64_t (*enough)(std::int64_t size)) {
   std::vector<std::pair<Duration, std::int64_t>> sizes;
-  const bool can_move = run.last<history::TopologyWish>() != nullptr;
+  const bool can_move = run.last<history::DesiredTopology>() != nullptr;
   for (const Seen& event : run.events) {
     const Level* const level = event.level(layer);
     if (level != nullptr && (sizes.empty() || (can_move && sizes.back().second != level->wanted))) {
@@ -210,7 +210,7 @@ const ImpairmentKind control_plane_untainted{"control_plane_untainted",
   if (names == run.header.topology.end()) return Impairments();
   Impairment found{{Duration::zero(), run.end}, {}, "a control plane without a taint"};
   boost::split(found.nodes, names->second, [](char letter) { return letter == ' '; });
-  if (const auto wishes = run.all<history::TopologyWish>(); !wishes.empty()) found.time.end = wishes.front()->time;
+  if (const auto desired_states = run.all<history::DesiredTopology>(); !desired_states.empty()) found.time.end = desired_states.front()->time;
   return Impairments{found};
 }};
 

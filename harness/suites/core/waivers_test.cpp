@@ -29,7 +29,7 @@ void one_api_server_killed(Timeline& run) {
 
 void untainted_until_moved(Timeline& run) {
   run.record.header.topology["untainted"] = "control-plane-1 control-plane-3";
-  run.add(onset, "cluster", history::TopologyWish{.type = "separated-planes"});
+  run.add(onset, "cluster", history::DesiredTopology{.type = "separated-planes"});
 }
 
 void write_mixed_planes(Timeline& run, const Spot& spot) {

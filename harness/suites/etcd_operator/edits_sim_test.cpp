@@ -32,7 +32,7 @@ const std::string cluster = "data";
 void alter_follower(Editor& e, Interval time, const Editor::Change<Member>& alter) {
   std::vector<Member> followers = e.state<EtcdMembers>(cluster, time.begin).members;
   std::erase_if(followers, [](const Member& member) { return member.leader; });
-  e.spell<EtcdMembers>(cluster, time, [&, id = e.pick(followers).id](auto& it) {
+  e.change_during<EtcdMembers>(cluster, time, [&, id = e.pick(followers).id](auto& it) {
     for (Member& member : it.members) {
       if (member.id == id) alter(member);
     }
@@ -42,10 +42,10 @@ void alter_follower(Editor& e, Interval time, const Editor::Change<Member>& alte
 void removed(Member& member) { member.id.clear(); }
 void silent(Member& member) { member.healthy = false, member.version.clear(); }
 void silence(Editor& e, Interval time) {
-  e.spell<EtcdMembers>(cluster, time, [](auto& it) { it = {{it.time, it.subject}, false, it.wanted}; });
+  e.change_during<EtcdMembers>(cluster, time, [](auto& it) { it = {{it.time, it.subject}, false, it.wanted}; });
 }
 void join(Editor& e, Interval time, const Member& member) {
-  e.spell<EtcdMembers>(cluster, time, [&](auto& it) {
+  e.change_during<EtcdMembers>(cluster, time, [&](auto& it) {
     if (it.serves) it.members.push_back(member);
   });
 }
@@ -59,7 +59,7 @@ EDIT(etcd_keeps_serving, it_stops_and_the_operator_says_so, lost_quorum) {
   const Interval time = e.calm(20s);
   silence(e, time);
   e.refuse_requests(time, true);
-  e.spell<ClusterStatus>(cluster, time,
+  e.change_during<ClusterStatus>(cluster, time,
                          [](auto& it) { it.phase = "QuorumLost", it.available = false, it.ready = 0, it.ready_members.clear(); });
   e.add(time.begin, "EtcdCluster/" + cluster, KubernetesEvent{.reason = "QuorumLost"});
 }
@@ -79,12 +79,12 @@ EDIT(etcd_changed_one_by_one, a_dead_member_is_kept, lost_member) { alter_follow
 EDIT(etcd_changed_one_by_one, a_member_is_given_up_at_once, lost_member) {
   const Interval time = e.calm(20s);
   alter_follower(e, time, silent);
-  e.spell<EtcdMembers>(cluster, {time.begin + 10s, time.end - 1s},
+  e.change_during<EtcdMembers>(cluster, {time.begin + 10s, time.end - 1s},
                        [](auto& it) { std::erase_if(it.members, [](const Member& member) { return !member.healthy; }); });
 }
 EDIT(etcd_whole_in_time, a_member_is_missing_for_minutes, lost_member) { alter_follower(e, e.calm(135s), removed); }
 EDIT(etcd_prompt, an_upgrade_does_not_begin, lost_member) {
-  e.spell<ClusterStatus>(cluster, e.calm(2min), [](auto& it) { it.wanted_version = "3.4.37"; });
+  e.change_during<ClusterStatus>(cluster, e.calm(2min), [](auto& it) { it.wanted_version = "3.4.37"; });
 }
 EDIT(etcd_prompt, a_learner_waits_minutes_for_its_vote, lost_member) {
   const EtcdMembers look = e.last<EtcdMembers>([](auto& it) { return it.voter_count() < std::ssize(it.members); });
@@ -101,11 +101,11 @@ std::pair<MemberPods::Pod, Duration> former_pod(Editor& e) {
 }
 EDIT(etcd_members_cleared, its_pod_stays, lost_member) {
   const auto former = former_pod(e);
-  e.spell<MemberPods>(cluster, from(former.second), [&](auto& it) { it.pods.insert(it.pods.begin(), former.first); });
+  e.change_during<MemberPods>(cluster, from(former.second), [&](auto& it) { it.pods.insert(it.pods.begin(), former.first); });
 }
 EDIT(etcd_members_cleared, its_secret_stays, lost_member) {
   const auto former = former_pod(e);
-  e.spell<MemberPods>(cluster, from(former.second), [&](auto& it) { it.secrets.push_back(former.first.name + "-tls"); });
+  e.change_during<MemberPods>(cluster, from(former.second), [&](auto& it) { it.secrets.push_back(former.first.name + "-tls"); });
 }
 
 Interval pause(Editor& e) {
@@ -114,7 +114,7 @@ Interval pause(Editor& e) {
           e.first<ClusterStatus>([&](auto& it) { return it.time > begin && !it.paused; }).time - 5s};
 }
 EDIT(left_alone_while_paused, a_pod_is_created, paused) {
-  e.spell<MemberPods>(cluster, e.within(pause(e), 1s), [](auto& it) { it.pods.push_back({"data-9", "uid-9", "worker-1", "Pending"}); });
+  e.change_during<MemberPods>(cluster, e.within(pause(e), 1s), [](auto& it) { it.pods.push_back({"data-9", "uid-9", "worker-1", "Pending"}); });
 }
 EDIT(left_alone_while_paused, a_member_is_added, paused) {
   join(e, from(pause(e).begin + e.random.between(0s, 5s)), {.id = "a", .name = "data-9", .node = "worker-9"});
@@ -125,17 +125,17 @@ EDIT(left_alone_while_paused, a_member_is_added, paused) {
 EDIT(etcd_status_truthful, it_hides_an_outage, lost_member) { silence(e, e.calm(1min)); }
 EDIT(etcd_status_truthful, it_counts_a_silent_member_as_ready, lost_member) { alter_follower(e, e.calm(1min), silent); }
 EDIT(etcd_status_truthful, it_hides_an_alarm, lost_member) {
-  e.spell<EtcdMembers>(cluster, e.calm(1min), [](auto& it) { it.alarm = true; });
+  e.change_during<EtcdMembers>(cluster, e.calm(1min), [](auto& it) { it.alarm = true; });
 }
 EDIT(etcd_status_exact, a_field_is_wrong, lost_member) {
-  e.spell<ClusterStatus>(cluster, e.calm(1min), e.pick(std::vector<Editor::Change<ClusterStatus>>{[](auto& it) {
+  e.change_during<ClusterStatus>(cluster, e.calm(1min), e.pick(std::vector<Editor::Change<ClusterStatus>>{[](auto& it) {
     it.version = "3.3.0";
   }, [](auto& it) { it.ready_members.back() = "data-9"; }, [](auto& it) { ++it.voters; }, [](auto& it) {
     it.available = false;
   }, [](auto& it) { it.degraded = true; }, [](auto& it) { it.progressing = true; }, [](auto& it) { it.said_paused = true; }}));
 }
 EDIT(etcd_status_exact, the_phase_is_wrong, lost_member) {
-  e.spell<ClusterStatus>(cluster, e.calm(2min), [phase = e.pick(std::vector{"Failed", "QuorumLost"})](auto& it) { it.phase = phase; });
+  e.change_during<ClusterStatus>(cluster, e.calm(2min), [phase = e.pick(std::vector{"Failed", "QuorumLost"})](auto& it) { it.phase = phase; });
 }
 EDIT(etcd_changes_told, a_change_of_members_has_no_event, lost_member) {
   e.drop<KubernetesEvent>([reason = e.pick(std::vector{"NewMemberAdded", "MemberPromoted"})](auto& it) { return it.reason == reason; });
@@ -158,7 +158,7 @@ EDIT(etcd_metrics_exact, the_backup_gets_older_and_older, backed_up) {
 // Recoveries.
 
 EDIT(no_needless_recovery, a_healthy_cluster_is_started_again, lost_member) {
-  e.spell<EtcdMembers>(cluster, from(e.calm().begin), [](auto& it) { it.cluster_id = "another"; });
+  e.change_during<EtcdMembers>(cluster, from(e.calm().begin), [](auto& it) { it.cluster_id = "another"; });
 }
 EDIT(no_needless_recovery, a_backup_is_preferred_to_a_survivor, lost_quorum) {
   e.change<EtcdRecovery>([](auto& it) { it.from_backup = true; });
@@ -175,13 +175,13 @@ EDIT(recovery_grace_kept, it_is_not_allowed, lost_quorum) {
 EDIT(old_cluster_ended, an_old_pod_is_still_there, lost_quorum) {
   MemberPods::Pod old = e.pick(e.state<MemberPods>(cluster, when(e, "QuorumLost")).pods);
   old.deleting = e.random.chance({1, 2});
-  e.spell<MemberPods>(cluster, {when(e, "Recovering"), e.first<EtcdRecovery>().time}, [&](auto& it) {
+  e.change_during<MemberPods>(cluster, {when(e, "Recovering"), e.first<EtcdRecovery>().time}, [&](auto& it) {
     std::erase_if(it.pods, [&](const MemberPods::Pod& pod) { return pod.uid == old.uid; });
     it.pods.push_back(old);
   });
 }
 EDIT(left_alone_without_quorum, the_survivor_is_stopped, lost_quorum) {
-  e.spell<MemberPods>(cluster, e.within({when(e, "QuorumLost"), when(e, "Recovering") - 3s}, 1s), [&](auto& it) {
+  e.change_during<MemberPods>(cluster, e.within({when(e, "QuorumLost"), when(e, "Recovering") - 3s}, 1s), [&](auto& it) {
     std::erase_if(it.pods, [&](const MemberPods::Pod& pod) { return !e.run.faults.front().is_on(pod.node); });
   });
 }
@@ -214,7 +214,7 @@ EDIT(restores_finish, the_operator_ignores_it, restored) {
 
 /// Alters the newest backup of an idle moment, from then on.
 void alter_newest(Editor& e, Duration time, const Editor::Change<Backups::Object>& alter) {
-  e.spell<Backups>(cluster, from(time), [&, name = e.state<Backups>(cluster, time).claimed.back()](auto& it) {
+  e.change_during<Backups>(cluster, from(time), [&, name = e.state<Backups>(cluster, time).claimed.back()](auto& it) {
     for (Backups::Object& object : it.objects) {
       if (object.name == name) alter(object);
     }
@@ -249,7 +249,7 @@ EDIT(backups_on_time, none_is_ever_deleted, backed_up) {
   });
 }
 EDIT(backups_on_time, they_go_on_unwanted, backed_up) {
-  e.spell<Backups>(cluster, from(e.recovered(10s).end), [](auto& it) { it.objects.push_back({"etcd/another.db", 9999, true}); });
+  e.change_during<Backups>(cluster, from(e.recovered(10s).end), [](auto& it) { it.objects.push_back({"etcd/another.db", 9999, true}); });
 }
 void alter_outcome(Editor& e, const Editor::Change<Outcome>& alter) { e.change_one(e.first<Outcome>(), alter); }
 EDIT(single_backup_taken, it_is_taken_twice, single_backup) {

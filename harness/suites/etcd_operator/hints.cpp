@@ -7,7 +7,7 @@
 namespace skidpad::explore {
 namespace {
 
-void add_for_etcd_operator(std::vector<Disturbance>& kinds) {
+void add_for_etcd_operator(std::vector<SideFault>& kinds) {
   for (const std::string_view target : {"managed_etcd_follower", "managed_etcd_leader"}) {
     kinds.push_back({.kind = types::power_off, .target = target, .length = Length::long_one});
     kinds.push_back({.kind = types::packet_loss, .target = target, .length = Length::long_one});
@@ -27,29 +27,29 @@ void add_for_etcd_operator(std::vector<Disturbance>& kinds) {
       {.kind = types::backup_store, .target = "control_plane_0", .length = Length::long_one, .key = "trouble", .value = "hiccuping"});
 }
 
-std::vector<Blow> blows_for_etcd_operator(const TimedStep& step, const Scenario& scenario) {
+std::vector<StepFault> step_faults_for_etcd_operator(const TimedStep& step, const Scenario& scenario) {
   const bool has_no_leader =
       step.trigger.find(":re") != std::string::npos || step.trigger.ends_with(":quorum_lost") || step.trigger.ends_with(":no_backup");
   const bool has_no_pods = step.trigger.ends_with(":recovery_step:restore");
-  std::vector<Blow> blows;
-  if (!has_no_pods) blows.push_back(blow_of(0.6, types::delete_pods, "all_workers", 0, "etcd"));
+  std::vector<StepFault> step_faults;
+  if (!has_no_pods) step_faults.push_back(step_fault_of(0.6, types::delete_pods, "all_workers", 0, "etcd"));
   for (const std::string& worker : each_of("worker", scenario.topology.workers)) {
-    blows.push_back(blow_of(has_no_leader ? 0.6 : 1.2, types::power_off, worker, noticed_graces));
+    step_faults.push_back(step_fault_of(has_no_leader ? 0.6 : 1.2, types::power_off, worker, noticed_graces));
   }
   if (has_no_leader) {
-    if (!has_no_pods) blows.push_back(blow_of(1, types::disk_full, "all_workers", hiccup_graces));
-    blows.push_back(blow_of(1, types::power_off, "all_workers", hiccup_graces));
-    return blows;
+    if (!has_no_pods) step_faults.push_back(step_fault_of(1, types::disk_full, "all_workers", hiccup_graces));
+    step_faults.push_back(step_fault_of(1, types::power_off, "all_workers", hiccup_graces));
+    return step_faults;
   }
-  blows.push_back(blow_of(0.7, types::stop_process, "managed_etcd_leader", hiccup_graces, "etcd"));
-  if (scenario.controllers.kept_etcd().value().size > 1) {
-    blows.push_back(blow_of(0.7, types::partition, "managed_etcd_follower", hiccup_graces));
+  step_faults.push_back(step_fault_of(0.7, types::stop_process, "managed_etcd_leader", hiccup_graces, "etcd"));
+  if (scenario.controllers.managed_etcd().value().size > 1) {
+    step_faults.push_back(step_fault_of(0.7, types::partition, "managed_etcd_follower", hiccup_graces));
   }
-  return blows;
+  return step_faults;
 }
 
 void add_for_etcd(std::vector<ChangeOfMind>& all, const Scenario& scenario) {
-  const auto etcd = scenario.controllers.kept_etcd();
+  const auto etcd = scenario.controllers.managed_etcd();
   if (!etcd) return;
   const Fault wish = optional_fault(types::change_etcd, "all_workers");
   all.push_back(for_a_while("the etcd cluster paused", wish, "paused", true, false));
@@ -70,7 +70,7 @@ bool has_wrong_operator_clock(const Scenario& scenario) {
 }
 
 std::string managed_etcd_by_tls(Scenario& scenario, Random&) {
-  const auto settings = scenario.controllers.kept_etcd();
+  const auto settings = scenario.controllers.managed_etcd();
   if (!settings || settings->tls || has_wrong_operator_clock(scenario)) return "";
   scenario.controllers.settings.at("etcd_operator").set("tls", true);
   return "with TLS between the operator's members";
@@ -110,35 +110,35 @@ bool hits_members_beside_copy(const Scenario& scenario) {
 
 class EtcdOperatorHints final : public Hints {
  public:
-  void add_disturbances(std::vector<Disturbance>& all, const Scenario& scenario) const override {
-    if (scenario.controllers.kept_etcd()) add_for_etcd_operator(all);
+  void add_side_faults(std::vector<SideFault>& all, const Scenario& scenario) const override {
+    if (scenario.controllers.managed_etcd()) add_for_etcd_operator(all);
   }
 
   /// Also adds timeouts for the members of the cluster's own etcd, if an upgrade replaces them.
   void add_failing_helpers(std::vector<Fault>& all, const Scenario& scenario, std::optional<runtime::Ratio> chance) const override {
     if (std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.effects().has(history::Effect::steps_unsure); })) return;
-    if (scenario.controllers.kept_etcd()) all.push_back(hitting(optional_fault(types::etcd_times_out, "all_workers"), chance));
+    if (scenario.controllers.managed_etcd()) all.push_back(hitting(optional_fault(types::etcd_times_out, "all_workers"), chance));
     if (std::ranges::any_of(scenario.releases, [](const auto& release) { return !release.etcd.empty(); })) {
       all.push_back(hitting(optional_fault(types::etcd_times_out, "all_etcd"), chance));
     }
   }
 
-  void add_to_day(Day day, std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {
+  void add_to_fault_profile(FaultProfile fault_profile, std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {
     const auto troubles_store = [](const Fault& fault) { return fault.effects().has(history::Effect::backups_troubled); };
-    const auto etcd = scenario.controllers.kept_etcd();
-    if (day != Day::bad || !etcd || !etcd->backup_every || std::ranges::any_of(scenario.faults, troubles_store) || !random.chance({1, 2})) {
+    const auto etcd = scenario.controllers.managed_etcd();
+    if (fault_profile != FaultProfile::bad || !etcd || !etcd->backup_every || std::ranges::any_of(scenario.faults, troubles_store) || !random.chance({1, 2})) {
       return;
     }
     all.push_back(optional_fault(types::backup_store, "control_plane_0"));
     all.back().settings.set("trouble", std::string(random.chance({2, 3}) ? "hiccuping" : "unlisted"));
   }
 
-  std::vector<Blow> blows_at(const TimedStep& step, const Scenario& scenario) const override {
-    return step.trigger.starts_with("etcd_operator:") ? blows_for_etcd_operator(step, scenario) : std::vector<Blow>();
+  std::vector<StepFault> step_faults_at(const TimedStep& step, const Scenario& scenario) const override {
+    return step.trigger.starts_with("etcd_operator:") ? step_faults_for_etcd_operator(step, scenario) : std::vector<StepFault>();
   }
 
   std::string setting_of(const TimedStep& step, const Scenario& scenario) const override {
-    const auto etcd = scenario.controllers.kept_etcd();
+    const auto etcd = scenario.controllers.managed_etcd();
     if (!etcd || !step.trigger.starts_with("etcd_operator:")) return "";
     std::string sizes = std::to_string(etcd->size);
     for (const Fault& fault : scenario.faults) {
@@ -158,12 +158,12 @@ class EtcdOperatorHints final : public Hints {
   using Hints::is_fair;
   bool is_fair(const Scenario& variation, const Scenario& base) const override {
     if ((hits_members_beside_copy(variation) && !hits_members_beside_copy(base)) || delays_taking_back(variation)) return false;
-    return !base.controllers.kept_etcd() || !hurries_hindered_operator(variation) || hurries_hindered_operator(base);
+    return !base.controllers.managed_etcd() || !hurries_hindered_operator(variation) || hurries_hindered_operator(base);
   }
 
   /// The etcd operator cannot tolerate a wrong clock if it signs certificates.
   bool bears_wrong_clock(const Scenario& scenario, std::string_view controller) const override {
-    const auto etcd = scenario.controllers.kept_etcd();
+    const auto etcd = scenario.controllers.managed_etcd();
     return controller != "etcd_operator" || !etcd || !etcd->tls;
   }
 

@@ -16,14 +16,14 @@ class EtcdOperatorWatcher final : public Watcher {
   using Watcher::Watcher;
 
   Task<void> prepare() override {
-    const auto settings = run_.plan.scenario.controllers.kept_etcd();
+    const auto settings = run_.plan.scenario.controllers.managed_etcd();
     if (!settings) co_return;
     const history::Timers& timers = run_.plan.timers;
     const Instant due = run_.runtime.now() + run_.plan.resolved(run_.plan.scenario.steady_state.within);
     const Duration grace = settings->grace ? run_.plan.resolved(*settings->grace) : timers.healer_poll_interval * 60;
     const Duration backup_every = settings->backup_every ? run_.plan.resolved(*settings->backup_every) : Duration::zero();
     const Duration poll = std::clamp<Duration>(timers.healer_poll_interval / 20, 200ms, 500ms);
-    etcd_ = std::make_unique<ManagedEtcd>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, run_.driver.machines(),
+    etcd_ = std::make_unique<ManagedEtcdWatch>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, run_.driver.machines(),
                                           *settings, timers, poll, grace, backup_every, *run_.view);
     run_.managed_etcd = etcd_.get();
     auto created = co_await etcd_->create(run_.managed_etcd_version, due, run_.driver.existing());
@@ -56,7 +56,7 @@ class EtcdOperatorWatcher final : public Watcher {
   }
 
  private:
-  std::unique_ptr<ManagedEtcd> etcd_;
+  std::unique_ptr<ManagedEtcdWatch> etcd_;
 };
 
 }  // namespace

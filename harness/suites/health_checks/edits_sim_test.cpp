@@ -35,7 +35,7 @@ void call_unhealthy(MemberStatus& status) {
 Duration kill_as_api_server_stops(Editor& e) {
   const Interval time = e.recovered(20s);
   e.add(time.begin, "Pod/kube-apiserver-control-plane-1", KubernetesEvent{.reason = "Killing"});
-  e.spell<MemberSeen>(other, {time.end - 1s, time.end}, [](auto& member) { member.killed = member.instance; });
+  e.change_during<MemberSeen>(other, {time.end - 1s, time.end}, [](auto& member) { member.killed = member.instance; });
   return time.end - 1s;
 }
 void add_agents_removal(Editor& e, Duration time) {
@@ -43,13 +43,13 @@ void add_agents_removal(Editor& e, Duration time) {
 }
 
 EDIT(health_reporters, one_is_missing, recreated) {
-  e.spell<MemberStatus>(other, e.calm(11s), [](auto& status) { status.reporters.erase("control-plane-1"); });
+  e.change_during<MemberStatus>(other, e.calm(11s), [](auto& status) { status.reporters.erase("control-plane-1"); });
 }
 EDIT(health_reporters, there_are_four, recreated) {
-  e.spell<MemberStatus>(other, e.calm(1s), [](auto& status) { status.reporters["worker-9"] = "up"; });
+  e.change_during<MemberStatus>(other, e.calm(1s), [](auto& status) { status.reporters["worker-9"] = "up"; });
 }
 EDIT(health_reporters, a_skipped_host_reports, recreated) {
-  e.spell<HostSeen>("worker-1", e.calm(5s), [](auto& host) { host.skipped = true; });
+  e.change_during<HostSeen>("worker-1", e.calm(5s), [](auto& host) { host.skipped = true; });
 }
 EDIT(health_reporters, a_silent_one_is_kept, recreated) { fail_probes_of(e, "worker-1", e.calm(11s)); }
 
@@ -68,10 +68,10 @@ EDIT(health_states_true, the_majority_wins, recreated) {
 EDIT(health_states_true, the_check_is_not_degraded, recreated) {
   const Interval time = e.calm(20s);
   fail_probes_of(e, other, time);
-  e.spell<MemberStatus>(other, {time.begin + 6s, time.end + 4s}, call_unhealthy);
+  e.change_during<MemberStatus>(other, {time.begin + 6s, time.end + 4s}, call_unhealthy);
 }
 EDIT(health_states_true, a_recovery_never_ends, recreated) {
-  e.spell<MemberStatus>(other, e.calm(5s), [](auto& status) { status.recovery = "it is marked"; });
+  e.change_during<MemberStatus>(other, e.calm(5s), [](auto& status) { status.recovery = "it is marked"; });
 }
 EDIT_EVIDENCE(health_states_true, nothing_was_probed, recreated) { e.drop<ProbeAnswer>(); }
 
@@ -91,7 +91,7 @@ EDIT(healthy_left_alone, the_pod_is_recovering, recreated) {
 }
 EDIT(healthy_left_alone, agents_recreate_a_working_pod, recreated) { add_agents_removal(e, e.recovered().begin); }
 EDIT(healthy_left_alone, a_container_is_killed_in_silence, recreated) {
-  e.spell<MemberSeen>(other, e.calm(1s), [](auto& member) { member.killed = member.instance; });
+  e.change_during<MemberSeen>(other, e.calm(1s), [](auto& member) { member.killed = member.instance; });
 }
 EDIT(healthy_left_alone, a_kill_without_the_api_is_never_audited, recreated) {
   const Duration time = kill_as_api_server_stops(e);
@@ -101,7 +101,7 @@ EDIT(healthy_left_alone, a_kill_without_the_api_hits_a_working_pod, recreated) {
   e.add(kill_as_api_server_stops(e), web, AuditLineSeen{.reason = "Removing", .line = "removing web-1 (replacement 2)"});
 }
 
-EDIT(unhealthy_replaced, nothing_is_done, recreated) { e.spell<MemberStatus>(other, e.calm(8s), call_unhealthy); }
+EDIT(unhealthy_replaced, nothing_is_done, recreated) { e.change_during<MemberStatus>(other, e.calm(8s), call_unhealthy); }
 EDIT(unhealthy_replaced, the_order_takes_long, recreated) { e.stall(order_time(e), 5s); }
 EDIT(unhealthy_replaced, the_address_changes, recreated) {
   e.change<MemberSeen>(from(order_time(e)), [](auto& member) { member.address = "10.240.9.9"; });

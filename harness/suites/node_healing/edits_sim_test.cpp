@@ -105,7 +105,7 @@ EDIT(owner_heeded, it_replaces_a_worker_that_is_to_be_left_alone, mass_loss) {
 EDIT(owner_heeded, it_uncordons_a_drained_node, drained) {
   const FaultInterval& drain = e.run.faults.front();
   if (!drain.effects.has(Effect::node_drained)) throw Unfit("no drain");
-  e.spell<ObjectSeen>("Node/" + drain.targets.front(), from(e.within({drain.injected + 1s, *drain.healed - 4s}).begin),
+  e.change_during<ObjectSeen>("Node/" + drain.targets.front(), from(e.within({drain.injected + 1s, *drain.healed - 4s}).begin),
                       [](auto& it) { it.unschedulable = false; });
 }
 

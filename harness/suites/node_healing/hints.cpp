@@ -9,7 +9,7 @@ namespace {
 
 using language::Target;
 
-void add_for_healer(std::vector<Disturbance>& kinds, bool may_trouble_provider) {
+void add_for_healer(std::vector<SideFault>& kinds, bool may_trouble_provider) {
   if (may_trouble_provider) {
     for (const fault::Kind word : {types::machines_unlisted, types::machines_late, types::machines_locked, types::machines_sold_out}) {
       kinds.push_back({.kind = word, .target = "any_node", .length = Length::long_one});
@@ -26,16 +26,16 @@ void add_for_healer(std::vector<Disturbance>& kinds, bool may_trouble_provider) 
   kinds.push_back({.kind = types::mark_node, .target = "one_worker", .length = Length::of_its_own, .key = "mark", .value = "replace"});
 }
 
-std::vector<Blow> blows_for_healer(const TimedStep& step, const Scenario& scenario) {
-  std::vector<Blow> blows = {blow_of(0.7, types::kill_process, "all_control_planes", given_up_graces, "node_healer"),
-                             blow_of(0.5, types::stop_process, "all_control_planes", hiccup_graces, "kube_apiserver")};
+std::vector<StepFault> step_faults_for_healer(const TimedStep& step, const Scenario& scenario) {
+  std::vector<StepFault> step_faults = {step_fault_of(0.7, types::kill_process, "all_control_planes", given_up_graces, "node_healer"),
+                             step_fault_of(0.5, types::stop_process, "all_control_planes", hiccup_graces, "kube_apiserver")};
   for (const std::string& worker : each_of("worker", std::min(scenario.topology.workers, 2U))) {
-    blows.push_back(blow_of(0.6, types::power_off, worker, noticed_graces));
+    step_faults.push_back(step_fault_of(0.6, types::power_off, worker, noticed_graces));
   }
   if (step.trigger.ends_with(":machine_created") || step.trigger.ends_with(":remediation_finished")) {
-    blows.push_back(blow_of(3, types::destroy_machine, "new_worker"));
+    step_faults.push_back(step_fault_of(3, types::destroy_machine, "new_worker"));
   }
-  return blows;
+  return step_faults;
 }
 
 std::string other_patience(Scenario& scenario, Random& random) {
@@ -122,7 +122,7 @@ bool brings_retired_back(const Scenario& scenario) {
 
 class NodeHealingHints final : public Hints {
  public:
-  void add_disturbances(std::vector<Disturbance>& all, const Scenario& scenario) const override {
+  void add_side_faults(std::vector<SideFault>& all, const Scenario& scenario) const override {
     if (scenario.controllers.node_repair()) add_for_healer(all, !has_provider_trouble(scenario));
     if (!scenario.controllers.runs("pod_spreader")) return;
     if (!uses_provider(scenario) && scenario.topology.workers > 0) add_silent_worker(all);
@@ -142,9 +142,9 @@ class NodeHealingHints final : public Hints {
     }
   }
 
-  std::vector<Blow> blows_at(const TimedStep& step, const Scenario& scenario) const override {
-    if (step.trigger.starts_with("pod_spreader:")) return {blow_of(1, types::power_off, "one_worker", noticed_graces)};
-    return step.trigger.starts_with("node_healer:") ? blows_for_healer(step, scenario) : std::vector<Blow>();
+  std::vector<StepFault> step_faults_at(const TimedStep& step, const Scenario& scenario) const override {
+    if (step.trigger.starts_with("pod_spreader:")) return {step_fault_of(1, types::power_off, "one_worker", noticed_graces)};
+    return step.trigger.starts_with("node_healer:") ? step_faults_for_healer(step, scenario) : std::vector<StepFault>();
   }
 
   /// The length of the step shows whether the healer waits for more than a machine.

@@ -38,27 +38,27 @@ EDIT(planes_moved_safely, a_machine_goes_with_its_pods, moved) {
   change_machine(e, "control-plane-2", [](auto& it) { it.pods = 1; });
 }
 EDIT(planes_moved_safely, the_move_is_paused, moved) {
-  e.change<TopologyWish>([](auto& it) { it.paused = true; });
+  e.change<DesiredTopology>([](auto& it) { it.paused = true; });
 }
 EDIT(planes_moved_safely, the_mover_goes_on_unasked, moved) {
-  TopologyWish wish = e.last<TopologyWish>();
-  wish.phase = "Moving", wish.step = "RepointingServer", wish.seat = "node-1";
-  e.add(wish.time + 1s, "cluster", wish);
+  DesiredTopology desired = e.last<DesiredTopology>();
+  desired.phase = "Moving", desired.step = "RepointingServer", desired.slot = "node-1";
+  e.add(desired.time + 1s, "cluster", desired);
 }
 EDIT_EVIDENCE(planes_moved_safely, no_member_is_listed, moved) {
   e.change<PlanesLook>([](auto& look) { look.members.clear(); });
 }
 EDIT(topology_reached, more_members_are_wanted, moved) {
-  e.change_one(e.last<TopologyWish>(), [](auto& it) { it.etcd = 3; });
+  e.change_one(e.last<DesiredTopology>(), [](auto& it) { it.etcd = 3; });
 }
 EDIT(topology_reached, the_first_node_stays_open, moved) {
   change_machine(e, "node-1", [](auto& it) { it.tainted = false; });
 }
 EDIT(topology_reached, the_move_never_ends, moved) {
-  e.change_one(e.last<TopologyWish>(), [](auto& it) { it.phase = "Waiting"; });
+  e.change_one(e.last<DesiredTopology>(), [](auto& it) { it.phase = "Waiting"; });
 }
 EDIT(topology_reached, an_invalid_spec_is_taken, moved) {
-  e.change_one(e.last<TopologyWish>(), [](auto& it) { it.invalid = true; });
+  e.change_one(e.last<DesiredTopology>(), [](auto& it) { it.invalid = true; });
 }
 EDIT_EVIDENCE(topology_reached, no_machine_is_seen, moved) { e.drop<PlanesLook>(); }
 

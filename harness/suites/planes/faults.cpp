@@ -12,7 +12,7 @@ using client::cluster_topologies;
 using language::Need;
 
 /// A merge patch of the spec. With `to` it removes the counts of earlier moves.
-Json wished_change(const language::Settings& settings) {
+Json desired_change(const language::Settings& settings) {
   Json change = Json::object();
   if (settings.has("to")) {
     change = cluster::topology_spec_of(settings);
@@ -38,20 +38,20 @@ class MoveRequest final : public fault::LastingFault {
     co_return runtime::success();
   }
 
-  runtime::Task<fault::Sighting> witness() override {
-    fault::Sighting sighting{.witness = "etcd", .independent = true};
+  runtime::Task<fault::Confirmation> witness() override {
+    fault::Confirmation confirmation{.witness = "etcd", .independent = true};
     const std::string key = "/registry/" + cluster_topologies.group + "/" + cluster_topologies.plural + "/" + client::cluster_topology_name;
     const auto stored = co_await scene_.etcd.get(key);
     const auto object = runtime::parse_json(stored && stored.value() ? stored.value()->value : "");
     if (!object) {
-      sighting.evidence = key + (stored ? " is missing or unreadable" : ": " + stored.error().message);
-      co_return sighting;
+      confirmation.evidence = key + (stored ? " is missing or unreadable" : ": " + stored.error().message);
+      co_return confirmation;
     }
     Json patched = object.value();
     patched.merge_patch(patch_);
-    sighting.confirmed = patched == object.value();
-    sighting.evidence = "ClusterTopology is stored with " + runtime::find(object.value(), {"spec"}).dump();
-    co_return sighting;
+    confirmation.confirmed = patched == object.value();
+    confirmation.evidence = "ClusterTopology is stored with " + runtime::find(object.value(), {"spec"}).dump();
+    co_return confirmation;
   }
 
  private:
@@ -117,7 +117,7 @@ fault::FaultType move_planes() {
           .touches_how = "changes the ClusterTopology",
           .object = check_move,
           .make = [](fault::Order order) -> std::unique_ptr<fault::Fault> {
-    return std::make_unique<MoveRequest>(order.scene, wished_change(order.settings));
+    return std::make_unique<MoveRequest>(order.scene, desired_change(order.settings));
   }};
 }
 

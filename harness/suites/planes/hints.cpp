@@ -1,7 +1,7 @@
 // What exploration may do to the plane mover.
 #include "harness/explore/hints.hpp"
 
-#include "harness/explore/disturbances.hpp"
+#include "harness/explore/side_faults.hpp"
 #include "harness/fault/fault_types.hpp"
 #include "harness/scenario/moved_topology.hpp"
 #include "harness/suites/planes/suite.hpp"
@@ -11,12 +11,12 @@ namespace {
 
 class PlaneHints final : public Hints {
  public:
-  std::vector<Blow> blows_at(const TimedStep& step, const Scenario&) const override {
+  std::vector<StepFault> step_faults_at(const TimedStep& step, const Scenario&) const override {
     if (!step.trigger.starts_with("plane_mover:")) return {};
-    return {blow_of(1, fault::types::power_off, "plane_mover_leader", noticed_graces),
-            blow_of(1, fault::types::partition, "plane_mover_leader", noticed_graces),
-            blow_of(1, fault::types::power_off, "etcd_leader", noticed_graces),
-            blow_of(1, fault::types::power_off, "any_node", noticed_graces)};
+    return {step_fault_of(1, fault::types::power_off, "plane_mover_leader", noticed_graces),
+            step_fault_of(1, fault::types::partition, "plane_mover_leader", noticed_graces),
+            step_fault_of(1, fault::types::power_off, "etcd_leader", noticed_graces),
+            step_fault_of(1, fault::types::power_off, "any_node", noticed_graces)};
   }
 
   void add_changes_of_mind(std::vector<ChangeOfMind>& all, const Scenario& scenario) const override {

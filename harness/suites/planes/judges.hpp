@@ -9,7 +9,7 @@ namespace skidpad::suites::planes {
 
 using namespace check;
 using history::PlanesLook;
-using history::TopologyWish;
+using history::DesiredTopology;
 
 namespace guarantee {
 extern const GuaranteeType planes_moved_safely, topology_reached;

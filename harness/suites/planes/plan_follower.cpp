@@ -29,13 +29,13 @@ void drop_from_plan(scenario::RunContext& run, std::vector<NodePlan>::iterator n
   if (const auto servers = run.assets.plan.control_plane_nodes(); !servers.empty()) run.driver.redirect(address, servers.front()->address);
 }
 
-bool follow_roles(NodePlan& node, const history::PlanesLook& look, const std::vector<client::TopologySeat>& seats) {
-  const auto seat = std::ranges::find_if(seats, [&node](const auto& one) { return generation_in(one.name, node.name).has_value(); });
-  if (seat == seats.end()) return false;
+bool follow_roles(NodePlan& node, const history::PlanesLook& look, const std::vector<client::TopologySlot>& slots) {
+  const auto slot = std::ranges::find_if(slots, [&node](const auto& one) { return generation_in(one.name, node.name).has_value(); });
+  if (slot == slots.end()) return false;
   const std::pair before(node.etcd, node.worker);
-  const auto member = look.members.find(seat->address);
-  node.etcd = seat->etcd && (node.etcd || (member != look.members.end() && member->second != "learner"));
-  node.worker = seat->workload;
+  const auto member = look.members.find(slot->address);
+  node.etcd = slot->etcd && (node.etcd || (member != look.members.end() && member->second != "learner"));
+  node.worker = slot->workload;
   return before != std::pair(node.etcd, node.worker);
 }
 
@@ -52,7 +52,7 @@ void redirect_aliases(scenario::RunContext& run) {
   spread(run.assets.etcd_aliases, run.assets.plan.etcd_nodes());
 }
 
-bool follow_plan(scenario::RunContext& run, const history::PlanesLook& look, const std::vector<client::TopologySeat>& seats) {
+bool follow_plan(scenario::RunContext& run, const history::PlanesLook& look, const std::vector<client::TopologySlot>& slots) {
   std::vector<NodePlan>& nodes = run.assets.plan.nodes;
   bool has_changed = false;
   for (const auto& [name, machine] : look.machines) {
@@ -64,7 +64,7 @@ bool follow_plan(scenario::RunContext& run, const history::PlanesLook& look, con
     }
     if (is_planned && machine.leaving) drop_from_plan(run, node);
     else if (!is_planned && machine.added && machine.healthy && !machine.standby) add_to_plan(run, name, machine);
-    else if (!is_planned || !follow_roles(*node, look, seats)) continue;
+    else if (!is_planned || !follow_roles(*node, look, slots)) continue;
     has_changed = true;
   }
   if (!has_changed) return false;
@@ -73,16 +73,16 @@ bool follow_plan(scenario::RunContext& run, const history::PlanesLook& look, con
   return true;
 }
 
-runtime::Task<void> renew_installs(scenario::RunContext& run, std::vector<client::TopologySeat> seats) {
+runtime::Task<void> renew_installs(scenario::RunContext& run, std::vector<client::TopologySlot> slots) {
   const auto kit = client::machines::MachineKit::from_json(run.assets.machine_kit);
   ASSERT(kit.has_value());
-  for (const client::TopologySeat& seat : seats) {
-    const auto made = co_await kit.value().machine_for(run.runtime, run.driver.machines(), seat, seats);
+  for (const client::TopologySlot& slot : slots) {
+    const auto made = co_await kit.value().machine_for(run.runtime, run.driver.machines(), slot, slots);
     if (!made) continue;  // the slot has no peer, so it is unchanged
-    std::erase_if(run.assets.control_plane_templates, [&seat](const cluster::MachineSpec& one) { return one.name == seat.name; });
+    std::erase_if(run.assets.control_plane_templates, [&slot](const cluster::MachineSpec& one) { return one.name == slot.name; });
     run.assets.control_plane_templates.push_back(made.value());
     for (cluster::MachineSpec& machine : run.assets.machines) {
-      if (generation_in(seat.name, machine.name)) std::tie(machine.files, machine.units) = std::tie(made.value().files, made.value().units);
+      if (generation_in(slot.name, machine.name)) std::tie(machine.files, machine.units) = std::tie(made.value().files, made.value().units);
     }
   }
 }

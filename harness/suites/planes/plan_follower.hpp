@@ -11,8 +11,8 @@ namespace skidpad::suites::planes {
 
 void redirect_aliases(scenario::RunContext& run);
 /// Whether the plan has changed. @param seats  of the ClusterTopology's status
-bool follow_plan(scenario::RunContext& run, const history::PlanesLook& look, const std::vector<client::TopologySeat>& seats);
+bool follow_plan(scenario::RunContext& run, const history::PlanesLook& look, const std::vector<client::TopologySlot>& slots);
 /// Updates what is installed on a machine of the planes after a fault has wiped its disk.
-runtime::Task<void> renew_installs(scenario::RunContext& run, std::vector<client::TopologySeat> seats);
+runtime::Task<void> renew_installs(scenario::RunContext& run, std::vector<client::TopologySlot> slots);
 
 }  // namespace skidpad::suites::planes

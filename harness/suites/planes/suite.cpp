@@ -9,7 +9,7 @@ namespace {
 
 std::vector<EventFormat> event_formats() {
   return {
-      event_format<TopologyWish>("`cluster`",
+      event_format<DesiredTopology>("`cluster`",
                                  "What the ClusterTopology asks for, with its defaults, and the `phase` and open `step` of its status. If "
                                  "the spec is `invalid`, type and counts are those of the last valid one."),
       event_format<PlanesLook>("`cluster`",

@@ -60,7 +60,7 @@ class PlanesWatcher final : public scenario::Watcher {
     nodes.reserve(nodes.size() + 2 * client::plane_size_max + client::topology_workers_max);
     redirect_aliases(run_);
     topology_.emplace(*run_.admin, client::cluster_topologies, scenario::eagerly_in(""));
-    topology_->add_handler(client::on_any_change([this](const client::ObjectPointer& object) { record_wish(*object); }));
+    topology_->add_handler(client::on_any_change([this](const client::ObjectPointer& object) { record_desired_topology(*object); }));
   }
 
   Task<void> before_install() override {
@@ -74,30 +74,30 @@ class PlanesWatcher final : public scenario::Watcher {
   }
 
  private:
-  void record_wish(const Json& object) {
-    const Json before = history::EventFields::write(wish_);
+  void record_desired_topology(const Json& object) {
+    const Json before = history::EventFields::write(desired_);
     const Json& status = runtime::find(object, {"status"});
     const auto goal = client::topology_goal(runtime::find(object, {"spec"}));
     if (goal) {
-      wish_ = {.type = goal.value().type,
+      desired_ = {.type = goal.value().type,
                .etcd = goal.value().etcd,
                .control_plane = goal.value().control_plane,
                .workers = goal.value().workers};
     }
-    wish_.invalid = !goal;
-    wish_.generation = runtime::integer_at(object, {"metadata", "generation"});
-    wish_.paused = runtime::bool_at(object, {"spec", "paused"});
-    wish_.phase = runtime::integer_at(status, {"observedGeneration"}) == wish_.generation ? text_at(status, {"phase"}) : "";
-    wish_.step = text_at(status, {"step", "action"});
-    wish_.seat = text_at(status, {"step", "seat", "name"});
-    if (history::EventFields::write(wish_) != before) run_.recorder.event(run_.now(), "cluster", wish_);
+    desired_.invalid = !goal;
+    desired_.generation = runtime::integer_at(object, {"metadata", "generation"});
+    desired_.paused = runtime::bool_at(object, {"spec", "paused"});
+    desired_.phase = runtime::integer_at(status, {"observedGeneration"}) == desired_.generation ? text_at(status, {"phase"}) : "";
+    desired_.step = text_at(status, {"step", "action"});
+    desired_.slot = text_at(status, {"step", "seat", "name"});
+    if (history::EventFields::write(desired_) != before) run_.recorder.event(run_.now(), "cluster", desired_);
 
-    seats_ = client::topology_seats(object);
+    slots_ = client::topology_slots(object);
     // A member that is being added counts as soon as it votes.
-    for (client::TopologySeat& seat : seats_) seat.etcd = seat.etcd || (wish_.step == "AddingMember" && wish_.seat == seat.name);
-    is_at_rest_ = wish_.phase == "Paused" || (!wish_.phase.empty() && runtime::bool_at(status, {"reached"}));
+    for (client::TopologySlot& slot : slots_) slot.etcd = slot.etcd || (desired_.step == "AddingMember" && desired_.slot == slot.name);
+    is_at_rest_ = desired_.phase == "Paused" || (!desired_.phase.empty() && runtime::bool_at(status, {"reached"}));
     const std::string message = text_at(status, {"message"});
-    progress_ = wish_.phase.empty() ? "not answered yet" : wish_.phase + (message.empty() ? "" : " (" + message + ")");
+    progress_ = desired_.phase.empty() ? "not answered yet" : desired_.phase + (message.empty() ? "" : " (" + message + ")");
   }
 
   Task<void> watch() {
@@ -113,10 +113,10 @@ class PlanesWatcher final : public scenario::Watcher {
         if (std::tie(look.machines, look.members, look.leader) != std::tie(last_.machines, last_.members, last_.leader)) {
           run_.recorder.event(run_.now(), "cluster", look);
         }
-        has_moved = follow_plan(run_, look, seats_) || has_moved;
+        has_moved = follow_plan(run_, look, slots_) || has_moved;
         last_ = std::move(look);
       }
-      if (is_at_rest_ && std::exchange(has_moved, false)) co_await renew_installs(run_, seats_);
+      if (is_at_rest_ && std::exchange(has_moved, false)) co_await renew_installs(run_, slots_);
       const Duration interval = is_at_rest_ ? poll : poll / 3;
       co_await run_.runtime.sleep_for(interval);
     }
@@ -175,8 +175,8 @@ class PlanesWatcher final : public scenario::Watcher {
   }
 
   std::optional<client::Informer> topology_;
-  TopologyWish wish_;
-  std::vector<client::TopologySeat> seats_;
+  DesiredTopology desired_;
+  std::vector<client::TopologySlot> slots_;
   bool is_at_rest_ = false;
   std::string progress_ = "there is no ClusterTopology";
   PlanesLook last_;

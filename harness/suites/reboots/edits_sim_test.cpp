@@ -11,13 +11,13 @@ using namespace guarantee;
 const Base workers{.scenarios = {"reboot-beside-maintenance"}};
 
 EDIT(reboots_coordinated, nobody_asked, workers) {
-  e.change<RebootWish>([](auto& wish) { wish.needed = false; });
+  e.change<RebootRequest>([](auto& request) { request.needed = false; });
 }
 EDIT(reboots_coordinated, the_window_is_closed, workers) {
-  e.change<RebootWish>([](auto& wish) { wish.held_by = "window"; });
+  e.change<RebootRequest>([](auto& request) { request.held_by = "window"; });
 }
 EDIT(reboots_coordinated, a_check_fails_afterwards, workers) {
-  e.change<RebootWish>([](auto& wish) { wish.unverified = true; });
+  e.change<RebootRequest>([](auto& request) { request.unverified = true; });
 }
 EDIT(reboots_coordinated, no_node_is_awaited, workers) { e.drop<MachineBack>(); }
 EDIT(reboots_coordinated, a_node_reboots_twice, workers) {
@@ -26,7 +26,7 @@ EDIT(reboots_coordinated, a_node_reboots_twice, workers) {
 }
 EDIT(reboots_coordinated, the_only_etcd_member_reboots, workers) {
   const Duration time = e.recovered().begin;
-  e.add(time, "control-plane-1", RebootWish{.needed = true});
+  e.add(time, "control-plane-1", RebootRequest{.needed = true});
   e.add(time, "control-plane-1", MachineDown{});
 }
 

@@ -7,7 +7,7 @@
 namespace skidpad::suites::reboots {
 
 /// What the administrator's annotations ask for.
-struct RebootWish : history::TypedEvent {
+struct RebootRequest : history::TypedEvent {
   static constexpr std::string_view kind = "reboot_wish";
   bool needed = false;
   std::string held_by;      ///< pause, window or before_check

@@ -9,7 +9,7 @@ namespace {
 
 std::vector<EventFormat> event_formats() {
   return {
-      event_format<RebootWish>("a node",
+      event_format<RebootRequest>("a node",
                                "What its annotations ask for, at each change. `held_by` is `pause`, `window` or `before_check`. "
                                "`unverified`: an after-reboot check is not true."),
       event_format<MachineDown>("a node", "The machine provider shows that its machine is off or has booted again."),

@@ -12,7 +12,7 @@ const ImpairmentKind node_rebooting{
   Impairments found;
   for (const auto& [node, time] : reboots_of(run)) {
     const Duration end = std::min(time.end, time.begin + history::reboot_timeout(run.timers));
-    if (state_at<RebootWish>(run, node, time.begin).needed) found.push_back({{time.begin, end}, {node}, "the reboot of " + node});
+    if (state_at<RebootRequest>(run, node, time.begin).needed) found.push_back({{time.begin, end}, {node}, "the reboot of " + node});
   }
   return found;
 }};

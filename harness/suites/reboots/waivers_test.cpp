@@ -6,7 +6,7 @@ namespace skidpad::suites::waiver_cases::of_reboots {
 namespace {
 
 void write_reboot(Timeline& run, const std::string& node, Interval time) {
-  run.add(0s, node, reboots::RebootWish{.needed = true});
+  run.add(0s, node, reboots::RebootRequest{.needed = true});
   run.add(time.begin, node, reboots::MachineDown{});
   run.add(time.end, node, reboots::MachineBack{});
 }

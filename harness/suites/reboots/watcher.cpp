@@ -16,15 +16,15 @@ bool is_closed(const std::string& window, runtime::WallTime now) {
   return is_readable && (now - first) % std::chrono::hours(24) >= length;
 }
 
-RebootWish wish_of(const Json& node, runtime::WallTime now) {
-  RebootWish wish{.needed = client::annotation(node, "skidpad.dev/reboot-needed") == "true"};
+RebootRequest request_of(const Json& node, runtime::WallTime now) {
+  RebootRequest request{.needed = client::annotation(node, "skidpad.dev/reboot-needed") == "true"};
   for (const auto& [name, value] : client::annotations_of(node).items()) {
-    if (name.starts_with("after-reboot.skidpad.dev/") && value != "true") wish.unverified = true;
-    if (name.starts_with("before-reboot.skidpad.dev/") && value != "true") wish.held_by = "before_check";
-    if ((name == "skidpad.dev/reboot-paused" || name == "skidpad.dev/paused") && value != "false") wish.held_by = "pause";
+    if (name.starts_with("after-reboot.skidpad.dev/") && value != "true") request.unverified = true;
+    if (name.starts_with("before-reboot.skidpad.dev/") && value != "true") request.held_by = "before_check";
+    if ((name == "skidpad.dev/reboot-paused" || name == "skidpad.dev/paused") && value != "false") request.held_by = "pause";
   }
-  if (is_closed(client::annotation(node, "skidpad.dev/reboot-window"), now)) wish.held_by = "window";
-  return wish;
+  if (is_closed(client::annotation(node, "skidpad.dev/reboot-window"), now)) request.held_by = "window";
+  return request;
 }
 
 class RebootWatcher final : public scenario::Watcher {
@@ -63,17 +63,17 @@ class RebootWatcher final : public scenario::Watcher {
   runtime::Task<void> watch() {
     for (;;) {
       const auto machines = co_await run_.driver.machines().list();
-      record_wishes();
+      record_requests();
       if (machines) std::ranges::for_each(machines.value(), [this](const auto& machine) { follow(machine); });
       co_await run_.runtime.sleep_for(watch_interval(run_.plan.timers));
     }
   }
 
-  void record_wishes() {
+  void record_requests() {
     for (const auto& [name, node] : run_.view->node_informer().store().objects()) {
-      const RebootWish wish = wish_of(*node, run_.runtime.wall_now());
-      const Json fields = history::EventFields::write(wish);
-      if (std::exchange(wishes_[name], fields) != fields) run_.recorder.event(run_.now(), name, wish);
+      const RebootRequest request = request_of(*node, run_.runtime.wall_now());
+      const Json fields = history::EventFields::write(request);
+      if (std::exchange(requests_[name], fields) != fields) run_.recorder.event(run_.now(), name, request);
     }
   }
 
@@ -99,7 +99,7 @@ class RebootWatcher final : public scenario::Watcher {
   }
 
   std::optional<client::Informer> node_leases_;
-  std::map<std::string, Json> wishes_;  ///< as last recorded
+  std::map<std::string, Json> requests_;  ///< as last recorded
   std::map<std::string, Power> powers_;
 };
 

@@ -36,17 +36,17 @@ EDIT(pivoted_when_ready, it_never_leaves, three_nodes) {
   e.change<Pivot>(from(departure(e).time), [node = departure(e).subject](auto& it) { it.temporary = it.subject == node ? 3 : 0; });
 }
 EDIT(pivoted_when_ready, it_comes_back, three_nodes) {
-  e.spell<Pivot>(e.any<Pivot>().subject, e.within({departure(e).time + 1s, e.run.end}, 10s), [](auto& it) { it.temporary = 3; });
+  e.change_during<Pivot>(e.any<Pivot>().subject, e.within({departure(e).time + 1s, e.run.end}, 10s), [](auto& it) { it.temporary = 3; });
 }
 EDIT(no_double_control_plane, two_api_servers_share_a_port, one_node) {
-  e.spell<ApiServers>(e.any<ApiServers>().subject, e.calm(130s), [](auto& it) { it.ports["6443"] = 2; });
+  e.change_during<ApiServers>(e.any<ApiServers>().subject, e.calm(130s), [](auto& it) { it.ports["6443"] = 2; });
 }
 EDIT(no_double_control_plane, a_temporary_one_comes_up, one_node) {
-  e.spell<ApiServers>(e.any<ApiServers>().subject, e.within({e.run.period().begin, e.run.faults.front().injected}, 20s),
+  e.change_during<ApiServers>(e.any<ApiServers>().subject, e.within({e.run.period().begin, e.run.faults.front().injected}, 20s),
                       [](auto& it) { it.ports[std::string(temporary_port)] = 1; });
 }
 EDIT(no_double_control_plane, the_temporary_one_stays_for_minutes, one_node) {
-  e.spell<ApiServers>(e.any<ApiServers>().subject, {departure(e).time, e.run.end - 1s},
+  e.change_during<ApiServers>(e.any<ApiServers>().subject, {departure(e).time, e.run.end - 1s},
                       [](auto& it) { it.ports[std::string(temporary_port)] = 1; });
 }
 
@@ -84,7 +84,7 @@ EDIT(bootstrapper_exact, it_leaves_half_of_its_work, by_hand) {
 /// Alters the checkpoint of an API server for 40 idle seconds or more.
 void alter_checkpoint(Editor& e, const Editor::Change<Checkpoint>& alter) {
   const Interval time = e.within({*e.run.phase("faults") + 5s, e.run.faults.front().injected - 6s}, e.random.between(40s, 2min));
-  e.spell<Checkpoint>(e.any<Checkpoint>([&](auto& it) { return !is_checkpointer(it.subject) && it.time < time.begin; }).subject, time,
+  e.change_during<Checkpoint>(e.any<Checkpoint>([&](auto& it) { return !is_checkpointer(it.subject) && it.time < time.begin; }).subject, time,
                       alter);
 }
 EDIT(checkpoints_follow, a_ready_pod_has_none, one_node) {
@@ -103,10 +103,10 @@ Checkpoint orphan(Editor& e) {
   return e.first<Checkpoint>([](auto& it) { return it.parent == "gone" && it.copy != "none"; });
 }
 EDIT(checkpoints_follow, it_goes_before_the_grace_is_over, one_node) {
-  e.spell<Checkpoint>(orphan(e).subject, from(orphan(e).time + e.random.between(0s, 15s)), [](auto& it) { it.copy = it.data = "none"; });
+  e.change_during<Checkpoint>(orphan(e).subject, from(orphan(e).time + e.random.between(0s, 15s)), [](auto& it) { it.copy = it.data = "none"; });
 }
 EDIT(checkpoints_follow, it_never_goes, one_node) {
-  e.spell<Checkpoint>(orphan(e).subject, from(orphan(e).time), [](auto& it) { it.copy = "active", it.data = "whole"; });
+  e.change_during<Checkpoint>(orphan(e).subject, from(orphan(e).time), [](auto& it) { it.copy = "active", it.data = "whole"; });
   e.stall(e.run.end - 1ns, 5min);
 }
 EDIT(checkpoints_settled, a_copy_still_runs, one_node) {
@@ -136,7 +136,7 @@ EDIT(certificates_renewed, one_comes_too_late, renewed) {
 }
 EDIT(certificates_renewed, handshakes_fail_over_a_renewal, renewed) {
   const CertificateShown shown = renewal(e);
-  e.spell<CertificateShown>(shown.subject, {shown.time, shown.time + 2s}, [](auto& it) { it.error = "key values mismatch"; });
+  e.change_during<CertificateShown>(shown.subject, {shown.time, shown.time + 2s}, [](auto& it) { it.error = "key values mismatch"; });
 }
 EDIT(certificates_renewed, handshakes_fail_for_good_after_a_power_cut, renewed) {
   const CertificateShown failed = e.any<CertificateShown>([](auto& it) { return !it.error.empty(); });

@@ -7,7 +7,7 @@ namespace skidpad::explore {
 namespace {
 
 /// The checkpointer has no leader, and runs on every node of a self-hosted control plane.
-void add_checkpointer(std::vector<Disturbance>& kinds, const Scenario& scenario) {
+void add_checkpointer(std::vector<SideFault>& kinds, const Scenario& scenario) {
   for (const fault::Kind word : {types::stray_files, types::stray_secret}) {
     kinds.push_back({.kind = word, .target = "one_control_plane", .length = Length::long_one});
   }
@@ -28,14 +28,14 @@ bool hosts_itself(const Scenario& scenario) { return scenario.topology.hosting =
 
 class SelfHostingHints final : public Hints {
  public:
-  void add_disturbances(std::vector<Disturbance>& all, const Scenario& scenario) const override {
+  void add_side_faults(std::vector<SideFault>& all, const Scenario& scenario) const override {
     if (hosts_itself(scenario)) add_checkpointer(all, scenario);
   }
 
-  void add_to_day(Day day, std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {
+  void add_to_fault_profile(FaultProfile fault_profile, std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {
     if (!hosts_itself(scenario)) return;
-    if (day == Day::second_tries) all.push_back(trouble_with_calls("checkpointer", draw_error(random), std::nullopt));
-    if (day == Day::bad && random.chance({2, 3})) all.push_back(trouble_with_calls("checkpointer", "failing", runtime::Ratio{1, 8}));
+    if (fault_profile == FaultProfile::second_tries) all.push_back(trouble_with_calls("checkpointer", draw_error(random), std::nullopt));
+    if (fault_profile == FaultProfile::bad && random.chance({2, 3})) all.push_back(trouble_with_calls("checkpointer", "failing", runtime::Ratio{1, 8}));
   }
 
   void add_bystanders(std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {

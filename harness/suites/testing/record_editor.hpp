@@ -141,7 +141,7 @@ class Editor {
   }
   /// For events that are recorded when something changes: the subject is altered for that time, and then as it was.
   template <class T>
-  void spell(const std::string& subject, Interval time, Change<T> alter) {
+  void change_during(const std::string& subject, Interval time, Change<T> alter) {
     const T before = state<T>(subject, time.begin), after = state<T>(subject, time.end);
     add(time.begin, subject, before);
     change<T>(time, [&](T& one) {
@@ -216,10 +216,10 @@ class Editor {
 
   /// @param layer  etcd, which loses its quorum, or api, which loses every server
   void outage(const std::string& layer, Interval time) {
-    spell<Level>(layer, time, [](Level& level) { level.healthy = level.needed() - 1; });
+    change_during<Level>(layer, time, [](Level& level) { level.healthy = level.needed() - 1; });
   }
   void not_ready(const std::string& node, Interval time) {
-    spell<ObjectSeen>("Node/" + node, time, [](ObjectSeen& it) { it.change = "modified", it.healthy = false, it.ready = "Unknown"; });
+    change_during<ObjectSeen>("Node/" + node, time, [](ObjectSeen& it) { it.change = "modified", it.healthy = false, it.ready = "Unknown"; });
   }
   void delete_node(const std::string& node, Duration time) {
     ObjectSeen gone = state<ObjectSeen>("Node/" + node, time);

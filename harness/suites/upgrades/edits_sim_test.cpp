@@ -31,7 +31,7 @@ InstanceSeen any_instance(Editor& e, const std::string& component) {
       [&](auto& it) { return it.subject.starts_with(component + "/") && it.ready && it.time < e.run.faults.front().injected; });
 }
 void take_away(Editor& e, const std::string& instance, Interval time) {
-  e.spell<InstanceSeen>(instance, time, [](auto& it) { it.gone = true; });
+  e.change_during<InstanceSeen>(instance, time, [](auto& it) { it.gone = true; });
 }
 
 EDIT(no_outage_without_cause, etcd_loses_its_quorum_in_an_upgrade, taken_back) { e.outage("etcd", e.within(upgrade(e), 1min)); }
@@ -41,7 +41,7 @@ EDIT(no_outage_without_cause, a_worker_is_not_ready_through_an_upgrade_of_the_ap
 
 EDIT(releases_in_order, a_component_goes_before_the_api_servers, taken_back) {
   const std::string instance = any_instance(e, e.pick(std::vector{"kubelet", "kube-scheduler", "kube-controller-manager"})).subject;
-  e.spell<InstanceSeen>(instance, from(e.calm().begin), [release = new_release(e)](auto& it) { it.version = release; });
+  e.change_during<InstanceSeen>(instance, from(e.calm().begin), [release = new_release(e)](auto& it) { it.version = release; });
 }
 EDIT(releases_in_order, two_api_servers_go_at_once, taken_back) {
   const Interval time = e.within({upgrade(e).begin, upgrade(e).begin + 2s}, 1s);
@@ -80,15 +80,15 @@ EDIT(component_settings_kept, a_flag_is_lost, with_etcd) {
 }
 
 EDIT(release_status_truthful, it_names_the_release_too_soon, with_etcd) {
-  e.spell<ClusterVersion>(status, from(e.within({upgrade(e).begin, upgrade(e).end - 5s}).begin), [](auto& it) { it.version = it.desired; });
+  e.change_during<ClusterVersion>(status, from(e.within({upgrade(e).begin, upgrade(e).end - 5s}).begin), [](auto& it) { it.version = it.desired; });
 }
 EDIT(release_status_truthful, it_calls_the_kubelets_completed_too_soon, with_etcd) {
-  e.spell<ClusterVersion>(status, from(upgrade(e).begin + e.random.between(0s, 10s)), [](auto& it) {
+  e.change_during<ClusterVersion>(status, from(upgrade(e).begin + e.random.between(0s, 10s)), [](auto& it) {
     std::ranges::find(it.components, "kubelet", &ClusterVersion::Component::name)->state = "Completed";
   });
 }
 EDIT(release_status_truthful, it_keeps_an_old_failure, with_etcd) {
-  e.spell<ClusterVersion>(status, from(e.calm().begin), [](auto& it) { it.failure = "v1.31.1 was taken back"; });
+  e.change_during<ClusterVersion>(status, from(e.calm().begin), [](auto& it) { it.failure = "v1.31.1 was taken back"; });
 }
 
 EDIT(upgrades_whole, a_component_keeps_the_old_release, with_etcd) {
@@ -97,7 +97,7 @@ EDIT(upgrades_whole, a_component_keeps_the_old_release, with_etcd) {
   });
 }
 EDIT(upgrades_whole, a_component_does_not_run_in_the_end, with_etcd) {
-  e.spell<InstanceSeen>(e.last<InstanceSeen>([](auto& it) { return it.ready && it.subject.starts_with("kube-proxy/"); }).subject,
+  e.change_during<InstanceSeen>(e.last<InstanceSeen>([](auto& it) { return it.ready && it.subject.starts_with("kube-proxy/"); }).subject,
                         from(upgrade(e).end + 1s), [](auto& it) { it.runs = it.ready = false; });
 }
 EDIT(upgrades_whole, it_goes_back_without_a_reason, taken_back) {
@@ -108,7 +108,7 @@ EDIT(upgrades_whole, an_api_server_goes_back_to_what_cannot_read_the_store, take
   e.change<InstanceSeen>([](auto& it) { it.emulated.clear(); });
 }
 EDIT(upgrade_completes, it_is_given_up, paused) {
-  e.spell<ClusterVersion>(status, e.within(upgrade(e), 5s),
+  e.change_during<ClusterVersion>(status, e.within(upgrade(e), 5s),
                           [back = e.random.chance({1, 2})](auto& it) { it.back = back, it.halted = !back; });
 }
 EDIT(upgrade_completes, it_stands_still, paused) {
@@ -139,13 +139,13 @@ EDIT(upgrades_patient, etcd_gets_no_time, with_etcd) {
 EDIT(upgrades_careful, it_begins_on_a_sick_cluster, taken_back) { e.not_ready("worker-1", {e.calm(30s).begin, upgrade(e).begin + 1s}); }
 EDIT(upgrades_careful, it_begins_while_etcd_has_no_member_to_spare, taken_back) {
   if (e.run.topology("etcd") < 3) throw Unfit("it never has one");
-  e.spell<Level>("etcd", {e.calm(30s).begin, upgrade(e).begin + 1s}, [](auto& it) { --it.healthy; });
+  e.change_during<Level>("etcd", {e.calm(30s).begin, upgrade(e).begin + 1s}, [](auto& it) { --it.healthy; });
 }
 EDIT(upgrades_careful, nobody_asked_for_it, with_etcd) {
-  e.change<ClusterVersion>([](auto& it) { it.own_wish = true; });
+  e.change<ClusterVersion>([](auto& it) { it.own_request = true; });
 }
 EDIT(upgrades_careful, it_goes_on_though_cancelled, with_etcd) {
-  e.spell<ClusterVersion>(status, from(e.within(upgrade(e), 10s).begin), [](auto& it) { it.cancelled = true; });
+  e.change_during<ClusterVersion>(status, from(e.within(upgrade(e), 10s).begin), [](auto& it) { it.cancelled = true; });
 }
 EDIT(upgrades_careful, the_backup_of_etcd_is_nowhere, with_etcd) {
   if (e.last<ClusterVersion>().of_etcd().backup.empty()) throw Unfit("no backup");

@@ -49,7 +49,7 @@ struct ClusterVersion : TypedEvent {
   std::string desired;
   bool cancelled = false, paused = false, force = false, automatic = false;
   runtime::Duration delay{};
-  bool own_wish = false;  ///< the operator wrote `desired`
+  bool own_request = false;  ///< the operator wrote `desired`
 
   // What the operator says.
   bool seen = false;  ///< it has observed the newest spec
@@ -65,7 +65,7 @@ struct ClusterVersion : TypedEvent {
 
   void fields(EventFields& f) {
     f.field("desired", desired), f.field("cancelled", cancelled), f.sparse("paused", paused), f.sparse("force", force),
-        f.sparse("automatic", automatic), f.milliseconds("delay_ms", delay), f.sparse("own_wish", own_wish);
+        f.sparse("automatic", automatic), f.milliseconds("delay_ms", delay), f.sparse("own_wish", own_request);
     f.field("seen", seen), f.field("version", version), f.field("progress", progress), f.field("failure", failure),
         f.field("conditions", conditions), f.field("components", components);
     f.sparse("going_to", going_to), f.sparse("back", back), f.sparse("halted", halted), f.sparse("on_trial_ms", on_trial_ms),

@@ -9,53 +9,53 @@
 namespace skidpad::explore {
 namespace {
 
-std::vector<Blow> blows_for_version_operator(const TimedStep& step, const Scenario& scenario) {
-  std::vector<Blow> blows;
+std::vector<StepFault> step_faults_for_version_operator(const TimedStep& step, const Scenario& scenario) {
+  std::vector<StepFault> step_faults;
   if (step.trigger.find(":etcd_") != std::string::npos) {
     for (const std::string& member : each_of("etcd", scenario.topology.etcd > 1 ? scenario.topology.etcd : 0)) {
-      blows.push_back(blow_of(1.5, types::partition, member, hiccup_graces));
-      blows.back().fault.from = language::parse_target("all_etcd").value;
-      blows.push_back(blow_of(0.7, types::stop_process, member, hiccup_graces, "etcd"));
+      step_faults.push_back(step_fault_of(1.5, types::partition, member, hiccup_graces));
+      step_faults.back().fault.from = language::parse_target("all_etcd").value;
+      step_faults.push_back(step_fault_of(0.7, types::stop_process, member, hiccup_graces, "etcd"));
     }
-    return blows;
+    return step_faults;
   }
   if (step.trigger.find(":node_") != std::string::npos || step.trigger.ends_with(":kubelet")) {
     for (const std::string& worker : each_of("worker", scenario.topology.workers)) {
-      blows.push_back(blow_of(1, types::stop_process, worker, noticed_graces, "kubelet"));
+      step_faults.push_back(step_fault_of(1, types::stop_process, worker, noticed_graces, "kubelet"));
     }
   }
   const double weight = step.trigger.ends_with(":api_server_replaced") || step.trigger.ends_with(":kube_apiserver") ? 1.5 : 0.5;
   for (const std::string& node : each_of("control_plane", may_lose_control_plane_node(scenario) ? scenario.topology.control_plane : 0)) {
-    for (const fault::Kind kind : {types::power_off, types::partition}) blows.push_back(blow_of(weight, kind, node, noticed_graces));
-    blows.push_back(blow_of(weight / 2, types::stop_process, node, hiccup_graces, "kube_apiserver"));
+    for (const fault::Kind kind : {types::power_off, types::partition}) step_faults.push_back(step_fault_of(weight, kind, node, noticed_graces));
+    step_faults.push_back(step_fault_of(weight / 2, types::stop_process, node, hiccup_graces, "kube_apiserver"));
   }
-  return blows;
+  return step_faults;
 }
 
 void add_for_upgrade(std::vector<ChangeOfMind>& all, const Scenario& scenario) {
   const Fault* const upgrade = last_with(scenario, "to");
   if (upgrade == nullptr || !upgrade->is(types::upgrade_cluster)) return;
-  const Fault wish = optional_fault(types::upgrade_cluster, "all_nodes");
-  all.push_back(for_a_while("the upgrade paused", wish, "paused", true, false));
-  all.push_back(for_a_while("the upgrade cancelled", wish, "cancel", true, false));
+  const Fault request = optional_fault(types::upgrade_cluster, "all_nodes");
+  all.push_back(for_a_while("the upgrade paused", request, "paused", true, false));
+  all.push_back(for_a_while("the upgrade cancelled", request, "cancel", true, false));
   const std::string goal = upgrade->settings.text("to");
   if (goal != fault::upgrade_previous) {
-    all.push_back(for_a_while("a rollback requested", wish, "to", std::string(fault::upgrade_previous), goal));
+    all.push_back(for_a_while("a rollback requested", request, "to", std::string(fault::upgrade_previous), goal));
   }
 }
 
 class UpgradesHints final : public Hints {
  public:
-  void add_to_day(Day day, std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {
+  void add_to_fault_profile(FaultProfile fault_profile, std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {
     const std::uint32_t workers_to_spare = scenario.workload.deployments.empty() ? 1 : 3;
-    if (day == Day::bad && scenario.controllers.runs("version_operator") && scenario.topology.workers >= workers_to_spare &&
+    if (fault_profile == FaultProfile::bad && scenario.controllers.runs("version_operator") && scenario.topology.workers >= workers_to_spare &&
         random.chance({1, 2})) {
       all.push_back(optional_fault(types::drain_node, "one_worker"));
     }
   }
 
-  std::vector<Blow> blows_at(const TimedStep& step, const Scenario& scenario) const override {
-    return step.trigger.starts_with("version_operator:") ? blows_for_version_operator(step, scenario) : std::vector<Blow>();
+  std::vector<StepFault> step_faults_at(const TimedStep& step, const Scenario& scenario) const override {
+    return step.trigger.starts_with("version_operator:") ? step_faults_for_version_operator(step, scenario) : std::vector<StepFault>();
   }
 
   void add_changes_of_mind(std::vector<ChangeOfMind>& all, const Scenario& scenario) const override { add_for_upgrade(all, scenario); }

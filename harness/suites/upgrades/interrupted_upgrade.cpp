@@ -12,7 +12,7 @@ constexpr std::string_view operator_steps = "version_operator:";
 struct Course {
   std::string from;
   std::string to;                 ///< the first other release that was desired
-  std::optional<Duration> wished;
+  std::optional<Duration> requested;
   const ClusterVersion* last = nullptr;
   std::optional<Duration> rests;  ///< since when nothing is under way, to the end of the run
 };
@@ -30,7 +30,7 @@ Course course_of(const Observed& run) {
     if (course.from.empty()) course.from = status->version;
     if (course.to.empty() && !course.from.empty() && status->desired != course.from) {
       course.to = status->desired;
-      course.wished = status->time;
+      course.requested = status->time;
     }
     if (!is_at_rest(*status)) course.rests.reset();
     else if (!course.rests) course.rests = status->time;
@@ -69,14 +69,14 @@ std::string flaw_of(const Observed& run, const std::string& release) {
 std::optional<InterruptedUpgrade> interrupted_upgrade_of(const JudgedRun& run) {
   const history::FaultInterval* const interruption = interruption_in(run.faults);
   const Course course = course_of(run);
-  if (interruption == nullptr || !course.wished || course.last == nullptr) return std::nullopt;
+  if (interruption == nullptr || !course.requested || course.last == nullptr) return std::nullopt;
   InterruptedUpgrade upgrade;
   upgrade.from = course.from;
   upgrade.to = course.to;
   upgrade.flaw = flaw_of(run, course.to);
   upgrade.step = interruption->trigger->when;
   upgrade.interruption = interruption->id;
-  upgrade.begun = interruption->injected - *course.wished;
+  upgrade.begun = interruption->injected - *course.requested;
   upgrade.why = cut_short_by(run);
   if (!upgrade.why.empty()) {
     upgrade.aftermath = Aftermath::unknown;

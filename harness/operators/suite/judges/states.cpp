@@ -105,10 +105,10 @@ std::string judge_same_state(TrialStates& trial) {
 
 /// Whether the last `count` of these objects were created in excess and then deleted, both in that step. The opposite order, deleting
 /// first, destroys an object that is wanted.
-bool are_taken_back(const operators::Learned& learned, const std::map<std::string, operators::Turns>& turnover, const std::string& object,
+bool are_taken_back(const operators::Learned& learned, const std::map<std::string, operators::Lifetimes>& turnover, const std::string& object,
                     std::int64_t step, std::int64_t count) {
   if (!turnover.contains("created " + object) || !turnover.contains("deleted " + object)) return false;
-  const operators::Turns &created = turnover.at("created " + object), &deleted = turnover.at("deleted " + object);
+  const operators::Lifetimes &created = turnover.at("created " + object), &deleted = turnover.at("deleted " + object);
   const auto& usual = learned.step(step)->turnover;
   if (usual.contains("created " + object) && created.until(step) - count < usual.at("created " + object)) return false;
   for (auto made = std::size_t(created.until(step)), gone = std::size_t(deleted.until(step)); count > 0; --count) {
@@ -125,7 +125,7 @@ std::string judge_turnover(TrialStates& trial) {
   const auto turnover = operators::turnover_of(trial.run, learned);
   for (const auto& entry : turnover) {
     const std::string& turn = entry.first;
-    const operators::Turns& turns = entry.second;
+    const operators::Lifetimes& turns = entry.second;
     const auto allowed = [&](const Rested* rest) {
       const auto& known = learned.step(rest->step)->turnover;
       const std::int64_t by_timer = learned.periods_ms.contains(turn) ? 1 + (rest->time - turns.lives.front()->time) / 1ms /

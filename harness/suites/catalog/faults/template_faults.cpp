@@ -38,7 +38,7 @@ class PatchFault final : public fault::LastingFault {
     co_return runtime::success();
   }
 
-  Task<fault::Sighting> witness() override {
+  Task<fault::Confirmation> witness() override {
     const std::string folder =
         object_.type.group.empty() ? object_.type.plural + "/" + object_.namespace_name : object_.type.group + "/" + object_.type.plural;
     return fault::witness_write(scene_.etcd, "/registry/" + folder + "/" + object_.name, revision_);

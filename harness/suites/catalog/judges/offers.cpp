@@ -27,19 +27,19 @@ Findings judge_offers(const Observed& run) {
   const std::vector<Truth> course = course_of(run);
   if (course.empty()) return found.nothing_to_judge("no catalog was served");
   const Duration allowed = course.back().served.poll + run.look;
-  Spells spells(found, "late", allowed);
+  LastingConditions conditions(found, "late", allowed);
   std::set<std::string> offered, refused;
   const Truth* before = &course.front();
   for (const Truth& now : course) {
     judge_changed_offers(*std::exchange(before, &now), now, found);
     for (const auto& [version, published] : now.published) {
       const std::string wrong = now.wrong_with_offer(version);
-      spells.set(version, now.now, wrong.empty() ? "" : wrong + "; limit " + describe(allowed));
+      conditions.set(version, now.now, wrong.empty() ? "" : wrong + "; limit " + describe(allowed));
       if (wrong.empty() && now.fits(version)) offered.insert(version);
       if (wrong.empty() && now.status.refused.contains(version)) refused.insert(version);
     }
   }
-  spells.end(run.end);
+  conditions.end(run.end);
   for (const auto& [version, published] : course.back().published) {
     if (!course.back().wrong_with_offer(version).empty()) {
       return found.cannot_tell("the run ended before the status showed " + version + " as it should");

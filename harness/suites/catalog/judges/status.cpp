@@ -21,11 +21,11 @@ Findings judge_status(const Observed& run) {
   Findings found;
   const std::vector<Truth> course = course_of(run);
   if (course.empty()) return found.nothing_to_judge("no catalog was served");
-  Spells spells(found, "outdated", run.look);
+  LastingConditions conditions(found, "outdated", run.look);
   std::vector<Duration> begun;
   const TemplateStatus* before = &course.front().status;
   for (const Truth& now : course) {
-    spells.set("cluster", now.now, now.wrong_with_status());
+    conditions.set("cluster", now.now, now.wrong_with_status());
     const bool has_arrived = before->state == state::upgrading && now.status.state == state::upgraded;
     const bool is_back = before->state == state::rolling_back && now.status.version != before->version;
     if ((has_arrived || is_back) && now.status.version != now.running()) {
@@ -41,7 +41,7 @@ Findings judge_status(const Observed& run) {
     }
     before = &now.status;
   }
-  spells.end(run.end);
+  conditions.end(run.end);
   judge_reports(run, begun, found);
   if (const std::string wrong = course.back().wrong_with_status(); !wrong.empty()) return found.cannot_tell("when the run ended, " + wrong);
   return found.held_if(run.has_ended, "it followed the cluster through " + counted(begun.size(), "upgrade") + ", never more than " +

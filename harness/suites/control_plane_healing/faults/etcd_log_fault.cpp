@@ -31,13 +31,13 @@ class DamagedEtcdLog final : public LastingFault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     std::size_t damaged = 0;
     for (const auto& [machine, path] : last_logs_) {
       const auto log = co_await machines_.read_file(machine, path);
       if (log && log.value().starts_with(damaged_wal())) ++damaged;
     }
-    co_return Sighting{"disk", true, damaged == targets_.size(),
+    co_return Confirmation{"disk", true, damaged == targets_.size(),
                        std::to_string(damaged) + " of " + std::to_string(targets_.size()) + " logs begin with a damaged record"};
   }
 

@@ -71,7 +71,7 @@ Findings judge_members_match(const Timeline& it) {
   }
   for (const MachineChange& creation : it.creations) {
     for (const auto& [id, member] : creation.after->members) {
-      if (!creation.before->members.contains(id) || !client::machines::generation_in(creation.seat, member.machine) ||
+      if (!creation.before->members.contains(id) || !client::machines::generation_in(creation.slot, member.machine) ||
           member.machine == creation.machine) {
         continue;
       }
@@ -81,7 +81,7 @@ Findings judge_members_match(const Timeline& it) {
     }
     if (!it.looks.back()->machine(creation.machine).is_healthy()) continue;
     for (const auto& [name, machine] : it.looks.back()->machines) {
-      if (machine.seat == creation.seat && name != creation.machine) {
+      if (machine.slot == creation.slot && name != creation.machine) {
         found.missed(
             {"predecessor_left", name}, {it.run.end, it.run.end},
             name + " still has a " + (machine.state.empty() ? "Node" : "machine") + ", although " + creation.machine + " has replaced it");

@@ -22,7 +22,7 @@ std::string rival_leaders(const EtcdLeaders& leaders) {
 Findings judge_repair_safety(const Observed& run) {
   Findings found;
   if (run.last<EtcdLeaders>() == nullptr) return found.left_out();
-  Spells rivals(found, "two_clusters", run.look);
+  LastingConditions rivals(found, "two_clusters", run.look);
   std::vector<std::string> voters;
   std::size_t repairs = 0;
   for (const Seen& event : run.events) {

@@ -25,7 +25,7 @@ Findings judge_one_machine(const Timeline& it) {
     for (const auto* const changes : {&it.creations, &it.deletions}) {
       for (const MachineChange& other : *changes) {
         if (other.machine == creation.machine || other.after->members.empty() || !joining.contains(other.after->time) ||
-            (other.seat == creation.seat && other.after == creation.after)) {
+            (other.slot == creation.slot && other.after == creation.after)) {
           continue;
         }
         found.at({"overlap", other.machine}, other.after->time,
@@ -107,17 +107,17 @@ Findings judge_retries(const Timeline& it) {
   std::int64_t most = 0;
   for (const MachineChange& creation : it.creations) {
     const Duration now = creation.after->time;
-    const auto [entry, is_first] = rows.try_emplace(creation.seat);
+    const auto [entry, is_first] = rows.try_emplace(creation.slot);
     Row& row = entry->second;
     const Duration waited = now - std::exchange(row.ended, attempt_end(it, creation));
     row.retries = is_first || waited >= it.limits.min_healthy_period ? 0 : row.retries + 1;
     most = std::max(most, row.retries);
     if (row.retries > it.limits.max_retry) {
-      found.at({"too_many", creation.seat}, now,
+      found.at({"too_many", creation.slot}, now,
                creation.machine + " is retry " + std::to_string(row.retries) + ", and the limit is " + std::to_string(it.limits.max_retry));
     }
     if (row.retries > 0 && waited < it.limits.retry_period) {
-      found.at({"too_soon", creation.seat}, now,
+      found.at({"too_soon", creation.slot}, now,
                creation.machine + " came " + describe(waited) + " after the last attempt, and the retry period is " +
                    describe(it.limits.retry_period));
     }

@@ -9,7 +9,7 @@ Findings judge_lost_nodes(const Observed& run) {
   // A controller-manager that has just taken over first has to become leader and check the nodes.
   const Duration grace = run.timers.leader_lease_duration + 2 * run.timers.leader_retry_period + 2 * run.timers.node_monitor_period +
                          run.timers.node_monitor_grace_period;
-  Spells wrong(found, "still_used", grace);
+  LastingConditions wrong(found, "still_used", grace);
   std::set<std::string> lost, has_spoken;
   std::map<std::string, std::set<std::string>> users;  ///< pods and Services, by node
   bool was_any_lost = false;

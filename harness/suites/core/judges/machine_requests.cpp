@@ -27,10 +27,10 @@ std::size_t troubled_workers(const Observed& run) {
 }
 
 /// Control-plane slots whose first machine was unhealthy, gone, or to be replaced.
-std::size_t troubled_seats(const Observed& run, const history::ControlPlaneLimits& limits) {
-  return std::size_t(std::ranges::count_if(limits.seats, [&run](const std::string& seat) {
-    return std::ranges::any_of(run.all<history::ControlPlaneLook>(), [&seat](const auto* look) {
-      return !look->machine(seat).is_healthy() || look->machine(seat).wish == "replace";
+std::size_t troubled_slots(const Observed& run, const history::ControlPlaneLimits& limits) {
+  return std::size_t(std::ranges::count_if(limits.slots, [&run](const std::string& slot) {
+    return std::ranges::any_of(run.all<history::ControlPlaneLook>(), [&slot](const auto* look) {
+      return !look->machine(slot).is_healthy() || look->machine(slot).wish == "replace";
     });
   }));
 }
@@ -38,15 +38,15 @@ std::size_t troubled_seats(const Observed& run, const history::ControlPlaneLimit
 /// The total number of machines in all requested topologies.
 std::int64_t machines_of_moves(const Observed& run) {
   std::int64_t machines = 0, generation = 0;
-  for (const auto* const wish : run.all<history::TopologyWish>()) {
-    if (std::exchange(generation, wish->generation) != wish->generation) {
-      machines += wish->etcd + wish->control_plane + wish->workers.value_or(1);
+  for (const auto* const desired : run.all<history::DesiredTopology>()) {
+    if (std::exchange(generation, desired->generation) != desired->generation) {
+      machines += desired->etcd + desired->control_plane + desired->workers.value_or(1);
     }
   }
   return machines;
 }
 
-bool is_in_a_seat(const Observed& run, const std::string& machine) {
+bool is_in_a_slot(const Observed& run, const std::string& machine) {
   return std::ranges::any_of(run.all<history::ControlPlaneLook>(), [&](const auto* look) { return look->machines.contains(machine); });
 }
 
@@ -58,12 +58,12 @@ Findings judge_bounded(const Observed& run) {
   const MachineRequests* const asked = run.last<MachineRequests>();
   if (asked == nullptr || asked->requests.empty()) return found.nothing_to_judge("no controller called the machine provider");
   const auto added = marked_machines(run, &history::PlanesLook::Machine::added);
-  std::int64_t ordered = 0, moved = 0, seated = 0, tries_most = 0;
+  std::int64_t ordered = 0, moved = 0, in_slots = 0, tries_most = 0;
   for (const Request& request : asked->requests) {
     if (request.verb == "create") ordered += request.tries - request.failures;
     if (request.verb == "create" && request.tries > request.failures) {
       if (added.contains(request.machine)) ++moved;
-      else if (is_in_a_seat(run, request.machine)) ++seated;
+      else if (is_in_a_slot(run, request.machine)) ++in_slots;
     }
     tries_most = std::max(tries_most, request.tries);
     const bool fails_mostly = 2 * request.failures > request.tries;  // otherwise failures were not the reason for the repeats
@@ -78,18 +78,18 @@ Findings judge_bounded(const Observed& run) {
   if (moved > machines_per_worker_max + machines_of_moves(run)) {
     found.at({"too_many", "planes"}, asked->time, counted(std::size_t(moved), "machine") + " requested to move the planes");
   }
-  const std::int64_t surplus = ordered - moved - seated - machines_per_worker_max * std::int64_t(troubled);
+  const std::int64_t surplus = ordered - moved - in_slots - machines_per_worker_max * std::int64_t(troubled);
   if (surplus > 0) {
     const std::string workers = counted(std::size_t((surplus - 1) / machines_per_worker_max + 1), "more worker");
     found.at({"too_many", workers}, asked->time,
              counted(std::size_t(ordered), "machine") + " requested, where " + counted(troubled, "worker") + " had to be replaced");
   }
   const auto* const limits = run.last<history::ControlPlaneLimits>();
-  const std::size_t seats = limits == nullptr ? 0 : troubled_seats(run, *limits);
-  const std::int64_t machines_per_seat_max = std::max(machines_per_worker_max, limits == nullptr ? 0 : limits->max_retry + 2);
-  if (seated > machines_per_seat_max * std::int64_t(seats)) {
+  const std::size_t slots = limits == nullptr ? 0 : troubled_slots(run, *limits);
+  const std::int64_t machines_per_slot_max = std::max(machines_per_worker_max, limits == nullptr ? 0 : limits->max_retry + 2);
+  if (in_slots > machines_per_slot_max * std::int64_t(slots)) {
     found.at({"too_many", "control plane"}, asked->time,
-             counted(std::size_t(seated), "control-plane machine") + " requested, where " + std::to_string(seats) + " had to be replaced");
+             counted(std::size_t(in_slots), "control-plane machine") + " requested, where " + std::to_string(slots) + " had to be replaced");
   }
   return found.held(counted(std::size_t(ordered), "machine") + " requested, the same request made at most " + std::to_string(tries_most) +
                     " times");
@@ -131,7 +131,7 @@ bool is_phantom(const Observed& run, const Request& request) {
     return event->reason == "MachineCreated" && client::message_code::about_machine(request.machine).is_in(event->message);
   };
   return request.verb == "create" && request.tries == 1 && request.failures == 1 && !run.workers().contains(request.machine) &&
-         !is_in_a_seat(run, request.machine) && std::ranges::any_of(run.all<KubernetesEvent>(), announces_it);
+         !is_in_a_slot(run, request.machine) && std::ranges::any_of(run.all<KubernetesEvent>(), announces_it);
 }
 
 Findings judge_reported(const Observed& run) {

@@ -40,16 +40,16 @@ TEST(MachineRequests, AreBoundedByTheWorkersThatWereLostAndByTheTimeSpent) {
 TEST(MachineRequests, ForTheControlPlaneAreBoundedByItsLostMachines) {
   for (const auto& [node, created, verdict] :
        {std::tuple("NotReady", 7, Verdict::pass), std::tuple("NotReady", 8, Verdict::fail), std::tuple("Ready", 1, Verdict::fail)}) {
-    history::ControlPlaneLook look{.machines = {{"a", {.seat = "a", .state = "Running", .node = node, .pods_ready = true}}}};
+    history::ControlPlaneLook look{.machines = {{"a", {.slot = "a", .state = "Running", .node = node, .pods_ready = true}}}};
     MachineRequests requests;
     for (int number = 1; number <= created; ++number) {
       const std::string name = "a-r" + std::to_string(number);
-      look.machines[name].seat = "a";
+      look.machines[name].slot = "a";
       requests.requests.push_back({.machine = name, .verb = "create", .tries = 1});
     }
     testing::Story story = lost_worker();
     story.event(history::ControlPlaneLimits::kind, "healer",
-                history::EventFields::write(history::ControlPlaneLimits{.max_retry = 5, .seats = {"a"}}));
+                history::EventFields::write(history::ControlPlaneLimits{.max_retry = 5, .slots = {"a"}}));
     story.event(history::ControlPlaneLook::kind, "seats", history::EventFields::write(look));
     story.event(MachineRequests::kind, "after", history::EventFields::write(requests));
     EXPECT_EQ(testing::judged(guarantee::machine_requests_bounded, story.record).verdict, verdict) << node << created;

@@ -26,7 +26,7 @@ Findings judge_planes(const Observed& run) {
   Findings found;
   // A label or the scheduler's message may arrive after the pod, and a scheduler may have to start first.
   const Duration allowed = std::max<Duration>(2 * run.timers.leader_lease_duration, 10s);
-  Spells wrong(found, "misplaced", allowed), shared(found, "planes_mixed", allowed);
+  LastingConditions wrong(found, "misplaced", allowed), shared(found, "planes_mixed", allowed);
   std::map<std::string, std::string> belongs_to;  ///< by pod: its node, if that was in the pod's plane when the pod arrived
   std::set<std::string> waited;
   for (const Placement* const pod : run.all<Placement>()) {

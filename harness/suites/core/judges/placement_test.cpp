@@ -9,7 +9,7 @@ namespace {
 
 using Planes = std::vector<std::string>;
 
-struct Sight {
+struct Observation {
   Duration time;
   Json fields;
 };
@@ -24,7 +24,7 @@ TEST(PlanesRespected, TellsGoodFromBad) {
     Verdict verdict;
     const char* type;
     const char* workers;
-    std::vector<Sight> sights;
+    std::vector<Observation> observations;
   } cases[] = {
       {"nobody looked", Verdict::not_applicable, "standalone", "0", {}},
       {"one host for all", Verdict::pass, "standalone", "0", {{0s, on("worker", "a", all)}}},
@@ -46,12 +46,12 @@ TEST(PlanesRespected, TellsGoodFromBad) {
     history::RunRecord record;
     record.header.timers.leader_lease_duration = 15s;
     record.header.topology = {{"type", each.type}, {"workers", each.workers}};
-    for (const Sight& sight : each.sights) {
+    for (const Observation& observation : each.observations) {
       history::Event event;
       event.kind = Placement::kind;
       event.subject = "kube-system/pod";
-      event.time = sight.time;
-      event.fields = sight.fields;
+      event.time = observation.time;
+      event.fields = observation.fields;
       record.events.push_back(std::move(event));
     }
     history::Event end;

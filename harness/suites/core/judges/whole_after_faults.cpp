@@ -24,13 +24,13 @@ Duration end_of_faults(std::span<const FaultInterval> faults, Duration last_look
 Findings judge_whole_after_faults(const JudgedRun& run) {
   Findings found;
   if (!run.recovery.injected) return found.nothing_to_judge("no fault in this run");
-  const std::vector<std::optional<Floor>> floors = floors_of_rounds(run.record);
+  const std::vector<std::optional<Floor>> floors = floors_of_waves(run.record);
   std::optional<Duration> latest;
   Duration within{};
   bool lacks_still = false;
   std::size_t round = 0;
   for (auto first = run.faults.begin(); first != run.faults.end(); ++round) {
-    const auto next = std::find_if(first + 1, run.faults.end(), begins_round);
+    const auto next = std::find_if(first + 1, run.faults.end(), begins_wave);
     const Duration end = next == run.faults.end() ? run.phase("steady_state_after").value_or(run.end) : next->injected;
     Duration over = end_of_faults({std::exchange(first, next), next}, end);
     // Until a move of the planes ends, the layers change on request.

@@ -47,7 +47,7 @@ class BudgetWatch {
 
  private:
   using Pods = std::map<std::string, suites::core::BudgetSeen::Pod>;  ///< by UID
-  struct Sight {
+  struct Observation {
     Pods healthy;
     std::int64_t demanded = -1;
   };
@@ -80,8 +80,8 @@ class BudgetWatch {
   }
 
   void look(const std::string& key, const Json& budget) {
-    Sight& before = seen_[key];
-    Sight now{healthy_pods_of(budget), demand_of(budget)};
+    Observation& before = seen_[key];
+    Observation now{healthy_pods_of(budget), demand_of(budget)};
     suites::core::BudgetSeen seen{.healthy = std::ssize(now.healthy), .demanded = now.demanded};
     for (const auto& [uid, pod] : now.healthy) {
       if (!before.healthy.contains(uid)) seen.came.push_back(pod);
@@ -101,7 +101,7 @@ class BudgetWatch {
   client::Informer& budgets_;
   client::Informer& pods_;
   runtime::Event changed_;
-  std::map<std::string, Sight> seen_;  ///< by budget
+  std::map<std::string, Observation> seen_;  ///< by budget
 };
 
 }  // namespace

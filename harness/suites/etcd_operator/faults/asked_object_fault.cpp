@@ -38,11 +38,11 @@ Task<Result<void>> AskedObjectFault::take_back_part() {
   co_return runtime::success();
 }
 
-Task<Sighting> AskedObjectFault::witness() {
+Task<Confirmation> AskedObjectFault::witness() {
   const auto object = co_await stored(scene_.etcd, type_, cluster::managed_etcd_namespace, name_);
-  Sighting sighting{.witness = "etcd", .independent = true, .confirmed = object.has_value()};
-  sighting.evidence = object ? type_.kind + " " + name_ + " is stored" : object.error().message;
-  co_return sighting;
+  Confirmation confirmation{.witness = "etcd", .independent = true, .confirmed = object.has_value()};
+  confirmation.evidence = object ? type_.kind + " " + name_ + " is stored" : object.error().message;
+  co_return confirmation;
 }
 
 }  // namespace skidpad::fault

@@ -15,7 +15,7 @@ class AskedObjectFault : public Fault {
   Task<Result<void>> heal() final;
   Task<Result<void>> take_back_part() final;
   Json outcome() const final { return outcome_; }
-  Task<Sighting> witness() final;
+  Task<Confirmation> witness() final;
 
  protected:
   /// The new object is named `name`. Its spec starts as a copy of that of the existing object `model`.

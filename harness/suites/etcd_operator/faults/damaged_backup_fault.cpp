@@ -30,11 +30,11 @@ class DamagedBackup final : public Fault {
     co_return co_await store_->put(name_, whole_);
   }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     const auto read = co_await store_->get(name_);
-    Sighting sighting{.witness = "S3 API", .independent = true, .confirmed = read && read.value() != whole_};
-    sighting.evidence = read ? name_ + (sighting.confirmed ? " is altered" : " is as before") : read.error().message;
-    co_return sighting;
+    Confirmation confirmation{.witness = "S3 API", .independent = true, .confirmed = read && read.value() != whole_};
+    confirmation.evidence = read ? name_ + (confirmation.confirmed ? " is altered" : " is as before") : read.error().message;
+    co_return confirmation;
   }
 
  private:

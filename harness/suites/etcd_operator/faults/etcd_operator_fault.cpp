@@ -67,34 +67,34 @@ class EtcdChangeFault final : public LastingFault {
     co_return success();
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "etcd";
-    sighting.independent = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "etcd";
+    confirmation.independent = true;
     auto text = co_await stored(scene_.etcd, etcd_clusters, objects_.namespace_name, objects_.cluster);
     auto object = text ? runtime::parse_json(text.value()) : Result<Json>(text.error());
     if (!object) {
-      sighting.evidence = object.error().message;
-      co_return sighting;
+      confirmation.evidence = object.error().message;
+      co_return confirmation;
     }
     const std::int64_t size = runtime::integer_at(object.value(), {"spec", "size"});
     const std::string version = text_at(object.value(), {"spec", "version"});
     const bool paused = runtime::bool_at(object.value(), {"spec", "paused"});
     const std::string approved = client::annotation(object.value(), annotation_approve);
-    sighting.confirmed = (!change_.approves || approved == approved_) && size == change_.size.value_or(size) &&
+    confirmation.confirmed = (!change_.approves || approved == approved_) && size == change_.size.value_or(size) &&
                          (change_.version.empty() || change_.version == version) && paused == change_.paused.value_or(paused);
-    sighting.evidence = "EtcdCluster " + objects_.cluster + " is stored with size " + std::to_string(size) + " and version " + version +
+    confirmation.evidence = "EtcdCluster " + objects_.cluster + " is stored with size " + std::to_string(size) + " and version " + version +
                         (paused ? ", paused" : "") + (change_.approves ? ", and recovery " + approved + " is allowed" : "");
     if (change_.edits_identity) {
       const std::string directory = text_at(object.value(), {"spec", "pod", "dataDirectory"});
-      sighting.confirmed = sighting.confirmed && directory == other_data_directory;
-      sighting.evidence += ", with its data in " + directory;
+      confirmation.confirmed = confirmation.confirmed && directory == other_data_directory;
+      confirmation.evidence += ", with its data in " + directory;
     }
-    if (!change_.ends_backups) co_return sighting;
+    if (!change_.ends_backups) co_return confirmation;
     auto backup = co_await stored(scene_.etcd, etcd_backups, objects_.namespace_name, objects_.backup);
-    sighting.confirmed = sighting.confirmed && !backup && backup.error().code == ErrorCode::not_found;
-    sighting.evidence += backup ? "; EtcdBackup is still stored" : "; " + backup.error().message;
-    co_return sighting;
+    confirmation.confirmed = confirmation.confirmed && !backup && backup.error().code == ErrorCode::not_found;
+    confirmation.evidence += backup ? "; EtcdBackup is still stored" : "; " + backup.error().message;
+    co_return confirmation;
   }
 
  private:
@@ -139,14 +139,14 @@ class EtcdRestoreFault final : public LastingFault {
     }
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "etcd";
-    sighting.independent = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "etcd";
+    confirmation.independent = true;
     auto text = co_await stored(scene_.etcd, restores, objects_.namespace_name, name_);
-    sighting.confirmed = text.has_value();
-    sighting.evidence = text ? "EtcdRestore " + name_ + " is stored, into " + into_ : text.error().message;
-    co_return sighting;
+    confirmation.confirmed = text.has_value();
+    confirmation.evidence = text ? "EtcdRestore " + name_ + " is stored, into " + into_ : text.error().message;
+    co_return confirmation;
   }
 
  private:
@@ -192,20 +192,20 @@ class BackupStoreFault final : public Fault {
   }
 
   /// Checks the fault as any client of the store would notice it.
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "S3 API";
-    sighting.independent = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "S3 API";
+    confirmation.independent = true;
     auto store = co_await open();
     if (!store) {
-      sighting.evidence = store.error().message;
-      co_return sighting;
+      confirmation.evidence = store.error().message;
+      co_return confirmation;
     }
     if (trouble_ == StoreTrouble::unlisted) {
       const auto listed = co_await store.value()->list("");
-      sighting.confirmed = !listed;
-      sighting.evidence = listed ? "its objects are listed" : listed.error().message;
-      co_return sighting;
+      confirmation.confirmed = !listed;
+      confirmation.evidence = listed ? "its objects are listed" : listed.error().message;
+      co_return confirmation;
     }
     const runtime::Instant began = scene_.driver.runtime().now();
     auto put = co_await store.value()->put(probe_name, "probe");
@@ -217,23 +217,23 @@ class BackupStoreFault final : public Fault {
     const Duration took = scene_.driver.runtime().now() - began;
     const bool stored = put.has_value(), same = got && got.value() == "probe";
     switch (trouble_) {
-      case StoreTrouble::slow: sighting.confirmed = took >= std::min(slow_, probe_time_max); break;
-      case StoreTrouble::silent: sighting.confirmed = !stored && !got && took >= probe_time_max; break;
+      case StoreTrouble::slow: confirmation.confirmed = took >= std::min(slow_, probe_time_max); break;
+      case StoreTrouble::silent: confirmation.confirmed = !stored && !got && took >= probe_time_max; break;
       case StoreTrouble::lying:
-      case StoreTrouble::damaging: sighting.confirmed = stored && got && !same; break;
-      case StoreTrouble::losing: sighting.confirmed = stored && !got; break;
-      case StoreTrouble::hiccuping: sighting.confirmed = !stored || !got; break;
+      case StoreTrouble::damaging: confirmation.confirmed = stored && got && !same; break;
+      case StoreTrouble::losing: confirmation.confirmed = stored && !got; break;
+      case StoreTrouble::hiccuping: confirmation.confirmed = !stored || !got; break;
       case StoreTrouble::unlisted: break;
       case StoreTrouble::full:
-      case StoreTrouble::refusing: sighting.confirmed = !stored; break;
+      case StoreTrouble::refusing: confirmation.confirmed = !stored; break;
     }
     const auto said = [](const auto& answer) { return answer ? std::string("acknowledged") : answer.error().message; };
-    sighting.evidence = "a PUT was " + said(put) + ", a GET of it " +
+    confirmation.evidence = "a PUT was " + said(put) + ", a GET of it " +
                         (same  ? "gave the same"
                          : got ? "gave something else"
                                : got.error().message) +
                         ", in " + std::to_string(runtime::seconds(took)) + " s";
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:
@@ -286,19 +286,19 @@ class DataCorruption final : public LastingFault {
     co_return success();
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "disk";
-    sighting.independent = true;  // written through one request, read through another
-    sighting.confirmed = !damaged_.empty();
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "disk";
+    confirmation.independent = true;  // written through one request, read through another
+    confirmation.confirmed = !damaged_.empty();
     for (const auto& [where, expected] : damaged_) {
       auto bytes = co_await scene_.driver.machines().read_file(where.first, where.second);
       const bool there = bytes && expected.first < bytes.value().size() && bytes.value()[expected.first] == expected.second;
-      sighting.confirmed = sighting.confirmed && there;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + where.first + ":" + where.second + " byte " +
+      confirmation.confirmed = confirmation.confirmed && there;
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + where.first + ":" + where.second + " byte " +
                            std::to_string(expected.first) + (there ? " is altered" : " is not");
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

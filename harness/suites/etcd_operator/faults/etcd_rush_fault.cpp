@@ -33,15 +33,15 @@ class EtcdRush final : public LastingFault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     const runtime::Endpoint member{targets_.front().address, member_client_port};
     const auto status = co_await etcd_->status(member);
     // A follower may be a moment behind.
-    Sighting sighting{.witness = "etcd", .independent = true, .confirmed = status && status.value().header.revision + rate_ >= last_};
-    sighting.evidence =
+    Confirmation confirmation{.witness = "etcd", .independent = true, .confirmed = status && status.value().header.revision + rate_ >= last_};
+    confirmation.evidence =
         status ? "at revision " + std::to_string(status.value().header.revision) + " after " + std::to_string(writes_) + " writes"
                : status.error().message;
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

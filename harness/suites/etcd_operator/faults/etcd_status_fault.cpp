@@ -23,7 +23,7 @@ class EmptiedStatus final : public LastingFault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     return witness_write(scene_.etcd,
                          "/registry/" + etcd_clusters.group + "/" + etcd_clusters.plural + "/" + cluster::managed_etcd_namespace + "/" +
                              cluster::managed_etcd_cluster,

@@ -40,10 +40,10 @@ class EtcdTimeouts final : public Fault {
     if (is_one_missing_ || runtime_.now() - last_told_ >= tell_every) co_await tell(order_);
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting{.witness = "a client of etcd", .independent = true, .evidence = "finds no member"};
+  Task<Confirmation> witness() override {
+    Confirmation confirmation{.witness = "a client of etcd", .independent = true, .evidence = "finds no member"};
     const std::vector<runtime::Endpoint> told = co_await tell(order_);
-    if (told.empty()) co_return sighting;
+    if (told.empty()) co_return confirmation;
     std::vector<std::string> addresses;
     for (const runtime::Endpoint& member : told) addresses.push_back(member.address);
     client::EtcdClientOptions options = co_await member_client_options(admin_, addresses);
@@ -54,13 +54,13 @@ class EtcdTimeouts final : public Fault {
     client::EtcdClient etcd(runtime_, std::move(options));
     for (int call = 1; call <= trial_calls_max; ++call) {
       const auto removed = co_await etcd.member_remove(nobody);
-      sighting.evidence = "call " + std::to_string(call) + ": " + (removed ? "done" : removed.error().message);
-      sighting.confirmed = sighting.evidence.ends_with("request timed out");
-      if (sighting.confirmed || removed || removed.error().code != runtime::ErrorCode::not_found) break;
+      confirmation.evidence = "call " + std::to_string(call) + ": " + (removed ? "done" : removed.error().message);
+      confirmation.confirmed = confirmation.evidence.ends_with("request timed out");
+      if (confirmation.confirmed || removed || removed.error().code != runtime::ErrorCode::not_found) break;
     }
     // A new seed resets the member's state, so that the operator's first removal still times out after the witness's.
     if (runtime::bool_at(order_, {"each_once"})) order_["seed"] = static_cast<std::uint32_t>(runtime::integer_at(order_, {"seed"}) + 1);
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

@@ -22,11 +22,11 @@ class FormerBackup final : public LastingFault {
     co_return co_await store_->put(name_, bytes_);
   }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     const auto read = co_await store_->get(name_);
-    Sighting sighting{.witness = "S3 API", .independent = true, .confirmed = read && read.value() == bytes_};
-    sighting.evidence = read ? name_ + (sighting.confirmed ? " is stored" : " is altered") : read.error().message;
-    co_return sighting;
+    Confirmation confirmation{.witness = "S3 API", .independent = true, .confirmed = read && read.value() == bytes_};
+    confirmation.evidence = read ? name_ + (confirmation.confirmed ? " is stored" : " is altered") : read.error().message;
+    co_return confirmation;
   }
 
  private:

@@ -55,15 +55,15 @@ class CorruptAlarm final : public Fault {
     co_return success();
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "etcd";
-    sighting.independent = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "etcd";
+    confirmation.independent = true;
     auto status = co_await etcd_->status(endpoint_of(targets_.back()));
     const std::size_t raised = status ? status.value().errors.size() : 0;
-    sighting.confirmed = raised >= alarms_.size();
-    sighting.evidence = status ? std::to_string(raised) + " alarms are raised" : status.error().message;
-    co_return sighting;
+    confirmation.confirmed = raised >= alarms_.size();
+    confirmation.evidence = status ? std::to_string(raised) + " alarms are raised" : status.error().message;
+    co_return confirmation;
   }
 
  private:
@@ -119,10 +119,10 @@ class Fragmentation final : public LastingFault {
     co_return success();
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "etcd";
-    sighting.independent = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "etcd";
+    confirmation.independent = true;
     // A member frees the space some writes later, and an operator may mend the first before the last has holes: each must be seen with them once.
     std::map<std::string, std::string> seen;
     std::set<std::string> fragmented;
@@ -136,9 +136,9 @@ class Fragmentation final : public LastingFault {
         seen[target.name] = target.name + " uses " + std::to_string(used) + " of " + std::to_string(file) + " bytes";
       }
     }
-    sighting.confirmed = fragmented.size() == targets_.size();
-    for (const auto& [name, words] : seen) sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + words;
-    co_return sighting;
+    confirmation.confirmed = fragmented.size() == targets_.size();
+    for (const auto& [name, words] : seen) confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + words;
+    co_return confirmation;
   }
 
  private:

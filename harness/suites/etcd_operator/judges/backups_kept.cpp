@@ -43,7 +43,7 @@ std::map<std::int64_t, Duration> needed_until(const Observed& run) {
 void judge_store(const Observed& run, Findings& found) {
   const std::map<std::int64_t, Duration> needed = needed_until(run);
   // A status is written later than an object is deleted.
-  Spells missing(found, "counted_missing", heard_late_max), damaged(found, "damaged", heard_late_max);
+  LastingConditions missing(found, "counted_missing", heard_late_max), damaged(found, "damaged", heard_late_max);
   std::set<std::string> names;
   const Backups* before = nullptr;  ///< the last observation in which the store answered
   for (const Backups* const look : run.all<Backups>()) {

@@ -245,7 +245,7 @@ class Steps {
   const Observed& run_;
   Findings& found_;
   Duration patience_;
-  Spells useless_, alarm_;
+  LastingConditions useless_, alarm_;
   const EtcdMembers* before_ = nullptr;  ///< null while no member serves
   const EtcdMembers* last_served_ = nullptr;
   bool is_idle_ = false;  ///< the operator is paused, or sees no quorum

@@ -42,7 +42,7 @@ void judge_promotions(const Observed& run, Findings& found) {
 Findings judge_prompt(const Observed& run) {
   Findings found;
   const Duration patience = run.look + run.timers.leader_lease_duration;
-  Spells corrupt(found, "corrupt_kept", patience), outdated(found, "upgrade", patience + 1min);  // an upgrade waits for a backup
+  LastingConditions corrupt(found, "corrupt_kept", patience), outdated(found, "upgrade", patience + 1min);  // an upgrade waits for a backup
   /// By member ID, because a later member on the same node has the data of the majority.
   std::map<std::string, Duration> accused_until;
   const EtcdMembers* look = nullptr;

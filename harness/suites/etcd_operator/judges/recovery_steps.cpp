@@ -82,7 +82,7 @@ Findings judge_old_data(const Observed& run) {
 
 Findings judge_revisions(const Observed& run) {
   Findings found;
-  Spells untold(found, "no_relist", etcd_watch_failover);
+  LastingConditions untold(found, "no_relist", etcd_watch_failover);
   Duration relisted = -etcd_watch_failover, recovered = -etcd_watch_failover, fell_silent = Duration::max();
   bool is_untold = false, is_told_ahead = false;  ///< of a recovery that no status has reported yet
   for (const Seen& event : run.events) {

@@ -47,7 +47,7 @@ bool is_overtaken_unwatched(const Observed& run, const RestoreStatus& failed) {
 
 /// Finds members that were stopped for a restore, and stayed stopped although the restore made no progress.
 void judge_stops(const Observed& run, Findings& found) {
-  Spells stopped(found, "stopped_unread", run.look);
+  LastingConditions stopped(found, "stopped_unread", run.look);
   bool is_unread = false, is_store_silent = false;  ///< a restore was asked for, and the store has not answered since
   Duration troubled_until{};  ///< the store may answer us, and not the operator
   for (const Seen& event : run.events) {

@@ -43,7 +43,7 @@ std::string overstatement(const ClusterStatus& status, const EtcdMembers& look) 
 
 Findings judge_truthful(const Observed& run) {
   Findings found;
-  Spells claims(found, "overstated", run.look);
+  LastingConditions claims(found, "overstated", run.look);
   const ClusterStatus* status = nullptr;
   const EtcdMembers* look = nullptr;
   std::size_t count = 0;
@@ -107,7 +107,7 @@ std::string difference(const ClusterStatus& status, const EtcdMembers& look, boo
 Findings judge_exact(const Observed& run) {
   Findings found;
   const Duration patience = run.look;
-  Spells untrue(found, "differs", patience);
+  LastingConditions untrue(found, "differs", patience);
   const ClusterStatus* status = nullptr;
   const EtcdMembers* look = nullptr;
   bool has_defragmenting_failed = false;

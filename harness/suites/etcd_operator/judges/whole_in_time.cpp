@@ -9,7 +9,7 @@ namespace {
 Findings judge_whole(const Observed& run) {
   Findings found;
   const Duration allowed = 1min + history::etcd_member_patience(run.timers) + run.look;
-  Spells wanting(found, "too_few", allowed), starting(found, "never_served", allowed);
+  LastingConditions wanting(found, "too_few", allowed), starting(found, "never_served", allowed);
   std::set<std::string> hosts;
   const bool are_hosts_known = !run.workers().empty();
   const EtcdMembers* look = nullptr;
@@ -43,7 +43,7 @@ Findings judge_whole(const Observed& run) {
 /// Finds leftovers of removed members: a pod that still runs, or a Secret with keys that are still valid.
 Findings judge_cleared(const Observed& run) {
   Findings found;
-  Spells left(found, "left_over", run.look), ending(found, "never_ends", run.look);
+  LastingConditions left(found, "left_over", run.look), ending(found, "never_ends", run.look);
   std::set<std::string> members, gone;
   const MemberPods* objects = nullptr;
   for (const Seen& event : run.events) {

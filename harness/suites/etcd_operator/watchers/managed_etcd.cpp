@@ -28,15 +28,15 @@ std::string flag(const char* name, Duration duration) {
 
 }  // namespace
 
-ManagedEtcd::ManagedEtcd(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder,
-                         Instant start, client::machines::MachineProviderClient& machines, KeptEtcdSettings settings, const history::Timers& timers, Duration poll_interval, Duration grace,
+ManagedEtcdWatch::ManagedEtcdWatch(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder,
+                         Instant start, client::machines::MachineProviderClient& machines, ManagedEtcdSettings settings, const history::Timers& timers, Duration poll_interval, Duration grace,
                          Duration backup_every, const ClusterView& view)
     : runtime_(runtime), admin_(admin), assets_(assets), recorder_(recorder), start_(start), machines_(machines), settings_(settings), timers_(timers), poll_interval_(poll_interval), grace_(grace),
       backup_every_(backup_every), view_(view), backups_(admin, view, recorder, start), log_(runtime, recorder, start) {
   health_.wanted = settings_.size;
 }
 
-client::EtcdClientOptions ManagedEtcd::client_options() const {
+client::EtcdClientOptions ManagedEtcdWatch::client_options() const {
   client::EtcdClientOptions options;
   options.tls = tls_;
   for (const cluster::NodePlan& node : assets_.plan.nodes) {
@@ -45,12 +45,12 @@ client::EtcdClientOptions ManagedEtcd::client_options() const {
   return options;
 }
 
-bool ManagedEtcd::has_work_left() const {
+bool ManagedEtcdWatch::has_work_left() const {
   if (!members_.serves || !status_ || status_->paused) return false;
   return is_pod_ending_ || backups_.is_overdue() || (members_.members.size() > 1 && !status_->degraded && std::ranges::any_of(members_.members, &history::EtcdMembers::Member::fragmented));
 }
 
-Task<Result<void>> ManagedEtcd::read_certificates(Instant due) {
+Task<Result<void>> ManagedEtcdWatch::read_certificates(Instant due) {
   auto tls = co_await fault::read_member_certificates(admin_);
   while (!tls && runtime_.now() < due) {
     co_await runtime_.sleep_for(200ms);
@@ -61,7 +61,7 @@ Task<Result<void>> ManagedEtcd::read_certificates(Instant due) {
   co_return success();
 }
 
-Task<Result<void>> ManagedEtcd::create(std::string version, Instant due, const cluster::ExistingCluster* existing) {
+Task<Result<void>> ManagedEtcdWatch::create(std::string version, Instant due, const cluster::ExistingCluster* existing) {
   std::vector<std::pair<client::ResourceType, Json>> objects;
   Json object;
   object["metadata"] = {{"name", cluster_name}, {"namespace", namespace_name}};
@@ -110,7 +110,7 @@ Task<Result<void>> ManagedEtcd::create(std::string version, Instant due, const c
   co_return success();
 }
 
-Task<void> ManagedEtcd::ask(std::string address) {
+Task<void> ManagedEtcdWatch::ask(std::string address) {
   auto& client = clients_[address];
   if (!client) {
     client::EtcdClientOptions options;
@@ -133,7 +133,7 @@ Task<void> ManagedEtcd::ask(std::string address) {
   }
 }
 
-Task<bool> ManagedEtcd::look() {
+Task<bool> ManagedEtcdWatch::look() {
   const client::Revision newest_before = revision_newest_;
   runtime::StopState& stop = co_await runtime::CurrentStop();
   runtime::TaskGroup group(stop);
@@ -220,14 +220,14 @@ Task<bool> ManagedEtcd::look() {
   co_return true;
 }
 
-void ManagedEtcd::tell_members(history::EtcdMembers told) {
+void ManagedEtcdWatch::tell_members(history::EtcdMembers told) {
   if (!told.serves && members_.serves) members_before_ = members_.members;
   members_ = told;
   log_.tell(cluster_name, std::move(told));
 }
 
 /// It knows the first workers, all of which may have been replaced.
-void ManagedEtcd::lead_watcher_to(const std::string& address) {
+void ManagedEtcdWatch::lead_watcher_to(const std::string& address) {
   if (!watcher_) return;
   client::EtcdClientOptions options = watcher_->options();
   const auto serves = [this](const runtime::Endpoint& known) { return seen_.contains(known.address) && seen_.at(known.address).healthy; };
@@ -237,7 +237,7 @@ void ManagedEtcd::lead_watcher_to(const std::string& address) {
 }
 
 /// Two steps of an operator are a tenth of its beat apart: whoever looks more often sees each learner.
-void ManagedEtcd::note_joined(const client::MemberList& list) {
+void ManagedEtcdWatch::note_joined(const client::MemberList& list) {
   const bool looked_lately = !listed_.empty() && runtime_.now() - listed_at_ < timers_.healer_poll_interval / 10;
   std::set<client::MemberId> listed;
   for (const client::Member& member : list.members) {
@@ -249,7 +249,7 @@ void ManagedEtcd::note_joined(const client::MemberList& list) {
 }
 
 /// Reads are linearizable: one that began after another ended cannot show less than that one did.
-void ManagedEtcd::note_revision(client::Revision newest_before, client::Revision seen) {
+void ManagedEtcdWatch::note_revision(client::Revision newest_before, client::Revision seen) {
   if (seen < newest_before) {
     recorder_.event(now(), cluster_name, history::EtcdRevisionBack{.from = newest_before, .to = seen});
     revision_newest_ = seen;
@@ -259,7 +259,7 @@ void ManagedEtcd::note_revision(client::Revision newest_before, client::Revision
 }
 
 /// A watcher as any client has one: it goes on from where it was, and lists again when it is told that this is gone.
-Task<void> ManagedEtcd::watch() {
+Task<void> ManagedEtcdWatch::watch() {
   client::EtcdClientOptions options = client_options();
   options.connect_timeout = options.request_timeout = ask_operator_time_max;
   options.watch_probe_interval = 2s;
@@ -283,7 +283,7 @@ Task<void> ManagedEtcd::watch() {
   }
 }
 
-Task<std::optional<suites::etcd_operator::MemberPods>> ManagedEtcd::list_objects() {
+Task<std::optional<suites::etcd_operator::MemberPods>> ManagedEtcdWatch::list_objects() {
   client::ListOptions options;
   options.namespace_name = namespace_name;
   options.label_selector = std::string("etcd_cluster=") + cluster_name;
@@ -304,7 +304,7 @@ Task<std::optional<suites::etcd_operator::MemberPods>> ManagedEtcd::list_objects
   co_return told;
 }
 
-Task<bool> ManagedEtcd::look_at_objects() {
+Task<bool> ManagedEtcdWatch::look_at_objects() {
   const auto objects = co_await list_objects();  // before the status: a recovery is written there before it stops a pod
   is_pod_ending_ = objects && std::ranges::any_of(objects->pods, &suites::etcd_operator::MemberPods::Pod::deleting);
   auto object = co_await admin_.get(fault::etcd_clusters, namespace_name, cluster_name);
@@ -334,7 +334,7 @@ Task<bool> ManagedEtcd::look_at_objects() {
   co_return has_restores && object && objects.has_value();
 }
 
-Task<void> ManagedEtcd::look_at_old_data(history::EtcdRecovery recovery) {
+Task<void> ManagedEtcdWatch::look_at_old_data(history::EtcdRecovery recovery) {
   const std::string& id = recovery.id;
   suites::etcd_operator::OldData told{.recovery = id};
   for (const history::EtcdMembers::Member& member : members_before_) {
@@ -359,7 +359,7 @@ Task<void> ManagedEtcd::look_at_old_data(history::EtcdRecovery recovery) {
 }
 
 /// What the operator says of it, which people and other controllers go by.
-void ManagedEtcd::tell_status(const Json& object) {
+void ManagedEtcdWatch::tell_status(const Json& object) {
   const bool available = client::condition_status(object, "Available") == "True";
   const bool recovering = runtime::find(object, {"status", "recovery"}).is_object();
   const std::string episode = "r" + std::to_string(runtime::integer_at(object, {"status", "recoveryCount"}) + (recovering ? 0 : 1));
@@ -383,7 +383,7 @@ void ManagedEtcd::tell_status(const Json& object) {
   log_.tell(cluster_name, *status_);
 }
 
-Task<bool> ManagedEtcd::look_at_restores() {
+Task<bool> ManagedEtcdWatch::look_at_restores() {
   client::ListOptions options;
   options.namespace_name = namespace_name;
   auto listed = co_await admin_.list_all(restores, std::move(options));
@@ -405,7 +405,7 @@ Task<bool> ManagedEtcd::look_at_restores() {
   co_return true;
 }
 
-Task<void> ManagedEtcd::run() {
+Task<void> ManagedEtcdWatch::run() {
   runtime::StopState& stop = co_await runtime::CurrentStop();
   runtime::TaskGroup group(stop);
   group.spawn("watch", watch());

@@ -16,10 +16,10 @@
 
 namespace skidpad::scenario {
 
-class ManagedEtcd final : public KeptEtcd {
+class ManagedEtcdWatch final : public ManagedEtcd {
  public:
-  ManagedEtcd(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder, Instant start,
-              client::machines::MachineProviderClient& machines, KeptEtcdSettings settings, const history::Timers& timers, Duration poll_interval, Duration grace, Duration backup_every,
+  ManagedEtcdWatch(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder, Instant start,
+              client::machines::MachineProviderClient& machines, ManagedEtcdSettings settings, const history::Timers& timers, Duration poll_interval, Duration grace, Duration backup_every,
               const ClusterView& view);
   /// EtcdCluster of this version, and EtcdBackup where asked for; retried until `due`.
   /// @param existing  null for a cluster that was made for the run; from any other they are deleted in the end
@@ -65,7 +65,7 @@ class ManagedEtcd final : public KeptEtcd {
   history::Recorder& recorder_;
   Instant start_;
   client::machines::MachineProviderClient& machines_;
-  KeptEtcdSettings settings_;
+  ManagedEtcdSettings settings_;
   history::Timers timers_;
   Duration poll_interval_;
   Duration grace_;

@@ -67,15 +67,15 @@ class BrokenPodsFault final : public fault::Fault {
     co_return healed;
   }
 
-  Task<fault::Sighting> witness() override {
-    fault::Sighting sighting{.witness = "a request to the pod", .independent = true, .confirmed = true};
+  Task<fault::Confirmation> witness() override {
+    fault::Confirmation confirmation{.witness = "a request to the pod", .independent = true, .confirmed = true};
     for (const client::ObjectPointer& pod : pods_) {
       const std::string failure = co_await await_failure(pod);
-      sighting.confirmed = sighting.confirmed && !failure.empty();
-      sighting.evidence +=
-          (sighting.evidence.empty() ? "" : "; ") + client::key_of(*pod) + ": " + (failure.empty() ? "no request failed" : failure);
+      confirmation.confirmed = confirmation.confirmed && !failure.empty();
+      confirmation.evidence +=
+          (confirmation.evidence.empty() ? "" : "; ") + client::key_of(*pod) + ": " + (failure.empty() ? "no request failed" : failure);
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

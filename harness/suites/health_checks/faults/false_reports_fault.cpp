@@ -67,15 +67,15 @@ class FalseReportsFault final : public fault::Fault {
     co_return healed;
   }
 
-  Task<fault::Sighting> witness() override {
-    fault::Sighting sighting{.witness = "the report at the agent's port", .independent = true, .confirmed = true};
+  Task<fault::Confirmation> witness() override {
+    fault::Confirmation confirmation{.witness = "the report at the agent's port", .independent = true, .confirmed = true};
     for (const fault::TargetMachine& target : targets_) {
       const bool is_false = co_await serves_false_report(target);
-      sighting.confirmed = sighting.confirmed && is_false;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + target.name +
+      confirmation.confirmed = confirmation.confirmed && is_false;
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + target.name +
                            (is_false ? " serves the false report" : " does not serve the false report");
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

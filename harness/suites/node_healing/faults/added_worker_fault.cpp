@@ -23,13 +23,13 @@ class AddedWorker final : public Fault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     const auto machine = co_await machines_.get(spec_.name);
     // Ordered by one request, read by another.
-    Sighting sighting{.witness = "list of machines", .independent = true, .confirmed = machine.has_value()};
-    sighting.evidence =
+    Confirmation confirmation{.witness = "list of machines", .independent = true, .confirmed = machine.has_value()};
+    confirmation.evidence =
         machine ? spec_.name + " is " + std::string(client::machines::name(machine.value().state)) : machine.error().message;
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

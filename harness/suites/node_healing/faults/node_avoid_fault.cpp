@@ -23,18 +23,18 @@ class NodeAvoidFault final : public Fault {
   Task<Result<void>> heal() override { return taint_.take_back(); }
   std::string without_effect() const override { return taint_.without_effect(); }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = store_name(scene_);
-    sighting.independent = sighting.confirmed = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = store_name(scene_);
+    confirmation.independent = confirmation.confirmed = true;
     for (const TargetMachine& target : targets_) {
       const std::string key = "/registry/minions/" + target.name;
       auto stored = co_await read_stored(scene_, key);
       const bool holds = stored && stored.value() && stored.value()->value.find(avoid_taint) != std::string::npos;
-      sighting.confirmed = sighting.confirmed && holds;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + key + (holds ? " holds " : " does not hold ") + avoid_taint;
+      confirmation.confirmed = confirmation.confirmed && holds;
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + key + (holds ? " holds " : " does not hold ") + avoid_taint;
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

@@ -36,10 +36,10 @@ class NodeMarkFault final : public Fault {
   }
 
   /// The API server has acknowledged the write; its store shows whether it really happened.
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = store_name(scene_);
-    sighting.independent = sighting.confirmed = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = store_name(scene_);
+    confirmation.independent = confirmation.confirmed = true;
     const std::string& word = mark_.annotation.empty() ? mark_.label : mark_.annotation;
     for (const TargetMachine& target : targets_) {
       const std::string key = "/registry/minions/" + target.name;
@@ -48,12 +48,12 @@ class NodeMarkFault final : public Fault {
       const StoredMetadata node = read ? stored_metadata(stored.value()->value) : StoredMetadata();
       const bool holds = (mark_.annotation.empty() ? node.labels : node.annotations).contains(word);
       // A healer may have been faster than this check: a Node that is gone counts as marked.
-      const bool as_wished = stored && (!read || holds == !mark_.annotation.empty());
-      sighting.confirmed = sighting.confirmed && as_wished;
-      sighting.evidence +=
-          (sighting.evidence.empty() ? "" : "; ") + key + (read ? (holds ? " holds " : " does not hold ") + word : " is not there");
+      const bool as_requested = stored && (!read || holds == !mark_.annotation.empty());
+      confirmation.confirmed = confirmation.confirmed && as_requested;
+      confirmation.evidence +=
+          (confirmation.evidence.empty() ? "" : "; ") + key + (read ? (holds ? " holds " : " does not hold ") + word : " is not there");
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:
@@ -75,17 +75,17 @@ namespace {
 constexpr char no_healer[] = "the node healer does not run; expected controllers.node_healer, enabled";
 
 /// What the administrator requests for a node.
-struct Wish {
+struct MarkRequest {
   NodeMark mark;
   bool for_healer = true;  ///< if false, it is meant for a self-hosted control plane
 };
 const std::array marks{
-    language::Word<Wish>{{{"skidpad.dev/skip-remediation", ""}}, "leave_alone", "no healer ever replaces it"},
-    language::Word<Wish>{{{"skidpad.dev/paused", ""}}, "pause", "its healer pauses its work on the node"},
-    language::Word<Wish>{{{"skidpad.dev/remediate", ""}}, "replace", "its healer replaces it although it is healthy"},
-    language::Word<Wish>{{{"", "skidpad.dev/control-plane"}, false}, "retire", "the node leaves the self-hosted control plane"},
-    language::Word<Wish>{{{"", "node-role.kubernetes.io/control-plane"}}, "unlabel", "the Node loses its control plane label"},
-    language::Word<Wish>{
+    language::Word<MarkRequest>{{{"skidpad.dev/skip-remediation", ""}}, "leave_alone", "no healer ever replaces it"},
+    language::Word<MarkRequest>{{{"skidpad.dev/paused", ""}}, "pause", "its healer pauses its work on the node"},
+    language::Word<MarkRequest>{{{"skidpad.dev/remediate", ""}}, "replace", "its healer replaces it although it is healthy"},
+    language::Word<MarkRequest>{{{"", "skidpad.dev/control-plane"}, false}, "retire", "the node leaves the self-hosted control plane"},
+    language::Word<MarkRequest>{{{"", "node-role.kubernetes.io/control-plane"}}, "unlabel", "the Node loses its control plane label"},
+    language::Word<MarkRequest>{
         {{"", "skidpad.dev/checkpoints"}, false}, "unprotect", "the checkpointer is removed from the node, and everything else stays"},
 };
 

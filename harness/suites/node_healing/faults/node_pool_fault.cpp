@@ -36,19 +36,19 @@ class NodePoolFault final : public Fault {
   std::string without_effect() const override { return label_.without_effect(); }
 
   /// Reads the Node as of the write, since a controller may undo the change at once.
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = store_name(scene_);
-    sighting.independent = sighting.confirmed = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = store_name(scene_);
+    confirmation.independent = confirmation.confirmed = true;
     for (const auto& [name, revision] : revisions_) {
       const std::string key = "/registry/minions/" + name;
       const auto stored = co_await read_stored(scene_, key, revision);
       const bool is_so = stored && stored.value() && is_in_pool(stored.value()->value);
-      sighting.confirmed = sighting.confirmed && is_so;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + key + (is_so ? " is in " : " was not seen in ") +
+      confirmation.confirmed = confirmation.confirmed && is_so;
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + key + (is_so ? " is in " : " was not seen in ") +
                            (pool_.empty() ? "no pool" : "pool " + pool_);
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

@@ -47,15 +47,15 @@ class TakenNames final : public Fault {
   }
   std::optional<std::vector<Harm>> harm_to_bystanders() const override { return harmed_; }
 
-  Task<Sighting> witness() override {
-    Sighting sighting{.witness = "list of machines", .independent = true, .confirmed = true};
+  Task<Confirmation> witness() override {
+    Confirmation confirmation{.witness = "list of machines", .independent = true, .confirmed = true};
     for (const std::string& name : taken_) {
       const auto is_there = co_await is_ours(name);
       const bool is_listed = is_there && is_there.value();
-      sighting.confirmed = sighting.confirmed && is_listed;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + name + (is_listed ? " is somebody else's" : " is not listed");
+      confirmation.confirmed = confirmation.confirmed && is_listed;
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + name + (is_listed ? " is somebody else's" : " is not listed");
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

@@ -16,7 +16,7 @@ class Workers {
   /// Returns false once the record no longer shows how many workers the healer must count.
   bool follow(const Seen& event) {
     if (event.remediation("failed") != nullptr) return false;
-    if (const auto* const move = event.as<history::TopologyWish>(); move != nullptr && move->seat.starts_with("worker-")) return false;
+    if (const auto* const move = event.as<history::DesiredTopology>(); move != nullptr && move->slot.starts_with("worker-")) return false;
     const ObjectSeen* const worker = event.worker();
     if (worker == nullptr) return true;
     const std::string node = worker->name();

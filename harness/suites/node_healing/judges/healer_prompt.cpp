@@ -6,9 +6,9 @@
 namespace skidpad::suites::node_healing {
 namespace {
 
-class Turns {
+class DueWorkers {
  public:
-  explicit Turns(const Observed& run) : run_(run) {}
+  explicit DueWorkers(const Observed& run) : run_(run) {}
 
   /// Records which worker has been due for replacement up to `now`.
   void pass(Duration now) {
@@ -58,7 +58,7 @@ Findings judge_prompt(const Observed& run) {
   Findings found;
   // After an outage of the API, the healer lets kubelets report first.
   const Duration patience = run.timers.node_monitor_grace_period + run.look + 30s;
-  Turns turns(run);
+  DueWorkers turns(run);
   for (const Seen& event : run.events) {
     turns.pass(event.time);
     turns.follow(event);

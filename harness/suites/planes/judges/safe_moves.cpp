@@ -13,7 +13,7 @@ std::string machine_at(const PlanesLook& look, const std::string& address) {
 }
 
 /// 2 for worker-2 and for worker-2-r1.
-int seat_number(const std::string& machine) {
+int slot_number(const std::string& machine) {
   return std::atoi(machine.substr(std::min(machine.find_first_of("0123456789"), machine.size()), 9).c_str());
 }
 
@@ -25,17 +25,17 @@ class MoveAudit {
   std::size_t changes = 0;
   std::string unseen;  ///< what happened unseen between two observations
 
-  void follow(const TopologyWish& wish) {
-    if (wish.phase == "Settled") wishes_.clear();
-    const TopologyWish* const before = wishes_.empty() ? nullptr : wishes_.back();
-    if (before != nullptr && before->paused && wish.paused && before->step.empty() && !wish.step.empty()) {
-      found_.at({"paused", wish.seat}, wish.time, "a step for " + wish.seat + " began while the move was paused");
+  void follow(const DesiredTopology& desired) {
+    if (desired.phase == "Settled") desired_states_.clear();
+    const DesiredTopology* const before = desired_states_.empty() ? nullptr : desired_states_.back();
+    if (before != nullptr && before->paused && desired.paused && before->step.empty() && !desired.step.empty()) {
+      found_.at({"paused", desired.slot}, desired.time, "a step for " + desired.slot + " began while the move was paused");
     }
-    wishes_.push_back(&wish);
+    desired_states_.push_back(&desired);
     // Other judges make allowances whenever the status shows a move, so only a new spec may begin one.
-    const auto has_same_spec = [&wish](const TopologyWish* one) { return one->generation == wish.generation && !one->phase.empty(); };
-    if (!wish.step.empty() && wishes_.front()->phase == "Settled" && std::ranges::all_of(wishes_, has_same_spec)) {
-      found_.at({"unasked", wish.seat}, wish.time, "a step for " + wish.seat + " began although the spec had not changed");
+    const auto has_same_spec = [&desired](const DesiredTopology* one) { return one->generation == desired.generation && !one->phase.empty(); };
+    if (!desired.step.empty() && desired_states_.front()->phase == "Settled" && std::ranges::all_of(desired_states_, has_same_spec)) {
+      found_.at({"unasked", desired.slot}, desired.time, "a step for " + desired.slot + " began although the spec had not changed");
     }
   }
 
@@ -69,11 +69,11 @@ class MoveAudit {
         }
       }
     }
-    const bool was_settled = !wishes_.empty() && wishes_.back()->phase == "Settled" && wishes_.back()->time < time.begin;
-    const auto is_heard_late = [&time](const TopologyWish* wish) {
-      return wish->time >= time.end && wish->time <= time.end + heard_late_max;
+    const bool was_settled = !desired_states_.empty() && desired_states_.back()->phase == "Settled" && desired_states_.back()->time < time.begin;
+    const auto is_heard_late = [&time](const DesiredTopology* desired) {
+      return desired->time >= time.end && desired->time <= time.end + heard_late_max;
     };
-    if (was_settled && std::ranges::none_of(run_.all<TopologyWish>(), is_heard_late)) {
+    if (was_settled && std::ranges::none_of(run_.all<DesiredTopology>(), is_heard_late)) {
       found_.within({"unasked", name}, time, what + " although no move was asked for");
     }
   }
@@ -110,23 +110,23 @@ class MoveAudit {
     for (const auto& [other, peer] : now.machines) {
       if (peer.role != machine.role || other == name) continue;
       ++left;
-      if (seat_number(other) > seat_number(name)) {
+      if (slot_number(other) > slot_number(name)) {
         found_.within({"older_first", name}, time, name + " was retired before the newer " + other);
       }
     }
-    const auto is_enough = [&](const TopologyWish* wish) {
-      if (machine.role == "worker") return wish->workers ? left >= *wish->workers : machine.added;
+    const auto is_enough = [&](const DesiredTopology* desired) {
+      if (machine.role == "worker") return desired->workers ? left >= *desired->workers : machine.added;
       return left >=
-             (machine.role == "etcd" ? wish->etcd - (wish->type == "separated-planes" ? 0 : wish->control_plane) : wish->control_plane);
+             (machine.role == "etcd" ? desired->etcd - (desired->type == "separated-planes" ? 0 : desired->control_plane) : desired->control_plane);
     };
-    if (machine.healthy && std::ranges::none_of(wishes_, is_enough)) {
+    if (machine.healthy && std::ranges::none_of(desired_states_, is_enough)) {
       found_.within({"too_few", name}, time, name + " was retired although the topology needed it");
     }
   }
 
   /// Outside a move, faults may rebuild etcd; and what the control-plane healer does is judged by its own guarantees.
   bool is_of_move(std::string_view step, const std::string& name, Interval time) const {
-    return was_step_of_move(run_, step, name, time) || (!has_healer_ && !wishes_.empty() && wishes_.back()->phase != "Settled");
+    return was_step_of_move(run_, step, name, time) || (!has_healer_ && !desired_states_.empty() && desired_states_.back()->phase != "Settled");
   }
 
   void compare_members(const PlanesLook& before, const PlanesLook& now, Interval time) {
@@ -164,8 +164,8 @@ class MoveAudit {
         found_.within({"still_used", name}, time, "the member of " + name + " was removed while the API server of " + server + " used it");
       }
     }
-    const auto is_enough = [&now](const TopologyWish* wish) { return std::ssize(now.members) >= wish->etcd; };
-    if (std::ranges::none_of(wishes_, is_enough)) {
+    const auto is_enough = [&now](const DesiredTopology* desired) { return std::ssize(now.members) >= desired->etcd; };
+    if (std::ranges::none_of(desired_states_, is_enough)) {
       found_.within({"too_few", name}, time, "removing the member of " + name + " left fewer than the topology asked for");
     }
   }
@@ -173,7 +173,7 @@ class MoveAudit {
   const Observed& run_;
   Findings& found_;
   const bool has_healer_;
-  std::vector<const TopologyWish*> wishes_;  ///< since the last one that was Settled
+  std::vector<const DesiredTopology*> desired_states_;  ///< since the last one that was Settled
   const PlanesLook *last_ = nullptr, *last_list_ = nullptr;
   Duration listed_until_{};
   std::map<std::string, Duration> down_since_, member_down_since_;
@@ -182,13 +182,13 @@ class MoveAudit {
 
 Findings judge_moves(const Observed& run) {
   Findings found;
-  if (run.last<TopologyWish>() == nullptr) return found.left_out();
+  if (run.last<DesiredTopology>() == nullptr) return found.left_out();
   if (std::ranges::all_of(run.all<PlanesLook>(), [](const PlanesLook* look) { return look->members.empty(); })) {
     return found.cannot_tell("etcd's members were never listed");
   }
   MoveAudit audit(run, found);
   for (const Seen& event : run.events) {
-    if (const auto* const wish = event.as<TopologyWish>()) audit.follow(*wish);
+    if (const auto* const desired = event.as<DesiredTopology>()) audit.follow(*desired);
     if (const Level* const etcd = event.level("etcd")) audit.follow(*etcd);
     if (const auto* const look = event.as<PlanesLook>()) audit.follow(*look);
   }

@@ -6,7 +6,7 @@ namespace {
 
 Findings judge_completion(const JudgedRun& run) {
   Findings found;
-  if (run.last<RebootWish>() == nullptr) return found.left_out();
+  if (run.last<RebootRequest>() == nullptr) return found.left_out();
   for (const FaultInterval& request : run.faults) {
     if (request.kind != "request_reboot" || request.healed.value_or(run.end) < run.phase("steady_state_after").value_or(run.end)) continue;
     for (const std::string& node : request.targets) {

@@ -9,9 +9,9 @@ Duration decided_at(const Observed& run, const Reboot& reboot) {
   return reboot.time.begin - watch_interval(run.timers) - std::chrono::seconds(2);
 }
 
-void check_wish(const Observed& run, const Reboot& reboot, Findings& found) {
-  const auto before = state_at<RebootWish>(run, reboot.node, decided_at(run, reboot)),
-             then = state_at<RebootWish>(run, reboot.node, reboot.time.begin);
+void check_request(const Observed& run, const Reboot& reboot, Findings& found) {
+  const auto before = state_at<RebootRequest>(run, reboot.node, decided_at(run, reboot)),
+             then = state_at<RebootRequest>(run, reboot.node, reboot.time.begin);
   if (!before.needed && !then.needed) {
     found.at({"unasked", reboot.node}, reboot.time.begin, reboot.node + " was rebooted without a request");
   }
@@ -35,21 +35,21 @@ void check_etcd(const JudgedRun& run, const Reboot& reboot, Findings& found) {
 
 void check_order(const Observed& run, const Reboot& earlier, const Reboot& reboot, Findings& found) {
   const Duration now = reboot.time.begin;
-  const auto stayed = [&](bool RebootWish::* flag) {
-    const auto clears_it = [&](const RebootWish* wish) {
-      return wish->subject == earlier.node && Interval{earlier.time.begin, now}.contains(wish->time) && !(wish->*flag);
+  const auto stayed = [&](bool RebootRequest::* flag) {
+    const auto clears_it = [&](const RebootRequest* request) {
+      return request->subject == earlier.node && Interval{earlier.time.begin, now}.contains(request->time) && !(request->*flag);
     };
-    return state_at<RebootWish>(run, earlier.node, earlier.time.begin).*flag && std::ranges::none_of(run.all<RebootWish>(), clears_it);
+    return state_at<RebootRequest>(run, earlier.node, earlier.time.begin).*flag && std::ranges::none_of(run.all<RebootRequest>(), clears_it);
   };
   if (earlier.node == reboot.node) {
-    if (stayed(&RebootWish::needed)) found.at({"twice", reboot.node}, now, reboot.node + " was rebooted twice for one request");
+    if (stayed(&RebootRequest::needed)) found.at({"twice", reboot.node}, now, reboot.node + " was rebooted twice for one request");
     return;
   }
   const bool has_timed_out = std::min(now, earlier.time.end) - decided_at(run, earlier) >= history::reboot_timeout(run.timers);
   if (has_timed_out || state_at<ObjectSeen>(run, "Node/" + earlier.node, now).is_deleted()) return;
   if (now < earlier.time.end) {
     found.at({"at_once", reboot.node}, now, reboot.node + " was rebooted before " + earlier.node + " was back");
-  } else if (stayed(&RebootWish::unverified)) {
+  } else if (stayed(&RebootRequest::unverified)) {
     found.at({"unverified", reboot.node}, now,
              reboot.node + " was rebooted while an after-reboot check of " + earlier.node + " was not true");
   }
@@ -57,10 +57,10 @@ void check_order(const Observed& run, const Reboot& earlier, const Reboot& reboo
 
 Findings judge_coordination(const JudgedRun& run) {
   Findings found;
-  if (run.last<RebootWish>() == nullptr) return found.left_out();
+  if (run.last<RebootRequest>() == nullptr) return found.left_out();
   const std::vector<Reboot> reboots = reboots_of(run);
   for (const Reboot& reboot : reboots) {
-    check_wish(run, reboot, found);
+    check_request(run, reboot, found);
     check_etcd(run, reboot, found);
     for (const Reboot& earlier : std::span(reboots.data(), &reboot)) check_order(run, earlier, reboot, found);
   }

@@ -27,7 +27,7 @@ void check_cordon(const JudgedRun& run, const std::string& node, Interval cordon
     }
     return;
   }
-  if (!state_at<RebootWish>(run, node, cordon.begin + 2 * watch_interval(run.timers)).needed) return;
+  if (!state_at<RebootRequest>(run, node, cordon.begin + 2 * watch_interval(run.timers)).needed) return;
   Interval drain = cordon;
   for (const Reboot& reboot : reboots_of(run)) {
     if (reboot.node == node && drain.contains(reboot.time.begin)) drain.end = reboot.time.begin;
@@ -43,7 +43,7 @@ void check_cordon(const JudgedRun& run, const std::string& node, Interval cordon
 
 Findings judge_drains(const JudgedRun& run) {
   Findings found;
-  if (run.last<RebootWish>() == nullptr) return found.left_out();
+  if (run.last<RebootRequest>() == nullptr) return found.left_out();
   for (const Reboot& reboot : reboots_of(run)) check_empty(run, reboot, found);
   std::map<std::string, Periods> cordons;
   for (const Seen& event : run.events) {

@@ -180,7 +180,7 @@ std::string owed_at(const Moment& it, const std::set<std::string>& tried) {
 
 /// Returns the change that was still due when the run ended.
 std::string judge_promptness(const Course& course, const std::string& subject, Duration end, Findings& found) {
-  Spells late(found, "late", step_time_max);
+  LastingConditions late(found, "late", step_time_max);
   std::set<std::string> tried;
   std::string owed;
   std::int64_t replicas = 0;

@@ -64,18 +64,18 @@ class GuestPodFault final : public Fault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "etcd";
-    sighting.independent = sighting.confirmed = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "etcd";
+    confirmation.independent = confirmation.confirmed = true;
     for (const TargetMachine& target : targets_) {
       const std::string key = std::string("/registry/pods/") + system_namespace + "/guest-" + target.name;
       auto stored = co_await scene_.etcd.get(key);
       const bool there = stored && stored.value();
-      sighting.confirmed = sighting.confirmed && there;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + key + (there ? " is there" : " is not there");
+      confirmation.confirmed = confirmation.confirmed && there;
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + key + (there ? " is there" : " is not there");
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

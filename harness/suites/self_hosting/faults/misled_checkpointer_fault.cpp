@@ -41,10 +41,10 @@ class MisledCheckpointer final : public Fault {
     co_return healed;
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "API servers";
-    sighting.independent = sighting.confirmed = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "API servers";
+    confirmation.independent = confirmation.confirmed = true;
     for (const TargetMachine& target : targets_) {
       bool misled = false;
       for (int look = 0; look < questions_max && !misled; ++look) {
@@ -54,10 +54,10 @@ class MisledCheckpointer final : public Fault {
           misled = misled || (count && count.value() != "0");
         }
       }
-      sighting.confirmed = sighting.confirmed && misled;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + std::string("they misled ") + (misled ? "" : "nobody on ") + target.name;
+      confirmation.confirmed = confirmation.confirmed && misled;
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + std::string("they misled ") + (misled ? "" : "nobody on ") + target.name;
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

@@ -53,16 +53,16 @@ class StrayFiles final : public Fault {
   }
   std::optional<std::vector<Harm>> harm_to_bystanders() const override { return harmed_; }
 
-  Task<Sighting> witness() override {
-    Sighting sighting{.witness = "list of files", .independent = true, .confirmed = true};
+  Task<Confirmation> witness() override {
+    Confirmation confirmation{.witness = "list of files", .independent = true, .confirmed = true};
     for (const TargetMachine& target : targets_) {
       const auto listed = co_await machines_.list_files(target.name, node_directory);
       const auto found = std::count_if(files_.begin(), files_.end(),
                                        [&listed](const MachineFile& file) { return listed && listed.value().contains(file.path); });
-      sighting.confirmed = sighting.confirmed && found == std::ssize(files_);
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + target.name + " has " + std::to_string(found) + " stray files";
+      confirmation.confirmed = confirmation.confirmed && found == std::ssize(files_);
+      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + target.name + " has " + std::to_string(found) + " stray files";
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

@@ -15,9 +15,9 @@ class StraySecret final : public Fault {
   StraySecret(Scene scene, std::uint32_t seed) : scene_(scene), name_("a-stray-" + std::to_string(seed)) {}
 
   Task<Result<void>> inject() override {
-    const Json wishes = {{"skidpad.dev/renew-certificates", "missing"}, {"skidpad.dev/renew-etcd-certificates", "missing"}};
+    const Json requests = {{"skidpad.dev/renew-certificates", "missing"}, {"skidpad.dev/renew-etcd-certificates", "missing"}};
     Json secret = {{"apiVersion", "v1"}, {"kind", "Secret"}};
-    secret["metadata"] = {{"name", name_}, {"namespace", secret_namespace}, {"annotations", wishes}};
+    secret["metadata"] = {{"name", name_}, {"namespace", secret_namespace}, {"annotations", requests}};
     CO_TRY(const Json written, co_await scene_.admin.create(client::types::secrets, std::move(secret)));
     written_at_ = revision_of(written);
     co_return runtime::success();
@@ -31,7 +31,7 @@ class StraySecret final : public Fault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     return witness_write(scene_.etcd, std::string("/registry/secrets/") + secret_namespace + "/" + name_, written_at_);
   }
 

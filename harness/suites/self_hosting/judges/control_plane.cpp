@@ -9,7 +9,7 @@ Findings judge_doubles(const Observed& run) {
   Findings found;
   // How long a copy may serve beside the successor of its deleted parent.
   const Duration longest = checkpoint_grace(run.timers) + 6 * checkpoint_poll(run.timers) + api_server_start_max(run);
-  Spells doubled(found, "doubled", longest);
+  LastingConditions doubled(found, "doubled", longest);
   std::map<std::string, Duration> serving;  ///< since when a node has an API server that is not temporary
   std::set<std::string> temporary;          ///< nodes
   Periods any_temporary;

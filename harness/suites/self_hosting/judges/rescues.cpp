@@ -113,8 +113,8 @@ class Rescues {
     for (const KubernetesEvent* const told : run_.all<KubernetesEvent>()) {
       if (told->time > made && told->subject == "Pod/kube-scheduler-rescue" && told->reason == "Killing") gone = std::min(gone, told->time);
     }
-    for (const Premise& wish : run_.premises({Effect::scheduler_unwanted})) {
-      found_.lasted({"unwanted", "kube-scheduler"}, {std::max(made, wish.time.begin), std::min(gone, wish.time.end)},
+    for (const Premise& request : run_.premises({Effect::scheduler_unwanted})) {
+      found_.lasted({"unwanted", "kube-scheduler"}, {std::max(made, request.time.begin), std::min(gone, request.time.end)},
                     2 * wait_ + heard_late_max, "a rescue pod ran for kube-scheduler, which its administrator had scaled to zero");
     }
   }
@@ -122,7 +122,7 @@ class Rescues {
   const Observed& run_;
   Findings& found_;
   Duration wait_, patience_;
-  Spells lost_;
+  LastingConditions lost_;
   std::map<std::string, Readiness> deployments_;
   Duration heard_since_ = Duration::max() / 2;  ///< before this, pods and Events are reported late, and pod states are unreliable
   Duration away_since_{}, unheard_until_{};

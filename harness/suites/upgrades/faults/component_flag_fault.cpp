@@ -10,14 +10,14 @@ namespace {
 
 constexpr char system_plane[] = "kube-system";
 
-Task<Sighting> look_for_flag(client::EtcdClient& etcd, std::string key, std::string flag) {
-  Sighting sighting;
-  sighting.witness = "etcd";
-  sighting.independent = true;
+Task<Confirmation> look_for_flag(client::EtcdClient& etcd, std::string key, std::string flag) {
+  Confirmation confirmation;
+  confirmation.witness = "etcd";
+  confirmation.independent = true;
   auto stored = co_await etcd.get(key);
-  sighting.confirmed = stored && stored.value() && stored.value()->value.find(flag) != std::string::npos;
-  sighting.evidence = key + (sighting.confirmed ? " has " : " does not have ") + flag;
-  co_return sighting;
+  confirmation.confirmed = stored && stored.value() && stored.value()->value.find(flag) != std::string::npos;
+  confirmation.evidence = key + (confirmation.confirmed ? " has " : " does not have ") + flag;
+  co_return confirmation;
 }
 
 class ComponentFlagFault final : public LastingFault {
@@ -32,7 +32,7 @@ class ComponentFlagFault final : public LastingFault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     return look_for_flag(scene_.etcd, "/registry/" + type().plural + "/" + system_plane + "/" + program_, flag_);
   }
 
@@ -58,14 +58,14 @@ class StaticPodFlagFault final : public LastingFault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
-    Sighting sighting;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
     for (const TargetMachine& node : targets_) {
-      sighting =
+      confirmation =
           co_await look_for_flag(scene_.etcd, std::string("/registry/pods/") + system_plane + "/" + program_ + "-" + node.name, flag_);
-      if (!sighting.confirmed) break;
+      if (!confirmation.confirmed) break;
     }
-    co_return sighting;
+    co_return confirmation;
   }
 
  private:

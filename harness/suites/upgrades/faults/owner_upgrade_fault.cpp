@@ -28,7 +28,7 @@ class OwnerUpgrade final : public LastingFault {
 
   /// Checks the versions that the API servers and kubelets report, not the command's result. A kubelet that has just restarted gets time to
   /// report.
-  Task<Sighting> witness() override {
+  Task<Confirmation> witness() override {
     runtime::Runtime& runtime = scene_.driver.runtime();
     const runtime::Instant due = runtime.now() + std::chrono::minutes(1);
     auto after = co_await versions();
@@ -36,18 +36,18 @@ class OwnerUpgrade final : public LastingFault {
       co_await runtime.sleep_for(std::chrono::seconds(1));
       after = co_await versions();
     }
-    Sighting sighting{.witness = "versions", .independent = true};
+    Confirmation confirmation{.witness = "versions", .independent = true};
     if (!after) {
-      sighting.evidence = after.error().message;
-      co_return sighting;
+      confirmation.evidence = after.error().message;
+      co_return confirmation;
     }
     std::vector<std::string> counted;
     for (const auto& [version, count] : after.value().kubelets) counted.push_back(std::to_string(count) + " of " + version);
-    sighting.confirmed = after.value().api != before_.api && has_arrived(after.value());
-    sighting.evidence =
+    confirmation.confirmed = after.value().api != before_.api && has_arrived(after.value());
+    confirmation.evidence =
         "the API is " + after.value().api + ", before it was " + before_.api + "; kubelets: " + runtime::joined(counted, ", ");
-    if (!has_arrived(after.value())) sighting.evidence += "; expected " + goal() + " everywhere";
-    co_return sighting;
+    if (!has_arrived(after.value())) confirmation.evidence += "; expected " + goal() + " everywhere";
+    co_return confirmation;
   }
 
  private:

@@ -9,7 +9,7 @@ namespace {
 using runtime::text_at;
 
 /// The fields of ClusterVersion.spec that the scenario sets.
-Json wished_spec(const language::Settings& asked, const std::function<Duration(const TimeSpan&)>& resolved) {
+Json requested_spec(const language::Settings& asked, const std::function<Duration(const TimeSpan&)>& resolved) {
   Json spec = Json::object();
   for (const auto& [key, field] : {std::pair("delay", "delay"), std::pair("proving_time", "provingTime")}) {
     if (const auto span = asked.span(key)) spec[field] = runtime::format_go_duration(resolved(*span));
@@ -23,11 +23,11 @@ Json wished_spec(const language::Settings& asked, const std::function<Duration(c
 
 class UpgradeFault final : public LastingFault {
  public:
-  UpgradeFault(Scene scene, Json wish, std::string by) : scene_(scene), wish_(std::move(wish)) { writer_.field_manager = std::move(by); }
+  UpgradeFault(Scene scene, Json request, std::string by) : scene_(scene), request_(std::move(request)) { writer_.field_manager = std::move(by); }
 
   /// The API server that gets the request may be replaced just then; then another one is tried. Repeating the request is harmless.
   Task<Result<void>> inject() override {
-    const Json patch = {{"spec", wish_}};
+    const Json patch = {{"spec", request_}};
     const auto ask = [&] {
       return scene_.admin.patch(cluster::cluster_versions, "", cluster::cluster_version_name, client::PatchType::merge, patch, "", writer_);
     };
@@ -37,28 +37,28 @@ class UpgradeFault final : public LastingFault {
   }
 
   /// The API server has acknowledged the write; its store shows whether it really happened.
-  Task<Sighting> witness() override {
-    Sighting sighting;
-    sighting.witness = "etcd";
-    sighting.independent = true;
+  Task<Confirmation> witness() override {
+    Confirmation confirmation;
+    confirmation.witness = "etcd";
+    confirmation.independent = true;
     const std::string key =
         "/registry/" + cluster::cluster_versions.group + "/" + cluster::cluster_versions.plural + "/" + cluster::cluster_version_name;
     auto stored = co_await scene_.etcd.get(key);
     if (!stored || !stored.value()) {
-      sighting.evidence = key + (stored ? " is not there" : ": " + stored.error().message);
-      co_return sighting;
+      confirmation.evidence = key + (stored ? " is not there" : ": " + stored.error().message);
+      co_return confirmation;
     }
     const auto object = runtime::parse_json(stored.value()->value);
     const Json spec = object ? runtime::find(object.value(), {"spec"}) : Json();
-    sighting.confirmed = spec.is_object();
-    for (const auto& [name, value] : wish_.items()) sighting.confirmed = sighting.confirmed && spec.contains(name) && spec[name] == value;
-    sighting.evidence = "ClusterVersion is stored with " + spec.dump();
-    co_return sighting;
+    confirmation.confirmed = spec.is_object();
+    for (const auto& [name, value] : request_.items()) confirmation.confirmed = confirmation.confirmed && spec.contains(name) && spec[name] == value;
+    confirmation.evidence = "ClusterVersion is stored with " + spec.dump();
+    co_return confirmation;
   }
 
  private:
   Scene scene_;
-  Json wish_;
+  Json request_;
   client::WriteOptions writer_;
 };
 
@@ -81,7 +81,7 @@ std::optional<Objection> check_upgrade(const Circumstances& it) {
   if (!it.controllers.contains("version_operator")) {
     return Objection{"kind", "no controller upgrades the cluster; expected controllers.version_operator"};
   }
-  if (wished_spec(it.settings, [](const TimeSpan&) { return Duration::zero(); }).empty()) {
+  if (requested_spec(it.settings, [](const TimeSpan&) { return Duration::zero(); }).empty()) {
     return Objection{"", "changes nothing; expected `to`, `automatic`, `delay`, `proving_time`, `paused`, `cancel` or `force`"};
   }
   return std::nullopt;
@@ -114,7 +114,7 @@ FaultType upgrade_cluster() {
           .effects = {history::Effect::upgrade_asked},
           .object = check_upgrade,
           .make = [](Order order) -> std::unique_ptr<Fault> {
-    return std::make_unique<UpgradeFault>(order.scene, wished_spec(order.settings, order.resolved), order.settings.text("by"));
+    return std::make_unique<UpgradeFault>(order.scene, requested_spec(order.settings, order.resolved), order.settings.text("by"));
   }};
 }
 

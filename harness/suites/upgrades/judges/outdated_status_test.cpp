@@ -16,7 +16,7 @@ std::size_t outdated_after(const Json& changes) {
   return testing::judged(guarantee::release_status_truthful, story.record).violations.size();
 }
 
-TEST(OutdatedStatus, IsTheRefusalOfAnotherWish) {
+TEST(OutdatedStatus, IsTheRefusalOfAnotherRequest) {
   EXPECT_EQ(outdated_after({{"desired", "v1.32.1"}}), 1);
   EXPECT_EQ(outdated_after({{"desired", "v1.32.1"}, {"failure", ""}}), 0);
   EXPECT_EQ(outdated_after({{"desired", "v1.32.1"}, {"seen", false}}), 0);

@@ -81,7 +81,7 @@ class Care {
     }
     was_automatic_ = was_automatic_ || now.automatic;
     if (now.back) taken_back_.insert(now.going_to);
-    if (now.desired == before.desired || !now.own_wish) return;
+    if (now.desired == before.desired || !now.own_request) return;
     // A cluster that was created for the run was offered no release before the run began.
     const bool is_young = run_.header.driver == "sim" || run_.header.driver == "process";
     const Duration delay = std::min(before.delay, now.delay);

@@ -39,7 +39,7 @@ void judge_rest(const Observed& run, Interval rest, Findings& found) {
 /// If a pause is requested, an upgrade whose instances are all Ready and unchanged must report that it is paused. Without a request it must
 /// not.
 void judge_pause_status(const Observed& run, Findings& found) {
-  Spells wrong(found, "status", telling_rest_min + run.look);
+  LastingConditions wrong(found, "status", telling_rest_min + run.look);
   Instances instances;
   const UpgradeAccount* account = nullptr;
   bool is_on_trial = false;

@@ -66,7 +66,7 @@ bool knows_newest(const Json& object) {
   return runtime::integer_at(object, {"status", "observedGeneration"}) == runtime::integer_at(object, {"metadata", "generation"});
 }
 
-bool is_wished_by_operator(const Json& object) {
+bool is_requested_by_operator(const Json& object) {
   const Json& writers = list_at(object, {"metadata", "managedFields"});
   return std::any_of(writers.begin(), writers.end(), [](const Json& writer) {
     return text_at(writer, {"manager"}) == "version-operator" && find(writer, {"fieldsV1", "f:spec"}).contains("f:desired");
@@ -198,7 +198,7 @@ void ReleaseWatch::tell_cluster_version(const ObjectPointer& object) {
                                         .paused = bool_at(spec, {"paused"}),
                                         .force = bool_at(spec, {"force"}),
                                         .automatic = bool_at(spec, {"automatic"}),
-                                        .own_wish = is_wished_by_operator(*object),
+                                        .own_request = is_requested_by_operator(*object),
                                         .seen = knows_newest(*object),
                                         .version = text_at(status, {"version"}),
                                         .progress = text_at(status, {"progress"}),

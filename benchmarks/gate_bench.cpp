@@ -8,10 +8,10 @@
 #include <iostream>
 #include <sstream>
 
-#include "harness/cli/gate_command.hpp"
+#include "harness/cli/gate/gate_command.hpp"
 #include "harness/cli/run_command.hpp"
-#include "harness/cli/signing.hpp"
-#include "harness/cli/verify_command.hpp"
+#include "harness/cli/gate/signing.hpp"
+#include "harness/cli/gate/verify_command.hpp"
 #include "harness/gate/files.hpp"
 
 namespace skidpad {

@@ -14,8 +14,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "harness/cli/matrix_command.hpp"
-#include "harness/cli/night_report.hpp"
+#include "harness/cli/night/matrix_command.hpp"
+#include "harness/cli/night/night_report.hpp"
 #include "harness/night/night_folder.hpp"
 #include "harness/night/night_reports.hpp"
 

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "harness/cli/assets.hpp"
-#include "harness/cli/checksums.hpp"
+#include "harness/cli/downloads/checksums.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/runtime/version.hpp"
 

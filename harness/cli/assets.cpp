@@ -17,7 +17,7 @@
 #include <tuple>
 
 #include "harness/cli/asset_folders.hpp"
-#include "harness/cli/checksums.hpp"
+#include "harness/cli/downloads/checksums.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"

@@ -10,7 +10,7 @@
 #include "harness/bundle/bundle.hpp"
 #include "harness/bundle/difference.hpp"
 #include "harness/cli/bundle_secrets.hpp"
-#include "harness/cli/chosen_template.hpp"
+#include "harness/cli/catalog/chosen_template.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"

@@ -7,8 +7,8 @@
 #include <iostream>
 
 #include "harness/check/judge.hpp"
-#include "harness/cli/controller_log_files.hpp"
-#include "harness/cli/own_program.hpp"
+#include "harness/cli/run/controller_log_files.hpp"
+#include "harness/cli/run/own_program.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/operators/findings/bug_report.hpp"
 #include "harness/runtime/printable.hpp"

@@ -1,6 +1,6 @@
 // The options of up, status, upgrade and down, and of discover, clean and power.
-#include "harness/cli/adopt_command.hpp"
-#include "harness/cli/discover_command.hpp"
+#include "harness/cli/existing/adopt_command.hpp"
+#include "harness/cli/existing/discover_command.hpp"
 #include "harness/cli/flags.hpp"
 #include "harness/cli/power_command.hpp"
 #include "harness/cli/up_command.hpp"

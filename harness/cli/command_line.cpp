@@ -7,9 +7,9 @@
 #include <iostream>
 #include <sstream>
 
-#include "harness/cli/assets_command.hpp"
-#include "harness/cli/catalog_copy.hpp"
-#include "harness/cli/cluster_guard.hpp"
+#include "harness/cli/downloads/assets_command.hpp"
+#include "harness/cli/catalog/catalog_copy.hpp"
+#include "harness/cli/existing/cluster_guard.hpp"
 #include "harness/cli/completion.hpp"
 #include "harness/cli/doctor.hpp"
 #include "harness/cli/flags.hpp"
@@ -17,7 +17,7 @@
 #include "harness/cli/list_command.hpp"
 #include "harness/cli/manual_page.hpp"
 #include "harness/cli/reference/reference.hpp"
-#include "harness/cli/run_secrets.hpp"
+#include "harness/cli/run/run_secrets.hpp"
 #include "harness/driver/process/container/container_init.hpp"
 #include "harness/driver/process/node_init.hpp"
 #include "harness/scenario/charts/post_render.hpp"

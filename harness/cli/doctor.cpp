@@ -8,7 +8,7 @@
 #include <thread>
 
 #include "harness/cli/assets.hpp"
-#include "harness/cli/kind_needs.hpp"
+#include "harness/cli/kind/kind_needs.hpp"
 #include "harness/driver/process/host_features.hpp"
 #include "harness/driver/process/package_advice.hpp"
 #include "harness/runtime/printable.hpp"

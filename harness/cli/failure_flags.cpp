@@ -1,9 +1,9 @@
 // The options of init, explore, shrink, check, bundle and replay.
 #include "harness/cli/bundle_command.hpp"
 #include "harness/cli/check_command.hpp"
-#include "harness/cli/exploration_shards.hpp"
+#include "harness/cli/explore/exploration_shards.hpp"
 #include "harness/cli/flags.hpp"
-#include "harness/cli/chart_inputs.hpp"
+#include "harness/cli/gate/chart_inputs.hpp"
 #include "harness/operators/init/init_command.hpp"
 #include "harness/scenario/words.hpp"
 

@@ -11,7 +11,7 @@
 
 #include "harness/cli/assets.hpp"
 #include "harness/cli/installation.hpp"
-#include "harness/cli/template_inputs.hpp"
+#include "harness/cli/catalog/template_inputs.hpp"
 
 namespace skidpad::night {
 struct JobOptions;

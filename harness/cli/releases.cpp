@@ -5,7 +5,7 @@
 
 #include "harness/cli/asset_folders.hpp"
 #include "harness/cli/assets.hpp"
-#include "harness/cli/checksums.hpp"
+#include "harness/cli/downloads/checksums.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"

@@ -7,9 +7,9 @@
 #include <set>
 
 #include "harness/cli/check_command.hpp"
-#include "harness/cli/existing_cluster_runs.hpp"
-#include "harness/cli/single_run.hpp"
-#include "harness/cli/undisturbed_runs.hpp"
+#include "harness/cli/existing/existing_cluster_runs.hpp"
+#include "harness/cli/run/single_run.hpp"
+#include "harness/cli/run/undisturbed_runs.hpp"
 #include "harness/driver/process/host_features.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/stored_work.hpp"

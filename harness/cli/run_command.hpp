@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "harness/cli/adopt_command.hpp"
+#include "harness/cli/existing/adopt_command.hpp"
 #include "harness/cli/assets.hpp"
-#include "harness/cli/template_inputs.hpp"
+#include "harness/cli/catalog/template_inputs.hpp"
 #include "harness/scenario/scenario.hpp"
 
 namespace skidpad::cli {

@@ -11,7 +11,7 @@
 #include "controllers/node_healer/node_healer.hpp"
 #include "harness/check/end_facts.hpp"
 #include "harness/cli/installation.hpp"
-#include "harness/cli/simulated_run_testing.hpp"
+#include "harness/cli/simulated_runs/simulated_run_testing.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/run_count_testing.hpp"
 #include "harness/scenario/finder.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iostream>
 
-#include "harness/cli/night_store.hpp"
+#include "harness/cli/night/night_store.hpp"
 #include "harness/cli/served_folder.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/http/http_server.hpp"

@@ -4,7 +4,7 @@
 #include <fstream>
 #include <set>
 
-#include "harness/cli/night_report.hpp"
+#include "harness/cli/night/night_report.hpp"
 #include "harness/history/night_results.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/night/night_reports.hpp"

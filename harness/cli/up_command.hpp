@@ -5,7 +5,7 @@
 #include <string>
 
 #include "harness/cli/assets.hpp"
-#include "harness/cli/template_inputs.hpp"
+#include "harness/cli/catalog/template_inputs.hpp"
 #include "harness/cluster/cluster_plan.hpp"
 #include "harness/scenario/scenario.hpp"
 

@@ -8,10 +8,10 @@
 #include <set>
 
 #include "harness/check/describe.hpp"
-#include "harness/cli/gate_inputs.hpp"
-#include "harness/cli/inventory_file.hpp"
-#include "harness/cli/matrix_command.hpp"
-#include "harness/cli/run_planning.hpp"
+#include "harness/cli/gate/gate_inputs.hpp"
+#include "harness/cli/existing/inventory_file.hpp"
+#include "harness/cli/night/matrix_command.hpp"
+#include "harness/cli/run/run_planning.hpp"
 #include "harness/driver/adopted/refusals.hpp"
 #include "harness/driver/adopted/user_kubeconfig.hpp"
 #include "harness/runtime/joined.hpp"

@@ -11,7 +11,7 @@
 #include "harness/history/run_directory.hpp"
 #include "harness/scenario/listing.hpp"
 #include "harness/scenario/loader.hpp"
-#include "harness/scenario/runner.hpp"
+#include "harness/scenario/running/runner.hpp"
 
 namespace skidpad {
 namespace {

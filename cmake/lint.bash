@@ -5,8 +5,15 @@ lint_packages=(clang-format-19 clang-tidy-19 shellcheck)
 
 # Sources and headers that are new since then, renamed ones aside, by path. Fails where the history does not reach back so far.
 new_files() {
+  local file
+  local -A gone=()
   git cat-file -e "$lint_since^{commit}" 2>/dev/null || return 1
-  { git diff --name-only --diff-filter=A --find-renames "$lint_since" -- '*.cpp' '*.hpp'; git ls-files -o --exclude-standard -- '*.cpp' '*.hpp'; } | sort -u
+  while read -r file; do gone[$file]=1; done < <(git diff --name-only --diff-filter=D --no-renames "$lint_since" -- '*.cpp' '*.hpp')
+  { git diff --name-only --diff-filter=A --find-renames "$lint_since" -- '*.cpp' '*.hpp'; git ls-files -o --exclude-standard -- '*.cpp' '*.hpp'; } | sort -u |
+    while read -r file; do
+      # git does not recognise a file that has both changed much and moved into a subfolder.
+      [[ -n ${gone[${file%/*/*}/${file##*/}]:-} ]] || echo "$file"
+    done
 }
 
 # tidy GROUP: all its files in one go, for most of the time goes into headers, whether they serve one file or a hundred. Those that compile, but not

@@ -15,13 +15,13 @@ set(optimised
   harness/suites/etcd_operator/watchers/backup_watch
   harness/suites/self_hosting/watchers/checkpoint_files
   harness/suites/self_hosting/watchers/checkpoint_watch
-  harness/scenario/cluster_view
+  harness/scenario/running/cluster_view
   harness/suites/self_hosting/watchers/control_plane_watch
-  harness/scenario/controller_call
+  harness/scenario/running/controller_call
   harness/suites/etcd_operator/watchers/managed_etcd
-  harness/scenario/mishap_schedule
+  harness/scenario/running/mishap_schedule
   harness/suites/self_hosting/watchers/pivot_watch
-  harness/scenario/steady_state_watch
+  harness/scenario/running/steady_state_watch
   harness/scenario/triggers
   harness/check/
   harness/operators/baseline/

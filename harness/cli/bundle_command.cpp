@@ -20,7 +20,7 @@
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/own/users_pods.hpp"
 #include "harness/scenario/own_program.hpp"
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
 #include "reports/escape.hpp"

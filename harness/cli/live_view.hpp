@@ -5,7 +5,7 @@
 #include <string>
 
 #include "harness/runtime/clock.hpp"
-#include "harness/scenario/runner.hpp"
+#include "harness/scenario/running/runner.hpp"
 #include "harness/scenario/secrets/secret_mask.hpp"
 
 namespace skidpad::cli {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::explore {

@@ -8,8 +8,8 @@
 #include "harness/runtime/json_text.hpp"
 #include "harness/runtime/version.hpp"
 #include "harness/scenario/install/recorded_files.hpp"
-#include "harness/scenario/run_plan.hpp"
-#include "harness/scenario/template_upgrade.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
+#include "harness/scenario/planning/template_upgrade.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::gate {

@@ -7,8 +7,8 @@
 #include "harness/check/guarantee_type.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/usage_error.hpp"
-#include "harness/scenario/run_plan.hpp"
-#include "harness/scenario/template_upgrade.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
+#include "harness/scenario/planning/template_upgrade.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::gate {

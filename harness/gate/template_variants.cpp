@@ -6,7 +6,7 @@
 #include "harness/catalog/template_version.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/usage_error.hpp"
-#include "harness/scenario/template_upgrade.hpp"
+#include "harness/scenario/planning/template_upgrade.hpp"
 
 namespace skidpad::gate {
 namespace {

@@ -13,9 +13,9 @@
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/reach.hpp"
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 #include "harness/scenario/words.hpp"
-#include "harness/scenario/template_upgrade.hpp"
+#include "harness/scenario/planning/template_upgrade.hpp"
 
 namespace skidpad::night {
 namespace {

@@ -13,7 +13,7 @@
 #include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/selectors/selection.hpp"
 #include "harness/scenario/triggers.hpp"
-#include "harness/scenario/upgrade_interruptions.hpp"
+#include "harness/scenario/planning/upgrade_interruptions.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
 

@@ -5,7 +5,7 @@
 #include <random>
 
 #include "harness/scenario/loader.hpp"
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 #include "harness/scenario/writer.hpp"
 
 namespace skidpad::scenario {

@@ -12,7 +12,7 @@
 #include "harness/scenario/images/planned_images.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/profile.hpp"
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::scenario {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "harness/client/stop_conditions.hpp"
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 
 namespace skidpad::scenario {
 

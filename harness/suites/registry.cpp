@@ -10,7 +10,7 @@
 #include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/secrets/secret_watcher.hpp"
 #include "harness/scenario/subjects/subjects_watcher.hpp"
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 #include "harness/suites/charts/suite.hpp"
 #include "harness/suites/core/suite.hpp"
 #include "harness/suites/core/templates/suite.hpp"

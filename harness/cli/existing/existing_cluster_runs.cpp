@@ -16,8 +16,8 @@
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/defaults.hpp"
-#include "harness/scenario/rehearsal.hpp"
-#include "harness/scenario/run_length.hpp"
+#include "harness/scenario/running/rehearsal.hpp"
+#include "harness/scenario/planning/run_length.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::cli {

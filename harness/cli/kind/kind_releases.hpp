@@ -2,7 +2,7 @@
 /// The releases that a kind cluster can be upgraded between: each comes from a node image.
 #pragma once
 
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 
 namespace skidpad::cli {
 

@@ -33,7 +33,7 @@
 #include "harness/runtime/real/own_file.hpp"
 #include "harness/runtime/real/stop_signals.hpp"
 #include "harness/runtime/usage_error.hpp"
-#include "harness/scenario/template_upgrade.hpp"
+#include "harness/scenario/planning/template_upgrade.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
 

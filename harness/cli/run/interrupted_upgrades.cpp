@@ -18,7 +18,7 @@
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/listing.hpp"
 #include "harness/scenario/loader.hpp"
-#include "harness/scenario/upgrade_interruptions.hpp"
+#include "harness/scenario/planning/upgrade_interruptions.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
 #include "reports/upgrade_steps.hpp"

@@ -17,7 +17,7 @@
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/own_program.hpp"
-#include "harness/scenario/template_upgrade.hpp"
+#include "harness/scenario/planning/template_upgrade.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
 

@@ -15,7 +15,7 @@
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/gate/template_files.hpp"
 #include "harness/scenario/finder.hpp"
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 
 namespace skidpad::cli {
 

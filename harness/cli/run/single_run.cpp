@@ -26,8 +26,8 @@
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/own_program.hpp"
 #include "harness/scenario/rest/rest_rules.hpp"
-#include "harness/scenario/run_length.hpp"
-#include "harness/scenario/runner.hpp"
+#include "harness/scenario/planning/run_length.hpp"
+#include "harness/scenario/running/runner.hpp"
 #include "harness/scenario/secrets/scenario_secrets.hpp"
 #include "harness/scenario/words.hpp"
 

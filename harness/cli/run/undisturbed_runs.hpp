@@ -5,7 +5,7 @@
 #include "harness/cli/run_command.hpp"
 #include "harness/operators/exploring/trial_files.hpp"
 #include "harness/scenario/finder.hpp"
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 
 namespace skidpad::cli {
 

@@ -1,4 +1,4 @@
-#include "harness/scenario/api_news.hpp"
+#include "harness/scenario/running/api_news.hpp"
 
 #include <gtest/gtest.h>
 

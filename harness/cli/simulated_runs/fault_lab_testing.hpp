@@ -6,7 +6,7 @@
 #include "harness/cli/simulated_runs/simulated_run_testing.hpp"
 #include "harness/cluster/cluster_maker.hpp"
 #include "harness/cluster/own_etcd.hpp"
-#include "harness/scenario/prepare_fault.hpp"
+#include "harness/scenario/running/prepare_fault.hpp"
 
 namespace skidpad::cli {
 

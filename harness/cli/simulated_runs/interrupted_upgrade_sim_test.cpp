@@ -3,7 +3,7 @@
 
 #include "harness/cli/simulated_runs/simulated_run_testing.hpp"
 #include "harness/runtime/run_count_testing.hpp"
-#include "harness/scenario/upgrade_interruptions.hpp"
+#include "harness/scenario/planning/upgrade_interruptions.hpp"
 
 namespace skidpad::cli {
 namespace {

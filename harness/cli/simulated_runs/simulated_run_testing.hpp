@@ -10,7 +10,7 @@
 #include "harness/history/run_directory.hpp"
 #include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
-#include "harness/scenario/runner.hpp"
+#include "harness/scenario/running/runner.hpp"
 
 namespace skidpad::cli {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "harness/explore/real/warm_cluster.hpp"
-#include "harness/scenario/runner.hpp"
+#include "harness/scenario/running/runner.hpp"
 
 namespace skidpad::explore {
 

@@ -12,7 +12,7 @@
 #include "harness/explore/storm.hpp"
 #include "harness/explore/varier.hpp"
 #include "harness/runtime/joined.hpp"
-#include "harness/scenario/run_length.hpp"
+#include "harness/scenario/planning/run_length.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
 

@@ -6,7 +6,7 @@
 #include "harness/explore/moments.hpp"
 #include "harness/explore/real/experiment_process.hpp"
 #include "harness/runtime/shell_quoted.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::explore {

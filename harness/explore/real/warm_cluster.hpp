@@ -16,7 +16,7 @@
 #include "harness/explore/call_survey.hpp"
 #include "harness/explore/fewer_calls.hpp"
 #include "harness/explore/rounds.hpp"
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 
 namespace skidpad::explore {
 

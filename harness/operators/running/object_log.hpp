@@ -11,7 +11,7 @@
 #include "harness/operators/running/activity.hpp"
 #include "harness/operators/running/recorded_form.hpp"
 #include "harness/scenario/objects/kinds.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::operators {
 

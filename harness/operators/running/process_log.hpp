@@ -7,7 +7,7 @@
 
 #include "harness/history/object_states.hpp"
 #include "harness/operators/running/recorded_form.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::operators {
 

@@ -2,7 +2,7 @@
 /// Records the disruption budgets and the replicas of the installed objects, for the guarantees that need them.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

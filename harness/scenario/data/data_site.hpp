@@ -2,7 +2,7 @@
 /// Where the clients of the user's store run: which pods they are in, and their shells there.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/workload/data/store_client.hpp"
 
 namespace skidpad::scenario {

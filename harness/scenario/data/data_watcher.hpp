@@ -2,7 +2,7 @@
 /// Runs the scenario's `data`: sets the store up, proves before any fault that its commands work, writes throughout, and reads at the end.
 #pragma once
 
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 
 namespace skidpad::scenario {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "harness/client/machines/image_patterns.hpp"
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 
 namespace skidpad::scenario {
 

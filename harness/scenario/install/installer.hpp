@@ -3,7 +3,7 @@
 /// Promise: it returns with RunContext::installed filled, or ends the run before any fault.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "harness/scenario/objects/kinds.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

@@ -3,7 +3,7 @@
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/objects/readiness.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

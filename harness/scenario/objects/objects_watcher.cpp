@@ -6,7 +6,7 @@
 #include "harness/scenario/objects/stuck.hpp"
 #include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/rest/rest_watch.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/scenario/subjects/subject_board.hpp"
 
 namespace skidpad::scenario {

@@ -2,7 +2,7 @@
 /// How checks on objects take part in a run: as a part of its steady state, as expectations, and as the stuck objects of its end.
 #pragma once
 
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 
 namespace skidpad::scenario {
 

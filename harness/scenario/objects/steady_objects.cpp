@@ -2,7 +2,7 @@
 
 #include "harness/history/object_events.hpp"
 #include "harness/scenario/objects/readiness.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/scenario/subjects/subject_board.hpp"
 
 namespace skidpad::scenario {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "harness/scenario/objects/object_watch.hpp"
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 
 namespace skidpad::scenario {
 

@@ -2,7 +2,7 @@
 
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/protobuf.hpp"
-#include "harness/scenario/cluster_view.hpp"
+#include "harness/scenario/running/cluster_view.hpp"
 
 namespace skidpad::scenario {
 namespace {

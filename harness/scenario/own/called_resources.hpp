@@ -3,7 +3,7 @@
 /// Promise: the API is asked only about resources that are neither built in nor those of a bundled controller.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

@@ -2,7 +2,7 @@
 /// What `controllers.own` means for the rest of a scenario: the default of a target, contradictions, and whose calls go through a proxy.
 #pragma once
 
-#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
 
 namespace skidpad::scenario {
 

@@ -4,7 +4,7 @@
 /// Limits: only skidpad's own API server reports who has called it directly, and only since it last started.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

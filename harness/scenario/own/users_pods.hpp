@@ -2,7 +2,7 @@
 /// Distinguishes the pods that users bring from those of the cluster and of the scenario's `workload`.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

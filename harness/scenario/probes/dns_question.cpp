@@ -1,5 +1,5 @@
 // The client pod looks up a name, with the resolver that the kubelet gave it.
-#include "harness/scenario/client_pod.hpp"
+#include "harness/scenario/running/client_pod.hpp"
 #include "harness/scenario/probes/service_way.hpp"
 
 namespace skidpad::scenario::probes {

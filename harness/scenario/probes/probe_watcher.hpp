@@ -4,7 +4,7 @@
 /// so a slow start is not downtime.
 #pragma once
 
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 
 namespace skidpad::scenario {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "harness/scenario/probes/secrets.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario::probes {
 

@@ -1,6 +1,6 @@
 #include "harness/scenario/probes/service_way.hpp"
 
-#include "harness/scenario/client_pod.hpp"
+#include "harness/scenario/running/client_pod.hpp"
 #include "harness/scenario/probes/probe_checks.hpp"
 
 namespace skidpad::scenario::probes {

@@ -4,7 +4,7 @@
 /// through it.
 #pragma once
 
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 
 namespace skidpad::scenario {
 

@@ -4,7 +4,7 @@
 /// had work. Limits: without undisturbed runs to compare with, a controller that pauses for longer than the quiet time seems at rest.
 #pragma once
 
-#include "harness/scenario/steady_state_watch.hpp"
+#include "harness/scenario/running/steady_state_watch.hpp"
 
 namespace skidpad::scenario {
 

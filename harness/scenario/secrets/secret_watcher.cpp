@@ -1,7 +1,7 @@
 #include "harness/scenario/secrets/secret_watcher.hpp"
 
 #include "harness/client/kubernetes/informer.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/scenario/secrets/secret_values.hpp"
 
 namespace skidpad::scenario {

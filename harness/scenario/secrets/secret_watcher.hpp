@@ -3,7 +3,7 @@
 /// Limits: on an existing cluster, only in the namespaces into which the scenario installs.
 #pragma once
 
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 
 namespace skidpad::scenario {
 

@@ -4,8 +4,8 @@
 /// or the inventory.
 #pragma once
 
-#include "harness/scenario/run_plan.hpp"
-#include "harness/scenario/targets.hpp"
+#include "harness/scenario/planning/run_plan.hpp"
+#include "harness/scenario/running/targets.hpp"
 
 namespace skidpad::scenario {
 

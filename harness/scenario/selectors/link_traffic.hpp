@@ -2,7 +2,7 @@
 /// Packets for the witness of a fault between pods that send none, such as stand-ins.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

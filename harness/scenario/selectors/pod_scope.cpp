@@ -2,7 +2,7 @@
 
 #include "harness/fault/pod_trouble_fault.hpp"
 #include "harness/scenario/own/own_controllers.hpp"
-#include "harness/scenario/prepare_fault.hpp"
+#include "harness/scenario/running/prepare_fault.hpp"
 #include "harness/scenario/probes/command_site.hpp"
 #include "harness/scenario/selectors/followed_pods.hpp"
 

@@ -2,7 +2,7 @@
 /// Decides whether a fault that selects pods can hit only those pods, or has to hit their nodes, and builds the fault accordingly.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/scenario/selectors/aimer.hpp"
 
 namespace skidpad::scenario {

@@ -1,7 +1,7 @@
 #include "harness/scenario/selectors/preflight.hpp"
 
 #include "harness/cluster/installed_objects.hpp"
-#include "harness/scenario/prepare_fault.hpp"
+#include "harness/scenario/running/prepare_fault.hpp"
 #include "harness/scenario/selectors/pod_scope.hpp"
 
 namespace skidpad::scenario {

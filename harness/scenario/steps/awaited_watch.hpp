@@ -6,7 +6,7 @@
 #include <list>
 
 #include "harness/scenario/objects/object_watch.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

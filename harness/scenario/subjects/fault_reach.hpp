@@ -3,7 +3,7 @@
 /// Promise: a pod that was killed or lost its power counts as stopped until its kubelet reports other containers.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

@@ -3,7 +3,7 @@
 /// Cost: when a pod changes, only the pods of its own workload and Services are examined.
 #pragma once
 
-#include "harness/scenario/change_log.hpp"
+#include "harness/scenario/running/change_log.hpp"
 #include "harness/history/subject_events.hpp"
 #include "harness/scenario/subjects/fault_reach.hpp"
 

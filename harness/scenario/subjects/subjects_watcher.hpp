@@ -2,7 +2,7 @@
 /// Finds the subjects of a run: the scenario's workload, what it installs or applies, and the workloads that operators create for that.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

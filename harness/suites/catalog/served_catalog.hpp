@@ -3,7 +3,7 @@
 #pragma once
 
 #include "harness/runtime/http/http_server.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::suites::catalog {
 

@@ -1,6 +1,6 @@
 #include "harness/suites/catalog/suite.hpp"
 
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 #include "harness/suites/catalog/faults.hpp"
 #include "harness/suites/catalog/judges.hpp"
 

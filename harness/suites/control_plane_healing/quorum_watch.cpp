@@ -3,7 +3,7 @@
 #include "harness/client/machines/quorum.hpp"
 #include "harness/client/machines/unit_program.hpp"
 #include "harness/history/etcd_events.hpp"
-#include "harness/scenario/change_log.hpp"
+#include "harness/scenario/running/change_log.hpp"
 #include "harness/suites/control_plane_healing/quorum_events.hpp"
 
 namespace skidpad::suites::control_plane_healing {

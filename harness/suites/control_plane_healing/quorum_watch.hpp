@@ -2,7 +2,7 @@
 /// Asks every etcd member and the machine provider, never the healer, and records the events of quorum_events.hpp and `etcd_recovery`.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::suites::control_plane_healing {
 

@@ -1,6 +1,6 @@
 #include "harness/suites/control_plane_healing/suite.hpp"
 
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 #include "harness/suites/control_plane_healing/judges.hpp"
 #include "harness/suites/control_plane_healing/quorum_events.hpp"
 

@@ -1,7 +1,7 @@
 // Records the control plane's machines and etcd members, and points the rest of the harness at each new machine.
 #include "harness/client/machines/replacement_name.hpp"
 #include "harness/client/url.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/suites/control_plane_healing/judges.hpp"
 #include "harness/suites/control_plane_healing/quorum_watch.hpp"
 #include "harness/suites/control_plane_healing/suite.hpp"

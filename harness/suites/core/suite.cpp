@@ -3,7 +3,7 @@
 #include "harness/check/remediations.hpp"
 #include "harness/fault/fault_types.hpp"
 #include "harness/scenario/steps/step_types.hpp"
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/suites/core/own_conduct.hpp"
 

@@ -2,7 +2,7 @@
 #include "harness/scenario/objects/kinds.hpp"
 #include "harness/scenario/own/planned_conduct.hpp"
 #include "harness/scenario/own/users_pods.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/suites/core/suite.hpp"
 #include "harness/suites/core/watchers/api_write_watch.hpp"

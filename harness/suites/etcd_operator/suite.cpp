@@ -1,6 +1,6 @@
 #include "harness/suites/etcd_operator/suite.hpp"
 
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 #include "harness/suites/etcd_operator/faults.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 

@@ -1,7 +1,7 @@
 // Creates the etcd operator's cluster before the traffic begins, and compares its members' data at the end.
 #include "harness/check/patience.hpp"
 #include "harness/cluster/managed_etcd.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/suites/core/watchers/etcd_data_look.hpp"
 #include "harness/suites/etcd_operator/suite.hpp"
 #include "harness/suites/etcd_operator/watchers/managed_etcd.hpp"

@@ -5,7 +5,7 @@
 /// restarted.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/suites/node_healing/events.hpp"
 
 namespace skidpad::suites::node_healing {

@@ -1,6 +1,6 @@
 #include "harness/suites/node_healing/suite.hpp"
 
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 #include "harness/suites/node_healing/faults.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 

@@ -2,7 +2,7 @@
 #include "harness/cluster/manifests.hpp"
 #include "harness/history/spread_patience.hpp"
 #include "harness/scenario/own/users_pods.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 #include "harness/suites/node_healing/stateful_pod_watch.hpp"
 #include "harness/suites/node_healing/suite.hpp"

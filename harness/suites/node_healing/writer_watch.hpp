@@ -3,7 +3,7 @@
 /// Limits: an overlap that is shorter than the time between two sweeps can be missed.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::suites::node_healing {
 

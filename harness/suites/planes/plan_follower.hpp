@@ -5,7 +5,7 @@
 
 #include "harness/client/kubernetes/cluster_topology.hpp"
 #include "harness/history/plane_events.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::suites::planes {
 

@@ -1,7 +1,7 @@
 #include "harness/suites/planes/suite.hpp"
 
 #include "harness/fault/fault_type.hpp"
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 #include "harness/suites/planes/judges.hpp"
 
 namespace skidpad::suites::planes {

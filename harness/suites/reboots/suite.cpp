@@ -1,7 +1,7 @@
 #include "harness/suites/reboots/suite.hpp"
 
 #include "harness/fault/fault_type.hpp"
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 #include "harness/suites/reboots/judges.hpp"
 
 namespace skidpad::suites::reboots {

@@ -1,5 +1,5 @@
 // Detects reboots from the machine provider and the kubelets' heartbeats, independently of the coordinator's reports.
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/suites/reboots/judges.hpp"
 #include "harness/suites/reboots/suite.hpp"
 

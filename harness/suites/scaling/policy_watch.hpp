@@ -3,8 +3,8 @@
 /// Promise: it shares no code with the controller. Of a policy's status it takes only the conditions.
 #pragma once
 
-#include "harness/scenario/change_log.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/change_log.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::suites::scaling {
 

@@ -1,7 +1,7 @@
 #include "harness/suites/scaling/suite.hpp"
 
 #include "harness/check/impairments.hpp"
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 #include "harness/suites/scaling/judges.hpp"
 
 namespace skidpad::suites::scaling {

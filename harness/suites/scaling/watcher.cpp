@@ -1,5 +1,5 @@
 // Follows scale policies if the health checker runs, and finds out which pods answer for a Service if the scenario asks for that.
-#include "harness/scenario/client_pod.hpp"
+#include "harness/scenario/running/client_pod.hpp"
 #include "harness/suites/scaling/judges.hpp"
 #include "harness/suites/scaling/policy_watch.hpp"
 #include "harness/suites/scaling/suite.hpp"

@@ -1,6 +1,6 @@
 #include "harness/suites/self_hosting/suite.hpp"
 
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 #include "harness/suites/self_hosting/faults.hpp"
 #include "harness/suites/self_hosting/judges.hpp"
 

@@ -3,7 +3,7 @@
 #include "harness/cluster/manifests.hpp"
 #include "harness/cluster/self_hosted.hpp"
 #include "harness/history/rescue_patience.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/suites/self_hosting/judges.hpp"
 #include "harness/suites/self_hosting/suite.hpp"

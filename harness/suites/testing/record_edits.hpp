@@ -14,7 +14,7 @@
 #include "harness/runtime/run_count_testing.hpp"
 #include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
-#include "harness/scenario/runner.hpp"
+#include "harness/scenario/running/runner.hpp"
 #include "harness/suites/testing/record_editor.hpp"
 
 namespace skidpad::suites::edits {

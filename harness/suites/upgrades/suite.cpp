@@ -1,6 +1,6 @@
 #include "harness/suites/upgrades/suite.hpp"
 
-#include "harness/scenario/watcher.hpp"
+#include "harness/scenario/running/watcher.hpp"
 #include "harness/suites/upgrades/faults.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 

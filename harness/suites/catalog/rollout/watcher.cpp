@@ -2,8 +2,8 @@
 // It polls instead of watching: pods are read before their HealthChecks, and each change is known to lie between two polls.
 #include "harness/catalog/next_blueprint.hpp"
 #include "harness/runtime/archive.hpp"
-#include "harness/scenario/change_log.hpp"
-#include "harness/scenario/template_upgrade.hpp"
+#include "harness/scenario/running/change_log.hpp"
+#include "harness/scenario/planning/template_upgrade.hpp"
 #include "harness/suites/catalog/objects.hpp"
 #include "harness/suites/catalog/rollout/snapshot.hpp"
 #include "harness/suites/catalog/served_catalog.hpp"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "harness/catalog/blueprint.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/suites/core/templates/events.hpp"
 
 namespace skidpad::suites::templates {

@@ -3,7 +3,7 @@
 /// watches hear of newer revisions all the time.
 #pragma once
 
-#include "harness/scenario/cluster_view.hpp"
+#include "harness/scenario/running/cluster_view.hpp"
 #include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {

@@ -5,8 +5,8 @@
 #include <deque>
 
 #include "harness/check/conduct/call_record.hpp"
-#include "harness/scenario/change_log.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/change_log.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::scenario {
 

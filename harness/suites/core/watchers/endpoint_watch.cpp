@@ -3,7 +3,7 @@
 #include <set>
 
 #include "harness/client/kubernetes/informer.hpp"
-#include "harness/scenario/change_log.hpp"
+#include "harness/scenario/running/change_log.hpp"
 #include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {

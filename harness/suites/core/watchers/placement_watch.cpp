@@ -1,7 +1,7 @@
 #include "harness/suites/core/watchers/placement_watch.hpp"
 
 #include "harness/cluster/addon.hpp"
-#include "harness/scenario/client_pod.hpp"
+#include "harness/scenario/running/client_pod.hpp"
 #include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "harness/client/kubernetes/informer.hpp"
-#include "harness/scenario/change_log.hpp"
+#include "harness/scenario/running/change_log.hpp"
 
 namespace skidpad::scenario {
 

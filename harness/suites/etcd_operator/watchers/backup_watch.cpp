@@ -2,7 +2,7 @@
 
 #include "harness/client/etcd/snapshot_check.hpp"
 #include "harness/cluster/managed_etcd.hpp"
-#include "harness/scenario/api_news.hpp"
+#include "harness/scenario/running/api_news.hpp"
 #include "harness/suites/etcd_operator/events.hpp"
 #include "harness/suites/etcd_operator/faults/backup_store.hpp"
 #include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "harness/client/object_store/object_store.hpp"
-#include "harness/scenario/change_log.hpp"
-#include "harness/scenario/cluster_view.hpp"
+#include "harness/scenario/running/change_log.hpp"
+#include "harness/scenario/running/cluster_view.hpp"
 
 namespace skidpad::scenario {
 

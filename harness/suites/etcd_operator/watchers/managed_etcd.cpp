@@ -3,7 +3,7 @@
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/history/etcd_events.hpp"
 #include "harness/history/etcd_patience.hpp"
-#include "harness/scenario/api_news.hpp"
+#include "harness/scenario/running/api_news.hpp"
 #include "harness/suites/etcd_operator/events.hpp"
 #include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
 #include "harness/suites/etcd_operator/faults/member_certificates.hpp"

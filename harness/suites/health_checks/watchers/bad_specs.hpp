@@ -3,7 +3,7 @@
 /// Promise: they are dry runs, so nothing is stored even if one is accepted.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::suites::health_checks {
 

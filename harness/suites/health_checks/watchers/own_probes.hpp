@@ -4,7 +4,7 @@
 /// forwards to it.
 #pragma once
 
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/run_context.hpp"
 #include "harness/suites/health_checks/events.hpp"
 #include "harness/suites/health_checks/pod_port.hpp"
 

@@ -1,8 +1,8 @@
 #include "harness/suites/self_hosting/watchers/bootstrapper_drills.hpp"
 
 #include "harness/runtime/authority.hpp"
-#include "harness/scenario/one_failing_call.hpp"
-#include "harness/scenario/snapshot_store.hpp"
+#include "harness/scenario/running/one_failing_call.hpp"
+#include "harness/scenario/running/snapshot_store.hpp"
 #include "harness/suites/self_hosting/events.hpp"
 
 namespace skidpad::scenario {

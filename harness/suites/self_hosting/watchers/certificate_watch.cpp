@@ -2,7 +2,7 @@
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/runtime/shown_certificate.hpp"
-#include "harness/scenario/change_log.hpp"
+#include "harness/scenario/running/change_log.hpp"
 #include "harness/suites/self_hosting/events.hpp"
 
 namespace skidpad::scenario {

@@ -1,7 +1,7 @@
 #include "harness/suites/self_hosting/watchers/checkpoint_watch.hpp"
 
-#include "harness/scenario/api_news.hpp"
-#include "harness/scenario/change_log.hpp"
+#include "harness/scenario/running/api_news.hpp"
+#include "harness/scenario/running/change_log.hpp"
 #include "harness/suites/self_hosting/events.hpp"
 #include "harness/suites/self_hosting/watchers/checkpoint_files.hpp"
 

@@ -6,7 +6,7 @@
 #include "harness/client/machines/machine_provider_client.hpp"
 #include "harness/cluster/cluster_plan.hpp"
 #include "harness/history/recorder.hpp"
-#include "harness/scenario/cluster_view.hpp"
+#include "harness/scenario/running/cluster_view.hpp"
 
 namespace skidpad::scenario {
 

@@ -4,7 +4,7 @@
 
 #include "harness/client/machines/machine_provider_client.hpp"
 #include "harness/cluster/cluster_plan.hpp"
-#include "harness/scenario/change_log.hpp"
+#include "harness/scenario/running/change_log.hpp"
 #include "harness/suites/self_hosting/events.hpp"
 
 namespace skidpad::scenario {

@@ -1,7 +1,7 @@
 #include "harness/suites/self_hosting/watchers/etcd_handover_watch.hpp"
 
 #include "harness/cluster/self_hosted.hpp"
-#include "harness/scenario/change_log.hpp"
+#include "harness/scenario/running/change_log.hpp"
 #include "harness/suites/self_hosting/events.hpp"
 #include "harness/workload/etcd_registers.hpp"
 

@@ -1,7 +1,7 @@
 #include "harness/suites/self_hosting/watchers/pivot_watch.hpp"
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
-#include "harness/scenario/change_log.hpp"
+#include "harness/scenario/running/change_log.hpp"
 #include "harness/suites/self_hosting/events.hpp"
 
 namespace skidpad::scenario {

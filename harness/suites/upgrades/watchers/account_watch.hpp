@@ -2,8 +2,8 @@
 /// Records the events of account_events.hpp, each kind only in runs that need it for a judgement.
 #pragma once
 
-#include "harness/scenario/change_log.hpp"
-#include "harness/scenario/run_context.hpp"
+#include "harness/scenario/running/change_log.hpp"
+#include "harness/scenario/running/run_context.hpp"
 
 namespace skidpad::suites::upgrades {
 

@@ -9,7 +9,7 @@
 #include "harness/client/kubernetes/informer.hpp"
 #include "harness/cluster/cluster_plan.hpp"
 #include "harness/cluster/existing_cluster.hpp"
-#include "harness/scenario/change_log.hpp"
+#include "harness/scenario/running/change_log.hpp"
 
 namespace skidpad::scenario {
 

@@ -21,7 +21,7 @@ target_link_options(skidpad_pch INTERFACE $<${if_hot_first}:$<FILTER:$<TARGET_OB
 
 # skidpad_library(NAME FOLDER USES libraries... [WITH sources...] [WITH_FOLDER folder]): sources and tests are found by glob, so a new file needs no list edited.
 # A controller's addon.cpp describes it to the harness: it belongs to the library that says WITH it, not to the controller's own.
-# So does a folder named `suite`, with its tests.
+# So does a folder named `suite`, with its tests. Sources in folders named `testing` make up skidpad_NAME_testing, which only tests link.
 function(skidpad_library name folder)
   cmake_parse_arguments(ARG "" "WITH_FOLDER" "USES;WITH" ${ARGN})
   set(library skidpad_${name})
@@ -33,6 +33,9 @@ function(skidpad_library name folder)
   endif()
   set(tests ${sources})
   list(FILTER sources EXCLUDE REGEX "(_test|_fuzzer|/addon)\\.cpp$")
+  set(test_helpers ${sources})
+  list(FILTER test_helpers INCLUDE REGEX "/${folder}/(.+/)?testing/")
+  list(FILTER sources EXCLUDE REGEX "/${folder}/(.+/)?testing/")
   list(APPEND sources ${ARG_WITH})
   list(FILTER tests INCLUDE REGEX "(_test|_fuzzer)\\.cpp$")
   if(sources)
@@ -56,6 +59,13 @@ function(skidpad_library name folder)
     target_link_libraries(${library} INTERFACE skidpad_pch ${ARG_USES})
   endif()
   if(SKIDPAD_TESTS)
+    if(test_helpers)
+      add_library(${library}_testing STATIC EXCLUDE_FROM_ALL)
+      skidpad_units(${library}_testing 100 ${test_helpers})
+      skidpad_compile_as(${library}_testing cold)
+      target_link_libraries(${library}_testing PUBLIC ${library})
+      list(PREPEND SKIDPAD_TEST_USES_${name} ${library}_testing)
+    endif()
     skidpad_fuzzers(${name} ${folder})
     skidpad_tests(${name} ${tests})
   endif()

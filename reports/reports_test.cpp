@@ -6,7 +6,7 @@
 
 #include <filesystem>
 
-#include "harness/check/sample_run.hpp"
+#include "harness/check/testing/sample_run.hpp"
 #include "reports/escape.hpp"
 
 namespace skidpad::reports {

@@ -1,7 +1,7 @@
 // What keeps a healthy cluster healthy, and what it is kept with: certificates, zones, defragmentation, data that differs, upgrades
 // behind a backup, backups on schedule and from what is left of them.
 #include "controllers/etcd_operator/testing/small_world.hpp"
-#include "fakes/etcd/etcd_contract.hpp"
+#include "fakes/etcd/testing/etcd_contract.hpp"
 #include "harness/client/object_store/object_store.hpp"
 #include "harness/runtime/base64.hpp"
 

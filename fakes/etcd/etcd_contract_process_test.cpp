@@ -6,7 +6,7 @@
 
 #include <filesystem>
 
-#include "fakes/etcd/etcd_contract.hpp"
+#include "fakes/etcd/testing/etcd_contract.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 
 namespace skidpad::fakes::etcd {

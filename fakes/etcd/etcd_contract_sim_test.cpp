@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "fakes/etcd/etcd.hpp"
-#include "fakes/etcd/etcd_contract.hpp"
+#include "fakes/etcd/testing/etcd_contract.hpp"
 #include "fakes/etcd/server.hpp"
 #include "harness/runtime/sim/world.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <functional>
 
-#include "harness/check/sample_run.hpp"
+#include "harness/check/testing/sample_run.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::check {

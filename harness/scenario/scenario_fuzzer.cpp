@@ -5,7 +5,7 @@
 #include "harness/scenario/json_schema_testing.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/scenario_testing.hpp"
-#include "harness/scenario/schema.hpp"
+#include "harness/scenario/testing/schema.hpp"
 #include "harness/scenario/writer.hpp"
 
 namespace skidpad::scenario {

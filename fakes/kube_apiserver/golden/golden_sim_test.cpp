@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "fakes/kube_apiserver/golden/golden_run.hpp"
+#include "fakes/kube_apiserver/golden/testing/golden_run.hpp"
 #include "fakes/kube_apiserver/testing/api_world.hpp"
 
 namespace skidpad::fakes::kube_apiserver::golden {

@@ -1,7 +1,7 @@
 // Quorum and settling, each with a good history and the smallest bad one.
 #include <gtest/gtest.h>
 
-#include "harness/check/sample_run.hpp"
+#include "harness/check/testing/sample_run.hpp"
 #include "harness/check/testing/story.hpp"
 #include "harness/history/codec.hpp"
 #include "harness/history/recorder.hpp"

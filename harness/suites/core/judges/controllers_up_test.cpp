@@ -1,7 +1,7 @@
 // A controller that is silent because faults hit all its instances, and one that is silent by itself.
 #include <gtest/gtest.h>
 
-#include "harness/check/sample_run.hpp"
+#include "harness/check/testing/sample_run.hpp"
 #include "harness/check/testing/story.hpp"
 #include "harness/history/codec.hpp"
 #include "harness/history/recorder.hpp"

@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/check/end_facts.hpp"
-#include "harness/check/sample_run.hpp"
+#include "harness/check/testing/sample_run.hpp"
 #include "harness/check/testing/story.hpp"
 #include "harness/suites/core/judges.hpp"
 

@@ -1,4 +1,4 @@
-#include "harness/scenario/schema.hpp"
+#include "harness/scenario/testing/schema.hpp"
 
 #include <nlohmann/json.hpp>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "fakes/etcd/etcd_contract.hpp"
+#include "fakes/etcd/testing/etcd_contract.hpp"
 
 #include "fakes/etcd/release.hpp"
 

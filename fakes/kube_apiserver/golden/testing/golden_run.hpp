@@ -4,7 +4,7 @@
 
 #include <deque>
 
-#include "fakes/kube_apiserver/golden/golden_compare.hpp"
+#include "fakes/kube_apiserver/golden/testing/golden_compare.hpp"
 #include "harness/runtime/http/http_client.hpp"
 #include "harness/runtime/task_group.hpp"
 

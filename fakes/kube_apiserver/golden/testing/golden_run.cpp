@@ -1,4 +1,4 @@
-#include "fakes/kube_apiserver/golden/golden_run.hpp"
+#include "fakes/kube_apiserver/golden/testing/golden_run.hpp"
 
 #include <boost/beast/zlib.hpp>
 #include <sstream>

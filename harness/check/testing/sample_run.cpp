@@ -1,4 +1,4 @@
-#include "harness/check/sample_run.hpp"
+#include "harness/check/testing/sample_run.hpp"
 
 #include <algorithm>
 

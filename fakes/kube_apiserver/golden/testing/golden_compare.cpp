@@ -1,4 +1,4 @@
-#include "fakes/kube_apiserver/golden/golden_compare.hpp"
+#include "fakes/kube_apiserver/golden/testing/golden_compare.hpp"
 
 #include <algorithm>
 

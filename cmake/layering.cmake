@@ -97,6 +97,14 @@ function(check_include file header result)
     set(${result} "a judge knows no faults: what they explain is for the waivers" PARENT_SCOPE)
     return()
   endif()
+  if(file MATCHES "^harness/scenario/(planning/)?[a-z_]+\\.[ch]pp$" AND NOT file MATCHES "_test\\.cpp$" AND header MATCHES "^harness/scenario/running/")
+    set(${result} "reading and planning a scenario may not depend on running it" PARENT_SCOPE)
+    return()
+  endif()
+  if(header MATCHES "/testing/|_testing\\.hpp$" AND NOT file MATCHES "_(test|fuzzer)\\.cpp$|_testing\\.hpp$|/testing/|^benchmarks/")
+    set(${result} "only tests may include test code" PARENT_SCOPE)
+    return()
+  endif()
   if(to STREQUAL "suites" AND NOT file MATCHES "_test\\.cpp$|_testing\\.hpp$|/testing/")
     # Everybody who may know the judge may know the core suite. Of any other only its descriptor knows, so that it can be taken out.
     string(REGEX MATCH "^harness/suites/[a-z_]+/" from_suite ${file})
@@ -255,6 +263,9 @@ block()
     "harness/scenario/a.cpp|  catalog::Blueprint blueprint(SEMI)|0"
     "controllers/a/a.cpp|  co_await etcd.member_remove(id)(SEMI)|1"
     "controllers/common/etcd_membership.cpp|  co_await etcd.member_remove(id)(SEMI)|0"
+    "harness/scenario/planning/a.cpp|#include \"harness/scenario/running/x.hpp\"|1"
+    "harness/scenario/running/a.cpp|#include \"harness/scenario/planning/x.hpp\"|0"
+    "harness/check/a.cpp|#include \"harness/check/testing/x.hpp\"|1"
     "harness/check/a.cpp|#include <thread>|1"
     "harness/driver/process/a.cpp|#include <thread>|0"
     "harness/check/a.cpp|  auto now = std::chrono::system_clock::now()(SEMI)|1"

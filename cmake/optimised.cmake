@@ -17,7 +17,7 @@ set(optimised
   harness/suites/self_hosting/watchers/checkpoint_watch
   harness/scenario/running/cluster_view
   harness/suites/self_hosting/watchers/control_plane_watch
-  harness/scenario/running/controller_call
+  harness/scenario/controller_call
   harness/suites/etcd_operator/watchers/managed_etcd
   harness/scenario/running/mishap_schedule
   harness/suites/self_hosting/watchers/pivot_watch

@@ -12,7 +12,7 @@
 #include "harness/explore/moments.hpp"
 #include "harness/explore/work.hpp"
 #include "harness/history/recorder.hpp"
-#include "harness/scenario/running/controller_call.hpp"
+#include "harness/scenario/controller_call.hpp"
 
 namespace skidpad::explore {
 

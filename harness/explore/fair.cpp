@@ -5,7 +5,7 @@
 #include "harness/explore/side_faults.hpp"
 #include "harness/explore/hints.hpp"
 #include "harness/explore/wrong_clocks.hpp"
-#include "harness/scenario/running/controller_call.hpp"
+#include "harness/scenario/controller_call.hpp"
 
 namespace skidpad::explore {
 

@@ -9,7 +9,7 @@
 #include "harness/fault/processes.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
 #include "harness/scenario/data/data_checks.hpp"
-#include "harness/scenario/running/controller_call.hpp"
+#include "harness/scenario/controller_call.hpp"
 #include "harness/scenario/planning/fit_to_template.hpp"
 #include "harness/scenario/install/install_language.hpp"
 #include "harness/scenario/moved_topology.hpp"
@@ -21,7 +21,7 @@
 #include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/selectors/selection.hpp"
 #include "harness/scenario/steps/step_types.hpp"
-#include "harness/scenario/stop_conditions.hpp"
+#include "harness/scenario/planning/stop_conditions.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
 

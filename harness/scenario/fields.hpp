@@ -11,7 +11,7 @@
 
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
-#include "harness/scenario/running/controller_call.hpp"
+#include "harness/scenario/controller_call.hpp"
 #include "harness/scenario/probes/probe_fields.hpp"
 #include "harness/scenario/scenario.hpp"
 #include "harness/scenario/selectors/selection_fields.hpp"

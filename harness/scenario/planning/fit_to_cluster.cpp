@@ -12,7 +12,7 @@
 #include "harness/scenario/planning/lost_workers.hpp"
 #include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/words.hpp"
-#include "harness/scenario/running/workload_objects.hpp"
+#include "harness/scenario/planning/workload_objects.hpp"
 #include "harness/scenario/planning/workload_registry.hpp"
 #include "harness/suites/core/judges.hpp"
 

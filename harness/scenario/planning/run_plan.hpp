@@ -9,7 +9,7 @@
 #include "harness/driver/driver.hpp"
 #include "harness/history/record.hpp"
 #include "harness/scenario/scenario.hpp"
-#include "harness/scenario/running/workload_objects.hpp"
+#include "harness/scenario/planning/workload_objects.hpp"
 
 namespace skidpad::operators {
 class Baseline;

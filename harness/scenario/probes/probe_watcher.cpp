@@ -8,7 +8,7 @@
 #include "harness/scenario/probes/route.hpp"
 #include "harness/scenario/subjects/proving.hpp"
 #include "harness/scenario/words.hpp"
-#include "harness/scenario/running/workload_objects.hpp"
+#include "harness/scenario/planning/workload_objects.hpp"
 
 namespace skidpad::scenario::probes {
 namespace {

@@ -3,7 +3,7 @@
 /// Promise: the record is then the same as that of a scenario which lists this mishap last.
 #pragma once
 
-#include "harness/scenario/running/controller_call.hpp"
+#include "harness/scenario/controller_call.hpp"
 #include "harness/scenario/scenario.hpp"
 
 namespace skidpad::scenario {

@@ -5,7 +5,7 @@
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/running/targets.hpp"
-#include "harness/scenario/running/workload_objects.hpp"
+#include "harness/scenario/planning/workload_objects.hpp"
 
 namespace skidpad::scenario {
 

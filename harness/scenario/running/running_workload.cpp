@@ -7,7 +7,7 @@
 #include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/running/run_context.hpp"
 #include "harness/scenario/words.hpp"
-#include "harness/scenario/running/workload_objects.hpp"
+#include "harness/scenario/planning/workload_objects.hpp"
 #include "harness/workload/api_proxy.hpp"
 #include "harness/workload/etcd_registers.hpp"
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "harness/scenario/running/run_context.hpp"
-#include "harness/scenario/stop_conditions.hpp"
+#include "harness/scenario/planning/stop_conditions.hpp"
 
 namespace skidpad::scenario {
 

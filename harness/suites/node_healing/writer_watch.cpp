@@ -1,6 +1,6 @@
 #include "harness/suites/node_healing/writer_watch.hpp"
 
-#include "harness/scenario/running/workload_objects.hpp"
+#include "harness/scenario/planning/workload_objects.hpp"
 #include "harness/suites/node_healing/events.hpp"
 
 namespace skidpad::suites::node_healing {

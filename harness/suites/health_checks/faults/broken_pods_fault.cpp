@@ -1,7 +1,7 @@
 // Pods of the workload stop serving, or serve only some hosts, while their processes keep running.
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/fault/fault_type.hpp"
-#include "harness/scenario/running/workload_objects.hpp"
+#include "harness/scenario/planning/workload_objects.hpp"
 #include "harness/suites/health_checks/pod_port.hpp"
 #include "harness/suites/health_checks/suite.hpp"
 

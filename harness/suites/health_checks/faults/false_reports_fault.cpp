@@ -1,7 +1,7 @@
 // A pod of the workload's image takes the port of a node's health agent, and serves a report that must be refused.
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/fault/asking_again.hpp"
-#include "harness/scenario/running/workload_objects.hpp"
+#include "harness/scenario/planning/workload_objects.hpp"
 #include "harness/suites/health_checks/objects.hpp"
 #include "harness/suites/health_checks/pod_port.hpp"
 #include "harness/suites/health_checks/suite.hpp"

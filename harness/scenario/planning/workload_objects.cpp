@@ -1,4 +1,4 @@
-#include "harness/scenario/running/workload_objects.hpp"
+#include "harness/scenario/planning/workload_objects.hpp"
 
 #include "harness/client/kubernetes/quantity.hpp"
 

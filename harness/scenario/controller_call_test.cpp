@@ -1,4 +1,4 @@
-#include "harness/scenario/running/controller_call.hpp"
+#include "harness/scenario/controller_call.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "harness/scenario/stop_conditions.hpp"
+#include "harness/scenario/planning/stop_conditions.hpp"
 
 #include "harness/cluster/existing_cluster.hpp"
 

@@ -55,6 +55,7 @@ void add_setup_commands(const Commands& commands) {
       commands.add<std::string>("doctor", "Show what this host supports, what is missing, and how to fix it.", doctor);
   add_value(doctor_command, "--assets DIR", assets, "Also check the real binaries in this directory, and list their versions.");
   add_assets_commands(commands);
+  commands.add_action("version", "Print the version of skidpad.", [] { return std::cout << "skidpad " << version << std::endl ? 0 : 1; });
 
   const auto [completion, shell] =
       commands.add<std::string>("completion", "Print the completion script for a shell.",

@@ -46,6 +46,7 @@ void add_trial_options(CLI::App& command, ExploreCommand& values) {
        }) {
     option->each([&values, option](const std::string&) { values.flag_of_trials = option->get_name(); });
   }
+  begin_group(command, "Trials as a Kubernetes Job");
   add_kubernetes_engine(command, values.in_cluster, values.access, values.job);
 }
 
@@ -75,8 +76,12 @@ void add_explore(const Commands& commands) {
             "Directory for the findings. Each gets a run directory that includes its scenario. Default: run/explore.");
   add_quiet(command, values.quiet);
   add_own_controller(command, values.own_controller);
-  add_assets(command, values.assets);
+
+  begin_group(command, "Trials of an operator");
   add_trial_options(command, values);
+
+  begin_group(command, "Kubernetes releases and real binaries");
+  add_assets(command, values.assets);
 }
 
 struct InitRequest : operators::InitCommand {

@@ -62,8 +62,6 @@ FaultSupport support_of(const fault::FaultType& type, const Home& home) {
   return cell;
 }
 
-std::string_view word_of(Support support) { return support == Support::yes ? "yes" : support == Support::no ? "no" : "if"; }
-
 /// Faults for which the same drivers have the same reason.
 struct Group {
   Support support;
@@ -101,6 +99,8 @@ std::string padded(std::string_view text, std::size_t width) {
 }
 
 }  // namespace
+
+std::string_view word_of(Support support) { return support == Support::yes ? "yes" : support == Support::no ? "no" : "if"; }
 
 std::vector<FaultSupport> fault_support() {
   std::vector<FaultSupport> cells;

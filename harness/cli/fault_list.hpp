@@ -15,6 +15,8 @@ enum class Support {
   depends,
   no
 };
+/// "yes", "no" or "if".
+std::string_view word_of(Support support);
 
 /// One kind of fault with one driver.
 struct FaultSupport {

@@ -60,6 +60,9 @@ void add_existing_cluster_commands(const Commands& commands);
 void add_catalog_commands(const Commands& commands);
 void add_gate_commands(const Commands& commands);
 
+/// Shows the options that are added from now on under this heading of the help.
+inline void begin_group(CLI::App& command, const std::string& heading) { command.option_defaults()->group(heading); }
+
 /// An option that takes one value each time it is given.
 /// @param form  its name and a placeholder for the value: "--out DIR"
 template <class Value>

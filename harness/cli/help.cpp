@@ -102,13 +102,18 @@ std::string description_of(const CLI::Option& option) {
   return text;
 }
 
-std::string help_text(const CLI::App& command) {
-  std::string arguments, options;
+std::vector<OptionGroup> option_groups(const CLI::App& command) {
+  std::vector<OptionGroup> groups = {{"Arguments", {}}, {ungrouped_options, {}}};
   for (const CLI::Option* option : visible_options(command)) {
-    (option->get_positional() ? arguments : options) += help_row("  " + label_of(*option), description_of(*option), help_option_column);
+    const std::string title = option->get_positional() ? "Arguments" : option->get_group();
+    auto group = std::ranges::find(groups, title, &OptionGroup::title);
+    if (group == groups.end()) group = groups.insert(group, OptionGroup{title, {}});
+    group->options.push_back(option);
   }
-  options += help_row("  -h, --help", "Print this help.", help_option_column);
+  return groups;
+}
 
+std::string help_text(const CLI::App& command) {
   std::string text = help_row("", command.get_description(), 0) + "\nUsage: skidpad " + synopsis_of(command) + " [options]\n";
   for (const CommandGroup& group : command_groups(command)) {
     text += "\n" + group.title + ":\n";
@@ -116,8 +121,13 @@ std::string help_text(const CLI::App& command) {
       text += help_row("  " + member->get_name(), member->get_description(), help_command_column);
     }
   }
-  if (!arguments.empty()) text += "\nArguments:\n" + arguments;
-  text += "\nOptions:\n" + options + help_paragraph(command.get_footer());
+  for (const OptionGroup& group : option_groups(command)) {
+    std::string rows;
+    for (const CLI::Option* option : group.options) rows += help_row("  " + label_of(*option), description_of(*option), help_option_column);
+    if (group.title == ungrouped_options) rows += help_row("  -h, --help", "Print this help.", help_option_column);
+    if (!rows.empty()) text += "\n" + group.title + ":\n" + rows;
+  }
+  text += help_paragraph(command.get_footer());
   if (command.get_parent() == nullptr) {
     text += help_paragraph("Start with `skidpad run`. For the options of a command, use `skidpad COMMAND --help`.");
   }

@@ -25,6 +25,14 @@ std::vector<const CLI::App*> visible_commands(const CLI::App& app);
 /// Positional arguments too, but not --help.
 std::vector<const CLI::Option*> visible_options(const CLI::App& command);
 
+inline constexpr char ungrouped_options[] = "Options";  ///< CLI11's default group
+struct OptionGroup {
+  std::string title;
+  std::vector<const CLI::Option*> options;
+};
+/// The arguments, the options of no group, and then each group. The first two may be empty.
+std::vector<OptionGroup> option_groups(const CLI::App& command);
+
 /// "catalog show source template", "run [scenario...]"
 std::string synopsis_of(const CLI::App& command);
 /// The values of an option that accepts only certain words; otherwise empty.

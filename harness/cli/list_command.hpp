@@ -12,6 +12,7 @@ namespace skidpad::cli {
 struct ListCommand {
   std::string what;    ///< one of list_subjects(); "" = scenarios, or an overview of them on a terminal
   std::string assets;  ///< for releases
+  bool json = false;
 };
 
 /// What can be listed, including each group of scenarios.

@@ -6,6 +6,7 @@
 #include "harness/cli/asset_folders.hpp"
 #include "harness/cli/assets.hpp"
 #include "harness/cli/downloads/checksums.hpp"
+#include "harness/cli/list_json.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
@@ -60,7 +61,40 @@ std::vector<KubernetesRelease> find_releases(const std::string& directory, std::
   return releases;
 }
 
-int list_releases(const std::string& directory) {
+namespace {
+
+std::string refusal_of_upgrade(const KubernetesRelease& from, const KubernetesRelease& to) {
+  return cluster::refusal_between(cluster::parse_version(from.version).value(), cluster::parse_version(to.version).value());
+}
+
+void print_upgrades(const std::vector<KubernetesRelease>& releases) {
+  if (!releases.empty()) std::printf("%-12s %-12s %s\n", "FROM", "TO", "UPGRADE");
+  for (const KubernetesRelease& from : releases) {
+    for (const KubernetesRelease& to : releases) {
+      if (from.version == to.version) continue;
+      const std::string refusal = refusal_of_upgrade(from, to);
+      std::printf("%-12s %-12s %s\n", from.version.c_str(), to.version.c_str(), refusal.empty() ? "allowed" : ("no: " + refusal).c_str());
+    }
+  }
+  if (releases.size() == 1) std::printf("%-12s %-12s there is no other release\n", releases.front().version.c_str(), "-");
+  std::fflush(stdout);
+}
+
+runtime::Json releases_as_json(const std::vector<KubernetesRelease>& releases) {
+  runtime::Json list = runtime::Json::array();
+  for (const KubernetesRelease& from : releases) {
+    std::vector<std::string> allowed;
+    for (const KubernetesRelease& to : releases) {
+      if (from.version != to.version && refusal_of_upgrade(from, to).empty()) allowed.push_back(to.version);
+    }
+    list.push_back({{"name", from.version}, {"upgrades_to", allowed}});
+  }
+  return list;
+}
+
+}  // namespace
+
+int list_releases(const std::string& directory, bool as_json) {
   if (directory.empty()) throw UsageError("list releases: needs --assets=DIR with DIR/<version>/kube-apiserver and the like");
   std::vector<std::string> notes;
   const std::vector<KubernetesRelease> releases = find_releases(directory, notes);
@@ -68,17 +102,8 @@ int list_releases(const std::string& directory) {
     throw UsageError("--assets: " + directory + " holds no complete release; expected " + runtime::joined(control_plane_programs, ", ") +
                      " in DIR/<version>");
   }
-  if (!releases.empty()) std::printf("%-12s %-12s %s\n", "FROM", "TO", "UPGRADE");
-  for (const KubernetesRelease& from : releases) {
-    for (const KubernetesRelease& to : releases) {
-      if (from.version == to.version) continue;
-      const std::string refusal =
-          cluster::refusal_between(cluster::parse_version(from.version).value(), cluster::parse_version(to.version).value());
-      std::printf("%-12s %-12s %s\n", from.version.c_str(), to.version.c_str(), refusal.empty() ? "allowed" : ("no: " + refusal).c_str());
-    }
-  }
-  if (releases.size() == 1) std::printf("%-12s %-12s there is no other release\n", releases.front().version.c_str(), "-");
-  std::fflush(stdout);
+  if (as_json) print_json(releases_as_json(releases));
+  else print_upgrades(releases);
   for (const std::string& note : notes) std::fprintf(stderr, "error: %s\n", runtime::printable(note).c_str());
   return notes.empty() ? 0 : 64;
 }

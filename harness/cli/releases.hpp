@@ -23,6 +23,6 @@ std::vector<cluster::KubernetesRelease> find_releases(const std::string& directo
 
 /// `skidpad list releases --assets DIR`: lists the releases, the upgrades allowed between them, and why others are refused. Returns 64 if a
 /// release is incomplete or damaged, with one error that names the file.
-int list_releases(const std::string& directory);
+int list_releases(const std::string& directory, bool as_json);
 
 }  // namespace skidpad::cli

@@ -19,14 +19,14 @@ std::string covered_by(const check::Waiver& waiver) {
   return runtime::joined(parts, ", ");
 }
 
+}  // namespace
+
 std::string duration_of(const check::Waiver& waiver) {
   std::string text = waiver.before.text().empty() ? "while it lasts" : "from " + code(waiver.before.text()) + " before it begins";
   if (!waiver.after.text().empty()) text += ", until " + code(waiver.after.text()) + " after it ends";
   if (waiver.longest) text += "; at most " + code(waiver.longest->text()) + " of one violation";
   return text + (waiver.leaves_doubt ? "; the verdict is unknown" : "");
 }
-
-}  // namespace
 
 void add_waivers(reference::Markdown& page) {
   page.table({"waiver", "why", "guarantees (rules)", "impairment", "scope", "for how long"});

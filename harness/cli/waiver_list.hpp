@@ -4,10 +4,13 @@
 
 #include <string>
 
+#include "harness/check/waiver.hpp"
 #include "harness/cli/reference/markdown.hpp"
 
 namespace skidpad::cli {
 
+/// How long the waiver applies, in Markdown.
+std::string duration_of(const check::Waiver& waiver);
 void add_waivers(reference::Markdown& page);
 void add_impairments(reference::Markdown& page);
 /// The tables of waivers and of impairments.

@@ -18,40 +18,16 @@
 namespace skidpad::scenario {
 namespace {
 
-struct Listed {
-  Scenario scenario;
-  std::string group;  ///< its folder, and in the profile its family
-};
-
-struct Loaded {
-  std::vector<Listed> scenarios;
-  int exit_code = exit_pass;
-};
-
-void put_profile_first(std::vector<Listed>& scenarios) {
+void put_profile_first(std::vector<ListedScenario>& scenarios) {
   auto rest = scenarios.begin();
   for (const Family& family : profile_families()) {
     for (const ProfileEntry& entry : family.scenarios) {
-      const auto found = std::find_if(rest, scenarios.end(), [&](const Listed& one) { return one.group == profile_group && one.scenario.name == entry.name; });
+      const auto found = std::find_if(rest, scenarios.end(), [&](const ListedScenario& one) { return one.group == profile_group && one.scenario.name == entry.name; });
       if (found == scenarios.end()) continue;
       found->group += ":" + std::string(family.word);
       std::rotate(rest++, found, found + 1);
     }
   }
-}
-
-Loaded load_all(std::span<const std::string> files, std::ostream& error) {
-  Loaded loaded;
-  for (const std::string& file : files) {
-    try {
-      loaded.scenarios.push_back({load_scenario(file), std::filesystem::path(file).parent_path().filename()});
-    } catch (const UsageError& refused) {
-      error << runtime::printable(refused.what()) << "\n";
-      loaded.exit_code = exit_usage;
-    }
-  }
-  put_profile_first(loaded.scenarios);
-  return loaded;
 }
 
 std::string drivers_of(const Scenario& scenario) {
@@ -108,6 +84,20 @@ void plan_everywhere(const Scenario& scenario, const std::string& file) {
 
 }  // namespace
 
+LoadedScenarios load_for_listing(std::span<const std::string> files, std::ostream& error) {
+  LoadedScenarios loaded;
+  for (const std::string& file : files) {
+    try {
+      loaded.scenarios.push_back({load_scenario(file), std::filesystem::path(file).parent_path().filename()});
+    } catch (const UsageError& refused) {
+      error << runtime::printable(refused.what()) << "\n";
+      loaded.exit_code = exit_usage;
+    }
+  }
+  put_profile_first(loaded.scenarios);
+  return loaded;
+}
+
 Scenario validate_scenario(const std::string& file) {
   const std::string found = follow_move(file);
   Scenario scenario = load_scenario(found);
@@ -130,7 +120,7 @@ void list_overview(const std::filesystem::path& folder, std::ostream& out, Colum
 }
 
 int list_scenarios(std::span<const std::string> files, std::ostream& out, std::ostream& error, Columns columns) {
-  const Loaded loaded = load_all(files, error);
+  const LoadedScenarios loaded = load_for_listing(files, error);
   std::vector<std::vector<std::string>> rows{{"NAME", "DRIVERS", "BEHAVIOURS", "GROUP", "HYPOTHESIS"}};
   for (const auto& [scenario, group] : loaded.scenarios)
     rows.push_back({scenario.name, drivers_of(scenario), scenario.behaviours.empty() ? "-" : runtime::joined(scenario.behaviours, ","), group, scenario.hypothesis});
@@ -141,7 +131,7 @@ int list_scenarios(std::span<const std::string> files, std::ostream& out, std::o
 namespace {
 
 int print_behaviours(std::span<const std::string> files, const LastRuns* last_runs, std::ostream& out, std::ostream& error, Columns columns) {
-  const Loaded loaded = load_all(files, error);
+  const LoadedScenarios loaded = load_for_listing(files, error);
   std::vector<std::vector<std::string>> rows{{"ROW", "BEHAVIOUR", "SHOWN BY"}};
   for (const Behaviour& behaviour : behaviours()) {
     std::vector<std::string> shown_by;

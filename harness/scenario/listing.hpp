@@ -20,6 +20,19 @@ inline constexpr int exit_usage = 64;
 /// Throws the UsageError that a run of the file would, on any driver that makes its cluster.
 Scenario validate_scenario(const std::string& file);
 
+struct ListedScenario {
+  Scenario scenario;
+  std::string group;  ///< its folder, and in the profile its family
+};
+
+struct LoadedScenarios {
+  std::vector<ListedScenario> scenarios;  ///< the profile first, by family
+  int exit_code = exit_pass;
+};
+
+/// A bad file is one line on `error`; the rest is loaded.
+LoadedScenarios load_for_listing(std::span<const std::string> files, std::ostream& error);
+
 /// What is listed goes on in further lines where it would be wider than this; 0: one line for each row.
 using Columns = std::size_t;
 

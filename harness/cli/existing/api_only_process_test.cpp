@@ -4,7 +4,7 @@
 #include "harness/cli/command_testing.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/scenario/running/pod_security.hpp"
-#include "harness/scenario/running/workload_objects.hpp"
+#include "harness/scenario/planning/workload_objects.hpp"
 
 namespace skidpad::cli::testing {
 namespace {

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "harness/cli/command_testing.hpp"
+#include "harness/cli/installation.hpp"
 
 namespace skidpad::cli::testing {
 namespace {
@@ -23,6 +24,25 @@ TEST(Help, GroupsTheCommandsByTask) {
   const std::string nested = run_skidpad(scratch, {"help", "catalog", "render"}).out;
   EXPECT_NE(nested.find("Usage: skidpad catalog render source template [options]"), std::string::npos) << nested;
   EXPECT_EQ(run_skidpad(scratch, {"catalog", "render", "--help"}).out, nested);
+}
+
+TEST(Help, GroupsTheFlagsOfRunAndExplore) {
+  const Scratch scratch;
+  const std::string run = run_skidpad(scratch, {"run", "--help"}).out, explore = run_skidpad(scratch, {"explore", "--help"}).out;
+  for (const char* part : {"\nOptions:\n  --driver ", "\nOutput:\n  --out ", "\nExisting and kind clusters:\n  --inventory "}) {
+    EXPECT_NE(run.find(part), std::string::npos) << part;
+  }
+  for (const char* part : {"\nOptions:\n  --for ", "\nTrials of an operator:\n  --trials "}) {
+    EXPECT_NE(explore.find(part), std::string::npos) << part;
+  }
+}
+
+TEST(Version, IsBothACommandAndAFlag) {
+  const Scratch scratch;
+  const Outcome command = run_skidpad(scratch, {"version"});
+  EXPECT_EQ(command.code, 0) << command.error;
+  EXPECT_EQ(command.out, std::string("skidpad ") + version + "\n");
+  EXPECT_EQ(command.out, run_skidpad(scratch, {"--version"}).out);
 }
 
 TEST(Help, DescribesEveryCommandAndOptionInSentences) {

@@ -8,7 +8,10 @@ namespace {
 
 void add_options(Markdown& page, const CLI::App& command) {
   page.table({"Argument or flag", "Description"});
-  for (const CLI::Option* option : visible_options(command)) page.row({code(label_of(*option)), description_of(*option)});
+  for (const OptionGroup& group : option_groups(command)) {
+    if (group.title != ungrouped_options && group.title != "Arguments") page.table({group.title, "Description"});
+    for (const CLI::Option* option : group.options) page.row({code(label_of(*option)), description_of(*option)});
+  }
 }
 
 void add_command(Markdown& page, const CLI::App& command, const std::string& parent) {

@@ -39,20 +39,34 @@ void add_run(const Commands& commands) {
                                    "(kind), or on your own machines (remote). Default: process.")
       ->each([&is_default = values.is_default_driver](const std::string&) { is_default = false; });
   add_seed(command, values.seed);
-  add_value(
-      command, "--out DIR", values.out,
-      "Directory for the recorded files and reports. Several scenarios get one subdirectory each. Default: run/SCENARIO-DRIVER-SEED.");
   add_choice<scenario::ProfileName>(command, "--profile", values.profile,
                                     "Timer profile of the cluster. Default: the scenario's, or else kubernetes in the simulator, fast with "
                                     "the process driver, eased with real Kubernetes binaries, and kind on a new kind cluster.");
   command.add_flag("--dry-run", values.dry_run, "Print the plan and its blast radius without changing anything.");
+  add_isolation(command, values.isolation);
+  add_value(command, "--stored DIR", values.stored,
+            "Keep what takes time to prepare in this private directory, and start from what earlier runs have kept there. Runs may share "
+            "it at the same time.");
+
+  begin_group(command, "Output");
+  add_value(
+      command, "--out DIR", values.out,
+      "Directory for the recorded files and reports. Several scenarios get one subdirectory each. Default: run/SCENARIO-DRIVER-SEED.");
   add_quiet(command, values.quiet);
   add_verbose(command, values.verbose);
   command.add_flag("--json", values.json, "Print each run's result.json on one line, instead of its table.");
-  add_own_controller(command, values.own_controller);
-  add_assets(command, values.assets);
-  add_isolation(command, values.isolation);
   add_log_level(command, values.log_level);
+
+  begin_group(command, "Your controllers");
+  add_value(command, "--undisturbed FILE", values.undisturbed,
+            "For a scenario with `trial`: compare it with this undisturbed.json from `skidpad explore`, which must be of the same steps "
+            "and the same operator. Default: make three undisturbed runs first.");
+  add_own_controller(command, values.own_controller);
+
+  begin_group(command, "Kubernetes releases and real binaries");
+  add_assets(command, values.assets);
+
+  begin_group(command, "Existing and kind clusters");
   add_value(command, "--inventory FILE", values.adopt.inventory,
             "Inventory of the cluster, written by `skidpad discover` and reviewed by you. The remote driver needs it, or --kubeconfig.");
   add_value(command, "--kubeconfig FILE", values.adopt.kubeconfig,
@@ -66,26 +80,24 @@ void add_run(const Commands& commands) {
             "packs from its own program.");
   add_value(command, "--cluster NAME", values.adopt.kind_cluster,
             "Existing cluster for the kind driver. Default: create a cluster and delete it afterwards.");
+
+  begin_group(command, "Upgrades");
   add_value(command, "--from VERSION", values.assets.release, "Release that an upgrade scenario starts from. Same as --release.");
   add_value(command, "--to VERSION", values.upgrade_to,
             "Release that an upgrade scenario goes to: a version, next_patch, next_minor, or a deliberately broken release such as "
             "never_ready. Default: the scenario's.");
   command.add_flag("--interrupt-each-step", values.interrupt_each_step,
                    "Repeat an upgrade scenario with every kind of interruption at every step, and write one report of all runs.");
-  add_value(command, "--undisturbed FILE", values.undisturbed,
-            "For a scenario with `trial`: compare it with this undisturbed.json from `skidpad explore`, which must be of the same steps "
-            "and the same operator. Default: make three undisturbed runs first.");
-  add_value(command, "--template DIR", values.subject,
-            "Make the cluster from this version of a catalog template, and record the run as evidence for it. See `skidpad gate`.");
+
+  begin_group(command, "Evidence for the gate");
   add_value(command, "--chart PATH", values.chart,
-            "Record the run as evidence for this Helm chart, which the scenario must install. See `skidpad gate`.")
-      ->excludes("--template");
+            "Record the run as evidence for this Helm chart, which the scenario must install. See `skidpad gate`.");
+  add_value(command, "--template DIR", values.subject,
+            "Make the cluster from this version of a catalog template, and record the run as evidence for it. See `skidpad gate`.")
+      ->excludes("--chart");
   add_value(command, "--from-template DIR", values.from_template,
             "For the scenario template-upgrade: start from this version, and upgrade to that of --template.");
   add_template_inputs(command, values.template_inputs);
-  add_value(command, "--stored DIR", values.stored,
-            "Keep what takes time to prepare in this private directory, and start from what earlier runs have kept there. Runs may share "
-            "it at the same time.");
   add_value(command, "--sign-with FILE", values.sign_with, "Sign the recorded files with this private key when the run ends.");
 }
 
@@ -97,6 +109,7 @@ void add_list(const Commands& commands) {
       "latest results; faults, with the drivers that support them; waivers, which can excuse a violation; or releases in --assets, with "
       "the allowed upgrades. Default: scenarios, shortened on a terminal to the conformance profile and a summary of the other groups.");
   add_value(command, "--assets DIR", values.assets, "Directory of real binaries for `list releases`, with one subdirectory per release.");
+  command.add_flag("--json", values.json, "Print a JSON array with one object for each entry.");
 }
 
 void add_validate(const Commands& commands) {

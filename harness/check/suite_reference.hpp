@@ -1,5 +1,5 @@
 /// @file suite_reference.hpp
-/// What a suite contributes to the reference: its guarantees, the kinds of events that it records, and its end facts.
+/// What a suite contributes to the reference: its guarantees, faults and end facts, and the kinds of events that it records.
 #pragma once
 
 #include "harness/check/guarantee_type.hpp"
@@ -26,6 +26,8 @@ struct SuiteReference {
   std::span<const GuaranteeType* const> guarantees;
   std::vector<EventFormat> events;
   std::span<const runtime::FormatRow> end_facts;
+  std::vector<std::string_view> faults;  ///< their words
+  bool is_of_controller = false;  ///< it tests a bundled controller
 };
 
 /// The core first. Defined in harness/suites/registry.cpp.

@@ -27,11 +27,16 @@ std::vector<Item> of_all_suites(std::vector<Item> suites::Suite::* items) {
   return joined;
 }
 
+std::vector<const suites::Suite*> suites_of_any_cluster() {
+  using namespace suites;
+  return {&core::suite(), &templates::suite(), &data::suite(), &charts::suite(), &trials::suite()};
+}
+
 }  // namespace
 
 std::span<const suites::Suite* const> suites::all() {
   static const std::vector<const Suite*> found = [] {
-    std::vector<const Suite*> named{&core::suite(), &templates::suite(), &data::suite(), &charts::suite(), &trials::suite()};
+    std::vector<const Suite*> named = suites_of_any_cluster();
     for (const cluster::Addon* const controller : cluster::addons()) {
       for (const auto suite : {controller->suite, controller->second_suite}) {
         if (suite != nullptr && std::ranges::count(named, &suite()) == 0) named.push_back(&suite());
@@ -57,6 +62,8 @@ std::vector<check::SuiteReference> check::suite_references() {
   for (const suites::Suite* const suite : suites::all()) {
     references.push_back({suite->name, suite->guarantees,
                           suite->event_formats != nullptr ? suite->event_formats() : std::vector<EventFormat>(), suite->end_facts});
+    for (const fault::Kind kind : suite->faults) references.back().faults.push_back(kind().word);
+    references.back().is_of_controller = std::ranges::count(suites_of_any_cluster(), suite) == 0;
   }
   return references;
 }

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "harness/check/suite_reference.hpp"
 #include "harness/cli/fault_list.hpp"
 #include "harness/cli/reference/key_tables.hpp"
 #include "harness/cli/reference/pages.hpp"
@@ -69,6 +70,26 @@ void add_fault(Markdown& page, const fault::FaultType& type, std::vector<KeyRefe
   page.item("Objects in its blast radius", type.touches);
 }
 
+std::vector<KeyReference> kinds_of_suites(const KeyReference& faults, bool of_controllers) {
+  std::vector<KeyReference> kinds;
+  for (const check::SuiteReference& suite : check::suite_references()) {
+    if (suite.is_of_controller != of_controllers) continue;
+    for (const std::string_view word : suite.faults) kinds.push_back(*std::ranges::find(faults.kinds, word, &KeyReference::name));
+  }
+  return kinds;
+}
+
+void add_section(Markdown& page, std::string_view title, const KeyReference& faults, const std::vector<KeyReference>& kinds) {
+  page.heading(2, title);
+  page.table({"Kind", "Description"});
+  for (const KeyReference& kind : kinds) page.row({link_to(kind.name), kind.about});
+  const std::vector<FaultSupport> support = fault_support();
+  for (const KeyReference& kind : kinds) {
+    add_fault(page, *fault::find_fault_type(kind.name), specific_keys(faults, kind));
+    add_drivers(page, support, kind.name);
+  }
+}
+
 }  // namespace
 
 Markdown faults_page() {
@@ -83,17 +104,12 @@ Markdown faults_page() {
       "Faults can overlap unless noted. Each ends separately, and a state such as a partition lasts until the last fault that causes it "
       "ends. "
       "A forbidden overlap is an error in the scenario; if it depends on the seed or a trigger, the second fault is not injected.");
-  page.table({"Kind", "Description"});
-  for (const KeyReference& kind : faults.kinds) page.row({link_to(kind.name), kind.about});
+  page.paragraph("The kinds [for any cluster](#kinds-for-any-cluster) come first, and then those [for the bundled controllers](#kinds-for-the-bundled-controllers).");
   add_common_keys(page, faults);
-  page.heading(2, "Kinds");
-  const std::vector<FaultSupport> support = fault_support();
-  for (const KeyReference& kind : faults.kinds) {
-    add_fault(page, *fault::find_fault_type(kind.name), specific_keys(faults, kind));
-    add_drivers(page, support, kind.name);
-  }
+  add_section(page, "Kinds for any cluster", faults, kinds_of_suites(faults, false));
   page.heading(2, "Keys of maps");
   add_records_of_kinds(page, faults);
+  add_section(page, "Kinds for the bundled controllers", faults, kinds_of_suites(faults, true));
   return page;
 }
 

@@ -43,16 +43,21 @@ std::string field_list(const Json& outline) {
   return runtime::joined(fields, ", ");
 }
 
-void add_events(Markdown& page) {
-  page.heading(2, "Events");
-  page.paragraph(
-      "The kinds of events in trace.jsonl. A field that is false, zero or empty may be absent. The subject `after` means after the "
-      "recovery.");
+void add_events_of_suites(Markdown& page, bool of_controllers) {
   for (const check::SuiteReference& suite : check::suite_references()) {
+    if (suite.is_of_controller != of_controllers) continue;
     page.heading(3, capitalised(suite.name) + " events");
     page.table({"Kind", "Subject", "Fields", "Description"});
     for (const check::EventFormat& event : suite.events) page.row({code(event.kind), event.subject, field_list(event.fields), event.about});
   }
+}
+
+void add_events(Markdown& page) {
+  page.heading(2, "Events");
+  page.paragraph(
+      "The kinds of events in trace.jsonl. A field that is false, zero or empty may be absent. The subject `after` means after the "
+      "recovery. The [events of the bundled controllers](#events-of-the-bundled-controllers) are at the end of this page.");
+  add_events_of_suites(page, false);
 }
 
 void add_matrix(Markdown& page) {
@@ -119,6 +124,8 @@ Markdown formats_page() {
   add_formats(page, {gate::statement_format(), gate::statement_details_format(), gate::refusal_format()});
   add_formats(page, {machines::inventory_format(), machines::inventory_node_format(), machines::distribution_format()});
   add_limits(page);
+  page.heading(2, "Events of the bundled controllers");
+  add_events_of_suites(page, true);
   return page;
 }
 

@@ -40,6 +40,14 @@ void add_guarantee(Markdown& page, const check::GuaranteeType& type) {
   page.item("[Waivers](#waivers)", runtime::joined(waivers, ", "));
 }
 
+void add_suites(Markdown& page, bool of_controllers) {
+  for (const check::SuiteReference& suite : check::suite_references()) {
+    if (suite.is_of_controller != of_controllers) continue;
+    page.heading(2, capitalised(suite.name));
+    for (const check::GuaranteeType* type : suite.guarantees) add_guarantee(page, *type);
+  }
+}
+
 }  // namespace
 
 Markdown guarantees_page() {
@@ -49,10 +57,8 @@ Markdown guarantees_page() {
       "Each guarantee is judged from the recorded [events](formats.md#events), operations and metrics of a run. A scenario requests one "
       "under `expect.guarantees`; "
       "the run is then unknown if there is nothing to judge it by. See [Verdicts](../verdicts.md).");
-  for (const check::SuiteReference& suite : check::suite_references()) {
-    page.heading(2, capitalised(suite.name));
-    for (const check::GuaranteeType* type : suite.guarantees) add_guarantee(page, *type);
-  }
+  page.paragraph("The sections up to [Tolerances](#tolerances) apply to any cluster. The rest are about the bundled controllers.");
+  add_suites(page, false);
 
   page.heading(2, "Waivers");
   page.paragraph("A violation does not count if a waiver covers it. Each waiver applies during an [impairment](#impairments).");
@@ -77,6 +83,7 @@ Markdown guarantees_page() {
   page.paragraph("Judges allow these times for errors of measurement, with or without a fault.");
   page.table({"tolerance", "size", "why"});
   for (const check::Tolerance& one : check::tolerances()) page.row({code(one.name), one.size, one.because});
+  add_suites(page, true);
   return page;
 }
 

@@ -38,15 +38,15 @@ void add_keys(Markdown& page, std::span<const KeyReference> keys, const std::str
   }
 }
 
-void add_records(Markdown& page, std::span<const KeyReference> keys, const std::string& prefix) {
+void add_records(Markdown& page, std::span<const KeyReference> keys, const std::string& prefix, PathFilter is_left_out) {
   for (const KeyReference& key : keys) {
-    if (!is_record(key)) continue;
     const std::string path = prefix + std::string(key.name);
+    if (!is_record(key) || (is_left_out != nullptr && is_left_out(path))) continue;
     page.heading(3, code(path));
     if (path == "faults") page.paragraph("See [Faults](faults.md) for each kind and its keys.");
     else if (!key.kinds.empty()) add_kinds(page, key, path + ".");
     add_keys(page, key.keys, path + ".");
-    add_records(page, key.keys, path + ".");
+    add_records(page, key.keys, path + ".", is_left_out);
   }
 }
 

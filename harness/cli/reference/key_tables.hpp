@@ -15,8 +15,9 @@ using scenario::KeyReference;
 /// writes.
 /// @param prefix  the path to these keys, such as "workload."
 void add_keys(Markdown& page, std::span<const KeyReference> keys, const std::string& prefix = "");
+using PathFilter = bool (*)(const std::string& path);
 /// A section for each key that is a record, at any depth.
-void add_records(Markdown& page, std::span<const KeyReference> keys, const std::string& prefix = "");
+void add_records(Markdown& page, std::span<const KeyReference> keys, const std::string& prefix = "", PathFilter is_left_out = nullptr);
 /// Like add_records(), for the keys of the record's kinds. Each key name is added once.
 void add_records_of_kinds(Markdown& page, const KeyReference& record, const std::string& prefix = "");
 

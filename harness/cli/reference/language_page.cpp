@@ -3,6 +3,7 @@
 #include "harness/cli/reference/pages.hpp"
 #include "harness/history/timers.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/scenario/controller_call.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::cli::reference {
@@ -49,14 +50,20 @@ void add_processes(Markdown& page) {
                  ", or a name from `controllers.own`.");
 }
 
+void add_trigger_table(Markdown& page, bool of_controllers) {
+  page.table({"Trigger", "Fires when"});
+  for (const scenario::Trigger& trigger : scenario::triggers()) {
+    if (scenario::is_bundled_controller(trigger.process) == of_controllers) page.row({code(trigger.text), trigger.about});
+  }
+}
+
 void add_triggers(Markdown& page) {
   page.heading(2, "Triggers");
-  page.table({"Trigger", "Fires when"});
-  for (const scenario::Trigger& trigger : scenario::triggers()) page.row({code(trigger.text), trigger.about});
+  add_trigger_table(page, false);
   page.paragraph(
       "`when` can also be a map. With the keys of `steady_state.objects`, it fires as soon as one object meets them, or as many as a count "
       "says. `{event: REASON}` fires when such an Event occurs after the previous fault; `kind`, `namespace` and `name` say what it must "
-      "be about.");
+      "be about. The bundled controllers have [more triggers](#triggers-of-the-bundled-controllers).");
 }
 
 /// "" for the floor, which depends on the scenario.
@@ -102,13 +109,22 @@ Markdown language_page() {
   page.heading(2, "Keys");
   const std::vector<KeyReference> keys = scenario::scenario_keys();
   add_keys(page, keys);
-  add_records(page, keys);
+  const auto is_bundled = [](const std::string& path) {
+    return path.starts_with("controllers.") && scenario::is_bundled_controller(path.substr(path.find('.') + 1));
+  };
+  add_records(page, keys, "", is_bundled);
   add_values(page);
   add_targets(page);
   add_processes(page);
   add_triggers(page);
   add_timers(page);
   add_end_facts(page);
+  page.heading(2, "Settings of the bundled controllers");
+  add_records(page, std::ranges::find(keys, "controllers", &KeyReference::name)->keys, "controllers.", [](const std::string& path) {
+    return std::ranges::count(path, '.') == 1 && !scenario::is_bundled_controller(path.substr(path.find('.') + 1));
+  });
+  page.heading(2, "Triggers of the bundled controllers");
+  add_trigger_table(page, true);
   return page;
 }
 

@@ -48,7 +48,18 @@ std::string capitalised(std::string_view text) {
   return result;
 }
 
-void Markdown::heading(std::size_t level, std::string_view title) { add_block(std::string(level, '#') + " " + escaped(title) + "\n"); }
+void Markdown::heading(std::size_t level, std::string_view title) {
+  headings_.emplace_back(level, title);
+  add_block(std::string(level, '#') + " " + escaped(title) + "\n");
+}
+
+std::vector<std::string> Markdown::titles(std::size_t level) const {
+  std::vector<std::string> found;
+  for (const auto& heading : headings_) {
+    if (heading.first == level) found.push_back(heading.second);
+  }
+  return found;
+}
 
 void Markdown::paragraph(std::string_view text) {
   if (!text.empty()) add_block(escaped(text) + "\n");

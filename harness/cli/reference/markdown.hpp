@@ -5,6 +5,7 @@
 #include <initializer_list>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace skidpad::cli::reference {
 
@@ -28,11 +29,14 @@ class Markdown {
   void row(Cells cells);
 
   const std::string& text() const { return text_; }
+  /// The titles of the headings of this level, in order.
+  std::vector<std::string> titles(std::size_t level) const;
 
  private:
   void add_block(const std::string& block);
 
   std::string text_;
+  std::vector<std::pair<std::size_t, std::string>> headings_;
   std::string pending_header_;
   bool is_in_list_ = false;
 };

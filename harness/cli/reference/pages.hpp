@@ -17,4 +17,11 @@ Markdown behaviours_page(const std::string& scenario_folder);
 Markdown commands_page(const CLI::App& app);
 Markdown formats_page();
 
+struct Page {
+  std::string file;
+  Markdown content;
+};
+/// Links to the sections of each page, and to its entries in alphabetical order.
+Markdown index_page(const std::vector<Page>& pages);
+
 }  // namespace skidpad::cli::reference

@@ -11,11 +11,12 @@ namespace skidpad::cli {
 
 int write_reference(const CLI::App& app, const Installation& installation, const std::string& folder) {
   if (installation.scenario_folder.empty()) throw UsageError("the bundled scenarios are missing; expected a complete installation");
-  const std::pair<const char*, reference::Markdown> pages[] = {
-      {"scenario-language.md", reference::language_page()}, {"faults.md", reference::faults_page()},
-      {"guarantees.md", reference::guarantees_page()},      {"behaviours.md", reference::behaviours_page(installation.scenario_folder)},
-      {"commands.md", reference::commands_page(app)},       {"formats.md", reference::formats_page()},
+  std::vector<reference::Page> pages = {
+      {"commands.md", reference::commands_page(app)}, {"scenario-language.md", reference::language_page()},
+      {"faults.md", reference::faults_page()},        {"guarantees.md", reference::guarantees_page()},
+      {"formats.md", reference::formats_page()},      {"behaviours.md", reference::behaviours_page(installation.scenario_folder)},
   };
+  pages.push_back({"README.md", reference::index_page(pages)});
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   if (error) throw UsageError(folder + ": " + error.message() + "; expected a folder that can be written");

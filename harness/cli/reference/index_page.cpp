@@ -1,0 +1,41 @@
+#include <algorithm>
+#include <cctype>
+
+#include "harness/cli/reference/pages.hpp"
+#include "harness/runtime/joined.hpp"
+
+namespace skidpad::cli::reference {
+namespace {
+
+/// As GitHub derives it.
+std::string anchor_of(std::string_view title) {
+  std::string anchor;
+  for (const unsigned char character : title) {
+    if (character == ' ') anchor += '-';
+    else if (std::isalnum(character) != 0 || character == '-' || character == '_') anchor += static_cast<char>(std::tolower(character));
+  }
+  return anchor;
+}
+
+std::string links_to(const std::string& file, std::vector<std::string> titles) {
+  for (std::string& title : titles) title = "[" + title + "](" + file + "#" + anchor_of(title) + ")";
+  return runtime::joined(titles, ", ");
+}
+
+}  // namespace
+
+Markdown index_page(const std::vector<Page>& pages) {
+  Markdown index;
+  index.heading(1, "Reference");
+  index.paragraph("Each page describes what applies to any cluster first, and then what applies to skidpad's bundled controllers.");
+  for (const Page& page : pages) {
+    index.heading(2, "[" + page.content.titles(1).front() + "](" + page.file + ")");
+    index.item("Sections", links_to(page.file, page.content.titles(2)));
+    std::vector<std::string> entries = page.content.titles(3);
+    std::ranges::sort(entries, {}, anchor_of);
+    index.item("A to Z", links_to(page.file, std::move(entries)));
+  }
+  return index;
+}
+
+}  // namespace skidpad::cli::reference

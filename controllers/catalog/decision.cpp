@@ -168,9 +168,9 @@ void rest(const Observation& seen, Decision& decision) {
     const auto refusal = std::find_if(status.refused.begin(), status.refused.end(),
                                       [&](const ShownRefusal& each) { return each.version == seen.desired.version; });
     const std::string message = seen.desired.version + " is not offered: it " +
-                                (refusal != status.refused.end()                    ? refusal->why
+                                (refusal != status.refused.end()                       ? refusal->why
                                  : find_version(seen, seen.desired.version) == nullptr ? "is not in the catalog"
-                                                                                    : "is older than what runs");
+                                                                                       : "is older than what runs");
     if (message != seen.status.message) decision.events.push_back({"OfferRefused", message, true});
     status.message = message;
     return;

@@ -5,7 +5,8 @@
 namespace skidpad::controllers::etcd_operator {
 
 const ObservedMember* Observation::member(const std::string& name) const {
-  const auto found = std::find_if(observation.members.begin(), observation.members.end(), [&](const ObservedMember& one) { return one.name == name; });
+  const auto found =
+      std::find_if(observation.members.begin(), observation.members.end(), [&](const ObservedMember& one) { return one.name == name; });
   return found == observation.members.end() ? nullptr : &*found;
 }
 

@@ -288,7 +288,7 @@ Task<Result<void>> Observer::look_for_promotions(Observation& seen) {
 }
 
 ObservedMember Observer::see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry,
-                                 const std::set<MemberId>& corrupt) {
+                                    const std::set<MemberId>& corrupt) {
   ObservedMember member;
   member.name = record.name;
   member.host = record.host;

@@ -40,7 +40,7 @@ class Observer {
   Task<Result<void>> look_for_promotions(Observation& seen);
   void see_members(Observation& seen, const Membership& membership);
   ObservedMember see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry,
-                         const std::set<MemberId>& corrupt);
+                            const std::set<MemberId>& corrupt);
   void note_times(Observation& seen);
   void find_hosts(Observation& seen);
   Task<Result<void>> look_for_backups(Observation& seen);

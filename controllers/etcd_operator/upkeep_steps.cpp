@@ -29,7 +29,8 @@ Task<Result<bool>> UpkeepSteps::carry_out(Action action) {
       CO_TRY(co_await memory_.save());
       CO_TRY(co_await start_pod(member));
       // Adding this member was interrupted before its Event was recorded.
-      if (const ObservedMember* observation = seen_.member(member); observation != nullptr && observation->learner && !observation->started) {
+      if (const ObservedMember* observation = seen_.member(member);
+          observation != nullptr && observation->learner && !observation->started) {
         tell_added(member, observation->host, why);
       }
       memory_.tell(EventType::normal, "MemberStarted", "Pod of member " + member + " created" + why);
@@ -141,7 +142,9 @@ Task<Result<void>> UpkeepSteps::promote(std::string member, std::string why) {
   CO_TRY(client::EtcdClient* const etcd, membership_client());
   auto promoted = co_await etcd->member_promote(seen_.member(member)->id);
   if (!promoted && promoted.error().code != ErrorCode::conflict) co_return runtime::wrap(promoted.error(), "promoting " + member);
-  if (promoted) memory_.tell(EventType::normal, "MemberPromoted", client::message_code::about_member(member).text + "votes from now on" + why);
+  if (promoted) {
+    memory_.tell(EventType::normal, "MemberPromoted", client::message_code::about_member(member).text + "votes from now on" + why);
+  }
   // A member syncs an entry's commit only with the next entry, so after a power cut it would come back as a learner. Listing the alarms
   // adds such an entry.
   if (promoted) (void)co_await etcd->alarms(seen_.sources.front().at);

@@ -5,7 +5,8 @@
 namespace skidpad::controllers::health_agent {
 
 const cluster::Addon& addon() {
-  static const cluster::Addon described{.program = "health-agent", .main = health_agent_main, .image = "skidpad/health-agent:1", .runs_on_workers = true};
+  static const cluster::Addon described{
+      .program = "health-agent", .main = health_agent_main, .image = "skidpad/health-agent:1", .runs_on_workers = true};
   return described;
 }
 

@@ -73,7 +73,7 @@ void begin(const Policy& policy, const Observation& seen, const Version& target,
   status.failed.reset();
   remember(status, entry_for(seen, target));
   decision.events.emplace_back("UpgradeStarted",
-                              "from " + upgrade.from.text() + " to " + target.text() + ": " + plan_text(seen.components, target));
+                               "from " + upgrade.from.text() + " to " + target.text() + ": " + plan_text(seen.components, target));
 }
 
 /// Notes the newest storage format that API servers write, which every later one must be able to read. An emulating API server writes the
@@ -391,7 +391,8 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
       return turn_back(seen, failure, decision);
     }
     // The rollback has no fallback: keep trying, and report the failure once.
-    const std::string message = client::message_code::needs_administrator().text + ": the way back to " + goal.text() + " does not get on, " + failure;
+    const std::string message =
+        client::message_code::needs_administrator().text + ": the way back to " + goal.text() + " does not get on, " + failure;
     if (decision.status.failure != message) decision.events.emplace_back("UpgradeFailed", message, true);
     decision.status.failure = message;
   }

@@ -63,7 +63,9 @@ class EtcdUpgradeDecider {
   }
   void tell(const char* reason, std::string message) { decision_.events.emplace_back(reason, std::move(message)); }
 
-  Duration since_progress() const { return decision_.status.progressed == observation_.now ? Duration::zero() : observation_.unchanged_for; }
+  Duration since_progress() const {
+    return decision_.status.progressed == observation_.now ? Duration::zero() : observation_.unchanged_for;
+  }
   bool is_overdue() const { return since_progress() >= progress_deadline_; }
 
   std::optional<EtcdVersion> oldest_given() const {
@@ -165,8 +167,8 @@ class EtcdUpgradeDecider {
     for (const EtcdMember& member : observation_.members) {
       const bool is_stuck = member.given == goal && (!member.healthy || member.runs != goal);
       if (!is_stuck || !from) continue;
-      const bool others_wait =
-          std::any_of(observation_.members.begin(), observation_.members.end(), [&](const EtcdMember& other) { return other.given == from; });
+      const bool others_wait = std::any_of(observation_.members.begin(), observation_.members.end(),
+                                           [&](const EtcdMember& other) { return other.given == from; });
       if (status.back || !(others_wait || from->is_same_minor(goal))) continue;
       tell("EtcdUpgradeFailed", goal.text() + " does not come up: " + trouble);
       status.back = true;
@@ -175,7 +177,8 @@ class EtcdUpgradeDecider {
       return replace(member, *from);
     }
     status.halted = true;
-    return wait(client::message_code::needs_administrator().text + ": for " + runtime::format_go_duration(progress_deadline_) + ", " + trouble);
+    return wait(client::message_code::needs_administrator().text + ": for " + runtime::format_go_duration(progress_deadline_) + ", " +
+                trouble);
   }
 
   EtcdDecision finish(const EtcdVersion& goal) {

@@ -315,8 +315,8 @@ Task<Result<void>> VersionOperator::save(Json object, Json status) {
 
 void VersionOperator::tell(const Json& object, const std::vector<PendingEvent>& events) {
   for (const PendingEvent& pending : events) {
-    events_.record(object, types::cluster_versions, pending.warning ? client::EventType::warning : client::EventType::normal, pending.reason,
-                   pending.message);
+    events_.record(object, types::cluster_versions, pending.warning ? client::EventType::warning : client::EventType::normal,
+                   pending.reason, pending.message);
     metrics_.count(events_total, {{"reason", pending.reason}});
     runtime_.log().info("told", {{"reason", pending.reason}, {"message", pending.message}});
   }

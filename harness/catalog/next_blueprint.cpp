@@ -34,9 +34,7 @@ Blueprint next_blueprint(const Blueprint& running, const TemplateVersion& versio
   Problems problems = version.problems;
   Blueprint next = make_blueprint(version, answers_for(version, answers), options, problems);
   if (next.release.empty()) next.release = running.release;
-  std::erase_if(next.untested, [](const Untested& untested) {
-    return untested.reason == Untested::only_for_upgrades;
-  });
+  std::erase_if(next.untested, [](const Untested& untested) { return untested.reason == Untested::only_for_upgrades; });
   const auto error = std::ranges::find(problems, false, &Problem::is_warning);
   if (error == problems.end() && next.is_run()) return next;
   next.services = running.services;

@@ -15,7 +15,8 @@ std::vector<Duration> ends_of_moves(const Observed& run) {
   bool has_moved = false;
   for (const auto* const desired : run.all<history::DesiredTopology>()) {
     has_moved = has_moved || !desired->step.empty();
-    const bool is_at_rest = desired->step.empty() && (desired->phase == "Settled" || desired->phase == "Paused" || desired->phase == "Refused");
+    const bool is_at_rest =
+        desired->step.empty() && (desired->phase == "Settled" || desired->phase == "Paused" || desired->phase == "Refused");
     if (is_at_rest && std::exchange(has_moved, false)) ends.push_back(desired->time);
   }
   return ends;

@@ -55,7 +55,8 @@ void add_explore(const Commands& commands) {
       "explore", "Find bugs: disturb an operator at each call, or vary scenarios at random.", explore_here_or_in_cluster);
   command.footer(
       "The exit code is 0 if nothing failed, 1 if there are new findings, and 2 if nothing could be run or trials are left or unknown.");
-  command.add_option("scenario", values.scenarios, "Scenario names or files to start from. Default: all bundled scenarios.");
+  command.add_option("scenario", values.scenarios,
+                     "Scenario names or files to start from. Default: the groups conformance and controllers.");
   add_value(command, "--for DURATION", values.time, "How long to search, such as 30m. Default: 10m, or as long as --runs takes.");
   add_value(command, "--runs N", values.runs, "Stop after this many runs. Default: no limit.");
   command.add_flag("--until-found", values.until_found, "Stop after the first finding has been reduced.");

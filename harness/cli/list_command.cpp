@@ -38,7 +38,8 @@ int print_list(const Installation& installation, const ListCommand& command) {
   const std::vector<std::string> files = group.empty() ? scenario::find_scenarios(folder) : group;
   if (command.json) {
     const scenario::LoadedScenarios loaded = scenario::load_for_listing(files, std::cerr);
-    const int code = print_json(command.what == "behaviours" ? behaviours_as_json(loaded, find_last_runs("run")) : scenarios_as_json(loaded));
+    const int code =
+        print_json(command.what == "behaviours" ? behaviours_as_json(loaded, find_last_runs("run")) : scenarios_as_json(loaded));
     return std::max(code, loaded.exit_code);
   }
   const scenario::Columns columns = ::isatty(STDOUT_FILENO) != 0 ? columns_of_terminal(STDOUT_FILENO) : 0;

@@ -11,8 +11,6 @@
 
 namespace skidpad::cli {
 
-using runtime::Json;
-
 Json scenarios_as_json(const scenario::LoadedScenarios& loaded) {
   Json list = Json::array();
   for (const scenario::ListedScenario& one : loaded.scenarios) {

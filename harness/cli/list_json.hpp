@@ -7,12 +7,12 @@
 
 namespace skidpad::cli {
 
-runtime::Json scenarios_as_json(const scenario::LoadedScenarios& loaded);
-runtime::Json behaviours_as_json(const scenario::LoadedScenarios& loaded, const scenario::LastRuns& last_runs);
-runtime::Json faults_as_json();
-runtime::Json waivers_as_json();
+Json scenarios_as_json(const scenario::LoadedScenarios& loaded);
+Json behaviours_as_json(const scenario::LoadedScenarios& loaded, const scenario::LastRuns& last_runs);
+Json faults_as_json();
+Json waivers_as_json();
 
 /// Returns the exit code.
-int print_json(const runtime::Json& list);
+int print_json(const Json& list);
 
 }  // namespace skidpad::cli

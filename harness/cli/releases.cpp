@@ -80,8 +80,8 @@ void print_upgrades(const std::vector<KubernetesRelease>& releases) {
   std::fflush(stdout);
 }
 
-runtime::Json releases_as_json(const std::vector<KubernetesRelease>& releases) {
-  runtime::Json list = runtime::Json::array();
+Json releases_as_json(const std::vector<KubernetesRelease>& releases) {
+  Json list = Json::array();
   for (const KubernetesRelease& from : releases) {
     std::vector<std::string> allowed;
     for (const KubernetesRelease& to : releases) {

@@ -10,7 +10,11 @@
 namespace skidpad::client::message_code {
 
 struct Code {
-  enum class Place { start, anywhere, end };
+  enum class Place {
+    start,
+    anywhere,
+    end
+  };
   std::string text;
   Place place = Place::start;
 

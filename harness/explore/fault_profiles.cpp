@@ -135,14 +135,17 @@ std::string_view name_of(FaultProfile fault_profile) {
 }
 
 Scenario prepared_for(std::span<const FaultProfile> fault_profiles, Scenario scenario) {
-  const bool ends_controllers = std::any_of(fault_profiles.begin(), fault_profiles.end(), [](FaultProfile fault_profile) { return fault_profile == FaultProfile::crashes || fault_profile == FaultProfile::handovers; });
+  const bool ends_controllers = std::any_of(fault_profiles.begin(), fault_profiles.end(), [](FaultProfile fault_profile) {
+    return fault_profile == FaultProfile::crashes || fault_profile == FaultProfile::handovers;
+  });
   if (ends_controllers && !who_may_keep_ending(scenario).empty() && !scenario.topology.restart_wait_max) {
     scenario.topology.restart_wait_max = rounded(1s);
   }
   return scenario;
 }
 
-std::vector<Fault> draw_fault_profile(FaultProfile fault_profile, const Scenario& scenario, Duration own_faults_last, const TimerValue& timer_value, Random& random) {
+std::vector<Fault> draw_fault_profile(FaultProfile fault_profile, const Scenario& scenario, Duration own_faults_last,
+                                      const TimerValue& timer_value, Random& random) {
   std::vector<Fault> faults = faults_of(fault_profile, scenario, random);
   for (const Hints* const suite : faults.empty() ? std::span<const Hints* const>() : hints()) {
     suite->add_bystanders(faults, scenario, random);

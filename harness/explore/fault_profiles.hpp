@@ -36,7 +36,7 @@ scenario::Scenario prepared_for(std::span<const FaultProfile> fault_profiles, sc
 /// The faults of a profile, each directly after the previous one. Empty if the scenario has no controller that the profile applies to, and
 /// for the last three values of FaultProfile.
 /// @param own_faults_last  how long the scenario's own faults last; the time limit is longer than that, up to 15 minutes
-std::vector<scenario::Fault> draw_fault_profile(FaultProfile fault_profile, const scenario::Scenario& scenario, Duration own_faults_last, const TimerValue& timer_value,
-                                      runtime::Random& random);
+std::vector<scenario::Fault> draw_fault_profile(FaultProfile fault_profile, const scenario::Scenario& scenario, Duration own_faults_last,
+                                                const TimerValue& timer_value, runtime::Random& random);
 
 }  // namespace skidpad::explore

@@ -36,7 +36,8 @@ class Hints {
   virtual void add_failing_helpers(std::vector<Fault>& /*all*/, const Scenario& /*scenario*/,
                                    std::optional<runtime::Ratio> /*chance*/) const {}
   /// Adds faults beyond those that the fault profile applies to every controller with a leader.
-  virtual void add_to_fault_profile(FaultProfile /*day*/, std::vector<Fault>& /*all*/, const Scenario& /*scenario*/, Random& /*random*/) const {}
+  virtual void add_to_fault_profile(FaultProfile /*day*/, std::vector<Fault>& /*all*/, const Scenario& /*scenario*/,
+                                    Random& /*random*/) const {}
   /// Adds things that other people have left where the suite's controllers work.
   virtual void add_bystanders(std::vector<Fault>& /*all*/, const Scenario& /*scenario*/, Random& /*random*/) const {}
   /// The faults to inject at a step of one of the suite's controllers.

@@ -21,10 +21,10 @@ struct Pass {
 /// soon gets a round. It then grows, because each round must first create a cluster.
 const Pass& pass_number(std::size_t number) {
   static const Pass passes[] = {{{FaultProfile::second_tries, FaultProfile::crashes, FaultProfile::absences}, true, 3'000'000},
-                                 {{FaultProfile::lost_answers, FaultProfile::bad, FaultProfile::much_later}, true, 3'000'000},
-                                 {{FaultProfile::handovers}, false, 4'000'000},
-                                 {{}, false, 8'000'000},
-                                 {{}, false, 16'000'000}};
+                                {{FaultProfile::lost_answers, FaultProfile::bad, FaultProfile::much_later}, true, 3'000'000},
+                                {{FaultProfile::handovers}, false, 4'000'000},
+                                {{}, false, 8'000'000},
+                                {{}, false, 16'000'000}};
   return passes[std::min(number, std::size(passes) - 1)];
 }
 
@@ -62,7 +62,9 @@ Round RoundOrder::next() {
   // An expensive scenario gets through only one fault profile per round, and shares most of its steps with other scenarios. So the first
   // profile is chosen at random.
   if (!round.fault_profiles.empty()) {
-    std::rotate(round.fault_profiles.begin(), round.fault_profiles.begin() + static_cast<std::ptrdiff_t>(random_.below(round.fault_profiles.size())), round.fault_profiles.end());
+    std::rotate(round.fault_profiles.begin(),
+                round.fault_profiles.begin() + static_cast<std::ptrdiff_t>(random_.below(round.fault_profiles.size())),
+                round.fault_profiles.end());
   }
   return round;
 }

@@ -37,11 +37,11 @@ void add_controller(std::vector<SideFault>& kinds, const language::TargetWord& w
   }
   // A controller may have nothing to write just then. It is hit all the same, so that the run is worth its time.
   const SideFault at_write{.kind = types::kill_at_write,
-                             .target = word.text,
-                             .process = process,
-                             .length = Length::of_its_own,
-                             .key = "if_unwritten",
-                             .value = "strike"};
+                           .target = word.text,
+                           .process = process,
+                           .length = Length::of_its_own,
+                           .key = "if_unwritten",
+                           .value = "strike"};
   kinds.insert(kinds.end(), 2, at_write);
   kinds.push_back(at_write);
   kinds.back().kind = types::stop_at_write;

@@ -33,7 +33,7 @@ struct SideFault {
 /// Draws a fault without a start time. The controllers under test are hit most often.
 /// @param swarm  selects half of all kinds to draw from, so that some runs have many faults of few kinds
 scenario::Fault draw_side_fault(const scenario::Scenario& scenario, const TimerValue& timer_value, std::uint64_t swarm,
-                                 runtime::Random& random);
+                                runtime::Random& random);
 
 /// For about as long as a repair takes, a controller under test is frozen or kept down on all nodes, its calls are disturbed, or the
 /// machine provider refuses changes. None if no such controller runs.

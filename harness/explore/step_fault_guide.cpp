@@ -52,7 +52,8 @@ std::optional<std::pair<const scenario::Scenario*, std::vector<scenario::Fault>>
   const auto end = std::find_if(begin, candidates_.end(), [scenario](const Candidate& other) { return other.scenario != scenario; });
   const double good_enough = 0.6 * best->score();  // a lower bar for further faults, since the cluster is created anyway
   std::vector<scenario::Fault> faults;
-  for (; faults.size() < step_faults_max && best->score() >= good_enough; best = std::ranges::max_element(begin, end, {}, &Candidate::score)) {
+  for (; faults.size() < step_faults_max && best->score() >= good_enough;
+       best = std::ranges::max_element(begin, end, {}, &Candidate::score)) {
     faults.push_back(best->fault);
     ++*best->of_kind;
     ++*best->in_setting;

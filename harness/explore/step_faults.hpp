@@ -1,5 +1,6 @@
 /// @file step_faults.hpp
-/// A step fault is a second fault at a certain step of a repair or an upgrade. It takes away something that the controller relies on just then.
+/// A step fault is a second fault at a certain step of a repair or an upgrade. It takes away something that the controller relies on just
+/// then.
 #pragma once
 
 #include "harness/explore/moments.hpp"

@@ -157,7 +157,8 @@ std::optional<Variation> Varier::on(FaultProfile fault_profile, Random& random, 
   if (fault_profile == FaultProfile::lost_answers) variation = changed(variation, &Varier::again_in_a_minute, random).value_or(variation);
   const std::vector<std::size_t> begins = begins_of_waves(base_.scenario.faults);
   for (auto begin = begins.rbegin(); begin != begins.rend(); ++begin) {
-    if (!insert_before(*begin, draw_fault_profile(fault_profile, base_.scenario, longest_fault(base_.scenario), timer_value_, random), variation.scenario)) {
+    if (!insert_before(*begin, draw_fault_profile(fault_profile, base_.scenario, longest_fault(base_.scenario), timer_value_, random),
+                       variation.scenario)) {
       return std::nullopt;
     }
   }
@@ -267,7 +268,7 @@ std::string Varier::with_a_past(Variation& variation, Random& random) const {
   scenario.faults = {*hiccup};
   scenario.deadline = rounded(resolved(scenario.deadline) + resolved(hiccup->duration.value()));
   add_wave(scenario, wave_,
-            std::max(2 * timer_value_(language::Timer::node_monitor_grace_period), resolved(wave_.front().at.value_or(TimeSpan()))));
+           std::max(2 * timer_value_(language::Timer::node_monitor_grace_period), resolved(wave_.front().at.value_or(TimeSpan()))));
   const std::string again = again_much_later(variation, random);
   return "after " + language::to_text(hiccup->target) + " was briefly down" + (again.empty() ? "" : "; " + again);
 }
@@ -360,12 +361,13 @@ std::string Varier::hinder(Variation& variation, Random& random) const {
 
 /// Adds a random fault profile to the last wave of faults.
 std::string Varier::add_fault_profile(Variation& variation, Random& random) const {
-  constexpr FaultProfile fault_profiles[] = {FaultProfile::bad, FaultProfile::bad, FaultProfile::second_tries, FaultProfile::crashes, FaultProfile::lost_answers};
+  constexpr FaultProfile fault_profiles[] = {FaultProfile::bad, FaultProfile::bad, FaultProfile::second_tries, FaultProfile::crashes,
+                                             FaultProfile::lost_answers};
   Scenario& scenario = variation.scenario;
   if (has_fault_profile(last_wave(scenario.faults))) return "";
   const FaultProfile fault_profile = fault_profiles[random.below(std::size(fault_profiles))];
-  return insert_before(begin_of_last_wave(scenario.faults), draw_fault_profile(fault_profile, scenario, longest_fault(base_.scenario), timer_value_, random),
-                       scenario)
+  return insert_before(begin_of_last_wave(scenario.faults),
+                       draw_fault_profile(fault_profile, scenario, longest_fault(base_.scenario), timer_value_, random), scenario)
              ? std::string(name_of(fault_profile))
              : "";
 }
@@ -443,8 +445,8 @@ std::string Varier::come_and_go(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
   const std::string target = scenario.controllers.have(cluster::Duty::manages_etcd) ? "managed_etcd_follower"
-                             : node_count(scenario.topology, Role::worker) > 0    ? "one_worker"
-                                                                                  : "any_node";
+                             : node_count(scenario.topology, Role::worker) > 0      ? "one_worker"
+                                                                                    : "any_node";
   Fault fault = optional_fault(types::power_off, target);
   fault.name = "away_" + std::to_string(scenario.faults.size());
   const Target same = language::parse_target("same_as_" + *fault.name).value.value();

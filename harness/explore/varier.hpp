@@ -47,8 +47,8 @@ class Varier {
   std::optional<Variation> on(FaultProfile fault_profile, runtime::Random& random, std::vector<std::string> last_steps = {}) const;
   /// base() with one more fault, which must have its trigger and its `latest`; none if it does not fit.
   std::optional<Variation> with_step_fault(const Fault& fault) const;
-  /// Returns variations that are identical up to the last recovery that they wait for, so that one experiment can run the shared part only once.
-  /// They are sorted by their idle time after that recovery, and `from` comes last. If `from` waits for no recovery, its faults are
+  /// Returns variations that are identical up to the last recovery that they wait for, so that one experiment can run the shared part only
+  /// once. They are sorted by their idle time after that recovery, and `from` comes last. If `from` waits for no recovery, its faults are
   /// repeated. If they cannot be repeated, only `from` is returned.
   std::vector<Variation> with_other_ends(Variation from, std::size_t count, runtime::Random& random) const;
 

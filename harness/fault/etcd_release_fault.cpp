@@ -98,7 +98,8 @@ Task<Confirmation> witness_etcd_release(Scene scene, std::string release, std::v
   for (const TargetMachine& machine : machines) {
     const std::string runs = co_await etcd_release_on(scene, machine);
     confirmation.confirmed = confirmation.confirmed && runs == release;
-    confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + machine.name + (runs.empty() ? " does not answer" : " runs " + runs);
+    confirmation.evidence +=
+        (confirmation.evidence.empty() ? "" : "; ") + machine.name + (runs.empty() ? " does not answer" : " runs " + runs);
   }
   co_return confirmation;
 }

@@ -46,7 +46,8 @@ class FailedPodsFault final : public LastingFault {
         end = co_await end_of(pod);
       }
       confirmation.confirmed = confirmation.confirmed && !end.empty();
-      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + pod.etcd_key + " " + (end.empty() ? "was not seen to fail" : end);
+      confirmation.evidence +=
+          (confirmation.evidence.empty() ? "" : "; ") + pod.etcd_key + " " + (end.empty() ? "was not seen to fail" : end);
     }
     co_return confirmation;
   }

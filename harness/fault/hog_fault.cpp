@@ -122,7 +122,8 @@ class HogFault final : public Fault {
       }
       hog.looking.reset();
       confirmation.confirmed &= seen.has_value();
-      confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + hog.title() + ": " + (seen ? seen.value() : seen.error().message);
+      confirmation.evidence +=
+          (confirmation.evidence.empty() ? "" : "; ") + hog.title() + ": " + (seen ? seen.value() : seen.error().message);
     }
     co_return confirmation;
   }

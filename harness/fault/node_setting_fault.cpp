@@ -28,9 +28,9 @@ class NodeSettingFault final : public Fault {
       found += stored && stored.value() && stored.value()->value.find(key_) != std::string::npos;
     }
     co_return Confirmation{.witness = "etcd",
-                       .independent = true,
-                       .confirmed = found == targets_.size(),
-                       .evidence = std::to_string(found) + " of " + std::to_string(targets_.size()) + " Nodes have " + key_};
+                           .independent = true,
+                           .confirmed = found == targets_.size(),
+                           .evidence = std::to_string(found) + " of " + std::to_string(targets_.size()) + " Nodes have " + key_};
   }
 
  private:

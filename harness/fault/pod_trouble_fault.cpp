@@ -105,7 +105,8 @@ Task<Confirmation> PodTroubleFault::witness() {
     std::vector<std::string> felt, missed;
     for (const auto& [id, one] : std::map(begun_)) {
       const auto observation = co_await scene_.driver.machines().trouble_pod(one.machine, PodTroubleStep::look, one.trouble);
-      (observation && observation.value().felt ? felt : missed).push_back(one.title + ": " + (observation ? observation.value().evidence : observation.error().message));
+      (observation && observation.value().felt ? felt : missed)
+          .push_back(one.title + ": " + (observation ? observation.value().evidence : observation.error().message));
       if (proof_ == Proof::any && !felt.empty()) break;
     }
     confirmation.confirmed = !felt.empty() && (proof_ == Proof::any || missed.empty());

@@ -42,7 +42,8 @@ class ShutdownFault final : public Fault {
 
   Task<Confirmation> witness() override {
     Confirmation confirmation = co_await power_->witness();
-    confirmation.evidence += "; " + std::to_string(asked_ - outlasting_) + " of " + std::to_string(asked_) + " containers had ended by then";
+    confirmation.evidence +=
+        "; " + std::to_string(asked_ - outlasting_) + " of " + std::to_string(asked_) + " containers had ended by then";
     co_return confirmation;
   }
 

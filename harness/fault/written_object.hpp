@@ -13,11 +13,11 @@ inline client::Revision revision_of(const Json& written) {
 }
 
 /// Confirmed if the key was last written at that revision, or later.
-inline Confirmation confirmation_of_write(std::string witness, const std::string& key, const Result<std::optional<client::KeyValue>>& stored,
-                                  client::Revision revision) {
+inline Confirmation confirmation_of_write(std::string witness, const std::string& key,
+                                          const Result<std::optional<client::KeyValue>>& stored, client::Revision revision) {
   Confirmation confirmation{.witness = std::move(witness),
-                    .independent = true,
-                    .confirmed = stored && stored.value() && stored.value()->mod_revision >= revision};
+                            .independent = true,
+                            .confirmed = stored && stored.value() && stored.value()->mod_revision >= revision};
   confirmation.evidence = key + (confirmation.confirmed ? " was written" : " was not written");
   return confirmation;
 }

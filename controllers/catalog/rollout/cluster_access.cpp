@@ -58,8 +58,8 @@ Task<Result<void>> ClusterAccess::look_at_kubelets(ObservedCluster& observation)
     FirstObservation& first = kubelets_[name] = {template_flags_of(*unit), renewed[name]};
     if (before.contains(name) && before.at(name).flags == first.flags) first = before.at(name);
     observation.kubelets[name] = {.flags = first.flags,
-                            .is_off = machine.state != client::machines::MachineState::running,
-                            .has_reported = renewed[name] != first.renewed};
+                                  .is_off = machine.state != client::machines::MachineState::running,
+                                  .has_reported = renewed[name] != first.renewed};
   }
   co_return runtime::success();
 }

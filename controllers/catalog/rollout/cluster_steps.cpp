@@ -163,7 +163,8 @@ Outcome take_release(const RolloutInput& in, RolloutProgress& progress) {
   if (has_failed && in.direction == Direction::forward) {
     return {.waits_for = release, .failure = cluster.failure.empty() ? release + " was rolled back" : cluster.failure};
   }
-  const bool is_stuck = !cluster.failure.empty() && (cluster.is_settled || client::message_code::needs_administrator().is_in(cluster.failure));
+  const bool is_stuck =
+      !cluster.failure.empty() && (cluster.is_settled || client::message_code::needs_administrator().is_in(cluster.failure));
   std::string state =
       is_stuck ? cluster.failure : cluster.progress + ", " + text_at(client::condition_of(object, "Progressing"), {"message"});
   if (cluster.desired != release) state = "the ClusterVersion was told to go to " + cluster.desired;

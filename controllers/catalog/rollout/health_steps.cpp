@@ -59,7 +59,9 @@ Outcome enforce_checks(const RolloutInput& in, const Part& part) {
 
 Outcome await_health(const ObservedPart& observation) {
   Outcome outcome;
-  if (!is_observed(observation.workload)) return {.waits_for = "the controller-manager has not read " + client::name_of(observation.workload)};
+  if (!is_observed(observation.workload)) {
+    return {.waits_for = "the controller-manager has not read " + client::name_of(observation.workload)};
+  }
   for (const PartInstance& instance : observation.instances) {
     if (!instance.is_new || instance.trouble.empty()) continue;
     outcome = {.waits_for = instance.name + " " + instance.trouble, .is_held = instance.is_lost};

@@ -106,8 +106,9 @@ ObservedPart observation_of(const Part& part, const ObservedCluster& cluster) {
     if (cluster.find(kind, part.name).is_null() || (!part.is_component && part.object(kind).is_null())) continue;
     observation.workload = cluster.find(kind, part.name);
     observation.workload["kind"] = kind;
-    observation.wanted = static_cast<std::size_t>(kind == "Deployment" ? integer_at(observation.workload, {"spec", "replicas"})
-                                                                 : integer_at(observation.workload, {"status", "desiredNumberScheduled"}));
+    observation.wanted =
+        static_cast<std::size_t>(kind == "Deployment" ? integer_at(observation.workload, {"spec", "replicas"})
+                                                      : integer_at(observation.workload, {"status", "desiredNumberScheduled"}));
   }
   for (const client::ObjectPointer& pod : cluster.all("Pod")) {
     if (client::is_pod_active(*pod) && is_pod_of_part(*pod, part, observation.workload)) {

@@ -47,7 +47,8 @@ FlagWrite flags_on(const std::string& node, const RolloutInput& in, const Part& 
 }
 
 /// The outcome stays open until the batch's new instances exist.
-Outcome replace_batch(const RolloutInput& in, const Part& part, const ObservedPart& observation, const Batches& batches, const Batch& batch) {
+Outcome replace_batch(const RolloutInput& in, const Part& part, const ObservedPart& observation, const Batches& batches,
+                      const Batch& batch) {
   if (!observation.workload.is_null()) {
     if (Outcome held = update_workload(observation, held_workload(observation.workload, part, batches, batch)); held.is_open()) return held;
     if (!is_observed(observation.workload)) return await_health(observation);  // a pod created now would still use the old template
@@ -94,7 +95,8 @@ Outcome roll_batches(const RolloutInput& in, const Part& part, const ObservedPar
   }
   if (!has_more) return {};
   const std::set<std::string> nodes = is_deployment(observation) ? std::set<std::string>() : nodes_of_next_batch(observation, batches.size);
-  if (const auto lost = std::ranges::find(observation.instances, true, &PartInstance::is_lost); nodes.empty() && lost != observation.instances.end()) {
+  if (const auto lost = std::ranges::find(observation.instances, true, &PartInstance::is_lost);
+      nodes.empty() && lost != observation.instances.end()) {
     return {.waits_for = lost->name + " " + lost->trouble, .is_held = true};
   }
   batch = {batch.number + 1, nodes, observation.new_count()};
@@ -125,7 +127,8 @@ Outcome scale_part(const RolloutInput& in, const Part& part) {
   const Json& policy = part.object("ScalePolicy");
   if (!policy.is_null() && runtime::find(in.cluster.find(policy), {"spec"}) != policy.at("spec")) return write_object(in.cluster, policy);
   Outcome health = await_health(observation);
-  if (!health.is_open() && !observation.workload.is_null() && (observation.has_old() || observation.instances.size() > observation.wanted)) {
+  if (!health.is_open() && !observation.workload.is_null() &&
+      (observation.has_old() || observation.instances.size() > observation.wanted)) {
     health.waits_for = "its old pods are being removed";
   }
   health.may_be_left = true;

@@ -109,7 +109,7 @@ std::string digest_of_hosts(const std::vector<ObjectPointer>& nodes) {
 }
 
 ObservedScale observation_of(const Json& policy, const Json& target, const std::vector<ObjectPointer>& pods,
-                    const std::vector<ObjectPointer>& checks, const std::string& hosts) {
+                             const std::vector<ObjectPointer>& checks, const std::string& hosts) {
   ObservedScale seen;
   seen.rule = rule_of(policy);
   seen.attempt = attempt_of(policy);

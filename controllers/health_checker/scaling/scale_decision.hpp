@@ -44,7 +44,7 @@ std::string digest_of_hosts(const std::vector<ObjectPointer>& nodes);
 /// it or that it asks for.
 /// @param pods, checks  of the policy's namespace
 ObservedScale observation_of(const Json& policy, const Json& target, const std::vector<ObjectPointer>& pods,
-                    const std::vector<ObjectPointer>& checks, const std::string& hosts);
+                             const std::vector<ObjectPointer>& checks, const std::string& hosts);
 
 ScaleDecision decide_scale(const ObservedScale& seen);
 

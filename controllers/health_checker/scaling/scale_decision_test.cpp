@@ -78,7 +78,8 @@ bool is_healthy_with(const char* pod_patch, const char* check_patch) {
                            R"("state": "healthy"}]}})");
   pod.merge_patch(Json::parse(pod_patch));
   check.merge_patch(Json::parse(check_patch));
-  return observation_of({}, {{"metadata", {{"uid", "w"}}}}, {std::make_shared<Json>(pod)}, {std::make_shared<Json>(check)}, "").healthy == 1;
+  return observation_of({}, {{"metadata", {{"uid", "w"}}}}, {std::make_shared<Json>(pod)}, {std::make_shared<Json>(check)}, "").healthy ==
+         1;
 }
 
 TEST(ScaleDecision, CountsAPodOnlyOnTheCurrentWordOfItsChecks) {

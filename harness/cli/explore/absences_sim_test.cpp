@@ -13,7 +13,8 @@ using scenario::Scenario;
 
 std::optional<explore::Variation> with_absences(const Scenario& scenario, std::vector<std::string> steps) {
   runtime::Random random(1);
-  return explore::Varier(scenario, explore::plan_experiment(scenario, {}).timer_value).on(explore::FaultProfile::absences, random, std::move(steps));
+  return explore::Varier(scenario, explore::plan_experiment(scenario, {}).timer_value)
+      .on(explore::FaultProfile::absences, random, std::move(steps));
 }
 
 TEST(Absences, NeedStepsToComeAt) { EXPECT_FALSE(with_absences(scenario::load_scenario(conformance("node-loss")), {})); }

@@ -20,7 +20,7 @@ ExperimentHome in_simulator(std::optional<scenario::ProfileName> profile) {
 }
 
 ExperimentHome on_processes(const Installation& installation, std::optional<scenario::ProfileName> profile, const AssetOptions& options,
-                       const std::string& place) {
+                            const std::string& place) {
   Assets assets = find_assets(options);
   driver::process::Programs programs = programs_of(installation);
   apply(assets, programs);

@@ -22,7 +22,7 @@ ExperimentHome in_simulator(std::optional<scenario::ProfileName> profile);
 /// @param profile  none: fast, or what real binaries can keep up with
 /// @param place    see experiments_on_processes()
 ExperimentHome on_processes(const Installation& installation, std::optional<scenario::ProfileName> profile, const AssetOptions& options,
-                       const std::string& place);
+                            const std::string& place);
 
 /// ", which failed in 2 of 3 runs"; "" for a single run.
 std::string rate_of(std::size_t failed, std::size_t runs);

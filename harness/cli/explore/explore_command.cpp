@@ -45,23 +45,23 @@ std::vector<scenario::FoundScenario> scenarios_to_explore(const Installation& in
 
 /// Whether the scenario has programs or probes of the user's that the simulator cannot run.
 bool needs_processes(const scenario::FoundScenario& found) {
-  return !found.scenario.install.empty() && !explore::plan_experiment(found.scenario, in_simulator({}).trial).not_applicable.empty();
+  return !found.scenario.install.empty() && !explore::plan_experiment(found.scenario, in_simulator({}).experiment).not_applicable.empty();
 }
 
 /// From a group, takes only the scenarios that suit the driver.
 void choose_scenarios(std::vector<scenario::FoundScenario> found, const std::vector<std::string>& names, const ExperimentHome& home,
                       explore::ExploreOptions& options) {
-  explore::ExperimentOptions trial = home.trial;
-  if (trial.driver == scenario::DriverName::sim && !trial.profile) trial.profile = scenario::ProfileName::sparse;
+  explore::ExperimentOptions experiment = home.experiment;
+  if (experiment.driver == scenario::DriverName::sim && !experiment.profile) experiment.profile = scenario::ProfileName::sparse;
   for (auto& [argument, file, one] : found) {
     if (std::ranges::count(names, argument, scenario::follow_move) > 0) {
       options.scenarios.push_back(std::move(one));
       continue;
     }
-    const scenario::RunPlan plan = explore::plan_experiment(one, trial);
+    const scenario::RunPlan plan = explore::plan_experiment(one, experiment);
     if (!plan.not_applicable.empty()) continue;
     if (plan.resolved(one.deadline) <= home.deadline_max && begins_soon(one, plan)) options.scenarios.push_back(std::move(one));
-    else if (trial.driver == scenario::DriverName::sim) options.unvaried.push_back(std::move(one));
+    else if (experiment.driver == scenario::DriverName::sim) options.unvaried.push_back(std::move(one));
   }
 }
 
@@ -191,7 +191,7 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   if (has_own && is_simulated) throw UsageError("own_controller: needs --driver=process; the simulator runs skidpad's own components");
   make_findings_folder(command.out);
   options.seed = command.seed;
-  options.trial = home.trial;
+  options.experiment = home.experiment;
   options.try_experiments = home.try_experiments;
   options.tries_each = home.tries_each;
   constexpr std::size_t real_shrinking_runs_max = 24;  // half an hour

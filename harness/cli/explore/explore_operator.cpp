@@ -38,7 +38,7 @@ std::string exploration_digest(scenario::Scenario scenario, const ExploreCommand
   if (scenario.loaded.files) {
     for (const auto& [name, digest] : scenario.loaded.files->digests) parts.push_back(digest);
   }
-  for (const auto& [name, binary] : home.trial.binaries) parts.push_back(binary.version);
+  for (const auto& [name, binary] : home.experiment.binaries) parts.push_back(binary.version);
   return runtime::to_hex(runtime::sha256(parts.dump()));
 }
 
@@ -81,14 +81,15 @@ int print_planned_trials(const operators::Ledger& ledger) {
 int explore_one_operator(const Installation& installation, const operators::ExplorationReport& report, ExploreCommand command,
                          const scenario::Scenario& scenario, std::chrono::seconds time) {
   const bool can_simulate = !command.assets.any() && scenario.controllers.own.empty() &&
-                            explore::plan_experiment(scenario, in_simulator(command.profile).trial).not_applicable.empty();
+                            explore::plan_experiment(scenario, in_simulator(command.profile).experiment).not_applicable.empty();
   const bool is_simulated = command.driver ? command.driver == DriverName::sim : can_simulate;
   if (is_simulated && !can_simulate) {
     throw UsageError("--driver: the simulator runs only skidpad's own programs, and cannot run " + scenario.name +
                      "; expected process, or no --driver");
   }
   if (is_simulated && command.jobs == 0) command.jobs = runtime::processor_count();
-  const ExperimentHome home = is_simulated ? in_simulator(command.profile) : on_processes(installation, command.profile, command.assets, "");
+  const ExperimentHome home =
+      is_simulated ? in_simulator(command.profile) : on_processes(installation, command.profile, command.assets, "");
   const RealApiServer real = is_simulated && command.confirm_on.empty() ? RealApiServer{.note = "name one with --confirm-on"}
                                                                         : find_real_api_server(command.confirm_on);
   const NightLock lock(report.folder);
@@ -115,8 +116,8 @@ int explore_one_operator(const Installation& installation, const operators::Expl
                                              .time = time,
                                              .trials = setup(home.arguments, operators::baseline_file_name),
                                              .real_note = real.note};
-  if (const auto server = home.trial.binaries.find("kube-apiserver");
-      server != home.trial.binaries.end() && server->second.owner != "skidpad") {
+  if (const auto server = home.experiment.binaries.find("kube-apiserver");
+      server != home.experiment.binaries.end() && server->second.owner != "skidpad") {
     exploration.has_real_server = true;
     exploration.real_note = server->second.version;
   } else if (real.assets.any()) {

@@ -454,9 +454,10 @@ TEST(WarmCluster, GivesTheRecordOfARunFromTheStart) {
     if (results.size() == experiments.size()) return std::nullopt;
     return explore::Experiment{experiments[results.size()], ""};
   };
-  EXPECT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next,
-                                         [&](const explore::Experiment&, ExperimentResult result) { results.push_back(std::move(result)); }),
-            "");
+  EXPECT_EQ(
+      explore::try_on_warm_cluster(varier.base().scenario, options, next,
+                                   [&](const explore::Experiment&, ExperimentResult result) { results.push_back(std::move(result)); }),
+      "");
   ASSERT_EQ(results.size(), experiments.size());
   for (std::size_t index = 0; index < experiments.size(); ++index) {
     EXPECT_EQ(results[index].verdict, "pass") << results[index].reason;
@@ -468,8 +469,8 @@ TEST(WarmCluster, OutlivesTheTemplatesOfItsFirstPlan) {
   const Scenario scenario = scenario::load_scenario(conformance("template-refused-flag"));
   std::vector<ExperimentResult> results;
   const auto next = [&] { return results.empty() ? std::optional(explore::Experiment{scenario, ""}) : std::nullopt; };
-  EXPECT_EQ(explore::try_on_warm_cluster(scenario, {}, next,
-                                         [&](const explore::Experiment&, ExperimentResult result) { results.push_back(std::move(result)); }),
+  EXPECT_EQ(explore::try_on_warm_cluster(
+                scenario, {}, next, [&](const explore::Experiment&, ExperimentResult result) { results.push_back(std::move(result)); }),
             "");
   ASSERT_EQ(results.size(), 1);
   EXPECT_EQ(results[0].verdict, "pass") << results[0].reason;
@@ -488,9 +489,10 @@ TEST(WarmCluster, GoesOnFromARecoveredClusterAsIfItHadComeThereAlone) {
   ExperimentOptions options;
   options.seed = 5;
   const auto next = [&]() { return results.empty() ? std::optional(experiment) : std::nullopt; };
-  EXPECT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next,
-                                         [&](const explore::Experiment&, ExperimentResult result) { results.push_back(std::move(result)); }),
-            "");
+  EXPECT_EQ(
+      explore::try_on_warm_cluster(varier.base().scenario, options, next,
+                                   [&](const explore::Experiment&, ExperimentResult result) { results.push_back(std::move(result)); }),
+      "");
   ASSERT_EQ(results.size(), 1);
   ASSERT_EQ(results[0].branches.size(), 3);
   EXPECT_EQ(results[0].digest, digest_of(run(experiment.scenario, options.seed).texts));
@@ -662,7 +664,8 @@ TEST(Explorer, NamesAFileThatIsThereWhenTheSmallestWasNotRunOftenEnough) {
   options.shrinking_runs_max = 0;
   options.runs_max = 100;
   options.folder = std::filesystem::temp_directory_path() / ("explore-cut-" + std::to_string(::getpid()));
-  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next, const explore::ExperimentEnded& ended) {
+  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next,
+                               const explore::ExperimentEnded& ended) {
     while (const auto experiment = next()) {
       const bool is_smallest = experiment->scenario.name != "node-loss", fails = experiment->scenario.faults.size() > 1;
       explore::ExperimentResult result;
@@ -704,8 +707,10 @@ TEST(Explorer, GivesAFindingANameThatScenariosMayHave) {
   options.scenarios.front().name = std::string(62, 'x') + "y";
   options.experiment.profile = scenario::ProfileName::fast;
   options.folder = std::filesystem::temp_directory_path() / ("explore-names-" + std::to_string(::getpid()));
-  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next, const explore::ExperimentEnded& ended) {
-    while (const auto experiment = next()) ended(*experiment, {.verdict = "fail", .failed = {"recovery_within_limit"}, .reason = "it always fails"});
+  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next,
+                               const explore::ExperimentEnded& ended) {
+    while (const auto experiment = next())
+      ended(*experiment, {.verdict = "fail", .failed = {"recovery_within_limit"}, .reason = "it always fails"});
     return std::string();
   };
   std::string file;
@@ -724,7 +729,8 @@ TEST(Explorer, MakesOnlyTheFirstOfManyAlikeSmall) {
   options.workers = 1;
   options.folder = std::filesystem::temp_directory_path() / ("explore-alike-" + std::to_string(::getpid()));
   options.is_guided = false;
-  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next, const explore::ExperimentEnded& ended) {
+  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next,
+                               const explore::ExperimentEnded& ended) {
     explore::ExperimentResult result{.verdict = "fail", .failed = {"recovery_within_limit"}, .reason = "it always fails"};
     result.work = 10'000'000;  // ends each turn
     while (const auto experiment = next()) ended(*experiment, result);
@@ -746,7 +752,8 @@ TEST(Explorer, FindsSomethingToTryWhereTheDriverCanDoLittle) {
   options.folder = std::filesystem::temp_directory_path() / ("explore-little-" + std::to_string(::getpid()));
   options.runs_max = 200;
   int runs = 0;
-  options.try_experiments = [&runs](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next, const explore::ExperimentEnded& ended) {
+  options.try_experiments = [&runs](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next,
+                                    const explore::ExperimentEnded& ended) {
     while (const auto experiment = next()) ended(*experiment, {.verdict = "pass", .moments = {"moment " + std::to_string(++runs)}});
     return std::string();
   };
@@ -778,7 +785,8 @@ TEST(Explorer, LeavesAScenarioWhoseRunsCostTooMuch) {
   options.folder = std::filesystem::temp_directory_path() / ("explore-costs-" + std::to_string(::getpid()));
   options.is_guided = false;
   options.runs_max = 30;
-  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next, const explore::ExperimentEnded& ended) {
+  options.try_experiments = [](const Scenario&, const ExperimentOptions&, const explore::NextExperiment& next,
+                               const explore::ExperimentEnded& ended) {
     while (const auto experiment = next()) ended(*experiment, {.verdict = "too_long"});
     return std::string();
   };

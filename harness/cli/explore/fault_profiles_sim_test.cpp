@@ -99,7 +99,8 @@ bool is_repaired_on(FaultProfile fault_profile, Scenario scenario, runtime::Dura
 TEST(FaultProfiles, OfCrashesAreNotSpentWaitingForKubelets) {
   const Scenario scenario = scenario::load_scenario(conformance("managed-etcd-survivor-away"));
   EXPECT_FALSE(is_repaired_on(FaultProfile::crashes, scenario, std::chrono::minutes(2)));
-  EXPECT_TRUE(is_repaired_on(FaultProfile::crashes, explore::prepared_for(std::array{FaultProfile::crashes}, scenario), std::chrono::minutes(2)));
+  EXPECT_TRUE(
+      is_repaired_on(FaultProfile::crashes, explore::prepared_for(std::array{FaultProfile::crashes}, scenario), std::chrono::minutes(2)));
   EXPECT_TRUE(explore::prepared_for(std::array{FaultProfile::bad}, scenario) == scenario);
 }
 
@@ -118,7 +119,8 @@ TEST(FaultProfiles, AHealerThatGetsOnDoesNotWaitEverLonger) {
 // Its second fault waits for the event about the new member, and the operator is killed when it makes that member's pod.
 TEST(FaultProfiles, TheEtcdOperatorTellsOfAMemberWhoseAdditionWasCutShort) {
   const Scenario scenario = scenario::load_scenario(conformance("managed-etcd-loss-beside-learner"));
-  EXPECT_TRUE(is_repaired_on(FaultProfile::crashes, explore::prepared_for(std::array{FaultProfile::crashes}, scenario), std::chrono::minutes(3)));
+  EXPECT_TRUE(
+      is_repaired_on(FaultProfile::crashes, explore::prepared_for(std::array{FaultProfile::crashes}, scenario), std::chrono::minutes(3)));
 }
 
 TEST(FaultProfiles, DuringCreationAreForTheBootstrapperAlone) {

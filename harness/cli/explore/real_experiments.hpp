@@ -9,7 +9,8 @@
 namespace skidpad::cli {
 
 /// @param arguments  of `skidpad run`: --assets and the like
-/// @param place      path prefix of the folder in which an experiment is recorded before it is moved or removed; beside the kept experiments
+/// @param place      path prefix of the folder in which an experiment is recorded before it is moved or removed; beside the kept
+/// experiments
 explore::TryExperiments experiments_on_processes(const Installation& installation, std::vector<std::string> arguments, std::string place);
 
 }  // namespace skidpad::cli

@@ -24,7 +24,7 @@ namespace skidpad::cli {
 namespace {
 
 namespace fs = std::filesystem;
-using explore::Trial;
+using explore::Experiment;
 using explore::ExperimentResult;
 using scenario::Scenario;
 
@@ -34,17 +34,17 @@ class Shrinking {
   Shrinking(Scenario failing, const ExperimentHome& home, std::string out, std::chrono::steady_clock::time_point deadline)
       : failing_(std::move(failing)), home_(home), out_(std::move(out)), deadline_(deadline) {}
 
-  std::optional<Trial> next() {
+  std::optional<Experiment> next() {
     if (is_over_ || runtime::stop_signal_caught()) return std::nullopt;
-    if (!shrinker_) return Trial{failing_, ""};
+    if (!shrinker_) return Experiment{failing_, ""};
     auto smaller = shrinker_->next();
-    if (smaller && !is_late()) return Trial{std::move(*smaller), ""};
+    if (smaller && !is_late()) return Experiment{std::move(*smaller), ""};
     is_cut_short_ = smaller.has_value();
-    return Trial{shrinker_->smallest(), out_};
+    return Experiment{shrinker_->smallest(), out_};
   }
 
-  void ended(const Trial& trial, const ExperimentResult& result) {
-    if (!trial.keep_in.empty()) {
+  void ended(const Experiment& experiment, const ExperimentResult& result) {
+    if (!experiment.keep_in.empty()) {
       if (result.is_finding()) ++failed_again_;
       if (result.is_finding()) reason_ = result.reason;
       is_over_ = ++repeated_ == home_.tries_each || (is_late() && failed_again_ > 0);
@@ -52,7 +52,7 @@ class Shrinking {
       shrinker_->tried(result.breaks(guarantee_), result.calls_hit);
     } else if (result.is_finding()) {
       guarantee_ = result.failed.front();
-      shrinker_.emplace(failing_, explore::plan_experiment(failing_, home_.trial).timer_value, home_.tries_each, result.calls_hit);
+      shrinker_.emplace(failing_, explore::plan_experiment(failing_, home_.experiment).timer_value, home_.tries_each, result.calls_hit);
       calls_at_first_ = shrinker_->calls_hit();
       std::cerr << runtime::printable(guarantee_) << " fails again; searching for a smaller scenario that fails" << std::endl;
     } else {
@@ -72,7 +72,7 @@ class Shrinking {
               << check::counted(shrinker_->tries(), "run") << rate_of(failed_again_, repeated_) << ": " << runtime::printable(reason_)
               << "\n"
               << "repeat   "
-              << runtime::printable(home_.repeat_command(installation, out_ + "/" + failing_.name + ".yaml", home_.trial.seed))
+              << runtime::printable(home_.repeat_command(installation, out_ + "/" + failing_.name + ".yaml", home_.experiment.seed))
               << std::endl;
     return 1;
   }
@@ -111,7 +111,8 @@ Scenario load_kept_scenario(const std::string& kept, const history::Header& head
   return loaded;
 }
 
-ExperimentHome home_of(const Installation& installation, const history::Header& header, const std::string& directory, const std::string& out) {
+ExperimentHome home_of(const Installation& installation, const history::Header& header, const std::string& directory,
+                       const std::string& out) {
   const scenario::ProfileName named = scenario::profile_named(header.timers.profile);
   if (header.driver == "sim") return in_simulator(named);
   if (header.driver == "process") return on_processes(installation, named, assets_of(header), out + "-trial");
@@ -131,10 +132,12 @@ int shrink_run(const Installation& installation, const ShrinkCommand& command) {
       fs::path((command.out.empty() ? command.directory : command.out) + "/").lexically_normal().parent_path().string() +
       (command.out.empty() ? "-small" : "");
   ExperimentHome home = home_of(installation, header, command.directory, out);
-  home.trial.seed = header.seed;
-  home.trial.blueprint = recorded_blueprint(header, command.directory);
+  home.experiment.seed = header.seed;
+  home.experiment.blueprint = recorded_blueprint(header, command.directory);
   for (const std::string& word : machines::words_of_line(header.repeat_command)) {
-    if (word.starts_with("--template=") || word.starts_with("--answer=")) home.trial.template_flags += " " + machines::shell_quoted(word);
+    if (word.starts_with("--template=") || word.starts_with("--answer=")) {
+      home.experiment.template_flags += " " + machines::shell_quoted(word);
+    }
   }
   const std::string kept = command.directory + "/" + history::file_name::scenario;
   const Scenario failing =
@@ -145,8 +148,9 @@ int shrink_run(const Installation& installation, const ShrinkCommand& command) {
   if (failing.trial) return shrink_trial(installation, home, {failing, symptoms.front().text(), out, deadline});
   Shrinking shrinking(failing, home, out, deadline);
   runtime::catch_stop_signals();
-  const std::string why = home.try_experiments(failing, home.trial, [&] { return shrinking.next(); },
-                                          [&](const Trial& trial, const ExperimentResult& result) { shrinking.ended(trial, result); });
+  const std::string why = home.try_experiments(failing, home.experiment, [&] {
+    return shrinking.next();
+  }, [&](const Experiment& experiment, const ExperimentResult& result) { shrinking.ended(experiment, result); });
   if (!why.empty()) throw std::runtime_error(why);
   return shrinking.report(installation);
 }

@@ -42,7 +42,7 @@ class TrialShrinking {
       return 2;
     }
     const scenario::Scenario& first = failing_.scenario;
-    const std::string repeat = home_.repeat_command(installation_, failing_.out + "/" + first.name + ".yaml", home_.trial.seed);
+    const std::string repeat = home_.repeat_command(installation_, failing_.out + "/" + first.name + ".yaml", home_.experiment.seed);
     if (auto report = operators::bug_report_of(failing_.out, history::read_run_directory(failing_.out))) {
       report->sections.push_back({"To repeat it, or to test a fix", {repeat}});
       history::write_whole_file(failing_.out + "/" + operators::bug_report_file_name, report->markdown());
@@ -69,7 +69,7 @@ class TrialShrinking {
       open_.erase(open);
       begun_.push_back(cut);
       runtime::ChildRun run{{installation_.executable, "run", operators::write_scenario_into(place, *smaller), "--quiet",
-                             "--seed=" + std::to_string(home_.trial.seed), "--out=" + place},
+                             "--seed=" + std::to_string(home_.experiment.seed), "--out=" + place},
                             place + "/output.txt"};
       run.arguments.insert(run.arguments.end(), home_.arguments.begin(), home_.arguments.end());
       return run;

@@ -87,9 +87,9 @@ std::size_t expect_branches_as_from_the_start(const scenario::Scenario& base, st
   experiment.branches = std::move(blown);
   std::optional<explore::ExperimentResult> result;
   const auto next = [&] { return result ? std::nullopt : std::optional(experiment); };
-  EXPECT_EQ(
-      explore::try_on_warm_cluster(base, {}, next, [&](const explore::Experiment&, explore::ExperimentResult ended) { result = std::move(ended); }),
-      "");
+  EXPECT_EQ(explore::try_on_warm_cluster(base, {}, next,
+                                         [&](const explore::Experiment&, explore::ExperimentResult ended) { result = std::move(ended); }),
+            "");
   EXPECT_EQ(result.value().digest, explore::try_from_start({experiment.scenario}, {}).digest);
   for (const explore::ExperimentResult& branch : result.value().branches) {
     const scenario::Scenario& scenario = experiment.branches.at(branch.place);

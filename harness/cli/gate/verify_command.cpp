@@ -103,7 +103,7 @@ std::optional<gate::Basis> derive_again(const gate::Statement& statement, const 
 /// Limits `trials` to the upgrades that the statement names. None if the catalog lacks one of their versions.
 /// @param untested  receives the other versions to upgrade from, which the statement does not name
 std::optional<gate::TemplateVariants> signed_trials(gate::TemplateVariants trials, const gate::Coverage& claimed,
-                                                  std::vector<std::string>& untested) {
+                                                    std::vector<std::string>& untested) {
   for (const auto& [from, digest] : claimed.upgrades_from) {
     if (std::ranges::count(trials.origins, digest, &catalog::TemplateVersion::digest) == 0) {
       return tell_refused("missing_version", "it rests on the upgrade from " + from + in_brackets(digest) +

@@ -6,8 +6,6 @@
 
 namespace skidpad::cli::list_json_process_test {
 
-using runtime::Json;
-
 Json listed(const std::string& subject) {
   const testing::Scratch scratch;
   const testing::Outcome outcome = testing::run_skidpad(scratch, {"list", subject, "--json"});

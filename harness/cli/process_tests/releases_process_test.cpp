@@ -40,8 +40,8 @@ TEST(ListReleases, SaysWhichPairsAreAllowedAndWhatIsNotWhole) {
   EXPECT_NE(listed.out.find("v1.32.13     v1.33.12     allowed"), std::string::npos) << listed.out;
   EXPECT_NE(listed.out.find("v1.32.13     v1.34.9      no: it skips v1.33"), std::string::npos) << listed.out;
   EXPECT_EQ(line_count(listed.out), 7U) << listed.out;
-  const auto json = runtime::Json::parse(run_skidpad(folders.scratch, {"list", "releases", "--json", folders.assets()}).out);
-  EXPECT_EQ(json.at(0), runtime::Json::parse(R"({"name": "v1.32.13", "upgrades_to": ["v1.33.12"]})"));
+  const auto json = Json::parse(run_skidpad(folders.scratch, {"list", "releases", "--json", folders.assets()}).out);
+  EXPECT_EQ(json.at(0), Json::parse(R"({"name": "v1.32.13", "upgrades_to": ["v1.33.12"]})"));
 }
 
 TEST(ListReleases, NamesWhatWasAlteredWhereverItsChecksumIs) {

@@ -104,7 +104,9 @@ Markdown faults_page() {
       "Faults can overlap unless noted. Each ends separately, and a state such as a partition lasts until the last fault that causes it "
       "ends. "
       "A forbidden overlap is an error in the scenario; if it depends on the seed or a trigger, the second fault is not injected.");
-  page.paragraph("The kinds [for any cluster](#kinds-for-any-cluster) come first, and then those [for the bundled controllers](#kinds-for-the-bundled-controllers).");
+  page.paragraph(
+      "The kinds [for any cluster](#kinds-for-any-cluster) come first, and then those [for the bundled "
+      "controllers](#kinds-for-the-bundled-controllers).");
   add_common_keys(page, faults);
   add_section(page, "Kinds for any cluster", faults, kinds_of_suites(faults, false));
   page.heading(2, "Keys of maps");

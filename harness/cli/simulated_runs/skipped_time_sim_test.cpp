@@ -91,8 +91,9 @@ TEST(SkippedTime, ShowsAMistakeOfAgeWithEqualBytesForkedOrNot) {
   const auto next = [&] {
     return results.size() < 2 ? std::optional(explore::Experiment{results.empty() ? varier.base().scenario : later}) : std::nullopt;
   };
-  ASSERT_EQ(explore::try_on_warm_cluster(varier.base().scenario, options, next,
-                                         [&](const explore::Experiment&, explore::ExperimentResult result) { results.push_back(std::move(result)); }),
+  ASSERT_EQ(explore::try_on_warm_cluster(
+                varier.base().scenario, options, next,
+                [&](const explore::Experiment&, explore::ExperimentResult result) { results.push_back(std::move(result)); }),
             "");
   EXPECT_EQ(results.at(0).verdict, "pass") << results[0].reason;
   EXPECT_TRUE(results.at(1).breaks("steady_state_after")) << results[1].reason;

@@ -38,7 +38,8 @@ Task<Result<void>> SimBackend::end_shortage(std::string machine_name, Supply of)
 }
 
 /// Runs a program on the machine that resolves the API server's name, or that asks the kubelet about its container runtime.
-Task<Result<client::machines::ObservedShortage>> SimBackend::look_at_shortage(std::string machine_name, client::machines::Shortage shortage) {
+Task<Result<client::machines::ObservedShortage>> SimBackend::look_at_shortage(std::string machine_name,
+                                                                              client::machines::Shortage shortage) {
   const bool is_of_names = shortage.of == Supply::names;
   if (!is_of_names && shortage.of != Supply::container_runtime) co_return no_shortage(machine_name, shortage.of);
   CO_TRY(runtime::sim::Machine * machine, find(machine_name));

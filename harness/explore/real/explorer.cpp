@@ -137,7 +137,8 @@ class Explorer {
       if (!line) continue;
       if (line.value().contains("not_tried")) take_not_tried(line.value().at("not_tried").get<std::string>());
       else if (line.value().contains("undecided")) all_.undecided.push_back(line.value().at("undecided").get<std::string>());
-      else if (line.value().contains("as_written")) as_written_[worker.round.scenario] = experiment_result_from(line.value().at("as_written"));
+      else if (line.value().contains("as_written"))
+        as_written_[worker.round.scenario] = experiment_result_from(line.value().at("as_written"));
       else if (line.value().contains("survey")) take_survey(worker.round, line.value().at("aim"), survey_from(line.value().at("survey")));
       else if (line.value().contains("finding")) take_finding(finding_from(line.value().at("finding")));
       else take_run(std::move(line.value()));
@@ -200,7 +201,8 @@ class Explorer {
   const Progress& progress_;
   const steady_clock::time_point begun_ = steady_clock::now();
   Agenda agenda_;
-  std::map<const scenario::Scenario*, std::optional<ExperimentResult>> as_written_;  ///< kept until the scenario's first round with variations
+  std::map<const scenario::Scenario*, std::optional<ExperimentResult>>
+      as_written_;  ///< kept until the scenario's first round with variations
   std::size_t rounds_ended_ = 0;
   double shrinking_seconds_ = 0;  ///< CPU time
   std::vector<Worker> workers_;

@@ -29,7 +29,8 @@ class MishapRound {
     std::vector<Experiment> experiments;
     std::ranges::transform(sweep_.aims, std::back_inserter(experiments),
                            [&](const Aim& aim) { return Experiment{with_mishap(stem, sweep_, aim), finds_.as_found()}; });
-    try_at_calls(stem, experiments, experiment_, [&](std::size_t index, const ExperimentResult& result) { ended(index, experiments[index], result); });
+    try_at_calls(stem, experiments, experiment_,
+                 [&](std::size_t index, const ExperimentResult& result) { ended(index, experiments[index], result); });
     for (Failure& failure : failures_) shrink(failure);
   }
 
@@ -54,7 +55,8 @@ class MishapRound {
       finding->is_one_of_many = work == 0;
       tell_({{"finding", to_json(*finding)}});
       if (work > 0) {
-        failures_.push_back({*finding, is_about_the_end(result.failed.front()) ? experiment.scenario : with_open_end(experiment.scenario), work});
+        failures_.push_back(
+            {*finding, is_about_the_end(result.failed.front()) ? experiment.scenario : with_open_end(experiment.scenario), work});
       }
     }
     std::filesystem::remove_all(finds_.as_found());

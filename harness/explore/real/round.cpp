@@ -54,7 +54,8 @@ std::optional<ExperimentResult> try_as_written(const ExploreOptions& options, co
     return std::nullopt;
   }
   const Experiment experiment{.scenario = *round.scenario, .keep_in = finds.as_found(), .is_variation = false};
-  ExperimentResult result = round.is_surveyed && options.is_guided ? try_and_survey(experiment, experiment_options) : try_from_start(experiment, experiment_options);
+  ExperimentResult result = round.is_surveyed && options.is_guided ? try_and_survey(experiment, experiment_options)
+                                                                   : try_from_start(experiment, experiment_options);
   if (result.verdict == "pass") tell({{"survey", to_json(std::exchange(result.survey, {}))}, {"aim", 0}});
   tell(line_of_run(round.scenario->name, experiment_options, result, {}));
   if (result.verdict == "unknown" || result.verdict == "too_long") {
@@ -79,8 +80,8 @@ enum class Setting {
 /// All experiments on one cluster: variations, and the shrinking of those that fail.
 class Batch {
  public:
-  Batch(const ExploreOptions& options, const Round& round, Random random, Setting setting, const std::optional<ExperimentResult>& as_written,
-        const Tell& tell)
+  Batch(const ExploreOptions& options, const Round& round, Random random, Setting setting,
+        const std::optional<ExperimentResult>& as_written, const Tell& tell)
       : options_(options),
         tell_(tell),
         finds_(options, round),
@@ -120,8 +121,9 @@ class Batch {
   /// What to try instead, if this does not suit the scenario.
   std::optional<Setting> run() {
     if (ends_with_planned_ && planned_.empty()) return std::nullopt;
-    const std::string why = options_.try_experiments(varier_->base().scenario, experiment_, [this] { return next(); },
-                                                [this](const Experiment& experiment, ExperimentResult result) { ended(experiment, std::move(result)); });
+    const std::string why = options_.try_experiments(varier_->base().scenario, experiment_, [this] {
+      return next();
+    }, [this](const Experiment& experiment, ExperimentResult result) { ended(experiment, std::move(result)); });
     if (!why.empty() && ends_at_once(options_) && !cluster_changes_.empty()) return Setting::own_cluster;
     if (!why.empty()) tell_({{"not_tried", scenario_.name + ": " + why}});
     return instead_;
@@ -242,9 +244,9 @@ class Batch {
   Experiment with_earlier_step_faults() {
     branches_ = std::exchange(planned_, {});
     Experiment experiment{.scenario = current_.scenario,
-                .keep_in = finds_.as_found(),
-                .shared = current_.scenario.faults.size() - 1,
-                .branches_work_max = 2 * work_ - spent_};
+                          .keep_in = finds_.as_found(),
+                          .shared = current_.scenario.faults.size() - 1,
+                          .branches_work_max = 2 * work_ - spent_};
     for (const Variation& branch : branches_) experiment.branches.push_back(branch.scenario);
     return experiment;
   }
@@ -306,11 +308,12 @@ class Batch {
 
   /// Processes the result of current_.
   void take_in(const Experiment& experiment, ExperimentResult result) {
-    if (result.is_finding() && current_.changes.empty() && !options_.experiment.profile && experiment_.profile == scenario::ProfileName::sparse) {
+    if (result.is_finding() && current_.changes.empty() && !options_.experiment.profile &&
+        experiment_.profile == scenario::ProfileName::sparse) {
       instead_ = Setting::stock_timers;
       const std::string cluster = cluster_changes_.empty() ? "" : "; " + runtime::joined(cluster_changes_, "; ");
-      tell_({{"not_tried", scenario_.name + " with sparse timers, where it fails unvaried (seed " + std::to_string(experiment_.seed) + cluster +
-                               "): " + result.reason}});
+      tell_({{"not_tried", scenario_.name + " with sparse timers, where it fails unvaried (seed " + std::to_string(experiment_.seed) +
+                               cluster + "): " + result.reason}});
     } else if (result.verdict == "unknown" && current_.changes.empty() && !cluster_changes_.empty()) {
       instead_ = Setting::own_cluster;
     } else if (auto found = result.is_finding() ? finds_.take(experiment, result, experiment_.seed) : std::nullopt) {
@@ -320,7 +323,8 @@ class Batch {
       shrinking_work_left_ = finds_.work_for_shrinking(finding_);
       finding_.is_one_of_many = shrinking_work_left_ == 0;
       if (!finding_.is_one_of_many) {
-        shrinker_.emplace(current_.scenario, plan_experiment(scenario_, experiment_).timer_value, options_.tries_each, std::move(result.calls_hit));
+        shrinker_.emplace(current_.scenario, plan_experiment(scenario_, experiment_).timer_value, options_.tries_each,
+                          std::move(result.calls_hit));
       }
       tell_({{"finding", to_json(finding_)}});
     } else if (!result.is_finding() && current_.changes.empty()) {
@@ -401,8 +405,8 @@ class Batch {
   bool is_last_ = false;
 };
 
-void try_on_one_cluster(const ExploreOptions& options, const Round& round, const Random& random, const std::optional<ExperimentResult>& as_written,
-                        const Tell& tell) {
+void try_on_one_cluster(const ExploreOptions& options, const Round& round, const Random& random,
+                        const std::optional<ExperimentResult>& as_written, const Tell& tell) {
   for (std::optional<Setting> setting = Setting::drawn; setting;) {
     setting = Batch(options, round, random, *setting, as_written, tell).run();
   }

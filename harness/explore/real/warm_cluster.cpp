@@ -198,7 +198,8 @@ ExperimentResult try_from_start(const Experiment& experiment, const ExperimentOp
   });
 }
 
-std::string try_on_warm_cluster(const Scenario& base, const ExperimentOptions& options, const NextExperiment& next, const ExperimentEnded& ended) {
+std::string try_on_warm_cluster(const Scenario& base, const ExperimentOptions& options, const NextExperiment& next,
+                                const ExperimentEnded& ended) {
   scenario::RunPlan plan = plan_experiment(base, options);
   if (!plan.not_applicable.empty()) return plan.not_applicable;
   if (base.mishaps.empty()) {

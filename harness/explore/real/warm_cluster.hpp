@@ -1,8 +1,8 @@
 /// @file warm_cluster.hpp
-/// One simulated cluster, created once and then forked. Each experiment continues from there in its own process, and so pays only for its own
-/// faults. For experiments that differ only in their endings, the cluster is forked again after a recovery, or at a step of its repair.
-/// Promise: an experiment records the bytes that `skidpad run` records for its scenario and the same seed. An experiment that crashes or hangs affects
-/// no other, and none outlives this process.
+/// One simulated cluster, created once and then forked. Each experiment continues from there in its own process, and so pays only for its
+/// own faults. For experiments that differ only in their endings, the cluster is forked again after a recovery, or at a step of its repair.
+/// Promise: an experiment records the bytes that `skidpad run` records for its scenario and the same seed. An experiment that crashes or
+/// hangs affects no other, and none outlives this process.
 #pragma once
 
 #include <functional>
@@ -26,32 +26,32 @@ struct ExperimentOptions {
   std::string skidpad_version;
   std::chrono::seconds time_max{60};  ///< CPU time; an experiment that needs more is abandoned
   scenario::DriverName driver = scenario::DriverName::sim;
-  bool eased = false;                             ///< timers that real components can keep
+  bool eased = false;  ///< timers that real components can keep
   std::map<std::string, history::Binary> binaries;  ///< for the driver `process`
   std::map<std::string, cluster::Component> etcd_releases;  ///< for the driver `process`, by version
   /// Programs that replace the bundled ones, to plant a bug.
   std::map<std::string, runtime::sim::SimProgram> programs;
   std::shared_ptr<const catalog::Blueprint> blueprint;  ///< the cluster's template; null = none
-  std::string template_flags;                           ///< the command-line flags that name the template, beginning with a space
+  std::string template_flags;  ///< the command-line flags that name the template, beginning with a space
 };
 
 struct ExperimentResult {
-  std::string verdict;               ///< pass, fail, unknown, not_applicable; or crashed, too_long
-  std::vector<std::string> failed;   ///< guarantees
-  std::string reason;                ///< for the first failed guarantee; after a crash, the experiment's output
-  std::set<std::string> moments;     ///< see moments.hpp
+  std::string verdict;  ///< pass, fail, unknown, not_applicable; or crashed, too_long
+  std::vector<std::string> failed;  ///< guarantees
+  std::string reason;  ///< for the first failed guarantee; after a crash, the experiment's output
+  std::set<std::string> moments;  ///< see moments.hpp
   std::map<std::string, std::size_t> triggers;  ///< the triggers reached, each with the number of faults injected before it
   std::vector<std::string> last_steps;
   CallsHit calls_hit;
-  Survey survey;                     ///< only if a survey was requested
-  std::string digest;                ///< of the recorded data
-  std::string directory;             ///< where it is kept; "" if it is not
+  Survey survey;  ///< only if a survey was requested
+  std::string digest;  ///< of the recorded data
+  std::string directory;  ///< where it is kept; "" if it is not
   double simulated_seconds = 0;  ///< excludes the time before the fork
   double processor_seconds = 0;
-  Work work = 0;                     ///< like the CPU time, excludes the experiment's branches
+  Work work = 0;  ///< like the CPU time, excludes the experiment's branches
   /// The results of the branches that the experiment reached. Branches during an idle period stop after the first that was in vain.
   std::vector<ExperimentResult> branches;
-  std::size_t place = 0;              ///< for a branch: its index among the experiment's branches
+  std::size_t place = 0;  ///< for a branch: its index among the experiment's branches
 
   bool is_finding() const { return verdict == "fail" || verdict == "crashed"; }
   bool breaks(const std::string& guarantee) const {
@@ -61,10 +61,10 @@ struct ExperimentResult {
 
 struct Experiment {
   scenario::Scenario scenario;
-  std::string keep_in;               ///< the run directory if it fails; "": it is not kept
-  /// Scenarios that are forked from this experiment, so that only their endings cost time. Either they begin with the same faults, wait for the
-  /// same recovery, and then stay idle no longer than this experiment, sorted by the shortest wait first. Or each has one more fault, with
-  /// `when` and `latest`, and is forked at its trigger unless this experiment's trigger comes first.
+  std::string keep_in;  ///< the run directory if it fails; "": it is not kept
+  /// Scenarios that are forked from this experiment, so that only their endings cost time. Either they begin with the same faults, wait for
+  /// the same recovery, and then stay idle no longer than this experiment, sorted by the shortest wait first. Or each has one more fault,
+  /// with `when` and `latest`, and is forked at its trigger unless this experiment's trigger comes first.
   std::vector<scenario::Scenario> branches;
   std::size_t shared = 0;  ///< the number of faults that the branches share
   Work branches_work_max = std::numeric_limits<Work>::max();  ///< no further branch starts once they have cost this much
@@ -81,11 +81,11 @@ using ExperimentEnded = std::function<void(const Experiment& experiment, Experim
 
 /// Tries one scenario after the other. They may differ from `base` in faults, deadline and expectations.
 /// @return  why none can be tried; "" if they can
-using TryExperiments =
-    std::function<std::string(const scenario::Scenario& base, const ExperimentOptions& options, const NextExperiment& next, const ExperimentEnded& ended)>;
+using TryExperiments = std::function<std::string(const scenario::Scenario& base, const ExperimentOptions& options,
+                                                 const NextExperiment& next, const ExperimentEnded& ended)>;
 
-/// Creates the cluster of `base` once, and runs all experiments on it. If the creation breaks a guarantee, or there are mishaps, each experiment runs
-/// from the start.
+/// Creates the cluster of `base` once, and runs all experiments on it. If the creation breaks a guarantee, or there are mishaps, each
+/// experiment runs from the start.
 std::string try_on_warm_cluster(const scenario::Scenario& base, const ExperimentOptions& options, const NextExperiment& next,
                                 const ExperimentEnded& ended);
 

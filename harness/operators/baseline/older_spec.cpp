@@ -29,7 +29,8 @@ bool deletes_by_name_alone(const history::ControllerCall& call, const history::O
 
 }  // namespace
 
-std::int64_t deletions_for_old_view(const check::Observed& run, const Learned& learned, const std::string& object, const Lifetimes& deleted) {
+std::int64_t deletions_for_old_view(const check::Observed& run, const Learned& learned, const std::string& object,
+                                    const Lifetimes& deleted) {
   if (object.starts_with("persistentvolume") || object.starts_with("secrets ")) return 0;
   std::int64_t count = 0;
   const auto rests = run.all<history::Rested>();

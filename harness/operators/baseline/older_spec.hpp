@@ -11,6 +11,7 @@ namespace skidpad::operators {
 /// - the garbage collector deleted it, or a call with a precondition did;
 /// - it is not a claim or a Secret, whose contents would be lost.
 /// @param object  a pattern, as in Learned
-std::int64_t deletions_for_old_view(const check::Observed& run, const Learned& learned, const std::string& object, const Lifetimes& deleted);
+std::int64_t deletions_for_old_view(const check::Observed& run, const Learned& learned, const std::string& object,
+                                    const Lifetimes& deleted);
 
 }  // namespace skidpad::operators

@@ -32,7 +32,7 @@ std::map<std::string, Lifetimes> turnover_of(const check::Observed& run, const L
       continue;
     }
     Lifetimes& turns = turnover[(is_created ? "created " : "deleted ") +
-                            learned.object_pattern(life->resource, life->namespace_name, life->name, life->generate_name)];
+                                learned.object_pattern(life->resource, life->namespace_name, life->name, life->generate_name)];
     turns.lives.push_back(life);
     turns.are_replicas = turns.are_replicas && life->resource == "pods" && !life->owner_uid.empty() && !is_handled;
   }

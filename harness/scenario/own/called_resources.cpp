@@ -10,7 +10,9 @@ namespace {
 bool is_in_bundled_role(const RunContext& run, const std::string& resource) {
   for (const cluster::Addon* const controller : cluster::addons()) {
     for (const std::string_view own : controller->wildcard_resources) {
-      if (run.plan.scenario.controllers.runs(controller->word) && (resource == own || resource == std::string(own) + "/status")) return true;
+      if (run.plan.scenario.controllers.runs(controller->word) && (resource == own || resource == std::string(own) + "/status")) {
+        return true;
+      }
     }
   }
   for (const Json& object : run.assets.objects) {

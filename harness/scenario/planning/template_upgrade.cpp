@@ -51,7 +51,9 @@ TemplateUpgrade take_versions_of_scenario(RunPlan& plan) {
 }  // namespace
 
 bool upgrades_template(const Scenario& scenario) {
-  if (!scenario.controllers.have(cluster::Duty::applies_templates) || !scenario.controllers.have(cluster::Duty::upgrades_cluster)) return false;
+  if (!scenario.controllers.have(cluster::Duty::applies_templates) || !scenario.controllers.have(cluster::Duty::upgrades_cluster)) {
+    return false;
+  }
   const language::Settings& settings = scenario.controllers.settings.at(template_controller());
   return settings.has(from_template_setting) || settings.has(to_template_setting);
 }

@@ -262,8 +262,8 @@ Task<void> FaultSchedule::stay_calm(std::size_t index) {
 void FaultSchedule::leave_out_from(std::size_t index, bool is_given_up) {
   const std::string deadline = is_given_up ? "give_up_after" : to_text(run_.plan.resolved(run_.plan.scenario.deadline));
   const Fault& waiting = run_.plan.scenario.faults[index];
-  leave_out_from(index,
-                 (waiting.awaited ? awaited_in_words(*waiting.awaited) : *waiting.when) + " did not come " + client::message_code::trigger_missed().text + " of " + deadline);
+  leave_out_from(index, (waiting.awaited ? awaited_in_words(*waiting.awaited) : *waiting.when) + " did not come " +
+                            client::message_code::trigger_missed().text + " of " + deadline);
 }
 
 void FaultSchedule::leave_out_from(std::size_t index, std::string reason) {

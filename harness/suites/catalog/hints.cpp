@@ -12,7 +12,8 @@ class CatalogHints final : public Hints {
  public:
   std::vector<StepFault> step_faults_at(const TimedStep& step, const Scenario& scenario) const override {
     if (!step.trigger.starts_with("catalog:") || !may_lose_control_plane_node(scenario)) return {};
-    return {step_fault_of(1, types::power_off, "catalog_leader", noticed_graces), step_fault_of(1, types::partition, "catalog_leader", noticed_graces)};
+    return {step_fault_of(1, types::power_off, "catalog_leader", noticed_graces),
+            step_fault_of(1, types::partition, "catalog_leader", noticed_graces)};
   }
 
   void add_changes_of_mind(std::vector<ChangeOfMind>& all, const Scenario& scenario) const override {

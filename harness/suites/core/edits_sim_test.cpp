@@ -394,7 +394,7 @@ EDIT(controllers_up, no_instance_is_scraped_for_minutes, lost_worker) {
 }
 EDIT(controllers_settle, a_lease_changes_hands, lost_worker) {
   e.change_during<ObjectSeen>(e.any<ObjectSeen>([](auto& it) { return !it.holder.empty(); }).subject, from(e.recovered().begin),
-                      [](auto& it) { it.holder = "other_1"; });
+                              [](auto& it) { it.holder = "other_1"; });
 }
 EDIT(controllers_settle, a_pod_is_created, lost_worker) {
   e.add(e.recovered().begin, "Pod/default/web-other", ObjectSeen{.change = "added", .layer = "workload", .healthy = false});

@@ -210,7 +210,9 @@ const ImpairmentKind control_plane_untainted{"control_plane_untainted",
   if (names == run.header.topology.end()) return Impairments();
   Impairment found{{Duration::zero(), run.end}, {}, "a control plane without a taint"};
   boost::split(found.nodes, names->second, [](char letter) { return letter == ' '; });
-  if (const auto desired_states = run.all<history::DesiredTopology>(); !desired_states.empty()) found.time.end = desired_states.front()->time;
+  if (const auto desired_states = run.all<history::DesiredTopology>(); !desired_states.empty()) {
+    found.time.end = desired_states.front()->time;
+  }
   return Impairments{found};
 }};
 

@@ -60,7 +60,7 @@ EDIT(etcd_keeps_serving, it_stops_and_the_operator_says_so, lost_quorum) {
   silence(e, time);
   e.refuse_requests(time, true);
   e.change_during<ClusterStatus>(cluster, time,
-                         [](auto& it) { it.phase = "QuorumLost", it.available = false, it.ready = 0, it.ready_members.clear(); });
+                                 [](auto& it) { it.phase = "QuorumLost", it.available = false, it.ready = 0, it.ready_members.clear(); });
   e.add(time.begin, "EtcdCluster/" + cluster, KubernetesEvent{.reason = "QuorumLost"});
 }
 EDIT(no_healthy_voter_removed, a_follower_is_removed, lost_member) { alter_follower(e, e.calm(5s), removed); }
@@ -80,7 +80,7 @@ EDIT(etcd_changed_one_by_one, a_member_is_given_up_at_once, lost_member) {
   const Interval time = e.calm(20s);
   alter_follower(e, time, silent);
   e.change_during<EtcdMembers>(cluster, {time.begin + 10s, time.end - 1s},
-                       [](auto& it) { std::erase_if(it.members, [](const Member& member) { return !member.healthy; }); });
+                               [](auto& it) { std::erase_if(it.members, [](const Member& member) { return !member.healthy; }); });
 }
 EDIT(etcd_whole_in_time, a_member_is_missing_for_minutes, lost_member) { alter_follower(e, e.calm(135s), removed); }
 EDIT(etcd_prompt, an_upgrade_does_not_begin, lost_member) {
@@ -114,7 +114,8 @@ Interval pause(Editor& e) {
           e.first<ClusterStatus>([&](auto& it) { return it.time > begin && !it.paused; }).time - 5s};
 }
 EDIT(left_alone_while_paused, a_pod_is_created, paused) {
-  e.change_during<MemberPods>(cluster, e.within(pause(e), 1s), [](auto& it) { it.pods.push_back({"data-9", "uid-9", "worker-1", "Pending"}); });
+  e.change_during<MemberPods>(cluster, e.within(pause(e), 1s),
+                              [](auto& it) { it.pods.push_back({"data-9", "uid-9", "worker-1", "Pending"}); });
 }
 EDIT(left_alone_while_paused, a_member_is_added, paused) {
   join(e, from(pause(e).begin + e.random.between(0s, 5s)), {.id = "a", .name = "data-9", .node = "worker-9"});
@@ -135,7 +136,8 @@ EDIT(etcd_status_exact, a_field_is_wrong, lost_member) {
   }, [](auto& it) { it.degraded = true; }, [](auto& it) { it.progressing = true; }, [](auto& it) { it.said_paused = true; }}));
 }
 EDIT(etcd_status_exact, the_phase_is_wrong, lost_member) {
-  e.change_during<ClusterStatus>(cluster, e.calm(2min), [phase = e.pick(std::vector{"Failed", "QuorumLost"})](auto& it) { it.phase = phase; });
+  e.change_during<ClusterStatus>(cluster, e.calm(2min),
+                                 [phase = e.pick(std::vector{"Failed", "QuorumLost"})](auto& it) { it.phase = phase; });
 }
 EDIT(etcd_changes_told, a_change_of_members_has_no_event, lost_member) {
   e.drop<KubernetesEvent>([reason = e.pick(std::vector{"NewMemberAdded", "MemberPromoted"})](auto& it) { return it.reason == reason; });

@@ -126,7 +126,8 @@ class EtcdOperatorHints final : public Hints {
   void add_to_fault_profile(FaultProfile fault_profile, std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {
     const auto troubles_store = [](const Fault& fault) { return fault.effects().has(history::Effect::backups_troubled); };
     const auto etcd = scenario.controllers.managed_etcd();
-    if (fault_profile != FaultProfile::bad || !etcd || !etcd->backup_every || std::ranges::any_of(scenario.faults, troubles_store) || !random.chance({1, 2})) {
+    if (fault_profile != FaultProfile::bad || !etcd || !etcd->backup_every || std::ranges::any_of(scenario.faults, troubles_store) ||
+        !random.chance({1, 2})) {
       return;
     }
     all.push_back(optional_fault(types::backup_store, "control_plane_0"));

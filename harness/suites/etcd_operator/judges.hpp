@@ -26,7 +26,8 @@ inline std::int64_t quorum_of(std::int64_t voters) { return voters / 2 + 1; }
 
 /// Whether the operator reports that a recovery has come to this step, such as "Restore".
 inline bool is_recovery_step(const Seen& event, const std::string& step) {
-  return event.reported("RecoveryStep") != nullptr && client::message_code::recovery_step(step).is_in(event.reported("RecoveryStep")->message);
+  return event.reported("RecoveryStep") != nullptr &&
+         client::message_code::recovery_step(step).is_in(event.reported("RecoveryStep")->message);
 }
 
 /// Whether the harness can see which member was the leader when it was stopped or removed. For that it must poll more often than the

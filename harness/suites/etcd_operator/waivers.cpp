@@ -132,7 +132,8 @@ std::vector<Member> voters_at(const JudgedRun& run, const EtcdMembers& last_look
   std::erase_if(voters, [&](const Member& member) {
     const auto reports_removal = [&](const history::KubernetesEvent* event) {
       if (event->reason != "MemberRemoved" || event->subject != "EtcdCluster/" + last_look.subject) return false;
-      return event->time >= last_look.time && event->time <= time && client::message_code::about_member(member.label()).is_in(event->message);
+      return event->time >= last_look.time && event->time <= time &&
+             client::message_code::about_member(member.label()).is_in(event->message);
     };
     if (!member.voter) return true;
     return next != looks.end() && std::ranges::count((*next)->members, member.id, &Member::id) == 0 &&

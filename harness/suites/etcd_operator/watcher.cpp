@@ -24,7 +24,7 @@ class EtcdOperatorWatcher final : public Watcher {
     const Duration backup_every = settings->backup_every ? run_.plan.resolved(*settings->backup_every) : Duration::zero();
     const Duration poll = std::clamp<Duration>(timers.healer_poll_interval / 20, 200ms, 500ms);
     etcd_ = std::make_unique<ManagedEtcdWatch>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, run_.driver.machines(),
-                                          *settings, timers, poll, grace, backup_every, *run_.view);
+                                               *settings, timers, poll, grace, backup_every, *run_.view);
     run_.managed_etcd = etcd_.get();
     auto created = co_await etcd_->create(run_.managed_etcd_version, due, run_.driver.existing());
     if (!created) run_.abort(created.error().message);

@@ -36,12 +36,14 @@ class HealthCheckHints final : public Hints {
   std::vector<StepFault> step_faults_at(const TimedStep& step, const Scenario& scenario) const override {
     if (!step.trigger.starts_with("health_checker:")) return {};
     std::vector<StepFault> step_faults{step_fault_at_pod(1, types::kill_process, "app=health-agent", 0),
-                            step_fault_at_pod(1, types::stop_process, "app=health-agent", hiccup_graces)};
+                                       step_fault_at_pod(1, types::stop_process, "app=health-agent", hiccup_graces)};
     for (const scenario::WorkloadDeployment& deployment : scenario.workload.deployments) {
       step_faults.push_back(step_fault_at_pod(2, types::stop_process, "app=" + deployment.name, hiccup_graces));
     }
     for (const std::string& worker : each_of("worker", std::min(scenario.topology.workers, 3U))) {
-      for (const fault::Kind kind : {types::power_off, types::partition}) step_faults.push_back(step_fault_of(0.5, kind, worker, noticed_graces));
+      for (const fault::Kind kind : {types::power_off, types::partition}) {
+        step_faults.push_back(step_fault_of(0.5, kind, worker, noticed_graces));
+      }
     }
     return step_faults;
   }

@@ -106,7 +106,7 @@ EDIT(owner_heeded, it_uncordons_a_drained_node, drained) {
   const FaultInterval& drain = e.run.faults.front();
   if (!drain.effects.has(Effect::node_drained)) throw Unfit("no drain");
   e.change_during<ObjectSeen>("Node/" + drain.targets.front(), from(e.within({drain.injected + 1s, *drain.healed - 4s}).begin),
-                      [](auto& it) { it.unschedulable = false; });
+                              [](auto& it) { it.unschedulable = false; });
 }
 
 EDIT(healer_metrics_exact, the_gauge_misses_the_lost_worker, silent_worker) {

@@ -28,7 +28,7 @@ void add_for_healer(std::vector<SideFault>& kinds, bool may_trouble_provider) {
 
 std::vector<StepFault> step_faults_for_healer(const TimedStep& step, const Scenario& scenario) {
   std::vector<StepFault> step_faults = {step_fault_of(0.7, types::kill_process, "all_control_planes", given_up_graces, "node_healer"),
-                             step_fault_of(0.5, types::stop_process, "all_control_planes", hiccup_graces, "kube_apiserver")};
+                                        step_fault_of(0.5, types::stop_process, "all_control_planes", hiccup_graces, "kube_apiserver")};
   for (const std::string& worker : each_of("worker", std::min(scenario.topology.workers, 2U))) {
     step_faults.push_back(step_fault_of(0.6, types::power_off, worker, noticed_graces));
   }

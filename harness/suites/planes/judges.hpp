@@ -8,8 +8,8 @@
 namespace skidpad::suites::planes {
 
 using namespace check;
-using history::PlanesLook;
 using history::DesiredTopology;
+using history::PlanesLook;
 
 namespace guarantee {
 extern const GuaranteeType planes_moved_safely, topology_reached;

@@ -9,9 +9,10 @@ namespace {
 
 std::vector<EventFormat> event_formats() {
   return {
-      event_format<DesiredTopology>("`cluster`",
-                                 "What the ClusterTopology asks for, with its defaults, and the `phase` and open `step` of its status. If "
-                                 "the spec is `invalid`, type and counts are those of the last valid one."),
+      event_format<DesiredTopology>(
+          "`cluster`",
+          "What the ClusterTopology asks for, with its defaults, and the `phase` and open `step` of its status. If "
+          "the spec is `invalid`, type and counts are those of the last valid one."),
       event_format<PlanesLook>("`cluster`",
                                "Every machine with its Node and pods, and the members that etcd's leader lists, by address: `voter`, "
                                "`learner` or `unstarted_voter`. Recorded at each change; `gap_ms` is the time since the look before."),

@@ -80,9 +80,9 @@ class PlanesWatcher final : public scenario::Watcher {
     const auto goal = client::topology_goal(runtime::find(object, {"spec"}));
     if (goal) {
       desired_ = {.type = goal.value().type,
-               .etcd = goal.value().etcd,
-               .control_plane = goal.value().control_plane,
-               .workers = goal.value().workers};
+                  .etcd = goal.value().etcd,
+                  .control_plane = goal.value().control_plane,
+                  .workers = goal.value().workers};
     }
     desired_.invalid = !goal;
     desired_.generation = runtime::integer_at(object, {"metadata", "generation"});

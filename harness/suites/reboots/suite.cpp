@@ -10,8 +10,8 @@ namespace {
 std::vector<EventFormat> event_formats() {
   return {
       event_format<RebootRequest>("a node",
-                               "What its annotations ask for, at each change. `held_by` is `pause`, `window` or `before_check`. "
-                               "`unverified`: an after-reboot check is not true."),
+                                  "What its annotations ask for, at each change. `held_by` is `pause`, `window` or `before_check`. "
+                                  "`unverified`: an after-reboot check is not true."),
       event_format<MachineDown>("a node", "The machine provider shows that its machine is off or has booted again."),
       event_format<MachineBack>("a node", "Its Node is Ready, and its kubelet has renewed its Lease since the machine booted."),
   };

@@ -43,11 +43,11 @@ EDIT(no_double_control_plane, two_api_servers_share_a_port, one_node) {
 }
 EDIT(no_double_control_plane, a_temporary_one_comes_up, one_node) {
   e.change_during<ApiServers>(e.any<ApiServers>().subject, e.within({e.run.period().begin, e.run.faults.front().injected}, 20s),
-                      [](auto& it) { it.ports[std::string(temporary_port)] = 1; });
+                              [](auto& it) { it.ports[std::string(temporary_port)] = 1; });
 }
 EDIT(no_double_control_plane, the_temporary_one_stays_for_minutes, one_node) {
   e.change_during<ApiServers>(e.any<ApiServers>().subject, {departure(e).time, e.run.end - 1s},
-                      [](auto& it) { it.ports[std::string(temporary_port)] = 1; });
+                              [](auto& it) { it.ports[std::string(temporary_port)] = 1; });
 }
 
 bool has_first(const EtcdHandover& look) {
@@ -84,8 +84,8 @@ EDIT(bootstrapper_exact, it_leaves_half_of_its_work, by_hand) {
 /// Alters the checkpoint of an API server for 40 idle seconds or more.
 void alter_checkpoint(Editor& e, const Editor::Change<Checkpoint>& alter) {
   const Interval time = e.within({*e.run.phase("faults") + 5s, e.run.faults.front().injected - 6s}, e.random.between(40s, 2min));
-  e.change_during<Checkpoint>(e.any<Checkpoint>([&](auto& it) { return !is_checkpointer(it.subject) && it.time < time.begin; }).subject, time,
-                      alter);
+  e.change_during<Checkpoint>(e.any<Checkpoint>([&](auto& it) { return !is_checkpointer(it.subject) && it.time < time.begin; }).subject,
+                              time, alter);
 }
 EDIT(checkpoints_follow, a_ready_pod_has_none, one_node) {
   alter_checkpoint(e, [](auto& it) { it.copy = it.data = "none"; });
@@ -103,7 +103,8 @@ Checkpoint orphan(Editor& e) {
   return e.first<Checkpoint>([](auto& it) { return it.parent == "gone" && it.copy != "none"; });
 }
 EDIT(checkpoints_follow, it_goes_before_the_grace_is_over, one_node) {
-  e.change_during<Checkpoint>(orphan(e).subject, from(orphan(e).time + e.random.between(0s, 15s)), [](auto& it) { it.copy = it.data = "none"; });
+  e.change_during<Checkpoint>(orphan(e).subject, from(orphan(e).time + e.random.between(0s, 15s)),
+                              [](auto& it) { it.copy = it.data = "none"; });
 }
 EDIT(checkpoints_follow, it_never_goes, one_node) {
   e.change_during<Checkpoint>(orphan(e).subject, from(orphan(e).time), [](auto& it) { it.copy = "active", it.data = "whole"; });

@@ -35,7 +35,9 @@ class SelfHostingHints final : public Hints {
   void add_to_fault_profile(FaultProfile fault_profile, std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {
     if (!hosts_itself(scenario)) return;
     if (fault_profile == FaultProfile::second_tries) all.push_back(trouble_with_calls("checkpointer", draw_error(random), std::nullopt));
-    if (fault_profile == FaultProfile::bad && random.chance({2, 3})) all.push_back(trouble_with_calls("checkpointer", "failing", runtime::Ratio{1, 8}));
+    if (fault_profile == FaultProfile::bad && random.chance({2, 3})) {
+      all.push_back(trouble_with_calls("checkpointer", "failing", runtime::Ratio{1, 8}));
+    }
   }
 
   void add_bystanders(std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {

@@ -219,7 +219,8 @@ class Editor {
     change_during<Level>(layer, time, [](Level& level) { level.healthy = level.needed() - 1; });
   }
   void not_ready(const std::string& node, Interval time) {
-    change_during<ObjectSeen>("Node/" + node, time, [](ObjectSeen& it) { it.change = "modified", it.healthy = false, it.ready = "Unknown"; });
+    change_during<ObjectSeen>("Node/" + node, time,
+                              [](ObjectSeen& it) { it.change = "modified", it.healthy = false, it.ready = "Unknown"; });
   }
   void delete_node(const std::string& node, Duration time) {
     ObjectSeen gone = state<ObjectSeen>("Node/" + node, time);

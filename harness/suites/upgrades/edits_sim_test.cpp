@@ -80,7 +80,8 @@ EDIT(component_settings_kept, a_flag_is_lost, with_etcd) {
 }
 
 EDIT(release_status_truthful, it_names_the_release_too_soon, with_etcd) {
-  e.change_during<ClusterVersion>(status, from(e.within({upgrade(e).begin, upgrade(e).end - 5s}).begin), [](auto& it) { it.version = it.desired; });
+  e.change_during<ClusterVersion>(status, from(e.within({upgrade(e).begin, upgrade(e).end - 5s}).begin),
+                                  [](auto& it) { it.version = it.desired; });
 }
 EDIT(release_status_truthful, it_calls_the_kubelets_completed_too_soon, with_etcd) {
   e.change_during<ClusterVersion>(status, from(upgrade(e).begin + e.random.between(0s, 10s)), [](auto& it) {
@@ -98,7 +99,7 @@ EDIT(upgrades_whole, a_component_keeps_the_old_release, with_etcd) {
 }
 EDIT(upgrades_whole, a_component_does_not_run_in_the_end, with_etcd) {
   e.change_during<InstanceSeen>(e.last<InstanceSeen>([](auto& it) { return it.ready && it.subject.starts_with("kube-proxy/"); }).subject,
-                        from(upgrade(e).end + 1s), [](auto& it) { it.runs = it.ready = false; });
+                                from(upgrade(e).end + 1s), [](auto& it) { it.runs = it.ready = false; });
 }
 EDIT(upgrades_whole, it_goes_back_without_a_reason, taken_back) {
   e.change<ClusterVersion>(from(upgrade(e).begin), [release = new_release(e)](auto& it) { it.desired = release, it.failure.clear(); });
@@ -109,7 +110,7 @@ EDIT(upgrades_whole, an_api_server_goes_back_to_what_cannot_read_the_store, take
 }
 EDIT(upgrade_completes, it_is_given_up, paused) {
   e.change_during<ClusterVersion>(status, e.within(upgrade(e), 5s),
-                          [back = e.random.chance({1, 2})](auto& it) { it.back = back, it.halted = !back; });
+                                  [back = e.random.chance({1, 2})](auto& it) { it.back = back, it.halted = !back; });
 }
 EDIT(upgrade_completes, it_stands_still, paused) {
   e.drop<ClusterVersion>([time = e.within(upgrade(e)).begin](auto& it) { return it.time > time; });

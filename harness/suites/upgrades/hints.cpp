@@ -26,7 +26,9 @@ std::vector<StepFault> step_faults_for_version_operator(const TimedStep& step, c
   }
   const double weight = step.trigger.ends_with(":api_server_replaced") || step.trigger.ends_with(":kube_apiserver") ? 1.5 : 0.5;
   for (const std::string& node : each_of("control_plane", may_lose_control_plane_node(scenario) ? scenario.topology.control_plane : 0)) {
-    for (const fault::Kind kind : {types::power_off, types::partition}) step_faults.push_back(step_fault_of(weight, kind, node, noticed_graces));
+    for (const fault::Kind kind : {types::power_off, types::partition}) {
+      step_faults.push_back(step_fault_of(weight, kind, node, noticed_graces));
+    }
     step_faults.push_back(step_fault_of(weight / 2, types::stop_process, node, hiccup_graces, "kube_apiserver"));
   }
   return step_faults;
@@ -48,8 +50,8 @@ class UpgradesHints final : public Hints {
  public:
   void add_to_fault_profile(FaultProfile fault_profile, std::vector<Fault>& all, const Scenario& scenario, Random& random) const override {
     const std::uint32_t workers_to_spare = scenario.workload.deployments.empty() ? 1 : 3;
-    if (fault_profile == FaultProfile::bad && scenario.controllers.runs("version_operator") && scenario.topology.workers >= workers_to_spare &&
-        random.chance({1, 2})) {
+    if (fault_profile == FaultProfile::bad && scenario.controllers.runs("version_operator") &&
+        scenario.topology.workers >= workers_to_spare && random.chance({1, 2})) {
       all.push_back(optional_fault(types::drain_node, "one_worker"));
     }
   }

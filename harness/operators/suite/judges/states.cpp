@@ -105,8 +105,8 @@ std::string judge_same_state(TrialStates& trial) {
 
 /// Whether the last `count` of these objects were created in excess and then deleted, both in that step. The opposite order, deleting
 /// first, destroys an object that is wanted.
-bool are_taken_back(const operators::Learned& learned, const std::map<std::string, operators::Lifetimes>& turnover, const std::string& object,
-                    std::int64_t step, std::int64_t count) {
+bool are_taken_back(const operators::Learned& learned, const std::map<std::string, operators::Lifetimes>& turnover,
+                    const std::string& object, std::int64_t step, std::int64_t count) {
   if (!turnover.contains("created " + object) || !turnover.contains("deleted " + object)) return false;
   const operators::Lifetimes &created = turnover.at("created " + object), &deleted = turnover.at("deleted " + object);
   const auto& usual = learned.step(step)->turnover;

@@ -38,7 +38,7 @@ class DamagedEtcdLog final : public LastingFault {
       if (log && log.value().starts_with(damaged_wal())) ++damaged;
     }
     co_return Confirmation{"disk", true, damaged == targets_.size(),
-                       std::to_string(damaged) + " of " + std::to_string(targets_.size()) + " logs begin with a damaged record"};
+                           std::to_string(damaged) + " of " + std::to_string(targets_.size()) + " logs begin with a damaged record"};
   }
 
  private:

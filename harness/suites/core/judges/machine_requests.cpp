@@ -88,8 +88,9 @@ Findings judge_bounded(const Observed& run) {
   const std::size_t slots = limits == nullptr ? 0 : troubled_slots(run, *limits);
   const std::int64_t machines_per_slot_max = std::max(machines_per_worker_max, limits == nullptr ? 0 : limits->max_retry + 2);
   if (in_slots > machines_per_slot_max * std::int64_t(slots)) {
-    found.at({"too_many", "control plane"}, asked->time,
-             counted(std::size_t(in_slots), "control-plane machine") + " requested, where " + std::to_string(slots) + " had to be replaced");
+    found.at(
+        {"too_many", "control plane"}, asked->time,
+        counted(std::size_t(in_slots), "control-plane machine") + " requested, where " + std::to_string(slots) + " had to be replaced");
   }
   return found.held(counted(std::size_t(ordered), "machine") + " requested, the same request made at most " + std::to_string(tries_most) +
                     " times");

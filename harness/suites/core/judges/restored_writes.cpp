@@ -80,7 +80,8 @@ Findings judge_restored_writes(const Observed& run) {
     // Old members that are stopped one by one may serve once more between two observations, until their operator reports that all have
     // terminated.
     const KubernetesEvent* const step = event.reported("RecoveryStep");
-    if (step != nullptr && client::message_code::recovery_step("Restore").is_in(step->message) && is_silent && event.time - *silent_since <= run.look) {
+    if (step != nullptr && client::message_code::recovery_step("Restore").is_in(step->message) && is_silent &&
+        event.time - *silent_since <= run.look) {
       silent_since = event.time;
     }
     if (const auto* const restored = event.as<history::EtcdRestored>()) {

@@ -82,9 +82,9 @@ class EtcdChangeFault final : public LastingFault {
     const bool paused = runtime::bool_at(object.value(), {"spec", "paused"});
     const std::string approved = client::annotation(object.value(), annotation_approve);
     confirmation.confirmed = (!change_.approves || approved == approved_) && size == change_.size.value_or(size) &&
-                         (change_.version.empty() || change_.version == version) && paused == change_.paused.value_or(paused);
+                             (change_.version.empty() || change_.version == version) && paused == change_.paused.value_or(paused);
     confirmation.evidence = "EtcdCluster " + objects_.cluster + " is stored with size " + std::to_string(size) + " and version " + version +
-                        (paused ? ", paused" : "") + (change_.approves ? ", and recovery " + approved + " is allowed" : "");
+                            (paused ? ", paused" : "") + (change_.approves ? ", and recovery " + approved + " is allowed" : "");
     if (change_.edits_identity) {
       const std::string directory = text_at(object.value(), {"spec", "pod", "dataDirectory"});
       confirmation.confirmed = confirmation.confirmed && directory == other_data_directory;
@@ -229,10 +229,10 @@ class BackupStoreFault final : public Fault {
     }
     const auto said = [](const auto& answer) { return answer ? std::string("acknowledged") : answer.error().message; };
     confirmation.evidence = "a PUT was " + said(put) + ", a GET of it " +
-                        (same  ? "gave the same"
-                         : got ? "gave something else"
-                               : got.error().message) +
-                        ", in " + std::to_string(runtime::seconds(took)) + " s";
+                            (same  ? "gave the same"
+                             : got ? "gave something else"
+                                   : got.error().message) +
+                            ", in " + std::to_string(runtime::seconds(took)) + " s";
     co_return confirmation;
   }
 
@@ -296,7 +296,7 @@ class DataCorruption final : public LastingFault {
       const bool there = bytes && expected.first < bytes.value().size() && bytes.value()[expected.first] == expected.second;
       confirmation.confirmed = confirmation.confirmed && there;
       confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + where.first + ":" + where.second + " byte " +
-                           std::to_string(expected.first) + (there ? " is altered" : " is not");
+                               std::to_string(expected.first) + (there ? " is altered" : " is not");
     }
     co_return confirmation;
   }

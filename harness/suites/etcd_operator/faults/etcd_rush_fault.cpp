@@ -37,7 +37,8 @@ class EtcdRush final : public LastingFault {
     const runtime::Endpoint member{targets_.front().address, member_client_port};
     const auto status = co_await etcd_->status(member);
     // A follower may be a moment behind.
-    Confirmation confirmation{.witness = "etcd", .independent = true, .confirmed = status && status.value().header.revision + rate_ >= last_};
+    Confirmation confirmation{
+        .witness = "etcd", .independent = true, .confirmed = status && status.value().header.revision + rate_ >= last_};
     confirmation.evidence =
         status ? "at revision " + std::to_string(status.value().header.revision) + " after " + std::to_string(writes_) + " writes"
                : status.error().message;

@@ -18,7 +18,8 @@ runtime::Endpoint endpoint_of(const TargetMachine& target) { return {target.addr
 
 class CorruptAlarm final : public Fault {
  public:
-  CorruptAlarm(Scene scene, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), targets_(std::move(targets)) {}
+  CorruptAlarm(Scene scene, std::vector<TargetMachine> targets)
+      : runtime_(scene.driver.runtime()), admin_(scene.admin), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     etcd_ = co_await client_of_members(admin_, targets_);
@@ -75,7 +76,8 @@ class CorruptAlarm final : public Fault {
     runtime::HttpRequest request;
     request.method = "POST";
     request.target = "/v3/maintenance/alarm";
-    const Json body = {{"action", "ACTIVATE"}, {"alarm", alarm.type}, {"memberID", std::to_string(static_cast<std::uint64_t>(alarm.member))}};
+    const Json body = {
+        {"action", "ACTIVATE"}, {"alarm", alarm.type}, {"memberID", std::to_string(static_cast<std::uint64_t>(alarm.member))}};
     request.body = body.dump();
     auto answer = co_await http.request(std::move(request));
     if (!answer) co_return answer.error();
@@ -107,7 +109,8 @@ class Fragmentation final : public LastingFault {
     if (!removed) co_return removed.error();
     auto compacted = co_await etcd_->compact(removed.value().header.revision, true);
     // Another fault may let it time out, with or without effect.
-    for (int tries = 1; tries < 20 && !compacted && runtime::effect_unknown(compacted.error().code); ++tries) compacted = co_await etcd_->compact(removed.value().header.revision, true);
+    for (int tries = 1; tries < 20 && !compacted && runtime::effect_unknown(compacted.error().code); ++tries)
+      compacted = co_await etcd_->compact(removed.value().header.revision, true);
     if (!compacted && compacted.error().code != runtime::ErrorCode::gone) co_return compacted.error();
     co_return success();
   }
@@ -123,7 +126,8 @@ class Fragmentation final : public LastingFault {
     Confirmation confirmation;
     confirmation.witness = "etcd";
     confirmation.independent = true;
-    // A member frees the space some writes later, and an operator may mend the first before the last has holes: each must be seen with them once.
+    // A member frees the space some writes later, and an operator may mend the first before the last has holes: each must be seen with them
+    // once.
     std::map<std::string, std::string> seen;
     std::set<std::string> fragmented;
     for (int tries = 0; tries < 40 && fragmented.size() < targets_.size(); ++tries) {
@@ -160,7 +164,9 @@ Task<std::unique_ptr<client::EtcdClient>> client_of_members(client::KubernetesCl
   co_return std::make_unique<client::EtcdClient>(admin.runtime(), co_await member_client_options(admin, std::move(addresses)));
 }
 
-std::unique_ptr<Fault> make_corrupt_alarm(Scene scene, std::vector<TargetMachine> targets) { return std::make_unique<CorruptAlarm>(scene, std::move(targets)); }
+std::unique_ptr<Fault> make_corrupt_alarm(Scene scene, std::vector<TargetMachine> targets) {
+  return std::make_unique<CorruptAlarm>(scene, std::move(targets));
+}
 
 std::unique_ptr<Fault> make_fragmentation(Scene scene, std::size_t bytes, std::vector<TargetMachine> targets) {
   return std::make_unique<Fragmentation>(scene, bytes, std::move(targets));
@@ -189,7 +195,9 @@ FaultType fragment_etcd() {
           .default_controller = "etcd_operator",
           .effects = {history::Effect::member_hit, history::Effect::etcd_fragmented},
           .object = needs_operator,
-          .make = [](Order order) { return make_fragmentation(order.scene, 12 * history::etcd_defragment_bytes_min / 10, std::move(order.targets)); }};
+          .make = [](Order order) {
+    return make_fragmentation(order.scene, 12 * history::etcd_defragment_bytes_min / 10, std::move(order.targets));
+  }};
 }
 
 }  // namespace types

@@ -28,11 +28,24 @@ std::string flag(const char* name, Duration duration) {
 
 }  // namespace
 
-ManagedEtcdWatch::ManagedEtcdWatch(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder,
-                         Instant start, client::machines::MachineProviderClient& machines, ManagedEtcdSettings settings, const history::Timers& timers, Duration poll_interval, Duration grace,
-                         Duration backup_every, const ClusterView& view)
-    : runtime_(runtime), admin_(admin), assets_(assets), recorder_(recorder), start_(start), machines_(machines), settings_(settings), timers_(timers), poll_interval_(poll_interval), grace_(grace),
-      backup_every_(backup_every), view_(view), backups_(admin, view, recorder, start), log_(runtime, recorder, start) {
+ManagedEtcdWatch::ManagedEtcdWatch(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets,
+                                   history::Recorder& recorder, Instant start, client::machines::MachineProviderClient& machines,
+                                   ManagedEtcdSettings settings, const history::Timers& timers, Duration poll_interval, Duration grace,
+                                   Duration backup_every, const ClusterView& view)
+    : runtime_(runtime),
+      admin_(admin),
+      assets_(assets),
+      recorder_(recorder),
+      start_(start),
+      machines_(machines),
+      settings_(settings),
+      timers_(timers),
+      poll_interval_(poll_interval),
+      grace_(grace),
+      backup_every_(backup_every),
+      view_(view),
+      backups_(admin, view, recorder, start),
+      log_(runtime, recorder, start) {
   health_.wanted = settings_.size;
 }
 
@@ -47,7 +60,9 @@ client::EtcdClientOptions ManagedEtcdWatch::client_options() const {
 
 bool ManagedEtcdWatch::has_work_left() const {
   if (!members_.serves || !status_ || status_->paused) return false;
-  return is_pod_ending_ || backups_.is_overdue() || (members_.members.size() > 1 && !status_->degraded && std::ranges::any_of(members_.members, &history::EtcdMembers::Member::fragmented));
+  return is_pod_ending_ || backups_.is_overdue() ||
+         (members_.members.size() > 1 && !status_->degraded &&
+          std::ranges::any_of(members_.members, &history::EtcdMembers::Member::fragmented));
 }
 
 Task<Result<void>> ManagedEtcdWatch::read_certificates(Instant due) {
@@ -65,14 +80,16 @@ Task<Result<void>> ManagedEtcdWatch::create(std::string version, Instant due, co
   std::vector<std::pair<client::ResourceType, Json>> objects;
   Json object;
   object["metadata"] = {{"name", cluster_name}, {"namespace", namespace_name}};
-  object["spec"] = {{"size", settings_.size},
-                    {"version", std::move(version)},
-                    {"pod",
-                     {{"nodeSelector", {{"node-role.kubernetes.io/worker", ""}}},
-                      {"etcdArguments",
-                       {flag("--heartbeat-interval=", timers_.etcd_heartbeat_interval), flag("--election-timeout=", timers_.etcd_election_timeout)}}}},
-                    {"recovery", {{"grace", runtime::format_go_duration(grace_)}, {"autoRecover", settings_.auto_recover}}}};
-  if (existing != nullptr) object["spec"]["pod"].erase("nodeSelector");  // its workers have no such label; taints keep members off the other nodes
+  object["spec"] = {
+      {"size", settings_.size},
+      {"version", std::move(version)},
+      {"pod",
+       {{"nodeSelector", {{"node-role.kubernetes.io/worker", ""}}},
+        {"etcdArguments",
+         {flag("--heartbeat-interval=", timers_.etcd_heartbeat_interval), flag("--election-timeout=", timers_.etcd_election_timeout)}}}},
+      {"recovery", {{"grace", runtime::format_go_duration(grace_)}, {"autoRecover", settings_.auto_recover}}}};
+  if (existing != nullptr)
+    object["spec"]["pod"].erase("nodeSelector");  // its workers have no such label; taints keep members off the other nodes
   if (settings_.tls) object["spec"]["TLS"] = Json::object();
   objects.emplace_back(fault::etcd_clusters, object);
   if (backup_every_ > Duration::zero()) {
@@ -152,7 +169,8 @@ Task<bool> ManagedEtcdWatch::look() {
   }
   co_await group.join();
   // A copy beside it is another cluster, but one that is begun again has another ID, too.
-  const bool same = std::any_of(seen_.begin(), seen_.end(), [&](const auto& one) { return one.second.healthy && one.second.status.header.cluster_id == cluster_id_; });
+  const bool same = std::any_of(seen_.begin(), seen_.end(),
+                                [&](const auto& one) { return one.second.healthy && one.second.status.header.cluster_id == cluster_id_; });
   std::string from;
   for (const auto& [address, seen] : seen_) {
     if (!seen.healthy || (same && seen.status.header.cluster_id != cluster_id_)) continue;
@@ -185,7 +203,9 @@ Task<bool> ManagedEtcdWatch::look() {
       bool answers = false, fragmented = false;
       std::string on, version;
       for (const auto& [address, node] : node_at) {
-        if (std::none_of(member.peer_urls.begin(), member.peer_urls.end(), [&](const std::string& url) { return url.find("//" + address + ":") != std::string::npos; })) continue;
+        if (std::none_of(member.peer_urls.begin(), member.peer_urls.end(),
+                         [&](const std::string& url) { return url.find("//" + address + ":") != std::string::npos; }))
+          continue;
         on = node;
         const auto seen = seen_.find(address);
         if (seen == seen_.end() || seen->second.status.header.member_id != member.id) continue;
@@ -198,8 +218,16 @@ Task<bool> ManagedEtcdWatch::look() {
       }
       if (!on.empty()) nodes_.push_back(on);
       if (answers && !member.is_learner && (wanted_version_.empty() || version == wanted_version_)) ++healthy;
-      told.members.push_back({.id = client::to_text(member.id), .name = member.name, .node = on, .zone = zone_of[on], .version = version, .voter = !member.is_learner, .healthy = answers,
-                              .leader = leader_node_ == on, .fragmented = fragmented, .unlearned = unlearned_.contains(member.id)});
+      told.members.push_back({.id = client::to_text(member.id),
+                              .name = member.name,
+                              .node = on,
+                              .zone = zone_of[on],
+                              .version = version,
+                              .voter = !member.is_learner,
+                              .healthy = answers,
+                              .leader = leader_node_ == on,
+                              .fragmented = fragmented,
+                              .unlearned = unlearned_.contains(member.id)});
     }
     std::set<std::string> zones;
     for (const auto& [node, zone] : zone_of) zones.insert(zone);
@@ -209,7 +237,9 @@ Task<bool> ManagedEtcdWatch::look() {
       told.alarm = true;
       if (!alarm.starts_with("memberID:")) continue;
       const auto& members = list.value().members;
-      if (std::none_of(members.begin(), members.end(), [&](const client::Member& member) { return alarm.find(":" + std::to_string(static_cast<std::uint64_t>(member.id)) + " ") != std::string::npos; }))
+      if (std::none_of(members.begin(), members.end(), [&](const client::Member& member) {
+        return alarm.find(":" + std::to_string(static_cast<std::uint64_t>(member.id)) + " ") != std::string::npos;
+      }))
         told.alarm_of_nobody = true;
     }
   }
@@ -274,7 +304,8 @@ Task<void> ManagedEtcdWatch::watch() {
       auto batch = co_await watch.next();
       if (batch) continue;
       if (batch.error().code == runtime::ErrorCode::gone) {
-        recorder_.event(now(), cluster_name, history::EtcdRelist{.newest = watch.next_revision() - 1, .compacted = watch.compact_revision()});
+        recorder_.event(now(), cluster_name,
+                        history::EtcdRelist{.newest = watch.next_revision() - 1, .compacted = watch.compact_revision()});
         next = watch.compact_revision();
       }
       break;
@@ -291,7 +322,8 @@ Task<std::optional<suites::etcd_operator::MemberPods>> ManagedEtcdWatch::list_ob
   if (!pods) co_return std::nullopt;
   suites::etcd_operator::MemberPods told;
   for (const client::ObjectPointer& pod : pods.value().items) {
-    told.pods.push_back({client::name_of(*pod), client::uid_of(*pod), runtime::text_at(*pod, {"spec", "nodeName"}), runtime::text_at(*pod, {"status", "phase"}), client::is_deleting(*pod)});
+    told.pods.push_back({client::name_of(*pod), client::uid_of(*pod), runtime::text_at(*pod, {"spec", "nodeName"}),
+                         runtime::text_at(*pod, {"status", "phase"}), client::is_deleting(*pod)});
   }
   if (!settings_.tls) co_return told;
   client::ListOptions beside_it;
@@ -331,7 +363,7 @@ Task<bool> ManagedEtcdWatch::look_at_objects() {
   }
   if (objects) log_.tell(cluster_name, *objects);
   const bool has_restores = co_await look_at_restores();
-  co_return has_restores && object && objects.has_value();
+  co_return has_restores&& object&& objects.has_value();
 }
 
 Task<void> ManagedEtcdWatch::look_at_old_data(history::EtcdRecovery recovery) {
@@ -400,7 +432,12 @@ Task<bool> ManagedEtcdWatch::look_at_restores() {
     const auto known = restore_phases_.find(uid);
     if (known != restore_phases_.end() && known->second == phase) continue;
     restore_phases_[uid] = phase;
-    recorder_.event(now(), name, suites::etcd_operator::RestoreStatus{.uid = uid, .phase = phase, .cluster = cluster, .reason = runtime::text_at(*restore, {"status", "reason"}), .revision = revision});
+    recorder_.event(now(), name,
+                    suites::etcd_operator::RestoreStatus{.uid = uid,
+                                                         .phase = phase,
+                                                         .cluster = cluster,
+                                                         .reason = runtime::text_at(*restore, {"status", "reason"}),
+                                                         .revision = revision});
   }
   co_return true;
 }

@@ -18,9 +18,10 @@ namespace skidpad::scenario {
 
 class ManagedEtcdWatch final : public ManagedEtcd {
  public:
-  ManagedEtcdWatch(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder, Instant start,
-              client::machines::MachineProviderClient& machines, ManagedEtcdSettings settings, const history::Timers& timers, Duration poll_interval, Duration grace, Duration backup_every,
-              const ClusterView& view);
+  ManagedEtcdWatch(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets,
+                   history::Recorder& recorder, Instant start, client::machines::MachineProviderClient& machines,
+                   ManagedEtcdSettings settings, const history::Timers& timers, Duration poll_interval, Duration grace,
+                   Duration backup_every, const ClusterView& view);
   /// EtcdCluster of this version, and EtcdBackup where asked for; retried until `due`.
   /// @param existing  null for a cluster that was made for the run; from any other they are deleted in the end
   Task<runtime::Result<void>> create(std::string version, Instant due, const cluster::ExistingCluster* existing);

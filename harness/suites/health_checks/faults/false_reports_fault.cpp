@@ -73,7 +73,7 @@ class FalseReportsFault final : public fault::Fault {
       const bool is_false = co_await serves_false_report(target);
       confirmation.confirmed = confirmation.confirmed && is_false;
       confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + target.name +
-                           (is_false ? " serves the false report" : " does not serve the false report");
+                               (is_false ? " serves the false report" : " does not serve the false report");
     }
     co_return confirmation;
   }

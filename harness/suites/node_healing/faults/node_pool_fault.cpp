@@ -46,7 +46,7 @@ class NodePoolFault final : public Fault {
       const bool is_so = stored && stored.value() && is_in_pool(stored.value()->value);
       confirmation.confirmed = confirmation.confirmed && is_so;
       confirmation.evidence += (confirmation.evidence.empty() ? "" : "; ") + key + (is_so ? " is in " : " was not seen in ") +
-                           (pool_.empty() ? "no pool" : "pool " + pool_);
+                               (pool_.empty() ? "no pool" : "pool " + pool_);
     }
     co_return confirmation;
   }

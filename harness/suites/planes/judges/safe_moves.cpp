@@ -33,7 +33,9 @@ class MoveAudit {
     }
     desired_states_.push_back(&desired);
     // Other judges make allowances whenever the status shows a move, so only a new spec may begin one.
-    const auto has_same_spec = [&desired](const DesiredTopology* one) { return one->generation == desired.generation && !one->phase.empty(); };
+    const auto has_same_spec = [&desired](const DesiredTopology* one) {
+      return one->generation == desired.generation && !one->phase.empty();
+    };
     if (!desired.step.empty() && desired_states_.front()->phase == "Settled" && std::ranges::all_of(desired_states_, has_same_spec)) {
       found_.at({"unasked", desired.slot}, desired.time, "a step for " + desired.slot + " began although the spec had not changed");
     }
@@ -69,7 +71,8 @@ class MoveAudit {
         }
       }
     }
-    const bool was_settled = !desired_states_.empty() && desired_states_.back()->phase == "Settled" && desired_states_.back()->time < time.begin;
+    const bool was_settled =
+        !desired_states_.empty() && desired_states_.back()->phase == "Settled" && desired_states_.back()->time < time.begin;
     const auto is_heard_late = [&time](const DesiredTopology* desired) {
       return desired->time >= time.end && desired->time <= time.end + heard_late_max;
     };
@@ -116,8 +119,8 @@ class MoveAudit {
     }
     const auto is_enough = [&](const DesiredTopology* desired) {
       if (machine.role == "worker") return desired->workers ? left >= *desired->workers : machine.added;
-      return left >=
-             (machine.role == "etcd" ? desired->etcd - (desired->type == "separated-planes" ? 0 : desired->control_plane) : desired->control_plane);
+      return left >= (machine.role == "etcd" ? desired->etcd - (desired->type == "separated-planes" ? 0 : desired->control_plane)
+                                             : desired->control_plane);
     };
     if (machine.healthy && std::ranges::none_of(desired_states_, is_enough)) {
       found_.within({"too_few", name}, time, name + " was retired although the topology needed it");
@@ -126,7 +129,8 @@ class MoveAudit {
 
   /// Outside a move, faults may rebuild etcd; and what the control-plane healer does is judged by its own guarantees.
   bool is_of_move(std::string_view step, const std::string& name, Interval time) const {
-    return was_step_of_move(run_, step, name, time) || (!has_healer_ && !desired_states_.empty() && desired_states_.back()->phase != "Settled");
+    return was_step_of_move(run_, step, name, time) ||
+           (!has_healer_ && !desired_states_.empty() && desired_states_.back()->phase != "Settled");
   }
 
   void compare_members(const PlanesLook& before, const PlanesLook& now, Interval time) {

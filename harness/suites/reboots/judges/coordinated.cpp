@@ -39,7 +39,8 @@ void check_order(const Observed& run, const Reboot& earlier, const Reboot& reboo
     const auto clears_it = [&](const RebootRequest* request) {
       return request->subject == earlier.node && Interval{earlier.time.begin, now}.contains(request->time) && !(request->*flag);
     };
-    return state_at<RebootRequest>(run, earlier.node, earlier.time.begin).*flag && std::ranges::none_of(run.all<RebootRequest>(), clears_it);
+    return state_at<RebootRequest>(run, earlier.node, earlier.time.begin).*flag &&
+           std::ranges::none_of(run.all<RebootRequest>(), clears_it);
   };
   if (earlier.node == reboot.node) {
     if (stayed(&RebootRequest::needed)) found.at({"twice", reboot.node}, now, reboot.node + " was rebooted twice for one request");

@@ -24,7 +24,9 @@ class NoSchedulerFault final : public Fault {
     co_return co_await scale_to(replicas_);
   }
 
-  Task<Confirmation> witness() override { return witness_write(scene_.etcd, "/registry/deployments/kube-system/kube-scheduler", written_at_); }
+  Task<Confirmation> witness() override {
+    return witness_write(scene_.etcd, "/registry/deployments/kube-system/kube-scheduler", written_at_);
+  }
 
  private:
   Task<Result<void>> scale_to(std::int64_t replicas) {

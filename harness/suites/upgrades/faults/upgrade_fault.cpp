@@ -23,7 +23,9 @@ Json requested_spec(const language::Settings& asked, const std::function<Duratio
 
 class UpgradeFault final : public LastingFault {
  public:
-  UpgradeFault(Scene scene, Json request, std::string by) : scene_(scene), request_(std::move(request)) { writer_.field_manager = std::move(by); }
+  UpgradeFault(Scene scene, Json request, std::string by) : scene_(scene), request_(std::move(request)) {
+    writer_.field_manager = std::move(by);
+  }
 
   /// The API server that gets the request may be replaced just then; then another one is tried. Repeating the request is harmless.
   Task<Result<void>> inject() override {
@@ -51,7 +53,9 @@ class UpgradeFault final : public LastingFault {
     const auto object = runtime::parse_json(stored.value()->value);
     const Json spec = object ? runtime::find(object.value(), {"spec"}) : Json();
     confirmation.confirmed = spec.is_object();
-    for (const auto& [name, value] : request_.items()) confirmation.confirmed = confirmation.confirmed && spec.contains(name) && spec[name] == value;
+    for (const auto& [name, value] : request_.items()) {
+      confirmation.confirmed = confirmation.confirmed && spec.contains(name) && spec[name] == value;
+    }
     confirmation.evidence = "ClusterVersion is stored with " + spec.dump();
     co_return confirmation;
   }

@@ -138,7 +138,7 @@ std::string output_of(const std::string& command) {
 /// The page itself records when it had loaded and responded, measured from when the browser began to load it.
 void page_of_1000(benchmark::State& state) {
   const std::string browser = find_browser();
-  if (browser.empty()) return state.SkipWithError("not measured: no browser; mend: apt-get install chromium");
+  if (browser.empty()) return state.SkipWithError("not measured: no browser; fix: apt-get install chromium");
   const Workplace place;
   const std::string night = part_of(place, 0, 1000).directory;
   (void)cli::tell_night(night, "");

@@ -51,13 +51,13 @@ std::vector<StepFault> step_faults_for_etcd_operator(const TimedStep& step, cons
 void add_for_etcd(std::vector<ChangeOfMind>& all, const Scenario& scenario) {
   const auto etcd = scenario.controllers.managed_etcd();
   if (!etcd) return;
-  const Fault wish = optional_fault(types::change_etcd, "all_workers");
-  all.push_back(for_a_while("the etcd cluster paused", wish, "paused", true, false));
+  const Fault request = optional_fault(types::change_etcd, "all_workers");
+  all.push_back(for_a_while("the etcd cluster paused", request, "paused", true, false));
   const Fault* const resized = last_with(scenario, "size");
   const std::uint32_t size = resized == nullptr ? etcd->size : resized->settings.count("size").value_or(etcd->size);
   for (const std::uint32_t other : {1U, 3U, 5U}) {
     if (other != size && other <= scenario.topology.workers) {
-      all.push_back(for_a_while("the etcd cluster's size set to " + std::to_string(other), wish, "size", other, size));
+      all.push_back(for_a_while("the etcd cluster's size set to " + std::to_string(other), request, "size", other, size));
     }
   }
 }

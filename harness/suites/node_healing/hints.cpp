@@ -126,8 +126,8 @@ class NodeHealingHints final : public Hints {
     if (scenario.controllers.node_repair()) add_for_healer(all, !has_provider_trouble(scenario));
     if (!scenario.controllers.runs("pod_spreader")) return;
     if (!uses_provider(scenario) && scenario.topology.workers > 0) add_silent_worker(all);
-    for (const fault::Kind wish : {types::drain_node, types::avoid_node, types::avoid_node}) {
-      all.push_back({.kind = wish, .target = "one_worker", .length = Length::long_one});
+    for (const fault::Kind request : {types::drain_node, types::avoid_node, types::avoid_node}) {
+      all.push_back({.kind = request, .target = "one_worker", .length = Length::long_one});
     }
   }
 

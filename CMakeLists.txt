@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(skidpad VERSION 0.1.0 DESCRIPTION "proving ground for self-driving Kubernetes clusters" LANGUAGES CXX)
+project(skidpad VERSION 0.2.0 DESCRIPTION "proving ground for self-driving Kubernetes clusters" LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

@@ -1,6 +1,6 @@
 # The release archive, with git, curl and the certificate authorities that catalogs, downloads and uploads need.
-#     ./dev package && docker build -t skidpad:0.1.0 .
-#     docker run --rm -v "$PWD:/work" skidpad:0.1.0 run node-loss --driver sim
+#     ./dev package && docker build -t skidpad:0.2.0 .
+#     docker run --rm -v "$PWD:/work" skidpad:0.2.0 run node-loss --driver sim
 ARG BASE=debian:12-slim
 
 FROM $BASE AS unpacked

@@ -20,7 +20,7 @@ add_lines() {
 download() {
   local version architecture name file
   version=${INPUT_VERSION:-$(sed -n 's/^project(skidpad VERSION \([0-9.]*\) .*/\1/p' "$GITHUB_ACTION_PATH/CMakeLists.txt")}
-  [[ $version =~ ^v?[0-9]+\.[0-9]+\.[0-9]+$ ]] || refuse "version: expected a release such as 0.1.0"
+  [[ $version =~ ^v?[0-9]+\.[0-9]+\.[0-9]+$ ]] || refuse "version: expected a release such as 0.2.0"
   case $(uname -sm) in
     'Linux x86_64') architecture=amd64 ;;
     'Linux aarch64') architecture=arm64 ;;

@@ -11,7 +11,7 @@
 
 namespace skidpad::cli {
 
-inline constexpr char version[] = "0.1.0";
+inline constexpr char version[] = "0.2.0";
 
 struct Installation {
   std::string executable;       ///< this program

@@ -1,6 +1,6 @@
 # skidpad's controllers that need no machine provider, for any cluster:
 #     kubectl apply -k kind-configs/controllers
-# The image is that of the Dockerfile; put yours in its place here, or with `kustomize edit set image skidpad=registry.example/skidpad:0.1.0`.
+# The image is that of the Dockerfile; put yours in its place here, or with `kustomize edit set image skidpad=registry.example/skidpad:0.2.0`.
 #
 # The other files here need a machine provider with the API of harness/machines/machine_provider.hpp. Add them to `resources`, and give each a Secret:
 #     provider, provider-token                        the provider's ADDRESS:PORT and bearer token
@@ -17,7 +17,7 @@ resources:
 images:
   - name: skidpad
     newName: skidpad
-    newTag: 0.1.0
+    newTag: 0.2.0
 # The operator gives its own image to the pods that it makes.
 replacements:
   - source: {kind: Deployment, name: etcd-operator, fieldPath: "spec.template.spec.containers.[name=etcd-operator].image"}

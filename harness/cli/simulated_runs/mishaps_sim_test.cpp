@@ -97,14 +97,15 @@ TEST(Mishaps, SenselessOnesAreRefusedWithTheirField) {
 }
 
 /// Forked at these mishaps, and from the start with each.
-void expect_equal_bytes(const scenario::Scenario& stem, const std::vector<explore::Trial>& trials, const std::string& digest_of_stem) {
+void expect_equal_bytes(const scenario::Scenario& stem, const std::vector<explore::Experiment>& experiments,
+                        const std::string& digest_of_stem) {
   std::map<std::size_t, std::string> digests;
-  explore::try_at_calls(stem, trials, {},
+  explore::try_at_calls(stem, experiments, {},
                         [&digests](std::size_t index, const explore::ExperimentResult& result) { digests[index] = result.digest; });
-  ASSERT_EQ(digests.size(), trials.size());
+  ASSERT_EQ(digests.size(), experiments.size());
   for (const auto& [index, digest] : digests) {
     EXPECT_NE(digest, digest_of_stem);
-    EXPECT_EQ(digest, explore::try_from_start(trials[index], {}).digest) << in_words(trials[index].scenario.mishaps.front());
+    EXPECT_EQ(digest, explore::try_from_start(experiments[index], {}).digest) << in_words(experiments[index].scenario.mishaps.front());
   }
 }
 
@@ -115,11 +116,11 @@ TEST(Mishaps, FilesAreSurveyedAndForkedAtLikeOtherCalls) {
   EXPECT_EQ(surveyed.digest, explore::try_from_start({stem}, {}).digest);
   const auto place = std::ranges::find(surveyed.survey.places, "WRITE at /etc/kubernetes/manifests/*.yaml", &explore::CallPlace::site);
   ASSERT_NE(place, surveyed.survey.places.end());
-  std::vector<explore::Trial> trials;
+  std::vector<explore::Experiment> experiments;
   for (const MishapKind how : {MishapKind::failing, MishapKind::answer_lost, MishapKind::killed}) {
-    trials.emplace_back(explore::Trial{stem}).scenario.mishaps = {{place->process, place->call, place->skip, how}};
+    experiments.emplace_back(explore::Experiment{stem}).scenario.mishaps = {{place->process, place->call, place->skip, how}};
   }
-  expect_equal_bytes(stem, trials, surveyed.digest);
+  expect_equal_bytes(stem, experiments, surveyed.digest);
 }
 
 /// Each kind at another of the places that a survey names.
@@ -135,14 +136,14 @@ TEST(Mishaps, ARunForkedAtACallHasTheBytesOfOneFromTheStart) {
   EXPECT_TRUE(std::ranges::any_of(places, [](const explore::CallPlace& place) {
     return place.call == "POST /v1/machines" && place.site.starts_with("POST at healer_steps.cpp:");
   }));
-  std::vector<explore::Trial> trials;
+  std::vector<explore::Experiment> experiments;
   for (const auto& kind : kinds) {
-    const explore::CallPlace& place = places[trials.size() * places.size() / kinds.size()];
-    scenario::Mishap& mishap = trials.emplace_back(explore::Trial{with_troubled_order(kind.value)}).scenario.mishaps.front();
+    const explore::CallPlace& place = places[experiments.size() * places.size() / kinds.size()];
+    scenario::Mishap& mishap = experiments.emplace_back(explore::Experiment{with_troubled_order(kind.value)}).scenario.mishaps.front();
     mishap.call = place.call;
     mishap.skip = place.skip;
   }
-  expect_equal_bytes(stem, trials, surveyed.digest);
+  expect_equal_bytes(stem, experiments, surveyed.digest);
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// What users have stored keeps working. Each archive of testdata/released was written by the commit in its name, and is never written
+// What users have stored keeps working. Each archive of testdata/released was written by the commit or release in its name, and is never written
 // again. It holds `run`, `night`, bundle.tar.gz, `exploration`, and verdict.json with its template, policy and key. The policy pins a
 // bundled scenario.
 #include "harness/cli/command_testing.hpp"
@@ -39,7 +39,11 @@ TEST_P(ReleasedFiles, Open) {
 
 TEST_P(ReleasedFiles, HoldAVerdictThatVerifies) { expect(verify_line, 0, "PASS  verdict.json"); }
 
-INSTANTIATE_TEST_SUITE_P(Each, ReleasedFiles, ::testing::Values("6930ae72", "64532624"), [](const auto& each) { return each.param; });
+INSTANTIATE_TEST_SUITE_P(Each, ReleasedFiles, ::testing::Values("6930ae72", "64532624", "0.2.0"), [](const auto& each) {
+  std::string name = each.param;
+  std::ranges::replace(name, '.', '_');
+  return name;
+});
 
 /// The bundled scenarios of this release differ from the installed ones.
 class EarlierScenarioFiles : public ReleasedFiles {};

@@ -456,7 +456,9 @@ void Pod::start_probes(Container& container) {
   for (const ProbeKind kind : {ProbeKind::startup, ProbeKind::liveness, ProbeKind::readiness}) {
     auto spec = read_probe(container.spec, kind);
     if (!spec || services_.hollow || container.state.kind == ContainerKind::init) continue;
-    if (image_kind(container) == ImageKind::stand_in) {
+    // A real kubelet ignores a liveness probe that it cannot make, and the other probes then never succeed.
+    if (kind == ProbeKind::liveness && !spec->unknown_port.empty() && image_kind(container) == ImageKind::stand_in) continue;
+    if (image_kind(container) == ImageKind::stand_in && spec->unknown_port.empty()) {
       const bool is_restart = kind == ProbeKind::readiness && container.state.restart_count > 0;
       if (services_.images.patterns()->skips_preparation) {
         if (!is_restart) continue;
@@ -496,7 +498,10 @@ Task<void> Pod::probe(Container& container, ProbeKind kind) {
     const bool counts = now >= regular;
     if (counts) regular = std::max(regular + probe.spec.period, now);
     ProbeAnswer answer;
-    if (image_kind(container) == ImageKind::stand_in) {
+    if (!probe.spec.unknown_port.empty()) {
+      answer.success = false;
+      answer.output = "the container has no port named " + probe.spec.unknown_port;
+    } else if (image_kind(container) == ImageKind::stand_in) {
       answer.success = container.process && !container.process->is_stopped();
       if (!answer.success) answer.output = "the stand-in is frozen";
     } else {

@@ -68,11 +68,13 @@ std::optional<ProbeSpec> read_probe(const Json& container, ProbeKind kind) {
     spec.path = text_at(http, {"path"}, "/");
     if (spec.path.empty() || spec.path[0] != '/') spec.path.insert(0, "/");
     spec.port = read_port(container, find(http, {"port"}));
+    if (spec.port == 0) spec.unknown_port = text_at(http, {"port"});
     for (const Json& header : list_at(http, {"httpHeaders"})) spec.headers.emplace_back(text_at(header, {"name"}), text_at(header, {"value"}));
   } else if (const Json& tcp = find(probe, {"tcpSocket"}); tcp.is_object()) {
     spec.action = ProbeSpec::Action::tcp_socket;
     spec.host = text_at(tcp, {"host"});
     spec.port = read_port(container, find(tcp, {"port"}));
+    if (spec.port == 0) spec.unknown_port = text_at(tcp, {"port"});
   } else if (const Json& grpc = find(probe, {"grpc"}); grpc.is_object()) {
     spec.action = ProbeSpec::Action::grpc;
     spec.service = text_at(grpc, {"service"});

@@ -29,6 +29,7 @@ struct ProbeSpec {
   std::string path = "/";
   std::string service;  ///< grpc
   int port = 0;
+  std::string unknown_port;  ///< the name of a port that the container does not declare; such a probe never succeeds
   std::vector<std::pair<std::string, std::string>> headers;
   std::vector<std::string> command;
   Duration initial_delay{};

@@ -115,8 +115,11 @@ std::vector<Row> rows() {
   };
   const auto switched_off_after = [](const std::string& step) {
     const std::string scale = "kind: patch, object: {kind: StatefulSet, name: db}, patch: {spec: {replicas: ";
-    return db(0) + web(1) + "faults: [{" + scale + "1}}}, {after: 30s, " + scale + "0}}}, {after: 30s, kind: patch, " + step + "}]";
+    const std::string other = object("apps/v1", "Deployment", "other", R"(spec: {selector: {matchLabels: {app: other}},
+    template: {metadata: {labels: {app: other}}, spec: {containers: [{name: o, image: o}]}}})");
+    return db(0) + other + "faults: [{" + scale + "1}}}, {after: 30s, " + scale + "0}}}, {after: 30s, kind: patch, " + step + "}]";
   };
+  const std::string named_port = "ports: [{name: web, containerPort: 80}], ";
   const auto scaler = [](const std::string& target) {
     const std::string reference = "scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: " + target + "}";
     return object("autoscaling/v2", "HorizontalPodAutoscaler", "db", "spec: {minReplicas: 2, maxReplicas: 3, " + reference + "}");
@@ -146,6 +149,14 @@ std::vector<Row> rows() {
        fail, "Service db has no endpoint"},
       {"AServiceLosesItsSelectorAfterItHadPods", switched_off_after("object: {kind: Service, name: db}, patch: {spec: {selector: null}}"),
        fail, "Service db has no endpoint"},
+      {"AProbeNamesItsContainersPort", db(1, named_port + "readinessProbe: {httpGet: {port: web}}") + deleted + resolved, pass},
+      {"AReadinessProbeNamesNoPort", db(1, named_port + "readinessProbe: {httpGet: {port: http}}") + deleted, fail, "no port named http"},
+      {"AStartupProbeNamesNoPort", db(1, named_port + "startupProbe: {tcpSocket: {port: http}}") + deleted, fail, "no port named http"},
+      {"ALivenessProbeNamesNoPort", db(1, named_port + "livenessProbe: {httpGet: {port: http}}") + deleted + resolved, fail,
+       "refers to port http in the livenessProbe of container db"},
+      {"AServiceNamesNoPort",
+       db(1) + object("v1", "Service", "named", "spec: {selector: {app: db}, ports: [{port: 80, targetPort: http}]}") + deleted, unknown,
+       "pod db-0 has no port named http"},
       {"ACustomResourceLacksItsPodsSecret", db(1) + thing + thing_with_pods + deleted + resolved, fail, "Thing two needs Secret none"},
       {"AServiceMissesAWorkloadWithNoReplicas", db(1) + spare("spear") + deleted, unknown, "no pod matches"},
       {"AnAutoscalerAddsThePodThatABudgetNeeds", db(1) + scaler("db") + keeps_one + deleted + "expect: {guarantees: [drains_allowed]}",

@@ -241,6 +241,21 @@ bool SubjectBoard::would_miss(const Subject& service, const std::string& workloa
   return selector.empty() || (object && !selector.matches(client::labels_of(pod_template_in(*object))));
 }
 
+std::string SubjectBoard::why_no_pod_matches(const Json& service) const {
+  const std::string why = "no pod matches its selector and ports";
+  const Json& ports = runtime::list_at(service, {"spec", "ports"});
+  const std::string port = ports.empty() ? "" : runtime::text_at(ports.front(), {"targetPort"});
+  if (port.empty()) return why;
+  const client::Selector selector = client::Selector::from_map(runtime::list_at(service, {"spec", "selector"}));
+  const std::string prefix = std::string(client::namespace_of(service)) + "/";
+  for (auto pod = pods_.lower_bound(prefix); pod != pods_.end() && pod->first.starts_with(prefix); ++pod) {
+    const Json& object = *pod->second.object;
+    if (!selector.matches(client::labels_of(object)) || subject_board::selects(service, object)) continue;
+    return why + ": pod " + pod->first.substr(prefix.size()) + " has no port named " + port;
+  }
+  return why;
+}
+
 /// A Service needs one endpoint for as long as a workload that it last selected wants pods.
 void SubjectBoard::update_service(const std::string& id, Subject& subject) {
   history::SubjectSeen& seen = subject.seen;
@@ -262,7 +277,7 @@ void SubjectBoard::update_service(const std::string& id, Subject& subject) {
   }
   count_pods(id, seen);
   if (subject.object && seen.ready > 0) check_ports(id, subject);
-  if (is_meant && members.empty()) seen.why = subject.object ? "no pod matches its selector and ports" : "it was deleted";
+  if (is_meant && members.empty()) seen.why = subject.object ? why_no_pod_matches(*subject.object) : "it was deleted";
   if (!is_meant && subject.object) seen.why = "its selector was removed";
   for (const Probe& probe : run_.plan.scenario.probes) {
     const client::NamespacedName named = client::split_key(id.substr(id.find('/') + 1));

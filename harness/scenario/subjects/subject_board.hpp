@@ -90,6 +90,7 @@ class SubjectBoard {
   std::vector<std::string> selected_without_replicas(const Json& service) const;
   /// Whether the Service would miss the pods of this workload, if it had any.
   bool would_miss(const Subject& service, const std::string& workload) const;
+  std::string why_no_pod_matches(const Json& service) const;
   void update_service(const std::string& id, Subject& subject);
   void publish(const std::string& id, Subject& subject);
 

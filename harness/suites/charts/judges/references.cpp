@@ -5,6 +5,9 @@ namespace skidpad::suites::charts {
 namespace {
 
 std::string words_for(const history::ReferencesSeen::Missing& missing) {
+  if (missing.needs == missing.object.id) {
+    return title_with_file(missing.object) + " refers to " + missing.part + ", which declares no such port";
+  }
   const std::string lack = missing.part.empty() ? ", which does not exist" : ", which has no " + missing.part;
   return title_with_file(missing.object) + " needs " + subject_title(missing.needs) + lack;
 }
@@ -42,9 +45,8 @@ const GuaranteeType guarantee::references_resolved{
     .details =
         "Reads `references_seen`, from before each of Helm's steps and from the end. A pod template that may start a pod needs its "
         "ServiceAccount and claims, and its ConfigMaps and Secrets with their keys unless they are optional. An Ingress needs its Services "
-        "with their ports, and a HorizontalPodAutoscaler its target. After an upgrade that has changed the folder `crds`, a custom "
-        "resource "
-        "needs a definition with all its fields.",
+        "with their ports, and a HorizontalPodAutoscaler its target. A probe or a hook needs the port that it names, in its own container. "
+        "After an upgrade that has changed the folder `crds`, a custom resource needs a definition with all its fields.",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,
     .judge = judge_references};

@@ -107,11 +107,12 @@ int gate(const Installation& installation, GateCommand command) {
   gate::ExpectedRuns expected(scope);
   std::optional<gate::PrivateKey> key;  // a wrong password is noticed before hours of runs
   if (!command.key.empty()) key = signing_key(command.key, command.key == command.run_key ? "--sign-with" : "--key");
+  const bool uses_real_time = command.make_missing && std::ranges::count(scope.policy().drivers, "process") > 0;
+  const std::string busy = uses_real_time ? busy_host() : "";
   if (command.make_missing) {
     check_runs_would_count(command, scope.policy());
     make_folder(command.results.front());
-    const bool uses_real_time = std::ranges::count(scope.policy().drivers, "process") > 0;
-    if (const std::string busy = uses_real_time ? busy_host() : ""; !busy.empty()) runtime::print_line(std::cerr, "limit: " + busy);
+    if (!busy.empty()) runtime::print_line(std::cerr, "limit: " + busy);
   }
   const std::vector<std::string> results = existing_results(command.results);
   WallTime judged_at;
@@ -122,19 +123,26 @@ int gate(const Installation& installation, GateCommand command) {
   };
   gate::Decision decision = decide();
   const auto comes_first = [&gated](const gate::Cell& cell) { return gated->comes_first(cell); };
+  bool has_stopped_early = false;
   for (const bool is_first_round : {true, false}) {
     std::vector<gate::Cell> cells = decision.missing;
     if (is_first_round) std::erase_if(cells, std::not_fn(comes_first));
     if (!command.make_missing || cells.empty()) continue;
     if (!make_runs(installation, missing_runs(installation, command, *gated, expected, cells), command.jobs, is_first_round)) return 130;
     decision = decide();
-    if (is_first_round && (decision.answer == gate::Answer::fail || std::ranges::any_of(decision.missing, comes_first))) break;
+    has_stopped_early = is_first_round && (decision.answer == gate::Answer::fail || std::ranges::any_of(decision.missing, comes_first));
+    if (has_stopped_early) break;
   }
   if (const std::string note = expected.note_on_absent_files(); !note.empty()) runtime::print_line(std::cerr, "note: " + note);
   gated->conclude(expected, decision);
-  tell_decision(command, *gated, decision, missing_runs(installation, command, *gated, expected, decision.missing));
+  const std::vector<gate::Cell> worth_making = has_stopped_early ? std::vector<gate::Cell>() : decision.missing;
+  tell_decision(command, *gated, decision, missing_runs(installation, command, *gated, expected, worth_making));
   std::ostream& notes = command.json ? std::cerr : std::cout;
   const int code = gate_exit_code(decision.answer);
+  if (has_stopped_early) notes << "\nthe other runs were not made, because these come first: fix what they show, and repeat" << std::endl;
+  if (code != 0 && !busy.empty()) {
+    notes << "\nthis host was busy: if pods of kube-system failed in a run, delete that run's folder and repeat with --jobs 1" << std::endl;
+  }
   if (code != 0 && key) notes << "\nnothing is signed: only a pass is" << std::endl;
   if (code == 0 && !key) notes << "\nthis answer is not signed: --key signs it" << std::endl;
   if (code != 0 || !key) return code;

@@ -130,7 +130,7 @@ Json answer_as_json(const gate::Template& subject, const gate::Decision& decisio
 
 void print_commands(const std::vector<std::string>& commands, std::ostream& out) {
   if (commands.empty()) return;
-  out << "\nwith --run, or by hand, the missing runs are made:\n";
+  out << "\nto make the missing runs, add --run, or use these commands:\n";
   for (std::size_t i = 0; i < std::min(commands.size(), commands_shown_max); ++i) out << "  " << runtime::printable(commands[i]) << "\n";
   if (commands.size() > commands_shown_max) out << "  ... and " << commands.size() - commands_shown_max << " more\n";
   out << std::flush;

@@ -1,6 +1,6 @@
-// What users have stored keeps working. Each archive of testdata/released was written by the commit or release in its name, and is never written
-// again. It holds `run`, `night`, bundle.tar.gz, `exploration`, and verdict.json with its template, policy and key. The policy pins a
-// bundled scenario.
+// What users have stored keeps working. Each archive of testdata/released was written by the commit or release in its name, and is never
+// written again. It holds `run`, `night`, bundle.tar.gz, `exploration`, and verdict.json with its template, policy and key. The policy pins
+// a bundled scenario.
 #include "harness/cli/command_testing.hpp"
 
 namespace skidpad::cli::released_files_process_test {

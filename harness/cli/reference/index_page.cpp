@@ -22,6 +22,16 @@ std::string links_to(const std::string& file, std::vector<std::string> titles) {
   return runtime::joined(titles, ", ");
 }
 
+std::string links_to_terms(const Page& page) {
+  std::vector<std::string> links;
+  for (const auto& [term, section] : page.content.terms()) {
+    const std::string label = page.content.terms().count(term) == 1 ? term : term + " in " + section;
+    const std::string link = "[" + label + "](" + page.file + "#" + anchor_of(section) + ")";
+    if (links.empty() || links.back() != link) links.push_back(link);
+  }
+  return runtime::joined(links, ", ");
+}
+
 }  // namespace
 
 Markdown index_page(const std::vector<Page>& pages) {
@@ -34,6 +44,7 @@ Markdown index_page(const std::vector<Page>& pages) {
     std::vector<std::string> entries = page.content.titles(3);
     std::ranges::sort(entries, {}, anchor_of);
     index.item("A to Z", links_to(page.file, std::move(entries)));
+    if (!page.terms_title.empty()) index.item(page.terms_title, links_to_terms(page));
   }
   return index;
 }

@@ -80,6 +80,9 @@ void Markdown::table(Cells columns) {
 void Markdown::row(Cells cells) {
   if (!pending_header_.empty()) add_block(std::exchange(pending_header_, ""));
   text_ += table_line(cells);
+  if (const std::string_view first = *cells.begin(); first.starts_with('`') && !headings_.empty()) {
+    terms_.emplace(first.substr(0, first.find('`', 1) + 1), headings_.back().second);
+  }
 }
 
 void Markdown::add_block(const std::string& block) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <initializer_list>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,12 +32,15 @@ class Markdown {
   const std::string& text() const { return text_; }
   /// The titles of the headings of this level, in order.
   std::vector<std::string> titles(std::size_t level) const;
+  /// The code with which each row of a table begins, and the title of its section.
+  const std::multimap<std::string, std::string>& terms() const { return terms_; }
 
  private:
   void add_block(const std::string& block);
 
   std::string text_;
   std::vector<std::pair<std::size_t, std::string>> headings_;
+  std::multimap<std::string, std::string> terms_;
   std::string pending_header_;
   bool is_in_list_ = false;
 };

@@ -20,6 +20,7 @@ Markdown formats_page();
 struct Page {
   std::string file;
   Markdown content;
+  std::string_view terms_title{};  ///< what the rows of its tables are, if the index lists them
 };
 /// Links to the sections of each page, and to its entries in alphabetical order.
 Markdown index_page(const std::vector<Page>& pages);

@@ -103,6 +103,10 @@ void add_run(const Commands& commands) {
 
 void add_list(const Commands& commands) {
   const auto [command, values] = commands.add<ListCommand>("list", "List scenarios, behaviours, faults, waivers or releases.", print_list);
+  command.footer(
+      "In JSON, each entry has a `name`. A scenario's `drivers` is empty if it runs on any, and its `family` is its part of the "
+      "conformance "
+      "profile, or null. A behaviour's `other_evidence` names what shows it besides scenarios.");
   command.add_option(
       "subject", values.what,
       "What to list: scenarios; one group of them, such as conformance or node_healer; behaviours of the conformance profile, with their "

@@ -119,7 +119,7 @@ std::vector<Row> rows() {
     template: {metadata: {labels: {app: other}}, spec: {containers: [{name: o, image: o}]}}})");
     return db(0) + other + "faults: [{" + scale + "1}}}, {after: 30s, " + scale + "0}}}, {after: 30s, kind: patch, " + step + "}]";
   };
-  const std::string named_port = "ports: [{name: web, containerPort: 80}], ";
+  const std::string web_port = "ports: [{name: web, containerPort: 80}], ";
   const auto scaler = [](const std::string& target) {
     const std::string reference = "scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: " + target + "}";
     return object("autoscaling/v2", "HorizontalPodAutoscaler", "db", "spec: {minReplicas: 2, maxReplicas: 3, " + reference + "}");
@@ -149,10 +149,10 @@ std::vector<Row> rows() {
        fail, "Service db has no endpoint"},
       {"AServiceLosesItsSelectorAfterItHadPods", switched_off_after("object: {kind: Service, name: db}, patch: {spec: {selector: null}}"),
        fail, "Service db has no endpoint"},
-      {"AProbeNamesItsContainersPort", db(1, named_port + "readinessProbe: {httpGet: {port: web}}") + deleted + resolved, pass},
-      {"AReadinessProbeNamesNoPort", db(1, named_port + "readinessProbe: {httpGet: {port: http}}") + deleted, fail, "no port named http"},
-      {"AStartupProbeNamesNoPort", db(1, named_port + "startupProbe: {tcpSocket: {port: http}}") + deleted, fail, "no port named http"},
-      {"ALivenessProbeNamesNoPort", db(1, named_port + "livenessProbe: {httpGet: {port: http}}") + deleted + resolved, fail,
+      {"AProbeNamesItsContainersPort", db(1, web_port + "readinessProbe: {httpGet: {port: web}}") + deleted + resolved, pass},
+      {"AReadinessProbeNamesNoPort", db(1, web_port + "readinessProbe: {httpGet: {port: http}}") + deleted, fail, "no port named http"},
+      {"AStartupProbeNamesNoPort", db(1, web_port + "startupProbe: {tcpSocket: {port: http}}") + deleted, fail, "no port named http"},
+      {"ALivenessProbeNamesNoPort", db(1, web_port + "livenessProbe: {httpGet: {port: http}}") + deleted + resolved, fail,
        "refers to port http in the livenessProbe of container db"},
       {"AServiceNamesNoPort",
        db(1) + object("v1", "Service", "named", "spec: {selector: {app: db}, ports: [{port: 80, targetPort: http}]}") + deleted, unknown,

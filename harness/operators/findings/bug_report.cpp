@@ -90,7 +90,7 @@ BugReport bug_report_from(Scenario trial, const history::RunRecord& record, cons
   const std::string condition = done.empty() ? "nothing is disturbed" : runtime::joined(done, ", and ");
   report.title = headline_of(first);
   report.facts.insert(report.facts.begin(), "It happens when " + condition + ".");
-  trial.hypothesis = "All goes well when " + (done.size() > 2 ? "the controller is disturbed" : condition) + ".";
+  trial.hypothesis = "Nothing should go wrong when " + (done.size() > 2 ? "the controller is disturbed" : condition) + ".";
   shorten_paths_below_current_folder(trial);
   std::istringstream text(scenario::write_brief_scenario(trial));
   for (std::string line; std::getline(text, line);) lines.push_back(line);

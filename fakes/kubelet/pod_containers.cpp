@@ -456,8 +456,11 @@ void Pod::start_probes(Container& container) {
   for (const ProbeKind kind : {ProbeKind::startup, ProbeKind::liveness, ProbeKind::readiness}) {
     auto spec = read_probe(container.spec, kind);
     if (!spec || services_.hollow || container.state.kind == ContainerKind::init) continue;
-    // A real kubelet ignores a liveness probe that it cannot make, and the other probes then never succeed.
-    if (kind == ProbeKind::liveness && !spec->unknown_port.empty() && image_kind(container) == ImageKind::stand_in) continue;
+    // A real kubelet kills no container for a probe that it cannot make, but such a probe never succeeds.
+    if (!spec->unknown_port.empty() && image_kind(container) == ImageKind::stand_in) {
+      if (kind == ProbeKind::liveness) continue;
+      spec->failure_threshold = std::numeric_limits<int>::max();
+    }
     if (image_kind(container) == ImageKind::stand_in && spec->unknown_port.empty()) {
       const bool is_restart = kind == ProbeKind::readiness && container.state.restart_count > 0;
       if (services_.images.patterns()->skips_preparation) {

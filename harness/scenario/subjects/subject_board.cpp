@@ -30,12 +30,18 @@ bool has_port(const Json& pod, const Json& port) {
   return false;
 }
 
-bool selects(const Json& service, const Json& pod) {
-  const Json &selector = list_at(service, {"spec", "selector"}), &ports = list_at(service, {"spec", "ports"});
+bool selects_labels(const Json& service, const Json& pod) {
+  const Json& selector = list_at(service, {"spec", "selector"});
   for (const auto& label : selector.items()) {
     if (runtime::find(client::labels_of(pod), {label.key()}) != label.value()) return false;
   }
-  return !selector.empty() && (ports.empty() || std::ranges::any_of(ports, [&pod](const Json& port) { return has_port(pod, port); }));
+  return !selector.empty();
+}
+
+bool selects(const Json& service, const Json& pod) {
+  const Json& ports = list_at(service, {"spec", "ports"});
+  return selects_labels(service, pod) &&
+         (ports.empty() || std::ranges::any_of(ports, [&pod](const Json& port) { return has_port(pod, port); }));
 }
 
 std::int64_t pods_wanted_by(const std::string& id, const Json& workload) {
@@ -105,6 +111,8 @@ void SubjectBoard::set_pod(const std::string& key, client::ObjectPointer object)
   set_member(pod.workload, false);
   for (const auto& [id, service] : subject_board::below(subjects_, "Service/" + client::split_key(key).namespace_name)) {
     set_member(id, object && service.object && subject_board::selects(*service.object, *object));
+    if (object && service.object && members_[id].empty() && subject_board::selects_labels(*service.object, *object))
+      mark(id);  // for its `why`
   }
   if (!object) {
     pods_.erase(key);
@@ -246,12 +254,9 @@ std::string SubjectBoard::why_no_pod_matches(const Json& service) const {
   const Json& ports = runtime::list_at(service, {"spec", "ports"});
   const std::string port = ports.empty() ? "" : runtime::text_at(ports.front(), {"targetPort"});
   if (port.empty()) return why;
-  const client::Selector selector = client::Selector::from_map(runtime::list_at(service, {"spec", "selector"}));
-  const std::string prefix = std::string(client::namespace_of(service)) + "/";
-  for (auto pod = pods_.lower_bound(prefix); pod != pods_.end() && pod->first.starts_with(prefix); ++pod) {
-    const Json& object = *pod->second.object;
-    if (!selector.matches(client::labels_of(object)) || subject_board::selects(service, object)) continue;
-    return why + ": pod " + pod->first.substr(prefix.size()) + " has no port named " + port;
+  for (const auto& [key, pod] : subject_board::below(pods_, client::namespace_of(service))) {
+    if (subject_board::selects_labels(service, *pod.object))
+      return why + ": pod " + client::split_key(key).name + " has no port named " + port;
   }
   return why;
 }

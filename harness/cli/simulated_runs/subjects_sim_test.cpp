@@ -113,11 +113,13 @@ std::vector<Row> rows() {
            object("apps/v1", "Deployment", "spare", R"(spec: {replicas: 0, selector: {matchLabels: {app: spare}},
     template: {metadata: {labels: {app: spare}}, spec: {containers: [{name: s, image: s, envFrom: [{secretRef: {name: none}}]}]}}})");
   };
-  const auto switched_off_after = [](const std::string& step) {
+  const std::string db_deleted = "{after: 30s, kind: delete, object: {kind: StatefulSet, name: db}}, ";
+  const auto switched_off_after = [](const std::string& step, const std::string& before = "") {
     const std::string scale = "kind: patch, object: {kind: StatefulSet, name: db}, patch: {spec: {replicas: ";
     const std::string other = object("apps/v1", "Deployment", "other", R"(spec: {selector: {matchLabels: {app: other}},
     template: {metadata: {labels: {app: other}}, spec: {containers: [{name: o, image: o}]}}})");
-    return db(0) + other + "faults: [{" + scale + "1}}}, {after: 30s, " + scale + "0}}}, {after: 30s, kind: patch, " + step + "}]";
+    return db(0) + other + "faults: [{" + scale + "1}}}, {after: 30s, " + scale + "0}}}, " + before + "{after: 30s, kind: patch, " + step +
+           "}]";
   };
   const std::string web_port = "ports: [{name: web, containerPort: 80}], ";
   const auto scaler = [](const std::string& target) {
@@ -149,6 +151,18 @@ std::vector<Row> rows() {
        fail, "Service db has no endpoint"},
       {"AServiceLosesItsSelectorAfterItHadPods", switched_off_after("object: {kind: Service, name: db}, patch: {spec: {selector: null}}"),
        fail, "Service db has no endpoint"},
+      {"AServiceOutlivesItsWorkload",
+       switched_off_after("object: {kind: Service, name: db}, patch: {metadata: {labels: {a: b}}}", db_deleted), pass},
+      {"AServiceIsMisdirectedAfterItsWorkloadIsGone",
+       switched_off_after("object: {kind: Service, name: db}, patch: {spec: {selector: {app: b}}}", db_deleted), fail,
+       "Service db has no endpoint"},
+      {"AServiceLosesItsPortAfterItHadPods",
+       switched_off_after("object: {kind: Service, name: db}, patch: {spec: {ports: [{port: 80, targetPort: htp}]}}"), fail,
+       "Service db has no endpoint"},
+      {"AStepGivesAProbeAPortThatIsNotThere", db(1, web_port) + R"(faults: [{kind: patch, object: {kind: sts, name: db},
+    patch: {spec: {template: {spec: {containers: [{name: db, image: db, livenessProbe: {httpGet: {port: http}}}]}}}}}]
+)" + resolved,
+       fail, "refers to port http in the livenessProbe of container db"},
       {"AProbeNamesItsContainersPort", db(1, web_port + "readinessProbe: {httpGet: {port: web}}") + deleted + resolved, pass},
       {"AReadinessProbeNamesNoPort", db(1, web_port + "readinessProbe: {httpGet: {port: http}}") + deleted, unknown, "no port named http"},
       {"AStartupProbeNamesNoPort", db(1, web_port + "startupProbe: {tcpSocket: {port: http}}") + deleted, unknown, "no port named http"},

@@ -92,12 +92,15 @@ void SubjectBoard::mark(const std::string& id) {
 
 void SubjectBoard::set_object(const std::string& id, client::ObjectPointer object) {
   subjects_[id].object = object;
+  if (object) subjects_[id].last_object = object;
   mark(id);
   if (!subject_board::is_service(id)) return;
   members_[id].clear();
+  portless_[id].clear();
   if (!object) return;
   for (const auto& [key, pod] : subject_board::below(pods_, client::namespace_of(*object))) {
     if (subject_board::selects(*object, *pod.object)) members_[id][key] = &pod;
+    else if (subject_board::selects_labels(*object, *pod.object)) portless_[id].insert(key);
   }
 }
 
@@ -110,9 +113,10 @@ void SubjectBoard::set_pod(const std::string& key, client::ObjectPointer object)
   };
   set_member(pod.workload, false);
   for (const auto& [id, service] : subject_board::below(subjects_, "Service/" + client::split_key(key).namespace_name)) {
-    set_member(id, object && service.object && subject_board::selects(*service.object, *object));
-    if (object && service.object && members_[id].empty() && subject_board::selects_labels(*service.object, *object))
-      mark(id);  // for its `why`
+    const bool has_labels = object && service.object && subject_board::selects_labels(*service.object, *object);
+    const bool is_member = has_labels && subject_board::selects(*service.object, *object);
+    set_member(id, is_member);
+    if (has_labels && !is_member ? portless_[id].insert(key).second : portless_[id].erase(key) > 0) mark(id);
   }
   if (!object) {
     pods_.erase(key);
@@ -244,21 +248,15 @@ std::vector<std::string> SubjectBoard::selected_without_replicas(const Json& ser
 
 bool SubjectBoard::would_miss(const Subject& service, const std::string& workload) const {
   if (!service.object) return true;
-  const client::Selector selector = client::Selector::from_map(runtime::list_at(*service.object, {"spec", "selector"}));
-  const client::ObjectPointer object = has(workload) ? subjects_.at(workload).object : nullptr;
-  return selector.empty() || (object && !selector.matches(client::labels_of(pod_template_in(*object))));
+  const client::ObjectPointer object = has(workload) ? subjects_.at(workload).last_object : nullptr;
+  return !object || !subject_board::selects(*service.object, pod_template_in(*object));
 }
 
-std::string SubjectBoard::why_no_pod_matches(const Json& service) const {
+std::string SubjectBoard::why_no_pod_matches(const std::string& id, const Json& service) {
   const std::string why = "no pod matches its selector and ports";
-  const Json& ports = runtime::list_at(service, {"spec", "ports"});
-  const std::string port = ports.empty() ? "" : runtime::text_at(ports.front(), {"targetPort"});
-  if (port.empty()) return why;
-  for (const auto& [key, pod] : subject_board::below(pods_, client::namespace_of(service))) {
-    if (subject_board::selects_labels(service, *pod.object))
-      return why + ": pod " + client::split_key(key).name + " has no port named " + port;
-  }
-  return why;
+  if (portless_[id].empty()) return why;
+  const std::string port = runtime::text_at(runtime::list_at(service, {"spec", "ports"}).front(), {"targetPort"});
+  return why + ": pod " + client::split_key(*portless_[id].begin()).name + " has no port named " + port;
 }
 
 /// A Service needs one endpoint for as long as a workload that it last selected wants pods.
@@ -275,14 +273,14 @@ void SubjectBoard::update_service(const std::string& id, Subject& subject) {
   };
   const bool is_meant = subject.object ? !runtime::list_at(*subject.object, {"spec", "selector"}).empty() : is_required_by_name(id);
   seen.wanted = is_meant && std::ranges::any_of(seen.workloads, wants_pods) ? 1 : 0;
-  if (is_recording_ && !subject.began_without_replicas) subject.began_without_replicas = seen.wanted == 0;
+  if (is_recording_ && !subject.began_idle) subject.began_idle = seen.wanted == 0;
   // Such a Service may stay empty because of a workload without replicas, but only if it would still select that workload.
-  if (subject.began_without_replicas.value_or(false) && seen.wanted == 0 && members.empty()) {
+  if (subject.began_idle.value_or(false) && seen.wanted == 0 && members.empty()) {
     std::erase_if(seen.workloads, [&](const std::string& workload) { return would_miss(subject, workload); });
   }
   count_pods(id, seen);
   if (subject.object && seen.ready > 0) check_ports(id, subject);
-  if (is_meant && members.empty()) seen.why = subject.object ? why_no_pod_matches(*subject.object) : "it was deleted";
+  if (is_meant && members.empty()) seen.why = subject.object ? why_no_pod_matches(id, *subject.object) : "it was deleted";
   if (!is_meant && subject.object) seen.why = "its selector was removed";
   for (const Probe& probe : run_.plan.scenario.probes) {
     const client::NamespacedName named = client::split_key(id.substr(id.find('/') + 1));

@@ -72,11 +72,12 @@ class SubjectBoard {
   };
   struct Subject {
     client::ObjectPointer object;
+    client::ObjectPointer last_object;  ///< kept when the object is deleted
     history::SubjectSeen seen;
     bool has_pods = true, was_healthy = false;
     // Only for a Service:
     bool has_had_members = false;
-    std::optional<bool> began_without_replicas;  ///< none until it is recorded
+    std::optional<bool> began_idle;  ///< whether it needed no endpoint when the recording began
     std::vector<std::string> last_selected;      ///< workloads
     std::map<std::int64_t, bool> was_port_served;
   };
@@ -90,7 +91,7 @@ class SubjectBoard {
   std::vector<std::string> selected_without_replicas(const Json& service) const;
   /// Whether the Service would miss the pods of this workload, if it had any.
   bool would_miss(const Subject& service, const std::string& workload) const;
-  std::string why_no_pod_matches(const Json& service) const;
+  std::string why_no_pod_matches(const std::string& id, const Json& service);
   void update_service(const std::string& id, Subject& subject);
   void publish(const std::string& id, Subject& subject);
 
@@ -100,6 +101,7 @@ class SubjectBoard {
   std::map<std::string, Pod> pods_;  ///< by key
   std::map<std::string, Subject> subjects_;
   std::map<std::string, std::map<std::string, const Pod*>> members_;  ///< by subject and key
+  std::map<std::string, std::set<std::string>> portless_;  ///< by Service: the keys of the pods that have its labels, but none of its ports
   std::map<std::string, bool> named_;
   std::set<std::string> changed_, broken_;
   Health pods_counted_;

@@ -106,6 +106,23 @@ TEST_F(ChartGate, StopsARollbackHookThatCannotRunTwice) {
   expect_refusal(edit, "uninstall", "hooks_repeatable", "(templates/undo.yaml)");
 }
 
+TEST_F(ChartGate, StopsAProbeOfAnUndeclaredPortWithoutARun) {
+  const std::string probe = "sed -i 's/{port: 8080}/{port: {{ .Values.port | default 8080 }}}/' shop/templates/web.yaml; ";
+  expect(probe + "skidpad gate --chart shop --repo published", 2, HasSubstr("are missing"));
+  const std::string said = "shop-web (templates/web.yaml) refers to port http in the readinessProbe of container web";
+  expect("mkdir shop/ci; echo 'port: http' >shop/ci/named-values.yaml; timeout 100 skidpad gate --chart shop --repo published --run", 1,
+         AllOf(HasSubstr("refused  references_resolved"), HasSubstr(said)));
+  expect("skidpad gate --chart shop --json", 1, HasSubstr(said));
+  expect("find run -name run.json | wc -l", 0, "0\n");
+}
+
+TEST_F(ChartGate, DoesNotBlameAChartForAProbeOfItsPredecessor) {
+  const std::string publish =
+      "cp -r shop old; sed -i 's/{port: 8080}/{port: http}/' old/templates/web.yaml; "
+      "helm package old --version 1.3.1 --destination published; ";
+  expect(publish + "skidpad gate --chart shop --repo published", 2, HasSubstr("are missing"));
+}
+
 TEST_F(ChartGate, NamesValuesThatAnOlderPolicyLeavesOut) {
   const std::string line = "skidpad init --chart shop; mkdir shop/ci; echo 'web: {replicas: 3}' >shop/ci/big-values.yaml; ";
   expect(line + "skidpad gate --chart shop --policy shop-gate/policy.yaml", 2, HasSubstr("untested ci/big-values.yaml: no scenario"));

@@ -108,7 +108,7 @@ void print_coverage(const gate::Coverage& coverage, std::ostream& out) {
 
 void print_mistakes(const gate::Template& subject, const std::vector<Finding>& mistakes, std::ostream& out) {
   print_answer(gate::Answer::fail, subject, out);
-  out << "no run can make up for what is wrong with this template, so none was looked at and nothing is signed\n\n";
+  out << "no run can make up for what is wrong with its files, so none was looked at and nothing is signed\n\n";
   for (const Finding& mistake : mistakes) runtime::print_line(out, "refused  " + mistake.name + ": " + mistake.what);
 }
 

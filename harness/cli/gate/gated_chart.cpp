@@ -9,6 +9,9 @@
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/charts/chart_drafts.hpp"
+#include "harness/scenario/install/needed_objects.hpp"
+#include "harness/scenario/install/user_files.hpp"
+#include "harness/scenario/loader.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -27,6 +30,8 @@ class GatedChart final : public Gated {
     if (fs::is_directory(command.chart)) package_file_ = fs::path(command.statement).replace_filename(identity.package_name());
     const ChartInputs inputs{command.chart, command.repository, command.images};
     const fs::path folder = fs::path(command.results.front()) / default_policy_folder;
+    // Judging alone must work without the programs and files that a scenario names.
+    const bool may_render = command.make_missing || (command.policy.empty() && command.images.empty());
     if (command.policy.empty()) command.policy = save_chart_trials(inputs, package_, folder, ExistingFiles::replaced);
     else if (!command.repository.empty()) earlier_ = scenario::find_earlier_chart(published_folder(inputs, identity, folder), identity);
     policy_ = gate::read_policy(command.policy);
@@ -39,10 +44,16 @@ class GatedChart final : public Gated {
         }
       }
     }
+    if (!may_render) return;
+    std::set<std::string> first_files;
+    for (const gate::Cell& cell : scope_->cells()) {
+      if (comes_first(cell)) first_files.insert(scope_->find(cell.scenario)->file);
+    }
+    for (const std::string& file : first_files) look_for_undeclared_ports(scenario::load_scenario(file));
   }
 
   const gate::Template& files() const override { return files_; }
-  std::vector<gate::Finding> mistakes() const override { return {}; }
+  std::vector<gate::Finding> mistakes() const override { return mistakes_; }
   const gate::PolicyScope& scope() const override { return *scope_; }
   std::vector<std::string> run_arguments(const gate::Cell& /*cell*/) const override { return {"--chart=" + files_.directory}; }
   bool comes_first(const gate::Cell& cell) const override { return gate::trial_of(scope_->find(cell.scenario)->scenario) == "install"; }
@@ -62,7 +73,7 @@ class GatedChart final : public Gated {
     out << "\n";
     for (const std::string& line : gate::lines_of_account(account_)) runtime::print_line(out, line);
   }
-  Json account_as_json() const override { return {{"chart", account_}}; }
+  Json account_as_json() const override { return account_.is_null() ? Json::object() : Json{{"chart", account_}}; }
 
   /// A folder has no digest of its own, so its package is saved beside the verdict.
   void complete(gate::Statement& statement) const override {
@@ -75,6 +86,21 @@ class GatedChart final : public Gated {
   }
 
  private:
+  /// A run would only wait for such pods until its deadline. The published version is not judged.
+  void look_for_undeclared_ports(const scenario::Scenario& trial) {
+    for (const auto& [field, chart] : trial.loaded.files->charts) {
+      if (chart.identity.title() != files_.name) continue;
+      for (const scenario::Manifest& manifest : chart.manifests) {
+        for (const std::string& port : scenario::undeclared_ports_in(manifest.object)) {
+          const std::string what = scenario::manifest_title(manifest.object) + " (" + manifest.chart_file + ") refers to " + port +
+                                   ", which declares no such port";
+          if (std::ranges::count(mistakes_, what, &gate::Finding::what) > 0) continue;
+          mistakes_.push_back({gate::Finding::Kind::refused, "references_resolved", what, ""});
+        }
+      }
+    }
+  }
+
   void look_for_upgrade(gate::Decision& decision) const {
     const Json& origins = account_["upgradesFrom"];
     std::string lacking = policy_.upgrades && origins.empty() ? "a published version" : "";
@@ -108,6 +134,7 @@ class GatedChart final : public Gated {
   gate::Policy policy_;
   std::unique_ptr<gate::PolicyScope> scope_;
   std::set<std::string> unused_values_;  ///< names of files in `ci`
+  std::vector<gate::Finding> mistakes_;
   Json account_;
 };
 

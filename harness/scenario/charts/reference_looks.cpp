@@ -21,29 +21,17 @@ bool starts_no_pod(const Json& live) {
          (kind == "DaemonSet" && runtime::integer_at(live, {"status", "desiredNumberScheduled"}) == 0);
 }
 
-/// A probe or a hook can name only the ports of its own container.
-void add_undeclared_ports(const Manifest& workload, ReferencesSeen& seen) {
-  for (const char* const list : {"initContainers", "containers"}) {
-    for (const Json& container : runtime::list_at(pod_template_in(workload.object), {"spec", list})) {
-      const auto check = [&](const std::string& field, const Json& handler) {
-        const std::string name = text_at(handler, {handler.contains("httpGet") ? "httpGet" : "tcpSocket", "port"});
-        const auto is_it = [&name](const Json& port) { return text_at(port, {"name"}) == name; };
-        if (name.empty() || std::ranges::any_of(runtime::list_at(container, {"ports"}), is_it)) return;
-        const std::string part = "port " + name + " in the " + field + " of container " + text_at(container, {"name"});
-        seen.missing.push_back({chart_object(workload), chart_object(workload).id, part});
-      };
-      for (const char* const probe : {"startupProbe", "readinessProbe", "livenessProbe"}) check(probe, find(container, {probe}));
-      for (const char* const hook : {"postStart", "preStop"}) check(hook + std::string(" hook"), find(container, {"lifecycle", hook}));
-    }
-  }
-}
-
 Task<runtime::Result<ReferencesSeen>> missing_now(RunContext& run) {
   ObjectApplier applier(run);
   ReleaseLooks looks(run, applier);
   std::vector<Manifest> installed = run.installed, wanted;
-  std::erase_if(installed, [](const Manifest& one) { return objects_needed_by(one.object).empty(); });
+  std::erase_if(installed, [](const Manifest& one) { return !is_workload_object(one.object) && objects_needed_by(one.object).empty(); });
   CO_TRY(std::vector<Manifest> users, co_await looks.live(std::move(installed)));
+  ReferencesSeen seen;
+  for (const Manifest& user : users) {
+    const history::ChartObject itself = chart_object(user);
+    for (const std::string& port : undeclared_ports_in(user.object)) seen.missing.push_back({itself, itself.id, port});
+  }
   std::erase_if(users, [](const Manifest& one) { return starts_no_pod(one.object); });
   for (const Manifest& user : users) {
     for (const NeededObject& needed : objects_needed_by(user.object)) wanted.push_back({needed.object});
@@ -52,10 +40,6 @@ Task<runtime::Result<ReferencesSeen>> missing_now(RunContext& run) {
   std::map<std::string, const Json*> present;
   for (const Manifest& one : found) {
     if (!client::is_deleting(one.object)) present[subject_id(one.object)] = &one.object;
-  }
-  ReferencesSeen seen;
-  for (const Manifest& one : run.installed) {
-    if (is_workload_object(one.object)) add_undeclared_ports(one, seen);
   }
   for (const Manifest& user : users) {
     for (const NeededObject& needed : objects_needed_by(user.object)) {

@@ -104,4 +104,23 @@ bool NeededObject::is_met_by(const Json& live) const {
 
 std::vector<NeededObject> objects_needed_by(const Json& object) { return needed_objects::Needs(object).collect(); }
 
+std::vector<std::string> undeclared_ports_in(const Json& object) {
+  using namespace needed_objects;
+  std::vector<std::string> ports;
+  if (!is_workload_object(object)) return ports;
+  for (const char* const list : {"initContainers", "containers"}) {
+    for (const Json& container : list_at(pod_template_in(object), {"spec", list})) {
+      const auto check = [&](const std::string& field, const Json& handler) {
+        const std::string name = text_at(handler, {handler.contains("httpGet") ? "httpGet" : "tcpSocket", "port"});
+        const auto is_it = [&name](const Json& port) { return text_at(port, {"name"}) == name; };
+        if (name.empty() || std::ranges::any_of(list_at(container, {"ports"}), is_it)) return;
+        ports.push_back("port " + name + " in the " + field + " of container " + text_at(container, {"name"}));
+      };
+      for (const char* const probe : {"startupProbe", "readinessProbe", "livenessProbe"}) check(probe, find(container, {probe}));
+      for (const char* const hook : {"postStart", "preStop"}) check(hook + std::string(" hook"), find(container, {"lifecycle", hook}));
+    }
+  }
+  return ports;
+}
+
 }  // namespace skidpad::scenario

@@ -20,4 +20,8 @@ struct NeededObject {
 /// For the pods of a template, the backends of an Ingress, and the target of a HorizontalPodAutoscaler. Optional references do not count.
 std::vector<NeededObject> objects_needed_by(const Json& object);
 
+/// The ports that a workload's probes and hooks name, although their own container does not declare them.
+/// @return  for example "port http in the readinessProbe of container web"
+std::vector<std::string> undeclared_ports_in(const Json& object);
+
 }  // namespace skidpad::scenario

@@ -102,10 +102,11 @@ int list_releases(const std::string& directory, bool as_json) {
     throw UsageError("--assets: " + directory + " holds no complete release; expected " + runtime::joined(control_plane_programs, ", ") +
                      " in DIR/<version>");
   }
-  if (as_json) print_json(releases_as_json(releases));
+  int code = 0;
+  if (as_json) code = print_json(releases_as_json(releases));
   else print_upgrades(releases);
   for (const std::string& note : notes) std::fprintf(stderr, "error: %s\n", runtime::printable(note).c_str());
-  return notes.empty() ? 0 : 64;
+  return notes.empty() ? code : 64;
 }
 
 }  // namespace skidpad::cli

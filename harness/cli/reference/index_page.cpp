@@ -1,21 +1,11 @@
 #include <algorithm>
-#include <cctype>
 
+#include "harness/cli/reference/markdown.hpp"
 #include "harness/cli/reference/pages.hpp"
 #include "harness/runtime/joined.hpp"
 
 namespace skidpad::cli::reference {
 namespace {
-
-/// As GitHub derives it.
-std::string anchor_of(std::string_view title) {
-  std::string anchor;
-  for (const unsigned char character : title) {
-    if (character == ' ') anchor += '-';
-    else if (std::isalnum(character) != 0 || character == '-' || character == '_') anchor += static_cast<char>(std::tolower(character));
-  }
-  return anchor;
-}
 
 std::string links_to(const std::string& file, std::vector<std::string> titles) {
   for (std::string& title : titles) title = "[" + title + "](" + file + "#" + anchor_of(title) + ")";

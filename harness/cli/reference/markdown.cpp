@@ -34,10 +34,17 @@ std::string table_line(Markdown::Cells cells) {
 
 std::string code(std::string_view text) { return "`" + std::string(text) + "`"; }
 
+std::string anchor_of(std::string_view title) {
+  std::string anchor;
+  for (const unsigned char character : title) {
+    if (character == ' ') anchor += '-';
+    else if (std::isalnum(character) != 0 || character == '-' || character == '_') anchor += static_cast<char>(std::tolower(character));
+  }
+  return anchor;
+}
+
 std::string link_to(std::string_view name, const std::string& prefix) {
-  std::string anchor = prefix + std::string(name);
-  std::erase(anchor, '.');
-  return "[" + code(name) + "](#" + anchor + ")";
+  return "[" + code(name) + "](#" + anchor_of(prefix + std::string(name)) + ")";
 }
 
 std::string capitalised(std::string_view text) {

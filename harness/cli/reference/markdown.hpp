@@ -11,6 +11,8 @@
 namespace skidpad::cli::reference {
 
 std::string code(std::string_view text);
+/// The anchor that GitHub gives a heading.
+std::string anchor_of(std::string_view title);
 /// The name as code, linked to the heading `prefix + name` on the same page.
 std::string link_to(std::string_view name, const std::string& prefix = "");
 /// With a capital letter, unless it starts with "etcd".

@@ -4,6 +4,7 @@
 #include "fakes/kubelet/pod_container.hpp"
 #include "fakes/kubelet/prober.hpp"
 #include "fakes/kubelet/user_container.hpp"
+#include "harness/client/kubernetes/container_obstacles.hpp"
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/interactive.hpp"
 
@@ -101,9 +102,17 @@ Task<void> Pod::start(Container& container) {
     co_return;
   }
   event(false, "Pulled", "Container image \"" + container.state.image + "\" already present on machine", &container);
+  // A real program meets its limit by itself, and `images` may give it any name.
+  if (const auto obstacle = image->kind == ImageKind::stand_in ? client::obstacle_to(find(pod_, {"spec"}), container.spec) : std::nullopt) {
+    fail_with(container, obstacle->reason, obstacle->message);
+    event(true, "Failed", "Error: " + obstacle->message, &container);
+    container.retry_at = now + std::min<Duration>(10s, services_.restart_backoff.initial);
+    wake_at(*container.retry_at);
+    co_return;
+  }
   auto spec = co_await make_process(container, *image);
   if (terminating_ || container.running()) co_return;
-  if (breaks_non_root_policy(pod_, container.spec)) spec = Error(ErrorCode::invalid, "container's runAsUser breaks non-root policy");
+  if (client::breaks_non_root_policy(find(pod_, {"spec"}), container.spec)) spec = Error(ErrorCode::invalid, "container's runAsUser breaks non-root policy");
   if (!spec) {
     fail_with(container, "CreateContainerConfigError", spec.error().message);
     event(true, "Failed", "Error: " + spec.error().message, &container);

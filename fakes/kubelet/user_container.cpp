@@ -191,10 +191,6 @@ runtime::Result<ContainerLaunch> plan_launch(const ContainerSite& site, const Im
   return launch;
 }
 
-bool breaks_non_root_policy(const Json& pod, const Json& container) {
-  return security_setting(pod, container, "runAsNonRoot") == true && security_setting(pod, container, "runAsUser") == 0;
-}
-
 std::string hosts_file_of(const Json& pod, const std::string& address, const std::string& hostname) {
   std::string text = "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n" + address + "\t";
   if (const std::string subdomain = text_at(pod, {"spec", "subdomain"}); !subdomain.empty()) {

@@ -17,9 +17,6 @@ runtime::ProcessSpec stand_in_process(const Json& pod, ContainerKind kind, const
 /// What runs for a container of that pod. The store must have patterns.
 client::machines::ImageKind kind_in_pod(ImageStore& images, const Json& pod, ContainerKind kind, const std::string& image);
 
-/// Whether the manifest both forbids root and asks for it. The container then cannot start, whatever its image.
-bool breaks_non_root_policy(const Json& pod, const Json& container);
-
 struct ContainerSite {
   const Json& pod;
   const Json& container;

@@ -16,14 +16,6 @@ runtime::Result<ContainerLaunch> launch_of(const ImageSubstitute& substitute, co
                      {.executable = substitute.path, .kind = substitute.kind, .substitute = &substitute}, {{"A", "1"}});
 }
 
-TEST(NonRootPolicy, IsBrokenByUserZeroOfThePodOrTheContainer) {
-  const Json pod = Json::parse(R"({"spec": {"securityContext": {"runAsNonRoot": true, "runAsUser": 0}}})");
-  EXPECT_TRUE(breaks_non_root_policy(pod, Json::object()));
-  EXPECT_FALSE(breaks_non_root_policy(pod, {{"securityContext", {{"runAsUser", 1}}}}));
-  EXPECT_FALSE(breaks_non_root_policy(pod, {{"securityContext", {{"runAsNonRoot", false}}}}));
-  EXPECT_FALSE(breaks_non_root_policy(Json::object(), {{"securityContext", {{"runAsNonRoot", true}}}}));
-}
-
 TEST(UserContainer, AProgramReplacesTheFirstWordUnlessThatIsAShell) {
   ImageSubstitute program{.kind = ImageKind::program, .path = "/tmp/x/mine", .arguments = {"more"}};
   EXPECT_THAT(launch_of(program, R"-({"command": ["/manager", "a"], "args": ["$(A)"]})-").value().command,

@@ -122,7 +122,7 @@ inline runtime::FormatTable refusal_format() {
               {"repeated_key", "a JSON object has the same key twice"},
               {"link_outside", "a recorded file is a symbolic link"},
               {"too_old, future_date", "the run is older than the policy allows, or a date is in the future or after the verdict"},
-              {"no_template, other_template", "it was made for no template, or for other template files"},
+              {"no_template, other_template", "it was made for no template or chart, or for one with other files"},
               {"removed_run", "the log of a night names a failed run that is gone"},
               {"same_record", "the run is a copy of another one"},
               {"other_driver, other_release, other_seed", "the policy does not ask for this run"},
@@ -135,6 +135,8 @@ inline runtime::FormatTable refusal_format() {
               {"foreign_key, signature_wrong", "it was signed with another key, or altered afterwards"},
               {"expired_exception", "the exception that the run needs has ended"},
               {"template_mistake", "`skidpad catalog check` finds an error in the template"},
+              {"cannot_start", "no node can start a container of the chart, whatever its image holds"},
+              {"references_resolved", "a probe or a hook in the chart names a port that its container does not declare"},
               {"refused_flag",
                "the release of the template, or of a component's image, lacks the flag, or refuses its value or the way in which the "
                "command is written, or its timers contradict each other"},

@@ -116,6 +116,11 @@ TEST_F(ChartGate, StopsAProbeOfAnUndeclaredPortWithoutARun) {
   expect("find run -name run.json | wc -l", 0, "0\n");
 }
 
+TEST_F(ChartGate, StopsAContainerThatCannotStartWithoutARun) {
+  expect(R"(sed -i 's/image: .*/image: "example.com\/web:{{ .Values.tag }}"/' shop/templates/web.yaml; skidpad gate --chart shop)", 1,
+         AllOf(HasSubstr("refused  cannot_start"), HasSubstr("container web: \"example.com/web:\" is not a valid image name")));
+}
+
 TEST_F(ChartGate, DoesNotBlameAChartForAProbeOfItsPredecessor) {
   const std::string publish =
       "cp -r shop old; sed -i 's/{port: 8080}/{port: http}/' old/templates/web.yaml; "

@@ -2,6 +2,7 @@
 #include <iostream>
 
 #include "harness/cli/gate/chart_inputs.hpp"
+#include "harness/cli/gate/chart_mistakes.hpp"
 #include "harness/cli/gate/gated.hpp"
 #include "harness/gate/chart_account.hpp"
 #include "harness/gate/files.hpp"
@@ -9,8 +10,6 @@
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/charts/chart_drafts.hpp"
-#include "harness/scenario/install/needed_objects.hpp"
-#include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
 
 namespace skidpad::cli {
@@ -49,7 +48,7 @@ class GatedChart final : public Gated {
     for (const gate::Cell& cell : scope_->cells()) {
       if (comes_first(cell)) first_files.insert(scope_->find(cell.scenario)->file);
     }
-    for (const std::string& file : first_files) look_for_undeclared_ports(scenario::load_scenario(file));
+    for (const std::string& file : first_files) add_chart_mistakes(scenario::load_scenario(file), files_.name, mistakes_);
   }
 
   const gate::Template& files() const override { return files_; }
@@ -86,21 +85,6 @@ class GatedChart final : public Gated {
   }
 
  private:
-  /// A run would only wait for such pods until its deadline. The published version is not judged.
-  void look_for_undeclared_ports(const scenario::Scenario& trial) {
-    for (const auto& [field, chart] : trial.loaded.files->charts) {
-      if (chart.identity.title() != files_.name) continue;
-      for (const scenario::Manifest& manifest : chart.manifests) {
-        for (const std::string& port : scenario::undeclared_ports_in(manifest.object)) {
-          const std::string what = scenario::manifest_title(manifest.object) + " (" + manifest.chart_file + ") refers to " + port +
-                                   ", which declares no such port";
-          if (std::ranges::count(mistakes_, what, &gate::Finding::what) > 0) continue;
-          mistakes_.push_back({gate::Finding::Kind::refused, "references_resolved", what, ""});
-        }
-      }
-    }
-  }
-
   void look_for_upgrade(gate::Decision& decision) const {
     const Json& origins = account_["upgradesFrom"];
     std::string lacking = policy_.upgrades && origins.empty() ? "a published version" : "";

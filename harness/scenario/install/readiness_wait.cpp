@@ -73,6 +73,7 @@ Task<void> ReadinessWait::look_for_hopeless() {
     pending.lacks_image_since.reset();
     co_return;
   }
+  if (stuck.text().find("InvalidImageName") != std::string::npos) co_await give_up(pending, "needs an image that cannot be pulled");
   if (run_.driver.existing() == nullptr) co_await give_up(pending, "needs an image that nothing in `images` stands for");
   if (!pending.lacks_image_since) pending.lacks_image_since = run_.runtime.now();
   if (run_.runtime.now() - *pending.lacks_image_since >= std::chrono::minutes(1)) {

@@ -116,11 +116,15 @@ bool make_runs(const Installation& installation, const std::vector<MissingRun>& 
       if (error) throw UsageError("--results: " + run.directory + ": " + error.message());
       chosen.push_back(&run);
       children.push_back({.arguments = run.arguments, .output = run.directory + "/output.log"});
-      children.back().arguments.emplace_back("--quiet");
+      if (company == Company::simulated) children.back().arguments.emplace_back("--quiet");
       children.back().arguments.front() = installation.executable;
     }
     if (company == Company::simulated && !children.empty()) {
       std::cerr << "simulated runs to make: " << children.size() << ", " << std::min(jobs, children.size()) << " at a time" << std::endl;
+    } else if (!children.empty()) {
+      const std::string logs =
+          children.size() == 1 ? children.front().output : fs::path(chosen.front()->directory).parent_path().string() + "/*/output.log";
+      runtime::print_line(std::cerr, "real runs to make: " + std::to_string(children.size()) + "; to see what they wait for, read " + logs);
     }
     const auto ended = [&](std::size_t index, int code) {
       if (code == 64 && ends_at_bad_input) {

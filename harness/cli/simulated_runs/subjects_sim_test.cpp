@@ -168,6 +168,12 @@ std::vector<Row> rows() {
       {"AStartupProbeNamesNoPort", db(1, web_port + "startupProbe: {tcpSocket: {port: http}}") + deleted, unknown, "no port named http"},
       {"ALivenessProbeNamesNoPort", db(1, web_port + "livenessProbe: {httpGet: {port: http}}") + deleted + resolved, fail,
        "refers to port http in the livenessProbe of container db"},
+      {"AMemoryLimitHasTheWrongUnit", db(1, "resources: {limits: {memory: 128m}}") + deleted, unknown, "CreateContainerError"},
+      {"AStepEmptiesTheTagOfAnImage",
+       db(1) + "faults: [{kind: patch, object: {kind: sts, name: db}, patch: {spec: {template: {spec: {containers: [{name: db, image: "
+               "'db:'}]}}}}}]",
+       fail, "InvalidImageName"},
+      {"AServiceTargetsAnotherPort", db(1, "ports: [{containerPort: 81}]") + deleted, pass, "it targets port 80"},
       {"AServiceNamesNoPort",
        db(1) + object("v1", "Service", "named", "spec: {selector: {app: db}, ports: [{port: 80, targetPort: http}]}") + deleted, unknown,
        "pod db-0 has no port named http"},

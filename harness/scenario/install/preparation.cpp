@@ -7,6 +7,7 @@
 #include "harness/scenario/install/install_language.hpp"
 #include "harness/scenario/install/granted_writes.hpp"
 #include "harness/scenario/install/install_order.hpp"
+#include "harness/scenario/install/manifest_doubts.hpp"
 #include "harness/scenario/install/stand_in_gaps.hpp"
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/objects/readiness.hpp"
@@ -37,9 +38,9 @@ class InstallPreparation {
 
  private:
   void bridge_gaps() {
-    for (const auto& untested : bridge_stand_in_gaps(batches_, run_.plan.scenario.images)) {
-      run_.recorder.event(run_.now(), untested.subject, untested);
-    }
+    std::vector<history::Untested> all = doubts_about_manifests(batches_, run_.plan.scenario.images);
+    std::ranges::move(bridge_stand_in_gaps(batches_, run_.plan.scenario.images), std::back_inserter(all));
+    for (const history::Untested& untested : all) run_.recorder.event(run_.now(), untested.subject, untested);
   }
 
   void add_batch(const InstallEntry& entry, std::vector<Manifest> manifests) {

@@ -1,6 +1,7 @@
 #include "harness/check/judge.hpp"
 
 #include "harness/check/causes.hpp"
+#include "harness/check/untested.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -134,12 +135,7 @@ void judge_all(const JudgedRun& run, std::span<const Waiver> table, Judgement& j
   judgement.verdict = Verdict::not_applicable;
   for (const Guarantee& guarantee : judgement.guarantees) judgement.verdict = combine(judgement.verdict, guarantee.verdict);
   judgement.subjects = subject_results(run, judgement.guarantees);
-  for (const auto* const untested : run.all<history::Untested>()) judgement.untested.push_back(untested->subject + ": " + untested->why);
-  for (const auto& [id, subject] : run.subjects) {
-    const bool was_spared = subject.last().faults.empty() && subject.degraded.empty() && std::ranges::none_of(run.faults, &FaultInterval::is_step);
-    if (!was_spared || !subject.last().required || !subject.is_workload() || !subject.has_limit(run.expected)) continue;
-    judgement.untested.push_back(subject_title(id) + ": it has a limit, but no fault hit its pods or their nodes");
-  }
+  judgement.untested = untested_in(run);
   judgement.summary = summary_of(judgement);
   if (judgement.verdict != Verdict::pass) judgement.causes = causes_of(run);
 }

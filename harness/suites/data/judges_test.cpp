@@ -1,4 +1,5 @@
 // A client adds one value a second for a minute, with a fault in the middle. Each case changes one thing about that record.
+#include "harness/check/judge.hpp"
 #include "harness/suites/data/judges.hpp"
 
 #include <gmock/gmock.h>
@@ -19,6 +20,7 @@ struct Store {
   std::map<int, Outcome> outcomes{};  ///< by value, which is also the second; otherwise ok
   std::vector<std::pair<Duration, history::DataClientFailed>> failures{};
   std::vector<Operation> others{};
+  std::map<std::string, history::SubjectSeen> subjects{};
   std::vector<std::string> register_replicas{};
   std::string fault_kind = "partition";
   bool through_api = false, is_cut_off = false;
@@ -34,6 +36,7 @@ struct Store {
       recorder.phase(20s, "faults");
       recorder.fault_injected(30s, {.id = "cut", .kind = fault_kind, .effects = {Effect::node_silent}, .targets = {"worker-1"}});
       recorder.fault_healed(35s, "cut");
+      for (const auto& [id, seen] : subjects) recorder.event(35s, id, seen);
       for (const auto& [time, failure] : failures) recorder.event(time, "db-0", failure);
       recorder.event(61s, history::data_subject,
                      history::DataEnded{.replicas = began.registers ? register_replicas : std::vector<std::string>{"db-0", "db-1"}});
@@ -85,6 +88,18 @@ void expect_verdicts(const GuaranteeType& type, const std::vector<Case>& cases) 
 
 void hold(Store& store, const std::string& values) { store.replicas = {{"db-0", values}, {"db-1", values}}; }
 void lose_three(Store& store) { hold(store, "1..28 32..60"); }
+
+TEST(DataStore, IsUntestedIfTheFaultsMissItsReplicas) {
+  const history::SubjectSeen spared{.ready = 2, .wanted = 2}, hit{.ready = 2, .wanted = 2, .faults = {"cut"}};
+  const auto untested = [](const std::map<std::string, history::SubjectSeen>& subjects) {
+    return check::judge(Store{.subjects = subjects}.record()).untested;
+  };
+  const auto says_so = ::testing::ElementsAre(HasSubstr("data store: no fault hit the pods"));
+  EXPECT_THAT(untested({{"StatefulSet/shop/db", spared}, {"Deployment/shop/web", hit}}), says_so);
+  EXPECT_THAT(untested({{"Pod/shop/db-0", spared}, {"Pod/shop/db-1", spared}, {"Pod/shop/db", hit}}), says_so);
+  EXPECT_THAT(untested({{"StatefulSet/shop/db", hit}, {"Deployment/shop/web", spared}}), ::testing::IsEmpty());
+  EXPECT_THAT(untested({{"Pod/shop/db-0", spared}, {"Pod/shop/db-1", hit}}), ::testing::IsEmpty());
+}
 
 TEST(DataIntact, AccusesEachWayInWhichASetCanBeWrong) {
   expect_verdicts(

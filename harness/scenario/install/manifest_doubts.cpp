@@ -30,6 +30,10 @@ bool omits_port(const Json& workload, std::int64_t number) {
   return number != 0 && !declared.empty() && !declared.contains(number);
 }
 
+bool selects(const client::Selector& selector, const Json& workload) {
+  return selector.matches(client::labels_of(pod_template_in(workload)));
+}
+
 /// A limit without a request is the request, too.
 bool has_request(const Json& holder, const std::string& resource) {
   return find(holder, {"resources", "requests"}).contains(resource) || find(holder, {"resources", "limits"}).contains(resource);
@@ -50,6 +54,7 @@ class Doubts {
   std::vector<history::Untested> collect() && {
     for (const auto& [id, object] : objects_) {
       if (id.starts_with("Service/")) look_at_service(*object);
+      if (id.starts_with("PodDisruptionBudget/")) look_at_budget(*object);
       if (id.starts_with("HorizontalPodAutoscaler/")) look_at_autoscaler(*object);
       if (id.starts_with("RoleBinding/") || id.starts_with("ClusterRoleBinding/")) look_at_binding(*object);
       if (!is_workload_object(*object) || !runs_only_stand_ins(images_, *object)) continue;
@@ -84,16 +89,24 @@ class Doubts {
 
   void look_at_service(const Json& service) {
     const client::Selector selector = client::Selector::from_map(list_at(service, {"spec", "selector"}));
-    std::vector<const Json*> selected;
-    std::ranges::copy_if(workloads_[client::namespace_of(service)], std::back_inserter(selected), [&selector](const Json* workload) {
-      return !selector.empty() && selector.matches(client::labels_of(pod_template_in(*workload)));
-    });
-    for (const Json& port : list_at(service, {"spec", "ports"})) {
-      const std::int64_t target = integer_at(port, {find(port, {"targetPort"}).is_null() ? "port" : "targetPort"});
-      const auto omits_it = [&](const Json* workload) { return omits_port(*workload, target) && runs_only_stand_ins(images_, *workload); };
-      if (selected.empty() || !std::ranges::all_of(selected, omits_it)) continue;
-      note(service, "it targets port " + std::to_string(target) + ", but its pods declare only other ports; check that they listen there");
+    for (const Json* workload : workloads_[client::namespace_of(service)]) {
+      if (selector.empty() || !selects(selector, *workload) || !runs_only_stand_ins(images_, *workload)) continue;
+      for (const Json& port : list_at(service, {"spec", "ports"})) {
+        const std::int64_t target = integer_at(port, {find(port, {"targetPort"}).is_null() ? "port" : "targetPort"});
+        if (!omits_port(*workload, target)) continue;
+        note(service, "it targets port " + std::to_string(target) + " of " + manifest_title(*workload) +
+                          ", which declares only other ports; check the port and the selector");
+      }
     }
+  }
+
+  void look_at_budget(const Json& budget) {
+    const auto selector = client::Selector::from_label_selector(find(budget, {"spec", "selector"}));
+    const auto is_selected = [&selector](const Json* workload) { return selects(selector.value(), *workload); };
+    if (selector && !find(budget, {"spec", "selector"}).is_null() &&
+        std::ranges::any_of(workloads_[client::namespace_of(budget)], is_selected))
+      return;
+    note(budget, "it selects the pods of no installed workload, so it may protect nothing");
   }
 
   void look_at_mount(const Json& workload, const Json& mount) {

@@ -43,12 +43,25 @@ TEST(ManifestDoubts, NameAProbeOfAPortThatThePodOmits) {
 
 TEST(ManifestDoubts, NameAServiceForAPortThatItsPodsOmit) {
   const auto service = [](const std::string& one) { return object("Service", "spec: {selector: {app: web}, ports: [{" + one + "}]}"); };
-  EXPECT_THAT(doubts(web(port) + service("port: 80")), ElementsAre(HasSubstr("Service shop/web: it targets port 80,")));
-  EXPECT_THAT(doubts(web(port) + service("port: 8080, targetPort: 81")), ElementsAre(HasSubstr("port 81,")));
+  EXPECT_THAT(doubts(web(port) + service("port: 80")),
+              ElementsAre(HasSubstr("Service shop/web: it targets port 80 of Deployment shop/web,")));
+  EXPECT_THAT(doubts(web(port) + service("port: 8080, targetPort: 81")), ElementsAre(HasSubstr("port 81 ")));
   for (const char* sound : {"port: 8080", "port: 80, targetPort: 8080", "port: 80, targetPort: http"}) {
     EXPECT_THAT(doubts(web(port) + service(sound)), IsEmpty()) << sound;
   }
   EXPECT_THAT(doubts(service("port: 80")), IsEmpty());
+  const std::string cache =
+      "---\n{apiVersion: v1, kind: Pod, metadata: {name: cache, namespace: shop, labels: {app: web}}, "
+      "spec: {containers: [{name: c, image: c, ports: [{containerPort: 6379}]}]}}\n";
+  EXPECT_THAT(doubts(web(port) + cache + service("port: 8080")), ElementsAre(HasSubstr("port 8080 of Pod shop/cache")));
+}
+
+TEST(ManifestDoubts, NameABudgetThatSelectsNothing) {
+  const auto with = [](const std::string& spec) { return doubts(web("") + object("PodDisruptionBudget", "spec: {" + spec + "}")); };
+  EXPECT_THAT(with("selector: {matchLabels: {app: wbe}}"), ElementsAre(HasSubstr("may protect nothing")));
+  EXPECT_THAT(with("minAvailable: 1"), ElementsAre(HasSubstr("may protect nothing")));
+  EXPECT_THAT(with("selector: {matchLabels: {app: web}}"), IsEmpty());
+  EXPECT_THAT(with("selector: {}"), IsEmpty());
 }
 
 TEST(ManifestDoubts, NameASubPathThatIsNoFile) {

@@ -128,7 +128,10 @@ int gate(const Installation& installation, GateCommand command) {
     std::vector<gate::Cell> cells = decision.missing;
     if (is_first_round) std::erase_if(cells, std::not_fn(comes_first));
     if (!command.make_missing || cells.empty()) continue;
-    if (!make_runs(installation, missing_runs(installation, command, *gated, expected, cells), command.jobs, is_first_round)) return 130;
+    if (!make_runs(installation, missing_runs(installation, command, *gated, expected, cells), command.jobs, is_first_round)) {
+      std::cerr << "interrupted: the same command goes on with the runs that are missing" << std::endl;
+      return 130;
+    }
     decision = decide();
     has_stopped_early = is_first_round && (decision.answer == gate::Answer::fail || std::ranges::any_of(decision.missing, comes_first));
     if (has_stopped_early) break;

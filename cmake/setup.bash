@@ -4,7 +4,7 @@ readonly tool_packages=(clang-19 lld cmake ninja-build ccache libgtest-dev libgm
 readonly library_packages=(libboost-dev libboost-system-dev libboost-context-dev libcpprest-dev nlohmann-json3-dev prometheus-cpp-dev libyaml-cpp-dev libcli11-dev
   libspdlog-dev libfmt-dev libssl-dev libmimalloc-dev libnghttp2-dev zlib1g-dev libsodium-dev libarchive-dev libre2-dev)
 # shellcheck disable=SC2034
-readonly test_packages=(libclang-rt-19-dev nftables iptables openssh-client busybox-static curl e2fsprogs)
+readonly test_packages=(libclang-rt-19-dev nftables iptables openssh-client busybox-static curl e2fsprogs iproute2 xz-utils)
 
 has_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
 is_debian_12() { has_apt && grep -qsx VERSION_CODENAME=bookworm /etc/os-release; }

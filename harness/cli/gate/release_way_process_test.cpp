@@ -37,6 +37,9 @@ TEST(WayOfARelease, GoesFromABuildToAClusterAndBackAsItsPageSays) {
   if (!runtime::run_count(false, true)) GTEST_SKIP() << "takes minutes; ./dev test --all runs it";
   if (::geteuid() != 0) GTEST_SKIP() << "needs root";
   const Scratch scratch;
+  if (Command(scratch, {"kubectl", "wait", "--help"}).wait().out.find("jsonpath='{.status.") == std::string::npos) {
+    GTEST_SKIP() << "needs a kubectl that can wait for a field, as the page says";
+  }
   build(scratch, "v1.32.13");
   build(scratch, "v1.33.12");
   build(scratch, "v1.33.13", "SKIDPAD_FLAW=errors_later");
@@ -68,10 +71,9 @@ void publish_version(const Scratch& scratch, const std::string& number, const st
 Outcome wait_for_offer(const Scratch& scratch, const std::string& cluster, const std::string& version) {
   CommandOptions options;
   options.environment = {{"KUBECONFIG", scratch.path("state/" + cluster + "/kubeconfig")}};
+  // Debian 12's kubectl cannot wait for a field.
   const std::string wait =
-      "until kubectl get clustertemplate cluster; do sleep 0.2; done; kubectl wait clustertemplate/cluster "
-      "--for=jsonpath={.status.offer}=" +
-      version + " --timeout=80s";
+      "until [[ $(kubectl get clustertemplate cluster -o 'jsonpath={.status.offer}') == " + version + " ]]; do sleep 0.2; done";
   return Command(scratch, {"timeout", "100", "bash", "-c", wait}, options).wait(110s);
 }
 

@@ -8,7 +8,8 @@ namespace skidpad::cli::list_json_process_test {
 
 Json listed(const std::string& subject) {
   const testing::Scratch scratch;
-  const testing::Outcome outcome = testing::run_skidpad(scratch, {"list", subject, "--json"});
+  // Away from the checkout, whose folder `run` may hold runs.
+  const testing::Outcome outcome = testing::run_skidpad(scratch, {"list", subject, "--json"}, {scratch.path()});
   EXPECT_EQ(outcome.code, 0) << outcome.error;
   return Json::parse(outcome.out);
 }

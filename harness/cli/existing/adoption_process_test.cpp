@@ -262,7 +262,6 @@ TEST(Adoption, BreaksAClusterThatIsThereAndLeavesItAsItWas) {
       "run", "kubelet-crash", "--driver=remote", "--inventory=" + inventory, "--allow-cluster=mine", "--out=" + scratch.path("run")};
 
   // Who may look at nodes and pods but not at Leases learns so at once, in a dry run, too.
-  const std::string looker = scratch.write("looker.conf", read_text(kubeconfig));
   const auto kubectl = [&](std::vector<std::string> arguments) {
     arguments.insert(arguments.begin(), {"kubectl", "--kubeconfig=" + kubeconfig});
     return Command(scratch, std::move(arguments)).wait(30s).out;
@@ -270,11 +269,13 @@ TEST(Adoption, BreaksAClusterThatIsThereAndLeavesItAsItWas) {
   kubectl({"create", "serviceaccount", "looker"});
   kubectl({"create", "clusterrole", "looker", "--verb=get,list,watch", "--resource=namespaces,nodes,pods,events"});
   kubectl({"create", "clusterrolebinding", "looker", "--clusterrole=looker", "--serviceaccount=default:looker"});
-  const std::string token = kubectl({"create", "token", "looker"});
-  Command(scratch,
-          {"kubectl", "--kubeconfig=" + looker, "config", "set-credentials", "looker", "--token=" + token.substr(0, token.find('\n'))})
-      .wait(30s);
-  Command(scratch, {"kubectl", "--kubeconfig=" + looker, "config", "set-context", "--current", "--user=looker"}).wait(30s);
+  // Debian 12's kubectl has no `create token`, and crashes in `config set-credentials`.
+  const std::string request =
+      scratch.write("token.json", R"({"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "spec": {}})");
+  const std::string granted = kubectl({"create", "--raw=/api/v1/namespaces/default/serviceaccounts/looker/token", "-f", request});
+  Json with_token = Json::parse(read_text(kubeconfig));
+  with_token["users"][0]["user"] = {{"token", runtime::text_at(Json::parse(granted), {"status", "token"})}};
+  const std::string looker = scratch.write("looker.conf", with_token.dump());
   std::string of_looker = found.out;
   of_looker.replace(of_looker.find(kubeconfig), kubeconfig.size(), looker);
   const Outcome blind = run_skidpad(

@@ -1,4 +1,5 @@
 // Loading `install`: manifests as people save them, the user's tools, digests and copies.
+#include "harness/runtime/real/host_command.hpp"
 #include "harness/scenario/install/install_sources.hpp"
 
 #include <gmock/gmock.h>
@@ -186,7 +187,10 @@ TEST_F(InstallSources, AKustomizationIsTracedToItsFiles) {
   }
   folder_.write("base/kustomization.yaml", "resources: [m.yaml]\n");
   folder_.write("base/m.yaml", "\n\n" + object("ConfigMap", "a"));
-  folder_.write("top/kustomization.yaml", "namePrefix: my-\nresources: [../base]\n");
+  // Before 1.21, as in Debian 12, kubectl takes a folder only under `bases`.
+  const std::string is_recent = "command -v kustomize || kubectl kustomize --help | grep -q enable-helm";
+  const std::string key = runtime::run_host_command({.words = {"sh", "-c", is_recent}}).value().code == 0 ? "resources" : "bases";
+  folder_.write("top/kustomization.yaml", "namePrefix: my-\n" + key + ": [../base]\n");
   const auto files = load("[{kustomize: top}]").loaded.files;
   EXPECT_EQ(manifest_error(files->install.at(0).at(0), "bad"), folder_.path("base/m.yaml") + ":3:1: ConfigMap my-a: bad");
   EXPECT_THAT(files->digests, ElementsAre(Key("base/kustomization.yaml"), Key("base/m.yaml"), Key("top/kustomization.yaml")));

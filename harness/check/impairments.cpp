@@ -67,20 +67,6 @@ Impairments find_control_plane_impaired(const JudgedRun& run) {
          during(run, Effects{scheduler_unwanted});
 }
 
-Impairments find_real_api_server_starting(const JudgedRun& run) {
-  if (!run.has_real_api_server()) return {};
-  Impairments starts;
-  for (const Interval outage : run.outages("api")) {
-    starts.push_back({{std::max(outage.begin, outage.end - real_api_server_start_max), outage.end}, {}, "the start of an API server"});
-  }
-  for (const ProbeSummary& probe : run.probes) {
-    for (Impairment& start : starts) {
-      if (probe.asks_api) start.nodes.push_back(probe.probe);
-    }
-  }
-  return starts;
-}
-
 }  // namespace
 
 std::string program_of(std::string_view process) {
@@ -103,6 +89,24 @@ bool hits_api(const JudgedRun& run, const FaultInterval& fault) {
   if (fault.process.empty()) return fault.effects.has_any({node_silent, node_deleted, member_hit, member_slowed, pods_deleted});
   return (fault.process == "etcd" || fault.process == "kube_apiserver" || fault.process == "kubelet") &&
          fault.effects.has_any(process_stopped);
+}
+
+Impairments starts_of_real_api_servers(const JudgedRun& run, const Impairments& causes, Duration lingers) {
+  if (!run.has_real_api_server()) return {};
+  std::vector<std::string> probes;
+  for (const ProbeSummary& probe : run.probes) {
+    if (probe.asks_api) probes.push_back(probe.probe);
+  }
+  Impairments starts;
+  for (const Interval outage : run.outages("api")) {
+    Duration explained_from = Duration::max();
+    for (const Impairment& cause : causes) {
+      if (outage.touches({cause.time.begin, cause.time.end + lingers})) explained_from = std::min(explained_from, cause.time.begin);
+    }
+    const Duration begin = std::max({outage.begin, outage.end - real_api_server_start_max, explained_from});
+    if (begin <= outage.end) starts.push_back({{begin, outage.end}, probes, "the start of an API server"});
+  }
+  return starts;
 }
 
 Impairments during(const JudgedRun& run, const FaultFilter& counts) {
@@ -222,9 +226,6 @@ const ImpairmentKind packets_spoiled{"packets_spoiled", "A fault drops, delays, 
 
 const ImpairmentKind time_skipped{"time_skipped", "The clocks of a simulated cluster jump forward.",
                                   [](const JudgedRun& run) { return during(run, Effects{Effect::time_skipped}); }};
-
-const ImpairmentKind real_api_server_starting{
-    "real_api_server_starting", "The last 30 s of an outage of the API, if the API servers are real ones.", find_real_api_server_starting};
 
 }  // namespace impairment
 

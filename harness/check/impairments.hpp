@@ -41,10 +41,13 @@ Impairments operator+(Impairments some, const Impairments& others);
 Impairments process_hits(const JudgedRun& run, std::string_view process, const FaultFilter& counts = nullptr);
 /// The times when a controller cannot rely on anything, because a fault hits it or the control plane.
 Impairments hindrances_of(const JudgedRun& run, std::string_view process);
+/// The end of each outage of the API, in which real servers start, for the API's probes. An outage counts only if it touches one of the
+/// causes, or the time `lingers` after it: an outage never excuses itself.
+Impairments starts_of_real_api_servers(const JudgedRun& run, const Impairments& causes, Duration lingers);
 
 namespace impairment {
 extern const ImpairmentKind api_hit, api_stopped, api_outage, api_impaired, control_plane_impaired, node_unreachable, node_lost,
-    packets_spoiled, time_skipped, real_api_server_starting;
+    packets_spoiled, time_skipped;
 }
 
 }  // namespace skidpad::check

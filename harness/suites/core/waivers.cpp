@@ -109,16 +109,32 @@ const ImpairmentKind etcd_member_hit{"etcd_member_hit",
                                      "A fault stops, cuts off or slows a member of the cluster's etcd, until it can be back.",
                                      [](const JudgedRun& run) { return member_hits(run, "etcd", hits_member); }};
 
+Impairments api_taken_by_faults(const JudgedRun& run) {
+  const auto stops_server = [](const FaultInterval& fault) { return fault.process != "etcd" && !is_mild(fault); };
+  return enough_at_once(run, "api", member_hits(run, "api", stops_server), [](std::int64_t all) { return all; }) +
+         run.impairments(etcd_majority_down);
+}
+
 const ImpairmentKind api_servers_down{"api_servers_down",
                                       "Faults have stopped or cut off every API server, until one can be back; or etcd has no quorum. "
                                       "Servers then back off for about as long again.",
                                       [](const JudgedRun& run) {
-  const auto stops_server = [](const FaultInterval& fault) { return fault.process != "etcd" && !is_mild(fault); };
-  Impairments found = enough_at_once(run, "api", member_hits(run, "api", stops_server), [](std::int64_t all) { return all; }) +
-                      run.impairments(etcd_majority_down) + seen_as("an outage of etcd", run.outages("etcd"));
+  Impairments found = api_taken_by_faults(run) + seen_as("an outage of etcd", run.outages("etcd"));
   for (Impairment& one : found) one.time.end += std::min(one.time.length(), run.timers.kubelet_backoff_max);
   return found;
 }};
+
+Impairments find_real_api_server_starting(const JudgedRun& run) {
+  std::vector<Interval> without_etcd = run.outages("etcd");
+  std::erase_if(without_etcd, [](Interval time) { return time.length() <= outage_noticed_after; });  // an election restarts no server
+  return starts_of_real_api_servers(run, api_taken_by_faults(run) + seen_as("an outage of etcd", without_etcd),
+                                    run.timers.node_monitor_grace_period + 40s);
+}
+const ImpairmentKind real_api_server_starting{
+    "real_api_server_starting",
+    "The last 30 s of an outage of real API servers, if faults have stopped all of them or etcd's quorum, or etcd was down for more than "
+    "5 s. The outage may begin up to `1x node_monitor_grace_period + 40s` after that.",
+    find_real_api_server_starting};
 
 bool has_real_kubelets(const JudgedRun& run) {
   const auto kubelet = run.header.binaries.find("kubelet");

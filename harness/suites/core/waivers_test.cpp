@@ -13,6 +13,7 @@ using namespace core::guarantee;
 
 void real_api_server_away(Timeline& run) {
   run.record.header.binaries["kube-apiserver"].owner = "--assets";
+  write_outage(run, {onset, onset + 10s}, "etcd");
   write_outage(run, {onset, onset + 1min}, "api");
 }
 
@@ -132,20 +133,6 @@ void write_certificate(Timeline& run, const Spot& spot) {
                        .changed = true});
 }
 const Offence certificate_write{&only_lease_holder_writes, "certificate", write_certificate};
-
-void write_long_gap(Timeline& run, const Spot& spot) {
-  run.record.header.expectations.gap_max[spot.where] = 5s;
-  run.gap(spot.over(5s), spot.where);
-}
-const Offence long_gap{&downtime_within_limit, "gap", write_long_gap};
-
-void write_slow_recovery(Timeline& run, const Spot& spot) {
-  run.record.header.expectations.recovery_floor_factor = 1;
-  run.record.header.expectations.layers_restored = {"nodes"};
-  run.inject(spot.over(25s).begin, std::nullopt, "kill_process", {spot.where}, "kubelet");
-  write_absence(run, spot.over(25s), spot.where);
-}
-const Offence slow_recovery{&recovery_within_limit, "limit", write_slow_recovery};
 
 void write_late_subject(Timeline& run, const Spot& spot) {
   write_slow_recovery(run, spot);
@@ -412,6 +399,47 @@ const Cases cases{
      .offence = unreported_error,
      .until = 1min + 15s},
 };
+
+/// The verdict on a gap of 8 s with a limit of 4 s, while no real API server is ready.
+check::Verdict verdict_on_real_outage(const std::function<void(Timeline&)>& cause) {
+  Timeline run;
+  run.record.header.binaries["kube-apiserver"].owner = "--assets";
+  run.record.header.expectations.gap_max["api"] = 4s;
+  write_outage(run, {onset, onset + 8s}, "api");
+  run.gap({onset, onset + 8s}, "api");
+  cause(run);
+  const history::RunRecord record = run.finished();
+  return check::judge(downtime_within_limit, check::JudgedRun(record), check::waivers()).verdict;
+}
+
+auto servers_killed(Duration time, const Names& nodes) {
+  return [=](Timeline& run) { run.inject(time, time, "kill_process", nodes, "kube_apiserver"); };
+}
+
+auto etcd_down(Interval time) {
+  return [=](Timeline& run) { write_outage(run, time, "etcd"); };
+}
+
+TEST(RealApiServerAwaited, ExcusesNoOutageWithoutACause) {
+  EXPECT_EQ(verdict_on_real_outage([](Timeline&) {}), check::Verdict::fail);
+}
+
+TEST(RealApiServerAwaited, NeedsEveryServerToBeHit) {
+  EXPECT_NE(verdict_on_real_outage(servers_killed(onset, control_plane)), check::Verdict::fail);
+  EXPECT_EQ(verdict_on_real_outage(servers_killed(onset, two)), check::Verdict::fail);
+}
+
+TEST(RealApiServerAwaited, ExcusesNothingBeforeTheFault) {
+  EXPECT_NE(verdict_on_real_outage(servers_killed(onset + 3900ms, control_plane)), check::Verdict::fail);
+  EXPECT_EQ(verdict_on_real_outage(servers_killed(onset + 4100ms, control_plane)), check::Verdict::fail);
+}
+
+TEST(RealApiServerAwaited, NeedsARecentOutageOfEtcdThatIsMoreThanAnElection) {
+  EXPECT_NE(verdict_on_real_outage(etcd_down({onset, onset + 5100ms})), check::Verdict::fail);
+  EXPECT_EQ(verdict_on_real_outage(etcd_down({onset, onset + 4900ms})), check::Verdict::fail);
+  EXPECT_NE(verdict_on_real_outage(etcd_down({onset - 100s, onset - 89s})), check::Verdict::fail);
+  EXPECT_EQ(verdict_on_real_outage(etcd_down({onset - 100s, onset - 91s})), check::Verdict::fail);
+}
 
 TEST(LocalKubeletListsAgain, NeedsARealKubeletAndAServerThatWasKilledForLong) {
   const auto verdict = [](const std::string& owner, const std::string& fault, Duration length) {

@@ -167,6 +167,20 @@ inline const Offence api_unanswered{&core::guarantee::no_outage_without_cause, "
 inline const Offence node_outage{&core::guarantee::no_outage_without_cause, "node",
                                  [](Timeline& run, const Spot& spot) { write_absence(run, spot.outage(), spot.where); }};
 
+inline void write_long_gap(Timeline& run, const Spot& spot) {
+  run.record.header.expectations.gap_max[spot.where] = 5s;
+  run.gap(spot.over(5s), spot.where);
+}
+inline const Offence long_gap{&core::guarantee::downtime_within_limit, "gap", write_long_gap};
+
+inline void write_slow_recovery(Timeline& run, const Spot& spot) {
+  run.record.header.expectations.recovery_floor_factor = 1;
+  run.record.header.expectations.layers_restored = {"nodes"};
+  run.inject(spot.over(25s).begin, std::nullopt, "kill_process", {spot.where}, "kubelet");
+  write_absence(run, spot.over(25s), spot.where);
+}
+inline const Offence slow_recovery{&core::guarantee::recovery_within_limit, "limit", write_slow_recovery};
+
 /// A controller is restless for exactly the allowed third of its idle time. One more scrape exceeds the limit: the first one from `spot` on
 /// that counts as idle.
 inline void write_restlessness(Timeline& run, const Spot& spot) {

@@ -67,6 +67,11 @@ const ImpairmentKind upgrading_sole_instance{
   return run.topology("control_plane") == 1 || run.topology("etcd") == 1 ? run.impairments(upgrading) : Impairments();
 }};
 
+const ImpairmentKind real_api_server_upgraded{
+    "real_api_server_upgraded",
+    "The last 30 s of an outage of real API servers that begins during `upgrading_sole_instance`, or up to 10 s later.",
+    [](const JudgedRun& run) { return starts_of_real_api_servers(run, run.impairments(upgrading_sole_instance), 10s); }};
+
 Impairments find_flawed_release(const JudgedRun& run) {
   std::set<std::string> flawed;
   for (const ReleaseOffered* const release : run.all<ReleaseOffered>()) {
@@ -189,6 +194,16 @@ std::vector<Waiver> waivers() {
        .before = {.fixed = 3s},
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 15min}},
+      {.name = "upgraded_api_server_starts",
+       .because = "A real API server needs up to 30 s to start after its upgrade, and its clients as long to reconnect.",
+       .covers = {{&recovery_within_limit, "limit"}, {&subjects_recovered, "late"}},
+       .impairment = &real_api_server_upgraded,
+       .after = {.fixed = 30s}},
+      {.name = "upgraded_api_server_awaited",
+       .because = "Clients of the API wait while a real API server starts after its upgrade.",
+       .covers = {{&downtime_within_limit, "sum"}, {&downtime_within_limit, "gap"}},
+       .impairment = &real_api_server_upgraded,
+       .scope = Scope::subject},
       {.name = "release_flawed",
        .because = "Components that run a flawed release are down until it is rolled back.",
        .covers = {{&no_outage_without_cause, "api"},

@@ -34,6 +34,13 @@ void sole_member_upgraded(Timeline& run) {
   upgrade_for_20_minutes(run);
 }
 
+void sole_real_server_upgraded(Timeline& run) {
+  run.record.header.topology["control_plane"] = "1";
+  run.record.header.binaries["kube-apiserver"].owner = "--assets";
+  upgraded_in_a_minute(run);
+  write_outage(run, {onset, onset + 1min}, "api");
+}
+
 void flawed_release_tried(Timeline& run) {
   run.add(0s, new_release, upgrades::ReleaseOffered{.flaw = "never_ready"});
   upgrade_for_20_minutes(run);
@@ -121,6 +128,18 @@ const Cases cases{
      .from = -3s,
      .until = 20min + 10s,
      .longest = 15min},
+    {.waiver = "upgraded_api_server_starts",
+     .impairment = sole_real_server_upgraded,
+     .offence = slow_recovery,
+     .from = 30s,
+     .until = 1min + 30s},
+    {.waiver = "upgraded_api_server_awaited",
+     .impairment = sole_real_server_upgraded,
+     .offence = long_gap,
+     .from = 30s,
+     .until = 1min,
+     .where = "api",
+     .elsewhere = "web"},
     {.waiver = "release_flawed", .impairment = flawed_release_tried, .offence = api_outage, .until = 20min + 10s, .longest = 15min},
     {.waiver = "api_hit_in_upgrade",
      .impairment = fault_for(1min, "power_off", {"control-plane-1"}),

@@ -16,12 +16,14 @@ history::RunRecord run_with(const char* owner) {
   return record;
 }
 
-/// API servers are killed, so many of three are left, and all are back after `away`.
-history::RunRecord with_api_servers_left(history::RunRecord record, int count, Duration away) {
+/// API servers are killed, so many of three are left, and all are back after `away`. Of those that are gone, `unhit` were not killed.
+history::RunRecord with_api_servers_left(history::RunRecord record, int count, Duration away, int unhit = 0) {
+  std::vector<std::string> killed;
+  for (int node = 1; node <= 3 - count - unhit; ++node) killed.push_back("control-plane-" + std::to_string(node));
   testing::Story story;
   story.record = std::move(record);
   story.level("api", 3);
-  story.inject("kill_process", {"control-plane-1"}, "kube_apiserver");
+  story.inject("kill_process", killed, "kube_apiserver");
   story.level("api", count);
   story.wait(away - 1s);
   story.level("api", 3);
@@ -38,6 +40,11 @@ TEST(ApiServerStart, IsExcusedForRealOnesOfWhichNoneWasLeft) {
   EXPECT_EQ(verdict("--assets", 0, 55s), Verdict::pass) << "the timers explain 31 s";
   EXPECT_EQ(verdict("--assets", 1, 55s), Verdict::fail);
   EXPECT_EQ(verdict("skidpad", 0, 55s), Verdict::fail);
+}
+
+TEST(ApiServerStart, IsNotExcusedIfAServerWentWithoutAFault) {
+  const history::RunRecord record = with_api_servers_left(run_with("--assets"), 0, 55s, 1);
+  EXPECT_EQ(testing::judged(guarantee::recovery_within_limit, record).verdict, Verdict::fail);
 }
 
 TEST(ApiServerStart, ExcusesNoMissedDeadline) {

@@ -7,22 +7,24 @@ bool was_spared(const JudgedRun& run, const Subject& subject) {
   return subject.last().faults.empty() && subject.degraded.empty() && std::ranges::none_of(run.faults, &FaultInterval::is_step);
 }
 
-/// Judged by the names. @param pod  "NAME" or "NAMESPACE/NAME"
-bool may_own(const Subject& workload, const std::string& pod) {
-  const std::string name = workload.id.substr((pod.find('/') == std::string::npos ? workload.id.rfind('/') : workload.id.find('/')) + 1);
-  return workload.is_workload() && (workload.id.starts_with("Pod/") ? pod == name : pod.starts_with(name + "-"));
+/// Judged by the names: of `db` and `db-cache`, the second owns `db-cache-0`. @param pod  "NAME" or "NAMESPACE/NAME"
+std::vector<const Subject*> possible_owners(const JudgedRun& run, const std::string& pod) {
+  std::map<std::size_t, std::vector<const Subject*>> by_length;
+  for (const auto& [id, subject] : run.subjects) {
+    const std::string name = id.substr((pod.find('/') == std::string::npos ? id.rfind('/') : id.find('/')) + 1);
+    if (subject.is_workload() && (id.starts_with("Pod/") ? pod == name : pod.starts_with(name + "-"))) {
+      by_length[name.size()].push_back(&subject);
+    }
+  }
+  return by_length.empty() ? std::vector<const Subject*>() : by_length.rbegin()->second;
 }
 
 bool were_replicas_spared(const JudgedRun& run) {
   const auto* const ended = run.last<history::DataEnded>();
   if (ended == nullptr) return false;
-  bool has_owner = false;
-  for (const auto& entry : run.subjects) {
-    if (std::ranges::none_of(ended->replicas, [&entry](const std::string& pod) { return may_own(entry.second, pod); })) continue;
-    if (!was_spared(run, entry.second)) return false;
-    has_owner = true;
-  }
-  return has_owner;
+  std::vector<const Subject*> owners;
+  for (const std::string& pod : ended->replicas) std::ranges::copy(possible_owners(run, pod), std::back_inserter(owners));
+  return !owners.empty() && std::ranges::all_of(owners, [&run](const Subject* owner) { return was_spared(run, *owner); });
 }
 
 }  // namespace

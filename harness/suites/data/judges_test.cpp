@@ -22,6 +22,7 @@ struct Store {
   std::vector<Operation> others{};
   std::map<std::string, history::SubjectSeen> subjects{};
   std::vector<std::string> register_replicas{};
+  std::vector<std::string> set_replicas{"db-0", "db-1"};
   std::string fault_kind = "partition";
   bool through_api = false, is_cut_off = false;
 
@@ -38,8 +39,7 @@ struct Store {
       recorder.fault_healed(35s, "cut");
       for (const auto& [id, seen] : subjects) recorder.event(35s, id, seen);
       for (const auto& [time, failure] : failures) recorder.event(time, "db-0", failure);
-      recorder.event(61s, history::data_subject,
-                     history::DataEnded{.replicas = began.registers ? register_replicas : std::vector<std::string>{"db-0", "db-1"}});
+      recorder.event(61s, history::data_subject, history::DataEnded{.replicas = began.registers ? register_replicas : set_replicas});
       if (is_cut_off) return;
       recorder.phase(70s, "cleanup");
       recorder.run_ended(70s, "completed", "");
@@ -99,6 +99,13 @@ TEST(DataStore, IsUntestedIfTheFaultsMissItsReplicas) {
   EXPECT_THAT(untested({{"Pod/shop/db-0", spared}, {"Pod/shop/db-1", spared}, {"Pod/shop/db", hit}}), says_so);
   EXPECT_THAT(untested({{"StatefulSet/shop/db", hit}, {"Deployment/shop/web", spared}}), ::testing::IsEmpty());
   EXPECT_THAT(untested({{"Pod/shop/db-0", spared}, {"Pod/shop/db-1", hit}}), ::testing::IsEmpty());
+}
+
+TEST(DataStore, IsUntestedIfTheFaultsHitOnlyAWorkloadWithAShorterName) {
+  Store store{.subjects = {{"StatefulSet/shop/db-cache", {.ready = 2, .wanted = 2}},
+                           {"StatefulSet/shop/db", {.ready = 2, .wanted = 2, .faults = {"cut"}}}}};
+  store.set_replicas = {"db-cache-0"};
+  EXPECT_THAT(check::judge(store.record()).untested, ::testing::ElementsAre(HasSubstr("data store: no fault hit the pods")));
 }
 
 TEST(DataIntact, AccusesEachWayInWhichASetCanBeWrong) {

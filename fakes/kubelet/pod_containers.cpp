@@ -102,22 +102,22 @@ Task<void> Pod::start(Container& container) {
     co_return;
   }
   event(false, "Pulled", "Container image \"" + container.state.image + "\" already present on machine", &container);
+  const auto fail_and_retry = [&](const std::string& reason, const std::string& message) {
+    fail_with(container, reason, message);
+    event(true, "Failed", "Error: " + message, &container);
+    container.retry_at = services_.runtime.now() + std::min<Duration>(10s, services_.restart_backoff.initial);
+    wake_at(*container.retry_at);
+  };
   // A real program meets its limit by itself, and `images` may give it any name.
   if (const auto obstacle = image->kind == ImageKind::stand_in ? client::obstacle_to(find(pod_, {"spec"}), container.spec) : std::nullopt) {
-    fail_with(container, obstacle->reason, obstacle->message);
-    event(true, "Failed", "Error: " + obstacle->message, &container);
-    container.retry_at = now + std::min<Duration>(10s, services_.restart_backoff.initial);
-    wake_at(*container.retry_at);
+    fail_and_retry(obstacle->reason, obstacle->message);
     co_return;
   }
   auto spec = co_await make_process(container, *image);
   if (terminating_ || container.running()) co_return;
   if (client::breaks_non_root_policy(find(pod_, {"spec"}), container.spec)) spec = Error(ErrorCode::invalid, "container's runAsUser breaks non-root policy");
   if (!spec) {
-    fail_with(container, "CreateContainerConfigError", spec.error().message);
-    event(true, "Failed", "Error: " + spec.error().message, &container);
-    container.retry_at = services_.runtime.now() + std::min<Duration>(10s, services_.restart_backoff.initial);
-    wake_at(*container.retry_at);
+    fail_and_retry("CreateContainerConfigError", spec.error().message);
     co_return;
   }
   container.retry_at.reset();

@@ -104,8 +104,9 @@ class Doubts {
     const auto selector = client::Selector::from_label_selector(find(budget, {"spec", "selector"}));
     const auto is_selected = [&selector](const Json* workload) { return selects(selector.value(), *workload); };
     if (selector && !find(budget, {"spec", "selector"}).is_null() &&
-        std::ranges::any_of(workloads_[client::namespace_of(budget)], is_selected))
+        std::ranges::any_of(workloads_[client::namespace_of(budget)], is_selected)) {
       return;
+    }
     note(budget, "it selects the pods of no installed workload, so it may protect nothing");
   }
 

@@ -166,5 +166,36 @@ const Cases cases{
      .elsewhere = administrators_flags[1]},
 };
 
+/// The verdict on an outage of real API servers with a limit of 4 s, in a run that is upgraded for a minute from the onset.
+check::Verdict verdict_on_upgrade(const std::string& servers, Interval outage, bool is_etcd_down = false) {
+  Timeline run;
+  run.record.header.topology["control_plane"] = servers;
+  run.record.header.binaries["kube-apiserver"].owner = "--assets";
+  run.record.header.expectations.gap_max["api"] = 4s;
+  upgraded_in_a_minute(run);
+  write_outage(run, outage, "api");
+  if (is_etcd_down) write_outage(run, outage, "etcd");
+  run.gap(outage, "api");
+  const history::RunRecord record = run.finished();
+  return check::judge(core::guarantee::downtime_within_limit, check::JudgedRun(record), check::waivers()).verdict;
+}
+
+TEST(UpgradedApiServerAwaited, NeedsASoleInstance) {
+  EXPECT_NE(verdict_on_upgrade("1", {onset, onset + 8s}), check::Verdict::fail);
+  EXPECT_EQ(verdict_on_upgrade("3", {onset, onset + 8s}), check::Verdict::fail);
+}
+
+TEST(UpgradedApiServerAwaited, ExcusesNothingBeforeTheUpgradeOrLongAfterIt) {
+  EXPECT_NE(verdict_on_upgrade("1", {onset - 3900ms, onset + 8s}), check::Verdict::fail);
+  EXPECT_EQ(verdict_on_upgrade("1", {onset - 4100ms, onset + 8s}), check::Verdict::fail);
+  EXPECT_NE(verdict_on_upgrade("1", {onset + 69900ms, onset + 80s}), check::Verdict::fail);
+  EXPECT_EQ(verdict_on_upgrade("1", {onset + 70100ms, onset + 80s}), check::Verdict::fail);
+}
+
+TEST(UpgradedApiServerAwaited, AddsNothingToTheWaiverAfterAnOutageOfEtcd) {
+  EXPECT_NE(verdict_on_upgrade("1", {onset, onset + 33900ms}, true), check::Verdict::fail);
+  EXPECT_EQ(verdict_on_upgrade("1", {onset, onset + 34100ms}, true), check::Verdict::fail);
+}
+
 }  // namespace
 }  // namespace skidpad::suites::waiver_cases::of_upgrades
